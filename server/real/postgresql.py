@@ -74,6 +74,13 @@ RETENTION = ("wal_keep_size", "max_slot_wal_keep_size")
 """Once one of these is set, each write gets a WAL segment of 1 MB and a checkpoint, as in the simulator."""
 
 
+def find_postgres() -> Path:
+    """Return the machine's `postgres`, or else the one that pip has installed. Raises `NotInstalled`."""
+    wheel = importlib.util.find_spec(WHEEL)
+    in_wheel = [str(Path(wheel.origin).parent / "pginstall" / "bin")] if wheel and wheel.origin else []
+    return find_program("postgres", ADVICE, *USUAL_FOLDERS, *in_wheel)
+
+
 class PostgresqlCluster(RealCluster):
     """The driver of PostgreSQL."""
 
@@ -104,10 +111,8 @@ class PostgresqlCluster(RealCluster):
     # --- starting -----------------------------------------------------------------------------------
 
     def find(self) -> str:
-        """Prefer the machine's PostgreSQL to the one that pip has installed."""
-        wheel = importlib.util.find_spec(WHEEL)
-        in_wheel = [str(Path(wheel.origin).parent / "pginstall" / "bin")] if wheel and wheel.origin else []
-        self.programs = find_program("postgres", ADVICE, *USUAL_FOLDERS, *in_wheel).parent
+        """Find PostgreSQL's programs, and return their version."""
+        self.programs = find_postgres().parent
         return program_version(self.programs / "postgres")
 
     def start(self) -> None:

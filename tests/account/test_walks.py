@@ -1,5 +1,8 @@
 """Whatever the playground says on a run that nobody wrote is true of the simulator."""
 
+import random
+import time
+
 import pytest
 
 from server.account.account import Account
@@ -16,6 +19,8 @@ from tests.support.walks import CLUSTERS, SWITCHES, TIMEOUTS, played, walk
 
 pytestmark = pytest.mark.slow
 
+FRESH_SECONDS = 600
+
 
 @pytest.mark.parametrize("cluster", CLUSTERS)
 @tiers.seeds(by_day=3, at_night=167)
@@ -29,6 +34,7 @@ def test_every_statement_is_true_with_switches_off_and_links_cut_one_way(cluster
     assert [fault for seed in seeds for fault in walk(cluster, seed, is_harsh=True)] == []
 
 
+@pytest.mark.smoke
 @pytest.mark.parametrize(("cluster", "seed"), [("textbook", 16), ("etcd", 13), ("kafka", 30), ("index", 4)])
 def test_walks_to_rare_states(monkeypatch, cluster, seed):
     """A removal that can't finish, a leader that never heard of its election, and an empty setting."""
@@ -36,10 +42,12 @@ def test_walks_to_rare_states(monkeypatch, cluster, seed):
     assert walk(cluster, seed) == []
 
 
+@pytest.mark.smoke
 def test_a_leader_that_is_deposed_at_once_loses_its_caption():
     assert walk("shards", 114) == []
 
 
+@pytest.mark.smoke
 @pytest.mark.parametrize("cluster", ["textbook", "mariadb", "redis"])
 @pytest.mark.parametrize("node", "AB")
 def test_a_node_that_wakes_at_once_is_no_longer_called_frozen(cluster, node):
@@ -47,10 +55,26 @@ def test_a_node_that_wakes_at_once_is_no_longer_called_frozen(cluster, node):
     assert run.state["moment"]["text"].startswith(f"{node} wakes up")
 
 
+@pytest.mark.smoke
 @pytest.mark.parametrize("cluster", CLUSTERS)
 def test_a_new_cut_ends_the_caption_of_a_repair(cluster):
     assert played(cluster, "heal").state["moment"]["text"] == "The network is repaired."
     assert played(cluster, "heal; cut B -> A").state["moment"] is None
+
+
+@pytest.mark.parametrize(("cluster", "seed"), [("redis", 121), ("mariadb", 119)])
+def test_walks_that_once_found_a_fault(cluster, seed):
+    assert walk(cluster, seed) == []
+
+
+@pytest.mark.job("seeds")
+@pytest.mark.parametrize("cluster", CLUSTERS)
+def test_fresh_seeds(cluster):
+    end = time.monotonic() + FRESH_SECONDS / len(CLUSTERS)
+    while time.monotonic() < end:
+        seed, is_harsh = random.randrange(10**9), random.random() < 0.2
+        print(f"walk({cluster!r}, {seed}, {is_harsh=})")  # A failure shows this, even if it's a crash.
+        assert walk(cluster, seed, is_harsh=is_harsh) == []
 
 
 def _in_the_wrong_order(how, noun, region=None):
@@ -95,5 +119,6 @@ def test_needing_any_follower_is_told_from_needing_all():
     assert falsehoods(run, Statement("card waiting", says.replace(" or ", " and "))) == ["needs_them_all"]
 
 
+@pytest.mark.smoke
 def test_a_vote_outlives_its_voter():
     assert walk("shards", 120) == []

@@ -47,7 +47,7 @@ def by_us(name: str, payload: dict[str, Any]) -> str | None:
         return None
 
 
-@pytest.mark.night
+@pytest.mark.slow
 @pytest.mark.parametrize("name", KINDS)
 def test_a_message_is_taken_and_read_as_pydantic_would(name: str) -> None:
     kind = KINDS[name]

@@ -82,7 +82,7 @@ def test_flask_and_the_engine_answer_alike(catalogue: Catalogue) -> None:
         assert theirs.status_code in (ours["status"], 413), path  # Only a server has to hang up.
 
 
-@pytest.mark.night
+@pytest.mark.slow
 @pytest.mark.parametrize("query", ["", "?answers"])
 def test_the_engine_makes_the_main_part_of_a_drafts_handout_as_flask_does(
     catalogue: Catalogue, query: str

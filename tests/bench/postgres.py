@@ -10,9 +10,9 @@ from typing import Any
 
 import psycopg
 
-from server.real.postgresql import USUAL_FOLDERS
+from server.real.postgresql import find_postgres
 from server.real.problems import wait_for
-from server.real.programs import find_program, program_version
+from server.real.programs import program_version
 from server.real.scratch import Scratch
 
 PASSWORD = "correct-horse"
@@ -27,7 +27,7 @@ class Postgresql:
     commits wait for the disk, as they do in production."""
 
     def __init__(self, *, is_durable: bool = False) -> None:
-        self._program = find_program("postgres", "Install it with apt install postgresql.", *USUAL_FOLDERS)
+        self._program = find_postgres()
         self._numbers = itertools.count(1)
         self._is_durable = is_durable
         self.scratch = scratch = Scratch()

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import os
 from collections.abc import Callable, Iterator
+from copy import deepcopy
+from functools import cache
 from pathlib import Path
 from urllib.parse import urlsplit
 from urllib.request import urlopen
@@ -11,11 +13,12 @@ from urllib.request import urlopen
 import pytest
 from playwright.sync_api import Browser, BrowserContext, Page, Playwright, Request, sync_playwright
 
-from tests.__main__ import CHROMIUM, installed_browser
+from server.web.site import engine_files
 from tests.support.browser.hosting import other_site
 from tests.support.browser.learner import Learner
 from tests.support.browser.pacing import SEEN, new_context
 from tests.support.browser.visitor import PATIENCE_MS, QUICKLY, Visitor
+from tests.support.installing import CHROMIUM, installed_browser
 from tests.support.serving import ROOT, Server
 
 FLAGS = [
@@ -57,6 +60,16 @@ def pause_rooms(server: Server) -> Iterator[None]:
     """Pause the rooms that a test leaves behind."""
     yield
     urlopen(f"{server.url.rstrip('/')}/pause-all").close()
+
+
+@pytest.fixture(scope="session", autouse=True)
+def pack_engine_once() -> Iterator[None]:
+    """Let sites with the same lessons share their engine, which takes most of a small site's build."""
+    make = engine_files.make
+    make_once = cache(lambda *folders: make(list(folders)))
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(engine_files, "make", lambda folders: deepcopy(make_once(*folders)))
+        yield
 
 
 @pytest.fixture(scope="session")

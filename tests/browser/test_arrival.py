@@ -10,7 +10,6 @@ from tests.support.browser.visitor import Visitor, until
 from tests.support.serving import Server
 
 
-@pytest.mark.night
 @pytest.mark.parametrize("path", ["/", "/play"])
 def test_a_page_loads_and_joins_its_room(page: Page, path: str) -> None:
     """A page receives its first keyframe over the socket, without any console errors."""
@@ -20,6 +19,7 @@ def test_a_page_loads_and_joins_its_room(page: Page, path: str) -> None:
     socket.wait_for_event("framereceived", lambda text: "keyframe" in str(text))
 
 
+@pytest.mark.smoke
 @pytest.mark.parametrize("path", ["/", "/play"])
 def test_first_load_is_small(page: Page, path: str) -> None:
     """The first load takes at most 20 requests, 110 KB and 70 KB of fonts, not counting the socket."""
@@ -29,7 +29,6 @@ def test_first_load_is_small(page: Page, path: str) -> None:
     assert 0 < fonts_kb <= 70
 
 
-@pytest.mark.night
 def test_a_part_that_loads_on_demand_waits_for_its_styles(visitor: Visitor) -> None:
     page = visitor.page
     held: list[Route] = []
@@ -42,7 +41,6 @@ def test_a_part_that_loads_on_demand_waits_for_its_styles(visitor: Visitor) -> N
     expect(page.get_by_role("dialog")).to_be_visible()
 
 
-@pytest.mark.night
 def test_a_part_that_has_loaded_waits_for_no_other_styles(visitor: Visitor) -> None:
     page = visitor.page
     held: list[Route] = []

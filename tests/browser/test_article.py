@@ -26,6 +26,7 @@ def expect_rest(page: Page) -> None:
     until(page, lambda: page.evaluate(COUNT_DRAWING, 0.5) == 0)
 
 
+@pytest.mark.smoke
 def test_only_the_picture_in_view_plays(page: Page) -> None:
     sockets: list[object] = []
     page.on("websocket", lambda socket: sockets.append(socket))
@@ -53,7 +54,6 @@ def test_no_question_stands_above_empty_logs_or_an_empty_chart(page: Page, name:
     assert page.locator("[data-asked]").evaluate_all(EMPTY_STEPS) == []
 
 
-@pytest.mark.night
 @pytest.mark.parametrize("path", ["lessons/old-leader-returns?step=task", "challenges/one-follower"])
 def test_a_page_that_gets_no_frames_draws_nothing(page: Page, path: str) -> None:
     """That's how a browser treats a hidden tab. Playwright keeps every tab visible."""
@@ -90,14 +90,12 @@ def test_the_reason_is_in_view_and_the_result_comes_back(page: Page, width: int,
     expect(page.locator("body[data-film]")).to_be_attached()
 
 
-@pytest.mark.night
 def test_a_narrow_picture_keeps_labels_that_dots_would_not_shorten(page: Page) -> None:
     page.set_viewport_size({"width": 320, "height": 256})
     page.goto("/lessons/failover/read")
     expect(page.locator("#step-night .cell .label", has_text="x=5")).to_have_count(3, timeout=LONG_MS)
 
 
-@pytest.mark.night
 def test_paper_has_the_folded_reasons_and_a_readable_ok(page: Page) -> None:
     page.goto("/lessons/failover/read")
     answer, ok = page.locator("#step-emergency .right p"), page.locator("[data-means=ok]").first

@@ -11,8 +11,6 @@ from server.lessons.assessments import describe_form
 from server.rooms.catalogue import ours
 from tests.support.browser.looks import sideways
 
-pytestmark = pytest.mark.night
-
 MOUNT = """async ([form, draft]) => {
   const { assessmentForm } = await import("/static/js/lessons/assessment.js");
   const { loadStyles } = await import("/static/js/core/dom.js");
@@ -27,6 +25,7 @@ MOUNT = """async ([form, draft]) => {
 }"""
 
 
+@pytest.mark.smoke
 def test_a_form_is_handed_in_only_whole_and_keeps_its_answers(page: Page, axe: str) -> None:
     form = ours().library.assessments["form-b"]
     page.set_viewport_size({"width": 320, "height": 640})

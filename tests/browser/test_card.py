@@ -16,6 +16,7 @@ def follow(visitor: Visitor, item: str, *verbs: str) -> None:
         visitor.page.locator(f"[data-verb={verb}][data-pointed]").click()
 
 
+@pytest.mark.smoke
 def test_a_lost_write_is_named_shared_and_cured(make_context: MakeContext) -> None:
     page = make_context(permissions=["clipboard-read", "clipboard-write"]).new_page()
     visitor = Visitor(page).open()
@@ -43,7 +44,6 @@ def test_a_lost_write_is_named_shared_and_cured(make_context: MakeContext) -> No
     expect(page.locator("#result")).to_be_hidden()
 
 
-@pytest.mark.night
 def test_a_phone_reads_the_past_in_three_taps(make_context: MakeContext) -> None:
     page = make_context(viewport={"width": 390, "height": 844}, has_touch=True).new_page()
     visitor = Visitor(page).open()
@@ -60,7 +60,6 @@ SCALE = "(svg) => svg.clientWidth / svg.viewBox.baseVal.width"
 """JavaScript that returns how much the picture is enlarged."""
 
 
-@pytest.mark.night
 def test_a_low_phone_keeps_the_picture_readable_beside_a_result(make_context: MakeContext) -> None:
     page = make_context(viewport={"width": 390, "height": 700}, has_touch=True).new_page()
     visitor = Visitor(page).open()
@@ -79,7 +78,6 @@ def test_a_low_phone_keeps_the_picture_readable_beside_a_result(make_context: Ma
         visitor.press("Details")
 
 
-@pytest.mark.night
 def test_the_other_items_end_as_they_promise(visitor: Visitor) -> None:
     title = visitor.page.locator("#result-title")
     visitor.go_at(QUICKLY)
@@ -90,7 +88,6 @@ def test_the_other_items_end_as_they_promise(visitor: Visitor) -> None:
     expect(title).to_have_text("Two primaries said OK")
 
 
-@pytest.mark.night
 def test_a_new_seed_starts_calmly_and_inspect_says_who_you_are(visitor: Visitor) -> None:
     page, seed = visitor.page, visitor.seed()
     visitor.settings()

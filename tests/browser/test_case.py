@@ -148,7 +148,7 @@ def test_the_obvious_design_of_the_ticket_shop_is_run_broken_and_debriefed(make_
     expect(candidate.ticks).to_have_count(3, timeout=PATIENCE_MS)
 
 
-@pytest.mark.night
+@pytest.mark.smoke
 def test_the_crash_plays_by_itself_and_can_be_paged_back(make_context: MakeContext) -> None:
     """Someone who skips the choices is told so, and gets the design that holds."""
     page = make_context().new_page()
@@ -168,7 +168,6 @@ def test_the_crash_plays_by_itself_and_can_be_paged_back(make_context: MakeConte
     expect(page.locator(".crash-controls")).to_have_text(step, use_inner_text=True, timeout=PATIENCE_MS)
 
 
-@pytest.mark.night
 def test_the_interviewer_takes_only_so_many_questions(make_context: MakeContext) -> None:
     candidate = Candidate(calm_page(make_context))
     candidate.press("Show me ideas")
@@ -180,7 +179,6 @@ def test_the_interviewer_takes_only_so_many_questions(make_context: MakeContext)
     expect(candidate.button("Start designing")).to_be_visible()
 
 
-@pytest.mark.night
 def test_after_the_debrief_comes_another_design_or_the_playground(make_context: MakeContext) -> None:
     """The link shows the candidate's own cluster. On paper, long answers are whole."""
     page = calm_page(make_context)
@@ -207,7 +205,6 @@ def test_after_the_debrief_comes_another_design_or_the_playground(make_context: 
     expect(page.locator("#diagram")).to_contain_text("West", timeout=PATIENCE_MS)
 
 
-@pytest.mark.night
 def test_a_tab_says_when_another_one_has_taken_its_cluster(make_context: MakeContext) -> None:
     page = calm_page(make_context)
     first = Candidate(page)
@@ -221,7 +218,6 @@ def test_a_tab_says_when_another_one_has_taken_its_cluster(make_context: MakeCon
     expect(first.ticks).to_have_count(2)
 
 
-@pytest.mark.night
 def test_a_choice_made_without_the_server_is_shown_once_it_is_back(make_context: MakeContext) -> None:
     page = calm_page(make_context)
     lines: list[WebSocketRoute] = []

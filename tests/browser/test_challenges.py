@@ -35,6 +35,7 @@ def reached(learner: Learner, says: str) -> None:
     expect(learner.page.locator(".tally")).to_have_text("1 of 1 done")
 
 
+@pytest.mark.smoke
 def test_a_challenge_is_completed_by_keyboard_and_the_best_stays(learner: Learner) -> None:
     """A challenge can be completed by keyboard, and its best score survives a restart and a reload."""
     learner.open("/challenges/two-leaders")
@@ -76,7 +77,6 @@ def test_a_challenge_is_completed_by_keyboard_and_the_best_stays(learner: Learne
     expect(page.locator("#continue")).to_have_text(f"Next: {shipped('one-follower', 'challenge').title}")
 
 
-@pytest.mark.night
 def test_the_read_menu_sends_one_read_elsewhere(learner: Learner) -> None:
     """The *Read from* menu works in a challenge that forbids changing settings."""
     learner.open("/challenges/backwards")
@@ -95,7 +95,6 @@ def test_the_read_menu_sends_one_read_elsewhere(learner: Learner) -> None:
     expect(page.get_by_label("Read from")).to_have_value("")
 
 
-@pytest.mark.night
 def test_who_was_shown_the_solution_has_no_score(learner: Learner) -> None:
     """A challenge has no score and isn't counted as done once its solution was shown."""
     learner.open("/challenges/two-leaders")
@@ -145,7 +144,6 @@ def test_what_cannot_be_done_is_finished_by_knowing_why(learner: Learner) -> Non
     expect(page.locator('[data-entry="quorum-keeps"]')).to_contain_text("✓ you know why")
 
 
-@pytest.mark.night
 def test_the_better_score_is_kept_when_progress_is_taken_along(learner: Learner, tmp_path: Path) -> None:
     """Importing progress keeps the better score of each challenge and refuses invalid scores."""
     page = learner.page

@@ -172,7 +172,6 @@ SOLUTIONS: dict[str, Callable[[Player], None]] = {
     "crowded-leader": crowded_leader,
     "stranded-writes": stranded_writes,
 }
-BY_DAY = ("two-leaders",)
 
 
 def win(player: Player, challenge: str) -> None:
@@ -185,13 +184,7 @@ def win(player: Player, challenge: str) -> None:
     assert all(answer["ok"] for answer in player.wire.answers)
 
 
-@pytest.mark.parametrize(
-    "challenge",
-    [
-        pytest.param(each, marks=() if each in BY_DAY else pytest.mark.night)
-        for each in ours().library.of_kind("challenge")
-    ],
-)
+@pytest.mark.parametrize("challenge", ours().library.of_kind("challenge"))
 def test_a_challenge_is_solved_without_typing(make_context: MakeContext, challenge: str) -> None:
     player = Player(make_context(viewport={"width": 1366, "height": 768}).new_page())
     player.begin(challenge)

@@ -66,7 +66,6 @@ def test_a_refusal_ends_with_its_reason(visitor: Visitor) -> None:
     expect(toast).to_have_count(0)
 
 
-@pytest.mark.night
 def test_a_cut_between_followers_has_no_words_under_a_node(make_context: MakeContext) -> None:
     page = page_of(make_context, 390)
     Visitor(page).open("/play?v=1&set=nodes:5&do=100:cut+B+E&end=200&look=200")
@@ -75,7 +74,6 @@ def test_a_cut_between_followers_has_no_words_under_a_node(make_context: MakeCon
     expect(link.locator(".tag")).to_have_text("")
 
 
-@pytest.mark.night
 def test_a_stopwatch_stands_above_the_wires_on_a_phone(make_context: MakeContext) -> None:
     page = page_of(make_context, 390)
     Learner(page).open("/lessons/dead-or-quiet?step=tune")
@@ -85,7 +83,6 @@ def test_a_stopwatch_stands_above_the_wires_on_a_phone(make_context: MakeContext
     assert not any(overlap(stopwatch, each) for each in page.locator(".speaker:visible").all())
 
 
-@pytest.mark.night
 def test_escape_closes_the_options_from_their_button(visitor: Visitor) -> None:
     options = visitor.options("read")
     visitor.page.keyboard.press("Escape")

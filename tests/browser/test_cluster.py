@@ -14,7 +14,6 @@ from tests.support.browser.visitor import Visitor
 test_a_write_is_seen_on_every_log = journeys.test_a_write_is_seen_on_every_log
 
 
-@pytest.mark.night
 def test_a_read_answers_with_what_was_written(quiet: Visitor) -> None:
     """A client that reads from a follower gets the value that another client wrote."""
     quiet.play()
@@ -65,6 +64,7 @@ def test_swap_and_delete(quiet: Visitor) -> None:
 test_killing_the_leader_makes_another = journeys.test_killing_the_leader_makes_another
 
 
+@pytest.mark.smoke
 def test_manual_failover_waits_for_a_person(quiet: Visitor) -> None:
     """With manual failover, the node that the user promotes becomes the leader."""
     quiet.settings()
@@ -84,9 +84,9 @@ def test_manual_failover_waits_for_a_person(quiet: Visitor) -> None:
     ("group", "name", "setting", "value"),
     [
         ("Replication", "Semi-sync", "replication", "semi-sync"),
-        pytest.param("Replication", "Quorum", "replication", "quorum", marks=pytest.mark.night),
-        pytest.param("Replication", "Sync", "replication", "sync", marks=pytest.mark.night),
-        pytest.param("Failover", "Manual", "failover", "manual", marks=pytest.mark.night),
+        ("Replication", "Quorum", "replication", "quorum"),
+        ("Replication", "Sync", "replication", "sync"),
+        ("Failover", "Manual", "failover", "manual"),
     ],
 )
 def test_choices_change_the_cluster(quiet: Visitor, group: str, name: str, setting: str, value: str) -> None:
@@ -103,7 +103,6 @@ def test_choices_change_the_cluster(quiet: Visitor, group: str, name: str, setti
     expect(hint).to_have_text(before)
 
 
-@pytest.mark.night
 def test_sync_blocks_when_a_follower_is_dead(quiet: Visitor) -> None:
     """Under sync replication, a write gets no OK while a follower is dead."""
     quiet.radio("Replication", "Sync").check()
@@ -120,7 +119,6 @@ def test_sync_blocks_when_a_follower_is_dead(quiet: Visitor) -> None:
 test_a_lost_write_is_red_and_explained = journeys.test_a_lost_write_is_red_and_explained
 
 
-@pytest.mark.night
 def test_a_partition_has_two_sides(quiet: Visitor) -> None:
     """A partition shows which side has a majority, and disappears when it's healed."""
     quiet.command("set quorum-check off")
@@ -136,7 +134,6 @@ def test_a_partition_has_two_sides(quiet: Visitor) -> None:
     expect(quiet.page.locator(".node.leader")).to_have_count(1)
 
 
-@pytest.mark.night
 def test_a_link_can_be_cut_by_hand(quiet: Visitor) -> None:
     """A link can be cut from its menu in the diagram and healed again."""
     link = quiet.page.get_by_role("button", name="Link A and B")
@@ -149,7 +146,6 @@ def test_a_link_can_be_cut_by_hand(quiet: Visitor) -> None:
     expect(link).to_have_attribute("aria-label", "Link A and B")
 
 
-@pytest.mark.night
 def test_a_leaders_own_box_opens_its_menu(quiet: Visitor) -> None:
     """The box over the leader belongs to the leader, not to a link."""
     quiet.write("k", "1")
@@ -217,7 +213,6 @@ def test_a_verb_that_cannot_work_says_why(quiet: Visitor) -> None:
 test_write_counts_on_after_a_reload = journeys.test_write_counts_on_after_a_reload
 
 
-@pytest.mark.night
 def test_k_kills_a_paused_leader(quiet: Visitor) -> None:
     """The `k` key kills a paused leader, which is still the leader."""
     quiet.command("set failover manual", "pause leader")

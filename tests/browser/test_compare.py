@@ -33,7 +33,6 @@ def press_under_more(page: Page, name: str) -> None:
     page.keyboard.press("Escape")
 
 
-@pytest.mark.night
 def test_a_persons_own_failure_ends_in_a_verdict(page: Page) -> None:
     """The verbs act on all runs, and a button leads back to the first difference."""
     visitor = arrive(page)
@@ -60,6 +59,7 @@ def test_a_persons_own_failure_ends_in_a_verdict(page: Page) -> None:
     expect(page.locator(".lane .node.dead")).to_have_count(3)
 
 
+@pytest.mark.smoke
 @pytest.mark.parametrize(
     "size", [(1366, 768), pytest.param((390, 844), marks=pytest.mark.night)], ids=lambda size: f"{size[0]}"
 )
@@ -82,7 +82,6 @@ def test_one_press_shows_what_async_loses(make_context: MakeContext, axe: str, s
     expect(page.locator(".lane .node.dead")).to_have_count(0)
 
 
-@pytest.mark.night
 def test_choosing_other_settings_begins_anew(page: Page) -> None:
     """The number of runs and their settings can be changed and survive a reload."""
     visitor = arrive(page)
@@ -101,7 +100,6 @@ def test_choosing_other_settings_begins_anew(page: Page) -> None:
     expect(page.locator(".lane").last.locator(".node.leader")).to_contain_text("B")
 
 
-@pytest.mark.night
 def test_a_refused_command_says_why(page: Page) -> None:
     """A refused command stays in the field and changes none of the runs. One with a number changes one."""
     arrive(page)
@@ -118,7 +116,6 @@ def test_a_refused_command_says_why(page: Page) -> None:
     expect(page.locator("#diagram .node:not(.dead)")).to_have_count(3)
 
 
-@pytest.mark.night
 def test_inspect_jumps_to_a_crash(page: Page) -> None:
     visitor = arrive(page)
     visitor.hold()

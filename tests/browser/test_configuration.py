@@ -13,7 +13,6 @@ from tests.configurations.files import ALL, PATRONI, POSTGRESQL, SECRET
 from tests.support.browser.looks import VIOLATIONS, sideways
 from tests.support.serving import Server
 
-pytestmark = pytest.mark.night
 PLAYED = "#steps li:last-child[data-reached]"
 JUDGED = "#verdict[data-mood]:not([data-mood=waiting])"
 SLOWLY_MS = 60_000
@@ -70,6 +69,7 @@ def test_a_mistake_is_selected_and_the_mended_file_plays_its_loss(
     expect(cell).to_be_focused()
 
 
+@pytest.mark.smoke
 def test_an_example_shows_its_problem_first_and_its_change_gets_a_table(page: Page, axe: str) -> None:
     """The line that's silently off is read out before the verdict. The file's own table comes back."""
     open_page(page)

@@ -17,7 +17,7 @@ from tests.support.browser.visitor import QUICKLY, WHOLE, Visitor, hurry, until
 SCENES = sorted((paths.folder("lessons") / "scenes").glob("[0-9]*.yaml"))[1:]
 """All stories; the first scene is the one that the playground opens with."""
 CROWDED = "07-split-vote"
-"""The scene that is checked every time; the others are for the night."""
+"""A scene that `full` always checks, whichever others it samples."""
 
 
 @pytest.mark.parametrize(
@@ -27,7 +27,7 @@ CROWDED = "07-split-vote"
 )
 @pytest.mark.parametrize(
     "scene",
-    [pytest.param(each, marks=() if each.stem == CROWDED else pytest.mark.night) for each in SCENES],
+    tiers.cases(SCENES, by_day=[each for each in SCENES if each.stem == CROWDED], in_full=SCENES[::5]),
     ids=lambda each: each.stem,
 )
 def test_no_text_covers_another(make_context: MakeContext, scene: Path, size: tuple[int, int]) -> None:
@@ -78,7 +78,6 @@ ALONE = """async ([state, style, spot]) => {
 """JavaScript that draws a state on a diagram of its own, and finds a spot on it."""
 
 
-@pytest.mark.night
 @pytest.mark.parametrize("style", ["columns", "rows"])
 def test_a_text_can_point_at_an_entry(page: Page, style: str) -> None:
     """The place that the diagram names for an entry is where that entry is drawn, with a ring around it."""
@@ -247,7 +246,6 @@ def test_fast_traffic_flows_and_a_visitors_own_write_stays_a_message(visitor: Vi
     expect(visitor.client("2")).to_contain_text("up to 100 reads/s")
 
 
-@pytest.mark.night
 def test_the_keyboard_reaches_a_copy_that_another_stands_for(quiet: Visitor) -> None:
     """Two copies of a write leave as one message. The hidden one appears while it has the focus."""
     quiet.write("k", "1")

@@ -101,7 +101,6 @@ LOOK_BACK = """(field) => ['ArrowLeft', 'ArrowRight'].map((key) => {
 """JavaScript that walks one item back and forth with no rebuild in between, and returns both descriptions."""
 
 
-@pytest.mark.night
 def test_a_walk_goes_on_when_more_of_the_past_has_come(lost: Visitor) -> None:
     """Loading older history doesn't move the selection in the space-time diagram."""
     page = lost.page
@@ -178,7 +177,6 @@ def test_what_is_chosen_in_one_is_lit_in_all(lost: Visitor) -> None:
     expect(page.locator(".event.lit")).to_have_count(0)
 
 
-@pytest.mark.night
 def test_a_dock_that_closes_puts_the_light_out(lost: Visitor) -> None:
     """Closing the dock clears the highlight."""
     lost.dock("Operations")
@@ -190,7 +188,6 @@ def test_a_dock_that_closes_puts_the_light_out(lost: Visitor) -> None:
     expect(lost.cell("B", "x=1")).to_have_css("opacity", "1")
 
 
-@pytest.mark.night
 def test_the_logs_open_at_their_end(page: Page) -> None:
     """The Logs tab opens scrolled to the newest entry."""
     writes = ";".join(f"{number * 200}:write+x+{number}" for number in range(1, 26))
@@ -201,6 +198,7 @@ def test_the_logs_open_at_their_end(page: Page) -> None:
     expect(last).to_be_in_viewport()
 
 
+@pytest.mark.smoke
 def test_the_tables_agree_with_the_state(lost: Visitor) -> None:
     """The tables of operations and logs match the cluster's state."""
     page = lost.page
@@ -236,7 +234,6 @@ def test_the_tables_agree_with_the_state(lost: Visitor) -> None:
     expect(page.locator(".log-grid .log-cell.lost .log-value")).to_have_text("x=3")
 
 
-@pytest.mark.night
 def test_logs_that_differ_are_marked(quiet: Visitor) -> None:
     """The Logs tab marks an isolated leader's entry that the new leader doesn't have."""
     quiet.command("set quorum-check off", "partition A | B C", "write x 1")
@@ -277,7 +274,6 @@ def test_events_can_be_searched_and_asked_why(lost: Visitor) -> None:
     expect(lost.tab("Narration")).to_have_attribute("aria-selected", "true")
 
 
-@pytest.mark.night
 def test_why_of_a_loss_begins_with_the_write(lost: Visitor) -> None:
     """The explanation of a lost write lists its causes in order, from the write to the election."""
     page = lost.page
@@ -309,7 +305,6 @@ TEXTS = "() => [...document.querySelectorAll('.event-text')].map((text) => text.
 """Reads all rows in one call: a row removed between calls would include its hidden text."""
 
 
-@pytest.mark.night
 def test_what_is_not_told_is_put_into_words_all_the_same(lost: Visitor) -> None:
     """Every election event is described in a full sentence, even if the captions leave it out."""
     page = lost.page
@@ -406,7 +401,6 @@ def test_the_dock_by_keyboard_alone(lost: Visitor) -> None:
     expect(handle).to_have_attribute("aria-valuenow", str(width + 24))
 
 
-@pytest.mark.night
 def test_a_long_run_makes_no_long_page(visitor: Visitor) -> None:
     """Only visible rows are in the DOM, even with 10,000 events."""
     page = visitor.page
@@ -442,7 +436,6 @@ REACHED_ON_RESIZE = """grid => {
 }"""
 
 
-@pytest.mark.night
 def test_a_table_that_changes_size_keeps_its_place_in_the_tab_order(lost: Visitor) -> None:
     """The operations can be reached by keyboard at every moment while the window gets narrower."""
     lost.dock("Operations")
@@ -459,7 +452,6 @@ def test_a_table_that_changes_size_keeps_its_place_in_the_tab_order(lost: Visito
     assert sorted(tops)[1] - sorted(tops)[0] == 36, "the rows have moved to their new height"
 
 
-@pytest.mark.night
 def test_the_dock_on_a_phone(make_context: MakeContext) -> None:
     """On a phone, the dock fills the width of the screen below the diagram and doesn't overflow."""
     visitor = Visitor(make_context(viewport={"width": 390, "height": 844}, has_touch=True).new_page()).open()

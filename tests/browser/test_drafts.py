@@ -54,7 +54,6 @@ def test_drafts_are_listed_copied_saved_and_deleted(page: Page) -> None:
     expect(titles(page)).to_have_text(["The end"])
 
 
-@pytest.mark.night
 def test_a_lecture_that_an_earlier_release_replaced_outlasts_any_number_of_edits(
     page: Page, axe: str
 ) -> None:
@@ -77,7 +76,6 @@ def test_a_lecture_that_an_earlier_release_replaced_outlasts_any_number_of_edits
     expect(titles(page)).to_have_count(15)
 
 
-@pytest.mark.night
 def test_two_tabs_follow_each_other_and_keep_both_sides_of_a_conflict(page: Page) -> None:
     write(page, "One")
     other = page.context.new_page()
@@ -99,7 +97,6 @@ def test_two_tabs_follow_each_other_and_keep_both_sides_of_a_conflict(page: Page
     expect(listed(page)).to_have_text(["Still mine"])
 
 
-@pytest.mark.night
 def test_a_full_storage_says_so_and_loses_nothing(page: Page) -> None:
     write(page, "One")
     page.evaluate(FILL)
@@ -117,7 +114,6 @@ def test_a_full_storage_says_so_and_loses_nothing(page: Page) -> None:
     expect(titles(page)).to_have_count(2)
 
 
-@pytest.mark.night
 def test_a_pdf_stays_as_long_as_any_draft_shows_it(page: Page) -> None:
     write(page, "One")
     open_pdf(page, numbered(1))
@@ -132,7 +128,6 @@ def test_a_pdf_stays_as_long_as_any_draft_shows_it(page: Page) -> None:
         expect(page.locator("#says")).to_contain_text(says)
 
 
-@pytest.mark.night
 @pytest.mark.parametrize(
     "start", ["#drafts .primary", "[data-starts='lessons/sample']", "a.primary[data-starts]"]
 )
@@ -158,7 +153,6 @@ def test_start_asks_whether_to_resume(page: Page, start: str) -> None:
     )
 
 
-@pytest.mark.night
 def test_choosing_a_step_shows_its_picture_and_its_vote(page: Page, axe: str) -> None:
     page.goto("/teach/new")
     page.get_by_label("Which one").select_option("sample")
@@ -181,7 +175,6 @@ def test_a_new_draft_opens_at_the_top(page: Page) -> None:
     assert page.evaluate("[scrollY, document.querySelector(':target')]") == [0, None]
 
 
-@pytest.mark.night
 @pytest.mark.parametrize(
     ("count", "notes", "warning"),
     [
@@ -214,7 +207,6 @@ def test_a_large_draft_gets_a_warning_and_its_file_opens(
         page.wait_for_url("**/hall/*")
 
 
-@pytest.mark.night
 def test_a_full_lecture_s_refusal_goes_with_it(page: Page) -> None:
     page.goto("/teach/new#new")
     open_file(page, b"order:" + b"\n- show: join" * 1_000)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 
-import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.conftest import MakeContext
@@ -43,7 +42,6 @@ def test_the_words_the_track_and_the_picture_follow_the_keys(page: Page) -> None
     expect(loss).to_be_hidden()  # The next step has the stage again.
 
 
-@pytest.mark.night
 def test_the_chosen_run_can_be_watched(page: Page) -> None:
     slider = slider_of(page)
     slider.press("End")
@@ -56,7 +54,6 @@ def test_the_chosen_run_can_be_watched(page: Page) -> None:
     expect(page.locator(".diagram .loss")).to_be_visible()
 
 
-@pytest.mark.night
 def test_a_finger_moves_it_while_the_picture_is_in_view(make_context: MakeContext) -> None:
     page = make_context(viewport={"width": 390, "height": 844}, has_touch=True).new_page()
     box = slider_of(page).bounding_box()
@@ -71,7 +68,6 @@ def test_a_finger_moves_it_while_the_picture_is_in_view(make_context: MakeContex
     assert not sideways(page)
 
 
-@pytest.mark.night
 def test_runs_that_did_not_load_can_be_asked_for_again(page: Page) -> None:
     page.route(RUNS, lambda route: route.fulfill(body="not JSON"))
     page.goto(ADDRESS)

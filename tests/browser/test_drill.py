@@ -9,9 +9,9 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Page, Playwright, expect
 
-from tests.__main__ import BROWSERS, installed_browser
 from tests.browser.conftest import FLAGS, MakeContext
 from tests.support.browser.visitor import until
+from tests.support.installing import BROWSERS, installed_browser
 
 
 @pytest.fixture(scope="module")
@@ -77,8 +77,8 @@ def test_an_answer_can_be_said_and_is_heard_beside_the_paragraph(make_context: M
     ("missing", "says"),
     [
         ("permission", "Your browser blocked the microphone."),
-        pytest.param("microphone", "No microphone found.", marks=pytest.mark.night),
-        pytest.param("means", "This browser can’t record on this page.", marks=pytest.mark.night),
+        ("microphone", "No microphone found."),
+        ("means", "This browser can’t record on this page."),
     ],
 )
 def test_without_a_microphone_one_types(make_context: MakeContext, missing: str, says: str) -> None:

@@ -92,7 +92,6 @@ def test_progress_is_typed_on_another_device(make_context: MakeContext, axe: str
         assert page.evaluate(VIOLATIONS) == []
 
 
-@pytest.mark.night
 def test_without_progress_there_is_no_code(page: Page) -> None:
     """And nothing is asked of the server."""
     asked: list[str] = []
@@ -140,6 +139,7 @@ def is_whole(inside: FrameLocator) -> bool:
     return not hidden
 
 
+@pytest.mark.smoke
 @pytest.mark.parametrize(
     ("wide", "source"),
     [pytest.param("1240px", "sample/timeout", marks=pytest.mark.night), ("100%", "controls/former")],
@@ -188,7 +188,6 @@ def test_a_lesson_is_done_in_a_page_of_another_site(
     context.close()
 
 
-@pytest.mark.night
 def test_the_last_step_in_a_frame_leads_to_no_page_that_cannot_be_framed(page: Page) -> None:
     """An embedded lesson's last step has no Next button, and links to other pages open a new tab."""
     page.goto("/embed/sample?step=timeout&theme=dark")
@@ -248,7 +247,6 @@ def expect_said(part: Locator, text: str) -> None:
     assert language == (text.language if isinstance(text, TranslatedText) else "en")
 
 
-@pytest.mark.night
 def test_a_lesson_is_read_in_another_language(page: Page, axe: str) -> None:
     """A translated lesson shows its text and feedback in that language and marks them with `lang`."""
     assert isinstance(GERMAN.title, TranslatedText)

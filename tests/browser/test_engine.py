@@ -12,11 +12,11 @@ from playwright.sync_api import Browser
 from server.rooms.catalogue import ours
 from tests.bench.engine import packed_python
 from tests.bench.walk import Walk, scene_outcome
-
-pytestmark = pytest.mark.night
+from tests.support.tiers import cases
 
 Python = Callable[[str], Any]
 LIBRARY = ours().library
+SCENES = [name for name, each in LIBRARY.scenarios.items() if each.tape is None]
 
 
 @pytest.fixture(autouse=True)
@@ -45,13 +45,14 @@ def response(python: Python, **message: object) -> Any:
     return next(each for each in tell(python, **message) if each["type"] == "response")
 
 
-@pytest.mark.parametrize("name", [name for name, each in LIBRARY.scenarios.items() if each.tape is None])
+@pytest.mark.parametrize("name", cases(SCENES, in_full=SCENES[::8]))
 def test_a_scene_has_the_same_outcome(python: Python, name: str) -> None:
     assert json.loads(python(f"scene_outcome(catalogue, {name!r})")) == json.loads(
         scene_outcome(ours(), name)
     )
 
 
+@pytest.mark.night
 @pytest.mark.parametrize("table", ["lessons", "interview", "challenges", "outages", "design_cases"])
 def test_a_learner_is_sent_the_same_frames(python: Python, table: str) -> None:
     name = next(iter(getattr(LIBRARY, table)))

@@ -24,7 +24,6 @@ def promise(visitor: Visitor, key: str) -> Locator:
     return visitor.page.locator(f'[data-promise="{key}"]')
 
 
-@pytest.mark.night
 def test_a_lost_write_is_shown_and_told(visitor: Visitor) -> None:
     """Selecting a broken guarantee highlights the lost entry; Escape clears it and restores the focus."""
     visitor.begin_at_end_of(LOSS)
@@ -99,7 +98,6 @@ def test_the_ledger_says_where_every_write_went(visitor: Visitor) -> None:
     expect(visitor.cell("B", "x=1")).to_have_css("opacity", "1")
 
 
-@pytest.mark.night
 def test_a_row_of_the_ledger_keeps_the_focus_while_it_changes(visitor: Visitor) -> None:
     """A button in the ledger stays focused when its write gets further."""
     page = visitor.page
@@ -115,7 +113,6 @@ def test_a_row_of_the_ledger_keeps_the_focus_while_it_changes(visitor: Visitor) 
     expect(steps).to_be_focused()
 
 
-@pytest.mark.night
 def test_the_ledger_of_the_past_knows_no_future(visitor: Visitor) -> None:
     """The ledger shows writes as of the selected moment, and can be filtered with the keyboard."""
     visitor.begin_at_end_of(LOSS)
@@ -148,7 +145,6 @@ def test_a_read_says_where_its_answer_came_from(visitor: Visitor) -> None:
     expect(visitor.page.get_by_role("tooltip")).to_have_count(0)
 
 
-@pytest.mark.night
 def test_a_modified_run_is_labelled(visitor: Visitor) -> None:
     """A run with a safety switch off has a label that links to the switch, until it's on again."""
     visitor.begin_at_end_of(UNFENCED)
@@ -162,7 +158,6 @@ def test_a_modified_run_is_labelled(visitor: Visitor) -> None:
     expect(label).to_have_count(0)
 
 
-@pytest.mark.night
 def test_rules_for_reads_and_the_speed_of_clocks(quiet: Visitor) -> None:
     """Session guarantees and clock speeds chosen on the page apply to the run."""
     quiet.settings().get_by_text("Reads and sessions").click()
@@ -176,7 +171,6 @@ def test_rules_for_reads_and_the_speed_of_clocks(quiet: Visitor) -> None:
 
 @pytest.mark.parametrize("scheme", tiers.cases(["light", "dark"], by_day=["dark"]))
 @pytest.mark.parametrize("scene", tiers.cases([LOSS, UNFENCED], by_day=[UNFENCED]))
-@pytest.mark.night
 def test_everybody_can_read_it(visitor: Visitor, axe: str, scene: str, scheme: str) -> None:
     """The accessibility checker finds no problems in the evidence, the ledger or the safety switches."""
     visitor.page.emulate_media(color_scheme=scheme)  # type: ignore[arg-type]

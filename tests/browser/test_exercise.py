@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.support.browser.exercise import enter_logs, rows_of, solve_figure_7
@@ -40,7 +39,6 @@ def test_a_line_is_shown_as_it_was_read_and_can_be_changed(visitor: Visitor) -> 
     expect(page.locator("#given")).to_contain_text("We haven't proved that Raft can produce these logs.")
 
 
-@pytest.mark.night
 def test_what_was_typed_is_kept(visitor: Visitor) -> None:
     page, text = visitor.page, "1\n" * 10
     enter_logs(visitor, text)
@@ -71,7 +69,6 @@ def test_what_was_typed_is_kept(visitor: Visitor) -> None:
     )
 
 
-@pytest.mark.night
 def test_the_wall_shows_whole_logs(visitor: Visitor) -> None:
     page = visitor.page
     enter_logs(visitor, FIGURE_7)

@@ -34,6 +34,7 @@ def save(page: Page, kind: str) -> bytes:
     return Path(download.value.path()).read_bytes()
 
 
+@pytest.mark.smoke
 def test_draw_run_cancel_continue_and_save(page: Page) -> None:
     """Nothing gives the answer away before the run, and a cancelled run keeps what it has measured."""
     start, end = open_sample(page)
@@ -67,7 +68,6 @@ def test_draw_run_cancel_continue_and_save(page: Page) -> None:
     expect(page.locator(".plot-theory, .plot-expected")).to_have_count(0)
 
 
-@pytest.mark.night
 def test_touch_and_keys_draw_too(make_context: MakeContext, axe: str) -> None:
     """On a phone, a finger draws instead of scrolling, keys move each point, and everything is accessible."""
     context = make_context(viewport={"width": 390, "height": 844}, has_touch=True, color_scheme="dark")

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 
-import pytest
 from playwright.sync_api import Page, Route, expect
 
 from tests.support.browser.learner import Learner
@@ -30,7 +29,6 @@ def test_one_machine_loses_the_gate_and_a_copy_keeps_it(page: Page) -> None:
     learner.finish(1)
 
 
-@pytest.mark.night
 def test_a_curve_says_that_it_is_loading_and_then_rises(page: Page) -> None:
     held: list[Route] = []
     page.route(re.compile(r"history\.json"), lambda route: held.append(route))
@@ -43,7 +41,6 @@ def test_a_curve_says_that_it_is_loading_and_then_rises(page: Page) -> None:
     expect(chart).to_contain_text(re.compile(r"at most 5\d writes \(B\)"))
 
 
-@pytest.mark.night
 def test_a_write_is_striped_until_it_is_applied(page: Page) -> None:
     """On a phone, the chart of the step before shrinks to nothing on the way there."""
     page.set_viewport_size({"width": 390, "height": 844})

@@ -60,7 +60,6 @@ def violations(page: Page, axe: str) -> list[str]:
     return [f"{each['id']}: {node['target']}" for each in found for node in each["nodes"]]
 
 
-@pytest.mark.night
 def test_a_vote_survives_a_crash_of_the_server(device: Devices, tmp_path: Path) -> None:
     """Three phones vote before, during and after a crash. Each is counted once, and gets its own explanation."""
     flags = ("--lessons", str(ROOT / "tests/support/lessons"))
@@ -101,6 +100,7 @@ def test_a_vote_survives_a_crash_of_the_server(device: Devices, tmp_path: Path) 
             page.close()
 
 
+@pytest.mark.smoke
 def test_the_phones_page_is_small(server: Server, device: Devices) -> None:
     """Everything that a phone fetches to join is at most 40 KB with its headers, and it gets no cookie."""
     started = device(server.url).request
@@ -118,7 +118,6 @@ def test_the_phones_page_is_small(server: Server, device: Devices) -> None:
     assert context.cookies() == []
 
 
-@pytest.mark.night
 def test_a_second_vote_with_hands_and_the_end(server: Server, device: Devices, axe: str) -> None:
     """A phone votes twice, hands are added, and the ended lecture leaves its counts and its runs."""
     console = present(device(server.url, **CONSOLE))
@@ -160,7 +159,6 @@ def test_a_second_vote_with_hands_and_the_end(server: Server, device: Devices, a
     expect(phone.main).to_contain_text("You got it.")
 
 
-@pytest.mark.night
 def test_a_late_answer_over_long_polling(server: Server, device: Devices) -> None:
     """A phone without WebSockets votes. What it taps without a signal outlives a reload, and is told it's late."""
     console = present(device(server.url, **CONSOLE))
@@ -183,7 +181,6 @@ def test_a_late_answer_over_long_polling(server: Server, device: Devices) -> Non
     expect(console.counts).to_have_text(["0", "0", "1", "0"])
 
 
-@pytest.mark.night
 def test_a_wrong_code(server: Server, device: Devices, axe: str) -> None:
     """The form says what's wrong, and keeps what was typed."""
     page = device(server.url, **PHONE).new_page()
@@ -195,6 +192,7 @@ def test_a_wrong_code(server: Server, device: Devices, axe: str) -> None:
     assert violations(page, axe) == []
 
 
+@pytest.mark.smoke
 def test_a_mirrored_console_hides_the_vote(server: Server, device: Devices) -> None:
     """Counts and the right answer show only while C is held, unless the browser reports a second screen."""
     console = present(device(server.url, **CONSOLE))
@@ -213,7 +211,6 @@ def test_a_mirrored_console_hides_the_vote(server: Server, device: Devices) -> N
     expect(console.counts).to_have_text(["0", "1", "0", "0"])
 
 
-@pytest.mark.night
 def test_what_if_and_the_running_order(server: Server, device: Devices) -> None:
     """The speaker kills a node on the live cluster, comes back to the same vote, and goes to another step."""
     console = present(device(server.url, **CONSOLE))
@@ -235,7 +232,6 @@ def test_what_if_and_the_running_order(server: Server, device: Devices) -> None:
     expect(wall.locator(".wall-title")).to_have_text("Make room between OK and copied")
 
 
-@pytest.mark.night
 def test_each_line_of_the_notes_is_a_paragraph(server: Server, device: Devices) -> None:
     laptop = device(server.url, **CONSOLE)
     laptop.request.get("/play")
@@ -245,7 +241,6 @@ def test_each_line_of_the_notes_is_a_paragraph(server: Server, device: Devices) 
     expect(page.locator("#notes p")).to_have_text(["Ask.", "Wait.", "Go on."])
 
 
-@pytest.mark.night
 def test_the_small_slide_is_laid_out_like_the_wall_after_a_jump(server: Server, device: Devices) -> None:
     """The jump is made in another tab, where the small slide has no size to measure."""
     laptop = device(server.url, **CONSOLE)
@@ -264,7 +259,6 @@ def test_the_small_slide_is_laid_out_like_the_wall_after_a_jump(server: Server, 
     expect(small).to_have_attribute("data-layout", layout)
 
 
-@pytest.mark.night
 def test_the_self_test(server: Server, device: Devices) -> None:
     """On 127.0.0.1 there's no QR code. Elsewhere it says what to try after a while, and notices the phone."""
     console = present(device(server.url, **CONSOLE))
@@ -290,7 +284,6 @@ DECK = """<iframe id="one" src="{url}embed/sample/bet?vote" width="960" height="
 <script>keys = []; onmessage = ({{ data }}) => keys.push(data.key);</script>"""
 
 
-@pytest.mark.night
 def test_votes_in_a_deck(server: Server, device: Devices, course_of: Callable[[str], str]) -> None:
     """Two frames share one code, survive a reload, and hand the clicker back at their ends."""
     deck = device(server.url).new_page()

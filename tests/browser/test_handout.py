@@ -8,6 +8,7 @@ from playwright.sync_api import Page, expect
 PICTURES = ".sheet-picture"
 
 
+@pytest.mark.smoke
 def test_a_handout_prints_its_pictures_and_shows_answers_on_request(page: Page) -> None:
     page.goto("/lessons/lost-after-ok/print")
     expect(page.locator(".right")).to_have_count(0)
@@ -27,7 +28,6 @@ def test_a_handout_prints_its_pictures_and_shows_answers_on_request(page: Page) 
     assert drawn["height"] == pytest.approx(frame["height"], abs=1)
 
 
-@pytest.mark.night
 def test_a_story_keeps_its_names_and_verdicts_on_paper(page: Page) -> None:
     page.goto("/teach/replication-in-50-minutes/print")
     story = page.locator(f"{PICTURES}[data-drawn]:has(.take-verdict)")
@@ -42,7 +42,6 @@ def test_a_story_keeps_its_names_and_verdicts_on_paper(page: Page) -> None:
     assert verdict["y"] + verdict["height"] <= frame["y"] + frame["height"] + 1
 
 
-@pytest.mark.night
 def test_a_handout_says_when_pictures_are_missing(page: Page) -> None:
     page.add_init_script("window.fetch = () => Promise.reject(new TypeError('away'))")
     page.goto("/lessons/sample/print")

@@ -53,7 +53,6 @@ def test_late_pictures_leave_the_focus_in_sight(page: Page) -> None:
     expect(example).to_be_in_viewport()
 
 
-@pytest.mark.night
 def test_help_draws_each_mark_from_plain_files(chromium: Browser, tmp_path: Path) -> None:
     files = site_files([], wanted={"", "play"}.__contains__)
     with hosted(files, tmp_path) as host, new_context(chromium) as context:

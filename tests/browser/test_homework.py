@@ -146,7 +146,6 @@ def texts(rows: Locator, cells: str) -> list[list[str]]:
     return [row.locator(cells).all_inner_texts() for row in rows.all()]
 
 
-@pytest.mark.night
 def test_a_teacher_and_three_students_across_a_crash(campus: Campus) -> None:
     teacher, link = campus.set_homework("lessons/small", "asks_names")
     lab = campus.visit("/lessons/small")  # Ada has done the quiz before, at a computer that Bo uses next.
@@ -240,7 +239,6 @@ def hand_in(page: Page, count: int = 1) -> None:
     expect(page.locator("#check")).to_be_hidden()
 
 
-@pytest.mark.night
 def test_the_check_comes_first_and_last_and_every_page_can_be_used(campus: Campus, axe: str) -> None:
     def look(page: Page) -> None:
         page.evaluate(axe)
@@ -298,7 +296,6 @@ def test_the_check_comes_first_and_last_and_every_page_can_be_used(campus: Campu
     expect(page.locator("#refusal")).to_contain_text("There's no homework with the code")
 
 
-@pytest.mark.night
 def test_every_kind_of_item_reports_and_the_teacher_can_edit_and_remove(campus: Campus) -> None:
     items = ("lessons/lag", "interview/explain-leader-follower", "challenges/exactly-one")
     teacher, link = campus.set_homework(*items, "asks_names")
@@ -343,7 +340,6 @@ def test_every_kind_of_item_reports_and_the_teacher_can_edit_and_remove(campus: 
     expect(page.locator("#news")).to_have_text("Your record has been removed from this homework.")
 
 
-@pytest.mark.night
 def test_a_pass_in_the_lab_is_reported_and_its_code_stays_with_its_student(campus: Campus) -> None:
     teacher, link = campus.set_homework("lab/copy", "lab/wait", "asks_names")
     page = campus.visit(f"{link}/lab/copy")
@@ -466,7 +462,6 @@ def give_marks(teacher: Page) -> None:
     assert marks() == [("s1234567", "33"), ("s7654321", "0")]
 
 
-@pytest.mark.night
 def test_thirty_items_keep_names_and_marks_in_sight_and_fit_on_paper(campus: Campus) -> None:
     teacher = campus.visit("/teach/homework")
     items = [f"practice/ok-wait-{number}" for number in range(1, 31)]
@@ -491,7 +486,6 @@ def test_thirty_items_keep_names_and_marks_in_sight_and_fit_on_paper(campus: Cam
     assert 600 < teacher.locator("#printed-students td").evaluate_all(edges) <= 673
 
 
-@pytest.mark.night
 def test_three_weeks_with_a_restart_and_a_lost_code(campus: Campus, tmp_path: Path) -> None:
     teacher, student = first_week(campus)
     link = student.url
@@ -555,7 +549,7 @@ def test_three_weeks_with_a_restart_and_a_lost_code(campus: Campus, tmp_path: Pa
     expect(student.locator("#join li")).to_have_count(3)
 
 
-@pytest.mark.night
+@pytest.mark.smoke
 def test_going_back_to_a_filled_form_ticks_no_other_item(campus: Campus) -> None:
     teacher, _ = campus.set_homework("lab/copy", "lab/wait")
     for link in ("Change", "Set again"):
@@ -569,7 +563,6 @@ def test_going_back_to_a_filled_form_ticks_no_other_item(campus: Campus) -> None
         teacher.go_back()
 
 
-@pytest.mark.night
 def test_a_full_storage_gets_a_sentence_and_loses_nothing(campus: Campus) -> None:
     page = campus.visit("/teach/homework")
     page.evaluate(FILL_STORAGE)
@@ -593,7 +586,7 @@ def test_a_full_storage_gets_a_sentence_and_loses_nothing(campus: Campus) -> Non
     expect(page.locator("dd")).to_have_text("✗ Wrong: At the same moment")
 
 
-@pytest.mark.night
+@pytest.mark.smoke
 def test_an_answer_waits_until_a_new_connection_has_its_room(campus: Campus) -> None:
     """A server refuses requests while it loads the room, though the socket is connected."""
     page = campus.visit(campus.set_homework("lessons/small")[1])

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from itertools import product
 
 import pytest
 from playwright.sync_api import Browser, Page, expect
@@ -37,12 +38,15 @@ JOURNEYS = [
     )
     for each in shelf.values()
 ]
-BY_DAY = [
-    ("/lessons/one-writer", "laptop"),
+IN_FULL = [
+    *tiers.spread(JOURNEYS[2::4], ["small laptop", "phone"]),
     ("/lessons/failover", "phone"),
-    ("/interview/explain-leader-follower", "small laptop"),
+    ("/interview/explain-leader-follower", "phone"),
+    ("/interview/pg-stat-replication", "small laptop"),
+    ("/interview/walk-through-failover", "small laptop"),
+    ("/interview/give-read-your-writes", "small laptop"),
 ]
-"""The 15 minutes, and one interview question."""
+"""A sample, and the journeys that have found a fault."""
 
 
 def each_window(*by_day: str) -> pytest.MarkDecorator:
@@ -71,15 +75,18 @@ def test_the_home_page(make_context: MakeContext, window: str) -> None:
     expect_in_sight(page.locator("[data-setting=replication][data-pointed]"))
 
 
+@pytest.mark.smoke
 @pytest.mark.parametrize(
     "journey",
-    tiers.cases([(path, window) for path in JOURNEYS for window in WINDOWS], by_day=BY_DAY),
+    tiers.cases(product(JOURNEYS, WINDOWS), by_day=[("/lessons/one-writer", "laptop")], in_full=IN_FULL),
     ids=" ".join,
 )
 def test_a_journey_to_its_end(make_context: MakeContext, journey: tuple[str, str]) -> None:
     path, window = journey
     page = tab(make_context, window)
     student = Student(page, path)
+    if window == "small laptop":
+        student.other_windows = [WINDOWS["laptop"], WINDOWS["large laptop"]]
     student.work()
     assert {"run", "try", "show"} & set(student.pressed)
     expect_in_sight(page.locator("#go-on"))
@@ -87,10 +94,7 @@ def test_a_journey_to_its_end(make_context: MakeContext, journey: tuple[str, str
 
 @pytest.mark.parametrize(
     "case",
-    tiers.cases(
-        [(kind, window) for kind in PRACTICE_KINDS for window in WINDOWS],
-        by_day=[("failover-loss", "small laptop")],
-    ),
+    tiers.cases(product(PRACTICE_KINDS, WINDOWS), in_full=tiers.spread(PRACTICE_KINDS, WINDOWS)),
     ids=" ".join,
 )
 def test_practice(make_context: MakeContext, case: tuple[str, str]) -> None:
@@ -119,9 +123,8 @@ def test_moodles_frame(
         student.work(lambda: student.pressed.count("on") == 2)
 
 
-@pytest.mark.night
-@pytest.mark.parametrize("window", WINDOWS)
-@pytest.mark.parametrize("name", LIBRARY.challenges)
+@each_window("small laptop", "phone")
+@pytest.mark.parametrize("name", tiers.cases(LIBRARY.challenges, in_full=["two-leaders"]))
 def test_a_challenge(make_context: MakeContext, window: str, name: str) -> None:
     """It's played with the verbs. Once it's solved, the way on is in sight."""
     page = Visitor(tab(make_context, window)).open(f"/challenges/{name}").page
@@ -160,7 +163,6 @@ def test_a_design_case(make_context: MakeContext, window: str) -> None:
     assert len(corners) == 1
 
 
-@pytest.mark.night
 def test_a_laptop_shows_nearly_every_prediction_whole(make_context: MakeContext) -> None:
     learner, whole = Learner(tab(make_context, "laptop")), []
     for lesson in LESSONS:

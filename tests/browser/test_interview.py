@@ -147,7 +147,6 @@ def test_a_strong_answer_comes_only_after_a_try(page: Page) -> None:
     expect(page.get_by_role("textbox", name="Your answer")).to_have_value(TYPED)
 
 
-@pytest.mark.night
 def test_a_question_leads_back_to_the_plan_if_there_is_one(page: Page) -> None:
     Learner(page).open("/interview/usual?step=more&at=senior")
     expect(page.locator("#go-on")).to_have_text("Next question →")
@@ -160,6 +159,7 @@ def test_a_question_leads_back_to_the_plan_if_there_is_one(page: Page) -> None:
     expect(page.locator("#plan-body")).to_be_visible()
 
 
+@pytest.mark.smoke
 def test_play_is_stepped_with_one_button_or_skipped(page: Page) -> None:
     Learner(page).open("/interview/usual?step=say&at=compare")
     button(page, "Skip Play").click()
@@ -190,7 +190,6 @@ def test_the_model_answer_comes_after_the_prediction_and_a_seniors_notes_after_t
     expect(page.locator(".senior")).to_be_visible()
 
 
-@pytest.mark.night
 def test_the_high_watermarks_name_makes_room_for_the_note_about_lost_writes(page: Page) -> None:
     Learner(page).open("/interview/handle-failover?step=hidden&at=returns")
     hurry(page)
@@ -199,7 +198,6 @@ def test_the_high_watermarks_name_makes_room_for_the_note_about_lost_writes(page
     expect(page.locator(".watermark-name").filter(has_text="watermark")).to_be_hidden()
 
 
-@pytest.mark.night
 def test_a_question_starts_bare_and_can_be_started_over(page: Page) -> None:
     learner = Learner(page).open("/interview/usual?step=more&at=when")
     learner.try_all(page.locator(".quiz"))
@@ -212,7 +210,6 @@ def test_a_question_starts_bare_and_can_be_started_over(page: Page) -> None:
     expect(field).to_have_value("")
 
 
-@pytest.mark.night
 def test_the_clock_pauses_and_counts_on_after_zero(page: Page) -> None:
     page.clock.install()
     Learner(page).open("/interview/usual")
@@ -230,7 +227,6 @@ def test_the_clock_pauses_and_counts_on_after_zero(page: Page) -> None:
     expect(opened.value.get_by_role("textbox", name="Your answer")).to_be_editable()
 
 
-@pytest.mark.night
 def test_an_older_file_opens_whatever_the_order_of_its_steps(page: Page) -> None:
     """The bare question comes first even so, and a task has the controls that it needs."""
     learner = Learner(page).open("/interview/older")
@@ -247,7 +243,6 @@ def test_an_older_file_opens_whatever_the_order_of_its_steps(page: Page) -> None
     expect(result_of(page, "The others vote.").locator("b")).to_have_count(0)
 
 
-@pytest.mark.night
 def test_a_sentence_is_played_again_after_exploring(page: Page) -> None:
     Learner(page).open("/interview/usual?step=answer")
     result_of(page, "A follower can lag.")
@@ -258,7 +253,6 @@ def test_a_sentence_is_played_again_after_exploring(page: Page) -> None:
     expect(button(page, "Kill leader")).to_be_hidden()
 
 
-@pytest.mark.night
 def test_on_a_phone_the_sentence_its_evidence_and_the_way_on_share_the_screen(
     make_context: MakeContext,
 ) -> None:
@@ -275,7 +269,6 @@ def test_on_a_phone_the_sentence_its_evidence_and_the_way_on_share_the_screen(
     expect(page.locator(".sentence-caption")).to_be_visible()
 
 
-@pytest.mark.night
 @pytest.mark.parametrize(("width", "theme"), [(360, "dark"), (1280, "light")])
 def test_the_checker_finds_nothing_on_any_screen(
     make_context: MakeContext, axe: str, width: int, theme: str
@@ -289,7 +282,6 @@ def test_the_checker_finds_nothing_on_any_screen(
         assert (page.evaluate(VIOLATIONS), sideways(page)) == ([], 0), query
 
 
-@pytest.mark.night
 def test_a_translated_question_can_be_embedded_and_printed(page: Page, folder: Path) -> None:
     question = folder / "interview/90-usual.md"
     subprocess.run([sys.executable, "-m", "server", "lessons", "translate", "de", question], check=True)
@@ -312,7 +304,6 @@ def test_a_translated_question_can_be_embedded_and_printed(page: Page, folder: P
     expect(page.locator("[lang=de] .together", has_text=german)).to_contain_text("2 writes never reached C.")
 
 
-@pytest.mark.night
 def test_the_picture_of_all_shards_shows_a_sentences_lag_or_load(page: Page) -> None:
     Learner(page).open("/interview/shards?step=answer")
     lags = page.locator(".overview .lag:visible").filter(has_text="behind")
@@ -324,7 +315,6 @@ def test_the_picture_of_all_shards_shows_a_sentences_lag_or_load(page: Page) -> 
     expect(lags).to_have_count(0)
 
 
-@pytest.mark.night
 def test_a_wrong_quiz_answer_leaves_the_way_on_free_on_a_phone(make_context: MakeContext) -> None:
     """*Check* shares the bottom of the screen with *Back* and the onward button."""
     page = make_context(viewport={"width": 390, "height": 740}, has_touch=True).new_page()

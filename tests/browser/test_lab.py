@@ -17,8 +17,6 @@ from tests.support.browser.hearing import Hearing
 from tests.support.browser.lab import VERDICT_MS, LabPage
 from tests.support.lab_solutions import CASES, ORDINARY_PYTHON
 
-pytestmark = pytest.mark.night
-
 APPENDS_WHATEVER_COMES = """\
 class Replica(Node):
     def on_write(self, request):
@@ -49,6 +47,7 @@ def point_at(page: Page, selector: str) -> None:
     page.mouse.move(box["x"] + box["width"] / 2, box["y"] + box["height"] / 2)
 
 
+@pytest.mark.smoke
 def test_a_mistake_plays_and_leads_to_its_lines(page: Page, axe: str) -> None:
     lab = LabPage(page).open()
     expect(page).to_have_url("/lab/copy")

@@ -15,8 +15,6 @@ from tests.support.browser.site import FileHost, hosted
 from tests.support.lab_solutions import ORDINARY_PYTHON
 from tests.support.serving import Server
 
-pytestmark = pytest.mark.night
-
 POST_CODE = """(url) => new Promise((done) => {
   const frame = Object.assign(document.createElement('iframe'), { src: url });
   frame.onload = () => {

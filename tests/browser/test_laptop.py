@@ -70,7 +70,6 @@ def test_a_lecture_goes_on_after_a_link_from_the_course_page(campus: Campus) -> 
     expect(tab.locator("body")).to_have_attribute("data-hall", console.code)
 
 
-@pytest.mark.night
 def test_a_link_asks_before_it_replaces_a_run_with_the_visitor_s_commands(campus: Campus) -> None:
     page = campus.device().new_page()
     visitor = Visitor(page)
@@ -89,13 +88,11 @@ def test_a_link_asks_before_it_replaces_a_run_with_the_visitor_s_commands(campus
     assert "seed: 43" in opens(43, "Open the link")
 
 
-@pytest.mark.night
 def test_a_link_asks_before_it_replaces_a_task_in_progress(campus: Campus) -> None:
     page = campus.device().new_page()
     keep_a_task(page, lambda path: campus.follow(page, path, rel="noreferrer"))
 
 
-@pytest.mark.night
 def test_a_link_opens_beside_a_draft(campus: Campus) -> None:
     page = campus.device().new_page()
     title, link = page.get_by_placeholder("Untitled lecture"), "teach/new?from=replication-in-50-minutes"
@@ -110,7 +107,6 @@ def test_a_link_opens_beside_a_draft(campus: Campus) -> None:
     expect(page.locator("#drafts h3")).to_have_text([ours, "My own"])
 
 
-@pytest.mark.night
 def test_a_link_to_a_vote_s_frame_waits_for_a_press_if_the_speaker_has_a_hall(campus: Campus) -> None:
     page = campus.device().new_page()
     campus.follow(page, "embed/sample/bet?vote")

@@ -9,8 +9,6 @@ from tests.bench.slow_phone import COUNT_DRAWING
 from tests.support.browser.learner import LONG_MS, Learner
 from tests.support.browser.visitor import until
 
-pytestmark = pytest.mark.night
-
 ALL_LINES = 0.98
 """The share of a paragraph that's in view when all its lines are."""
 

@@ -36,12 +36,11 @@ def phone(make_context: MakeContext) -> Learner:
     return Learner(page)
 
 
-@pytest.mark.parametrize("lesson", tiers.cases(LESSONS, by_day=LESSONS[:1]))
+@pytest.mark.parametrize("lesson", tiers.cases(LESSONS, in_full=[LESSONS[0], *LESSONS[1::9], "safe-retries"]))
 def test_every_lesson_can_be_completed_by_keyboard(learner: Learner, lesson: str) -> None:
     journeys.complete_by_keyboard(learner, lesson)
 
 
-@pytest.mark.night
 def test_a_wrong_answer_is_refuted_and_the_way_leads_back(learner: Learner) -> None:
     """A wrong answer is shown next to what happened, with a scene that refutes it and a way back."""
     place_bet(learner)
@@ -108,7 +107,6 @@ def test_hints_come_one_at_a_time_and_a_wrong_way_is_named(learner: Learner) -> 
     until(learner.page, lambda: learner.is_done(0))
 
 
-@pytest.mark.night
 def test_the_learners_own_attempt_is_judged_after_our_solution(learner: Learner) -> None:
     """The scene has two leaders, so *Kill leader* asks which."""
     page, task = learner.open("/lessons/split-brain?step=task").page, learner.step.locator(".task")
@@ -131,7 +129,6 @@ def test_what_stepped_back_comes_forward_when_the_learner_acts(learner: Learner)
     expect(learner.visitor.node("B")).to_have_css("opacity", "1")
 
 
-@pytest.mark.night
 def test_one_experiment_at_a_time_asks_to_be_pressed(learner: Learner) -> None:
     """Only the next experiment to run has a primary button."""
     learner.open("/interview/survive-two?step=bet")
@@ -155,7 +152,6 @@ def test_an_experiment_after_a_task_waits_for_it(learner: Learner) -> None:
     expect(button).to_have_class(re.compile("primary"), timeout=LONG_MS)
 
 
-@pytest.mark.night
 def test_every_step_begins_with_the_first_value(learner: Learner) -> None:
     """The next step forgets a value that was typed, and suggests the first unused one again."""
     learner.open("/lessons/controls")
@@ -195,6 +191,7 @@ def test_a_step_opens_although_the_connection_drops_on_the_way(learner: Learner)
     assert dropped
 
 
+@pytest.mark.smoke
 def test_exploring_is_free_and_leads_back(learner: Learner) -> None:
     """Exploring freely doesn't count towards the goal, and going back restores the lesson's cluster."""
     learner.open("/lessons/sample")
@@ -211,7 +208,6 @@ def test_exploring_is_free_and_leads_back(learner: Learner) -> None:
     expect(learner.visitor.node("A")).not_to_have_class(re.compile("dead"))
 
 
-@pytest.mark.night
 def test_a_lesson_leaves_the_playground_as_it_is(learner: Learner) -> None:
     """A lesson has its own cluster, so its export contains nothing from the playground."""
     visitor = learner.visitor
@@ -262,7 +258,6 @@ def test_progress_can_be_taken_along(learner: Learner, tmp_path: Path, make_cont
     expect(other.locator("#continue")).to_have_text("Continue with A sample lesson")
 
 
-@pytest.mark.night
 def test_the_lists_say_when_quiz_items_come_back(learner: Learner) -> None:
     """The lesson and interview lists say when the next review is due and offer the drill."""
     page = learner.page
@@ -285,6 +280,7 @@ def test_the_lists_say_when_quiz_items_come_back(learner: Learner) -> None:
     expect(page.get_by_role("textbox", name="Your answer")).to_be_visible()
 
 
+@pytest.mark.smoke
 def test_quiz_items_come_back(learner: Learner) -> None:
     """A right answer in a review postpones the question; a wrong one brings it back tomorrow."""
     page = learner.page
@@ -343,7 +339,6 @@ def test_the_checker_finds_nothing_on_the_new_pages(
         assert sideways(page) <= 0, path
 
 
-@pytest.mark.night
 def test_the_measured_answer_reads_well(make_context: MakeContext, axe: str) -> None:
     """The accessibility checker finds no problems after a wrong answer and its explanation."""
     context = make_context(viewport={"width": 1440, "height": 900}, color_scheme="dark")
@@ -389,7 +384,6 @@ def test_home_and_header_lead_to_the_lessons(page: Page) -> None:
     expect(current).to_have_text("Learn")
 
 
-@pytest.mark.night
 def test_on_a_phone_two_dead_neighbours_keep_their_words_apart(phone: Learner) -> None:
     """On a phone, the labels of two dead nodes next to each other don't overlap."""
     visitor = phone.visitor.open("/play?scenario=four-nodes")
@@ -411,7 +405,6 @@ def test_a_question_leads_to_the_next_question(learner: Learner) -> None:
     expect(learner.page.locator("#go-on")).to_have_text("Next question →")
 
 
-@pytest.mark.night
 def test_a_question_about_a_run_comes_into_view_on_a_phone(make_context: MakeContext) -> None:
     page = make_context(viewport={"width": 390, "height": 844}).new_page()
     learner = Learner(page)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import MakeContext
@@ -58,7 +57,6 @@ def test_a_menu_leaves_out_what_is_kept(page: Page) -> None:
     expect(drawer.get_by_label("reads go to").first).to_be_enabled()
 
 
-@pytest.mark.night
 def test_what_must_not_be_broken_is_no_merit_at_the_start(page: Page) -> None:
     """A condition that must stay true isn't counted as done until the goal is reached."""
     visitor = Visitor(page).open("/lessons/controls?step=stale")
@@ -72,7 +70,6 @@ def test_what_must_not_be_broken_is_no_merit_at_the_start(page: Page) -> None:
     expect(step.locator('[data-clause="healthy"]')).to_have_class("held")
 
 
-@pytest.mark.night
 def test_a_step_without_a_task_shows_no_controls(page: Page) -> None:
     """A step without a task hides the controls until the learner explores freely."""
     Visitor(page).open("/lessons/controls?step=watch")
@@ -82,7 +79,6 @@ def test_a_step_without_a_task_shows_no_controls(page: Page) -> None:
     expect(page.locator("#verbs")).to_be_visible()
 
 
-@pytest.mark.night
 def test_on_a_phone_the_end_of_a_run_leads_to_the_verdict(make_context: MakeContext) -> None:
     """On a phone, a button leads from the finished run back to the question's result."""
     page = make_context(viewport={"width": 390, "height": 844}, has_touch=True).new_page()

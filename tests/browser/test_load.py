@@ -70,7 +70,6 @@ def test_the_controls_change_one_thing_and_keep_the_rest(quiet: Visitor) -> None
     expect(quiet.button("Burst")).to_be_disabled()
 
 
-@pytest.mark.night
 def test_one_client_gets_its_own_route(quiet: Visitor) -> None:
     """Only a client that reads in the background has the choice."""
     page = quiet.page
@@ -87,7 +86,6 @@ def test_one_client_gets_its_own_route(quiet: Visitor) -> None:
     assert state["settings"]["discovery"] == "proxy"
 
 
-@pytest.mark.night
 def test_an_overload_is_relieved_by_shards_and_comes_back_with_a_hot_key(page: Page) -> None:
     """Each press waits for the measurement before it, so the card ends up with a row for each."""
     visitor = Visitor(page).open()

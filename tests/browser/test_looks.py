@@ -109,7 +109,6 @@ BAR = """() => {
 }"""
 
 
-@pytest.mark.night
 def test_the_bar_keeps_to_one_line(quiet: Visitor) -> None:
     """The bar fits on one line in every window, now and in the past, with Inspect open or closed."""
     page = quiet.page
@@ -153,7 +152,6 @@ def test_a_partition_is_seen_whole(page: Page, nodes: int) -> None:
         expect(page.locator("#dock")).to_be_hidden()
 
 
-@pytest.mark.night
 def test_every_term_of_a_log_in_two_rows_is_named(page: Page) -> None:
     """The label above a log lists all of its terms, even those that begin in the second row."""
     link = "v=1&seed=5&set=nodes:9&do=100:write+x+100;200:write+y+200;1500:kill+A&end=9000&look=8500"

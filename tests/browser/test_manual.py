@@ -16,6 +16,7 @@ from tests.support.browser.visitor import Visitor
 from tests.support.serving import ROOT
 
 
+@pytest.mark.smoke
 def test_help_leads_to_the_manual(visitor: Visitor, axe: str) -> None:
     visitor.press("Help: keys and commands")
     with visitor.page.expect_popup() as opened:
@@ -52,7 +53,6 @@ def test_pages_fit_a_phone(make_context: MakeContext, axe: str, names: list[str]
     expect(page.get_by_role("heading", level=1)).to_have_text("The manual")
 
 
-@pytest.mark.night
 def test_the_tutorials_can_be_followed(tmp_path: Path) -> None:
     """The recorder has a browser and a server of its own, so it runs in another process."""
     program = "import pathlib, sys, tests.picture.tutorials as t; t.record(pathlib.Path(sys.argv[1]))"

@@ -14,6 +14,7 @@ from tests.support.browser.learner import Learner
 test_back_goes_a_step_back = journeys.test_back_goes_a_step_back_and_changes_no_answer
 
 
+@pytest.mark.smoke
 def test_a_path_leads_to_its_own_next_lesson_and_the_list_says_where_you_are(learner: Learner) -> None:
     page, library = learner.page, ours().library
     first, last = (library.lessons[each] for each in library.learning_paths["quick"].lessons)
@@ -38,7 +39,6 @@ def test_a_path_leads_to_its_own_next_lesson_and_the_list_says_where_you_are(lea
     )
 
 
-@pytest.mark.night
 def test_a_summary_opens_at_its_heading_below_the_title(learner: Learner) -> None:
     page = learner.page
     page.set_viewport_size({"width": 1280, "height": 600})
@@ -61,7 +61,6 @@ def test_a_summary_opens_at_its_heading_below_the_title(learner: Learner) -> Non
     expect(learner.step.locator(".outcome .says")).to_be_in_viewport(ratio=0.99)
 
 
-@pytest.mark.night
 def test_back_goes_a_screen_back_in_a_question(learner: Learner) -> None:
     page = learner.open("/interview/handle-failover").page
     body = page.locator("body")
@@ -76,7 +75,6 @@ def test_back_goes_a_screen_back_in_a_question(learner: Learner) -> None:
         expect(body).to_have_attribute("data-screen", screen)
 
 
-@pytest.mark.night
 def test_a_frame_adds_nothing_to_the_history(learner: Learner) -> None:
     page = learner.open("/embed/sample").page
     before = page.evaluate("history.length")
@@ -84,6 +82,7 @@ def test_a_frame_adds_nothing_to_the_history(learner: Learner) -> None:
     assert page.evaluate("history.length") == before
 
 
+@pytest.mark.smoke
 def test_the_glossary_is_filtered_by_any_name(page: Page) -> None:
     page.goto("/glossary")
     field, shown = page.get_by_label("Filter"), page.locator("dt:visible")

@@ -128,7 +128,6 @@ def test_slow_motion_can_be_skipped(visitor: Visitor) -> None:
     expect(says).to_have_text(result)
 
 
-@pytest.mark.night
 def test_time_keeps_its_pace_if_the_visitor_wants(make_context: MakeContext) -> None:
     """The switch works for the whole room, also on a phone: time doesn't slow down any more."""
     context = make_context(viewport={"width": 390, "height": 844})
@@ -150,7 +149,6 @@ def test_time_keeps_its_pace_if_the_visitor_wants(make_context: MakeContext) -> 
     assert captions(visitor) in ([], ["You ask A to write x=2."]), "others would be gone too soon"
 
 
-@pytest.mark.night
 def test_a_moment_is_replayed_and_scrubbed_through(quiet: Visitor) -> None:
     """R plays the moment again at the same slow pace, and returns to the present, which stays paused.
 
@@ -189,7 +187,6 @@ def test_a_moment_is_replayed_and_scrubbed_through(quiet: Visitor) -> None:
         expect(quiet.button("Play")).to_be_attached()
 
 
-@pytest.mark.night
 def test_without_motion_each_hop_is_one_picture(make_context: MakeContext) -> None:
     """With animations turned off, nothing moves during a hop: the picture changes with the caption."""
     context = make_context(viewport={"width": 1280, "height": 800}, reduced_motion="reduce")

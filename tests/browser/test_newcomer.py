@@ -26,7 +26,6 @@ SPLIT = """() => [...document.querySelectorAll('#table td:not(.long), #table th'
 test_the_presses_tell_the_story = journeys.test_the_presses_tell_the_story
 
 
-@pytest.mark.night
 def test_time_stops_at_the_ok_although_the_server_answers_late(page: Page) -> None:
     """If the OK arrives before the server has answered the press, the run still goes back to that moment."""
     late: list[str] = []
@@ -60,7 +59,6 @@ def test_time_stops_at_the_ok_although_the_server_answers_late(page: Page) -> No
     expect(home.cell("B", "x=2")).to_have_count(0)
 
 
-@pytest.mark.night
 def test_the_copies_may_arrive_first(home: Visitor) -> None:
     """A visitor who lets the copies arrive can go back to the OK and cut the power after all."""
     home.press("Write x=2")
@@ -82,6 +80,7 @@ def test_the_copies_may_arrive_first(home: Visitor) -> None:
 test_the_story_goes_on_after_a_reload = journeys.test_the_story_goes_on_after_a_reload
 
 
+@pytest.mark.smoke
 def test_the_story_follows_what_the_visitor_does(home: Visitor) -> None:
     """A node that the visitor kills on the diagram has to come back before the story goes on."""
     home.node("C").locator(".grip").click()
@@ -91,7 +90,6 @@ def test_the_story_follows_what_the_visitor_does(home: Visitor) -> None:
     expect(home.button("Write x=2")).to_be_visible()
 
 
-@pytest.mark.night
 def test_a_paused_story_can_go_on(home: Visitor) -> None:
     """While there's only something to watch, a paused run offers to go on."""
     home.press("Write x=2")
@@ -106,7 +104,6 @@ def test_a_paused_story_can_go_on(home: Visitor) -> None:
 
 
 @pytest.mark.parametrize("motion", tiers.cases(["reduce", "no-preference"], by_day=["reduce"]))
-@pytest.mark.night
 def test_on_a_phone_story_and_picture_share_the_screen(make_context: MakeContext, motion: str) -> None:
     """On a phone, each turn of the story fits on the screen together with the whole cluster."""
     size = {"width": 390, "height": 844}
@@ -144,7 +141,6 @@ def test_a_write_says_whom_it_waits_for(quiet: Visitor) -> None:
     expect(quiet.events().filter(has_text="The OK has to wait for C (dead).")).to_have_count(1)
 
 
-@pytest.mark.night
 def test_a_mistaken_client_is_shown_as_one(quiet: Visitor) -> None:
     """A client that doesn't know its leader is dead is labelled as mistaken until its request times out."""
     quiet.play()
@@ -163,7 +159,6 @@ def test_a_mistaken_client_is_shown_as_one(quiet: Visitor) -> None:
     ).to_have_count(0)
 
 
-@pytest.mark.night
 def test_the_words_under_a_node_can_be_chosen(quiet: Visitor) -> None:
     """Clicking the label beside a dead node opens the node's menu."""
     quiet.command("kill B")
@@ -171,7 +166,6 @@ def test_the_words_under_a_node_can_be_chosen(quiet: Visitor) -> None:
     expect(quiet.page.get_by_role("menu")).to_contain_text("Restart")
 
 
-@pytest.mark.night
 def test_background_load_is_somebody_elses(quiet: Visitor) -> None:
     """Background load has its own client and key, and the control that starts it also stops it."""
     quiet.go_at("5")
@@ -186,7 +180,6 @@ def test_background_load_is_somebody_elses(quiet: Visitor) -> None:
     assert {(operation["client"], operation["key"]) for operation in operations} == {("2", "y")}
 
 
-@pytest.mark.night
 def test_every_followers_lag_is_told(quiet: Visitor) -> None:
     """The inspector shows the lag of every follower, including a dead one."""
     quiet.command("kill C", "write k 1")
@@ -195,7 +188,6 @@ def test_every_followers_lag_is_told(quiet: Visitor) -> None:
     expect(facts).to_contain_text("lag of C (dead)")
 
 
-@pytest.mark.night
 def test_a_scenario_says_what_it_is_about_and_how_it_ended(visitor: Visitor) -> None:
     """A scenario shows its description and its result, and marks expectations that failed."""
     page = visitor.page
@@ -213,7 +205,6 @@ def test_a_scenario_says_what_it_is_about_and_how_it_ended(visitor: Visitor) -> 
     expect(page.locator("#script-lines .broken").first).to_contain_text("✗")
 
 
-@pytest.mark.night
 @pytest.mark.parametrize("width", [1440, 390])
 def test_the_table_breaks_no_word(make_context: MakeContext, width: int) -> None:
     """Numbers, names and headings in the table each stay on one line."""
@@ -228,7 +219,6 @@ def test_the_table_breaks_no_word(make_context: MakeContext, width: int) -> None
     assert page.evaluate(SPLIT) == []
 
 
-@pytest.mark.night
 def test_on_a_phone_what_is_done_and_what_happens_share_the_screen(make_context: MakeContext) -> None:
     """On a phone, the cluster, what happens there, and the form to write fit on the first screen."""
     context = make_context(viewport={"width": 390, "height": 844}, has_touch=True, is_mobile=True)
@@ -252,7 +242,6 @@ def test_a_write_can_be_handed_to_a_named_node(quiet: Visitor) -> None:
     assert quiet.state()["operations"]["1"]["attempts"] == 2
 
 
-@pytest.mark.night
 def test_a_client_can_be_isolated_with_its_leader(quiet: Visitor) -> None:
     """A client can be isolated together with its leader, which is how a split brain starts."""
     page = quiet.page
@@ -272,7 +261,6 @@ def test_a_switch_leads_to_a_run_without_it(visitor: Visitor) -> None:
     expect(page.locator("#modified")).to_contain_text("fencing")
 
 
-@pytest.mark.night
 def test_the_palette_knows_the_run(quiet: Visitor) -> None:
     """The command palette offers the run's own nodes, suggests corrections and shows each error once."""
     field = quiet.palette()

@@ -16,7 +16,7 @@ from tests.support.browser.hall import BET, CONSOLE, Console
 from tests.support.browser.orca import Listener, orca
 from tests.support.serving import ROOT, Server
 
-pytestmark = pytest.mark.night
+pytestmark = pytest.mark.job("orca")
 
 QUESTION = min((ROOT / "lessons/interview").glob("[0-9]*.md")).stem.partition("-")[2]
 

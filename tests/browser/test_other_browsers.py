@@ -12,7 +12,7 @@ from tests.support.browser.hall import BET, Console
 from tests.support.browser.pdfs import RED, numbered
 from tests.support.serving import Server
 
-pytestmark = pytest.mark.night
+pytestmark = pytest.mark.job("browsers")
 
 STEP = ".step:not([hidden])"
 HURRY = """const speed = document.getElementById('speed');

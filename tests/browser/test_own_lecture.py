@@ -2,15 +2,12 @@
 
 from __future__ import annotations
 
-import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.conftest import MakeContext
 from tests.support.browser.hall import PHONE, Phone
 from tests.support.browser.pacing import SEEN
 from tests.support.browser.pdfs import LONG_MS, click_on, open_pdf
-
-pytestmark = pytest.mark.night
 
 HEADINGS = ["Databases, week 7", "Why keep copies?", "One leader", "Waiting costs time", "For next week"]
 CHART = (

@@ -20,8 +20,6 @@ from tests.support.browser.wall import Projector
 from tests.support.images import png, showing, with_images
 from tests.support.serving import Server
 
-pytestmark = pytest.mark.night
-
 WIDE, TALL = "![A wide box](pictures/red.svg)", "![A tall box](pictures/tall.png)"
 FULL = [
     "# A title alone",

@@ -73,7 +73,6 @@ def test_an_item_goes_between_two_pages_and_the_file_is_never_sent(page: Page) -
     assert b"Slide" not in b"".join(sent)
 
 
-@pytest.mark.night
 def test_a_bad_file_gets_a_sentence_and_loses_nothing(page: Page, tmp_path: Path) -> None:
     page.goto("/teach/new")
     open_pdf(page, TALK)
@@ -102,7 +101,6 @@ def test_a_bad_file_gets_a_sentence_and_loses_nothing(page: Page, tmp_path: Path
     expect(page.get_by_role("img", name="Slide 4")).to_be_visible()
 
 
-@pytest.mark.night
 def test_another_browser_asks_for_the_file_and_notices_a_different_one(page: Page, axe: str) -> None:
     open_order(page)
     press(page, "Start")
@@ -137,7 +135,6 @@ def test_another_browser_asks_for_the_file_and_notices_a_different_one(page: Pag
     expect_page(wall, 3, "Draft")
 
 
-@pytest.mark.night
 def test_a_corrected_file_replaces_the_old_one_on_a_phone(page: Page, axe: str) -> None:
     page.set_viewport_size({"width": 390, "height": 800})
     open_order(page)
@@ -162,7 +159,6 @@ def test_a_corrected_file_replaces_the_old_one_on_a_phone(page: Page, axe: str) 
     expect(page.get_by_role("img", name="Slide 2")).to_be_visible()
 
 
-@pytest.mark.night
 def test_a_handout_has_the_pages_or_asks_for_them(page: Page) -> None:
     open_order(page)
     press(page, "Handout")
@@ -175,7 +171,6 @@ def test_a_handout_has_the_pages_or_asks_for_them(page: Page) -> None:
     ]
 
 
-@pytest.mark.night
 def test_plain_http_gives_the_same_digest(make_context: MakeContext, server: Server) -> None:
     """It has no `crypto.subtle`. A context of its own, because the watcher takes this name for another host."""
     browser = make_context().browser
@@ -188,7 +183,6 @@ def test_plain_http_gives_the_same_digest(make_context: MakeContext, server: Ser
         assert DIGEST in page.evaluate("Object.values(localStorage).join()")
 
 
-@pytest.mark.night
 def test_without_storage_each_page_asks_for_the_file(page: Page) -> None:
     page.add_init_script(
         "IDBObjectStore.prototype.put = function () { this.transaction.abort(); return {}; }"
@@ -214,7 +208,6 @@ def one_line(text: str, font: str) -> bytes:
     return written([f"BT /F 200 Tf 60 100 Td {text} Tj ET"], font)
 
 
-@pytest.mark.night
 @pytest.mark.parametrize(
     ("content", "words", "dark_share_min"),
     [
@@ -237,7 +230,6 @@ def test_missing_fonts_and_rare_pictures_are_drawn(
     assert dark_share_min <= page.locator(".wall canvas").evaluate(DARK_SHARE) < 0.55
 
 
-@pytest.mark.night
 def test_a_zoomed_window_has_room_for_the_bar_and_the_pages(page: Page) -> None:
     page.set_viewport_size({"width": 320, "height": 256})
     open_order(page)

@@ -61,7 +61,6 @@ def test_an_embed_in_large_print_scales_with_its_frame(page: Page) -> None:
     expect(node).not_to_have_class(re.compile("dead"))
 
 
-@pytest.mark.night
 def test_an_embedded_step_takes_the_walls_look(page: Page) -> None:
     """Unlike an embedded vote, it starts with the step's words."""
     page.goto("/embed/sharding/split?size=wall")
@@ -69,7 +68,6 @@ def test_an_embedded_step_takes_the_walls_look(page: Page) -> None:
     expect(page.locator(".wall")).to_have_attribute("data-kind", "words")
 
 
-@pytest.mark.night
 def test_the_playground_goes_to_the_wall_as_it_is(quiet: Visitor) -> None:
     """The run is still live there, and the verbs repair it. Escape closes a node's actions, not the wall."""
     page = quiet.page
@@ -91,7 +89,6 @@ def test_the_playground_goes_to_the_wall_as_it_is(quiet: Visitor) -> None:
     expect(page.get_by_role("button", name="Mode: quorum")).to_be_visible()
 
 
-@pytest.mark.night
 @pytest.mark.parametrize("address", ["/compare", *(f"/systems/{name}" for name in ours().library.stories)])
 def test_runs_side_by_side_fit(page: Page, address: str) -> None:
     """*Present* leads to the wall, where nothing is cropped, overlapping or too small."""
@@ -110,7 +107,6 @@ def test_runs_side_by_side_fit(page: Page, address: str) -> None:
     assert not faults, "\n".join(faults)
 
 
-@pytest.mark.night
 def test_a_question_about_kafka_shows_who_is_in_sync(page: Page) -> None:
     """The list changes with the run, and the picture keeps its place."""
     projector = Projector(page, "/lessons/real-systems?present&step=kafka")
@@ -123,7 +119,6 @@ def test_a_question_about_kafka_shows_who_is_in_sync(page: Page) -> None:
     assert leader.bounding_box() == place
 
 
-@pytest.mark.night
 def test_the_watermark_waits_for_its_prediction(page: Page) -> None:
     """It would give the answer away."""
     projector = Projector(page, "/lessons/real-systems?present&step=watermark")
@@ -135,7 +130,6 @@ def test_the_watermark_waits_for_its_prediction(page: Page) -> None:
     expect(name).to_be_visible()
 
 
-@pytest.mark.night
 def test_a_live_cluster_opens_its_shards(page: Page) -> None:
     """A write leads to the shard of its key, and each leader can be killed from the overview."""
     Projector(page, "/play?present=live&v=1&set=nodes:6,shards:6,replication-factor:3&look=0")
@@ -149,7 +143,6 @@ def test_a_live_cluster_opens_its_shards(page: Page) -> None:
     expect(page.locator(".host.dead .letter")).to_have_text("E")
 
 
-@pytest.mark.night
 def test_reduced_motion_shows_one_still_for_each_sentence(page: Page) -> None:
     """Between two captions, nothing moves. Messages have no numbers, which the hall would take for answers."""
     page.emulate_media(reduced_motion="reduce")

@@ -30,7 +30,6 @@ def place_bet(page: Page, number: int) -> None:
     explain(page)
 
 
-@pytest.mark.night
 @pytest.mark.parametrize(
     ("address", "roles"),
     [("one-many-none?step=likes", ["Leader", "Leader"]), ("fresh-reads?step=bet", ["Old leader", "Leader"])],
@@ -43,7 +42,6 @@ def test_a_leader_is_old_unless_the_lesson_is_about_several(
     expect(page.locator(".node.old")).to_have_count(roles.count("Old leader"))
 
 
-@pytest.mark.night
 def test_a_poster_shows_its_table_on_the_page_and_on_paper(page: Page) -> None:
     for address, place in (("?step=five", ".poster"), ("/print", "blockquote")):
         page.goto(f"/lessons/one-many-none{address}")
@@ -61,9 +59,7 @@ def bottom_of(element: Locator) -> float:
     return box["y"] + box["height"]
 
 
-@pytest.mark.parametrize(
-    ("number", "title"), [(3, "✓ Right"), pytest.param(2, "✗ Not quite", marks=pytest.mark.night)]
-)
+@pytest.mark.parametrize(("number", "title"), [(3, "✓ Right"), (2, "✗ Not quite")])
 def test_the_verdict_repeats_the_option_and_points_at_its_proof(page: Page, number: int, title: str) -> None:
     """Right or wrong, the verdict repeats the option that came true, and the lost writes are framed."""
     place_bet(page, number)
@@ -94,7 +90,6 @@ def test_a_wrong_answer_is_explained_and_can_be_replayed(page: Page) -> None:
     expect(page.get_by_role("button", name="Show me why")).to_be_visible()
 
 
-@pytest.mark.night
 def test_a_replay_holds_its_last_caption(page: Page) -> None:
     """This replay ends with the event that its caption is about. The pause is the page's only long timer."""
     run_option(page, "split-brain?step=promote", 1)
@@ -109,7 +104,6 @@ def test_a_replay_holds_its_last_caption(page: Page) -> None:
     assert any(2_000 < ms < 3_000 for ms in page.evaluate("window.held"))
 
 
-@pytest.mark.night
 def test_a_track_fits_a_phone(page: Page) -> None:
     """The rules for the lesson's own diagram leave the one in the dialog alone."""
     page.set_viewport_size({"width": 390, "height": 844})
@@ -150,7 +144,6 @@ def run_option(page: Page, address: str, number: int = 0) -> None:
         explain(page)
 
 
-@pytest.mark.night
 def test_the_ring_agrees_with_the_verdict(page: Page) -> None:
     """The ring stands in for the shards until the learner explores."""
     run_option(page, "sharding?step=ring")
@@ -169,7 +162,6 @@ def test_a_long_wait_has_a_stopwatch(page: Page) -> None:
     expect(page.locator(".stopwatch")).to_have_text("waiting 15.0 s")
 
 
-@pytest.mark.night
 def test_a_failover_has_a_stopwatch(page: Page) -> None:
     page.goto("/lessons/dead-or-quiet?step=long")
     expect(page.locator(".stopwatch")).to_be_attached()
@@ -190,7 +182,6 @@ def test_a_story_only_shows_the_messages_it_explains(page: Page) -> None:
     expect(others.first).to_be_visible()
 
 
-@pytest.mark.night
 def test_an_explanation_does_not_wait_for_a_skipped_step(page: Page) -> None:
     run_option(page, "real-systems?step=kafka")
     expect(page.locator(".step:not([hidden]) .explain")).to_be_visible()
@@ -259,7 +250,6 @@ def test_a_guess_can_be_skipped_to_its_result(page: Page) -> None:
     assert usual != QUICKLY
 
 
-@pytest.mark.night
 def test_no_loss_is_not_marked_as_a_loss(page: Page) -> None:
     page.goto("/lessons/failover?step=right")
     for option, marks in (("c", 1), ("b", 0)):
@@ -337,7 +327,6 @@ def test_a_phone_keeps_the_logs_in_view(make_context: MakeContext) -> None:
     assert sideways(page) <= 0
 
 
-@pytest.mark.night
 def test_a_question_about_nodes_keeps_the_votes_in_view(make_context: MakeContext) -> None:
     """A step without rows of logs shows nodes and votes, even if there's no room for the whole picture."""
     page = make_context(viewport={"width": 390, "height": 844}).new_page()
@@ -350,7 +339,6 @@ def test_a_question_about_nodes_keeps_the_votes_in_view(make_context: MakeContex
     until(page, lambda: bottom_of(head) <= top_of(votes))
 
 
-@pytest.mark.night
 def test_a_phone_shows_every_option_and_no_empty_logs(make_context: MakeContext) -> None:
     page = make_context(viewport={"width": 390, "height": 844}, has_touch=True).new_page()
     page.goto("/lessons/dead-or-quiet?step=freeze")
@@ -362,7 +350,6 @@ def test_a_phone_shows_every_option_and_no_empty_logs(make_context: MakeContext)
     expect(page.locator("#diagram .node.leader .letter")).to_be_in_viewport(ratio=WHOLE)
 
 
-@pytest.mark.night
 def test_a_phone_has_room_for_five_logs(make_context: MakeContext) -> None:
     """On a phone, a question about five nodes shows all their logs and what the client was told. Its run has the whole screen."""
     page = make_context(viewport={"width": 390, "height": 844}, has_touch=True).new_page()

@@ -38,6 +38,7 @@ def asked(page: Page) -> Lesson:
     return ours().library.of_kind("interview")[page.evaluate("history.state.asked.at(-1)")]
 
 
+@pytest.mark.smoke
 def test_a_plan_keeps_todays_share_and_rebalances_after_a_missed_day(make_context: MakeContext) -> None:
     """Today's share stays while it's done. Later, what was left comes back, after the weak answers."""
     page = make_context(timezone_id="America/Los_Angeles").new_page()
@@ -92,6 +93,7 @@ def test_two_hours_for_tomorrow_have_the_essentials(page: Page) -> None:
         page.get_by_role("button", name="Change the plan").click()
 
 
+@pytest.mark.smoke
 def test_the_sheet_prints_its_follow_ups_only_if_asked(page: Page) -> None:
     page.goto("/interview/sheet")
     answer = page.locator(".detail h4 + p").first
@@ -147,6 +149,7 @@ def test_the_plan_names_the_stage_that_is_missing_and_leads_there(page: Page) ->
     expect(first).to_have_attribute("href", re.compile(rf"\?step={skipped}$"))
 
 
+@pytest.mark.smoke
 def test_the_drill_shows_the_paragraph_and_keeps_the_score(page: Page) -> None:
     """Typed words stay text and survive a reload. The next visit begins with the answer that was weak."""
     page.goto("/interview/drill")
@@ -174,7 +177,6 @@ def test_the_drill_shows_the_paragraph_and_keeps_the_score(page: Page) -> None:
     expect(page.get_by_text("Missed last time")).to_have_count(points - 1)
 
 
-@pytest.mark.night
 def test_a_plan_works_without_storage_and_can_be_removed(page: Page) -> None:
     """A browser that can't save says so, and still shows the plan."""
     page.add_init_script("Storage.prototype.setItem = () => { throw new Error('full'); }")

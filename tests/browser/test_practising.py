@@ -9,12 +9,16 @@ from server.lessons.practice.kinds import PRACTICE_KINDS
 from tests.support.browser import editor, practice
 from tests.support.browser.learner import Learner
 
-test_mastery = practice.test_three_right_in_a_row_master_a_kind
-test_sheet = pytest.mark.night(practice.test_a_practice_sheet_keeps_its_questions_for_the_key)
-test_wall = pytest.mark.night(practice.test_a_practice_question_is_presented)
+
+@pytest.mark.smoke
+def test_mastery(learner: Learner) -> None:
+    practice.test_three_right_in_a_row_master_a_kind(learner)
 
 
-@pytest.mark.night
+test_sheet = practice.test_a_practice_sheet_keeps_its_questions_for_the_key
+test_wall = practice.test_a_practice_question_is_presented
+
+
 @pytest.mark.parametrize("kind", PRACTICE_KINDS)
 def test_each_kind_is_marked_and_accessible(learner: Learner, axe: str, kind: str) -> None:
     page = learner.page
@@ -29,7 +33,6 @@ def test_each_kind_is_marked_and_accessible(learner: Learner, axe: str, kind: st
     expect(learner.step.locator(".streak")).to_have_text("0 of 3 right in a row")
 
 
-@pytest.mark.night
 def test_a_teacher_chooses_the_numbers(page: Page) -> None:
     page.goto("/teach/new")
     page.get_by_label("Kind").select_option("practice")

@@ -7,7 +7,6 @@ import signal
 from pathlib import Path
 from urllib.parse import urlsplit
 
-import pytest
 from playwright.sync_api import Browser, expect
 
 from tests.browser.conftest import Watcher
@@ -41,7 +40,6 @@ def test_a_part_that_cannot_be_fetched_is_missed_in_words(chromium: Browser, ser
     assert [fault for fault in watcher.faults if "ERR_FAILED" not in fault] == []
 
 
-@pytest.mark.night
 def test_the_server_goes_and_comes_back(chromium: Browser, tmp_path: Path) -> None:
     """The page reports a server crash; after a restart, the same run is back, paused where it was."""
     first = Server(tmp_path).__enter__()

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.support.browser.visitor import Visitor
@@ -41,7 +40,6 @@ def test_a_leaderless_cluster_has_quorums_and_no_log(visitor: Visitor) -> None:
     expect(visitor.tab("Logs")).to_be_visible()
 
 
-@pytest.mark.night
 def test_start_over_keeps_the_program_or_the_tool(visitor: Visitor) -> None:
     visitor.begin_at_end_of("two-leaders")
     visitor.press("Start over")
@@ -51,7 +49,6 @@ def test_start_over_keeps_the_program_or_the_tool(visitor: Visitor) -> None:
     assert visitor.state()["settings"]["agents"]
 
 
-@pytest.mark.night
 def test_redis_is_listed_once_and_leaves_no_words_behind(visitor: Visitor) -> None:
     page = visitor.page
     choose(visitor, "Redis")

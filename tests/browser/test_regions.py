@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 
-import pytest
 from playwright.sync_api import Locator, expect
 
 from tests.support.browser.visitor import Visitor, until
@@ -15,7 +14,6 @@ def region(visitor: Visitor, label: str) -> Locator:
     return visitor.page.locator(f'[role=button][aria-label^="Region {label}"]')
 
 
-@pytest.mark.night
 def test_the_old_picture_is_hidden_while_the_regions_load(quiet: Visitor) -> None:
     page, held = quiet.page, []
     page.route(re.compile(r"/regions[^/]*\.js"), lambda route: held.append(route))
@@ -45,7 +43,6 @@ def test_one_press_kills_cuts_off_or_brings_back_a_region(quiet: Visitor) -> Non
     expect(region(quiet, "West:")).to_be_visible()
 
 
-@pytest.mark.night
 def test_menus_move_things_and_undo_takes_a_whole_layout_back(quiet: Visitor) -> None:
     page = quiet.page
     quiet.settings().get_by_label("regions").select_option("three regions")
@@ -63,7 +60,6 @@ def test_menus_move_things_and_undo_takes_a_whole_layout_back(quiet: Visitor) ->
     expect(page.locator(".region:visible")).to_have_count(0)
 
 
-@pytest.mark.night
 def test_the_recipe_points_at_each_press_and_loses_a_write(visitor: Visitor) -> None:
     visitor.scenarios()
     visitor.page.get_by_role("menuitem", name="Lose a region").click()
@@ -73,7 +69,6 @@ def test_the_recipe_points_at_each_press_and_loses_a_write(visitor: Visitor) -> 
     expect(visitor.page.locator("#card")).to_contain_text("then lost")
 
 
-@pytest.mark.night
 def test_reconnecting_one_region_leaves_another_cut_off(quiet: Visitor) -> None:
     page = quiet.page
     quiet.command('place A in "<b>x</b>"', "place B in Central", "place C in East")

@@ -15,9 +15,11 @@ from tests.released.program import Programs, programs_of_today
 
 
 def case(corpus: Corpus, check: str) -> object:
-    """By day, leave out the long checks, and the older corpora: the newest repeats their checks."""
-    is_at_night = corpus is not NEWEST or check in (*own_work.CHECKS, *site_checks.CHECKS, "stored debrief")
-    return pytest.param(corpus, check, id=f"{corpus.name}: {check}", marks=[pytest.mark.night] * is_at_night)
+    """`full` opens what every release's pages stored. Frames and builds are repeated only at night."""
+    is_in_full = corpus is NEWEST or not check.startswith(("embedded", "built"))
+    return pytest.param(
+        corpus, check, id=f"{corpus.name}: {check}", marks=() if is_in_full else pytest.mark.night
+    )
 
 
 @pytest.fixture(scope="module")

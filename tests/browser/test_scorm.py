@@ -29,8 +29,6 @@ from tests.support.browser.site import FileHost, hosted
 from tests.support.browser.visitor import PATIENCE_MS, until
 from tests.support.serving import ROOT
 
-pytestmark = pytest.mark.night
-
 PACKED = ["sample", "one-writer", "stranded-writes", "github-2018", "split-brain"]
 HEAD = '<!doctype html><link rel="icon" href="data:,"><body style="margin: 0">'
 FRAME = '<iframe name="{}" src="{}" style="width: 100vw; height: 99vh; border: 0"></iframe>'
@@ -258,6 +256,7 @@ def test_a_translated_lesson_opens_in_its_language(page: Page, root: Path, tmp_p
     expect(learner.page.locator("#lesson")).to_have_attribute("data-language", "de")
 
 
+@pytest.mark.smoke
 def test_the_first_releases_record_opens(page: Page) -> None:
     cmi = {"core": {"lesson_status": "incomplete", "lesson_location": "bet"}, "suspend_data": FIRST_RELEASE}
     learner = launch(page, "sample", cmi)

@@ -15,6 +15,7 @@ from tests.support.browser.looks import sideways
 from tests.support.browser.pacing import new_context
 from tests.support.browser.site import hosted
 from tests.support.browser.visitor import Visitor
+from tests.support.tiers import cases
 
 PAGES = [
     "/", "/play", "/compare", "/lessons", "/lessons/lag", "/lessons/lag/print", "/interview", "/interview/drill",
@@ -28,6 +29,7 @@ def links(page: Page) -> Locator:
     return page.get_by_role("dialog").get_by_role("link")
 
 
+@pytest.mark.smoke
 def test_a_search_by_keyboard(page: Page) -> None:
     """Nothing loads before the box opens. Results are counted aloud, and arrows and Enter reach them."""
     asked: list[str] = []
@@ -96,8 +98,7 @@ def test_one_box_takes_commands_and_searches(quiet: Visitor) -> None:
     expect(page).to_have_url(re.compile("split-brain"))
 
 
-@pytest.mark.night
-@pytest.mark.parametrize("path", PAGES)
+@pytest.mark.parametrize("path", cases(PAGES, in_full=PAGES[::6]))
 def test_every_page_searches_on_a_phone(make_context: MakeContext, path: str) -> None:
     page = make_context(viewport={"width": 360, "height": 740}, has_touch=True, is_mobile=True).new_page()
     page.goto(path)
@@ -109,7 +110,6 @@ def test_every_page_searches_on_a_phone(make_context: MakeContext, path: str) ->
     expect(page.get_by_role("button", name="Search", exact=True)).to_be_focused()
 
 
-@pytest.mark.night
 def test_results_pass_the_accessibility_check(quiet: Visitor, axe: str) -> None:
     page, field = quiet.page, quiet.palette()
     page.evaluate(axe)
@@ -119,7 +119,6 @@ def test_results_pass_the_accessibility_check(quiet: Visitor, axe: str) -> None:
         assert page.evaluate("axe.run('.palette')")["violations"] == []
 
 
-@pytest.mark.night
 def test_a_frame_only_takes_commands(page: Page) -> None:
     page.goto("/embed")
     expect(page.locator("body[data-connection=open]")).to_be_attached()
@@ -130,7 +129,6 @@ def test_a_frame_only_takes_commands(page: Page) -> None:
     expect(links(page)).to_have_count(0)
 
 
-@pytest.mark.night
 def test_a_failed_load_is_tried_again(page: Page) -> None:
     page.route("**/search.json*", lambda route: route.fulfill(body="The proxy's own page"))
     page.goto("/lessons")
@@ -141,7 +139,6 @@ def test_a_failed_load_is_tried_again(page: Page) -> None:
     expect(links(page).first).to_be_visible(timeout=LONG_MS)
 
 
-@pytest.mark.night
 def test_plain_files_search_too(chromium: Browser, tmp_path: Path) -> None:
     files = site_files([], wanted={"manual/install", "manual", "glossary"}.__contains__)
     with hosted(files, tmp_path) as host, new_context(chromium) as context:

@@ -74,10 +74,10 @@ def test_a_link_that_ends_differently_says_so(page: Page, route: str) -> None:
 @pytest.mark.parametrize(
     ("link", "words"),
     [
-        pytest.param("v=1&sed=7", "there's no field 'sed'", marks=pytest.mark.night),
-        pytest.param("v=9&seed=7", "a newer version of this page", marks=pytest.mark.night),
+        ("v=1&sed=7", "there's no field 'sed'"),
+        ("v=9&seed=7", "a newer version of this page"),
         ("v=1&do=0:write+x+<img+src=x+onerror=alert(1)>&end=0", "Can't open this link"),
-        pytest.param(LINK[:-10], "Was the link cut off?", marks=pytest.mark.night),
+        (LINK[:-10], "Was the link cut off?"),
     ],
 )
 def test_a_bad_link_is_explained_and_the_run_goes_on(quiet: Visitor, link: str, words: str) -> None:
@@ -131,7 +131,6 @@ def test_a_moment_is_shown_to_somebody_else(quiet: Visitor, make_context: MakeCo
 # --- the dialog ----------------------------------------------------------------------------------
 
 
-@pytest.mark.night
 def test_the_link_is_copied_by_keyboard(make_context: MakeContext) -> None:
     """The link can be copied with the keyboard alone, and it opens the same run, but only on this computer."""
     context = make_context(permissions=["clipboard-read", "clipboard-write"])
@@ -162,7 +161,6 @@ def test_the_link_is_copied_by_keyboard(make_context: MakeContext) -> None:
     expect(other.page.locator("#modified")).to_contain_text("majority")
 
 
-@pytest.mark.night
 @pytest.mark.parametrize("theme", ["light", "dark"])
 def test_the_dialog_fits_a_phone(make_context: MakeContext, axe: str, theme: str) -> None:
     """The Share dialog fits a phone screen and passes the accessibility checks."""
@@ -186,7 +184,6 @@ def test_the_dialog_fits_a_phone(make_context: MakeContext, axe: str, theme: str
     assert [each["id"] for each in found["violations"]] == []
 
 
-@pytest.mark.night
 def test_a_run_that_fits_into_no_link_says_so(page: Page) -> None:
     """If a run is too long for a link, the dialog hides the link fields and suggests a scenario file."""
     long = ";".join(f"{number * 10}:write+some-key+a-rather-long-value-{number}" for number in range(80))
@@ -206,7 +203,6 @@ def test_a_run_that_fits_into_no_link_says_so(page: Page) -> None:
 # --- pictures and files --------------------------------------------------------------------------
 
 
-@pytest.mark.night
 def test_the_dialog_keeps_the_keys_after_a_download(quiet: Visitor, tmp_path: Path) -> None:
     """After a download, keyboard shortcuts stay off until the Share dialog is closed."""
     quiet.button("Share").press("Enter")
@@ -242,9 +238,7 @@ def test_files_are_saved_under_their_names(quiet: Visitor, tmp_path: Path) -> No
         assert is_right(path.read_text("utf-8")), label
 
 
-@pytest.mark.parametrize(
-    ("theme", "paper"), [("dark", "#12161c"), pytest.param("light", "#fbfaf7", marks=pytest.mark.night)]
-)
+@pytest.mark.parametrize(("theme", "paper"), [("dark", "#12161c"), ("light", "#fbfaf7")])
 def test_a_picture_stands_alone(make_context: MakeContext, tmp_path: Path, theme: str, paper: str) -> None:
     """An exported SVG looks the same without the page's styles; the PNG has twice its width and height."""
     context = make_context(color_scheme=theme, viewport={"width": 1280, "height": 800})
@@ -303,6 +297,7 @@ def offline(chromium: Browser) -> Any:
     assert faults == []
 
 
+@pytest.mark.smoke
 def test_a_recording_plays_from_a_disk(page: Page, offline: BrowserContext, tmp_path: Path) -> None:
     """A downloaded recording plays offline, and its slider, buttons, tabs and keyboard shortcuts work."""
     visitor = Visitor(page).open(f"/play?{LINK}")
@@ -346,7 +341,6 @@ def test_a_recording_plays_from_a_disk(page: Page, offline: BrowserContext, tmp_
     expect(replay.alert()).to_contain_text("This is a recording: you can watch it, but you can’t change it.")
 
 
-@pytest.mark.night
 def test_a_recording_has_all_shards(page: Page, offline: BrowserContext, tmp_path: Path) -> None:
     """The overview and each shard's diagram work offline, too."""
     visitor = Visitor(page)
@@ -361,7 +355,6 @@ def test_a_recording_has_all_shards(page: Page, offline: BrowserContext, tmp_pat
     expect(Visitor(page).node("D")).to_be_visible()
 
 
-@pytest.mark.night
 def test_nothing_breaks_out_of_a_recording(visitor: Visitor, offline: BrowserContext, tmp_path: Path) -> None:
     """HTML in a run's title is shown as plain text in the page and in a recording."""
     shown = dialog(visitor)
@@ -410,6 +403,7 @@ def test_a_scenario_file_is_opened_or_refused(visitor: Visitor, tmp_path: Path) 
 # --- embedded frames -----------------------------------------------------------------------------
 
 
+@pytest.mark.smoke
 def test_a_frame_plays_in_a_page_of_another_site(
     chromium: Browser, server: Server, course_of: Callable[[str], str]
 ) -> None:
@@ -516,7 +510,6 @@ def test_only_the_frame_can_be_framed(
     context.close()
 
 
-@pytest.mark.night
 def test_a_bad_link_in_a_frame_is_explained(page: Page) -> None:
     """A frame with a bad link shows the error and a cluster; `theme=dark` selects the dark theme."""
     page.goto("/embed?v=1&sed=7")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
+from itertools import product
 
 import pytest
 from playwright.sync_api import Page, expect
@@ -163,28 +164,30 @@ TOURS: dict[str, Tour] = {
     **{path: steps_of(path) for path in WITH_STEPS},
     **{path: visit(path) for path in sight.PLAIN_PAGES},
 }
-BY_DAY = ["playground", "prediction"]
+SIZES = [*sight.SHORT, *ORDINARY]
+IN_FULL = [*tiers.spread(TOURS, SIZES), *product(["playground", "prediction", "panels"], SIZES[:1])]
 
 
 def faults_on(page: Page, tour: str, check: Callable[[Page], list[str]]) -> list[str]:
     return [f"{state}: {fault}" for state in TOURS[tour](page) for fault in check(page)]
 
 
-@pytest.mark.parametrize("size", tiers.cases([*sight.SHORT, *ORDINARY], by_day=[(320, 256)]), ids=str)
-@pytest.mark.parametrize("tour", tiers.cases(list(TOURS), by_day=BY_DAY))
-def test_nothing_is_covered(page: Page, tour: str, size: Size) -> None:
+@pytest.mark.parametrize("case", tiers.cases(product(TOURS, SIZES), in_full=IN_FULL), ids=str)
+def test_nothing_is_covered(page: Page, case: tuple[str, Size]) -> None:
     """The focus is in sight in any window. A short one has nothing pinned, and scrolls in one direction."""
+    tour, size = case
     page.set_viewport_size({"width": size[0], "height": size[1]})
     checks = [sight.cramped, sight.covered_stops] if size in sight.SHORT else [sight.covered_stops]
     assert faults_on(page, tour, lambda page: [fault for check in checks for fault in check(page)]) == []
 
 
-@pytest.mark.parametrize("tour", tiers.cases(list(TOURS), by_day=BY_DAY))
+@pytest.mark.parametrize(
+    "tour", tiers.cases(TOURS, in_full=["playground", "prediction", "verdict", "question"])
+)
 def test_forced_colours_hide_no_state(page: Page, tour: str) -> None:
     assert faults_on(page, tour, sight.lost_in_forced_colors) == []
 
 
-@pytest.mark.night
 def test_forced_colours_keep_the_walls_bars(page: Page) -> None:
     console = Console(page.context, BET)
     page.goto(f"join/{console.code}")
@@ -196,7 +199,6 @@ def test_forced_colours_keep_the_walls_bars(page: Page) -> None:
     assert sight.lost_in_forced_colors(wall) == sight.lost_in_forced_colors(page) == []
 
 
-@pytest.mark.night
 def test_escape_closes_the_split_from_anywhere(visitor: Visitor) -> None:
     for outside in (visitor.node("B").locator(".grip"), visitor.page.locator("#play")):
         visitor.press("Choose the sides")

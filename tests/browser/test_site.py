@@ -31,8 +31,6 @@ from tests.support.browser.site import (
 from tests.support.browser.visitor import Visitor, until
 from tests.support.serving import ROOT
 
-pytestmark = pytest.mark.night
-
 FOLDERS = [ROOT / "tests/support/lessons", ROOT / "tests/support/questions"]
 KEPT = "|".join([LESSONS[0], "sample", "usual", "async-loss", "failover-in-20-minutes", "new", "slides"])
 WANTED = re.compile(

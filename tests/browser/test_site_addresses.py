@@ -13,8 +13,6 @@ from server.web.site.command import site_files
 from tests.support.browser.site import FileHost, Handler, hosted
 from tests.support.serving import ROOT
 
-pytestmark = pytest.mark.night
-
 WANTED = {"play", "lessons", "lessons/sample", "embed/sample", "embed/controls"}
 QUERY = "?v=1&do=1000:write+x+%22a%26b%22;2500:kill+A&end=4000#switches"
 FILES = {

@@ -12,8 +12,6 @@ from server.web.site.folder import Files
 from tests.support.browser.learner import LONG_MS
 from tests.support.browser.site import FileHost, change_worker, hosted
 
-pytestmark = pytest.mark.night
-
 WANTED = {"", "teach"}
 THROUGH_HISTORY = """() => {
   for (const kind of ["pagehide", "pageshow"]) dispatchEvent(new PageTransitionEvent(kind, { persisted: true }));

@@ -15,8 +15,6 @@ from tests.support.browser.pdfs import click_on, expect_page, numbered, open_pdf
 from tests.support.browser.site import FileHost, hosted
 from tests.support.serving import ROOT
 
-pytestmark = pytest.mark.night
-
 WANTED = {"teach/new", "teach/new/print", "lessons/sample", "lessons/sample/print", "wall", "console"}
 WANTED |= {"teach", "lessons/one-writer", "lessons/one-writer/read", "interview/sheet"}
 TITLE = """<b id="mine">Tom's</b> &amp; <img src=x>"""

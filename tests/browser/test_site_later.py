@@ -12,8 +12,6 @@ from tests.support.browser.learner import LONG_MS
 from tests.support.browser.site import FileHost, hosted
 from tests.support.browser.visitor import until
 
-pytestmark = pytest.mark.night
-
 EARLIER_WORKER = b"""
 oninstall = () => skipWaiting();
 onactivate = (event) => event.waitUntil(clients.claim());

@@ -11,8 +11,6 @@ from tests.support.browser.site import hosted
 from tests.support.browser.visitor import Visitor
 from tests.support.serving import ROOT
 
-pytestmark = pytest.mark.night
-
 WANTED = {"play", "lessons/sample", "lessons/one-writer", "wall"}
 
 

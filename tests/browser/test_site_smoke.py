@@ -19,7 +19,7 @@ def pause_rooms() -> None:
     """There's no server."""
 
 
-@pytest.mark.slow
+@pytest.mark.smoke
 def test_an_early_click_is_carried_out_by_the_engine(chromium: Browser, tmp_path: Path) -> None:
     with hosted(site_files([], wanted={""}.__contains__), tmp_path) as host, new_context(chromium) as context:
         host.gives_engine.clear()

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from tests.support.browser.visitor import Visitor
@@ -43,7 +42,6 @@ def test_a_commit_hangs_in_postgresql_until_it_is_cancelled(page: Page) -> None:
     expect(page.locator(".position:visible, .actor:visible, .parameters")).to_have_count(0)
 
 
-@pytest.mark.night
 def test_a_sentinel_can_be_cut_off_and_killed(page: Page) -> None:
     """The three share one link to each node, which names those that are cut."""
     visitor = Visitor(page).open("/play?v=1&system=redis&do=0:write+x+1&end=100&look=100")

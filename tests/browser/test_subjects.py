@@ -10,7 +10,6 @@ from playwright.sync_api import Locator, Page, expect
 from tests.support.browser.learner import LONG_MS, Learner
 from tests.support.browser.visitor import Visitor
 from tests.support.browser.wall import Projector
-from tests.support.tiers import cases
 
 OPENINGS = {
     "recycled": (
@@ -58,7 +57,7 @@ def figure(page: Page, name: str) -> Locator:
     return page.locator(".diagram").get_by_role("img", name=re.compile(name))
 
 
-@pytest.mark.parametrize("name", cases(OPENINGS, by_day=["recycled", "lease"]))
+@pytest.mark.parametrize("name", OPENINGS)
 def test_a_step_opens_on_its_subject(page: Page, name: str) -> None:
     address, *names = OPENINGS[name]
     Learner(page).open(f"/{address}")
@@ -69,7 +68,7 @@ def test_a_step_opens_on_its_subject(page: Page, name: str) -> None:
         expect(page.locator(".column .cell .label:visible")).to_have_count(4 * 4)
 
 
-@pytest.mark.parametrize("name", cases(RESULTS, by_day=["keys"]))
+@pytest.mark.parametrize("name", RESULTS)
 def test_a_step_ends_on_its_subject(page: Page, name: str) -> None:
     address, option, named = RESULTS[name]
     learner = Learner(page).open(f"/{address}")
@@ -81,7 +80,6 @@ def test_a_step_ends_on_its_subject(page: Page, name: str) -> None:
     expect(figure(page, named)).to_be_visible(timeout=LONG_MS)
 
 
-@pytest.mark.night
 @pytest.mark.parametrize("size", [(390, 664), (1366, 657)], ids=str)
 def test_the_step_about_keys_has_room_for_them(page: Page, size: tuple[int, int]) -> None:
     page.set_viewport_size({"width": size[0], "height": size[1]})
@@ -90,14 +88,12 @@ def test_the_step_about_keys_has_room_for_them(page: Page, size: tuple[int, int]
     expect(page.locator(".log-keys .key-tag:visible")).to_have_count(2 * 3, timeout=LONG_MS)
 
 
-@pytest.mark.night
 def test_a_standby_that_waits_for_its_copy_has_not_stopped(page: Page) -> None:
     Learner(page).open("/outages/gitlab-2017?step=decide")
     expect(figure(page, "B has no p")).to_be_visible()
     expect(figure(page, "stopped")).to_have_count(0)
 
 
-@pytest.mark.night
 def test_a_fenced_node_says_so_where_terms_are_hidden(visitor: Visitor) -> None:
     visitor.command("fence A")
     visitor.hold()
@@ -105,7 +101,6 @@ def test_a_fenced_node_says_so_where_terms_are_hidden(visitor: Visitor) -> None:
     expect(visitor.page.locator(".node .term:visible")).to_have_text(["⊘ fenced"])
 
 
-@pytest.mark.night
 def test_the_complaint_in_one_writer_shows_three_that_disagree(page: Page) -> None:
     Projector(page, "/lessons/one-writer?present&step=meet").press()
     expect(page.locator(".wall .node .role")).to_have_text(["Writer"] * 3)
@@ -125,14 +120,13 @@ SETTINGS = {
 """Links to the textbook's playground, and the name of a figure that their settings bring."""
 
 
-@pytest.mark.parametrize("name", cases(SETTINGS, by_day=["snapshot", "disk"]))
+@pytest.mark.parametrize("name", SETTINGS)
 def test_a_setting_brings_its_figure_to_the_playground(page: Page, name: str) -> None:
     link, named = SETTINGS[name]
     Visitor(page).open(f"/play?v=1&{link}")
     expect(figure(page, named)).to_be_visible(timeout=LONG_MS)
 
 
-@pytest.mark.night
 def test_write_takes_a_function_and_its_entry_opens(visitor: Visitor) -> None:
     page = visitor.page
     visitor.command("set log-format statements")
@@ -143,7 +137,6 @@ def test_write_takes_a_function_and_its_entry_opens(visitor: Visitor) -> None:
     expect(figure(page, "B has x [0-9a-f]{5}, unlike A")).to_be_visible(timeout=LONG_MS)
 
 
-@pytest.mark.night
 def test_the_playground_has_keys_once_clients_retry(visitor: Visitor) -> None:
     visitor.command("write x 1")
     expect(visitor.page.locator(".cell.write").first).to_be_visible()
@@ -155,7 +148,6 @@ def test_the_playground_has_keys_once_clients_retry(visitor: Visitor) -> None:
 INDEX_FAILOVER = "do=100:cut+A+followers;200:write+x+1;2000:kill+A;2100:promote+B"
 
 
-@pytest.mark.night
 def test_the_playground_repairs_a_search_index(page: Page) -> None:
     link = f"/play?v=1&end=9000&look=9000&set={STREAMING},search-index:log&{INDEX_FAILOVER}"
     Visitor(page).open(link)

@@ -12,6 +12,7 @@ FILE = b"title: Mine\nminutes: 10\norder:\n- show: join\n- {lesson: gone, minute
 PASTED = '“a” "b" \\ #c: \x85\u2028\xa0😀\n\nd'
 
 
+@pytest.mark.smoke
 def test_a_lecture_is_put_together_saved_and_opened_again(page: Page) -> None:
     page.goto("/teach/new")
     page.locator("#add").get_by_label("Which one").select_option("sample")
@@ -43,7 +44,6 @@ def test_a_lecture_is_put_together_saved_and_opened_again(page: Page) -> None:
     expect(titles(page)).to_have_text(["How to vote", "A sample lesson"])
 
 
-@pytest.mark.night
 def test_bad_input_gets_a_sentence_and_loses_nothing(page: Page) -> None:
     page.goto("/teach/new")
     open_file(page, FILE)
@@ -64,7 +64,6 @@ def test_bad_input_gets_a_sentence_and_loses_nothing(page: Page) -> None:
     expect(page.locator("[data-field=notes]").nth(1)).to_have_value("Keep me.")
 
 
-@pytest.mark.night
 def test_the_keyboard_can_undo_and_never_loses_the_focus(page: Page) -> None:
     page.goto("/teach/new")
     rows = page.locator("#entries > li")
@@ -80,7 +79,6 @@ def test_the_keyboard_can_undo_and_never_loses_the_focus(page: Page) -> None:
     expect(page.locator("main :focus")).to_be_visible()
 
 
-@pytest.mark.night
 def test_a_link_carries_every_kind_to_another_browser_and_to_the_wall(page: Page, axe: str) -> None:
     page.set_viewport_size({"width": 390, "height": 800})
     page.context.grant_permissions(["clipboard-read", "clipboard-write"])

@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from typing import Any
 
-import pytest
 from playwright.sync_api import Locator, Page, Route, expect
 
 from tests.support.browser.visitor import SLOWLY, Visitor, until
@@ -49,7 +48,6 @@ def test_jumping_back_shows_the_crash_and_playing_on_comes_back(quiet: Visitor) 
     assert seconds(quiet) >= end
 
 
-@pytest.mark.night
 def test_another_branch_tells_its_own_story(quiet: Visitor) -> None:
     """Branching from before a crash clears the crash from the selection, captions and announcements."""
     page = quiet.page
@@ -142,7 +140,6 @@ def test_undo_takes_back_one_press_at_a_time(visitor: Visitor) -> None:
     expect(visitor.button("Pause playback")).to_be_visible()
 
 
-@pytest.mark.night
 def test_a_page_that_came_late_goes_back_to_the_beginning(quiet: Visitor) -> None:
     """After a reload, the timeline still goes back to the start of the run."""
     crashed(quiet)
@@ -177,7 +174,6 @@ COUNT_TO = """async (more) => {
 }"""
 
 
-@pytest.mark.night
 def test_after_a_reload_the_line_of_time_has_its_past(quiet: Visitor) -> None:
     """After a reload during playback, the timeline shows the full history and its markers."""
     crashed(quiet)
@@ -219,7 +215,6 @@ def test_a_busy_server_is_asked_again_for_the_past(quiet: Visitor) -> None:
     assert page.evaluate("asked") == 2
 
 
-@pytest.mark.night
 def test_a_refused_act_in_the_past_changes_nothing(quiet: Visitor) -> None:
     """A refused command in the past creates no branch and doesn't change the moment shown."""
     crashed(quiet)
@@ -235,7 +230,6 @@ def test_a_refused_act_in_the_past_changes_nothing(quiet: Visitor) -> None:
     expect(quiet.page.get_by_label("Branch", exact=True)).to_be_hidden()
 
 
-@pytest.mark.night
 def test_phone_has_the_line_of_time(make_context: Any) -> None:
     """The timeline is available on a phone, with a step button that's large enough to tap."""
     page: Page = make_context(viewport={"width": 390, "height": 844}, has_touch=True).new_page()
@@ -266,7 +260,6 @@ def test_why_leads_from_a_node_to_the_command(quiet: Visitor) -> None:
     assert seconds(quiet) < end
 
 
-@pytest.mark.night
 def test_a_message_of_the_past_is_dropped_on_a_branch(quiet: Visitor) -> None:
     """Dropping a past message by keyboard starts a new branch."""
     quiet.command("write x 1")

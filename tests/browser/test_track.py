@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 
-import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from tests.support.browser.looks import VIOLATIONS, sideways
@@ -56,7 +55,6 @@ def test_the_arrow_keys_lead_through_a_write(visitor: Visitor, axe: str) -> None
     expect(visitor.button("Pause playback")).to_be_attached()
 
 
-@pytest.mark.night
 def test_why_and_the_logs_lead_to_the_track(visitor: Visitor) -> None:
     """*Why?* and the Logs tab offer the track of the write that they're about."""
     page = visitor.page
@@ -72,7 +70,6 @@ def test_why_and_the_logs_lead_to_the_track(visitor: Visitor) -> None:
     track(visitor)
 
 
-@pytest.mark.night
 def test_a_lesson_offers_the_track_once_its_step_is_done(page: Page) -> None:
     """The lesson makes the write in a cluster of its own, where each policy's OK waits for another node."""
     visitor = Visitor(page).open("/lessons/what-ok-promises?step=four")

@@ -10,8 +10,6 @@ from playwright.sync_api import Page, WebSocketRoute, expect
 from tests.support.browser.editor import add, press
 from tests.support.browser.pdfs import LONG_MS, click_on, expect_page, numbered, open_pdf
 
-pytestmark = pytest.mark.night
-
 
 class Network:
     """The sockets of a browser. While it's down, they stay open and carry nothing."""

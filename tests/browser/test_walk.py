@@ -48,13 +48,11 @@ def test_a_long_walk(make_context: MakeContext, window: str, name: str) -> None:
     arrive(make_context, window, name).walk(40, STARTS[name])
 
 
-@pytest.mark.night
 @pytest.mark.parametrize("window", WINDOWS)
 def test_a_walk_in_a_comparison(make_context: MakeContext, window: str) -> None:
     arrive(make_context, window, "compare", "/compare").walk(40)
 
 
-@pytest.mark.night
 def test_a_walk_notices_each_kind_of_fault(make_context: MakeContext) -> None:
     walker = arrive(make_context, "phone", "faulty")
     walker.check()
@@ -76,7 +74,6 @@ COVERED = """([ones, others]) => {
 }"""
 
 
-@pytest.mark.night
 def test_crowded_pictures_on_a_phone(make_context: MakeContext) -> None:
     """A walk rarely gets to these."""
     walker = arrive(make_context, "phone", "crowded")

@@ -17,6 +17,7 @@ PLACES = """() => [...document.querySelectorAll(".wall-picture, .wall-head, .wal
 ACT = """([action, fields, number]) => socket.send(`42/hall,${JSON.stringify(["act", { action, number, ...fields }])}`)"""
 
 
+@pytest.mark.smoke
 def test_a_clicker_alone_reaches_the_explained_result(page: Page) -> None:
     """Next skips a run to its result, where nothing has moved. A reload resumes, and Back skips the run."""
     projector = Projector(page, QUESTION)
@@ -45,7 +46,6 @@ def test_a_clicker_alone_reaches_the_explained_result(page: Page) -> None:
     assert projector.data("kind") == "poster"
 
 
-@pytest.mark.night
 def test_a_reload_resumes_a_run_where_it_was_paused(page: Page) -> None:
     """The wall comes back with the same caption, and so does the console's small copy of it."""
     projector = Projector(page, QUESTION)
@@ -66,7 +66,6 @@ def test_a_reload_resumes_a_run_where_it_was_paused(page: Page) -> None:
             expect(window.locator(f"{wall} .wall-caption")).to_have_text(caption)
 
 
-@pytest.mark.night
 def test_a_reload_after_a_run_has_ended_shows_its_end(page: Page) -> None:
     """The wall's `ran` was lost. After the reload time doesn't pass, so a replay would never get there."""
     projector = Projector(page, QUESTION)
@@ -83,7 +82,6 @@ def test_a_reload_after_a_run_has_ended_shows_its_end(page: Page) -> None:
     expect(projector.wall).to_have_attribute("data-phase", "told", timeout=LONG_MS)
 
 
-@pytest.mark.night
 def test_a_run_has_a_caption_and_ends_by_itself(page: Page) -> None:
     projector = Projector(page, QUESTION)
     projector.press()
@@ -93,7 +91,6 @@ def test_a_run_has_a_caption_and_ends_by_itself(page: Page) -> None:
     expect(page.locator(".wall-caption")).to_be_hidden()
 
 
-@pytest.mark.night
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 def test_a_second_vote_is_compared_with_the_first(make_context: MakeContext, axe: str, scheme: str) -> None:
     page = make_context(color_scheme=scheme, viewport={"width": 1280, "height": 720}).new_page()
@@ -119,7 +116,6 @@ def test_a_second_vote_is_compared_with_the_first(make_context: MakeContext, axe
     assert projector.faults() == []
 
 
-@pytest.mark.night
 def test_the_keys_open_the_console_and_leave(page: Page) -> None:
     Projector(page, "/interview/sync-or-async?present")
     page.keyboard.press("j")
@@ -133,7 +129,6 @@ def test_the_keys_open_the_console_and_leave(page: Page) -> None:
     expect(page.get_by_role("link", name="Present")).to_be_visible()
 
 
-@pytest.mark.night
 def test_the_clicker_goes_on_without_the_server(page: Page) -> None:
     """The run was fetched ahead, so it plays. The server catches up, and only then tells the answer."""
     sockets: list[WebSocketRoute] = []
@@ -171,7 +166,6 @@ def test_the_clicker_goes_on_without_the_server(page: Page) -> None:
     expect(page.locator('[data-mark="right"]')).to_have_count(1, timeout=LONG_MS)
 
 
-@pytest.mark.night
 def test_an_authors_prose_keeps_its_text_and_loads_nothing(page: Page) -> None:
     Projector(page, "/lessons/lost-after-ok?present")
     html = '<ol start="3"><li><a href="/">a &lt;b&gt; &amp;amp;</a><img src="//elsewhere/x" alt="" /><br />c</li></ol>'
@@ -186,7 +180,6 @@ def test_an_authors_prose_keeps_its_text_and_loads_nothing(page: Page) -> None:
     assert built == '<ol start="3"><li>a &lt;b&gt; &amp;amp;<img alt=""><br>c</li></ol>'
 
 
-@pytest.mark.night
 def test_a_what_if_needs_no_console(page: Page) -> None:
     """In the middle of a run, it starts before A dies. W then returns to the run."""
     projector = Projector(page, QUESTION)
@@ -218,7 +211,6 @@ def test_a_what_if_with_the_mouse_leaves_no_focus_ring(page: Page) -> None:
     expect(focused).to_have_css("outline-style", "none")
 
 
-@pytest.mark.night
 def test_lost_messages_dont_pile_up_without_motion(make_context: MakeContext) -> None:
     """They all rest at one point of their path, where their crosses would cover the words."""
     page = make_context(reduced_motion="reduce").new_page()

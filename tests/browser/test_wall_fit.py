@@ -20,6 +20,13 @@ ADDRESSES = [
     *(f"/outages/{name}" for name in LIBRARY.outages),
     *(f"/teach/{path.stem.partition('-')[2]}" for path in sorted(ROOT.glob("lessons/lectures/*.yaml"))),
 ]
+CROWDED = [
+    "/lessons/lost-after-ok",
+    "/lessons/sharding",
+    "/lessons/real-systems",
+    "/lessons/make-sure-its-dead",
+]
+"""Decks with pictures that once didn't fit."""
 LARGEST = f"v=1&set=nodes:{LIMITS.nodes_max},clients:{LIMITS.clients_max},replication:quorum"
 SHARDED = f"{LARGEST},shards:{LIMITS.shards_max}"
 BUSY = "capacity:24/s&do=0:load+writes+30/s+hot+x+90%25"
@@ -59,7 +66,7 @@ PRESSES_MAX = 600
 """More than any lecture needs."""
 
 
-@pytest.mark.parametrize("address", cases(ADDRESSES, by_day=["/lessons/lost-after-ok"]))
+@pytest.mark.parametrize("address", cases(ADDRESSES, in_full=[*ADDRESSES[2::12], *CROWDED]))
 def test_next_leads_to_the_end_and_everything_fits(page: Page, address: str) -> None:
     """Nothing is cropped, overlapping or too small. The hall always says 1, which also brings detours."""
     page.set_viewport_size({"width": 1280, "height": 720})
@@ -83,7 +90,7 @@ def test_next_leads_to_the_end_and_everything_fits(page: Page, address: str) -> 
     assert not faults, "\n".join(faults)
 
 
-@pytest.mark.parametrize("name", cases(LARGE_ADDRESSES, by_day=["shards-alone"]))
+@pytest.mark.parametrize("name", cases(LARGE_ADDRESSES, in_full=["shards-alone", "nodes-twice", "kafka"]))
 def test_the_largest_clusters_fit(page: Page, name: str) -> None:
     """They lose words, but no node, and their words don't shrink."""
     page.set_viewport_size({"width": 1280, "height": 720})

@@ -146,7 +146,6 @@ def test_the_palette_completes(quiet: Visitor) -> None:
 
 
 @pytest.mark.parametrize("size", tiers.cases(PHONES, by_day=PHONES[1:]), ids=lambda size: f"{size['width']}")
-@pytest.mark.night
 def test_on_a_phone_everything_is_within_reach(make_context: MakeContext, size: dict[str, int]) -> None:
     """On a phone, pages don't scroll sideways, and buttons work by touch and are at least 24 px."""
     context = make_context(viewport=size, has_touch=True, is_mobile=True)
@@ -175,6 +174,7 @@ def sideways(page: Page) -> int:
     return wide
 
 
+@pytest.mark.smoke
 def test_unknown_page_is_friendly(make_context: MakeContext) -> None:
     """An unknown address returns status 404 and a page that says so."""
     page = make_context().new_page()
@@ -183,7 +183,6 @@ def test_unknown_page_is_friendly(make_context: MakeContext) -> None:
     assert "Page not found" in answer.text()
 
 
-@pytest.mark.night
 def test_quick_and_slow(quiet: Visitor) -> None:
     """The playback speed stays the same after a reload."""
     quiet.go_at("0.1")

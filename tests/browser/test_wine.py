@@ -21,7 +21,7 @@ from tests.support.browser.visitor import PATIENCE_MS, Visitor
 from tests.support.serving import Server, build_wheel
 
 pytestmark = [
-    pytest.mark.night,
+    pytest.mark.job("wine"),
     pytest.mark.skipif(
         not (shutil.which("wine") and shutil.which("micromamba") and platform.machine() == "x86_64"),
         reason="It needs Wine and micromamba, on x86-64.",

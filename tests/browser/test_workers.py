@@ -14,7 +14,7 @@ from tests.support.browser.pacing import new_context
 from tests.support.browser.visitor import PATIENCE_MS, Visitor
 from tests.support.schools import bring_back, open_school
 
-pytestmark = pytest.mark.night
+pytestmark = pytest.mark.job("servers")
 
 Devices = Callable[..., BrowserContext]
 NO_WEBSOCKET = """window.WebSocket = class extends WebSocket {

@@ -143,7 +143,7 @@ def test_a_backlog_has_the_units_of_redis(text: str, size: int) -> None:
     assert SYSTEMS["redis"].configure({"repl-backlog-size": text}).backlog_bytes == size
 
 
-@pytest.mark.night
+@pytest.mark.slow
 @pytest.mark.parametrize("appendonly", ["no", "yes"])
 def test_a_dump_outlasts_the_entries_in_the_log(appendonly: str) -> None:
     """The log forgets its oldest entries, although they were never saved."""

@@ -108,7 +108,6 @@ ONE_QUEUE: dict[str, Any] = {"nodes": 2, "capacity": 100, "arrivals": "poisson",
         pytest.param(20_000, 80, 50_000, 0.19, marks=pytest.mark.night),
     ],
 )
-@pytest.mark.night
 def test_latency_rises_with_load_as_theory_says(
     reads: int, rate: int, expected_us: int, tolerance: float
 ) -> None:
@@ -129,7 +128,6 @@ def test_latency_rises_with_load_as_theory_says(
 @pytest.mark.parametrize(
     ("nodes", "total"), [(2, 182), (5, 357), pytest.param(9, 500, marks=pytest.mark.night)]
 )
-@pytest.mark.night
 def test_each_follower_adds_less_than_the_one_before(nodes: int, total: int) -> None:
     """With 10 % writes, nodes that can do 100 a second are full at 100 / (0.1 + 0.9 / nodes) in all."""
     lines = (f"load writes {total / 10}/s", f"load reads {total * 9 / 10}/s by 2", "wait 3s")
@@ -139,7 +137,6 @@ def test_each_follower_adds_less_than_the_one_before(nodes: int, total: int) -> 
 
 
 @pytest.mark.slow
-@pytest.mark.night
 def test_three_retries_ask_for_four_times_as_much() -> None:
     """Long after a burst of one second, 80 writes a second still arrive as 320, and few are answered."""
     lines = ("load writes 80/s", "load writes 400/s for 1s", "wait 9s")
@@ -166,7 +163,6 @@ def test_replicas_share_the_reads_but_all_do_the_writes(nodes: int, expected: fl
 
 
 @pytest.mark.slow
-@pytest.mark.night
 def test_more_followers_do_not_help_writes() -> None:
     """A leader that can take 100 writes a second takes 100, whether it has one follower or eight."""
     for nodes in (2, 9):
@@ -183,7 +179,6 @@ def test_more_followers_do_not_help_writes() -> None:
         pytest.param("any", 20, 10, 0.35, marks=pytest.mark.night),
     ],
 )
-@pytest.mark.night
 def test_two_choices_are_far_better_than_one(
     route: str, seconds: int, expected: float, tolerance: float
 ) -> None:
@@ -197,7 +192,7 @@ def test_two_choices_are_far_better_than_one(
     assert mean_us / 10_000 == pytest.approx(expected, rel=tolerance)
 
 
-@pytest.mark.night
+@pytest.mark.slow
 def test_retries_keep_an_overload_alive() -> None:
     """After five slow seconds, 80 reads a second are too much for a node that can answer 100: each is sent
     three times. Without its load for a while, the node recovers."""

@@ -70,7 +70,7 @@ def mean_ms(run: Simulation) -> float:
 # --- latency -------------------------------------------------------------------------------------
 
 
-@pytest.mark.night
+@pytest.mark.slow
 def test_constant_service_halves_the_wait() -> None:
     """At the same load, requests wait half as long if each takes the same time (Pollaczek and Khinchine)."""
     waits_ms = [

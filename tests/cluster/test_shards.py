@@ -162,7 +162,6 @@ def test_the_story_of_a_lost_write_stays_in_its_shard() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("nodes", "ceiling"), [(3, 20), (6, 40)])
-@pytest.mark.night
 def test_only_more_machines_raise_the_ceiling_of_writes(nodes: int, ceiling: int) -> None:
     """Capacity × nodes ÷ replicas: an overloaded machine can't leave out the shards that it follows."""
     played(

@@ -120,7 +120,7 @@ def test_an_unread_wrapper_gets_the_command_to_run(kind: str, text: str, is_chos
         assert claim not in answer
 
 
-@pytest.mark.slow
+@pytest.mark.job("servers")
 def test_the_replies_that_we_ask_of_redis_and_sentinel_get_a_verdict() -> None:
     with installed("redis", parameters={"quorum": "3"}) as cluster:
         questions = {"A": ("CONFIG", "GET", "*"), cluster.others[0]: ("SENTINEL", "MASTER", "mymaster")}
@@ -142,7 +142,7 @@ def test_no_value_is_harmful_just_for_being_empty() -> None:
     assert found == ["listen_addresses"]
 
 
-@pytest.mark.night
+@pytest.mark.job("servers")
 @pytest.mark.parametrize("command", ["FLUSHALL", "REPLICAOF", "CONFIG", "SLAVEOF", "CLIENT", "EXEC"])
 def test_a_renamed_command_gets_a_table_only_if_sentinel_really_fails_over(command: str) -> None:
     line = f'rename-command {command} ""\n'

@@ -18,7 +18,6 @@ from server.configurations.procedures import postgresql, procedures_for
 from server.configurations.procedures.procedure import RESTORE_FILE, Procedure
 from server.real.problems import PATIENCE_SECONDS, NotInstalled, comes_true, wait_for
 from tests.configurations.operators import OPERATORS, KafkaOperator, Operator
-from tests.support import tiers
 from tests.support.real_servers import answer, tell
 
 DATA = {"apples": "3", "pears": "5"}
@@ -156,7 +155,6 @@ CASES = {
     ),
 }
 """The settings to start from and the promise, by the kind of file and the procedure."""
-BY_DAY = list(CASES)[:7]
 
 
 @contextmanager
@@ -175,8 +173,8 @@ def with_data(case: str, more: dict[str, str] | None = None) -> Iterator[Operato
         yield operator
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("case", tiers.cases(CASES, by_day=BY_DAY))
+@pytest.mark.job("servers")
+@pytest.mark.parametrize("case", CASES)
 def test_a_procedure_keeps_the_data_and_its_promise(case: str) -> None:
     """The running server and the edited file both show the change, and it outlasts a restart."""
     with with_data(case) as operator:
@@ -196,10 +194,8 @@ def first_missing(operator: Operator) -> Procedure:
     return operator.missing(operator.pasted())[0]
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    "case", tiers.cases(CASES, by_day=["redis append-only", "postgresql named-standbys"])
-)
+@pytest.mark.job("servers")
+@pytest.mark.parametrize("case", CASES)
 def test_undoing_a_procedure_keeps_the_data_and_ends_its_promise(case: str) -> None:
     with with_data(case) as operator:
         procedure = first_missing(operator)
@@ -219,7 +215,7 @@ HANGING = [
 ]  # fmt: skip
 
 
-@pytest.mark.night
+@pytest.mark.job("servers")
 @pytest.mark.parametrize("case", HANGING)
 def test_the_first_step_of_the_undo_frees_a_hanging_commit(case: str) -> None:
     with with_data(case) as operator:
@@ -231,7 +227,7 @@ def test_the_first_step_of_the_undo_frees_a_hanging_commit(case: str) -> None:
         assert comes_true(lambda: operator.cluster.clients.operations[-1].outcome == "ok", 6)
 
 
-@pytest.mark.night
+@pytest.mark.job("servers")
 @pytest.mark.parametrize("case", [case for case in CASES if case.split()[1] not in ("acks", "wait")])
 def test_a_new_server_can_be_built_from_the_edited_file(case: str) -> None:
     with with_data(case) as operator:
@@ -250,9 +246,9 @@ HEALTH_CHECKS = {
 """A cluster of each kind, and the position of the check that looks at its followers."""
 
 
-@pytest.mark.slow
+@pytest.mark.job("servers")
 @pytest.mark.parametrize("state", ["disconnected", "lagging"])
-@pytest.mark.parametrize("case", tiers.cases(HEALTH_CHECKS, by_day=["postgresql named-standbys"]))
+@pytest.mark.parametrize("case", HEALTH_CHECKS)
 def test_every_procedure_stops_at_an_unhealthy_follower(case: str, state: str) -> None:
     more = {"replica.lag.time.max.ms": "5000"} if case.startswith("kafka") else {}
     with with_data(case, more) as operator:
@@ -270,7 +266,7 @@ def test_every_procedure_stops_at_an_unhealthy_follower(case: str, state: str) -
         assert stops == {HEALTH_CHECKS[case]}
 
 
-@pytest.mark.night
+@pytest.mark.job("servers")
 @pytest.mark.parametrize("kind", ["mysql", "mariadb"])
 def test_the_timeout_is_not_raised_while_no_replica_confirms(kind: str) -> None:
     """The replicas are connected and up to date, but without semi-sync."""
@@ -300,7 +296,7 @@ STRICTER = {
 """A node and a command that make the running cluster stricter than its file."""
 
 
-@pytest.mark.night
+@pytest.mark.job("servers")
 @pytest.mark.parametrize("case", STRICTER)
 def test_a_procedure_stops_before_it_weakens_a_running_server(case: str) -> None:
     with with_data(case) as operator:
@@ -310,7 +306,7 @@ def test_a_procedure_stops_before_it_weakens_a_running_server(case: str) -> None
         wait_for(lambda: operator.stops_at(procedure) == len(procedure.health), "the last check to stop it")
 
 
-@pytest.mark.night
+@pytest.mark.job("servers")
 @pytest.mark.parametrize("is_undone", [False, True])
 def test_patroni_keeps_waiting_where_a_list_of_standbys_did(is_undone: bool) -> None:
     """Synchronous mode replaces the list, and goes on alone unless it's strict."""
@@ -330,7 +326,7 @@ def test_patroni_keeps_waiting_where_a_list_of_standbys_did(is_undone: bool) -> 
         assert stop == len(without_list.health)
 
 
-@pytest.mark.night
+@pytest.mark.job("servers")
 def test_a_stricter_topic_keeps_its_minimum() -> None:
     with with_data("kafka min-insync") as operator:
         assert isinstance(operator, KafkaOperator)
@@ -350,7 +346,7 @@ def test_a_stricter_topic_keeps_its_minimum() -> None:
         assert operator.stops_at(procedure) == 1
 
 
-@pytest.mark.night
+@pytest.mark.job("servers")
 def test_commits_are_not_told_to_wait_for_a_standby_that_is_missing() -> None:
     with with_data(
         "postgresql synchronous-commit", {"synchronous_standby_names": "ANY 2 (b, gone)"}
@@ -358,7 +354,7 @@ def test_commits_are_not_told_to_wait_for_a_standby_that_is_missing() -> None:
         wait_for(lambda: operator.stops_at(first_missing(operator)) == 2, "the list's check to stop it")
 
 
-@pytest.mark.night
+@pytest.mark.job("servers")
 def test_a_standbys_password_stays_out_of_its_log() -> None:
     """The check stops the reader, and the step does nothing for one who goes on."""
     with with_data("postgresql named-standbys") as operator:
@@ -372,7 +368,7 @@ def test_a_standbys_password_stays_out_of_its_log() -> None:
         assert "sesame" not in operator.cluster.processes["C"].log.read_text("utf-8")
 
 
-@pytest.mark.night
+@pytest.mark.job("servers")
 @pytest.mark.parametrize("applies_first", [True, False])
 @pytest.mark.parametrize("kind", ["mysql", "mariadb"])
 def test_a_confirmed_commit_only_survives_if_the_relay_log_is_applied(kind: str, applies_first: bool) -> None:
@@ -391,7 +387,7 @@ def test_a_confirmed_commit_only_survives_if_the_relay_log_is_applied(kind: str,
         assert holds(operator, "B", late="1") == applies_first
 
 
-@pytest.mark.night
+@pytest.mark.job("servers")
 def test_redis_starts_empty_if_only_its_file_is_edited() -> None:
     """That's what the procedure warns of."""
     with with_data("redis append-only") as operator:

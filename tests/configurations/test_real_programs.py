@@ -215,6 +215,7 @@ PATRONI = [
 ]
 
 
+@pytest.mark.slow
 @share
 def test_postgresql(share: int, tmp_path: Path) -> None:
     """`postgres -C` prints the value that we read, or fails where we refuse."""
@@ -236,6 +237,7 @@ def test_postgresql(share: int, tmp_path: Path) -> None:
     assert differences == {}
 
 
+@pytest.mark.job("servers")
 @share
 @pytest.mark.parametrize(("system", "name"), [("mysql", "mysqld"), ("mariadb", "mariadbd")])
 def test_option_files(system: str, name: str, share: int, tmp_path: Path) -> None:
@@ -269,6 +271,7 @@ def test_option_files(system: str, name: str, share: int, tmp_path: Path) -> Non
     assert differences == {}
 
 
+@pytest.mark.slow
 def test_patroni(tmp_path: Path) -> None:
     """Patroni's own loader arrives at the values that we read, or rejects what we say it does."""
     if importlib.util.find_spec("patroni") is None:

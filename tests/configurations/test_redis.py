@@ -18,7 +18,6 @@ from server.real.scratch import Scratch
 from server.work import finish
 from tests.configurations.reading import check, setup_of
 from tests.configurations.real_programs import REFUSED, ours
-from tests.support import tiers
 from tests.support.real_servers import installed
 
 if TYPE_CHECKING:
@@ -117,8 +116,8 @@ def theirs(cluster: RedisCluster, text: str) -> dict[str, str] | str:
         return REFUSED
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("share", tiers.cases(range(SHARES), by_day=[0]))
+@pytest.mark.job("servers")
+@pytest.mark.parametrize("share", range(SHARES))
 def test_we_refuse_what_redis_refuses_and_read_the_rest_alike(cluster: RedisCluster, share: int) -> None:
     differences = []
     for text in FILES[share::SHARES]:
@@ -132,7 +131,7 @@ def test_we_refuse_what_redis_refuses_and_read_the_rest_alike(cluster: RedisClus
     assert differences == []
 
 
-@pytest.mark.slow
+@pytest.mark.job("servers")
 def test_every_setting_of_the_real_server_is_accepted_in_each_form(cluster: RedisCluster) -> None:
     """So no real name is taken for a misspelling."""
     real = cluster.settings_from(f"appendonly yes\nsave 60 1\nmasterauth {SECRET}")
@@ -272,7 +271,7 @@ def test_lines_with_passwords_and_users_come_back_as_numbers_only() -> None:
     assert "vacuum" not in json.dumps(answer)
 
 
-@pytest.mark.night
+@pytest.mark.slow
 def test_the_longest_row_finishes_with_the_default_timers() -> None:
     """Three Sentinels make far more messages than one store or controller."""
     setup = setup_of(f"{MONITOR} 2\nappendonly yes\nappendfsync always\nWAIT 1 0")

@@ -108,7 +108,7 @@ def judged(text: str) -> Judged:
     return follow(finish(answers.read(text.encode())))
 
 
-@pytest.mark.parametrize("text", tiers.cases(list(TABLES), by_day=BY_DAY))
+@pytest.mark.parametrize("text", tiers.cases(list(TABLES), by_day=BY_DAY, in_full=list(TABLES)))
 def test_a_table_tells_a_good_file_from_a_risky_one(text: str) -> None:
     """Each cell is what the system's rules imply, and nothing is called safe."""
     assert judged(text).signs == TABLES[text]

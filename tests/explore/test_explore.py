@@ -180,7 +180,6 @@ def test_only_what_is_promised_to_a_case_counts() -> None:
     assert "durable" in trial.breaches
 
 
-@pytest.mark.night
 def test_a_breach_is_shrunk_to_a_scenario_that_shows_it(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

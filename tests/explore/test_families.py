@@ -182,7 +182,6 @@ def test_all_leaves_out_the_families_that_the_flags_do_not_fit(
     assert titles == [f"{name}, 2 shards, quorum" for name, shards in CLUSTERS if shards > 1]
 
 
-@pytest.mark.night
 def test_a_file_is_named_after_its_family_and_shards(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(*RULES["the old shard deletes a key that has moved"][2:5])
     assert main("1", "2", policy="quorum", out=str(tmp_path), to=io.StringIO(), shards="3") == BROKEN

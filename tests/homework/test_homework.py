@@ -445,7 +445,7 @@ def test_a_question_may_record_and_a_challenge_is_told_from_a_lesson() -> None:
             assert ("media-src blob:" in headers["Content-Security-Policy"]) == may_record
 
 
-@pytest.mark.night
+@pytest.mark.slow
 @pytest.mark.parametrize("heading", items.HEADINGS.values())
 def test_every_shipped_question_has_its_authors_answer_and_a_place_on_the_wall(heading: str) -> None:
     library = ours().library

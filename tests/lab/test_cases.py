@@ -42,7 +42,9 @@ def test_every_file_is_judged() -> None:
     assert sorted(FAILURES | PASSES) == sorted(CASES)
 
 
-@pytest.mark.parametrize("name", cases(FAILURES, by_day=[name for name in FAILURES if "wrong" in name]))
+@pytest.mark.parametrize(
+    "name", cases(FAILURES, by_day=[name for name in FAILURES if "wrong" in name], in_full=FAILURES)
+)
 def test_a_wrong_file_fails_whatever_the_seed(name: str) -> None:
     verdict, (_, told, marked) = verdict_of(name), FAILURES[name]
     assert told in f"{verdict['says']} {verdict['cause']}"

@@ -116,7 +116,7 @@ def test_a_mistake_in_reads_that_stay_out_of_the_log(
     assert cause in failure.cause
 
 
-@pytest.mark.night
+@pytest.mark.slow
 def test_the_search_alone_finds_a_mistake_and_shrinks_it() -> None:
     wrong = WRONG["never cutting back"]
     stage = replace(STAGES[4], scenarios={})

@@ -409,7 +409,7 @@ COMMANDS: st.SearchStrategy[Any] = st.one_of(
 )
 
 
-@pytest.mark.night
+@pytest.mark.slow
 def test_properties_cover_every_command() -> None:
     """The `COMMANDS` strategy generates every kind of command."""
     made: set[type] = set()

@@ -158,12 +158,12 @@ def test_our_lectures_count_a_storys_systems_right() -> None:
     assert all(said == shown for said, shown in counts)
 
 
-@pytest.mark.night
+@pytest.mark.slow
 def test_our_lectures_pass_their_check() -> None:
     assert main(["lessons", "check", *map(str, paths.folder("lessons").glob("lectures/*"))]) == 0
 
 
-@pytest.mark.night
+@pytest.mark.slow
 def test_every_lesson_question_and_challenge_has_a_handout() -> None:
     browser = browser_of(ours().library)
     for lesson in ours().library.everything():

@@ -25,7 +25,7 @@ from server.run.scenario_reader import read_scenario
 from server.sharing.exchange import check_link, open_link
 from server.sharing.links import read_link
 from server.work import finish
-from tests.support import small_lesson
+from tests.support import small_lesson, tiers
 from tests.support.slides import end_of, pressed_through, recording_of
 from tests.support.web_client import browser_of
 from tests.support.wire_types import misfits
@@ -448,8 +448,12 @@ def shipped_items() -> list[Item]:
     return [*lessons, *scenarios, *(Item("story", name) for name in library.stories), Item("compare")]
 
 
-@pytest.mark.night
-@pytest.mark.parametrize("item", shipped_items(), ids=lambda item: f"{item.kind}-{item.name}")
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "item",
+    tiers.cases(shipped_items(), in_full=shipped_items()[::15]),
+    ids=lambda item: f"{item.kind}-{item.name}",
+)
 def test_everything_we_ship_has_whole_slides(item: Item) -> None:
     """Every run plays to its result and is small enough to send, and only a decision has no right answer."""
     decks = Decks(ours())

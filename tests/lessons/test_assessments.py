@@ -134,7 +134,7 @@ def test_a_teachers_other_files_in_that_folder_are_left_alone(tmp_path: Path) ->
     assert (list(library.assessments), library.known_broken) == (list(FORMS), [])
 
 
-@pytest.mark.night
+@pytest.mark.slow
 def test_the_command_checks_a_form() -> None:
     assert check([ROOT / "lessons/assessments/form-b.md"], None, out := io.StringIO()) == 0
     assert re.match(r"✓ form-b.md: \d{3} checks, 0 failures", out.getvalue())

@@ -162,7 +162,7 @@ def test_an_outage_can_begin_before_the_first_answer(tmp_path: Path) -> None:
     assert tally.outage_us("writes") > 2 * SECOND
 
 
-@pytest.mark.night
+@pytest.mark.slow
 def test_the_shop_does_not_praise_asynchronous_replication_for_one_lucky_night() -> None:
     design = {"place": "one", "mode": "alone", "who": "person", "map": "central"}
     outcome = outcome_of(ours().library.find_case("ticket-shop"), design)
@@ -173,7 +173,7 @@ def test_the_shop_does_not_praise_asynchronous_replication_for_one_lucky_night()
     assert outcome["probes"][0]["id"] == "only-leader"
 
 
-@pytest.mark.night
+@pytest.mark.slow
 @pytest.mark.parametrize(("who", "can_lose"), [("patroni", True), ("strict", False)])
 def test_the_bank_agrees_with_the_search_of_a_pasted_configuration(who: str, can_lose: bool) -> None:
     """Both use `ANY 1 (b, c)`, and lose nothing in the case's own run."""
@@ -213,7 +213,7 @@ def test_the_check_finds_a_limit_that_only_a_probe_breaks(tmp_path: Path) -> Non
     assert "holds although it breaks this probe's limit" in printed_by_check(path)
 
 
-@pytest.mark.night
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "design", "label"),
     [("bank-transfers", {"balance": "copy"}, "old balances"), ("comments", ALONE, "comments lost")],

@@ -505,7 +505,6 @@ def test_a_count_that_is_not_par_is_caught(tmp_path: Path, monkeypatch: pytest.M
 # --- the impossible one --------------------------------------------------------------------------
 
 
-@pytest.mark.night
 def test_the_faults_that_cannot_lose_a_write_would_lose_one_without_the_rule(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:

@@ -46,7 +46,7 @@ def test_split_brain_asks_what_is_kept_before_the_diagram_marks_a_write_as_lost(
     assert [question.id for question in play.session.waiting_for("sale")] == ["promote"]
 
 
-@pytest.mark.slow
+@pytest.mark.smoke
 @pytest.mark.parametrize("lesson", READY, ids=lambda lesson: f"{lesson.kind}-{lesson.id}")
 @pytest.mark.parametrize("seeds", tiers.cases(["first", "all"], by_day=["first"]))
 def test_what_it_claims_is_measured(lesson: Lesson, seeds: str) -> None:

@@ -120,7 +120,7 @@ def test_a_broken_case_says_why_and_the_rest_still_serves(tmp_path: Path) -> Non
     assert browser.get("/interview/cases/small.json").get_json()["title"] == "Small"
 
 
-@pytest.mark.night
+@pytest.mark.slow
 def test_the_obvious_ticket_shop_really_sells_those_seats_again() -> None:
     """Offer every confirmed seat again, on condition that it's free, and count the second sales."""
     case = ours().library.find_case("ticket-shop")

@@ -25,7 +25,7 @@ LESSONS = [
     for each in ours().library.of_kind("lesson").values()
     if each.is_plain
 ]
-OUTAGES = [pytest.param(each, marks=pytest.mark.night) for each in ours().library.outages.values()]
+OUTAGES = list(ours().library.outages.values())
 
 
 def stretches(play: LessonPlay, act: Act, speed: float) -> Iterator[tuple[str, float]]:

@@ -90,7 +90,6 @@ def test_a_faulty_source_is_named_and_served(
     assert f"dom.js:{number}:" in caplog.text
 
 
-@pytest.mark.night
 def test_servers_that_start_together_agree(static: Path) -> None:
     """Processes that build at the same time get the same bundle, and leave one whole file."""
     program = f"from server.bundle import *; print(load(Path({str(static)!r})).files)"

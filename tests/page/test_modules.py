@@ -87,7 +87,7 @@ def recording() -> dict[str, Any]:
     return {"steps": run.take_steps(), "ledger": run.ledger()}
 
 
-@pytest.mark.slow
+@pytest.mark.smoke
 def test_the_pages_modules(tmp_path: Path) -> None:
     """Every test in `tests/page` passes; if not, the output is printed."""
     inputs = {

@@ -13,7 +13,7 @@ PRODUCERS = ("templates/**/*.html", "static/js/**/*.js", "server/**/*.py", "serv
 FACTORS = ("0.75", "0.88", "1", "1.1", "1.3", "1.75", "2.1")
 
 
-@pytest.mark.slow
+@pytest.mark.smoke
 def test_every_class_and_id_is_produced() -> None:
     """Each class and id in a selector is a word in a template, a script or the server.
 

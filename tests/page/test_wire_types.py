@@ -91,7 +91,7 @@ def test_the_pages_types_are_made_from_the_servers(pytestconfig: pytest.Config) 
     assert WIRE.read_text("utf-8") == text
 
 
-@pytest.mark.slow
+@pytest.mark.smoke
 @pytest.mark.parametrize("scenario", ["living-cluster", "async-loss", "partition-heal", "retry-twice"])
 def test_the_visible_state_is_what_its_types_say(scenario: str) -> None:
     """The visible state matches its declared types throughout a run."""
@@ -101,7 +101,7 @@ def test_the_visible_state_is_what_its_types_say(scenario: str) -> None:
         assert misfits(play.state, ClusterState) == []
 
 
-@pytest.mark.slow
+@pytest.mark.smoke
 @pytest.mark.parametrize("name", ["lost-after-ok", "lag", "explain-leader-follower", "exactly-one"])
 def test_a_learners_progress_is_what_its_types_say(name: str) -> None:
     """A learner's progress matches its declared types in every step, before and after answering."""

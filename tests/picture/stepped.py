@@ -19,7 +19,7 @@ from server.rooms.registry import Rooms
 from server.run.start import Start
 from server.web.app import create_app
 from server.web.stores.store import Store
-from tests.__main__ import CHROMIUM, installed_browser
+from tests.support.installing import CHROMIUM, installed_browser
 
 STEP_MS_MAX = 120
 """The page jumps if its clock and the server's are much further apart."""

@@ -204,7 +204,6 @@ def test_parts_are_measured_in_their_order_and_a_missed_target_is_told(
     assert [line.split()[0] for line in capsys.readouterr().out.splitlines()[1:]] == measured
 
 
-@pytest.mark.night
 def test_every_phone_of_a_real_hall_is_counted_once(monkeypatch: pytest.MonkeyPatch) -> None:
     """The lecture's part runs on real sockets, and finds each of its phones counted once."""
     monkeypatch.setattr(lecture, "PHONES", 300)
@@ -213,7 +212,6 @@ def test_every_phone_of_a_real_hall_is_counted_once(monkeypatch: pytest.MonkeyPa
     assert votes.measured.endswith("each counted once")
 
 
-@pytest.mark.night
 def test_a_real_class_gets_to_the_end(monkeypatch: pytest.MonkeyPatch) -> None:
     """The part `class` runs on real sockets, and every learner's every press is accepted."""
     for name, value in {"LESSON": "scaling-reads", "LEARNERS": 3, "PAUSE_SECONDS": 0.0}.items():

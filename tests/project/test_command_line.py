@@ -128,7 +128,7 @@ def test_explore_prints_the_same_counts_as_json(capsys: Output) -> None:
     assert f"quorum: 1 seed, {result['events']:,} events" in capsys.readouterr().out
 
 
-@pytest.mark.night
+@pytest.mark.slow
 def test_explore_s_json_names_a_file_for_each_broken_promise(tmp_path: Path, capsys: Output) -> None:
     flags = ["--seeds", "40", "--policy", "quorum", "--off", "vote-check", "--out", str(tmp_path)]
     assert main(["explore", *flags, "--json"]) == 1

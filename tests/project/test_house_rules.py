@@ -229,7 +229,7 @@ def test_tests_mirror_the_packages() -> None:
     assert {path.parent for path in files} == {TESTS / name for name in packages | OTHER_TESTS}
 
 
-@pytest.mark.slow
+@pytest.mark.smoke
 def test_no_test_module_is_imported() -> None:
     """Tests share code through `tests/support/`, so that any test file can be moved or deleted."""
     faults = [
@@ -244,7 +244,7 @@ def test_no_test_module_is_imported() -> None:
 # --- size and words ------------------------------------------------------------------------------
 
 
-@pytest.mark.slow
+@pytest.mark.smoke
 def test_functions_can_be_taken_in() -> None:
     """No Python function has more than 70 lines."""
     too_long = []
@@ -308,7 +308,7 @@ def test_the_top_level_is_as_agreed() -> None:
     tops = {path.relative_to(ROOT).parts[0] for path in committed()}
     visible = {name for name in tops if not name.startswith(".")}
     folders = {"server", "static", "templates", "lessons", "tests", "docs"}
-    assert visible <= {"pyproject.toml", "README.md", *folders}
+    assert visible <= {"pyproject.toml", "README.md", "LICENSE", *folders}
     assert not [path for path in committed() if "vendor" in path.parts or "node_modules" in path.parts]
 
 
@@ -378,7 +378,7 @@ def test_one_script_knows_the_server() -> None:
 # --- checkers ------------------------------------------------------------------------------------
 
 
-@pytest.mark.slow
+@pytest.mark.smoke
 @pytest.mark.parametrize(
     "command",
     [["ruff", "check", "--quiet"], ["ruff", "format", "--check", "--quiet"], ["mypy"]],
@@ -392,7 +392,7 @@ def test_python_checkers_find_nothing(command: list[str]) -> None:
     assert done.returncode == 0, done.stdout + done.stderr
 
 
-@pytest.mark.slow
+@pytest.mark.smoke
 @pytest.mark.parametrize(
     "command",
     [

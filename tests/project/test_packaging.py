@@ -124,7 +124,6 @@ def test_an_installed_wheel_serves_from_any_folder(site: Path, elsewhere: Path) 
         assert "# follow-the-leader run THIS_FILE" in exported.text
 
 
-@pytest.mark.night
 def test_an_installed_wheel_sweeps_and_measures(site: Path, elsewhere: Path) -> None:
     """A sweep's workers and the benchmark import the installed package, not the folder's modules."""
     sweep = "vary: {nodes: [3, 5]}\nseeds: 1\nscript: [write x 1, wait 3s]"
@@ -135,7 +134,7 @@ def test_an_installed_wheel_sweeps_and_measures(site: Path, elsewhere: Path) -> 
     assert "memory: 10,000 events" in done.stdout, done.stderr
 
 
-@pytest.mark.night
+@pytest.mark.job("pythons")
 def test_the_lowest_versions_work(wheel: Path, elsewhere: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """With every library at its lowest allowed version, a tab connects and the server prints no warning."""
     wanted = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]["dependencies"]
@@ -167,7 +166,6 @@ def test_a_clone_that_is_not_installed_says_how(
     assert INSTALL in (ROOT / "README.md").read_text(encoding="utf-8")
 
 
-@pytest.mark.night
 def test_an_installation_without_npm_s_registry_names_the_ways_out(tmp_path: Path) -> None:
     for name in ("server", ".build"):
         shutil.copytree(ROOT / name, tmp_path / name, ignore=shutil.ignore_patterns("node_modules", "*.pyc"))

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from typing import Any
 
 import pytest
 
 from server.real.problems import NotInstalled
-from tests.released.checks import checks
+from tests.released.checks import Check, checks
 from tests.released.comparing import at_least, breaks, fields, takes_calls
 from tests.released.corpus import CORPORA, CORRECTIONS, NEWEST, Corpus, corrected
 from tests.released.program import Programs, programs_of_today
@@ -20,21 +21,49 @@ def programs() -> Iterator[Programs]:
         yield programs
 
 
-AT_NIGHT = ("embedded steps", "command lessons check", "advice")
-"""Long checks. By day, tests/lessons/ and tests/configurations/ cover nearly the same."""
-OWN_FORMATS = ("room play", "room mid-lesson", "hall mid-vote", "progress", "link play", "names in")
-"""Checks that run by day for every release: only an older corpus needs a migration, or has old names."""
-
-
-def case(corpus: Corpus, check: str) -> object:
-    is_repeated = corpus is not NEWEST and check in NEWEST.expected and not check.startswith(OWN_FORMATS)
-    tier = pytest.mark.night if is_repeated or check.startswith(AT_NIGHT) else pytest.mark.slow
-    return pytest.param(corpus, check, id=f"{corpus.name}: {check}", marks=tier)
-
-
-@pytest.mark.parametrize(
-    ("corpus", "check"), [case(each, check) for each in CORPORA for check in each.expected]
+OWN_FORMATS = (
+    "room play",
+    "room mid-lesson",
+    "hall mid-vote",
+    "homework",
+    "progress",
+    "link play",
+    "names in",
 )
+"""Checks that run by default for every release: only an older corpus needs a migration, or has old names."""
+QUICK = ("room", "hall", "postgresql", "link", "/", "ids", "language", "socket", "revisions")
+"""Checks that run by default for the newest release."""
+SELF_CONTAINED = ("link ", "/", "route ", "flags of ", "command ", "upload ", "configuration ", "advice")
+"""Checks that read no store. Their input is their arguments, and the files that those name."""
+
+
+def input_of(corpus: Corpus, name: str, check: Check) -> object:
+    if not name.startswith(SELF_CONTAINED):
+        return corpus.name
+    arguments = repr(check.keywords)
+    files = re.findall(r"(?:CORPUS/|')((?:files|lessons)/[\w./-]+\.\w+)", arguments)
+    own = [path for path in corpus.lesson_files if re.sub(r"^\d+-", "", path.stem) in arguments]
+    return arguments, [(corpus.folder / each).read_bytes() for each in [*files, *own]]
+
+
+def every_case() -> Iterator[object]:
+    """Yield each release's checks. If releases have the same input and result, only `night` repeats it."""
+    seen = set()
+    for corpus in sorted(CORPORA, key=lambda each: each is not NEWEST):
+        functions = dict(checks(corpus))
+        for name, result in corpus.expected.items():
+            key = repr((name, input_of(corpus, name, functions[name]), result, corrected(corpus, name)))
+            if key in seen:
+                tier = pytest.mark.night
+            elif name.startswith(OWN_FORMATS) or (corpus is NEWEST and name.startswith(QUICK)):
+                tier = pytest.mark.smoke
+            else:
+                tier = pytest.mark.slow
+            seen.add(key)
+            yield pytest.param(corpus, name, id=f"{corpus.name}: {name}", marks=tier)
+
+
+@pytest.mark.parametrize(("corpus", "check"), list(every_case()))
 def test_it_still_holds(programs: Programs, corpus: Corpus, check: str) -> None:
     """A failure is a break of a promise, unless the release's result was wrong: see corrected.json."""
     try:

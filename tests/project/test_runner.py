@@ -12,54 +12,87 @@ from pathlib import Path
 import pytest
 
 from tests import __main__ as runner
+from tests.support import installing
+
+MARKED = """
+import pytest
+from pytest import mark
+def test_plain(): pass
+@mark.smoke
+@mark.parametrize("n", [1, pytest.param(2, marks=mark.slow)])
+def test_smoke(n): pass
+@mark.night
+@mark.parametrize("n", [1, 2])
+def test_night(n): assert n == 1
+@mark.job("wine")
+def test_job(): pytest.skip("It needs Wine.")
+"""
 
 
-def test_a_failing_phase_does_not_hide_the_next(
-    monkeypatch: pytest.MonkeyPatch, capfd: pytest.CaptureFixture[str]
-) -> None:
-    """Every phase runs and is reported, and the first failure decides the exit code."""
-    monkeypatch.setattr(runner, "PYTHON", Path(sys.executable))
-    assert runner.run_phases({"first": ["no_such_module"], "second": ["platform"]}, os.environ) == 1
-    report = capfd.readouterr().out.splitlines()[-2:]
-    assert [line.partition(" in ")[0] for line in report] == ["first: FAILED", "second: passed"]
+@pytest.mark.slow
+def test_tiers_and_reruns_select_their_tests_and_every_phase_is_reported(tmp_path, monkeypatch, capfd):
+    (tmp_path / "test_a.py").write_text(MARKED)
+    monkeypatch.setattr(runner, "PYTHON", sys.executable)
+    monkeypatch.setattr(runner, "ROOT", tmp_path)
+    monkeypatch.setenv("PYTHONPATH", str(installing.ROOT))
+    monkeypatch.setenv("PYTEST_ADDOPTS", "-v -p tests.support.selection")
+    monkeypatch.setenv("PYTEST_DISABLE_PLUGIN_AUTOLOAD", "1")
+    selected = {
+        "": "plain smoke[1]",
+        "--tier=fast": "plain",
+        "--tier=full test_a.py": "plain smoke[1] smoke[2] night[1]",
+        "test_a.py": "plain smoke[1] smoke[2] night[1] night[2] job",
+        "--tier=fast test_a.py::test_night[2]": "night[2]",
+        "--tier=full --lf": "night[2]",
+        "--tier=full -k night[2]": "",
+        "--tier=wine": "job",
+    }
+    assert runner.run_phases({words: words.split() for words in selected}) == 1
+    runs = capfd.readouterr().out.split("test session starts")[1:]
+    assert [" ".join(re.findall(r"(?m)^test_a.py::test_(\S+)", run)) for run in runs] == [*selected.values()]
+    assert re.search(r"lf: FAILED.*\n.*no test.*\n.*wine: skipped.*\n2 skipped: It needs Wine.\n$", runs[-1])
 
 
-def test_only_the_night_installs_other_browsers_and_the_screen_reader() -> None:
-    for arguments in ([], ["bench"], ["-x"]):
-        assert runner.wanted_packages(arguments) == runner.SERVERS
-    assert {"orca", "firefox-esr", "webkit2gtk-driver", *runner.SERVERS} <= set(
-        runner.wanted_packages(["night"])
-    )
-
-
-@pytest.mark.parametrize("words", [["tests/cluster/test_roles.py"], ["-x", "tests/cluster/test_roles.py::a"]])
-def test_one_file_installs_no_server_and_keeps_the_environment(words, monkeypatch, tmp_path):
-    """The machine is a bare Debian, and `.venv` is the one that the README's first command made."""
-    calls = []
+@pytest.mark.parametrize(
+    ("words", "code", "installed"),
+    [
+        ("--help", 0, ""),
+        ("fsat", 2, ""),
+        ("full -v tests/nowhere.py", 2, ""),
+        ("--mistyped", 2, ".[test]"),
+        ("fast", 0, ".[test]"),
+        ("-x tests/cluster/test_roles.py::a", 0, ".[test]"),
+        ("-k roles", 0, ".[test] chromium"),
+        ("", 0, ".[test] postgresql chromium"),
+        ("full -v --durations 0", 0, ".[test] postgresql chromium"),
+        ("wine", 0, ".[test] wine wine64 chromium"),
+    ],
+)
+def test_a_bare_machine_gets_only_what_a_command_needs(words, code, installed, monkeypatch, tmp_path):
+    packages = []
 
     def run(command, **options):
-        calls.append(" ".join(command[1:]))
-        return subprocess.CompletedProcess(command, int("-c" in command))
+        assert "venv" not in command, "a person's own environment must be kept"
+        if "install" in command:
+            packages.append(command[-1])
+        fails = "--mistyped" in command or ("-c" in command and "chromium" not in packages)
+        return subprocess.CompletedProcess(command, int(fails))
 
-    for name in ("python", "my-package"):
-        (tmp_path / name).touch()
-    monkeypatch.setattr(runner, "VENV", tmp_path)
-    monkeypatch.setattr(runner, "PYTHON", tmp_path / "python")
-    monkeypatch.setattr(runner, "NO_SERVICES", tmp_path / "policy")
-    monkeypatch.setattr(runner, "can_use_apt", lambda: True)
-    monkeypatch.setattr(runner, "missing_packages", list)
-    monkeypatch.setattr(runner, "installed_browser", lambda: None)
-    monkeypatch.delenv(runner.CHROMIUM, raising=False)
-    monkeypatch.setattr(subprocess, "run", run)
-    monkeypatch.setattr(sys, "argv", ["tests", *words])
-    assert runner.main() == 0
-    assert calls == [
-        "-m ensurepip",
-        "-m pip install --quiet --editable .[test]",
-        ".build/hook.py",
-        f"-m pytest {' '.join(words)}",
-    ]
-    assert (tmp_path / "my-package").exists()
+    monkeypatch.setattr(installing, "VENV", tmp_path)
+    monkeypatch.setattr(installing, "PYTHON", Path(sys.executable))
+    monkeypatch.setattr(installing, "install_with_apt", lambda *names: packages.extend(names) or True)
+    with monkeypatch.context() as patch:
+        patch.setattr(os, "environ", {"PATH": ""})
+        patch.setattr(shutil, "which", lambda name: None)
+        patch.setattr(subprocess, "run", run)
+        assert (runner.main(words.split()), packages) == (code, installed.split())
+
+
+def test_an_installation_is_announced_and_shows_why_it_failed(capsys):
+    assert not installing.install("a tool", [sys.executable, "-c", "1 / 0"])
+    said = capsys.readouterr()
+    assert said.out == "Installing a tool …\n"
+    assert "ZeroDivisionError" in said.err
 
 
 NAMED_PYTHONS = re.findall(
@@ -67,12 +100,12 @@ NAMED_PYTHONS = re.findall(
 )
 
 
-@pytest.mark.night
+@pytest.mark.job("pythons")
 @pytest.mark.parametrize("version", NAMED_PYTHONS[0])
 def test_the_fast_tests_pass_on_the_oldest_and_newest_python(version, tmp_path):
     """They run on a clone of the last commit, with that Python from the path or from conda-forge."""
     if sys.version.startswith(f"{version}."):
-        pytest.skip(f"The night itself runs on Python {version}.")
+        pytest.skip(f"The other tests already run on Python {version}.")
     python = shutil.which(f"python{version}")
     if python is None:
         if shutil.which("micromamba") is None:

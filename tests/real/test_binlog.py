@@ -20,7 +20,7 @@ TROUBLES = {
 STRICT = ("set gtid_strict_mode ON", "write x 1 to B", "write y 2 to A")
 
 
-@pytest.mark.night
+@pytest.mark.job("servers")
 @pytest.mark.parametrize(
     ("system", "lines"),
     [
@@ -47,7 +47,7 @@ def test_gtids_and_errors_are_the_servers_own(system, lines):
         wait_for(lambda: {cluster.status("B")[each] for each in columns} == numbers, f"the errors {numbers}")
 
 
-@pytest.mark.night
+@pytest.mark.job("servers")
 @pytest.mark.parametrize("system", ["mysql", "mariadb"])
 def test_a_replica_reports_no_error_about_its_own_uuid(system):
     with installed(system) as cluster:
@@ -59,7 +59,7 @@ def test_a_replica_reports_no_error_about_its_own_uuid(system):
         assert (status["last_sql_errno"], status[f"{cluster.replica}_sql_running"]) == (0, "Yes")
 
 
-@pytest.mark.night
+@pytest.mark.job("servers")
 @pytest.mark.parametrize("system", ["mysql", "mariadb"])
 def test_a_server_that_is_named_gets_the_setting_in_any_role(system):
     with installed(system) as cluster:

@@ -1,4 +1,4 @@
-"""The simulator beside real servers: a few cases that can't depend on timing by day, and all at night."""
+"""The simulator beside real servers."""
 
 from __future__ import annotations
 
@@ -23,14 +23,6 @@ from server.real.problems import ServerProblem, Unanswered
 from server.systems import SYSTEMS, loader
 from tests.support.real_servers import answer, installed, tell
 
-BY_DAY = {
-    "mariadb-30-write-on-replica",
-    "postgresql-02-sync-keeps",
-    "etcd-02-acknowledged-survives",
-    "redis-01-write-on-replica",
-    "redis-14-sibling-resumes",
-}
-"""Cases that end the same however slow the machine is. Kafka takes too long to start."""
 LOST_WRITE = (
     "partition A | B C",
     "write x 1",
@@ -43,12 +35,10 @@ LOST_WRITE = (
 
 def every_case() -> list[object]:
     found = [(name, path) for name in DRIVERS for path in command.case_files(driver(name).preset())]
-    by_id = {f"{name}-{path.stem}": (name, path) for name, path in found}
-    assert by_id.keys() >= BY_DAY, "one of the cases for the day no longer exists"
-    marks = {True: pytest.mark.slow, False: pytest.mark.night}
-    return [pytest.param(*case, id=name, marks=marks[name in BY_DAY]) for name, case in by_id.items()]
+    return [pytest.param(name, path, id=f"{name}-{path.stem}") for name, path in found]
 
 
+@pytest.mark.job("servers")
 @pytest.mark.parametrize(("system", "path"), every_case())
 def test_real_servers_agree(system: str, path: Path) -> None:
     if obstacle := DrivenCase(path, type(installed(system))).obstacle:
@@ -112,7 +102,7 @@ def test_a_wait_does_not_make_redis_accept_a_command(line: str) -> None:
         driver("redis").check(parse(line))
 
 
-@pytest.mark.night
+@pytest.mark.job("servers")
 def test_a_real_shutdown_waits_for_a_silent_index() -> None:
     """A case can't show this, because `shutdown` returns only once the real server has stopped."""
     indexed = installed("postgresql").variant({"search-index": "log"})
@@ -162,7 +152,7 @@ REAL_TIMERS = {
 
 
 @pytest.mark.parametrize("name", DRIVERS)
-@pytest.mark.parametrize("is_real", [False, pytest.param(True, marks=pytest.mark.night)])
+@pytest.mark.parametrize("is_real", [False, pytest.param(True, marks=pytest.mark.job("servers"))])
 def test_halving_any_default_timer_is_caught(name: str, is_real: bool) -> None:
     kind, real = driver(name), REAL_TIMERS[name]
     system = SYSTEMS[kind.preset()]
@@ -197,7 +187,7 @@ LEVEL_CASES = [
 @pytest.mark.parametrize(
     ("one", "other"), list(combinations(SYSTEMS["postgresql"].parameters["synchronous_commit"].examples, 2))
 )
-@pytest.mark.parametrize("is_real", [False, pytest.param(True, marks=pytest.mark.night)])
+@pytest.mark.parametrize("is_real", [False, pytest.param(True, marks=pytest.mark.job("servers"))])
 def test_swapping_any_two_commit_levels_is_caught(one: str, other: str, is_real: bool, monkeypatch) -> None:
     system = SYSTEMS["postgresql"]
     choices = system.parameters["synchronous_commit"].choices

@@ -7,7 +7,7 @@ from server.systems import SYSTEMS
 from tests.support.real_servers import installed
 
 
-@pytest.mark.night
+@pytest.mark.job("servers")
 def test_running_brokers_refuse_the_static_settings():
     parameters = [each for each in SYSTEMS["kafka"].parameters.values() if each.file == "server.properties"]
     refused = set()

@@ -184,7 +184,7 @@ def test_a_commit_hangs_in_postgresql_and_then_its_watcher_is_killed(scratch: Pa
             terminal.play("resume B")
 
 
-@pytest.mark.night
+@pytest.mark.slow
 def test_the_terminal_has_help_and_quit_and_speaks_of_real_settings(scratch: Path, capsys) -> None:
     with watched("postgresql") as terminal:
         assert terminal.converse(["help kill", "set synchronous_standby_names b", "quit", "nonsense"])
@@ -196,7 +196,7 @@ def test_the_terminal_has_help_and_quit_and_speaks_of_real_settings(scratch: Pat
     assert "semi-sync" not in printed
 
 
-@pytest.mark.night
+@pytest.mark.job("servers")
 @pytest.mark.parametrize("name", ["postgresql", "mariadb", "mysql", "etcd", "kafka"])
 def test_every_watcher_follows_a_failover_under_load(name: str, scratch: Path) -> None:
     """The picture ends up with what the servers return, and the judges find no fault that isn't there."""
@@ -214,7 +214,7 @@ def test_every_watcher_follows_a_failover_under_load(name: str, scratch: Path) -
         assert sum(not each["background"] for each in terminal.run.state["operations"].values()) == 3
 
 
-@pytest.mark.night
+@pytest.mark.job("servers")
 def test_twenty_killed_watchers_leave_nothing_behind(scratch: Path) -> None:
     """Half of them are killed while their servers start, the others with a node paused and under load."""
     installed("postgresql")

@@ -49,6 +49,10 @@ class Corpus:
     def expected_in_browser(self) -> dict[str, Any]:
         return read_json(self.folder / "browser" / "expected.json")
 
+    @cached_property
+    def lesson_files(self) -> list[Path]:
+        return sorted(self.folder.glob("lessons/**/*.*"))
+
     def text(self, name: str) -> str:
         return (self.folder / name).read_text("utf-8")
 

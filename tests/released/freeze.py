@@ -25,7 +25,6 @@ from playwright.sync_api import Browser, sync_playwright
 
 from server.real.postgresql import USUAL_FOLDERS
 from server.real.programs import find_program
-from tests.__main__ import CHROMIUM, installed_browser
 from tests.bench.postgres import Postgresql
 from tests.browser.conftest import FLAGS
 from tests.released import homework, learner, lectures, own_work, recipe, rooms, signatures, site_checks
@@ -35,6 +34,7 @@ from tests.released.client import Client, Refused, Tab
 from tests.released.corpus import CORPORA, DUMP_FILE, HERE, Corpus
 from tests.released.engine import RECORDS_FILE, Engine, EngineClient, launch
 from tests.released.program import Program
+from tests.support.installing import CHROMIUM, installed_browser
 from tests.support.serving import ROOT, Server
 
 VISITORS_AT_ONCE = 4

@@ -146,7 +146,7 @@ def test_a_run_can_be_copied_and_shared(serve: Serve) -> None:
     assert finish(check) is None
 
 
-@pytest.mark.night
+@pytest.mark.slow
 def test_three_hours_are_skipped_in_slices(tmp_path: Path) -> None:
     clock, timer = FakeClock(), FakeTimer()
     catalogue = Catalogue(Library([paths.folder("lessons")]))

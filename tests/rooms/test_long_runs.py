@@ -157,7 +157,7 @@ def test_a_comparison_lets_go_of_old_events_too() -> None:
         lanes.why(500)
 
 
-@pytest.mark.night
+@pytest.mark.slow
 def test_no_run_ends_because_it_was_busy() -> None:
     """A room's run goes on, however many events it has had."""
     harness = real_harness(events_kept=500)
@@ -304,7 +304,7 @@ def test_a_lesson_can_be_copied_at_any_time(name: str) -> None:
         assert copied.state == run.state
 
 
-@pytest.mark.night
+@pytest.mark.slow
 def test_a_write_in_a_long_run_can_be_followed_step_by_step() -> None:
     """A write of a long run is replayed under each policy from the last checkpoint before it."""
     harness = long_harness(events_kept=2_000)
@@ -328,7 +328,7 @@ def test_a_write_in_a_long_run_can_be_followed_step_by_step() -> None:
         assert sequences[0] > 3_000
 
 
-@pytest.mark.night
+@pytest.mark.slow
 def test_a_long_run_outlives_its_unloaded_room() -> None:
     """A run that's slow to replay is still there when its visitor returns to an unloaded room."""
     harness = long_harness(replayed_events_max=2_000, idle_unload_seconds=60.0)

@@ -81,7 +81,7 @@ def test_the_same_outcome_by_other_events_keeps_its_digest() -> None:
 
 
 @pytest.mark.slow
-@seeds(by_day=16, at_night=200)
+@seeds(by_day=28, at_night=200)  # Seed 27 once found a wrong count of losses.
 @pytest.mark.parametrize("events_kept", [50, digest.EVENTS_KEPT])
 def test_a_run_shared_at_any_moment_matches_its_digest(
     seeds: range, events_kept: int, monkeypatch: pytest.MonkeyPatch

@@ -1,8 +1,9 @@
-"""Helpers for tests with many similar cases: a few run with every change, and all of them at night."""
+"""Helpers for tests with many similar cases. The cases `by_day` run in every tier that has their test."""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable
+from itertools import cycle
 
 import hypothesis
 import pytest
@@ -15,11 +16,22 @@ BUSY_BELOW_US = 50_000
 """A scene is busy if a client's requests are closer together than this."""
 
 
-def cases(every: Iterable[object], *, by_day: Collection[object]) -> list[object]:
-    """Return parameters for `parametrize`. Those that aren't in `by_day` run only at night."""
+def cases(
+    every: Iterable[object], *, by_day: Collection[object] = (), in_full: Collection[object] = ()
+) -> list[object]:
+    """Return parameters for `parametrize`. `full` adds those `in_full`, and `night` adds the rest."""
     every = list(every)
-    assert all(each in every for each in by_day), "one of the cases for the day no longer exists"
-    return [pytest.param(each, marks=() if each in by_day else pytest.mark.night) for each in every]
+    assert all(each in every for each in [*by_day, *in_full]), "one of the chosen cases no longer exists"
+    slow, night = pytest.mark.slow, pytest.mark.night
+    return [
+        pytest.param(each, marks=() if each in by_day else slow if each in in_full else night)
+        for each in every
+    ]
+
+
+def spread(many: Iterable[object], few: Iterable[object]) -> list[tuple[object, object]]:
+    """Pair each of `many` with one of `few` in turn, to cover each value without each combination."""
+    return list(zip(many, cycle(few)))
 
 
 def seeds(*, by_day: int, at_night: int) -> pytest.MarkDecorator:
@@ -48,8 +60,8 @@ def is_busy(scenario: Scenario) -> bool:
 def scenes(*, share: int) -> list[object]:
     """Return the scenes' names, for a test of something other than the scenes themselves.
 
-    Three run after every save. Each test gets its `share` of the others by day (0, 1 or 2: every third one),
-    and the rest at night, together with the busy ones."""
+    Three run after every save. In `full`, each test gets its `share` of the others (0, 1 or 2: every third
+    one). The rest run at night, together with the busy ones."""
     scripted = {name: each for name, each in ours().scenarios.items() if each.tape is None}
     by_day = [name for name, each in scripted.items() if not is_busy(each)][share::3]
     marks = {name: [pytest.mark.slow if name in by_day else pytest.mark.night] for name in scripted}

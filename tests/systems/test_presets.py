@@ -22,7 +22,7 @@ PRESETS = [name for name in SYSTEMS if name != TEXTBOOK.name]
 STANDBYS = "synchronous_standby_names"
 
 
-@pytest.mark.slow
+@pytest.mark.smoke
 @pytest.mark.parametrize("name", ours().library.cases)
 def test_a_case_ends_as_it_expects(name):
     case = ours().library.cases[name]

@@ -39,7 +39,6 @@ def taken(run: Run, offer: dict[str, Any]) -> Run:
     return run
 
 
-@pytest.mark.night
 @pytest.mark.parametrize("system", ["textbook", "kafka"])
 def test_shards_relieve_an_overload_until_one_key_is_hot(system: str) -> None:
     run = played(f"system: {system}, {OVERLOAD}", "load writes 120/s by 2")

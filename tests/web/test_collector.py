@@ -52,7 +52,9 @@ def played(start: Start) -> Any:
     return run
 
 
-@pytest.mark.parametrize("name", tiers.cases(STARTS, by_day=["recipe", "lesson", "case", "comparison"]))
+@pytest.mark.parametrize(
+    "name", tiers.cases(STARTS, by_day=["recipe", "lesson", "case", "comparison"], in_full=STARTS)
+)
 def test_a_run_ends_at_once_and_its_copy_plays_on(name: str, ended: deque[Any]) -> None:
     """Neither has a cycle through itself, and freeing one takes nothing from the other."""
     run = played(STARTS[name])

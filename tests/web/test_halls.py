@@ -636,7 +636,7 @@ def test_the_qr_code_of_a_laptop_has_25_modules_and_a_margin() -> None:
     assert b'viewBox="0 0 33 33"' in reach.qr_svg("http://192.168.100.105:5000/join/ABCDE")
 
 
-@pytest.mark.night
+@pytest.mark.slow
 def test_a_phone_that_polls_passes_the_self_test_and_its_vote_survives_a_killed_server(
     tmp_path: Path,
 ) -> None:

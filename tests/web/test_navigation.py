@@ -13,7 +13,7 @@ from server.rooms.catalogue import Catalogue, ours
 from server.web.app import create_app
 from tests.support.rooms import Harness
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.smoke
 
 
 @pytest.fixture(scope="module")

@@ -27,7 +27,7 @@ def registry(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[socket
         yield port
 
 
-@pytest.mark.night
+@pytest.mark.slow
 def test_a_closed_port_is_named(
     registry: socket.socket, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -37,7 +37,7 @@ def test_a_closed_port_is_named(
     assert "/-/ping" in errors
 
 
-@pytest.mark.night
+@pytest.mark.slow
 def test_a_silent_port_is_given_up_on(
     registry: socket.socket, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

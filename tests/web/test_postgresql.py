@@ -32,7 +32,7 @@ from tests.support.serving import ROOT, Server
 from tests.support.stores import TABLES, SharedPostgresql
 from tests.support.tabs import Tab, visit
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.smoke
 
 RELEASED = sorted((ROOT / "tests/released").glob("*/data"))
 
@@ -155,7 +155,7 @@ def test_a_connection_that_was_closed_meanwhile_fails_no_command(
     harness.command("write x 1")
 
 
-@pytest.mark.night
+@pytest.mark.slow
 @pytest.mark.usefixtures("postgresql")
 @pytest.mark.parametrize("how", ["stopped", "frozen"])
 def test_a_server_refuses_while_its_database_is_away_and_recovers(how: str) -> None:

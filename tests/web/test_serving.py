@@ -59,6 +59,7 @@ def is_well(server: Server) -> bool:
     return is_alive is True
 
 
+@pytest.mark.smoke
 def test_a_command_is_carried_out_and_seen_in_the_other_tab(server: Server) -> None:
     """A command from one tab shows up in the visitor's other tab; a misspelt one returns an error."""
     cookie = visit(server)
@@ -264,7 +265,6 @@ program.main()
 """
 
 
-@pytest.mark.night
 def test_it_ends_when_asked_although_it_is_busy(bare: Path) -> None:
     """SIGTERM stops the server even while a run is stuck in a busy loop."""
     server = Server(cwd=bare, program=("-c", BUSY))
@@ -333,7 +333,6 @@ def test_it_takes_no_connection_until_it_tells_systemd_that_it_is_ready(
         assert b"STOPPING=1" in heard
 
 
-@pytest.mark.night
 def test_a_request_that_has_begun_is_answered_before_the_server_stops(bare: Path) -> None:
     """After SIGTERM the port is closed at once, but an upload that was half sent still gets its answer."""
     with Server(cwd=bare) as server, ThreadPoolExecutor(1) as pool:
@@ -352,6 +351,7 @@ def test_a_request_that_has_begun_is_answered_before_the_server_stops(bare: Path
         assert ended.result() == 0
 
 
+@pytest.mark.smoke
 @pytest.mark.parametrize("how", [signal.SIGTERM, signal.SIGKILL])
 def test_a_room_outlives_the_server(bare: Path, tmp_path: Path, how: signal.Signals) -> None:
     """A room survives a clean shutdown and a crash: the same cookie brings back the same state."""
@@ -381,7 +381,6 @@ def run_command(*arguments: str) -> subprocess.CompletedProcess[str]:
     return subprocess.run(command, cwd=ROOT, capture_output=True, text=True, timeout=60, check=False)
 
 
-@pytest.mark.night
 def test_it_restarts_when_its_code_changes(tmp_path: Path) -> None:
     """With `--dev`, a changed template and a changed Python file show up, and a typo doesn't end it."""
     bare_checkout(tmp_path)

@@ -15,7 +15,7 @@ import requests
 from tests.support.serving import Server
 from tests.support.tabs import Tab, visit
 
-pytestmark = pytest.mark.night
+pytestmark = pytest.mark.slow
 
 ROUNDS, VISITORS = 12, 40
 SMALL_SERVER = """

@@ -26,7 +26,7 @@ PROGRESS = {"version": 1, "steps": {}, "quizzes": {}, "drills": {}}
 Worker = Callable[[], Harness]
 
 
-@pytest.fixture(params=["SQLite", pytest.param("PostgreSQL", marks=pytest.mark.slow)])
+@pytest.fixture(params=["SQLite", pytest.param("PostgreSQL", marks=pytest.mark.smoke)])
 def shared(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Shared]:
     with ExitStack() as cleanup:
         if request.param == "SQLite":

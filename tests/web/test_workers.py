@@ -29,7 +29,7 @@ import socketio
 from server.web.process.listening import raise_file_limit
 from tests.bench.school import PYTHON, UNIT, School, Visitor, adapted, shown
 from tests.bench.websockets import Client, Clients
-from tests.support import tiers, worker_faults
+from tests.support import worker_faults
 from tests.support.forked_workers import Forker
 from tests.support.schools import open_school
 from tests.support.serving import ROOT, Server
@@ -139,7 +139,8 @@ def open_vote(wall: Socket) -> Any:
     return document
 
 
-@pytest.mark.parametrize("transport", tiers.cases(["websocket", "polling"], by_day=["websocket"]))
+@pytest.mark.job("servers")
+@pytest.mark.parametrize("transport", ["websocket", "polling"])
 def test_rooms_lectures_and_progress_codes_outlive_their_worker(postgresql: Any, transport: str) -> None:
     with open_school(postgresql) as school:
         speaker = school.visit()
@@ -185,7 +186,7 @@ def test_rooms_lectures_and_progress_codes_outlive_their_worker(postgresql: Any,
         assert (school.scratch.root / "follow-the-leader.error.log").read_text() + school.errors() == ""
 
 
-@pytest.mark.night
+@pytest.mark.job("servers")
 def test_nginx_hides_the_metrics_and_keeps_static_files(postgresql: Any) -> None:
     with open_school(postgresql) as school, browser(school) as session:
         for path in (
@@ -208,7 +209,7 @@ def test_nginx_hides_the_metrics_and_keeps_static_files(postgresql: Any) -> None
         assert (second.content, "X-Worker" in second.headers) == (first.content, False)
 
 
-@pytest.mark.night
+@pytest.mark.job("servers")
 def test_a_tab_with_another_visitors_key_is_given_its_own(postgresql: Any) -> None:
     with open_school(postgresql) as school:
         ada, bob = school.visit(), school.visit()
@@ -216,7 +217,7 @@ def test_a_tab_with_another_visitors_key_is_given_its_own(postgresql: Any) -> No
             assert old.next("route") == {"key": ada.route}
 
 
-@pytest.mark.night
+@pytest.mark.job("servers")
 def test_nginx_leaves_a_frozen_worker_before_a_browser_gives_up_and_keeps_quiet_sockets(
     postgresql: Any,
 ) -> None:
@@ -232,7 +233,7 @@ def test_nginx_leaves_a_frozen_worker_before_a_browser_gives_up_and_keeps_quiet_
             assert quiet.ask("playback", action="play") == {"ok": True}
 
 
-@pytest.mark.night
+@pytest.mark.job("servers")
 def test_a_thousand_phones_get_through_nginx(postgresql: Any) -> None:
     raise_file_limit()
     with open_school(postgresql, has_tls=False) as school, closing(Clients()) as clients:
@@ -250,14 +251,14 @@ def suffer(postgresql: Any, kills: int, freezes: int, *, is_fenced: bool = True)
         return worker_faults.run(school, kills, freezes)
 
 
-@pytest.mark.night
+@pytest.mark.job("servers")
 def test_kills_and_freezes_lose_nothing(postgresql: Any) -> None:
     counts = suffer(postgresql, kills=7, freezes=3)
     assert worker_faults.harm(counts) == {}
     assert all(counts[name] > 0 for name in ("commands accepted", "votes accepted", "moves of a room"))
 
 
-@pytest.mark.night
+@pytest.mark.job("servers")
 def test_without_fencing_two_workers_accept_votes_for_one_hall(postgresql: Any) -> None:
     """A stale command is usually refused even then, because its place in the table is taken.
 
@@ -266,7 +267,7 @@ def test_without_fencing_two_workers_accept_votes_for_one_hall(postgresql: Any) 
     assert any(counts["votes accepted by a second owner"] for counts in rounds)
 
 
-@pytest.mark.night
+@pytest.mark.job("servers")
 def test_systemd_accepts_the_unit(tmp_path: Path) -> None:
     if shutil.which("systemd-analyze") is None:
         pytest.skip("systemd isn't installed.")
@@ -276,7 +277,6 @@ def test_systemd_accepts_the_unit(tmp_path: Path) -> None:
     assert (done.returncode, done.stderr) == (0, "")
 
 
-@pytest.mark.night
 def test_a_worker_keeps_reporting_to_the_watchdog(tmp_path_factory: pytest.TempPathFactory) -> None:
     path = str(tmp_path_factory.mktemp("n") / "socket")
     with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as systemd:
@@ -287,7 +287,6 @@ def test_a_worker_keeps_reporting_to_the_watchdog(tmp_path_factory: pytest.TempP
             assert [systemd.recv(100) for _ in range(3)] == [b"WATCHDOG=1"] * 3
 
 
-@pytest.mark.night
 @pytest.mark.parametrize("store", ["sqlite", "postgresql"])
 def test_the_backup_of_a_running_server_brings_its_rooms_back(
     store: str, tmp_path: Path, request: pytest.FixtureRequest

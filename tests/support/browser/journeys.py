@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 
-import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from tests.support.browser.learner import LONG_MS, Learner
@@ -70,7 +69,6 @@ def test_the_presses_tell_the_story(home: Visitor) -> None:
     expect(page.locator("[data-setting=replication][data-pointed]")).to_be_in_viewport()
 
 
-@pytest.mark.night
 def test_the_story_goes_on_after_a_reload(home: Visitor) -> None:
     """After a reload, the story says what's true of the same run, and can be started over."""
     home.press("Write x=2")

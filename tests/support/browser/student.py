@@ -131,6 +131,8 @@ class Student:
         page.goto(address)
         self.frame = page.frames[-1] if is_framed else page.main_frame
         self.pressed: list[str] = []
+        self.other_windows: list[ViewportSize] = []
+        """Sizes in which the end of each step is checked too."""
 
     def work(self, until_done: Callable[[], object] | None = None) -> None:
         """Make one move after another, until the last step is done or a condition holds."""
@@ -150,6 +152,8 @@ class Student:
         self.pressed.append(move)
         if move in ("choose", "type", "try", "drag"):
             self._reach(target)
+        elif move == "on" and self.other_windows:
+            self._check_other_windows(target)
         press(target, 40)
         if move == "type":
             self.page.keyboard.type("1")
@@ -168,6 +172,13 @@ class Student:
                 verdict = verdict.or_(frame.locator(".step:not([hidden]) .explain:visible"))
             until(self.page, lambda: any(is_in_sight(each, 18) for each in verdict.all()), SETTLE_MS)
         assert text_over_text(frame.locator("#lesson")) == []
+
+    def _check_other_windows(self, target: Locator) -> None:
+        for window in [*self.other_windows, self.page.viewport_size]:
+            self.page.set_viewport_size(window)
+            self._let_page_settle()
+            expect_in_sight(target, 40)
+            assert text_over_text(self.frame.locator("#lesson")) == []
 
     def _next_move(self) -> str:
         """Wait until the server has answered and nothing plays, and return the move that the page offers."""

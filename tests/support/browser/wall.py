@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from playwright.sync_api import Page, expect
 
+from tests.support.browser.learner import LONG_MS
+
 FAULTS = """() => {
   const wall = document.querySelector(".wall");
   const frame = wall.getBoundingClientRect();
@@ -89,7 +91,6 @@ POSITION = """() => {
 }"""
 FILLS = "(width) => Math.abs(document.querySelector('.wall').getBoundingClientRect().width - width) < 1"
 SIZES = ((1280, 720), (1920, 1080))
-LONG_MS = 30_000
 
 
 class Projector:

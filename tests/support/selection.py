@@ -1,0 +1,55 @@
+"""A pytest plugin that selects the tests of a tier or a job. docs/testing.md explains the marks."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.__main__ import JOBS, TIERS
+
+FAST, DEFAULT, FULL, NIGHT = range(len(TIERS))
+MARKS = {"smoke": DEFAULT, "slow": FULL, "night": NIGHT}
+
+
+def pytest_addoption(parser: pytest.Parser) -> None:
+    parser.addoption("--tier", choices=[*TIERS, *JOBS], help="the tier or job to run")
+
+
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+    """Keep the tests that the command asks for. This sees them all, because `-k` and `-m` come later."""
+    asked = config.getoption("--tier")
+    named = [(config.invocation_params.dir / each.partition("::")[0], each) for each in config.args]
+    whole_files = {path.resolve() for path, each in named if asked is None or each.endswith("]")}
+    if config.getoption("lf", False):
+        failed = config.cache.get("cache/lastfailed", {})
+        chosen = {item for item in items if any(node.nodeid in failed for node in item.listchain())}
+    elif asked in JOBS:
+        chosen = {item for item in items if any(asked in mark.args for mark in item.iter_markers("job"))}
+    else:
+        last = TIERS.index(asked or "default")
+        chosen = {
+            item for item, tier in first_tiers(items).items() if tier <= last or item.path in whole_files
+        }
+    config.hook.pytest_deselected(items=[item for item in items if item not in chosen])
+    items[:] = [item for item in items if item in chosen]
+
+
+def first_tiers(items: list[pytest.Item]) -> dict[pytest.Item, int]:
+    """Return the shortest tier that runs each case. `full` has a case of every function outside the jobs."""
+    tiers = dict.fromkeys(items, NIGHT)
+    functions: dict[str, list[pytest.Item]] = {}
+    for item in items:
+        if not item.get_closest_marker("job"):
+            tiers[item] = marked_tier(item)
+            functions.setdefault(item.nodeid.partition("[")[0], []).append(item)
+    for cases in functions.values():
+        if all(tiers[each] == NIGHT for each in cases):
+            tiers[cases[0]] = FULL
+    return tiers
+
+
+def marked_tier(item: pytest.Item) -> int:
+    """Return the longest tier that a case or its function is marked with, or else that of its module."""
+    for node in item.iter_parents():
+        if tiers := [MARKS[mark.name] for mark in node.own_markers if mark.name in MARKS]:
+            return max(tiers)
+    return FULL if item.path.parent.name == "browser" else FAST
