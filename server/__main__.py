@@ -114,7 +114,7 @@ def parser() -> argparse.ArgumentParser:
     )
     serving.add_argument("--lessons", metavar="DIR", type=Path, help="a folder of your own lessons to add")
     serving.add_argument(
-        "--dev", action="store_true", help="restart when a Python file or a template changes"
+        "--dev", action="store_true", help="restart when a Python file, a template or a preset changes"
     )
     serving.add_argument("--real", action="store_true", help="let the page /real start real servers here")
     add_build(choices)

@@ -13,10 +13,11 @@ from server import paths
 
 WATCH_SECONDS = 0.3
 """How often `--dev` looks for changed files."""
+WATCHED = (".py", ".html", ".toml")
 
 
 def serve_while_editing(flags: argparse.Namespace) -> int:
-    """Run the server in a child process that's restarted whenever a Python file or a template changes.
+    """Run the server in a child process that's restarted when a Python file, a template or a preset changes.
 
     Rooms are saved and restored, so open pages continue where they were. Styles, scripts and lessons need no
     restart. If the new code can't start, its error is printed and the next change starts it again."""
@@ -34,7 +35,7 @@ def serve_while_editing(flags: argparse.Namespace) -> int:
     child: subprocess.Popen[bytes] | None = None
     seen: dict[Path, int] = {}
     while not signals:
-        files = [path for folder in folders for path in folder.rglob("*") if path.suffix in (".py", ".html")]
+        files = [path for folder in folders for path in folder.rglob("*") if path.suffix in WATCHED]
         try:
             found = {path: path.stat().st_mtime_ns for path in files}
         except FileNotFoundError:  # An editor is replacing a file right now.

@@ -1,0 +1,27 @@
+# A change gets the default tests. The rest run every week, or by hand, each with its own result.
+name: Tests
+on:
+  push: { branches: [main] }
+  pull_request:
+  schedule: [{ cron: "17 2 * * 1" }]
+  workflow_dispatch:
+permissions: { contents: read }
+jobs:
+  test:
+    strategy:
+      fail-fast: false
+      matrix:
+        command: >-
+          ${{ fromJSON((github.event_name == 'push' || github.event_name == 'pull_request') && '["default"]'
+          || '["full", "servers", "browsers", "orca", "wine", "pythons", "seeds"]') }}
+    name: ${{ matrix.command }}
+    runs-on: ubuntu-latest
+    # As root on Debian, the tests install the programs that they need.
+    container: { image: "python:3.11-bookworm", options: --init --shm-size=1g }
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v6
+      - run: git config --global --add safe.directory '*'
+      - if: matrix.command == 'wine' || matrix.command == 'pythons'
+        uses: mamba-org/setup-micromamba@v2
+      - run: .ci/run ${{ matrix.command }}
