@@ -109,21 +109,20 @@ def named_paths(words: Sequence[str]) -> list[Path]:
     return paths
 
 
-def options_of(command: str) -> list[str]:
+def options_of(command: str, part: str = "Python") -> list[str]:
     """Return pytest's options for a tier or a job.
 
     A short tier keeps each file on one worker, so that its servers start once. The others have files that are
-    too long for that, and tests that wait, whose time a spare worker fills."""
-    cores = min(8, os.cpu_count() or 1)
-    if command in ("fast", "default"):
-        return [f"--tier={command}", f"-n{cores}", "--dist=loadfile"]
-    return [f"--tier={command}", f"-n{cores + 1}", "--dist=worksteal"]
+    too long for that. Their tests often wait, as a browser's do, and a spare worker fills that time."""
+    is_short, cores = command in ("fast", "default"), min(8, os.cpu_count() or 1)
+    workers = cores if is_short and part == "Python" else cores + 1
+    return [f"--tier={command}", f"-n{workers}", "--dist=loadfile" if is_short else "--dist=worksteal"]
 
 
 def phases_of(command: str) -> dict[str, list[str]]:
     """Return the name and the options of each run of pytest that a tier or a job takes."""
     parts = ["Python"] if command == "fast" else JOBS.get(command, PARTS)
-    phases = {f"{command}, {part}": [*options_of(command), PARTS[part]] for part in parts}
+    phases = {f"{command}, {part}": [*options_of(command, part), PARTS[part]] for part in parts}
     if command == "night":
         for options in phases.values():
             options += ["-m", "not job", "--hypothesis-profile=night"]

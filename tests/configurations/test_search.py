@@ -50,6 +50,7 @@ def parts_of(text: str, events_max: int = answers.PART_EVENTS) -> list[dict[str,
     return parts
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("text", tiers.cases(list(FAULTS), by_day=BY_DAY))
 def test_a_stricter_file_needs_more_faults_and_the_link_shows_the_loss(text: str) -> None:
     """The search finds as many faults as the settings imply, and a real run of its link loses the write."""

@@ -108,6 +108,7 @@ def judged(text: str) -> Judged:
     return follow(finish(answers.read(text.encode())))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("text", tiers.cases(list(TABLES), by_day=BY_DAY, in_full=list(TABLES)))
 def test_a_table_tells_a_good_file_from_a_risky_one(text: str) -> None:
     """Each cell is what the system's rules imply, and nothing is called safe."""
@@ -115,6 +116,7 @@ def test_a_table_tells_a_good_file_from_a_risky_one(text: str) -> None:
     assert "safe" not in json.dumps([judged(text).rows, judged(text).headline]).replace("failsafe", "")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("text", tiers.cases(list(TABLES), by_day=[SEMI_SYNC]))
 def test_a_cell_plays_what_it_says(text: str) -> None:
     """A real run of its link loses a write, or answers the last one, just as the cell and its steps say."""
@@ -214,6 +216,7 @@ CHANGES = {
 """The procedure that's offered for each file."""
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("text", tiers.cases(list(CHANGES), by_day=[SEMI_SYNC, TWO_OF_THREE]))
 def test_a_change_does_in_the_file_what_was_measured(text: str) -> None:
     """With its lines added, the file gets the promised table, with no new loss."""

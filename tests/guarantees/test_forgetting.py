@@ -54,6 +54,7 @@ def compare(trace: Sequence[Event], examined_max: int | None = None) -> tuple[Ju
     return full, short
 
 
+@pytest.mark.slow
 @tiers.each_seed(range(12), by_day=1)
 @pytest.mark.parametrize(("family", "shards"), CLUSTERS)
 def test_random_faults_are_counted_the_same(family: str, shards: int, seed: int) -> None:

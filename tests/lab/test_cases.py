@@ -42,6 +42,7 @@ def test_every_file_is_judged() -> None:
     assert sorted(FAILURES | PASSES) == sorted(CASES)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "name", cases(FAILURES, by_day=[name for name in FAILURES if "wrong" in name], in_full=FAILURES)
 )

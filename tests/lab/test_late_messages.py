@@ -152,6 +152,7 @@ def test_it_works_in_a_simple_failover_but_a_scenario_finds_it(name: str) -> Non
     assert failure.promise in (("linearizable",) if stage is READ else ("copies", "durable"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", tiers.cases(range(3), by_day=[0]))
 @pytest.mark.parametrize("name", KINDS)
 def test_the_search_finds_it_too(name: str, seed: int) -> None:

@@ -20,6 +20,7 @@ def test_a_mutant_has_one_change() -> None:
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("solution", cases(SOLUTIONS, by_day=["stage 2"]))
 def test_a_mutant_without_a_reason_fails(solution: str) -> None:
     (source, last_stage), right = SOLUTIONS[solution], right_mutants(solution)

@@ -138,6 +138,7 @@ def failing_seeds(source: str, seeds: range) -> list[int]:
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("shape", RIGHT)
 def test_a_right_solution_of_any_shape_passes(shape: str) -> None:
     program = LearnerProgram(RIGHT[shape])

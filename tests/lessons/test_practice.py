@@ -73,6 +73,7 @@ def check_reason(found: MeasuredQuestion, reason: str) -> None:
         )
 
 
+@pytest.mark.slow
 @every_kind
 @tiers.seeds(by_day=6, at_night=SEED_MAX)
 def test_the_run_bears_out_each_explanation(kind: str, seeds: range) -> None:
@@ -85,6 +86,7 @@ def test_the_run_bears_out_each_explanation(kind: str, seeds: range) -> None:
         assert {name for name, _ in found.question.misconceptions} <= set(ours().library.misconceptions)
 
 
+@pytest.mark.slow
 @every_kind
 def test_no_fixed_answer_pays_and_no_question_changes(kind: str) -> None:
     """Somebody who always picks one text guesses where it isn't offered. The test above runs each answer."""

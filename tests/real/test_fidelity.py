@@ -184,6 +184,7 @@ LEVEL_CASES = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("one", "other"), list(combinations(SYSTEMS["postgresql"].parameters["synchronous_commit"].examples, 2))
 )

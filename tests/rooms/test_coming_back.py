@@ -32,6 +32,7 @@ FAULTS = (
 SYSTEMS = ["textbook", "postgresql", "kafka", "mysql", "etcd"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("system", tiers.cases(SYSTEMS, by_day=SYSTEMS[:3]))
 @pytest.mark.parametrize("seed", tiers.cases([1, 2, 3, 4], by_day=[1]))
 def test_a_run_that_was_fast_forwarded_goes_on_like_the_original(system: str, seed: int) -> None:
