@@ -458,6 +458,8 @@ class Operation(TypedDict):
     """True if it's background traffic and not the result of a single command."""
     waits_for: AwaitedState | None
     """The followers that keep its OK waiting; only set for the newest few pending writes."""
+    survived_on: NotRequired[str]
+    """For the newest write, once the node that said OK has died: the new leader, which has it."""
     is_call: NotRequired[bool]
     """True if `value` names a function, such as `uuid()`."""
     logged: NotRequired[str]

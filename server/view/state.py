@@ -31,6 +31,7 @@ from server.view.roles import RoleFold
 from server.view.send_queues import SendQueueFold
 from server.view.settings import SettingsFold
 from server.view.shards import ShardSurvey
+from server.view.survival import SurvivalFold
 from server.view.waiting import WaitingFold
 
 _KEEP_LOG = LIMITS.log_entries_kept_max
@@ -95,6 +96,7 @@ class StateProjection:
         self._folds = (
             SettingsFold(document), NodeFold(document), LinkFold(document), self._messages, LogFold(document),
             OperationFold(document), RoleFold(document), RegionFold(document), SendQueueFold(document),
+            SurvivalFold(document),
         )  # fmt: skip
         self.waiting = WaitingFold(document)
         self._shards = ShardSurvey(self.state)

@@ -62,7 +62,7 @@ def test_a_mistake_is_selected_and_the_mended_file_plays_its_loss(
     expect(page.locator("#run-title")).to_be_focused()
     page.wait_for_selector(PLAYED)
     expect(page.locator("#play")).to_have_accessible_name("Play", timeout=SLOWLY_MS)
-    expect(page.get_by_role("button", name="Client 1, x=1 OK at")).to_be_visible()
+    expect(page.get_by_role("button", name="Client 1, x=1 OK after")).to_be_visible()
     assert page.evaluate(VIOLATIONS) == []
     assert sideways(page) <= 0
     page.get_by_role("button", name="Back to the table").press("Enter")

@@ -129,7 +129,7 @@ def test_stages_on_one_page_keep_their_own_looks_and_systems(visitor: Visitor) -
     look = {"isPlain": True, "isGradual": True, "isLargePrint": True}
     real, plain, full = visitor.page.evaluate(TOGETHER, [[postgresql, {}], [textbook, look], [textbook, {}]])
     assert real["roles"][:2] == ["Primary", "Standby"]
-    assert re.fullmatch(r"x=1 OK at \d\.\d{4} s", real["says"])
+    assert re.fullmatch(r"x=1 OK after 1(\.\d)? ms", real["says"])
     assert plain == {
         "roles": ["Leader", "Follower", "Follower"],
         "says": "x=1 OK",
@@ -137,7 +137,7 @@ def test_stages_on_one_page_keep_their_own_looks_and_systems(visitor: Visitor) -
         "term": "none",
     }
     assert (full["roles"][1], full["size"], full["term"]) == ("Follower 1", "11", "block")
-    assert re.fullmatch(r"x=1 OK at \d\.\d\d s", full["says"])
+    assert re.fullmatch(r"x=1 OK after 0\.\d\d? s", full["says"])
 
 
 NOTE_TIP = """() => {

@@ -24,7 +24,8 @@ RUNS: list[tuple[str, dict[str, Any]]] = [
         {"shows": ["firewall"], **PLAIN},
     ),
     ("script: [kill A, wait until node(B).role == candidate or node(C).role == candidate, wait 50ms]", {}),
-    ("settings: {retries: 1}\nscript: [write x 1, wait 3s]", {"logs": "rows", "entries": 3}),
+    ("settings: {retries: 1}\nscript: [write x 1, wait 3s]", {"logs": "rows", "isCloseUp": True}),
+    (f"script: [wait 1s, {WRITTEN}, kill A, wait 15s]", PLAIN),
     (f"settings: {{keep-log: 1}}\nscript: [kill C, {FOUR_WRITES}, restart C, wait 5s]", {}),
     (f"settings: {{keep-log: 1}}\nscript: [{FOUR_WRITES}]", {"logs": "rows", "entries": 3}),
     (f"script: [cut A C, {FOUR_WRITES}, heal, wait 1150ms]\nsettings: {{election-timeout-max: 60s, "

@@ -962,6 +962,8 @@ interface Operation {
   background: boolean;
   /** The followers that keep its OK waiting; only set for the newest few pending writes. */
   waits_for: AwaitedFollowers | null;
+  /** For the newest write, once the node that said OK has died: the new leader, which has it. */
+  survived_on?: string;
   /** True if `value` names a function, such as `uuid()`. */
   is_call?: boolean;
   /** For such a write, once it's in a log: its entry's label. */

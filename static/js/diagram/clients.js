@@ -42,6 +42,9 @@ export class Clients {
 /** @param {ClusterState} state @param {Layout["look"]} look @param {number} us */
 const timeWords = (state, look, us) => (look.hasExactTimes ? timestamp(us, 4) : seconds(state, us));
 
+/** Return a wait. From a tenth of a second, it's in seconds, so that `0.64 s` is easy to compare with `1.8 s`. @param {number} us */
+const waitWords = (us) => (us >= 1e5 && us < 1e6 ? `${number(us / 1e6, 2)} s` : duration(us));
+
 // --- links ---------------------------------------------------------------------------------------
 
 /** Return the link that a client uses, and those that are cut. For a partition, it's enough that the client stands on its side, or else one link. @param {ClusterState} state @param {Layout} layout @param {string} client @returns {ClientLink[]} */
@@ -254,23 +257,22 @@ function lastWords(operation, state, look, hasAsked) {
     return { texts: [...trouble, `${what} …`], class: operation.kind === "read" ? "reading" : "writing" };
   }
   if (operation.lost) return { texts: [`${what} OK, then lost`, `${what} lost`, "lost"], class: "bad" };
-  const at =
-    operation.returned_us === null || look.isPlain
-      ? ""
-      : ` at ${timeWords(state, look, operation.returned_us)}`;
+  const tookUs = (operation.returned_us ?? 0) - operation.called_us;
+  // A scene's first data may take no time at all.
+  const after = tookUs <= 0 || look.isPlain ? "" : ` after ${waitWords(tookUs)}`;
   if (operation.outcome === "unknown") return { texts: [`${what}: no answer`, `${what} ?`], class: "doubt" };
   if (operation.outcome === "failed")
-    return { texts: [`${what} failed${at}`, `${what} failed`, "failed"], class: "bad" };
+    return { texts: [`${what} failed${after}`, `${what} failed`, "failed"], class: "bad" };
   if (operation.kind !== "read" || (look.isSketch && !operation.stale))
-    return { texts: [`${what} OK${at}`, `${what} OK`, "OK"], class: "good" };
+    return { texts: [`${what} OK${after}`, `${what} OK`, "OK"], class: "good" };
   if (look.isSketch) return { texts: ["stale read"], class: "doubt" };
   const series = look.shows.includes("reads") ? readWords(state, operation) : [];
   if (series.length > 0) return { texts: series, class: operation.stale ? "doubt" : "good" };
   const key = spelled(operation.key);
   const found = operation.result === null ? `${key}: nothing` : `${key} is ${spelled(operation.result)}`;
   return operation.stale === true
-    ? { texts: [`${found}, stale${at}`, `${found}, stale`, "stale"], class: "doubt" }
-    : { texts: [`${found}${at}`, found], class: "good" };
+    ? { texts: [`${found}, stale`, "stale"], class: "doubt" }
+    : { texts: [found], class: "good" };
 }
 
 /** List a client's last three answers for one key, longest version first; nothing if it has only one. @param {ClusterState} state @param {Operation} read */

@@ -12,7 +12,8 @@ import { hiddenBy } from "./look.js";
 import { Messages } from "./messages.js";
 import { hasWriters, isLimited, Nodes } from "./nodes.js";
 import { Parts } from "./parts.js";
-import { Rows } from "./rows.js";
+import { ReadValues } from "./read-values.js";
+import { filledIndexes, Rows } from "./rows.js";
 import { Sides } from "./sides.js";
 import { askForHeight, keepLegible, Keyed, set, shape } from "./svg.js";
 import { clientsShown } from "./wording.js";
@@ -74,6 +75,7 @@ export class Diagram {
     const circles = (this.nodes = new Nodes(nodes));
     /** @type {Keyed<RingFigure>} */
     this.rings = new Keyed(makeRing(layer(above, "rings")));
+    this.readValues = new ReadValues(layer(above, "read-values"));
     this.messages = new Messages(layer(above, "messages"), (node) =>
       circles.element(node)?.focus({ preventScroll: true }),
     );
@@ -168,6 +170,7 @@ export class Diagram {
     parts.made.regions?.figures.draw(state, this.#regionFrame, setup.look);
     for (const figures of [...this.network, this.lanes]) figures.draw(state, layout);
     this.nodes.draw(state, layout, selected);
+    this.readValues.draw(state, layout);
     // For a page that can spare more height: five nodes have five rows, and two candidates have two lanes.
     const roles = Object.values(state.nodes).map((node) => node.state !== "dead" && node.replicas[0]?.role);
     this.host.classList.toggle(
@@ -260,7 +263,10 @@ export class Diagram {
 
   /** @param {ClusterState} state @param {Setup} setup @param {boolean} isStale @returns {Layout} */
   #layoutFor(state, { look, size, isExcerpt, rowsMax }, isStale) {
-    const [logs, columns] = [logsOf(state, look, rowsMax), look.entries];
+    const [logs, columns] = [
+      logsOf(state, look, rowsMax),
+      look.isCloseUp ? columnsNeeded(state, look) : look.entries,
+    ];
     const replicas = Object.keys(state.nodes).map((id) => replicaOf(state, id));
     const hasRows = logs === "rows" && replicas.some((each) => lastIndex(each) + each.discarded.length > 0);
     // Equal rows would hide what a function is about: the nodes' values.
@@ -311,6 +317,12 @@ export function logsOf(state, { logs }, rowsMax = Infinity) {
   if (logs === "none" || dialectOf(state).hasEquals) return "none";
   if (state.given) return "rows";
   return Object.keys(state.nodes).length > rowsMax ? "columns" : logs;
+}
+
+/** Return how many columns the rows need. They grow by several at a time, so that they seldom move. @param {ClusterState} state @param {Look} look */
+function columnsNeeded(state, look) {
+  const filled = Math.max(1, filledIndexes(state, COLUMNS, look).length);
+  return Math.min(COLUMNS, Math.ceil(filled / COLUMNS_MIN) * COLUMNS_MIN);
 }
 
 /** Return whether copies wait at a leader, or soon will. @param {ClusterState} state */

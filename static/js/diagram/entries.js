@@ -22,6 +22,12 @@ export const snapshotEnd = ({ recycled_index, snapshot_index = 0 }) =>
 /** Return whether committed entries get a tick. A real system without votes has other marks. @param {ClusterState} state */
 export const hasTicks = (state) => !skinOf(state) || skinOf(state)?.showsCommits === true;
 
+/** Return the write that has outlived its leader, unless that would answer an open question, or the text is about a loss. @param {ClusterState} state @param {import("./look.js").Look} look */
+export const survivorOf = ({ operations }, { isAsked, spot }) =>
+  isAsked || (spot && "lost" in spot)
+    ? undefined
+    : Object.values(operations).find(({ survived_on }) => survived_on);
+
 /** @param {number} term */
 export const termColour = (term) => ((term - 1) % TERM_COLOURS) + 1;
 

@@ -249,10 +249,17 @@ function heightsOf(cast, size, lanes, hasOthersRow) {
 /** Return whether the logs are rows with details. Given logs have their votes in that place. @param {Cast} cast */
 const hasRowDetails = ({ logs, look, aside }) => logs === "rows" && look?.hasRowDetails === true && !aside;
 
+/** Return whether the circles come first when the height is shared out. With many rows, there's little to share. @param {Cast} cast */
+const isCloseUp = (cast) =>
+  cast.look?.isCloseUp === true &&
+  hasRowDetails(cast) &&
+  !cast.hasTrays &&
+  rowCount(cast) < CROWDED_ROWS.from;
+
 /** Return the least heights of logs as rows. @param {Cast} cast @param {Size} size */
-function rowsOf(cast, { isBrief }) {
+function rowsOf(cast, size) {
   // Under load, the circles need the room, and nobody can read the logs.
-  const isShort = isBrief || cast.hasTrays;
+  const isShort = size.isBrief || cast.hasTrays || (isCloseUp(cast) && size !== SIZES[0]);
   if (!isShort || !cast.look?.hasTightRows || cast.aside)
     return { head: ANSWERS_HEIGHT, pitch: ROW_PITCH.least, foot: ROWS_NOTE_HEIGHT };
   return rowCount(cast) >= CROWDED_ROWS.from || cast.hasTrays ? CROWDED_ROWS : TIGHT_ROWS;
@@ -276,9 +283,10 @@ function divideRows(width, cast, drawnWidth) {
   }
   const hasPositions = positions > 0 && width >= POSITIONS_WIDTH.from;
   const positionsWidth = hasPositions ? POSITIONS_WIDTH[positions > 1 ? "several" : "one"] : 0;
-  const room = usable - DETAILS_WIDTH[kind] - positionsWidth;
+  const detailsWidth = DETAILS_WIDTH[hasPositions && cast.look?.isCloseUp ? "narrow" : kind];
+  const room = usable - detailsWidth - positionsWidth;
   const fitting = Math.floor(room / COLUMN_MIN[cast.hasLongLabels || hasKeys ? "long" : kind]);
-  return { columns: clamp(COLUMNS_MIN, fitting, columns), detailsWidth: DETAILS_WIDTH[kind], positionsWidth };
+  return { columns: clamp(COLUMNS_MIN, fitting, columns), detailsWidth, positionsWidth };
 }
 
 /** @param {Cast} cast */
@@ -371,8 +379,9 @@ function measure(room, cast) {
     cast.row ? Math.min(column / 2 - 6, RADIUS_MAX) : RADIUS_MAX,
   );
   const sizes = SIZES.slice(isNarrow ? 1 : 0);
-  const steady =
-    sizes.find((each) => steadyHeightOf(each) + circles * Math.min(widest, each.radius) <= height) ?? last;
+  const leastRadius = (/** @type {Size} */ size) =>
+    Math.min(widest, isCloseUp(cast) ? ROOMY.radius : size.radius);
+  const steady = sizes.find((each) => steadyHeightOf(each) + circles * leastRadius(each) <= height) ?? last;
   // Only a third lane can make the circles smaller, and only if no size has room for it.
   const crowded = heightOf(SIZES[2]) + circles * SIZES[2].radius <= height ? SIZES[2] : last;
   const free = height + 0.01 - Math.max(steadyHeightOf(steady), heightOf(steady.isBrief ? last : crowded));
@@ -380,7 +389,11 @@ function measure(room, cast) {
   const tightness = hasRows ? rowCount(cast) * (ROW_PITCH.least - rowsOf(cast, steady).pitch) : 0;
   const growth = Math.max(
     clamp(0, free - circles * last.radius, tightness),
-    clamp(0, free - circles * Math.min(widest, LABELS_INSIDE_FROM), rowsGrowth),
+    clamp(
+      0,
+      free - circles * Math.min(widest, isCloseUp(cast) ? ROOMY.radius : LABELS_INSIDE_FROM),
+      rowsGrowth,
+    ),
   );
   const steadyRadius = Math.floor(circles ? Math.min(widest, (free - growth) / 2) : widest);
   // Roles take their room from the details, and only then from the circles.

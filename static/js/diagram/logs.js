@@ -15,6 +15,7 @@ import {
   isRecycled,
   makeTick,
   snapshotEnd,
+  survivorOf,
   termColour,
 } from "./entries.js";
 import { lagsOf, lagWords } from "./lag.js";
@@ -224,7 +225,7 @@ function drawLog(figure, node, state, layout, common) {
   set(figure.lag, { x: Math.round(textWidth(figure.title.textContent ?? "", `11px ${SANS}`) + lagWidth), y });
 
   drawTerms(figure, view.hasTerms ? replica.log : [], view, state);
-  const lostAt = drawCells(figure, replica, state, layout, view);
+  const fate = drawCells(figure, replica, state, layout, view);
   const below =
     view.top + view.rows * CELL_PITCH + layout.positions * POSITION_PITCH + (layout.positions && 3);
   // The side's name comes right below.
@@ -232,20 +233,18 @@ function drawLog(figure, node, state, layout, common) {
     state.groups !== null && (layout.column < TIGHT_BELOW || (layout.positions > 0 && layout.logLines < 2));
   const stored = isDead || isTight ? "" : assignments(replica);
   // If there's no room for every line, the store is the first to go, and a loss the last.
-  const wanted = [
-    lostAt !== null && "note",
-    replica.discarded.length > 0 && "tray",
-    stored !== "" && "store",
-  ];
+  const wanted = [fate !== null && "note", replica.discarded.length > 0 && "tray", stored !== "" && "store"];
   const kept = wanted.filter(Boolean).slice(0, layout.logLines);
   const lines = ["note", "store", "tray"].filter((line) => kept.includes(line));
   const lineY = (/** @type {string} */ line) => below + 10 + lines.indexOf(line) * LOG_LINE_HEIGHT;
   show(figure.note, lines.includes("note"));
-  if (lostAt !== null) {
-    write(figure.note, "OK, then lost");
-    const half = textWidth("OK, then lost", `600 11px ${SANS}`) / 2;
+  if (fate !== null) {
+    const words = fate.isLost ? "OK, then lost" : "OK, and survived";
+    write(figure.note, words);
+    const half = textWidth(words, `600 11px ${SANS}`) / 2;
     set(figure.note, {
-      x: clamp(half - slack, lostAt, Math.max(half, width + slack - half)),
+      class: fate.isLost ? "note" : "note survived",
+      x: clamp(half - slack, fate.x, Math.max(half, width + slack - half)),
       y: lineY("note"),
     });
   }
@@ -265,6 +264,7 @@ function drawLog(figure, node, state, layout, common) {
  */
 function logWords(state, replica, first, look) {
   const hidden = hiddenBy(look);
+  const survivor = survivorOf(state, look);
   const entries = replica.log.filter(({ index }) => index >= first).slice(0, NAMED_MAX);
   const cells = entries.map((entry) => {
     const notes = [
@@ -272,6 +272,7 @@ function logWords(state, replica, first, look) {
       entry.index > replica.commit_index && hasTicks(state) && !hidden.includes("commit") && "not committed",
       !isReadable(replica, entry) && !hidden.includes("replay") && !look.isAsked && "not applied",
       isLostEntry(state, entry) && "OK, then lost",
+      entry.operation === survivor?.id && "OK, and survived",
     ].filter(Boolean);
     return entryWords(entry) + (notes.length > 0 ? ` (${notes.join(", ")})` : "");
   });
@@ -340,13 +341,13 @@ function drawTerms(figure, log, view, state) {
 
 /**
  * @param {LogFigure} figure @param {Replica} replica @param {ClusterState} state @param {Layout} layout @param {LogWindow} view
- * @returns {number | null} the centre of the last lost entry
+ * @returns {{ x: number, isLost: boolean } | null} the centre of the last entry that was lost, or has survived here
  */
 function drawCells(figure, replica, state, layout, view) {
   const offset = replica.log.length > 0 ? replica.log[0].index : 1;
   const font = cellFont(layout);
-  /** @type {number | null} */
-  let lostAt = null;
+  const survivor = survivorOf(state, layout.look);
+  let fate = null;
   const wanted = Math.max(skinOf(state) ? view.columns : 3, view.last - view.first + 2);
   const length = Math.min(view.columns * view.rows, wanted);
   const slots = Array.from({ length }, (_, position) => view.first + position);
@@ -357,7 +358,9 @@ function drawCells(figure, replica, state, layout, view) {
     set(cell.box, { width: view.cellWidth });
     const operation = entry?.operation ? state.operations[entry.operation] : undefined;
     const isLost = entry !== undefined && isLostEntry(state, entry);
-    if (isLost) lostAt = x + view.cellWidth / 2;
+    const hasSurvived =
+      operation?.survived_on && operation === survivor && replica === replicaOf(state, operation.survived_on);
+    if (isLost || hasSurvived) fate = { x: x + view.cellWidth / 2, isLost };
     const isApplied = entry !== undefined && isReadable(replica, entry);
     const isFlushed = entry !== undefined && index <= replica.flushed_index;
     const isUnderSnapshot = index - view.first < view.columns && index <= snapshotEnd(replica);
@@ -366,7 +369,7 @@ function drawCells(figure, replica, state, layout, view) {
       class:
         entry === undefined
           ? "cell empty"
-          : `cell ${entry.kind} term-${termColour(entry.term)} ${isFlushed ? "flushed" : "received"}${isLost ? " lost" : ""}${isApplied ? "" : " unreadable"}${isRecycled(replica, index) ? " recycled" : ""}${isUnderSnapshot ? " under-snapshot" : ""}`,
+          : `cell ${entry.kind} term-${termColour(entry.term)} ${isFlushed ? "flushed" : "received"}${isLost ? " lost" : ""}${hasSurvived ? " survived" : ""}${isApplied ? "" : " unreadable"}${isRecycled(replica, index) ? " recycled" : ""}${isUnderSnapshot ? " under-snapshot" : ""}`,
     });
     const label = fitLabel(entry?.label ?? "", view.cellWidth - 5, font);
     write(cell.label, label);
@@ -381,7 +384,7 @@ function drawCells(figure, replica, state, layout, view) {
       operation !== undefined && operation.acknowledged_us !== null && operation.term === entry.term;
     show(cell.told, replica.role === "leader" && isTold);
   });
-  return lostAt;
+  return fate;
 }
 
 /** Draw the entries that were recently discarded from this log. @param {LogFigure} figure @param {DiscardedEntry[]} discarded @param {ClusterState} state @param {Layout} layout @param {number} y @param {number} room */

@@ -14,6 +14,8 @@ export const DEFAULT_LOOK = {
   hasRowDetails: false,
   /** True if rows of logs may be lower than usual, in a box that has no room for them otherwise. */
   hasTightRows: false,
+  /** True where the nodes are the controls: they're large and show their values, and the rows have few empty columns. */
+  isCloseUp: false,
   /** The part to fit into the box. With null, it's all, unless the box has `--excerpt`. @type {import("./layout.js").Part | null} */
   part: null,
   /** True to leave the clients and other actors outside the box. */

@@ -47,6 +47,8 @@ export const PLAIN_MARKS = Object.entries({
   ".node.follower.up": "Blue is for followers and for reads.",
   ".node.candidate": "Purple is for candidates and elections.",
   ".node.dead": "Cross: a dead node, or a lost message.",
+  ".read-value": "Tag on a node: the value that its readers see.",
+  ".cell.survived": "Green frame: the client was told OK, the leader died, and the new one has the write.",
   ".unsent":
     "Box at the leader: a copy that it hasn’t sent yet. If the leader dies first, the copy never leaves.",
   ".link.broken .slashes": "Two slashes: a cut link.",

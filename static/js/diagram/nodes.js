@@ -4,6 +4,7 @@ import { hasMixedElections, lastIndex, majority, replicaOf } from "../core/state
 import { dialectOf, roleLabels, skinOf } from "../core/vocabulary.js";
 import { apartWords } from "./lag.js";
 import { hiddenBy } from "./look.js";
+import { readValueOf } from "./read-values.js";
 import { clamp, Keyed, makeGrip, SANS, set, shape, show, textWidth, write } from "./svg.js";
 
 /** @import { Layout } from "./layout.js" */
@@ -145,7 +146,7 @@ function drawNode(figure, node, state, label, layout, selected, isOld) {
       isLoose &&
       layout.tray === 0 &&
       Math.hypot(textWidth(words, `${size}px ${SANS}`) / 2, y) > radius - 2;
-    set(figure.term, { y: isTooWide ? radius + 14 : y, "font-size": size });
+    set(figure.term, { y: isTooWide ? radius + (layout.look.isCloseUp ? 23 : 14) : y, "font-size": size });
     const isCrowded = layout.look.dropsDetails && textWidth(words, `${size}px ${SANS}`) > layout.column - 4;
     write(figure.term, isCrowded ? "" : words);
   }
@@ -201,5 +202,6 @@ function nodeName(state, node, label, look) {
   const status =
     hasEquals || (look.isGradual && hiddenBy(look).includes("term")) ? "" : `, ${statusOf(state, node)}`;
   const length = hasEquals || look.isGradual ? "" : `, ${counted(lastIndex(replica), "entry")}`;
-  return `Node ${node}, ${label}${condition === "paused" ? ", paused" : ""}${state.nodes[node].fenced ? ", fenced" : ""}${status}${votes}${length}${late === "" ? "" : `, ${late}`}${work}`;
+  const value = look.isCloseUp ? readValueOf(state, node) : "";
+  return `Node ${node}, ${label}${condition === "paused" ? ", paused" : ""}${state.nodes[node].fenced ? ", fenced" : ""}${status}${votes}${length}${late === "" ? "" : `, ${late}`}${work}${value && `, readers see ${value}`}`;
 }

@@ -45,8 +45,11 @@ export class RowDetails {
   draw(state, layout, end, firstY) {
     const nodes = layout.detailsWidth > 0 ? Object.keys(state.nodes) : [];
     const { look } = layout;
+    const isOnNodes =
+      look.isCloseUp && nodes.every((node) => Object.keys(replicaOf(state, node).store).length < 2);
     // A sentence's marks ask only for the lag.
-    const hasValues = nodes.length > 0 && !hiddenBy(look).includes("replay") && !look.isAsked && !look.marks;
+    const hasValues =
+      nodes.length > 0 && !isOnNodes && !hiddenBy(look).includes("replay") && !look.isAsked && !look.marks;
     const room = layout.detailsWidth - 4;
     this.rows.update(nodes, String, (figure, node) => {
       const { lag, stored, values } = detailsOf(state, node, room, look.isPlain);

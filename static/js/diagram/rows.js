@@ -6,8 +6,8 @@ import { counted } from "../core/phrases.js";
 import { lastIndex, replicaOf } from "../core/state.js";
 import { operationWords, skinOf } from "../core/vocabulary.js";
 import { ANSWERS_HEIGHT, COLUMNS, rowCount } from "./layout.js";
-import { entryWords, hasTicks, isReadable, isRecycled, makeTick, termColour } from "./entries.js";
-import { hiddenBy } from "./look.js";
+import { entryWords, hasTicks, isReadable, isRecycled, makeTick, survivorOf, termColour } from "./entries.js";
+import { DEFAULT_LOOK, hiddenBy } from "./look.js";
 import { RowDetails } from "./row-details.js";
 import { clamp, fitLabel, Keyed, MONO, offerWhole, SANS, set, shape, show, textWidth, write } from "./svg.js";
 
@@ -35,12 +35,13 @@ import { clamp, fitLabel, Keyed, MONO, offerWhole, SANS, set, shape, show, textW
 
 /**
  * A client's write and its answer. After a failover, one index can have had two.
- * @typedef {{ operation: number, label: string, isTold: boolean, isLost: boolean }} Write
+ * @typedef {{ operation: number, label: string, isTold: boolean, isLost: boolean, hasSurvived: boolean }} Write
  */
 
 /**
  * @typedef {object} Column
  * @property {number} index
+ * @property {boolean} isApart whether the entries after it are left out for lack of room
  * @property {Write[]} writes those that a client has an OK for, lost ones first
  * @property {Record<string, Cell>} cells by node
  */
@@ -59,27 +60,50 @@ const INDEXED_FROM = 14;
 // --- what the logs hold ------------------------------------------------------------------------------
 
 /**
+ * Return the newest indexes that have something to show, oldest first.
+ * @param {ClusterState} state @param {number} count the most to return @param {Layout["look"]} look
+ */
+export function filledIndexes(state, count, look) {
+  const nodes = Object.keys(state.nodes);
+  const lost = Object.values(state.operations).flatMap(({ lost, index }) => (lost && index) || []);
+  const hidesBookkeeping = hiddenBy(look).includes("bookkeeping") && !look.spot;
+  const indexes = [];
+  for (let index = Math.max(endOf(state), ...lost); index > 0 && indexes.length < count; index--) {
+    const cells =
+      hidesBookkeeping && !lost.includes(index) ? nodes.map((node) => cellOf(state, node, index)) : [];
+    const hasWrite = cells.some(({ entry, gone }) => gone || (entry && !isBookkeeping(entry)));
+    if (hasWrite || cells.every(({ entry }) => !entry)) indexes.unshift(index);
+  }
+  return indexes;
+}
+
+/** @param {Entry} entry */
+const isBookkeeping = ({ kind }) => kind === "noop" || kind === "members";
+
+/** Return the last index of the longest log. @param {ClusterState} state */
+const endOf = (state) =>
+  Math.max(0, ...Object.keys(state.nodes).map((node) => lastIndex(replicaOf(state, node))));
+
+/**
  * Return the columns of the newest entries. The entry that a text speaks of, or else the first that was lost,
  * stays in view: if it's older, it takes the first place.
  * @param {ClusterState} state @param {number} count how many columns there are
  * @param {Spot | null} [spot] what the text speaks of @returns {Column[]}
  */
-export function columnsOf(state, count, spot = null) {
+export function columnsOf(state, count, spot = null, look = DEFAULT_LOOK) {
   const writes = Object.values(state.operations).filter(
     ({ kind, index, outcome, lost }) => kind !== "read" && index !== null && (outcome === "ok" || lost),
   );
   const lost = writes.filter((operation) => operation.lost).map(({ index }) => Number(index));
-  const last = Math.max(
-    count,
-    ...lost,
-    ...Object.keys(state.nodes).map((node) => lastIndex(replicaOf(state, node))),
-  );
-  const first = last - count + 1;
+  const indexes = filledIndexes(state, count, look);
+  for (let last = Math.max(endOf(state), ...lost); indexes.length < count;) indexes.push(++last);
+  const [first] = indexes;
+  const survivor = survivorOf(state, look);
   const kept = spot !== null && "node" in spot && spot.index ? spot.index : Math.min(first, ...lost);
-  return Array.from({ length: count }, (_, position) => {
-    const index = position === 0 ? Math.min(kept, first) : first + position;
+  return indexes.with(0, Math.min(kept, first)).map((index) => {
     return {
       index,
+      isApart: index < first,
       writes: writes
         .filter((operation) => operation.index === index)
         .map((operation) => ({
@@ -87,6 +111,7 @@ export function columnsOf(state, count, spot = null) {
           label: operationWords(operation),
           isTold: operation.outcome === "ok",
           isLost: operation.lost,
+          hasSurvived: operation === survivor,
         }))
         .sort((a, b) => Number(b.isLost) - Number(a.isLost)),
       cells: Object.fromEntries(Object.keys(state.nodes).map((node) => [node, cellOf(state, node, index)])),
@@ -145,8 +170,7 @@ export function lossesOf(columns) {
   columns.forEach((column, position) => {
     if (!hasLoss(column)) return;
     const newest = runs.at(-1);
-    if (newest?.[1] === position - 1 && columns[position - 1].index === column.index - 1)
-      newest[1] = position;
+    if (newest?.[1] === position - 1 && !columns[position - 1].isApart) newest[1] = position;
     else runs.push([position, position]);
   });
   return runs;
@@ -165,6 +189,14 @@ export function lossWords({ leaders: [leader] }, columns) {
   return `${told}, but ${leader === null ? "no live node has" : `${leader} doesn’t have`} ${them}`;
 }
 
+/** Return whether a person has written again since their last lost write. @param {ClusterState} state */
+function hasMovedOn({ operations }) {
+  const writes = Object.values(operations).filter(({ kind, index }) => kind !== "read" && index !== null);
+  const lost = writes.findLast((each) => each.lost);
+  const newest = writes.findLast(({ background }) => !background);
+  return Boolean(lost && newest && newest.client === lost.client && Number(newest.term) > Number(lost.term));
+}
+
 // --- where they stand --------------------------------------------------------------------------------
 
 /** Return the left edge of the first column, the distance between two, and a cell's size. @param {Layout} layout */
@@ -178,7 +210,10 @@ export function gridOf(layout) {
     (width - (isNarrow ? 12 : 24) - badge - apart + gap) / columns,
     (aside ? WHOLE_PITCH_MAX : PITCH_MAX) + (subjects?.keyWidth ?? 0),
   );
-  const x = Math.round((width + badge - apart + gap - columns * pitch) / 2);
+  const spare = width - badge - apart + gap - columns * pitch;
+  // In a close-up, the cells stand below the middle of the nodes, as far as the words beside them allow.
+  const centred = layout.look.isCloseUp ? (layout.width + gap - columns * pitch) / 2 - badge : 0;
+  const x = Math.round(badge + Math.max(spare / 2, Math.min(centred, spare - 12)));
   const height = rowPitch - (rowPitch < 24 ? 3 : rowPitch < 32 ? 4 : 6);
   return { x, pitch, apart, width: Math.floor(pitch - gap), height };
 }
@@ -197,7 +232,7 @@ export function detailsEnd(layout) {
 }
 
 /** Return whether entries between the first two columns are left out. @param {Column[]} columns */
-const isApart = ([first, second]) => second.index > first.index + 1;
+const isApart = ([first]) => first.isApart;
 
 /** Return the top of a row's cells. @param {Layout} layout @param {number} row */
 const rowY = ({ rowsHead, rowPitch }, row) => rowsHead + row * rowPitch;
@@ -222,6 +257,7 @@ export class Rows {
     this.apart = shape("path", { class: "apart" }, this.root);
     /** @type {Keyed<BadgeFigure>} */
     this.badges = new Keyed(() => makeBadge(this.root));
+    this.survival = shape("rect", { class: "survival", rx: 8 }, this.root);
     const columns = shape("g", {}, this.root);
     /** @type {Keyed<ColumnFigure>} */
     this.columns = new Keyed(() => makeColumn(columns));
@@ -236,9 +272,12 @@ export class Rows {
   draw(state, layout, spot) {
     const grid = gridOf(layout);
     const nodes = Object.keys(state.nodes);
-    const columns = columnsOf(state, layout.columns, spot);
+    const columns = columnsOf(state, layout.columns, spot, layout.look);
     const xs = edgesOf(layout, columns);
-    const areMixed = (layout.aside > 0 || hasTerms(columns)) && state.run.has_terms !== false;
+    const areMixed =
+      (layout.aside > 0 || hasTerms(columns)) &&
+      state.run.has_terms !== false &&
+      !hiddenBy(layout.look).includes("bookkeeping");
     this.#drawn = { state, layout, columns, xs };
     const isBlank = nodes.every((node) => lastIndex(replicaOf(state, node)) === 0);
     set(this.root, {
@@ -273,29 +312,41 @@ export class Rows {
         );
       },
     );
-    this.#drawLosses(this.#drawn);
+    this.#drawFates(this.#drawn);
     this.beside?.draw(this.#drawn, grid, lossesOf(columns).length > 0);
     this.details.draw(state, layout, detailsEnd(layout), rowY(layout, 0) + grid.height / 2);
   }
 
-  /** Frame the lost writes, and say below the longest frame what happened. @param {Drawn} drawn */
-  #drawLosses({ state, layout, columns, xs }) {
+  /** Frame the lost writes and the one that survived, and say what happened to the newest of them. @param {Drawn} drawn */
+  #drawFates({ state, layout, columns, xs }) {
     const runs = lossesOf(columns);
     this.frames.update(
       runs,
       ([first]) => String(first),
       ({ root }, run) => set(root, { ...frameOf(run, layout, xs) }),
     );
-    show(this.note, runs.length > 0 && layout.rowsFoot > 0);
-    this.note.toggleAttribute("data-tells-loss", runs.length > 0);
-    if (runs.length === 0) return;
+    const { look } = layout;
+    const place = columns.findIndex(({ writes }) => writes.some(({ hasSurvived }) => hasSurvived));
+    const survivor = place < 0 ? undefined : survivorOf(state, look);
+    const hasNote = survivor !== undefined || runs.length > 0;
+    // A lesson's text may still be about a loss after later writes.
+    const isPast = survivor !== undefined || ((look.isCloseUp || look.isBare) && hasMovedOn(state));
+    this.root.toggleAttribute("data-loss-is-past", isPast);
+    show(this.survival, survivor !== undefined);
+    show(this.note, hasNote && layout.rowsFoot > 0);
+    this.note.toggleAttribute("data-tells-fate", hasNote);
+    if (!hasNote) return;
     const [longest] = runs.toSorted((a, b) => b[1] - b[0] - (a[1] - a[0]));
-    const { x, width, y, height } = frameOf(longest, layout, xs);
-    const words = lossWords(state, columns);
-    const size = layout.isNarrow || isTight(layout) ? 12 : 14;
+    const { x, width, y, height } = frameOf(survivor ? [place, place] : longest, layout, xs);
+    set(this.survival, { x, y, width, height });
+    const words = survivor
+      ? `✓ ${operationWords(survivor)} got an OK, and survived: ${survivor.survived_on} has it`
+      : lossWords(state, columns);
+    const size = layout.isNarrow || (isTight(layout) && !look.isCloseUp) ? 12 : 14;
     const half = textWidth(words, `600 ${size}px ${SANS}`) / 2;
     write(this.note, words);
     set(this.note, {
+      class: survivor ? "note survived" : "note",
       x: clamp(half + 4, x + width / 2, layout.width - half - 4),
       y: y + height + size + (isTight(layout) ? 2 : 6),
       "font-size": size,
@@ -388,6 +439,7 @@ function drawColumn(figure, column, layout, areMixed, whole) {
   const { width, height } = gridOf(layout);
   const isEmpty = writes.length === 0 && nodes.every((node) => cells[node].entry === null);
   set(figure.root, {
+    class: writes.some(({ hasSurvived }) => hasSurvived) ? "column survived" : "column",
     "data-operation": writes[0]?.operation ?? "",
     role: "img",
     "aria-hidden": String(isEmpty),
@@ -448,7 +500,10 @@ function columnName({ index, writes, cells }, hasTerms, look) {
   const held = [...holders].map(
     ([words, nodes]) => `${words} on ${nodes.join(", ").replace(/, (?=\w+$)/, " and ")}`,
   );
-  const told = writes.map((each) => `${each.label} got its OK${each.isLost ? " and is lost" : ""}`);
+  const told = writes.map(
+    (each) =>
+      `${each.label} got its OK${each.isLost ? " and is lost" : each.hasSurvived ? " and survived" : ""}`,
+  );
   return [`Entry ${index}: ${held.join("; ")}`, ...told].join(". ");
 }
 
@@ -493,7 +548,8 @@ function drawCell(figure, cell, layout, isInLoss, areMixed) {
   // Among many entries, a new leader's empty one would hide the hole that a lost write has left.
   const isInTheWay =
     !isNamed || layout.columns === COLUMNS || layout.detailsWidth > 0 || (gone !== null && height < 28);
-  const isEmpty = entry === null || (isInLoss && entry.kind === "noop" && isInTheWay);
+  const isHidden = entry !== null && isBookkeeping(entry) && hiddenBy(layout.look).includes("bookkeeping");
+  const isEmpty = entry === null || isHidden || (isInLoss && entry.kind === "noop" && isInTheWay);
   const look = isEmpty
     ? `cell ${gone === null ? "empty" : "dropped"}${isInLoss ? " lost" : ""}`
     : `cell ${entry.kind} term-${termColour(entry.term)} ${isFlushed ? "flushed" : "received"}${isLost ? " lost" : ""}${isApplied ? "" : " unreadable"}${cell.isRecycled ? " recycled" : ""}`;

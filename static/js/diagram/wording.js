@@ -1,5 +1,6 @@
 /** How the diagram's labels are worded: what the clients are called, and what messages say. */
 import { capital, spelled } from "../core/phrases.js";
+import { hiddenBy } from "./look.js";
 
 /** @import { Look } from "./look.js" */
 
@@ -7,6 +8,8 @@ import { capital, spelled } from "../core/phrases.js";
 const YOU = "you";
 /** The label of an entry that holds no write. */
 const EMPTY_ENTRY = "–";
+/** The same, or that of an entry that changes the members, such as `+D`. */
+const BOOKKEEPING = /^(–|[-+−✓][A-Z])$/;
 
 /** Return whether even fast traffic is drawn request by request: in slow motion, a sketch would wait long for its first flow. @param {ClusterState} state @param {Look} look */
 export const drawsEachRequest = ({ traffic }, look) => look.isSketch && !traffic?.flows.length;
@@ -47,6 +50,8 @@ export function messageWords({ kind, label, source, success, count, routine, fir
   if (routine || kind === "heartbeat" || (look.isSketch && !kind.startsWith("vote"))) return "";
   if (kind === "append") {
     if (count === 0) return ""; // One that only repeats an earlier message says nothing new.
+    if (BOOKKEEPING.test(first ?? label) && hiddenBy(look).includes("bookkeeping"))
+      return more > 0 ? "log update" : "";
     if (label === EMPTY_ENTRY) return look.isBare ? "" : `${source} leads`;
     if (first === EMPTY_ENTRY) return look.isPlain ? "log update" : `${more + 1} entries`;
   }

@@ -33,7 +33,8 @@ const COUNTS = ["no", "one", "two", "three", "four", "five", "six", "seven", "ei
  * @property {Press} [instead]
  * @property {boolean} [restarts] whether the only way on is a new cluster
  * @property {boolean} [stops] whether time stops here, so that the visitor can decide
- * @property {boolean} [isSecret] whether the diagram would give away the answer
+ * @property {boolean} [isSecret] whether the marks of a loss would give away the answer
+ * @property {boolean} [isAsked] whether those of a survival would
  * @property {boolean} [isFirst]
  * @property {boolean} [isLast]
  */
@@ -71,7 +72,7 @@ export function turnOf(state) {
   if (!isNewLeader) return copied(state, leader, write);
   if (write.acknowledged_us === null) return unpromised(state, leader, write);
   if (!holds(state, leader, write)) return lost(state, leader, write);
-  if (!hasAnswered(state, leader, write)) return question(state, leader, write);
+  if (!hasAnswered(state, leader, write)) return { ...question(state, leader, write), isAsked: true };
   if (!hasWaited(state, write))
     return { ...answered("Yes.", `${leader} had its copy in time.`), ...tooLate(write, leader) };
   return {
@@ -336,7 +337,7 @@ export class HomeTour {
     // Between two commands, the state means nothing yet.
     if (state === null || this.#isActing || this.#stops()) return;
     const turn = (this.#turn = turnOf(state));
-    page.stage.set({ losses: turn.isSecret ? "hidden" : "shown" });
+    page.stage.set({ losses: turn.isSecret ? "hidden" : "shown", isAsked: turn.isAsked === true });
     const canGoOn = !hasButton(turn) && !page.isPlaying;
     const shown = JSON.stringify([turn, canGoOn]);
     if (shown !== this.#shown) this.#show(turn, canGoOn);

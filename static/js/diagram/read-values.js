@@ -1,0 +1,52 @@
+/** A tag on each running node, with the value that its readers see. */
+import { assignment, spelled } from "../core/phrases.js";
+import { replicaOf } from "../core/state.js";
+import { fitLabel, Keyed, MONO, set, shape, textWidth, write } from "./svg.js";
+
+/** Return false if a setting keeps a node's own value from its readers, because it may be stale. @param {ClusterState} state @param {string} node @param {string} key */
+function servesOwnValue(state, node, key) {
+  const settings = { ...state.settings, ...state.nodes[node].settings };
+  const { role, store, info } = replicaOf(state, node);
+  if (settings["stale-reads"] === false && role !== "leader") return info?.link === "up";
+  const reads = settings["leader-reads"];
+  if (role === "leader" ? reads === "plain" : reads !== "read-index-everywhere") return true;
+  const [leader] = state.leaders;
+  if (leader === null || state.links[`${leader}>${node}`]?.cut) return false;
+  return store[key]?.value === replicaOf(state, leader).store[key]?.value;
+}
+
+/** Return what a node's readers see of the key that was last asked for: `x=2`, `no x`, or "" if they get no such answer. @param {ClusterState} state @param {string} node */
+export function readValueOf(state, node) {
+  const { store, has_more_keys: hasMore } = replicaOf(state, node);
+  const key = Object.values(state.operations).findLast(({ background }) => !background)?.key;
+  if (key === undefined || state.nodes[node].state !== "up" || !servesOwnValue(state, node, key)) return "";
+  if (Object.hasOwn(store, key)) return assignment(key, store[key].value);
+  return hasMore ? "" : `no ${spelled(key)}`;
+}
+
+export class ReadValues {
+  /** @param {Element} layer one above the election timers */
+  constructor(layer) {
+    this.figures = new Keyed(() => {
+      const root = shape("g", { class: "read-value", "aria-hidden": "true" }, layer); // It's in the node's name.
+      return { root, box: shape("rect", { rx: 6 }, root), words: shape("text", {}, root) };
+    });
+  }
+
+  /** @param {ClusterState} state @param {import("./layout.js").Layout} layout */
+  draw(state, { look, nodes, radius, column, tray, hasLabelsInside }) {
+    // A node with a queue is about its load.
+    const hasTags = look.isCloseUp && tray === 0;
+    const shown = Object.keys(nodes).filter((node) => hasTags && readValueOf(state, node));
+    const [size, height] = hasLabelsInside ? [15, 22] : [11, 15];
+    const font = `700 ${size}px ${MONO}`;
+    this.figures.update(shown, String, ({ root, box, words }, node) => {
+      const label = fitLabel(readValueOf(state, node), Math.min(column - 14, 4 * radius), font);
+      const width = textWidth(label, font) + size;
+      set(root, { transform: `translate(${nodes[node].x},${nodes[node].y + radius - 1})` });
+      set(box, { x: -width / 2, y: -height / 2, width, height });
+      write(words, label);
+      set(words, { y: size * 0.36, "font-size": size });
+    });
+  }
+}
