@@ -40,7 +40,8 @@ export class Transport {
   tick(timeUs, rate) {
     const { store, isPlaying } = this.page;
     setText(byId("time"), seconds(this.page.store.newest, timeUs));
-    showPace(store, isPlaying ? rate : store.speed);
+    if (store.hold) showPace(store, 0);
+    else showPace(store, isPlaying ? rate : store.speed);
   }
 }
 
@@ -68,7 +69,7 @@ export function showPace({ isRealTime }, rate) {
 
 /** Return a speed without a fraction: “10× slower”, “1×”, “5× faster”. @param {number} rate */
 export function speedWords(rate) {
-  if (rate === 0) return "held";
+  if (rate === 0) return "stopped";
   const factor = Number(Math.max(rate, 1 / rate).toPrecision(2));
   if (factor === 1) return "1×";
   return `${number(factor)}× ${rate < 1 ? "slower" : "faster"}`;
