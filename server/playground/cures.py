@@ -43,7 +43,7 @@ PAUSE_US = 1_000_000
 """The time between the end of the story and the new write."""
 NEW_KEY = "new"
 ADDED_LINES_MAX = 12
-"""A replay adds a wait, a check, the new write, and a line for each follower that it points at the leader."""
+"""A replay adds a wait, a check, and a line for each follower that it points at the leader."""
 TOO_LONG = "This run is too long to replay under other settings. Start over to try one."
 NAME_STANDBYS = "On real servers, list your standbys by name: * matches backup tools too."
 
@@ -98,6 +98,8 @@ def find_cure(run: PlaygroundRun, result: Result) -> Work[Cure]:
             if not (yield from _takes_writes(_under(run.scenario, candidate), nodes)):
                 continue
             trial = _CureTrial(run, result, candidate, commands)
+            if result.kind == "lost" and not (yield from trial.play_to_ok()):
+                trial = _CureTrial(run, result, candidate, commands)  # Without an OK, the times stay.
             if not (yield from trial.play()):
                 return Cure(TOO_LONG)
             if not trial.is_cured():
@@ -143,13 +145,15 @@ def _takes_writes(scenario: Scenario, nodes: int) -> Work[bool]:
 
 
 class _CureTrial(Rerun):
-    """A run's commands under one candidate, and then a new write to the cluster that they leave."""
+    """A run's commands under one candidate, and then a new write that probes the cluster they leave."""
 
     def __init__(
         self, run: PlaygroundRun, result: Result, candidate: CandidateCure, commands: list[TimedCommand]
     ) -> None:
         self.result, self.candidate, self.card = result, candidate, Results(self)
         self.given = [each for each in commands if not _sets(each, candidate, run)]
+        self.end_us = result.at_us
+        """When the story is over."""
         self.had_leader = run.account.leader() is not None
         self.events_max = min(run.event_count, EVENTS_MAX) + EVENTS_AFTER_MAX
         self.new_write: Life | None = None
@@ -162,13 +166,40 @@ class _CureTrial(Rerun):
             self.broken |= {each.kind for each in self.card.breaches(event, findings)}
         return []
 
+    def play_to_ok(self) -> Work[bool]:
+        """Play until the lost write has its OK, and postpone the commands that followed it to match.
+
+        A person who kills the leader just after the OK means that moment, not its time on the clock. An OK
+        that waits for copies comes later. Return False if it never comes."""
+        lost = self.result.operations[-1]
+        confirmed_us = max(lost.confirmed_us or 0, lost.called_us + 1)
+        earlier = [each for each in self.given if each.at_us < confirmed_us]
+        if not (later := self.given[len(earlier) :]):
+            return False
+        for _ in chain(*map(self.give, earlier), self._await_answer()):
+            if self.event_count > self.events_max:
+                return False
+            yield
+        if (write := self._subject()) is None or write.outcome != "ok":
+            return False
+        delay_us = max(0, self.now_us - min(lost.returned_us or confirmed_us, later[0].at_us))
+        self.given = [replace(each, at_us=each.at_us + delay_us) for each in later]
+        self.end_us += delay_us
+        return True
+
+    def _await_answer(self) -> Work[None]:
+        write, until_us = self._subject(), self.now_us + SETTLED_US
+        while write is not None and write.outcome == "pending" and self.now_us < until_us:
+            next_us = self.next_at_us()
+            yield from self.play_until(until_us if next_us is None else next_us)
+
     def play(self) -> Work[bool]:
         """Play the commands and what follows. Return False if there are too many events to get that far."""
         for _ in chain(*map(self.give, self.given), self._write_again()):
             if self.event_count > self.events_max:
                 return False
             yield
-        for _ in self.play_until(max(self.now_us, self.result.at_us + SETTLED_US)):
+        for _ in self.play_until(max(self.now_us, self.end_us + SETTLED_US)):
             if self.event_count > self.events_max:
                 return not self._is_pending()
             yield
@@ -177,7 +208,7 @@ class _CureTrial(Rerun):
     def _write_again(self) -> Work[None]:
         """Wait for a leader, point the followers at it as an operator would, and send it a new write."""
         account, shard = self.account, self._shard()
-        yield from self.play_until(max(self.now_us, self.result.at_us))
+        yield from self.play_until(max(self.now_us, self.end_us))
         yield from self._play_while(
             lambda: (found := account.vacancy(shard)) is not None and not found.is_stuck
         )
@@ -196,6 +227,7 @@ class _CureTrial(Rerun):
         clients = (each for each in self.state["clients"] if not account.trouble(each, leader))
         target = leader if account.cluster.shard_count == 1 else None
         self.command(print_command(Write(NEW_KEY, "1", next(clients, "1"), target)))
+        self.end_us = self.commands.pop().at_us  # Nobody asked for it, so the replay ends before it.
         write = self.new_write = account.operations[self.simulation.operation_count]
         yield from self._play_while(lambda: write.outcome == "pending")
 
@@ -254,12 +286,12 @@ class _CureTrial(Rerun):
         vacancy = self.account.vacancy() if self.result.kind in LOSSES and self.had_leader else None
         price = f" But {reasons.no_leader(vacancy)}." if vacancy and vacancy.is_stuck else ""
         if self.new_write is not None and self.new_write.is_acknowledged and self.result.kind not in OUTAGES:
-            price = " A new write still gets its OK."
-        says = self.system.wording.say(f"With {label}, {clause}.{price}")
+            price = " A new write would still get its OK."
+        about = f" ({self.candidate.about})" if self.candidate.about else ""
+        says = self.system.wording.say(f"With {label}{about}, {clause}.{price}")
         if any("*" in str(value) for value in self.candidate.settings.values()):
             says += f" {NAME_STANDBYS}"
-        ends_us = (each.returned_us or 0 for each in (subject, self.new_write) if each)
-        end_us = max([self.result.at_us, *ends_us])
+        end_us = max(self.end_us, subject.returned_us or 0) if subject else self.end_us
         return Cure(says, label, self.as_start(f"Again, with {label}", says, end_us, [self._check()]))
 
     def _check(self) -> str:

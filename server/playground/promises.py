@@ -28,6 +28,8 @@ class CandidateCure(NamedTuple):
     settings: Mapping[str, str | int | bool]
     needs: tuple[str, ...] = ()
     """Those of them that a run must have already, such as the switch of a tool."""
+    about: str = ""
+    """What the label means, if it doesn't say so itself."""
 
     def touches(self, system: System, settings: Collection[str]) -> bool:
         """Return whether it changes one of some of the simulator's settings."""
@@ -46,7 +48,12 @@ class CandidateCure(NamedTuple):
 def candidates(system: str, kind: str) -> list[CandidateCure]:
     """Return a system's settings that may prevent a kind of result, the most fitting first."""
     return [
-        CandidateCure(row["label"], read_settings(row["settings"], system), tuple(row.get("needs", ())))
+        CandidateCure(
+            row["label"],
+            read_settings(row["settings"], system),
+            tuple(row.get("needs", ())),
+            row.get("about", ""),
+        )
         for row in _TABLE["cures"].get(system, ())
         if any(kind in _TABLE["groups"].get(name, [name]) for name in row["against"])
     ]

@@ -30,7 +30,8 @@ ANSWER_US = 15 * SECOND
 def find_repair(run: Run, result: Result) -> Work[OfferState | None]:
     """Return the first repair that ends a run's trouble; None if it needs or has none.
 
-    A repair that erases an acknowledged write comes last, and its label says so."""
+    A repair that erases an acknowledged write says so in its label. It comes last, unless it only
+    restarts dead nodes."""
     if not (result.kind in (*OUTAGES, "no_leader") or result.repair) or run.feed is not None:
         return None
     if run.simulation.operation_count > OPERATIONS_MAX or not run.script.is_done:
@@ -47,7 +48,7 @@ def find_repair(run: Run, result: Result) -> Work[OfferState | None]:
                 erased = [each.noun for each in kept if not copy.account.having(each)]
                 label = _label(lines, erased, run.scenario.system)
                 offer: OfferState = {"label": label, "commands": lines, "settings": None, "refusal": ""}
-                if not erased:
+                if not erased or _only_restarts(lines):
                     return offer
                 erasing = erasing or offer
         if (spent := spent + copy.event_count - before) > EVENTS_MAX:
@@ -62,9 +63,15 @@ def _kept_writes(run: Run) -> list[Life]:
     return [each for each in lost if each is not None and run.account.having(each)]
 
 
+def _only_restarts(lines: list[str]) -> bool:
+    return all(line.startswith("restart ") for line in lines)
+
+
 def _label(lines: list[str], erased: list[str], system: str) -> str:
     is_promotion = any(line.startswith("promote") for line in lines)  # Its other lines go without saying.
     deeds = in_full_words(lines[:1] if is_promotion else lines, system)
+    if erased and _only_restarts(lines):
+        return f"{capital(deeds)}, which erases {writes_of(erased)}"
     return f"Erase {writes_of(erased)}, which got an OK, and {deeds}" if erased else capital(deeds)
 
 

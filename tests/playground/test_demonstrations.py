@@ -7,6 +7,7 @@ from server.playground.repairs import find_repair
 from server.rooms.catalogue import ours
 from server.run.start import CALM, Start
 from server.work import finish
+from tests.support import tiers
 from tests.support.playground import Player
 from tests.support.walks import played
 
@@ -20,6 +21,55 @@ FAILOVERS = dict.fromkeys(("textbook", "patroni", "kafka", "redis", "etcd"), "ki
 @pytest.mark.parametrize("cluster", FAILOVERS)
 def test_the_first_write_after_a_failover_gets_its_ok(cluster, seed):
     assert played(cluster, f"{FAILOVERS[cluster]}; write x 2; 4", seed).evaluate("last_write.ok")
+
+
+@pytest.mark.parametrize("seed", tiers.cases(range(1, 9), by_day=[1]))
+@pytest.mark.parametrize("cluster", ["textbook", "patroni", "kafka", "redis", "etcd"])
+def test_a_write_during_a_failover_gets_its_ok_from_the_new_leader(cluster, seed):
+    for seconds in (0, 1, 4):
+        run = played(cluster, f"kill A; {seconds}; write x 2; 45", seed)
+        assert run.evaluate("last_write.ok and store(leader).x == 2"), seconds
+
+
+def test_a_client_stops_looking_for_a_leader_that_never_comes():
+    run = played("textbook", "kill A,B; write x 2; 59")
+    assert run.evaluate("last_write.pending")
+    run.advance(run.now_us + 7_000_000)
+    assert run.evaluate("not last_write.pending and not last_write.ok")
+
+
+def lose_at_the_ok(cluster, seed=1):
+    run = played(cluster, "set acks 1; 1; write x 2" if cluster == "kafka" else "1; write x 2", seed)
+    while not run.evaluate("last_write.ok"):
+        run.step()
+    run.command("kill A")
+    run.advance(run.now_us + 1_000_000)
+    if FAILOVERS[cluster] == PROMOTE:
+        run.command("promote B")
+    run.advance(run.now_us + 45_000_000)
+    assert run.card.shown.kind == "lost"
+    return run
+
+
+@pytest.mark.parametrize("seed", tiers.cases([1, 2, 3], by_day=[1]))
+@pytest.mark.parametrize("cluster", [each for each in FAILOVERS if each != "etcd"])
+def test_the_cure_kills_just_after_the_ok_and_the_same_write_survives(cluster, seed):
+    run = lose_at_the_ok(cluster, seed)
+    again = ours().start_run(finish(find_cure(run, run.card.shown)).start)
+    again.play_script()
+    assert again.evaluate("last_write.ok and lost == 0 and leader != A and store(leader).x == 2")
+    _, write = again.state["operations"].values()
+    assert [each.at_us for each in again.commands if each.text == "kill A"] == [write["returned_us"]]
+
+
+@pytest.mark.parametrize(("seconds", "kind"), [(3, "waiting"), (9, "unanswered")])
+def test_a_sync_write_after_a_loss_offers_to_restart_the_dead_node(seconds, kind):
+    run = lose_at_the_ok("textbook")
+    run.command("set replication sync")
+    run.command("write x 3")
+    run.advance(run.now_us + seconds * 1_000_000)
+    assert run.card.shown.kind == kind
+    assert finish(find_repair(run, run.card.shown))["label"] == "Restart A, which erases x=2"
 
 
 def test_only_a_new_playground_has_clients_that_notice_a_crash():

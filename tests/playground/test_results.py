@@ -60,7 +60,7 @@ def played(lines: list[str], system: str = "textbook", **settings: Any) -> Playe
             "lost == 0",
         ),
         ("postgresql", {}, PROMOTE, "lost", "one synchronous standby", NEVER_OK),
-        ("mysql", {}, PROMOTE, "lost", "semi-sync", NEVER_OK),
+        ("mysql", {}, PROMOTE, "lost", "semi-sync that waits for a day", NEVER_OK),
         (
             "mariadb",
             {},
@@ -86,7 +86,7 @@ def played(lines: list[str], system: str = "textbook", **settings: Any) -> Playe
             {"failover": "manual"},
             ["kill A", "write x 2", "wait 1"],
             "waiting",
-            "automatic failover and retries",
+            "automatic failover",
             "op(2).acked",
         ),
         (
@@ -102,18 +102,16 @@ def played(lines: list[str], system: str = "textbook", **settings: Any) -> Playe
 def test_trying_it_again_shows_the_cure(
     system: str, settings: dict[str, Any], lines: list[str], kind: str, label: str, proof: str
 ) -> None:
-    """The run that *Try it again* starts has the same commands, keeps the promise, and takes a new write."""
+    """The run that *Try it again* starts has the same commands and no others, and keeps the promise."""
     player = played(lines, system, **settings)
     result = player.state["result"]
     assert (result["kind"], result["is_broken"]) == (kind, True)
     assert player.cure()["label"] == label
-    given = [(each.at_us, each.text) for each in player.run.commands if not each.text.startswith("set ")]
+    given = [each.text for each in player.run.commands if not each.text.startswith("set ")]
     player.rooms.retry("tab", result["id"])
     player.wait(1)
     player.wait_until(lambda: player.run.script.is_done)
-    *replayed, new = [(each.at_us, each.text) for each in player.run.commands if each.text != "rejoin C"]
-    assert (replayed, new[1].startswith("write new 1")) == (given, True)
-    assert player.run.evaluate("last_write.ok") is True
+    assert [each.text for each in player.run.commands if each.text != "rejoin C"] == given
     assert player.run.evaluate(proof) is True
     assert player.run.script_broken == []
 
@@ -125,8 +123,8 @@ def test_the_card_says_what_happened_and_what_happens_instead() -> None:
         f"A said OK to x=2 before any follower had it. Then A died, and {new} took over without it."
     )
     assert player.cure()["says"] == (
-        "With Quorum, nothing is lost. The client never gets an OK for x=2: it gives up waiting. "
-        "A new write still gets its OK."
+        "With Quorum (the OK waits for a majority of nodes), nothing is lost. "
+        "The client never gets an OK for x=2: it gives up waiting. A new write would still get its OK."
     )
     assert "before any standby had it" in played(PROMOTE, "postgresql").state["result"]["says"]
 
