@@ -48,8 +48,8 @@ class Pending:
 
     __slots__ = (
         "attempt", "expected", "first_attempt", "is_background", "is_pinned", "key", "kind", "leader_only",
-        "operation", "redirect_count", "replication", "retries_left", "shard", "target", "timer",
-        "unanswered", "value",
+        "operation", "redirect_count", "replication", "retries_left", "shard", "started_us", "target",
+        "timer", "unanswered", "value",
     )  # fmt: skip
 
     def __init__(
@@ -66,6 +66,7 @@ class Pending:
         self.is_background = False
         self.is_pinned = False
         """True if the command named a node for this operation."""
+        self.started_us = 0
         self.shard = 0
         self.target: NodeId = ""
         self.attempt = 0
@@ -144,6 +145,7 @@ class Client:
         operation = self.simulation.take_operation_number()
         pending = Pending(operation, kind, key, value, expected, leader_only, replication)
         pending.shard = self.simulation.router.shard_of(key)
+        pending.started_us = self.simulation.now_us
         pending.retries_left = self.simulation.settings.retries
         if kind == "read":
             pending.retries_left = max(READ_RETRIES, pending.retries_left)
@@ -252,6 +254,8 @@ class Client:
         if message.attempt != pending.attempt:
             return
         may_follow = self.discovery.follows_redirects and pending.redirect_count < REDIRECTS_MAX
+        if self._extend_wait(pending) and message.leader is not None and self.discovery.skips(message.leader):
+            may_follow = False
         if message.leader is not None and may_follow:
             pending.redirect_count += 1
             self._resend(pending, message.leader, "redirected")
@@ -266,12 +270,22 @@ class Client:
             action = partial(self.ask_again, pending.operation)
             self.simulation.set_timer(self.simulation.settings.heartbeat_us // 2, action, None)
 
+    def _extend_wait(self, pending: Pending) -> bool:
+        """Restart the timeout of an operation that has found no leader. Return False after `leader-wait`."""
+        waited_us = self.simulation.now_us - pending.started_us
+        if waited_us >= self.simulation.settings.leader_wait_us or pending.is_background or not pending.timer:
+            return False
+        pending.timer.cancel()
+        self._wait_for_answer(pending)
+        return True
+
     def _await_leader(self, pending: Pending, attempt: int) -> None:
         """Hold a request back while the metadata names a dead leader, as Kafka's clients do."""
         if pending.operation not in self.pending or attempt != pending.attempt:
             return
         leader = self.discovery.leader(pending.shard)
         if self.discovery.has_crashed(leader):
+            self._extend_wait(pending)
             action = partial(self._await_leader, pending, attempt)
             self.simulation.set_timer(self.simulation.settings.heartbeat_us // 2, action, None)
         else:

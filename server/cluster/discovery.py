@@ -59,10 +59,14 @@ class Discovery:
         if self._looks_up_leader and self.follows_redirects:
             self._refresh_metadata(shard)
         node = self.leaders[shard] or self.client.balancer.next_in_turn(shard)
-        if self.simulation.settings.discovery == "connections" and self.has_crashed(node):
+        if self.skips(node):
             nodes = self.simulation.placements[shard].nodes
             return min((each for each in nodes if not self.has_crashed(each)), default=node)
         return node
+
+    def skips(self, node: NodeId) -> bool:
+        """Return whether the client knows from its connection that a node has crashed."""
+        return self.simulation.settings.discovery == "connections" and self.has_crashed(node)
 
     def has_crashed(self, node: NodeId) -> bool:
         """Return whether an attempt to connect to a node would be refused."""

@@ -201,6 +201,7 @@ class Settings:
     elections: str = "automatic"
     send_delay_us: int = 0
     pinned_reads: bool = False
+    leader_wait_us: int = 0
 
     @property
     def routing(self) -> Routing:
@@ -695,8 +696,14 @@ _TABLE = (
     Setting("discovery", "discovery", "choice",
             "How clients find a new leader: they ask the nodes (redirects), look up a name and cache the "
             "answer (names), or use a proxy that checks the nodes once per heartbeat (proxy). With "
-            "connections, they ask the nodes, but skip those that have crashed.",
+            "connections, they ask the nodes, but skip those that have crashed. Without leader-wait, they "
+            "still follow a redirect to one.",
             choices=("redirects", "names", "proxy", "connections")),
+    Setting("leader-wait", "leader_wait_us", "time",
+            "How long a client keeps looking for a leader while the nodes turn it away. Until then, each "
+            "refusal restarts its timeout, and with discovery at connections, it ignores a redirect to a "
+            "crashed node. Background load doesn't wait.",
+            minimum=0, maximum=600 * SECOND),
     Setting("name-cache", "name_cache_us", "time",
             "How long a client keeps the answer when it looks up the leader's name, like a TTL in DNS.",
             minimum=0, maximum=600 * SECOND),

@@ -211,7 +211,8 @@ ROWS = (
         "Fire a node's election timer now, so that it asks for votes. Unlike a promoted node, it can lose.",
         ("timeout B", "timeout stalest")),
     Row("failover", commands.Switchover, "switchover <node>",
-        "Hand over leadership as planned, once the node has caught up. Nothing is lost.", ("switchover B",)),
+        "Hand over leadership as planned, once the node has caught up. Nothing is lost, except in Kafka: "
+        "it elects an in-sync replica at once, which can lose a write with acks=1.", ("switchover B",)),
     Row("failover", commands.ForceFailover, "sentinel failover [on <sentinel>]",
         "Make a Sentinel promote the best follower now. It needs no votes, and waits for no write.",
         ("sentinel failover", "sentinel failover on S2")),

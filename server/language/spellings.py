@@ -52,7 +52,7 @@ REFUSALS: dict[str, str] = {
     "(?:stop|shut down|shutdown) {end}$":
         "Do you mean kill {0}, which crashes it, or pause {0}, which freezes it?",
     "(?:failover|fail over) (?:to )?{end}$":
-        "Do you mean promote {0}, which may lose writes, or switchover {0}, which loses none?",
+        "Do you mean promote {0}, which may lose writes, or switchover {0}, the planned handover?",
     "split {end} and {end}$":
         "Do you mean cut {0} {1}, which separates them, or partition {0} {1}, which keeps them together?",
     "set (?:local|session) [a-z]+_[^ ]+":

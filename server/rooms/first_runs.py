@@ -6,11 +6,15 @@ from dataclasses import replace
 
 from server.cluster.families import PEERS
 from server.cluster.given_logs import NO_LOGS
+from server.cluster.settings import SECOND
 from server.playground.recipes import VARIANTS, Variant
 from server.run.start import CALM, Start
 from server.run.twin import TWIN
 from server.systems import TEXTBOOK, system_named
 from server.systems.parameters import Value, Values
+
+LEADER_WAIT_US = 60 * SECOND
+"""Outlasts several split votes, and the 30 s that Sentinel takes to notice a crash."""
 
 
 def new_playground(start: Start) -> Start:
@@ -35,6 +39,8 @@ def _added(chosen: Values, variant: Variant | None) -> dict[str, Value]:
     settings: dict[str, Value] = {}
     if system is TEXTBOOK and "protocol" not in chosen:
         settings["discovery"] = "connections"  # Or the first write after a failover goes to the dead leader.
+    if system.defaults.operation_timeout_us <= TEXTBOOK.defaults.operation_timeout_us:
+        settings["leader-wait"] = LEADER_WAIT_US  # Or its clients give up before a failover is over.
     if variant is None or variant.needs_send_delay:
         settings["send-delay"] = system.send_delay_us
     return {name: value for name, value in settings.items() if name not in chosen}

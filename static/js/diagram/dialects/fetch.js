@@ -15,7 +15,7 @@ export const fetch = {
   lacks: ["cas", "polled-confirmations"],
   actions: (state) => ({
     promote: "an unclean election, if it isn’t in sync",
-    switchover: `makes it the preferred ${wordsOf(state).leader}`,
+    switchover: `makes it ${wordsOf(state).leader} at once, which can lose a write that only the old one has`,
   }),
   status(state, node) {
     if (leads(state, node)) return termWords(state, replicaOf(state, node).term);
