@@ -33,16 +33,22 @@ export function verbsOf(store) {
   const label = `Kill ${wordsOf(state).leader}`;
   if (leaders.length > 1)
     verbs.push({ label, tone: "danger", more: leaders.map((node) => kill(node, node)) });
-  else if (leader && isFree("kill")) verbs.push(kill(label, leader));
-  if (isCut(whole)) verbs.push(...(isFree("heal") ? [sends("Heal", "heal")] : []));
-  else if (leader && isFree("partition"))
+  // Without a leader, these two are disabled but stay, so that no other verb takes their place.
+  else if (isFree("kill")) verbs.push(leader ? kill(label, leader) : { label, isEarly: true });
+  if (isCut(whole)) verbs.push(...(isFree("heal") ? [{ ...sends("Heal", "heal"), kind: "network" }] : []));
+  else if (isFree("partition"))
     verbs.push({
       label: "Split network",
-      commands: isolationCommands(
-        whole,
-        [leader, "1"],
-        ["2"].filter((id) => id in whole.clients),
-      ),
+      kind: "network",
+      isEarly: !leader,
+      commands:
+        leader === undefined
+          ? []
+          : isolationCommands(
+              whole,
+              [leader, "1"],
+              ["2"].filter((id) => id in whole.clients),
+            ),
     });
   const repairs = neededRepairs(page, state);
   // A class asks about the other candidates too, not only about the best one.
