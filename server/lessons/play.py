@@ -229,6 +229,7 @@ class LessonPlay(LessonPosition, SampledRun):
     def begin(self, act: Act) -> None:
         """Start playing something; it goes on as time passes."""
         self.session.begin(act, self.facts())
+        self.projection.survival.has_begun = act.kind != "setup"
         self.script = ScriptPlayer(self, act.lines)
         self._act_captions.begin(self, act)
         self._play_script(self.now_us)

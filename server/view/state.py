@@ -75,7 +75,7 @@ class StateProjection:
 
     __slots__ = (
         "__dict__", "__weakref__", "_document", "_folds", "_handlers", "_messages", "_own_account",
-        "_recycles", "_shards", "_view", "state", "waiting",
+        "_recycles", "_shards", "_view", "state", "survival", "waiting",
     )  # fmt: skip
 
     def __init__(
@@ -93,10 +93,11 @@ class StateProjection:
         written = cast(Document, self.state)  # Folds change it by paths, which no type describes.
         self._document = document = StateDocument(written, operations_shown, entries_shown, is_drawn)
         self._messages = MessageFold(document)
+        self.survival = SurvivalFold(document)
         self._folds = (
             SettingsFold(document), NodeFold(document), LinkFold(document), self._messages, LogFold(document),
             OperationFold(document), RoleFold(document), RegionFold(document), SendQueueFold(document),
-            SurvivalFold(document),
+            self.survival,
         )  # fmt: skip
         self.waiting = WaitingFold(document)
         self._shards = ShardSurvey(self.state)

@@ -14,6 +14,8 @@ class SurvivalFold(Fold):
         super().__init__(document)
         self._newest: str | None = None
         """The newest write, unless it's the data that the run starts with."""
+        self.has_begun = False
+        """True if a write at time 0 is no longer such data: a lesson's experiment may begin then."""
 
     @on(events.OperationStarted)
     def _on_started(self, event: events.OperationStarted) -> None:
@@ -21,7 +23,7 @@ class SurvivalFold(Fold):
             return
         if "survived_on" in self.state["operations"].get(self._newest, ()):
             self.document.delete(["operations", self._newest, "survived_on"])
-        self._newest = str(event.operation) if event.at_us > 0 else None
+        self._newest = str(event.operation) if event.at_us > 0 or self.has_begun else None
 
     @on(events.OperationEnded, events.LeaderStarted, events.LeaderStepped, events.NodeKilled,
         events.NodeRemoved, events.ReplicaRemoved, events.LogTruncated)  # fmt: skip

@@ -159,6 +159,7 @@ def test_every_term_of_a_log_in_two_rows_is_named(page: Page) -> None:
     # Keep each log below its node, in a window that's high enough for a second row of cells.
     page.locator("#diagram").evaluate("(each) => each.style.setProperty('--rows-max', 8)")
     page.set_viewport_size({"width": 1440, "height": 850})
+    visitor.show_every_mark()
     expect(visitor.cell("B", "–")).to_have_count(1)
     expect(visitor.log("B").locator(".run")).to_have_text("term 1, then 2")
     expect(visitor.log("A").locator(".run")).to_have_text("term 1")

@@ -49,15 +49,16 @@ def test_nothing_is_shown_as_a_survivor(script):
     assert survivors(played("textbook", script)) == []
 
 
-def test_only_the_right_promotion_in_the_lesson_on_failover_has_a_survivor():
-    lesson = ours().library.find("failover")
+@pytest.mark.parametrize(("name", "place"), [("failover", "item:b"), ("sync-or-async", "item:payments")])
+def test_a_lesson_has_a_survivor_only_where_that_is_the_point(name, place):
+    lesson = ours().library.find(name)
     shown = []
     for step, plan in plan_of(lesson).items():
-        for act in plan.apart:
+        for act in plan.sentences:
             run = ours().start_lesson(Start(lesson=lesson.id, step=step, place=act.place), lesson.id)
             run.perform(act)
-            shown += [(act.place, write["value"]) for write in survivors(run)]
-    assert shown == [("item:b", "12")]
+            shown += [act.place for _ in survivors(run)]
+    assert shown == [place]
 
 
 @pytest.mark.slow

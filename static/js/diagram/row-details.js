@@ -45,8 +45,11 @@ export class RowDetails {
   draw(state, layout, end, firstY) {
     const nodes = layout.detailsWidth > 0 ? Object.keys(state.nodes) : [];
     const { look } = layout;
+    // The nodes show one key themselves, so only a person who wants every mark sees it twice.
     const isOnNodes =
-      look.isCloseUp && nodes.every((node) => Object.keys(replicaOf(state, node).store).length < 2);
+      look.isCloseUp &&
+      look.unneeded.length > 0 &&
+      nodes.every((node) => Object.keys(replicaOf(state, node).store).length < 2);
     // A sentence's marks ask only for the lag.
     const hasValues =
       nodes.length > 0 && !isOnNodes && !hiddenBy(look).includes("replay") && !look.isAsked && !look.marks;
