@@ -197,6 +197,7 @@ def test_a_split_vote_is_labelled_on_a_phone(page: Page) -> None:
 def test_a_second_press_on_next_does_not_skip_a_step(page: Page) -> None:
     run_option(page, "one-writer?step=bet")
     page.locator("#go-on").evaluate("button => { button.click(); button.click(); }")
+    expect(page.locator("#title-roles")).to_be_focused()
     # Requests are answered in order, so a second step would have opened before this one is.
     lesson_tool(page, "Explore freely").click()
     expect(page.locator("#verdicts")).to_be_visible()

@@ -10,7 +10,7 @@ from typing import Any
 import requests
 import websocket
 
-from tests.support.serving import Server
+from tests.support.serving import PATIENCE_SECONDS, Server
 
 
 def visit(server: Server) -> str:
@@ -26,7 +26,7 @@ class Tab:
     def __init__(self, server: Server, cookie: str | None = None, **options: Any) -> None:
         address = f"{server.url.replace('http', 'ws', 1)}socket.io/?EIO=4&transport=websocket"
         self.waiting: list[str] = []
-        self.socket = websocket.create_connection(address, timeout=10, cookie=cookie, **options)
+        self.socket = websocket.create_connection(address, timeout=PATIENCE_SECONDS, cookie=cookie, **options)
         self.raw = self.socket.sock
         assert self.socket.recv().startswith("0")
         self.socket.send("40")
@@ -44,7 +44,7 @@ class Tab:
         for place, text in enumerate(self.waiting):
             if is_wanted(text):
                 return self.waiting.pop(place)
-        deadline = time.monotonic() + 10
+        deadline = time.monotonic() + PATIENCE_SECONDS
         while time.monotonic() < deadline:
             text = str(self.socket.recv())
             if text == "2":

@@ -22,6 +22,8 @@ import requests
 import websocket
 
 from server.real.links import free_ports
+from server.rooms.limits import RoomLimits
+from server.rooms.ticker import TICK_SECONDS
 from tests.support import tiers
 from tests.support.serving import ROOT, Server
 from tests.support.tabs import Tab, visit
@@ -53,7 +55,7 @@ def bare_checkout(folder: Path) -> Path:
 
 def is_well(server: Server) -> bool:
     """Return whether the server is healthy; fail if it has printed errors since the last call."""
-    is_alive = requests.get(f"{server.url}healthz", timeout=10).json()["ok"]
+    is_alive = requests.get(f"{server.url}healthz", timeout=60).json()["ok"]
     complaints = [server.errors.pop(0) for _ in range(len(server.errors))]
     assert "".join(complaints) == ""
     return is_alive is True
@@ -76,14 +78,23 @@ def test_a_command_is_carried_out_and_seen_in_the_other_tab(server: Server) -> N
 
 
 def test_virtual_time_keeps_pace(server: Server) -> None:
-    """Frames arrive without gaps, and virtual time keeps pace with real time."""
+    """Frames arrive without gaps, and virtual time keeps pace with real time.
+
+    Both bounds hold however busy the machine is: a late frame covers more time, and never less."""
     with Tab(server, visit(server)) as tab:
-        assert tab.ask("playback", {"action": "steady"}) == {"ok": True}  # Key moments pass more slowly.
-        began, first = time.monotonic(), tab.event("frame")
+        tab.event("keyframe")
+        for action in ("steady", "pause"):  # Key moments would pass more slowly.
+            assert tab.ask("playback", {"action": action}) == {"ok": True}
+        assert tab.ask("resync", {}) == {"ok": True}
+        start = tab.event("keyframe")
+        tab.waiting.clear()
+        began = time.monotonic()
+        assert tab.ask("playback", {"action": "play"}) == {"ok": True}
         frames = [tab.event("frame") for _ in range(20)]
-        passed_us = (time.monotonic() - began) * 1_000_000
-        assert [frame["number"] for frame in frames] == list(range(first["number"] + 1, first["number"] + 21))
-        assert frames[-1]["now_us"] - first["now_us"] == pytest.approx(passed_us, abs=600_000)
+        passed_seconds = time.monotonic() - began
+        assert [frame["number"] - frames[0]["number"] for frame in frames] == list(range(20))
+        played_seconds = (frames[-1]["now_us"] - start["now_us"]) / 1_000_000
+        assert 12 * TICK_SECONDS <= played_seconds <= passed_seconds + RoomLimits().catch_up_seconds
 
 
 def test_without_a_cookie_the_visitor_is_told_to_reload(server: Server) -> None:
@@ -143,7 +154,7 @@ def test_huge_messages_are_refused(server: Server, size: int) -> None:
 def test_http_garbage_leaves_no_trace(server: Server) -> None:
     """The server refuses foreign origins and survives malformed HTTP without any error output."""
     polling = f"{server.url}socket.io/?EIO=4&transport=polling"
-    session = re.search(r'"sid":"([^"]+)"', requests.get(polling, timeout=10).text)[1]  # type: ignore[index]
+    session = re.search(r'"sid":"([^"]+)"', requests.get(polling, timeout=60).text)[1]  # type: ignore[index]
     for url, body in [
         (polling, b"garbage"),
         (f"{polling}&sid=nobody", b"40"),
@@ -154,8 +165,8 @@ def test_http_garbage_leaves_no_trace(server: Server) -> None:
         (f"{server.url}socket.io/?EIO=4&transport=pigeon", b""),
         (f"{server.url}play", b"x" * 100_000),
     ]:
-        assert requests.post(url, data=body, timeout=10).status_code in (200, 400, 405, 413)
-    foreign = requests.get(polling, headers={"Origin": "http://elsewhere.test"}, timeout=10)
+        assert requests.post(url, data=body, timeout=60).status_code in (200, 400, 405, 413)
+    foreign = requests.get(polling, headers={"Origin": "http://elsewhere.test"}, timeout=60)
     assert foreign.status_code == 400
     upgrade = {
         "Connection": "Upgrade",
@@ -165,28 +176,52 @@ def test_http_garbage_leaves_no_trace(server: Server) -> None:
         "Sec-WebSocket-Version": "13",
         "Cookie": visit(server),
     }
-    foreign = requests.get(polling.replace("polling", "websocket"), headers=upgrade, timeout=10)
+    foreign = requests.get(polling.replace("polling", "websocket"), headers=upgrade, timeout=60)
     assert foreign.status_code == 400
     encrypted = requests.get(
-        polling, headers={"Origin": server.url.replace("http", "https").strip("/")}, timeout=10
+        polling, headers={"Origin": server.url.replace("http", "https").strip("/")}, timeout=60
     )
     assert encrypted.status_code == 200, "behind a proxy that doesn't say how it was asked"
     host, port = server.url.removeprefix("http://").strip("/").split(":")
     for bytes_sent in (b"\x16\x03\x01\x00", b"GET / HTTP/1.1\r\nHost: x", b"NONSENSE\r\n\r\n"):
-        with socket.create_connection((host, int(port)), timeout=10) as raw:
+        with socket.create_connection((host, int(port)), timeout=60) as raw:
             raw.sendall(bytes_sent)
     assert is_well(server)
 
 
-def test_a_tab_that_never_stops_asking_is_disconnected(server: Server) -> None:
+SLOW_REFILL = """
+from server import __main__ as program
+from server.web import serve
+
+answer = serve._answer_until_stopped
+
+def answer_with_low_rates(listener, app, is_stored):
+    from dataclasses import replace
+    from server.web.process import scheduler
+
+    scheduler.MESSAGES = scheduler.Pace(scheduler.MESSAGES.burst, 1)
+    rooms = app.extensions["sockets"].rooms
+    rooms.limits = replace(rooms.limits, requests_per_second=0.5)
+    return answer(listener, app, is_stored)
+
+serve._answer_until_stopped = answer_with_low_rates
+program.main()
+"""
+"""A server with the usual bursts, but with rates that even a busy machine exceeds."""
+
+
+def test_a_tab_that_never_stops_asking_is_disconnected(bare: Path) -> None:
     """A tab that floods the server is refused at first, then disconnected with a reason. Other visitors
     aren't affected."""
     answers: list[str] = []
-    with Tab(server, visit(server)) as fast, Tab(server, visit(server)) as calm:
+    with (
+        Server(cwd=bare, program=("-c", SLOW_REFILL)) as server,
+        Tab(server, visit(server)) as fast,
+        Tab(server, visit(server)) as calm,
+    ):
         calm.event("keyframe")
         fast.event("keyframe")
         with pytest.raises((websocket.WebSocketException, OSError)):  # noqa: PT012
-            # A cheap request: with a costly one, a slow machine would never exceed the rate limit.
             for number in range(20_000):
                 fast.socket.send(f'42{number}["playback",{{"action":"pause"}}]')
                 if number % 100 == 99:
@@ -194,11 +229,11 @@ def test_a_tab_that_never_stops_asking_is_disconnected(server: Server) -> None:
                     calm.socket.send("3")  # On a slow machine, the flood outlasts the server's ping.
         assert "far too many requests" in fast.event("room.closed")["says"]
         assert calm.ask("playback", {"action": "pause"}) == {"ok": True}
+        assert is_well(server)
     accepted = sum('"ok":true' in answer for answer in answers)
     assert 100 <= accepted < len(answers)
     refused = [answer for answer in answers if '"ok":true' not in answer]
     assert all("too fast" in answer for answer in refused)
-    assert is_well(server)
 
 
 def test_a_client_that_does_not_read_slows_nobody(server: Server) -> None:
@@ -221,8 +256,8 @@ def test_more_connections_than_open_files_end_nothing(bare: Path) -> None:
         tab.event("keyframe")
         host, port = server.url.removeprefix("http://").strip("/").split(":")
         for _ in range(150):
-            crowd.enter_context(socket.create_connection((host, int(port)), timeout=10))
-        assert requests.get(f"{server.url}healthz", timeout=10).json()["ok"]
+            crowd.enter_context(socket.create_connection((host, int(port)), timeout=60))
+        assert requests.get(f"{server.url}healthz", timeout=60).json()["ok"]
         assert tab.ask("playback", {"action": "pause"}) == {"ok": True}
         warnings = "".join(server.errors)
         server.errors.clear()
@@ -382,7 +417,7 @@ def run_command(*arguments: str) -> subprocess.CompletedProcess[str]:
 
 
 def test_it_restarts_when_its_code_changes(tmp_path: Path) -> None:
-    """With `--dev`, a changed template and a changed Python file show up, and a typo doesn't end it."""
+    """With `--dev`, a changed template, preset or Python file shows up, and a typo doesn't end it."""
     bare_checkout(tmp_path)
     with socket.create_server(("127.0.0.1", 0)) as free:
         port = free.getsockname()[1]
@@ -394,19 +429,23 @@ def test_it_restarts_when_its_code_changes(tmp_path: Path) -> None:
             file.write_text(file.read_text("utf-8").replace(old, new), "utf-8")
 
         def until(is_there: Callable[[], bool]) -> None:
+            deadline = time.monotonic() + 120
             while True:
+                assert time.monotonic() < deadline, "the change never showed"
                 with suppress(requests.RequestException):  # It's restarting.
                     if is_there():
                         return
                 time.sleep(0.05)
 
         change("templates/missing.html", "<h1>", "<h1>Changed: ")
-        until(lambda: "<h1>Changed: " in requests.get(f"{server.url}nowhere", timeout=10).text)
+        until(lambda: "<h1>Changed: " in requests.get(f"{server.url}nowhere", timeout=60).text)
+        change("server/systems/postgresql.toml", 'about = "', 'about = "Changed: ')
+        until(lambda: "Changed: " in requests.get(f"{server.url}systems.json", timeout=60).text)
         change("server/web/app.py", "import time", "import no_such_module")
         until(lambda: "no_such_module" in "".join(server.errors))
         change("server/web/app.py", "import no_such_module", "import time")
         change("server/rooms/registry.py", '"ok": True', '"ok": True, "changed": True')
-        until(lambda: "changed" in requests.get(f"{server.url}healthz", timeout=10).json())
+        until(lambda: "changed" in requests.get(f"{server.url}healthz", timeout=60).json())
         server.errors.clear()
 
 

@@ -28,10 +28,10 @@ def explain(page: Page, words: str = "") -> None:
 
 
 def lesson_tool(page: Page, name: str) -> Locator:
-    """Open the menu in the lesson's head, and return one of its buttons."""
+    """Open the menu in the lesson's head by keyboard, and return one of its buttons."""
     if not page.locator("#lesson-tools").is_visible():
-        # Not Enter: a step that opens meanwhile takes the focus, and the key with it.
-        page.locator("#open-tools").click()
+        expect(page.locator("#open-tools")).to_be_visible()
+        page.locator("#open-tools").press("Enter")
     return page.locator("#lesson-tools").get_by_role("button", name=name)
 
 
