@@ -16,8 +16,8 @@ from tests.support.browser.visitor import QUICKLY, WHOLE, Visitor, hurry, until
 
 SCENES = sorted((paths.folder("lessons") / "scenes").glob("[0-9]*.yaml"))[1:]
 """All stories; the first scene is the one that the playground opens with."""
-CROWDED = "07-split-vote"
-"""A scene that `full` always checks, whichever others it samples."""
+CROWDED = ("07-split-vote", "20-name-cache")
+"""Scenes that `full` always checks, whichever others it samples."""
 
 
 @pytest.mark.parametrize(
@@ -27,7 +27,7 @@ CROWDED = "07-split-vote"
 )
 @pytest.mark.parametrize(
     "scene",
-    tiers.cases(SCENES, by_day=[each for each in SCENES if each.stem == CROWDED], in_full=SCENES[::5]),
+    tiers.cases(SCENES, by_day=[each for each in SCENES if each.stem in CROWDED], in_full=SCENES[::5]),
     ids=lambda each: each.stem,
 )
 def test_no_text_covers_another(make_context: MakeContext, scene: Path, size: tuple[int, int]) -> None:

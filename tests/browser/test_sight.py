@@ -165,7 +165,11 @@ TOURS: dict[str, Tour] = {
     **{path: visit(path) for path in sight.PLAIN_PAGES},
 }
 SIZES = [*sight.SHORT, *ORDINARY]
-IN_FULL = [*tiers.spread(TOURS, SIZES), *product(["playground", "prediction", "panels"], SIZES[:1])]
+IN_FULL = [
+    *tiers.spread(TOURS, SIZES),
+    *product(["playground", "prediction", "panels"], SIZES[:1]),
+    ("/lessons/sample", ORDINARY[0]),  # Its last step has the fullest footer.
+]
 
 
 def faults_on(page: Page, tour: str, check: Callable[[Page], list[str]]) -> list[str]:
