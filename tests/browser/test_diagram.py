@@ -266,7 +266,7 @@ def test_a_phone_shows_the_waiting_copy_and_keeps_its_rows_through_the_loss(
     page = make_context(viewport={"width": 390, "height": 664}).new_page()
     link = "v=1&set=send-delay:3s&do=0:write+x+1;5000:write+x+2&end=6000&look=6000"
     visitor = Visitor(page).open(f"/play?{link}")
-    expect(page.get_by_role("img", name="x=2, still at A, waiting to be sent")).to_contain_text("waits 3 s")
+    expect(page.get_by_role("img", name="x=2, still at A, waiting to be sent")).to_contain_text("wait: 3 s")
     expect(visitor.log("B")).to_have_text("1 behind")
     visitor.hold()
     visitor.command("kill A")

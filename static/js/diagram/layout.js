@@ -388,7 +388,7 @@ function measure(room, cast) {
   // Tight rows get their height back before the circles grow.
   const tightness = hasRows ? rowCount(cast) * (ROW_PITCH.least - rowsOf(cast, steady).pitch) : 0;
   const growth = Math.max(
-    clamp(0, free - circles * last.radius, tightness),
+    clamp(0, free - circles * last.radius - (circles && roleHeightOf(width, cast)), tightness),
     clamp(
       0,
       free - circles * Math.min(widest, isCloseUp(cast) ? ROOMY.radius : LABELS_INSIDE_FROM),

@@ -3,6 +3,12 @@ import { assignment, spelled } from "../core/phrases.js";
 import { replicaOf } from "../core/state.js";
 import { fitLabel, Keyed, MONO, set, shape, textWidth, write } from "./svg.js";
 
+/** On a smaller circle, the tag would cover the letter. */
+const RADIUS_MIN = 20;
+
+/** Return whether the nodes get tags. One with a queue is about its load. @param {import("./layout.js").Layout} layout */
+export const hasReadValues = ({ look, tray, radius }) => look.isCloseUp && tray === 0 && radius >= RADIUS_MIN;
+
 /** Return false if a setting keeps a node's own value from its readers, because it may be stale. @param {ClusterState} state @param {string} node @param {string} key */
 function servesOwnValue(state, node, key) {
   const settings = { ...state.settings, ...state.nodes[node].settings };
@@ -34,10 +40,9 @@ export class ReadValues {
   }
 
   /** @param {ClusterState} state @param {import("./layout.js").Layout} layout */
-  draw(state, { look, nodes, radius, column, tray, hasLabelsInside }) {
-    // A node with a queue is about its load.
-    const hasTags = look.isCloseUp && tray === 0;
-    const shown = Object.keys(nodes).filter((node) => hasTags && readValueOf(state, node));
+  draw(state, layout) {
+    const { nodes, radius, column, hasLabelsInside } = layout;
+    const shown = Object.keys(nodes).filter((node) => hasReadValues(layout) && readValueOf(state, node));
     const [size, height] = hasLabelsInside ? [15, 22] : [11, 15];
     const font = `700 ${size}px ${MONO}`;
     this.figures.update(shown, String, ({ root, box, words }, node) => {

@@ -3,6 +3,7 @@ import { assignments } from "../core/phrases.js";
 import { replicaOf } from "../core/state.js";
 import { lagsOf, lagWords } from "./lag.js";
 import { hiddenBy } from "./look.js";
+import { hasReadValues } from "./read-values.js";
 import { fit, Keyed, MONO, offerWhole, SANS, set, shape, textWidth, write } from "./svg.js";
 
 const LAG_FONT = `600 11px ${SANS}`;
@@ -47,7 +48,7 @@ export class RowDetails {
     const { look } = layout;
     // The nodes show one key themselves, so only a person who wants every mark sees it twice.
     const isOnNodes =
-      look.isCloseUp &&
+      hasReadValues(layout) &&
       look.unneeded.length > 0 &&
       nodes.every((node) => Object.keys(replicaOf(state, node).store).length < 2);
     // A sentence's marks ask only for the lag.
