@@ -192,6 +192,13 @@ MEANT = """(id) => {
 """JavaScript that returns points on both edges of the lane between two nodes."""
 
 
+def test_a_scenario_about_terms_shows_them(visitor: Visitor) -> None:
+    terms = visitor.page.locator(".node .term:visible")
+    expect(terms).to_have_count(0)
+    visitor.begin_at_end_of("election")
+    expect(terms.first).to_have_text("term 2")
+
+
 def test_each_stretch_of_a_lane_means_one_link(visitor: Visitor) -> None:
     """A wire is 24 px wide all along. It names its link, and the first click ends the hint."""
     page = visitor.page

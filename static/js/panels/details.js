@@ -23,10 +23,12 @@ export class Details {
   }
 
   draw() {
-    const { state, run } = this.page.store;
+    const { state, run, script } = this.page.store;
     if (state === null) return;
     if (run !== this.#run) this.#seen.clear();
     this.#run = run;
+    // The picture shows what a scenario's card speaks of.
+    if (/\b(terms?|entry)\b/.test(script?.about ?? "")) this.#seen.add("term").add("bookkeeping");
     const unneeded = [];
     for (const [topic, isNeeded] of Object.entries(needsOf(state)))
       if (isNeeded) this.#seen.add(topic);
