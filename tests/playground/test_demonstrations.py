@@ -115,7 +115,7 @@ def test_an_outage_has_a_way_out(cluster, script, label):
         ("postgresql", 2, "latency A B 1s; write x 2; 0.1; read x from B; 1", "remote_apply on one standby"),
         ("patroni", 3, "cut A C; write x 2; 1; kill A,B; 50", None),  # Nobody could lead with it.
         ("patroni", 3, "cut A B; cut A C; write x 2; 1; kill A; 50", "synchronous_mode"),
-        ("patroni", 3, "write x 2; 1; kill A; 50", "synchronous_mode"),
+        ("patroni", 3, "write x 2; 0.0012; kill A; 50", "synchronous_mode"),
         ("textbook", 3, "kill B,C; 10; write x 2; 8", "manual failover"),
         (
             "textbook",
