@@ -6,7 +6,6 @@ import os
 from collections.abc import Callable, Iterator
 from copy import deepcopy
 from functools import cache
-from pathlib import Path
 from urllib.parse import urlsplit
 from urllib.request import urlopen
 
@@ -35,13 +34,6 @@ FLAGS = [
 ]
 
 
-def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Mark each test in this folder as a browser test."""
-    for item in items:
-        if Path(__file__).parent in item.path.parents:
-            item.add_marker(pytest.mark.browser)
-
-
 @pytest.fixture(scope="session")
 def server() -> Iterator[Server]:
     """Start the server under test on its own port, with rooms kept only in memory.
@@ -56,10 +48,12 @@ def server() -> Iterator[Server]:
 
 
 @pytest.fixture(autouse=True)
-def pause_rooms(server: Server) -> Iterator[None]:
-    """Pause the rooms that a test leaves behind."""
+def pause_rooms(request: pytest.FixtureRequest) -> Iterator[None]:
+    """Pause the rooms that a test leaves behind, if it uses a server. A site of plain files has none."""
+    server = request.getfixturevalue("server") if "server" in request.fixturenames else None
     yield
-    urlopen(f"{server.url.rstrip('/')}/pause-all").close()
+    if isinstance(server, Server):
+        urlopen(f"{server.url.rstrip('/')}/pause-all").close()
 
 
 @pytest.fixture(scope="session", autouse=True)

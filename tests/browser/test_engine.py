@@ -19,11 +19,6 @@ LIBRARY = ours().library
 SCENES = [name for name, each in LIBRARY.scenarios.items() if each.tape is None]
 
 
-@pytest.fixture(autouse=True)
-def pause_rooms() -> None:
-    """These tests need no server."""
-
-
 @pytest.fixture(scope="module")
 def python(chromium: Browser) -> Iterator[Python]:
     with packed_python(chromium) as run:

@@ -51,11 +51,6 @@ def server(folder: Path) -> Iterator[Server]:
         yield own
 
 
-@pytest.fixture(autouse=True)
-def pause_rooms() -> None:
-    """No room plays here."""
-
-
 def expect_loaded(image: Locator) -> None:
     """Wait until an image is in view, and check that the browser could read it."""
     expect(image).to_be_visible(timeout=LONG_MS)

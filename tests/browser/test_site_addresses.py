@@ -38,11 +38,6 @@ def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[FileHost]:
         yield host
 
 
-@pytest.fixture(autouse=True)
-def pause_rooms() -> None:
-    """There are no rooms to pause."""
-
-
 def add_no_slash(handler: Handler) -> None:
     """Answer a folder with its index at once."""
     if not (path := urlsplit(handler.path).path).endswith(".html"):

@@ -34,11 +34,6 @@ def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[FileHost]:
         yield host
 
 
-@pytest.fixture(autouse=True)
-def pause_rooms() -> None:
-    """There are no rooms to pause."""
-
-
 def open_draft(page: Page, lesson: str) -> None:
     page.goto("teach/new.html")
     text = json.dumps({"title": TITLE, "order": [{"lesson": lesson, "notes": "Only for me."}]})

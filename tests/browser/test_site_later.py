@@ -41,11 +41,6 @@ def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[FileHost]:
         yield host
 
 
-@pytest.fixture(autouse=True)
-def pause_rooms() -> None:
-    """There are no rooms to pause."""
-
-
 def test_the_earlier_service_worker_and_its_files_are_removed(page: Page, server: FileHost) -> None:
     """The engine starts under that worker. Another app on the host keeps its own worker and files."""
     page.goto("blank.html")

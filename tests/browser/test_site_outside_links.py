@@ -21,11 +21,6 @@ def server(tmp_path_factory):
         yield host
 
 
-@pytest.fixture(autouse=True)
-def pause_rooms() -> None:
-    """There are no rooms to pause."""
-
-
 @pytest.fixture
 def follow(page, server):
     """Arrive without a referrer, and through a forwarder."""

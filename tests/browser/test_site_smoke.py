@@ -14,11 +14,6 @@ from tests.support.browser.site import hosted
 from tests.support.browser.visitor import Visitor
 
 
-@pytest.fixture(autouse=True)
-def pause_rooms() -> None:
-    """There's no server."""
-
-
 @pytest.mark.smoke
 def test_an_early_click_is_carried_out_by_the_engine(chromium: Browser, tmp_path: Path) -> None:
     with hosted(site_files([], wanted={""}.__contains__), tmp_path) as host, new_context(chromium) as context:

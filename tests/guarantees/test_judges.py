@@ -15,20 +15,13 @@ from server.cluster import CommandRefused, Settings, Simulation, commands, event
 from server.guarantees import Judges, Verdict
 from server.guarantees.linearizability import HistoryOperation, check_history
 from tests.support import random_runs, tiers
-from tests.support.staged_events import Stage
+from tests.support.staged_events import Stage, started
 
 SUMMARY_KEYS = [
     "acknowledged", "lost", "linearizable", "read_your_writes", "monotonic_reads", "monotonic_writes",
     "writes_follow_reads", "consistent_prefix", "bounded_staleness",
     "one_leader_per_term", "log_matching", "committed_never_lost",
 ]  # fmt: skip
-
-
-def started() -> Stage:
-    """Return an async cluster led by A in term 1."""
-    stage = Stage(replication="async")
-    stage.lead("A", 1, "initial")
-    return stage
 
 
 def linearizable(stage: Stage) -> Verdict:

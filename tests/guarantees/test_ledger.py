@@ -5,14 +5,7 @@ from __future__ import annotations
 import pytest
 
 from server.cluster import events
-from tests.support.staged_events import Stage
-
-
-def started() -> Stage:
-    """Return a stage where A leads term 1 and all logs are empty."""
-    stage = Stage(replication="async")
-    stage.lead("A", 1, "initial")
-    return stage
+from tests.support.staged_events import Stage, started
 
 
 def lost_by_failover(how: str = "elected") -> tuple[Stage, int]:

@@ -6,14 +6,7 @@ import pytest
 
 from server.cluster import events
 from server.cluster.messages import LogEntry
-from tests.support.staged_events import Stage
-
-
-def started() -> Stage:
-    """Return a stage with asynchronous replication where A leads A, B and C in term 1."""
-    stage = Stage(replication="async")
-    stage.lead("A", 1, "initial")
-    return stage
+from tests.support.staged_events import Stage, started
 
 
 def two_writes(followers: str = "") -> tuple[Stage, int, int, LogEntry, LogEntry]:

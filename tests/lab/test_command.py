@@ -15,6 +15,8 @@ from server.lab.stages import STAGES
 from tests.support.lab_solutions import CASES
 from tests.support.serving import ROOT
 
+pytestmark = pytest.mark.slow
+
 Capture = pytest.CaptureFixture[str]
 
 
@@ -23,7 +25,6 @@ def file(tmp_path: Path) -> Path:
     return tmp_path / "replica.py"
 
 
-@pytest.mark.slow
 def test_a_new_file_fails_the_first_stage_as_a_page(file: Path, capsys: Capture) -> None:
     page = file.with_name("failure.html")
     assert main(["lab", "new", str(file)]) == 0
@@ -38,7 +39,6 @@ def test_a_new_file_fails_the_first_stage_as_a_page(file: Path, capsys: Capture)
     assert "B never gets x=1" in page.read_text("utf-8")
 
 
-@pytest.mark.slow
 def test_a_pass_as_json_whatever_the_code_writes(file: Path, capfd: Capture) -> None:
     noise = "import os, sys\nsys.stdout.write('{')\nos.write(1, b'{')\nsys.stderr.write('Traceback')\n"
     file.write_text(noise + STAGES[0].solution, "utf-16")
@@ -56,7 +56,6 @@ def test_a_missing_file(file: Path, capsys: Capture) -> None:
     assert "would replace" in capsys.readouterr().err
 
 
-@pytest.mark.slow
 def test_it_stops_at_the_first_stage_that_fails(file: Path, capsys: Capture) -> None:
     file.write_text(STAGES[1].solution)
     assert main(["lab", "check", str(file)]) == 1
@@ -68,7 +67,6 @@ def test_it_stops_at_the_first_stage_that_fails(file: Path, capsys: Capture) -> 
     assert ("If the file works in the browser" in said) == (sys.version_info < BROWSER_PYTHON)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("source", "status", "says", "line"),
     [
@@ -89,7 +87,6 @@ def test_code_that_takes_its_process_down(
     assert verdict["line"] == line
 
 
-@pytest.mark.slow
 def test_sets_have_the_same_order_in_every_check(
     file: Path, capsys: Capture, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -106,7 +103,6 @@ def test_the_command_knows_the_browsers_python() -> None:
     assert '"pyodide": "{}{}.'.format(*BROWSER_PYTHON) in (ROOT / ".build/package.json").read_text("utf-8")
 
 
-@pytest.mark.slow
 def test_time_without_the_processor_is_no_endless_loop(
     file: Path, capsys: Capture, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -121,7 +117,6 @@ def test_time_without_the_processor_is_no_endless_loop(
     assert "We couldn't judge this code" in capsys.readouterr().err
 
 
-@pytest.mark.slow
 def test_another_seed_plays_other_runs(file: Path, capsys: Capture) -> None:
     file.write_text(STAGES[0].solution + "        assert len(self.log) < 11")
     runs = []
@@ -133,7 +128,6 @@ def test_another_seed_plays_other_runs(file: Path, capsys: Capture) -> None:
     assert runs[0] != runs[1] == runs[2]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "shown"),
     [

@@ -15,16 +15,14 @@ from server.lessons.check.player import Player
 from server.lessons.play import LessonPlay
 from server.lessons.records import Lesson, Step
 from server.rooms.catalogue import ours
+from tests.support.tiers import cases
 
 SILENCE_MS_MAX = 2_600
 READ_SHARE_MIN = 0.6
 UNDER_LOAD = ("scaling-reads", "sharding")
 """These take longer to play than all the others together. By day, `test_content.py` plays them."""
-LESSONS = [
-    pytest.param(each, marks=[pytest.mark.night] * (each.id in UNDER_LOAD))
-    for each in ours().library.of_kind("lesson").values()
-    if each.is_plain
-]
+PLAIN = [each for each in ours().library.of_kind("lesson").values() if each.is_plain]
+LESSONS = cases(PLAIN, by_day=[each for each in PLAIN if each.id not in UNDER_LOAD])
 OUTAGES = list(ours().library.outages.values())
 
 

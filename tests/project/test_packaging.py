@@ -30,7 +30,6 @@ def wheel(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return build_wheel(tmp_path_factory.mktemp("wheel"))
 
 
-@pytest.mark.slow
 def test_a_wheel_carries_everything_and_nothing_else(wheel: Path) -> None:
     """The wheel contains the pages, their libraries, lessons and manual, but no tests or build tools."""
     assert wheel.name.startswith(f"follow_the_leader-{package.__version__}-")

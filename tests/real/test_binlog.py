@@ -10,6 +10,8 @@ from tests.support.binlog import play, shown
 from tests.support.real_servers import answer, installed, tell
 from tests.support.runs import told
 
+pytestmark = pytest.mark.job("servers")
+
 TROUBLES = {
     "duplicate key": ("write x 1 to B", "write x 2 to A"),
     "missing row": ("write x 1", "delete x to B", "write x 2 to A"),
@@ -20,7 +22,6 @@ TROUBLES = {
 STRICT = ("set gtid_strict_mode ON", "write x 1 to B", "write y 2 to A")
 
 
-@pytest.mark.job("servers")
 @pytest.mark.parametrize(
     ("system", "lines"),
     [
@@ -47,7 +48,6 @@ def test_gtids_and_errors_are_the_servers_own(system, lines):
         wait_for(lambda: {cluster.status("B")[each] for each in columns} == numbers, f"the errors {numbers}")
 
 
-@pytest.mark.job("servers")
 @pytest.mark.parametrize("system", ["mysql", "mariadb"])
 def test_a_replica_reports_no_error_about_its_own_uuid(system):
     with installed(system) as cluster:
@@ -59,7 +59,6 @@ def test_a_replica_reports_no_error_about_its_own_uuid(system):
         assert (status["last_sql_errno"], status[f"{cluster.replica}_sql_running"]) == (0, "Yes")
 
 
-@pytest.mark.job("servers")
 @pytest.mark.parametrize("system", ["mysql", "mariadb"])
 def test_a_server_that_is_named_gets_the_setting_in_any_role(system):
     with installed(system) as cluster:

@@ -16,6 +16,23 @@ from types import TracebackType
 ROOT = Path(__file__).resolve().parents[2]
 PATIENCE_SECONDS = 30.0
 """Time limit for the server to stop, generous enough for a busy machine."""
+PATCHED = """
+from dataclasses import replace
+from server import __main__ as program
+from server.web import serve
+
+def patch_and_answer(listener, app, is_stored, answer=serve._answer_until_stopped):
+    exec({code!r}, dict(app=app, rooms=app.extensions["sockets"].rooms, replace=replace))
+    return answer(listener, app, is_stored)
+
+serve._answer_until_stopped = patch_and_answer
+program.main()
+"""
+
+
+def patched(code: str) -> tuple[str, str]:
+    """Return a `program` for a server that runs this code first. It can use `app`, `rooms` and `replace`."""
+    return "-c", PATCHED.format(code=code)
 
 
 def build_wheel(folder: Path) -> Path:

@@ -163,3 +163,10 @@ class Stage:
     def broken(self) -> list[str]:
         """Return the promises that are currently broken."""
         return [key for key, verdict in self.judges.verdicts().items() if verdict.held is False]
+
+
+def started() -> Stage:
+    """Return a stage with asynchronous replication where A leads A, B and C in term 1."""
+    stage = Stage(replication="async")
+    stage.lead("A", 1, "initial")
+    return stage

@@ -23,6 +23,8 @@ from server.web.stores.store import Store
 from tests.support.small_lesson import SMALL, library
 from tests.support.tiers import cases
 
+pytestmark = pytest.mark.slow
+
 FOLDED = re.compile(r"<details.*?</details>", re.S)
 
 
@@ -66,7 +68,6 @@ def reasons_of(lesson: Lesson) -> list[str]:
     return [why for why in (*options, *tries) if why]
 
 
-@pytest.mark.slow
 def test_an_article_has_the_whole_lesson(client: FlaskClient, article: Article) -> None:
     lesson, html = article
     assert re.findall(r'id="step-([^"]+)"', html) == [step.id for step in lesson.steps]
@@ -78,7 +79,6 @@ def test_an_article_has_the_whole_lesson(client: FlaskClient, article: Article) 
         assert f'href="/lessons/{lesson.id}/read"' in client.get(page).text
 
 
-@pytest.mark.slow
 def test_no_explanation_or_definition_is_folded(article: Article) -> None:
     lesson, unfolded = article.lesson, letters(article.unfolded)
     texts = [each.html for each in lesson.blocks() if isinstance(each, Prose | Explain)]
@@ -88,7 +88,6 @@ def test_no_explanation_or_definition_is_folded(article: Article) -> None:
     assert [text for text in texts if letters(text) not in unfolded] == []
 
 
-@pytest.mark.slow
 def test_no_buttons_label_is_a_heading(article: Article) -> None:
     headings = re.findall(r'<(?:h3|p class="sheet-ask")[^>]*>(.*?)</(?:h3|p)>', article.html)
     labels = [each.text for each in article.lesson.blocks() if isinstance(each, Experiment) and each.text]
@@ -96,7 +95,6 @@ def test_no_buttons_label_is_a_heading(article: Article) -> None:
     assert set(map(letters, headings)).isdisjoint(map(letters, [*labels, ASK]))
 
 
-@pytest.mark.slow
 def test_a_picture_rests_on_its_result_unless_its_question_is_open(
     client: FlaskClient, article: Article
 ) -> None:
@@ -115,7 +113,6 @@ def test_a_picture_rests_on_its_result_unless_its_question_is_open(
         assert not re.search('data-run|"proof"|What happened', question)
 
 
-@pytest.mark.slow
 def test_every_option_can_be_pressed_and_says_whether_its_right(article: Article) -> None:
     lesson, html = article
     texts = [option.text for each in lesson.questions() for option in each.options]
@@ -126,7 +123,6 @@ def test_every_option_can_be_pressed_and_says_whether_its_right(article: Article
     assert " open>" not in html
 
 
-@pytest.mark.slow
 def test_an_article_asks_what_the_systems_answer_and_names_no_button(client: FlaskClient) -> None:
     article = client.get("/lessons/split-brain/read").text
     assert article.count("Does it still say") == 1
@@ -156,7 +152,6 @@ def test_a_wrong_options_reason_joins_the_text_if_it_introduces_a_term(tmp_path:
     assert "It must travel." not in unfolded
 
 
-@pytest.mark.slow
 def test_pages_describe_themselves(client: FlaskClient) -> None:
     menu = client.get("/").text.partition('class="all-pages"')[2].partition("</nav>")[0]
     paths = ["/", "/lessons/lag", "/lessons/failover", *re.findall(r'href="([^"]+)"', menu)]

@@ -25,7 +25,7 @@ from server.real.links import free_ports
 from server.rooms.limits import RoomLimits
 from server.rooms.ticker import TICK_SECONDS
 from tests.support import tiers
-from tests.support.serving import ROOT, Server
+from tests.support.serving import ROOT, Server, patched
 from tests.support.tabs import Tab, visit
 
 pytestmark = pytest.mark.slow
@@ -190,22 +190,10 @@ def test_http_garbage_leaves_no_trace(server: Server) -> None:
 
 
 SLOW_REFILL = """
-from server import __main__ as program
-from server.web import serve
+from server.web.process import scheduler
 
-answer = serve._answer_until_stopped
-
-def answer_with_low_rates(listener, app, is_stored):
-    from dataclasses import replace
-    from server.web.process import scheduler
-
-    scheduler.MESSAGES = scheduler.Pace(scheduler.MESSAGES.burst, 1)
-    rooms = app.extensions["sockets"].rooms
-    rooms.limits = replace(rooms.limits, requests_per_second=0.5)
-    return answer(listener, app, is_stored)
-
-serve._answer_until_stopped = answer_with_low_rates
-program.main()
+scheduler.MESSAGES = scheduler.Pace(scheduler.MESSAGES.burst, 1)
+rooms.limits = replace(rooms.limits, requests_per_second=0.5)
 """
 """A server with the usual bursts, but with rates that even a busy machine exceeds."""
 
@@ -215,7 +203,7 @@ def test_a_tab_that_never_stops_asking_is_disconnected(bare: Path) -> None:
     aren't affected."""
     answers: list[str] = []
     with (
-        Server(cwd=bare, program=("-c", SLOW_REFILL)) as server,
+        Server(cwd=bare, program=patched(SLOW_REFILL)) as server,
         Tab(server, visit(server)) as fast,
         Tab(server, visit(server)) as calm,
     ):

@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 import requests
 
-from tests.support.serving import Server
+from tests.support.serving import Server, patched
 from tests.support.tabs import Tab, visit
 
 pytestmark = pytest.mark.slow
@@ -20,24 +20,12 @@ pytestmark = pytest.mark.slow
 ROUNDS, VISITORS = 12, 40
 SMALL_SERVER = """
 import sys
-from server import __main__ as program
-from server.web import serve
+from server.web.process import collector
 
-answer = serve._answer_until_stopped
-
-def answer_with_small_limits(listener, app, is_stored):
-    from dataclasses import replace
-    from server.web.process import collector
-
-    collector.FULL_EVERY, collector.FREED_RUNS_MAX = 50, 250
-    collector.IDLE_GROWTH = 1_000  # As if somebody were always connected.
-    rooms = app.extensions["sockets"].rooms
-    rooms.limits = replace(rooms.limits, rooms_max=12, events_kept=1_000, checkpoint_events=1_000)
-    app.add_url_rule("/heap", "heap", lambda: {"blocks": sys.getallocatedblocks()})
-    return answer(listener, app, is_stored)
-
-serve._answer_until_stopped = answer_with_small_limits
-program.main()
+collector.FULL_EVERY, collector.FREED_RUNS_MAX = 50, 250
+collector.IDLE_GROWTH = 1_000  # As if somebody were always connected.
+rooms.limits = replace(rooms.limits, rooms_max=12, events_kept=1_000, checkpoint_events=1_000)
+app.add_url_rule("/heap", "heap", lambda: {"blocks": sys.getallocatedblocks()})
 """
 """A server that holds so few rooms, with so few events each, that it's full within a round. It
 clears up after 250 runs, not thousands."""
@@ -65,7 +53,7 @@ def come_and_go(server: Server, cookie: str, requests_made: list[tuple[str, dict
 def test_memory_levels_off_while_rooms_are_made_and_left(tmp_path: Path) -> None:
     """The second half needs no more than the first. Every fourth visitor comes back once."""
     heaps = []
-    with Server(tmp_path, program=("-c", SMALL_SERVER)) as server, ThreadPoolExecutor(2) as pool:
+    with Server(tmp_path, program=patched(SMALL_SERVER)) as server, ThreadPoolExecutor(2) as pool:
         earlier: list[str] = []
         for _ in range(ROUNDS):
             cookies = [visit(server) for _ in range(VISITORS)]
