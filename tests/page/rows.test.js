@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
+import { endWords } from "../../static/js/diagram/subjects/recycled.js";
 import { COLUMNS, layOut } from "../../static/js/diagram/layout.js";
 import { columnsOf, edgesOf, gridOf, lossesOf, lossWords } from "../../static/js/diagram/rows.js";
 
@@ -149,4 +150,10 @@ test("a step that needs only a few entries gets room for their labels", () => {
 test("an entry that was dropped and copied back isn't struck out", () => {
   const [same, other] = columnsOf(cluster({ A: replica(log(1, 1, 3), log(1, 1, 2)) }, []), COLUMNS);
   assert.deepEqual([same.cells.A.gone, other.cells.A.gone], [null, "x=2"]);
+});
+
+test("only a log with data is said to end before the first column", () => {
+  const replica = (key) => ({ log: [{ index: 1, key }], discarded: [] });
+  assert.equal(endWords(replica(""), 2), null);
+  assert.equal(endWords(replica("x"), 2)[1], "ends at 1");
 });

@@ -101,6 +101,15 @@ def test_an_ok_that_waits_takes_longer_and_holds(system: str, switch: str, hand_
     assert player.run.evaluate("lost == 0 and store(leader).x == 2")
 
 
+@pytest.mark.parametrize(("system", "switch"), LOSING)
+def test_a_read_in_the_hold_returns_the_value_on_its_node(system: str, switch: str) -> None:
+    player = playground(system, switch)
+    write(player, 2)
+    shown = [player.state["nodes"][node]["replicas"][0]["store"]["x"]["value"] for node in "ABC"]
+    player.give(*(f"read x from {node}" for node in "ABC"), "wait 2")
+    assert [player.state["operations"][number]["result"] for number in "345"] == shown
+
+
 def write_latency_us(run, switch: str) -> int:
     run.advance(1_000_000)
     for line in filter(None, [switch, "write x 2"]):

@@ -213,6 +213,8 @@ function belief(state, id) {
     knows: [knows],
     last,
   } = state.clients[id];
+  const { outcome, target } = state.operations[last ?? ""] ?? {};
+  if (outcome === "pending" && target !== knows) return "";
   return last === null || !isMistaken(state, knows) ? "" : `, still pointed at ${knows}`;
 }
 

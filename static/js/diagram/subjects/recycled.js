@@ -40,12 +40,12 @@ function snapshotOf(logs, node, replica) {
  * Return the words for a log that ends before the first column. Its row would look as if it had no data.
  * @param {Replica} replica @param {number} first the first column's index
  */
-function endWords(replica, first) {
+export function endWords(replica, first) {
   const last = lastIndex(replica);
   const hasMarks = replica.stopped || replica.discarded.some(({ index }) => index >= first);
-  return last === 0 || last >= first || hasMarks
-    ? null
-    : [`ends earlier, at entry ${last}`, `ends at ${last}`];
+  // A leader's empty entries may have no column, and they're no data.
+  const isEmpty = replica.log.length === last && !replica.log.some(({ key }) => key);
+  return isEmpty || last >= first || hasMarks ? null : [`ends earlier, at entry ${last}`, `ends at ${last}`];
 }
 
 export class Recycled {
