@@ -99,9 +99,11 @@ def test_a_write_is_told_hop_by_hop(quiet: Visitor) -> None:
     assert "You ask A to write x=2." in " ".join(texts["spoken"])
     assert "A says OK without waiting for B and C." in texts["narration-text"]
     assert page.evaluate("window.repeated") is None
-    assert any(pace.startswith("0.") for pace in texts["pace"])
+    assert any(pace.endswith("× slower") for pace in texts["pace"])
+    assert "stopped" in texts["pace"]
+    assert "We've stopped time so you can act." in " ".join(texts["spoken"])
     assert captions(quiet)[-2:] == [
-        "You get your OK while the copies of x=2 still wait at A.",
+        "A says OK without waiting for B and C.",
         "Now the copies of x=2 leave A.",
     ]
     expect(page.locator("#pace")).to_have_text("1×")
