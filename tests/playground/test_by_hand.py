@@ -122,7 +122,7 @@ def write_latency_us(run, switch: str) -> int:
 
 @pytest.mark.parametrize(("system", "switch"), [each for each in LOSING + KEEPING if each[0] != "textbook"])
 def test_a_real_system_keeps_its_own_times(system: str, switch: str) -> None:
-    """In a playground and beside any other run, only the wait is added: at most 2 ms, and no timeout."""
+    """In a playground and beside any other run, a write takes at most 2 ms longer, and timeouts stay."""
     own = {"system": system, "jitter": 0}
     alone = Start(settings=own, scenario=CALM)
     compared = Start(scenario=CALM, lanes=[own, {"replication": "sync"}, {"system": "mysql"}])
@@ -133,7 +133,7 @@ def test_a_real_system_keeps_its_own_times(system: str, switch: str) -> None:
         ours().start_run(new_playground(compared)).lanes[0].run,
     ):
         assert 0 <= write_latency_us(run, switch) - preset_us <= 2_000
-        assert run.state["settings"] | {"send-delay": 0} == preset.state["settings"]
+        assert run.state["settings"] | {"send-delay": 0, "leader-wait": 0} == preset.state["settings"]
 
 
 def test_a_healthy_wait_gets_its_replica() -> None:
