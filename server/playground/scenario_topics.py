@@ -4,7 +4,9 @@ from __future__ import annotations
 
 _SCENARIOS = {
     "Writes and reads": "happy-path stale-read sync-blocks quorum-survives unknown-outcome",
-    "Lost writes": "ok-before-copies async-loss power-failure stalest-promoted semi-sync-gives-up",
+    "Lost writes": (
+        "ok-before-copies copies-not-sent async-loss power-failure stalest-promoted semi-sync-gives-up"
+    ),
     "Elections and failover": "election contested-election split-vote no-majority name-cache",
     "Given logs": "figure-7 figure-8 figure-8-committed",
     "Two leaders": "partition-heal old-leader-returns old-primary-returns",
