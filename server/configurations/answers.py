@@ -116,6 +116,7 @@ def printed(procedure: Procedure, setup: FileSetup) -> dict[str, Any]:
         "versions": procedure.versions,
         "check_count": len(procedure.checks),
         "steps": [_printed_step(each, setup) for each in (*procedure.checks, *procedure.steps)],
+        "rehearsal": [_printed_step(each, setup) for each in procedure.rehearsal],
         "undo": [_printed_step(each, setup) for each in procedure.undo],
         "costs": [setup.renamed(each) for each in procedure.costs],
         "source": procedure.source,
@@ -126,6 +127,7 @@ def printed(procedure: Procedure, setup: FileSetup) -> dict[str, Any]:
 def _printed_step(step: ProcedureStep, setup: FileSetup) -> dict[str, Any]:
     is_in_this_file = step.place is not StepPlace.FOLLOWERS  # It's the leader's file.
     names = [each.name for each in step.edits if is_in_this_file]
+    names += [setup.renamed(each) for each in names]
     return {
         "place": setup.format.system.wording.say(step.place.value),
         "says": step.says,

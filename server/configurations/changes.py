@@ -12,7 +12,6 @@ from server.cluster.settings import NODE_LETTERS
 from server.configurations.procedures import missing_procedures
 from server.configurations.procedures.procedure import Edit, Procedure
 from server.configurations.servers.kafka import REPLICAS
-from server.configurations.servers.mysql import LOAD_PLUGIN
 from server.configurations.servers.postgresql import STANDBYS, read_standbys
 from server.configurations.servers.redis import WAIT
 from server.configurations.verdict import Kept, RowOutcome, Table, play_row, write_time_us
@@ -33,7 +32,7 @@ class Change(NamedTuple):
     write_us: int
 
 
-def edited(values: Values, edits: tuple[Edit, ...]) -> dict[str, Value]:
+def edited(system: System, values: Values, edits: tuple[Edit, ...]) -> dict[str, Value]:
     """Return a run's first values as the edited file would give them."""
     after = dict(values)
     for name, value in edits:
@@ -46,17 +45,22 @@ def edited(values: Values, edits: tuple[Edit, ...]) -> dict[str, Value]:
             after[name] = f"{standbys.order} {standbys.wanted} ({', '.join(letters)})"
         elif name == WAIT:
             after["numreplicas"], after["wait-timeout"] = value.split()
-        elif name != LOAD_PLUGIN:  # The simulator always has the plugins.
+        elif (
+            name in system.parameters
+        ):  # Any other edit makes the server behave as the simulator always does.
             after[name] = value
     if after.get("synchronous_mode") == "true":
-        after.pop(STANDBYS, None)  # Patroni then sets it itself.
+        # Patroni then sets the list itself, so it no longer tells the size of the cluster.
+        replaced = read_standbys(str(after.pop(STANDBYS, "")))
+        if replaced and after.get("nodes") == len(replaced.names) + 1:
+            del after["nodes"]
     return after
 
 
 def next_change(system: System, values: Values, table: Table) -> Work[Change | None]:
     """Return the first missing procedure after which writes get an OK. `table` is empty if none does yet."""
     for procedure in missing_procedures(system, values):
-        changed = edited(values, procedure.edits)
+        changed = edited(system, values, procedure.edits)
         try:
             settings = system.configure(changed)
         except CommandRefused:

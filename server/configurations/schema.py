@@ -63,6 +63,8 @@ class PrintedProcedure(TypedDict):
     check_count: int
     """So many of the first steps are checks, which come before any change."""
     steps: list[PrintedStep]
+    rehearsal: list[PrintedStep]
+    """The test of its effect. It causes an outage, so it's only for a copy of the cluster."""
     undo: list[PrintedStep]
     costs: list[str]
 

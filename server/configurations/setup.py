@@ -11,10 +11,10 @@ from server.cluster.settings import LIMITS, NODE_LETTERS, SECOND, SETTINGS
 from server.configurations import spelling
 from server.configurations.finding import find
 from server.configurations.formats import FORMATS, FileFormat
-from server.configurations.meaning import OVERRIDDEN, ServerValue
+from server.configurations.meaning import NOT_MODELLED, OVERRIDDEN, ServerValue
 from server.configurations.meaning import LineRemark as LineRemark
 from server.configurations.pasted import read_pasted
-from server.configurations.servers import kafka, postgresql, redis
+from server.configurations.servers import kafka, mysql, postgresql, redis
 from server.configurations.syntax import fault
 from server.narration.words import listed
 from server.systems.parameters import UNITS_US, AmountParameter, Value
@@ -25,7 +25,12 @@ WAIT_US_MAX = 600 * SECOND
 NODES = 3
 """The size of the cluster, unless the file gives another or needs more nodes."""
 
-_OLD_PLUGIN_NAMES = {"sync_source": "sync_master", "sync_replica": "sync_slave", "for_replica": "for_slave"}
+_OLD_PLUGIN_NAMES = {
+    "sync_source": "sync_master",
+    "sync_replica": "sync_slave",
+    "for_replica": "for_slave",
+    "no_replica": "no_slave",
+}
 _SAVE_LINES_MAX = 100
 """The most `save` lines that are listed as used."""
 _ADDED_UP = "Redis adds up all save lines. This is their sum."
@@ -93,9 +98,10 @@ class FileSetup:
 
     def lines_of(self, names: Collection[str]) -> list[int]:
         """Return the lines that give these settings a value, or try to."""
-        overridden = [each for each in self.ignored if each.says == OVERRIDDEN]
-        found = [each[:2] for part in (self.used, self.problems, overridden) for each in part]
-        return sorted({line for line, name in found if name in names})
+        unused = [each for each in self.ignored if each.says in (OVERRIDDEN, NOT_MODELLED)]
+        unused = [each for each in unused if each.name != mysql.LOAD_PLUGIN]  # Those lines add up.
+        found = [each[:2] for part in (self.used, self.problems, unused) for each in part]
+        return sorted({line for line, name in found if mysql.without_prefixes(name) in names})
 
 
 def read_setup(content: bytes, kind: str = "") -> Work[FileSetup]:

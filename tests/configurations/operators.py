@@ -30,6 +30,21 @@ from tests.support.real_servers import tell
 NODES = {StepPlace.ALL: "ABC", StepPlace.FOLLOWERS: "BC"}
 
 
+def merged(old: Any, new: Any) -> Any:
+    """Return a YAML document with another's values put in."""
+    if not isinstance(new, dict):
+        return new
+    return old | {key: merged(old.get(key, {}), value) for key, value in new.items()}
+
+
+def with_lines(text: str, code: str, replaces: list[int]) -> str:
+    """Put the new lines where the first old one was, so that any that's left over wins."""
+    lines = text.split("\n")
+    for number in replaces:
+        lines[number - 1] = code if number == replaces[0] else ""
+    return "\n".join([*lines, "" if replaces else code, ""])
+
+
 class Operator:
     """Has a cluster that starts with some settings, and a file for each node."""
 
@@ -110,6 +125,8 @@ class Operator:
                 file.write_text(self._old_files[file], "utf-8")
         elif step.place is StepPlace.CLIENTS:
             self.change_clients(printed["code"] or self._old_clients)
+        elif (reset := re.match(r"ALTER SYSTEM RESET (\w+)", step.commands)) and reset[1] in self.noted[node]:
+            pass  # As the step says.
         elif step.edits:
             self.edit(node, printed["code"], printed["replaces"])
         else:
@@ -130,7 +147,7 @@ class Operator:
 
     def _passes(self, node: str, step: dict[str, Any], lines: list[str]) -> bool:
         self._output = self.run_all(node, lines) if lines else ""
-        for pattern in self.notes:
+        for pattern in () if step["shows"] else self.notes:
             if found := re.search(pattern, self._output):
                 self.blanks |= found.groupdict()
 
@@ -166,11 +183,7 @@ class Operator:
         tell(self.cluster, "rebuild C")
 
     def edit(self, node: str, code: str, replaces: list[int]) -> None:
-        """Put the new lines where the first old one was, so that any that's left over wins."""
-        lines = self.file(node).read_text("utf-8").split("\n")
-        for number in replaces:
-            lines[number - 1] = code if number == replaces[0] else ""
-        self.file(node).write_text("\n".join([*lines, "" if replaces else code, ""]), "utf-8")
+        self.file(node).write_text(with_lines(self.file(node).read_text("utf-8"), code, replaces), "utf-8")
 
     def change_clients(self, code: str) -> None:
         raise NotImplementedError
@@ -184,6 +197,8 @@ class Operator:
 
 
 class RedisOperator(Operator):
+    notes = (r"^(?P<number>\d+)\n$",)
+
     def prepare(self) -> None:
         self.blanks["replicas"] = "2"
 
@@ -214,7 +229,7 @@ class PsqlOperator(Operator):
     notes = (r"^(?P<position>[0-9A-F]+/[0-9A-F]+)\n",)
 
     def old_value(self, noted: str, command: str) -> str:
-        return noted.strip().partition("|")[0]
+        return noted.split("\n")[0].partition("|")[0]
 
     def run(self, node: str, command: str) -> str:
         options = shlex.split(command)[1:] if command.startswith("psql") else ["-At", "-vON_ERROR_STOP=1"]
@@ -286,7 +301,7 @@ class BinlogOperator(Operator):
 
     def old_value(self, noted: str, command: str) -> str:
         found = re.search(rf"{command.split()[2]}(?::| \|) (\w+)", noted)
-        return found[1] if found else "OFF"
+        return found[1] if found else "DEFAULT"
 
     def disconnect(self) -> None:
         """Give C an outdated password. Its receiver keeps running, and keeps trying to log in."""
@@ -348,11 +363,6 @@ class PatroniOperator(ManagedOperator, PsqlOperator):
         )
 
     def edit(self, node: str, code: str, replaces: list[int]) -> None:
-        def merged(old: Any, new: Any) -> Any:
-            if not isinstance(new, dict):
-                return new
-            return old | {key: merged(old.get(key, {}), value) for key, value in new.items()}
-
         old = yaml.safe_load(self.file(node).read_text("utf-8"))
         self.file(node).write_text(yaml.safe_dump(merged(old, yaml.safe_load(code))), "utf-8")
 
@@ -386,6 +396,7 @@ class KafkaOperator(ManagedOperator):
         self.blanks = {
             "broker": f"127.0.0.1:{cluster._brokers['A'].port}",
             "topic": "store",
+            "partition": "0",
             "ids": "0, 1, 2",
         }
         self.clients = f"acks={self.settings.get('acks', 'all')}"

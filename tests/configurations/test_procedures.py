@@ -14,10 +14,11 @@ import pytest
 import yaml
 
 from server.configurations.formats import FORMATS
-from server.configurations.procedures import postgresql, procedures_for
+from server.configurations.procedures import patroni, postgresql, procedures_for
 from server.configurations.procedures.procedure import RESTORE_FILE, Procedure
 from server.real.problems import PATIENCE_SECONDS, NotInstalled, comes_true, wait_for
 from tests.configurations.operators import OPERATORS, KafkaOperator, Operator
+from tests.configurations.rehearsing import Rehearsal
 from tests.support.real_servers import answer, tell
 
 DATA = {"apples": "3", "pears": "5"}
@@ -228,13 +229,23 @@ def test_the_first_step_of_the_undo_frees_a_hanging_commit(case: str) -> None:
 
 
 @pytest.mark.job("servers")
-@pytest.mark.parametrize("case", [case for case in CASES if case.split()[1] not in ("acks", "wait")])
-def test_a_new_server_can_be_built_from_the_edited_file(case: str) -> None:
+@pytest.mark.parametrize("case", CASES)
+def test_the_rehearsal_fails_without_the_change(case: str) -> None:
     with with_data(case) as operator:
-        operator.follow(first_missing(operator))
+        failed = Rehearsal(operator).first_failure(first_missing(operator), seconds=45)
+        assert failed is not None
+        assert failed.hangs or failed.shows or failed.lacks or failed is patroni.FAILOVER
+
+
+@pytest.mark.job("servers")
+@pytest.mark.parametrize("case", CASES)
+def test_the_rehearsal_passes_with_a_server_built_from_the_edited_file(case: str) -> None:
+    with with_data(case) as operator:
+        operator.follow(procedure := first_missing(operator))
         operator.build_new_server()
         write(operator, "after")
         wait_for(lambda: holds(operator, "C", after="1"), "the data on the new server")
+        assert Rehearsal(operator).first_failure(procedure) is None
 
 
 # --- other starting states -------------------------------------------------------------------------
@@ -304,6 +315,83 @@ def test_a_procedure_stops_before_it_weakens_a_running_server(case: str) -> None
         assert operator.stops_at(procedure, PATIENCE_SECONDS) is None
         operator.run(node, operator.filled(command))
         wait_for(lambda: operator.stops_at(procedure) == len(procedure.health), "the last check to stop it")
+
+
+DEFEATING = [
+    ("mariadb long-timeout", "SET GLOBAL rpl_semi_sync_master_enabled = OFF", 4),
+    ("mariadb long-timeout", "SET GLOBAL rpl_semi_sync_master_wait_no_slave = OFF", 4),
+    ("mysql long-timeout", "SET GLOBAL rpl_semi_sync_source_enabled = OFF", 4),
+    ("mysql long-timeout", "SET PERSIST rpl_semi_sync_source_timeout = 1000", 5),
+    ("postgresql named-standbys", f"ALTER SYSTEM SET synchronous_commit = local; {RELOAD}", 3),
+    ("patroni synchronous-mode", f"ALTER SYSTEM SET synchronous_commit = local; {RELOAD}", 4),
+    ("redis min-replicas", "CONFIG SET min-replicas-max-lag 0", 1),
+]
+"""Commands on the leader after which a procedure would have no effect, and the check that notices."""
+
+
+@pytest.mark.job("servers")
+@pytest.mark.parametrize(("case", "command", "position"), DEFEATING)
+def test_a_procedure_stops_at_a_setting_that_would_defeat_it(case: str, command: str, position: int) -> None:
+    with with_data(case) as operator:
+        procedure = first_missing(operator)
+        assert operator.stops_at(procedure, PATIENCE_SECONDS) is None
+        operator.run("A", command)
+        wait_for(lambda: operator.stops_at(procedure) == position, "the check to stop it")
+
+
+@pytest.mark.job("servers")
+@pytest.mark.parametrize(
+    ("case", "command"),
+    [
+        ("mysql long-timeout", "SET PERSIST_ONLY rpl_semi_sync_source_timeout = 1000"),
+        ("postgresql named-standbys", "ALTER ROLE CURRENT_USER SET synchronous_commit = local;"),
+    ],
+)
+def test_the_rehearsal_notices_an_override_that_no_check_saw(case: str, command: str) -> None:
+    with with_data(case) as operator:
+        operator.follow(procedure := first_missing(operator))
+        operator.run("A", command)
+        assert Rehearsal(operator).first_failure(procedure).hangs
+
+
+@pytest.mark.job("servers")
+@pytest.mark.parametrize(
+    ("case", "more"),
+    [
+        ("mariadb semi-sync", {"rpl_semi_sync_master_wait_no_slave": "OFF"}),
+        ("mysql semi-sync", {"loose-rpl_semi_sync_source_wait_no_replica": "OFF"}),
+        ("patroni synchronous-mode", {"synchronous_commit": "off"}),
+    ],
+)
+def test_the_rehearsal_passes_from_a_weaker_file(case: str, more: dict[str, str]) -> None:
+    with with_data(case, more) as operator:
+        operator.follow(procedure := first_missing(operator))
+        assert Rehearsal(operator).first_failure(procedure) is None
+
+
+@pytest.mark.job("servers")
+def test_redis_flushes_during_a_rewrite_afterwards() -> None:
+    with with_data("redis append-only") as operator:
+        operator.edit("A", "no-appendfsync-on-rewrite yes", [])
+        operator.restart()
+        operator.follow(first_missing(operator))
+        for _ in range(2):
+            assert operator.run("A", "CONFIG GET no-appendfsync-on-rewrite").split()[1] == "no"
+            operator.restart()
+
+
+@pytest.mark.job("servers")
+@pytest.mark.parametrize("earlier", ["work_mem = 5000", "synchronous_commit = local"])
+def test_undoing_leaves_only_the_overrides_that_postgresql_had(earlier: str) -> None:
+    with with_data("postgresql synchronous-commit") as operator:
+        operator.run("A", f"ALTER SYSTEM SET {earlier}; {RELOAD}")
+        query = "SELECT name, setting FROM pg_file_settings WHERE sourcefile LIKE '%auto.conf' ORDER BY 1;"
+        for procedure in operator.missing(operator.pasted()):
+            before = [operator.run(node, query) for node in "ABC"]
+            operator.follow(procedure)
+            operator.undo(procedure)
+            assert [operator.run(node, query) for node in "ABC"] == before
+            operator.follow(procedure)
 
 
 @pytest.mark.job("servers")
@@ -397,7 +485,7 @@ def test_redis_starts_empty_if_only_its_file_is_edited() -> None:
 
 
 @pytest.mark.parametrize(
-    "part", [{"versions": ""}, {"health": ()}, {"undo": ()}, {"health": (RESTORE_FILE,)}]
+    "part", [{"versions": ""}, {"health": ()}, {"undo": ()}, {"rehearsal": ()}, {"health": (RESTORE_FILE,)}]
 )
 def test_a_procedure_can_not_lack_a_part(part: dict[str, Any]) -> None:
     with pytest.raises(ValueError, match="needs its versions"):

@@ -241,7 +241,10 @@ def first_steps(text: str) -> list[dict[str, Any]]:
 def test_redis_gets_its_aof_first_and_while_it_runs(text: str) -> None:
     first, *_, last = first_steps(text)
     assert first["code"].startswith("CONFIG SET appendonly yes")
-    assert (last["code"], last["replaces"]) == ("appendonly yes\nappendfsync always", [2, 4])
+    assert (last["code"], last["replaces"]) == (
+        "appendonly yes\nappendfsync always\nno-appendfsync-on-rewrite no",
+        [2, 4],
+    )
 
 
 @pytest.mark.parametrize("line", ["", "synchronous_standby_names = '*'"])
@@ -305,7 +308,7 @@ def test_a_change_says_what_it_costs() -> None:
     edit = Edit("synchronous_standby_names", "ANY 1 (east, west)")
     times_us = [
         finish(verdict.write_time_us(system, system.configure(each)))
-        for each in (values, changes.edited(values, (edit,)))
+        for each in (values, changes.edited(system, values, (edit,)))
     ]
     assert times_us[0] is not None
     assert times_us[1] is not None

@@ -10,6 +10,7 @@ from __future__ import annotations
 
 from server.configurations.procedures import kafka, mysql, patroni, postgresql, redis
 from server.configurations.procedures.procedure import Procedure
+from server.configurations.servers.postgresql import STANDBYS
 from server.systems import System
 from server.systems.parameters import Values
 
@@ -19,7 +20,7 @@ def procedures_for(system: System, values: Values) -> tuple[Procedure, ...]:
     if values.get("patroni") == "on":
         return patroni.procedures(values)
     return {
-        "postgresql": postgresql.procedures(system.configure(values).nodes - 1),
+        "postgresql": postgresql.procedures(system.configure(values).nodes - 1, bool(values.get(STANDBYS))),
         "mysql": mysql.FOR_MYSQL,
         "mariadb": mysql.FOR_MARIADB,
         "kafka": kafka.PROCEDURES,

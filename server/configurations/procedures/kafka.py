@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from server.configurations.procedures import rehearsal
 from server.configurations.procedures.procedure import (
     RESTORE_FILE,
     Edit,
@@ -33,6 +34,19 @@ RESTART = ProcedureStep(
     f"{_TOPICS} --under-replicated-partitions",
     lacks=("Partition:",),
 )
+_CHOOSE = ProcedureStep(
+    StepPlace.CLIENTS,
+    "Choose a partition to write to. The leader and followers below are its brokers. The controllers must "
+    "stay up, so run them apart from the brokers.",
+)
+STOP_ONE = ProcedureStep(StepPlace.ONCE, "Shut down one follower.")
+STOP_LEADER = ProcedureStep(StepPlace.LEADER, "Shut it down.")
+SWAP = ProcedureStep(StepPlace.ONCE, "Shut down the partition's other brokers, and then start that follower.")
+_OFFLINE = ProcedureStep(
+    StepPlace.ONCE,
+    "Wait a minute, and ask a running broker for the partitions that have no leader.",
+    f"{_TOPICS} --topic <topic> --unavailable-partitions",
+)
 
 
 def _each_broker(name: str, columns: str) -> str:
@@ -54,7 +68,7 @@ def _at_most(name: str, number: int) -> ProcedureStep:
 def _set_default(name: str, value: str) -> ProcedureStep:
     return ProcedureStep(
         StepPlace.ONCE,
-        "Change the running cluster's default.",
+        "Change the running cluster's default. From now on, it overrides the brokers' files.",
         f"{_CONFIGS} --alter --add-config {name}={value} --entity-type brokers --entity-default",
     )
 
@@ -77,6 +91,12 @@ def _tighten(name: str, weak: str, strict: str) -> SomeSteps:
         ),
         _set_topics(name, strict),
         _set_default(name, strict),
+        ProcedureStep(
+            StepPlace.ONCE,
+            "Check that no broker has a value of its own, which would override that default.",
+            _each_broker(name, "$3"),
+            lacks=(weak,),
+        ),
         ProcedureStep(StepPlace.ALL, "Make your file say the same.", edits=(Edit(name, strict),)),
     )
 
@@ -116,6 +136,12 @@ PROCEDURES = (
                 StepPlace.CLIENTS,
                 "Set this for every producer, and restart it. On a broker, it does nothing.",
                 edits=(Edit("acks", "all"),),
+            ),
+        ),
+        rehearsal=(
+            _CHOOSE,
+            *rehearsal.write_hangs(
+                rehearsal.WRITE, "while the followers are in the ISR", rehearsal.CUT, rehearsal.HEAL
             ),
         ),
         undo=(ProcedureStep(StepPlace.CLIENTS, "Give each producer its old acks, and restart it."),),
@@ -158,6 +184,13 @@ PROCEDURES = (
             ),
             RESTART,
         ),
+        rehearsal=(
+            _CHOOSE,
+            rehearsal.RESTART_ALL,
+            STOP_ONE,
+            STOP_LEADER,
+            _OFFLINE._replace(lacks=("Leader: none",)),
+        ),
         undo=(
             RESTORE_FILE,
             RESTART,  # While the added copies can still take over.
@@ -189,6 +222,12 @@ PROCEDURES = (
         ),
         baseline=_at_most(_MINIMUM, 2),
         steps=_tighten(_MINIMUM, "1", "2"),
+        rehearsal=(
+            _CHOOSE,
+            *rehearsal.write_hangs(
+                rehearsal.WRITE, "for a minute", rehearsal.STOP_FOLLOWERS, rehearsal.START_FOLLOWERS
+            ),
+        ),
         undo=_loosen(_MINIMUM, "1"),
         costs=("Producers get NOT_ENOUGH_REPLICAS while only one replica is in sync.",),
         source=_DESIGN,
@@ -209,6 +248,14 @@ PROCEDURES = (
             _each_broker(_UNCLEAN, "$3"),
         ),
         steps=_tighten(_UNCLEAN, "true", "false"),
+        rehearsal=(
+            _CHOOSE,
+            rehearsal.RESTART_ALL,
+            STOP_ONE,
+            rehearsal.WRITE,
+            SWAP,
+            _OFFLINE._replace(shows=("Partition: <partition>",)),
+        ),
         undo=_loosen(_UNCLEAN, "true"),
         costs=("A partition stays offline until a replica that was in sync is back.",),
         source=_DESIGN,

@@ -12,18 +12,19 @@ from server.configurations.procedures.procedure import (
     SomeSteps,
     StepPlace,
 )
+from server.configurations.procedures.rehearsal import write_hangs
 from server.configurations.servers.mysql import LOAD_PLUGIN
 
 _DAY_MS = 86_400_000
 _LONG_MS = 600_000
 """A timeout of this length was chosen to outlast a failover."""
-_IN_FILE = "Put it under [mysqld] too, so that a restart keeps it."
+_IN_FILE = "Put that under [mysqld] too, so that a restart keeps it."
 _RECONNECT = "STOP REPLICA IO_THREAD;\nSTART REPLICA IO_THREAD;"
 _RELAY_LOG = (
     "A confirmed commit may only be in the replica's relay log. At a failover, let the replica apply all of "
     "that before you stop, reset or restart it, or the commit can be lost."
 )
-_AT_FAILOVER = "At each failover, turn {} on where you promote, and off where you demote."
+_AT_FAILOVER = "At each failover, turn on {0} and {1} where you promote. Turn off {0} where you demote."
 _UNFLUSHED = "Unless sync_relay_log is 1, a replica that loses power can lose commits that it has confirmed."
 
 
@@ -38,11 +39,18 @@ class _Dialect(NamedTuple):
     wanted: str
     """The number of replicas that a commit waits for, in SQL."""
     install: tuple[ProcedureStep, ...] = ()
+    overrides: tuple[ProcedureStep, ...] = ()
+    """Checks for stored values that win over the file at a restart."""
 
     @property
     def waits(self) -> str:
         """The setting with which a server's commits wait."""
         return f"rpl_semi_sync_{self.leader}_enabled"
+
+    @property
+    def waits_alone(self) -> str:
+        """The setting with which they still wait once the replicas have disconnected."""
+        return f"rpl_semi_sync_{self.leader}_wait_no_{self.follower}"
 
     @property
     def timeout(self) -> str:
@@ -79,8 +87,22 @@ def _has_replicas(dialect: _Dialect) -> ProcedureStep:
     )
 
 
+def _rehearsal(how_long: str) -> SomeSteps:
+    create = (
+        "CREATE DATABASE IF NOT EXISTS rehearsal;\n"
+        "CREATE TABLE IF NOT EXISTS rehearsal.writes (id SERIAL KEY);"
+    )
+    return ProcedureStep(StepPlace.LEADER, "Create a table for this test.", create), *write_hangs(
+        ProcedureStep(StepPlace.LEADER, "Insert a row.", "INSERT INTO rehearsal.writes VALUES ();"),
+        how_long,
+        ProcedureStep(StepPlace.FOLLOWERS, "Disconnect it.", "STOP REPLICA IO_THREAD;"),
+        ProcedureStep(StepPlace.FOLLOWERS, "Reconnect it.", "START REPLICA IO_THREAD;"),
+    )
+
+
 def _semi_sync(dialect: _Dialect) -> Procedure:
     waits, confirms = dialect.waits, f"rpl_semi_sync_{dialect.follower}_enabled"
+    alone = dialect.waits_alone
     return Procedure(
         "semi-sync",
         "Turn on semi-sync",
@@ -88,11 +110,11 @@ def _semi_sync(dialect: _Dialect) -> Procedure:
         promise="A commit waits until a replica has it. It survives a crash, if you promote the replica that "
         "has received the most, once it has applied all of that.",
         versions=dialect.versions,
-        health=_health(dialect),
+        health=(*_health(dialect), *dialect.overrides),
         baseline=ProcedureStep(
             StepPlace.ALL,
-            "Note the old values. One that isn't listed is OFF. These steps only turn them on.",
-            "SHOW GLOBAL VARIABLES LIKE 'rpl_semi_sync_%_enabled';",
+            "Note the old values. For one that isn't listed, note DEFAULT. These steps only turn them on.",
+            "SHOW GLOBAL VARIABLES WHERE Variable_name RLIKE 'semi_sync.*(enabled|wait_no)';",
         ),
         steps=(
             *dialect.install,
@@ -106,14 +128,19 @@ def _semi_sync(dialect: _Dialect) -> Procedure:
                 (dialect.runs("IO"),),
             ),
             _has_replicas(dialect),
-            ProcedureStep(StepPlace.LEADER, "Let commits wait.", f"SET GLOBAL {waits} = ON;"),
-            ProcedureStep(StepPlace.LEADER, _IN_FILE, edits=(Edit(waits, "ON"),)),
+            ProcedureStep(
+                StepPlace.LEADER,
+                "Let commits wait, even when no replica is connected.",
+                f"SET GLOBAL {alone} = ON;\nSET GLOBAL {waits} = ON;",
+            ),
+            ProcedureStep(StepPlace.LEADER, _IN_FILE, edits=(Edit(waits, "ON"), Edit(alone, "ON"))),
         ),
+        rehearsal=_rehearsal("until semi-sync's timeout, which is 10 seconds by default"),
         undo=(
             ProcedureStep(
                 StepPlace.LEADER,
-                "Set the old value. With OFF, hanging commits get their OK.",
-                f"SET GLOBAL {waits} = <old value>;",
+                "Set the old values. If the first is OFF or DEFAULT, hanging commits get their OK.",
+                f"SET GLOBAL {waits} = <old value>;\nSET GLOBAL {alone} = <old value>;",
             ),
             ProcedureStep(StepPlace.ALL, "Set the old value.", f"SET GLOBAL {confirms} = <old value>;"),
             ProcedureStep(StepPlace.FOLLOWERS, "Reconnect it.", _RECONNECT),
@@ -121,7 +148,7 @@ def _semi_sync(dialect: _Dialect) -> Procedure:
         ),
         costs=(
             f"After {dialect.timeout} without an answer, commits stop waiting, and no client is told.",
-            _AT_FAILOVER.format(waits),
+            _AT_FAILOVER.format(waits, alone),
             _UNFLUSHED,
         ),
         source=dialect.source,
@@ -146,6 +173,14 @@ def _long_timeout(dialect: _Dialect) -> Procedure:
                 f"SHOW GLOBAL STATUS WHERE Variable_name = '{clients}' AND Value > 0;",
                 lacks=(clients,),
             ),
+            ProcedureStep(
+                StepPlace.LEADER,
+                "Check that its commits wait now, and would still wait without a replica.",
+                f"SHOW GLOBAL STATUS LIKE 'Rpl_semi_sync_{dialect.leader}_status';\n"
+                f"SHOW GLOBAL VARIABLES LIKE '{dialect.waits_alone}';",
+                lacks=("OFF",),
+            ),
+            *dialect.overrides,
         ),
         baseline=ProcedureStep(
             StepPlace.ALL,
@@ -163,6 +198,7 @@ def _long_timeout(dialect: _Dialect) -> Procedure:
             ProcedureStep(StepPlace.ALL, "Raise the timeout to a day.", f"SET GLOBAL {timeout} = {_DAY_MS};"),
             ProcedureStep(StepPlace.ALL, _IN_FILE, edits=(Edit(timeout, str(_DAY_MS)),)),
         ),
+        rehearsal=_rehearsal("for a minute more than the old timeout"),
         undo=(
             ProcedureStep(
                 StepPlace.ALL,
@@ -174,7 +210,7 @@ def _long_timeout(dialect: _Dialect) -> Procedure:
         ),
         costs=(
             "Commits hang while no replica answers, and their connections pile up.",
-            _AT_FAILOVER.format(waits),
+            _AT_FAILOVER.format(waits, dialect.waits_alone),
         ),
         source=dialect.source,
         warning=f"A replica with {waits} on can stop applying for as long as this timeout. {_RELAY_LOG}",
@@ -210,6 +246,17 @@ FOR_MYSQL = _procedures(
                 "Add these under [mysqld] if they're missing, so that a new server built from this file has "
                 "the plugins too. This one may log that they exist already.",
                 edits=(Edit(LOAD_PLUGIN, "semisync_source.so"), Edit(LOAD_PLUGIN, "semisync_replica.so")),
+            ),
+        ),
+        (
+            ProcedureStep(
+                StepPlace.ALL,
+                "Check that no SET PERSIST will override the file at a restart. If this lists a setting, "
+                "move its value to the file, and run RESET PERSIST with its name.",
+                "SELECT variable_name AS persisted, variable_value "
+                "FROM performance_schema.persisted_variables "
+                "WHERE variable_name RLIKE 'semi_sync.*(enabled|wait_no|timeout)'\\G",
+                lacks=("persisted:",),
             ),
         ),
     )

@@ -5,7 +5,18 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from server.configurations.procedures.postgresql import COMMIT, FROM_STANDBYS, HEALTH, WANTED, verdict
+from server.configurations.procedures import rehearsal
+from server.configurations.procedures.postgresql import (
+    COMMIT,
+    COMMITS_WAIT,
+    CREATE_TABLE,
+    FROM_STANDBYS,
+    HEALTH,
+    INSERT,
+    WAITS_FOR_STANDBY,
+    WANTED,
+    verdict,
+)
 from server.configurations.procedures.procedure import RESTORE_FILE, Edit, Procedure, ProcedureStep, StepPlace
 from server.configurations.servers.patroni import STRICT_STAR
 from server.configurations.servers.postgresql import STANDBYS, read_standbys
@@ -28,6 +39,11 @@ _RELOAD = ProcedureStep(
     "Reload the files: a member's own postgresql section overrides the cluster's.",
     "patronictl reload --force <cluster>",
 )
+FAILOVER = ProcedureStep(
+    StepPlace.LEADER,
+    "Kill Patroni and PostgreSQL with kill -9. Soon after ttl, patronictl list must show another leader.",
+)
+_INSERT_ON_NEW = INSERT._replace(says="Insert a row on the new one. This must get its OK.")
 
 
 def _in_store(option: str) -> ProcedureStep:
@@ -71,32 +87,36 @@ def _lacks_strict_mode(values: Mapping[str, str]) -> bool:
     return gets_mode and values["synchronous_mode_strict"] == "false"
 
 
-_BEFORE_MODE = (
-    Procedure(
-        "resume",
-        "End the pause",
-        is_missing=lambda values: values["pause"] == "true",
-        promise="Patroni promotes a standby when the primary fails.",
-        versions=_VERSIONS,
-        health=_HEALTH,
-        baseline=ProcedureStep(
-            StepPlace.ONCE, "Check that it's still paused.", "patronictl show-config", ("pause: true",)
-        ),
-        steps=(
-            ProcedureStep(StepPlace.ONCE, "Resume the cluster.", "patronictl resume --wait"),
-            _in_file("pause", "false"),
-        ),
-        undo=(ProcedureStep(StepPlace.ONCE, "Pause it again.", "patronictl pause --wait"), RESTORE_FILE),
-        costs=("Patroni starts any server that's stopped, and demotes a primary without the leader key.",),
-        source="Patroni documentation, Pause/Resume mode for the cluster",
-        warning="Find out first why the cluster was paused. Somebody may still be working on it.",
+_RESUME = Procedure(
+    "resume",
+    "End the pause",
+    is_missing=lambda values: values["pause"] == "true",
+    promise="Patroni promotes a standby when the primary fails.",
+    versions=_VERSIONS,
+    health=_HEALTH,
+    baseline=ProcedureStep(
+        StepPlace.ONCE, "Check that it's still paused.", "patronictl show-config", ("pause: true",)
     ),
-    replace(
-        COMMIT,
-        versions=_VERSIONS,
-        steps=(_in_store("--pg synchronous_commit=on"), _in_file("synchronous_commit", "on"), _RELOAD),
-        undo=(_in_store("--pg synchronous_commit=<old value>"), RESTORE_FILE, _RELOAD),
+    steps=(
+        ProcedureStep(StepPlace.ONCE, "Resume the cluster.", "patronictl resume --wait"),
+        _in_file("pause", "false"),
     ),
+    rehearsal=(CREATE_TABLE, rehearsal.RESTART_ALL, FAILOVER, _INSERT_ON_NEW),
+    undo=(ProcedureStep(StepPlace.ONCE, "Pause it again.", "patronictl pause --wait"), RESTORE_FILE),
+    costs=("Patroni starts any server that's stopped, and demotes a primary without the leader key.",),
+    source="Patroni documentation, Pause/Resume mode for the cluster",
+    warning="Find out first why the cluster was paused. Somebody may still be working on it.",
+)
+_COMMIT = replace(
+    COMMIT,
+    versions=_VERSIONS,
+    steps=(
+        _in_store("--pg synchronous_commit=on"),
+        _in_file("synchronous_commit", "on"),
+        _RELOAD,
+        COMMITS_WAIT._replace(says="Check that it's in effect. If ALTER SYSTEM has set it, RESET it there."),
+    ),
+    undo=(_in_store("--pg synchronous_commit=<old value>"), RESTORE_FILE, _RELOAD),
 )
 _MODE = Procedure(
     "synchronous-mode",
@@ -104,9 +124,10 @@ _MODE = Procedure(
     is_missing=_lacks_mode,
     promise="Commits wait for one standby, and Patroni only promotes that one, so they survive the failover.",
     versions=_VERSIONS,
-    health=(*_HEALTH, _is_off("synchronous_mode", "quorum")),
+    health=(*_HEALTH, _is_off("synchronous_mode", "quorum"), COMMITS_WAIT),
     baseline=_does_not_wait("a standby", "setting = ''"),
     steps=(_in_store("--set synchronous_mode=true"), _HAS_STANDBY, _in_file("synchronous_mode", "true")),
+    rehearsal=WAITS_FOR_STANDBY,
     undo=(_in_store("--set synchronous_mode=false"), RESTORE_FILE),
     costs=("If the primary and that standby fail together, Patroni promotes nobody.",),
     source=_MODES,
@@ -130,9 +151,15 @@ _AFTER_MODE = (
         is_missing=_lacks_strict_mode,
         promise="A primary that nothing streams from acknowledges no commit.",
         versions=_VERSIONS,
-        health=(*_HEALTH, _HAS_STANDBY),
+        health=(*_HEALTH, _HAS_STANDBY, COMMITS_WAIT),
         baseline=_is_off("synchronous_mode_strict"),
         steps=(_in_store("--set synchronous_mode_strict=true"), _in_file("synchronous_mode_strict", "true")),
+        rehearsal=(
+            CREATE_TABLE,
+            *rehearsal.write_hangs(
+                INSERT, "for twice ttl", rehearsal.STOP_FOLLOWERS, rehearsal.START_FOLLOWERS
+            ),
+        ),
         undo=(_in_store("--set synchronous_mode_strict=false"), RESTORE_FILE),
         costs=("Commits hang until a standby is back, during maintenance too.",),
         source=_MODES,
@@ -148,6 +175,24 @@ _AFTER_MODE = (
         health=_HEALTH,
         baseline=_is_off("use_pg_rewind"),
         steps=(_in_store("--set postgresql.use_pg_rewind=true"), _in_file("use_pg_rewind", "true"), _RELOAD),
+        rehearsal=(
+            CREATE_TABLE,
+            rehearsal.RESTART_ALL,
+            rehearsal.CUT,
+            ProcedureStep(
+                StepPlace.LEADER,
+                "Commit a row that no standby gets.",
+                f"SET synchronous_commit = local; {INSERT.commands}",
+            ),
+            FAILOVER,
+            rehearsal.HEAL,
+            rehearsal.START_CRASHED,
+            _INSERT_ON_NEW,
+            HEALTH[0],
+            HEALTH[1]._replace(
+                says="Check that it reaches that position. Give the old primary a few minutes."
+            ),
+        ),
         undo=(_in_store("--set postgresql.use_pg_rewind=false"), RESTORE_FILE, _RELOAD),
         costs=(
             "pg_rewind discards whatever only the old primary had, so you can't recover that by hand.",
@@ -160,4 +205,6 @@ _AFTER_MODE = (
 
 def procedures(values: Values) -> tuple[Procedure, ...]:
     """Return the list for a cluster with these first values."""
-    return *_BEFORE_MODE, _MODE_FOR_LIST if values.get(STANDBYS) else _MODE, *_AFTER_MODE
+    has_standby = values.get(STANDBYS) or values.get("synchronous_mode") == "true"
+    commit = replace(_COMMIT, rehearsal=WAITS_FOR_STANDBY) if has_standby else _COMMIT
+    return _RESUME, commit, _MODE_FOR_LIST if values.get(STANDBYS) else _MODE, *_AFTER_MODE

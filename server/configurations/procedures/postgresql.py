@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import replace
 
+from server.configurations.procedures import rehearsal
 from server.configurations.procedures.procedure import RESTORE_FILE, Edit, Procedure, ProcedureStep, StepPlace
 from server.configurations.servers.postgresql import STANDBYS, read_standbys
 
@@ -35,6 +37,36 @@ HEALTH = (
     ),
 )
 _CONFIRMING = "(SELECT count(*) FROM pg_stat_replication WHERE sync_state IN ('sync', 'quorum'))"
+_OVERRIDES = "SELECT name FROM pg_file_settings WHERE sourcefile LIKE '%.auto.conf';"
+_NOTE_OVERRIDES = "Also note the names that the second line lists: ALTER SYSTEM has set those."
+COMMITS_WAIT = ProcedureStep(
+    StepPlace.ALL,
+    "Check that commits will wait for a synchronous standby at all.",
+    "SHOW synchronous_commit;",
+    lacks=("off", "local"),
+)
+CREATE_TABLE = ProcedureStep(
+    StepPlace.LEADER,
+    "Create an empty table. Use your application's role and database throughout: each can have its own "
+    "settings.",
+    "DROP TABLE IF EXISTS rehearsal_writes;\nCREATE TABLE rehearsal_writes (result text);",
+)
+INSERT = ProcedureStep(StepPlace.LEADER, "Insert a row.", "INSERT INTO rehearsal_writes VALUES ('kept');")
+FREEZE_WAL_WRITER = ProcedureStep(
+    StepPlace.LEADER,
+    "Stop all other clients, and freeze the process walwriter with kill -STOP. Otherwise they'd flush your "
+    "commit before you could cause a crash.",
+)
+WAITS_FOR_STANDBY = (
+    CREATE_TABLE,
+    *rehearsal.write_hangs(INSERT, "for 20 seconds", rehearsal.CUT, rehearsal.HEAL),
+)
+
+
+def _reset(name: str, place: StepPlace = StepPlace.ALL) -> ProcedureStep:
+    says = f"Let the file count again. Skip this if ALTER SYSTEM had set {name} before you began."
+    return ProcedureStep(place, says, f"ALTER SYSTEM RESET {name};\n{_RELOAD}")
+
 
 COMMIT = Procedure(
     "synchronous-commit",
@@ -54,8 +86,8 @@ COMMIT = Procedure(
     ),
     baseline=ProcedureStep(
         StepPlace.ALL,
-        "Note the old value, and check that it isn't stricter than on.",
-        "SHOW synchronous_commit;",
+        f"Note the old value, and check that it isn't stricter than on. {_NOTE_OVERRIDES}",
+        f"SHOW synchronous_commit;\n{_OVERRIDES}",
         lacks=("remote_apply",),
     ),
     steps=(
@@ -65,6 +97,15 @@ COMMIT = Procedure(
             StepPlace.ALL, f"Check that it's in effect. {_FLAG}", "SHOW synchronous_commit;", ("on",)
         ),
     ),
+    rehearsal=(
+        CREATE_TABLE,
+        rehearsal.RESTART_ALL,
+        FREEZE_WAL_WRITER,
+        INSERT,
+        rehearsal.CRASH,
+        rehearsal.START_CRASHED,
+        ProcedureStep(StepPlace.LEADER, "Look for the row.", "TABLE rehearsal_writes;", ("kept",)),
+    ),
     undo=(
         ProcedureStep(
             StepPlace.ALL,
@@ -72,6 +113,7 @@ COMMIT = Procedure(
             f"ALTER SYSTEM SET synchronous_commit = '<old value>';\n{_RELOAD}",
         ),
         RESTORE_FILE,
+        _reset("synchronous_commit"),
     ),
     costs=("Every commit waits for the disk, unless its role, database or session has a value of its own.",),
     source="PostgreSQL manual, Asynchronous Commit",
@@ -88,8 +130,9 @@ _HAS_NO_PASSWORD = ProcedureStep(
 _IS_WEAKER = f"setting = '' OR (strpos(setting, '*') > 0 AND {WANTED} = 1)"
 _NAMES_NOBODY = ProcedureStep(
     StepPlace.ALL,
-    "Note the old value, and check that it doesn't name standbys or wait for several already.",
-    f"SELECT setting, {verdict(_IS_WEAKER)} {FROM_STANDBYS}",
+    "Note the old value, and check that it doesn't name standbys or wait for several already. "
+    + _NOTE_OVERRIDES,
+    f"SELECT setting, {verdict(_IS_WEAKER)} {FROM_STANDBYS}\n{_OVERRIDES}",
     ("ready",),
 )
 
@@ -106,18 +149,19 @@ def _set_connection(value: str) -> str:
     )
 
 
-def procedures(standby_count: int) -> tuple[Procedure, ...]:
-    """Return the list for a primary with so many standbys."""
+def procedures(standby_count: int, has_list: bool = False) -> tuple[Procedure, ...]:
+    """Return the list for a primary with so many standbys. `has_list` is true if some are synchronous."""
     names = tuple(f"standby{number + 1}" for number in range(max(1, standby_count)))
     quorum = f"ANY 1 ({', '.join(names)})"
-    return COMMIT, Procedure(
+    commit = replace(COMMIT, rehearsal=WAITS_FOR_STANDBY) if has_list else COMMIT
+    return commit, Procedure(
         "named-standbys",
         "Wait for one of your standbys, by name",
         is_missing=_lacks_standbys,
         promise="A commit gets its OK only once a standby has it. It survives the loss of the primary, if "
         "you promote the standby with the most WAL.",
         versions=_VERSIONS,
-        health=(*HEALTH, _HAS_NO_PASSWORD),
+        health=(*HEALTH, _HAS_NO_PASSWORD, COMMITS_WAIT),
         baseline=_NAMES_NOBODY,
         steps=(
             ProcedureStep(
@@ -146,6 +190,7 @@ def procedures(standby_count: int) -> tuple[Procedure, ...]:
                 ("quorum",),
             ),
         ),
+        rehearsal=WAITS_FOR_STANDBY,
         undo=(
             ProcedureStep(
                 StepPlace.ALL,
@@ -158,6 +203,8 @@ def procedures(standby_count: int) -> tuple[Procedure, ...]:
                 "If you gave it a name, remove that.",
                 _set_connection("replace(setting, ' application_name=<name>', '')"),
             ),
+            _reset(STANDBYS),
+            _reset("primary_conninfo", StepPlace.FOLLOWERS),
         ),
         costs=(
             "Commits hang while no listed standby is connected. A new standby, or an old primary that "

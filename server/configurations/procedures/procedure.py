@@ -42,6 +42,8 @@ class ProcedureStep(NamedTuple):
     lacks: tuple[str, ...] = ()
     """The texts that it must not have."""
     edits: tuple[Edit, ...] = ()
+    hangs: bool = False
+    """True for a write that must get no OK."""
 
 
 SomeSteps = tuple[ProcedureStep, *tuple[ProcedureStep, ...]]
@@ -66,6 +68,8 @@ class Procedure:
     """This notes the values for `undo`, and stops the reader if `steps` would weaken one. The running
     servers can be stricter than the pasted file."""
     steps: tuple[ProcedureStep, ...]
+    rehearsal: SomeSteps
+    """These restart a copy of the cluster and cause the fault. The promise only holds if they pass."""
     undo: SomeSteps
     """If the change can stop writes, the first of these lets them go on."""
     costs: tuple[str, ...]
@@ -76,8 +80,8 @@ class Procedure:
 
     def __post_init__(self) -> None:
         can_stop = any(step.shows or step.lacks for step in self.health)
-        if not (can_stop and self.versions and self.undo):
-            raise ValueError(f"{self.name} needs its versions, a check that can stop it, and an undo.")
+        if not (can_stop and self.versions and self.rehearsal and self.undo):
+            raise ValueError(f"{self.name} needs its versions, a check that can stop it, a test and an undo.")
 
     @property
     def checks(self) -> tuple[ProcedureStep, ...]:

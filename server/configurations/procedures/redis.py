@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from server.configurations.procedures import rehearsal
 from server.configurations.procedures.procedure import RESTORE_FILE, Edit, Procedure, ProcedureStep, StepPlace
 from server.configurations.servers.redis import WAIT
 
@@ -14,6 +15,8 @@ _KEEPING_UP = ProcedureStep(
     "PUBLISH replication-check hello\nWAIT <replicas> 2000",
     ("<replicas>",),
 )
+_SKIPS_FLUSHES = "no-appendfsync-on-rewrite"
+_NO_SENTINELS = ProcedureStep(StepPlace.ALL, "Stop any Sentinel, so that no failover hides the result.")
 
 PROCEDURES = (
     Procedure(
@@ -35,13 +38,13 @@ PROCEDURES = (
         baseline=ProcedureStep(
             StepPlace.ALL,
             "Note the old values. None is stricter than the new ones.",
-            "CONFIG GET appendonly appendfsync",
+            f"CONFIG GET appendonly appendfsync {_SKIPS_FLUSHES}",
         ),
         steps=(
             ProcedureStep(
                 StepPlace.ALL,
                 "Turn it on while the server runs. Redis then writes out all its data.",
-                "CONFIG SET appendonly yes\nCONFIG SET appendfsync always",
+                f"CONFIG SET appendonly yes\nCONFIG SET appendfsync always\nCONFIG SET {_SKIPS_FLUSHES} no",
             ),
             ProcedureStep(
                 StepPlace.ALL,
@@ -57,14 +60,23 @@ PROCEDURES = (
             ProcedureStep(
                 StepPlace.ALL,
                 "Only now, change the file. A container must keep its data folder on a volume.",
-                edits=(Edit("appendonly", "yes"), Edit("appendfsync", "always")),
+                edits=(Edit("appendonly", "yes"), Edit("appendfsync", "always"), Edit(_SKIPS_FLUSHES, "no")),
             ),
+        ),
+        rehearsal=(
+            _NO_SENTINELS,
+            rehearsal.RESTART_ALL,
+            ProcedureStep(StepPlace.LEADER, "Make a write, and note the number.", "INCR rehearsal"),
+            rehearsal.CRASH,
+            rehearsal.START_CRASHED,
+            ProcedureStep(StepPlace.LEADER, "Read it back.", "GET rehearsal", ("<number>",)),
         ),
         undo=(
             ProcedureStep(
                 StepPlace.ALL,
                 "Set the old values, and take a snapshot: a restart will load that instead. Repeat the "
                 "last line if need be.",
+                f"CONFIG SET {_SKIPS_FLUSHES} <old value>\n"
                 "CONFIG SET appendfsync <old value>\nCONFIG SET appendonly <old value>\nBGSAVE\n"
                 "INFO persistence",
                 ("rdb_bgsave_in_progress:0", "rdb_last_bgsave_status:ok"),
@@ -89,7 +101,15 @@ PROCEDURES = (
         promise="A master that's cut off from its replicas refuses writes after min-replicas-max-lag. You "
         "can still lose the writes of those seconds.",
         versions=_VERSIONS,
-        health=(_KEEPING_UP,),
+        health=(
+            _KEEPING_UP,
+            ProcedureStep(
+                StepPlace.ALL,
+                "Check that this isn't zero, which turns the whole rule off.",
+                "CONFIG GET min-replicas-max-lag",
+                lacks=("0",),
+            ),
+        ),
         baseline=ProcedureStep(
             StepPlace.ALL,
             "Check that it doesn't require any replicas yet.",
@@ -107,6 +127,18 @@ PROCEDURES = (
                 "Change the file too, so that a restart keeps it.",
                 edits=(Edit("min-replicas-to-write", "1"),),
             ),
+        ),
+        rehearsal=(
+            _NO_SENTINELS,
+            rehearsal.RESTART_ALL,
+            rehearsal.CUT,
+            ProcedureStep(
+                StepPlace.LEADER,
+                "Wait a few seconds longer than min-replicas-max-lag, and make a write.",
+                "INCR rehearsal",
+                ("NOREPLICAS",),
+            ),
+            rehearsal.HEAL,
         ),
         undo=(
             ProcedureStep(
@@ -133,6 +165,15 @@ PROCEDURES = (
                 "Send this after each write, on the same connection, and await its answer. It's a command: "
                 "Redis won't start with it in redis.conf.",
                 edits=(Edit(WAIT, "1 0"),),
+            ),
+        ),
+        rehearsal=(
+            _NO_SENTINELS,
+            *rehearsal.write_hangs(
+                rehearsal.WRITE._replace(says="Make a write at once, before min-replicas-max-lag runs out."),
+                "while the rule is there",
+                rehearsal.CUT,
+                rehearsal.HEAL,
             ),
         ),
         undo=(ProcedureStep(StepPlace.CLIENTS, "Remove the WAIT that you added, and restart it."),),

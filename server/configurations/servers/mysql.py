@@ -79,6 +79,11 @@ def _option(line: SettingLine) -> _Option:
     return _Option(line, name, value, "loose" in prefixes, is_skipped)
 
 
+def without_prefixes(name: str) -> str:
+    """Return the option that a listed name such as `skip_log_bin` sets."""
+    return _OPTION.sub(r"\2", name)
+
+
 def _plain(option: _Option) -> tuple[SettingLine, str, str]:
     """Return an option's line, name and value. In a few names, `skip` isn't a prefix."""
     named = option.line if option.line.name in hazards.MYSQL.by_name else option

@@ -216,7 +216,9 @@ def _read_modes(meaning: Meaning, found: dict[str, SettingLine]) -> None:
         )
     if line := found.get("synchronous_node_count"):
         meaning.ignore(line, "The simulator's Patroni always picks one synchronous standby.")
-        if is_synchronous and _integer(line) not in (1, None):
+        if _integer(line) not in (1, None):  # With the mode off, our advice would turn it on.
+            if not is_synchronous:
+                meaning.object_to(line, "This does nothing unless synchronous_mode is on.")
             meaning.warn(line, "The simulator's Patroni always picks one synchronous standby.")
             meaning.withhold("No verdict: the simulator only models synchronous_node_count: 1.")
     if line := found.get("maximum_lag_on_failover"):

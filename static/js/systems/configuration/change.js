@@ -3,6 +3,7 @@ import { byId, make, makeButton } from "../../core/dom.js";
 
 const STOP = { shows: "Stop unless it shows ", lacks: "Stop if it shows " };
 const GO_ON = { shows: "Go on once it shows ", lacks: "Go on once it no longer shows " };
+const MUST = { shows: "It must show ", lacks: "It must not show " };
 
 /** @param {...HTMLElement} parts */
 function show(...parts) {
@@ -21,7 +22,7 @@ export function showChange(change, { procedures }, tryIt) {
   const titles = (some) => some.map((each) => each.title);
   show(
     make("h3", title),
-    make("p", promise),
+    make("p", `${promise} Count on that only once the test below has passed on a copy of your cluster.`),
     ...list("Do this first", byId("trial").hidden ? [] : titles(procedures.slice(0, position))),
     ...list("What we measured", change.gains),
     ...list("What it costs", [...change.costs, ...costs]),
@@ -35,7 +36,7 @@ export function showChange(change, { procedures }, tryIt) {
 }
 
 /** @param {PrintedProcedure} procedure */
-function instructions({ versions, steps, check_count: checkCount, undo }) {
+function instructions({ versions, steps, check_count: checkCount, rehearsal, undo }) {
   /** @param {PrintedStep[]} some @param {typeof STOP} words */
   const items = (some, words) => some.map((each) => step(each, words));
   return make(
@@ -50,6 +51,13 @@ function instructions({ versions, steps, check_count: checkCount, undo }) {
     make("h4", "Make the change"),
     make("p", "Keep a copy of each file that you edit. If a step doesn't work, undo those before it."),
     make("ol", { start: checkCount + 1 }, ...items(steps.slice(checkCount), GO_ON)),
+    make("h4", "Test it, only on the copy"),
+    make(
+      "p",
+      make("b", "This causes an outage."),
+      " Give the copy the same flags and stored settings as your servers. If a step has another result, the change doesn't protect you yet.",
+    ),
+    make("ol", { start: steps.length + 1 }, ...items(rehearsal, MUST)),
     make("h4", "To undo it"),
     make("p", "If you've made later changes from our list, undo those first, or writes can stop."),
     make("ol", ...items(undo, GO_ON)),
