@@ -6,6 +6,7 @@ without a `check_seed`, as in 0.3.0, has the two whole written forms instead.
 
 from __future__ import annotations
 
+import json
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
@@ -23,7 +24,7 @@ from server.homework.schema import (
     HomeworkDueCheck,
     HomeworkPreviewTopic,
 )
-from server.homework.storage import AnswerRow, StoredStudent
+from server.homework.storage import AnswerRow, StoredStudent, StoredVersion
 from server.homework.topics import Topic, part_name, topics_of
 from server.lessons.assessments import (
     FORMS,
@@ -45,6 +46,15 @@ INTRODUCTION = (
     "the leader, takes each write, answers OK, and passes the write on to the others, its followers. Unless "
     "a question says otherwise, A is the leader at first, and there are no other safeguards."
 )
+_EARLIER_ITEMS = part_name(FORMS[0], "#earlier")
+"""A part without questions. Its steps are the items that were set before the check began."""
+
+
+def note_earlier_items(homework: LoadedHomework) -> StoredVersion:
+    """Return the part that keeps a homework's present items open, once it gets a check."""
+    items = homework.stored.items
+    part = ItemVersion(item=_EARLIER_ITEMS, title="", minutes=0, steps=items, questions={}, measured={})
+    return StoredVersion(f"{_EARLIER_ITEMS} {homework.stored.edition}", json.dumps(part))
 
 
 def current_form(library: Library, form: Lesson) -> CurrentItem:
@@ -118,14 +128,16 @@ class StudentCheck:
         return {"phase": phase, "revision": "", "form": form} if questions else None
 
     def locked_items(self) -> list[str]:
-        """Return the items that wait for first questions. Only a newcomer's all do."""
+        """Return the items that wait for first questions. Those that were set before the check never do."""
         homework, student = self._homework, self._student
+        earlier = homework.newest(_EARLIER_ITEMS)["steps"] if _EARLIER_ITEMS in homework.revisions else []
+        items = [item for item in homework.stored.items if item not in earlier]
         if homework.has_whole_forms:
-            return homework.stored.items if self.is_to_come and not checks_of(student) else []
+            return items if self.is_to_come and not checks_of(student) else []
         topics = self._open_topics(BEFORE)
         if topics and not student.done and not student.rows:
-            return homework.stored.items
-        return [item for item in homework.stored.items if any(item in each.items for each in topics)]
+            return items  # A newcomer begins with the check.
+        return [item for item in items if any(item in each.items for each in topics)]
 
     def _due_whole_form(self) -> HomeworkDueCheck | None:
         phase = AFTER if checks_of(self._student) else BEFORE

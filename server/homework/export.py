@@ -8,9 +8,9 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from server.cluster.commands import CommandRefused
 from server.files.spreadsheets import BYTE_ORDER_MARK, CsvFile, plain
 from server.homework.items import LAB_STAGES
+from server.homework.names import visible
 from server.homework.requests import MarkChoice
 from server.homework.results import ClassTally, QuestionTally
-from server.homework.schema import HomeworkStudent
 from server.lessons.assessments import PHASES
 from server.work import Work
 
@@ -35,7 +35,7 @@ def students_csv(tally: ClassTally, format_time: FormatTime) -> Work[str]:
         headings += [ask, f"right: {ask}"]
     # New columns come last, so that those of earlier releases keep their positions.
     dated = {place: titles[item] for place, item in enumerate(titles) if item in homework.stored.due}
-    marks: list[MarkChoice] = ["all", "so_far", *tally.marking.due_times]
+    marks = tally.gradebook.marks
     headings += [*(f"{title}: late" for title in dated.values()), "items late"]
     headings += [*(_mark_heading(each, format_time) for each in marks), "in the gradebook"]
     # A name comes first and in quotes, so that it stays one cell even where semicolons separate cells.
@@ -49,7 +49,7 @@ def students_csv(tally: ClassTally, format_time: FormatTime) -> Work[str]:
         for answer in map(answers.get, questions):
             row += ["", ""] if answer is None else [plain(answer.text), VERDICTS[answer.is_right]]
         row += [*(int(place in student["late"]) for place in dated), len(student["late"])]
-        row += [*(_mark(tally, student, each) for each in marks), int(student["is_in_gradebook"])]
+        row += [*(tally.gradebook.mark_of(student, each) for each in marks), int(student["is_in_gradebook"])]
         file.add(row)
         yield
     return BYTE_ORDER_MARK + file.text
@@ -78,18 +78,17 @@ def marks_csv(tally: ClassTally, choice: MarkChoice, format_time: FormatTime) ->
     There's no byte order mark, and no row of possible points: Moodle would take that for a student."""
     if choice == "so_far" and not tally.marking.has_come_due:
         raise CommandRefused("Nothing is due yet. Choose another mark.")
-    if choice not in ("all", "so_far", *tally.marking.due_times):
+    if choice not in tally.gradebook.marks:
         raise CommandRefused("No item is due at that time. Refresh the results, and choose again.")
     heading = f"{tally.homework.stored.title}: {_mark_heading(choice, format_time)}"
     file = CsvFile([*GRADEBOOK_HEADINGS, heading], quotes_texts=True)
-    for student in tally.students:
-        if student["is_in_gradebook"]:
-            # Canvas would take a row with those words for the assignment's maximum.
-            name = student["name"].replace("Points Possible", "points possible")
-            # Canvas tries both ids, and then the name. Where semicolons separate cells, one could begin a
-            # formula in any column but the first.
-            login = "" if ";" in name else name
-            file.add([name, "", login, login, "", _mark(tally, student, choice)])
+    for student in tally.gradebook.records_for(choice):
+        # Canvas would take a row with those words for the assignment's maximum.
+        name = visible(student["name"]).replace("Points Possible", "points possible")
+        # Canvas tries both ids, and then the name. Where semicolons separate cells, one could begin a
+        # formula in any column but the first.
+        login = "" if ";" in name else name
+        file.add([name, "", login, login, "", tally.gradebook.mark_of(student, choice)])
     return file.text
 
 
@@ -99,11 +98,3 @@ def _mark_heading(choice: MarkChoice, format_time: FormatTime) -> str:
     if choice == "so_far":
         return "percent of work due so far"
     return f"percent of work due {format_time(choice)} UTC"
-
-
-def _mark(tally: ClassTally, student: HomeworkStudent, choice: MarkChoice) -> int | None:
-    if choice == "all":
-        return student["percent_done"]
-    if choice == "so_far":
-        return student["percent_so_far"]
-    return student["percent_by_due"][tally.marking.due_times.index(choice)]

@@ -82,6 +82,10 @@ class TeacherRequest:
     """Their new name."""
     mark: MarkChoice = "all"
     """The mark for a gradebook."""
+    is_chosen: bool = True
+    """False takes back the choice of that record."""
+    is_partial: bool = False
+    """True asks only for the results of the first students to join, which come quickly."""
 
 
 @dataclass(frozen=True, slots=True)

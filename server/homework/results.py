@@ -6,10 +6,10 @@ from collections import Counter
 from dataclasses import dataclass, field
 
 from server.homework.checks import CheckTally
+from server.homework.gradebook import Gradebook
 from server.homework.items import KeptQuestion
 from server.homework.loaded import FirstAnswer, LoadedHomework, checks_of
 from server.homework.marks import Marking, percent
-from server.homework.names import folded
 from server.homework.schema import HomeworkQuestion, HomeworkStudent
 from server.homework.storage import StoredStudent
 from server.lessons.library import Library
@@ -60,8 +60,7 @@ class ClassTally:
         self.answers: list[dict[QuestionTally, FirstAnswer]] = []
         """Each student's first answers."""
         self.check = CheckTally(library, homework)
-        self._counting: dict[str, tuple[tuple[int, int, int], HomeworkStudent]] = {}
-        """For each name, the rank and row of the record that goes to a gradebook."""
+        self.gradebook = Gradebook(self.marking.due_times)
         self._steps = [len(homework.newest(item)["steps"]) for item in homework.stored.items]
         self._tallies: dict[tuple[str, str], QuestionTally] = {}
         """By revision and question."""
@@ -112,21 +111,12 @@ class ClassTally:
                 "percent_so_far": self.marking.so_far(shares),
                 "percent_by_due": self.marking.by_due(shares),
                 "is_in_gradebook": False,
+                "is_chosen": False,
+                "gives_a_mark": False,
                 "answered": len(own),
                 "right": sum(each.is_right is True for each in own.values()),
                 "checks": checks,
             }
         )
         if student.name:
-            self._offer_to_gradebook(self.students[-1], student.choice)
-
-    def _offer_to_gradebook(self, row: HomeworkStudent, choice: int) -> None:
-        """Keep one record for each name: the teacher's choice, or else the one with the most work."""
-        name, rank = folded(row["name"]), (choice, row["percent_so_far"] or 0, sum(row["done"]))
-        if name in self._counting:
-            best_rank, best = self._counting[name]
-            if rank <= best_rank:
-                return
-            best["is_in_gradebook"] = False
-        row["is_in_gradebook"] = True
-        self._counting[name] = rank, row
+            self.gradebook.add(self.students[-1], student.choice)

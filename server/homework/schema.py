@@ -135,7 +135,10 @@ class HomeworkStudent(TypedDict):
     percent_by_due: list[int]
     """For each of the results' `due_times`."""
     is_in_gradebook: bool
-    """True for one record of each name."""
+    """True for one record of each name: the teacher's choice, or else the one with the best mark so far."""
+    is_chosen: bool
+    gives_a_mark: bool
+    """True if a gradebook gets any of its marks."""
     answered: int
     right: int
     checks: list[str]
@@ -206,6 +209,8 @@ class HomeworkResults(TypedDict):
     """Everything that the teacher sees."""
 
     students: list[HomeworkStudent]
+    is_partial: bool
+    """True if it was asked to stop after the first students, and there may be more."""
     questions: list[HomeworkQuestion]
     namesakes: list[list[int]]
     """The numbers of the students who share each name."""

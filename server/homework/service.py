@@ -157,6 +157,8 @@ class HomeworkService:
                 parts = self._parts_of(old, topic, choices.check_seed or 0)
                 # A part never changes, so its name serves as its revision.
                 versions += (StoredVersion(each["item"], json.dumps(each)) for each in parts)
+        if choices.has_check and old.code and not checks.minutes_of(library, old):
+            versions.append(checks.note_earlier_items(old))
         stored = old.stored._replace(
             title=title,
             items=chosen,
@@ -199,7 +201,7 @@ class HomeworkService:
             )
         return homework
 
-    def tally(self, homework: LoadedHomework) -> ClassTally:
+    def tally(self, homework: LoadedHomework, is_partial: bool = False) -> ClassTally:
         """Return the sum of all records. They're read a few at a time, so that nobody else waits long."""
 
         def adding() -> Work[ClassTally]:
@@ -213,18 +215,22 @@ class HomeworkService:
                 for student in students:
                     tally.add(student)
                     yield
+                if is_partial:
+                    break
+            tally.gradebook.label_records()
             return tally
 
         return self._in_slices(adding())
 
-    def results(self, homework: LoadedHomework) -> HomeworkResults:
-        """Return the class's picture."""
-        tally = self.tally(homework)
+    def results(self, homework: LoadedHomework, is_partial: bool = False) -> HomeworkResults:
+        """Return the class's picture, or only that of the first students to join."""
+        tally = self.tally(homework, is_partial)
         questions = [each.document() for each in tally.questions]
         recent = this_weeks(questions, homework.stored.due, self._rooms.wall())
         order = opening_order(self._library, homework.stored.title, recent)
         return {
             "students": tally.students,
+            "is_partial": is_partial and len(tally.students) == STUDENTS_PER_READ,
             "questions": questions,
             "namesakes": names.namesakes(tally.students),
             "due_times": tally.marking.due_times,
@@ -259,9 +265,9 @@ class HomeworkService:
             raise CommandRefused("Type their new name or id first.")
         self._update(number, lambda: self._store.rename(homework.code, number, name))
 
-    def choose(self, homework: LoadedHomework, number: int) -> None:
-        """Make a record the one that a gradebook gets for its name."""
-        self._update(number, lambda: self._store.choose(homework.code, number))
+    def choose(self, homework: LoadedHomework, number: int, is_chosen: bool = True) -> None:
+        """Make a record the one that a gradebook gets for its name, or take that back."""
+        self._update(number, lambda: self._store.choose(homework.code, number, is_chosen))
 
     def _update(self, number: int, update: Callable[[], bool]) -> None:
         if not self._ask(update):

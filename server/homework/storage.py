@@ -97,8 +97,8 @@ class HomeworkStorage(Protocol):
     def rename(self, code: str, number: int, name: str) -> bool:
         """Replace a student's name, and forget that they were chosen. Return False if there's none."""
 
-    def choose(self, code: str, number: int) -> bool:
-        """Make a record the one that counts for its name. Return False if there's no such student."""
+    def choose(self, code: str, number: int, is_chosen: bool = True) -> bool:
+        """Make a record the one that counts for its name, or undo that. Return False if there's none."""
 
     def replace_key(self, code: str, number: int, key: str) -> bool:
         """Give a student another key. Return False if there's no such student."""

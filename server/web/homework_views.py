@@ -166,7 +166,9 @@ class HomeworkViews:
         match action:
             case "results":
                 return TeacherAnswer(
-                    homework=found.outline(), link=_link(found), results=service.results(found)
+                    homework=found.outline(),
+                    link=_link(found),
+                    results=service.results(found, request.is_partial),
                 )
             case "csv":
                 return HomeworkCsv(csv=self._visitors.run_in_slices(students_csv(service.tally(found), _utc)))
@@ -179,7 +181,7 @@ class HomeworkViews:
             case "rename":
                 service.rename(found, request.student, request.name)
             case "choose":
-                service.choose(found, request.student)
+                service.choose(found, request.student, request.is_chosen)
             case "close" | "reopen":
                 service.set_closed(found, action == "close")
             case "delete":

@@ -121,4 +121,6 @@ def main(parts: Sequence[str] = ()) -> int:
         print(f"Measuring {part} …", file=sys.stderr, flush=True)
         rows += PARTS[part]()
     print(format_table(rows))
-    return MISSED if any(row.is_met is False for row in rows) else ALL_MET
+    verdicts = [row.is_met for row in rows if row.is_met is not None]
+    print(f"Targets missed: {verdicts.count(False)} of {len(verdicts)}.", file=sys.stderr)
+    return ALL_MET if all(verdicts) else MISSED

@@ -189,21 +189,25 @@ class MeasuredHomework:
         return Row(what, measured, peer, seconds / bare_seconds, f"< {OPEN_SECONDS:g} s", is_met)
 
     def page_rows(self, browser: Browser) -> list[Row]:
-        """Measure from the start of a visit without a cache until the results are painted."""
+        """Time a visit without a cache until the first rows are painted, and the rest."""
 
-        def visit() -> float:
+        def visit() -> list[float]:
             with closing(browser.new_context()) as context:
-                page = context.new_page()
+                page, seconds = context.new_page(), []
                 page.goto(
                     f"{self.address}/teach/homework/results#{'-'.join(self.own.values())}",
                     wait_until="commit",
                 )
-                page.wait_for_function("() => document.querySelector('#students table')")
-                return float(page.evaluate(PAINTED))
+                for part in ("#students table", "#results:not([hidden])"):
+                    page.wait_for_function("(part) => document.querySelector(part)", arg=part)
+                    seconds.append(float(page.evaluate(PAINTED)))
+                return seconds
 
-        seconds = median(visit() for _ in range(ROUNDS))
-        what, target = "homework: … their page, in a new browser", f"< {OPEN_SECONDS:g} s"
-        return [Row(what, f"{seconds:.2f} s", target=target, is_met=seconds < OPEN_SECONDS)]
+        first, whole = map(median, zip(*(visit() for _ in range(ROUNDS)), strict=True))
+        what, peer = "homework: … the first rows, in a new browser", f"{whole:.2f} s, the whole page"
+        return [
+            Row(what, f"{first:.2f} s", peer, first / whole, f"< {OPEN_SECONDS:g} s", first < OPEN_SECONDS)
+        ]
 
 
 PAINTED = (

@@ -1,7 +1,8 @@
 """Part `start`: how long a server takes to send its first page, compared with bare Flask-SocketIO.
 
 Our side imports the simulator, and reads every lesson with its scene. The peer renders a template of one
-line. Both start as after a plain installation, without the libraries of our extras and tests.
+line. Both start as after a plain installation, without the libraries of our extras and tests, and with
+the bytecode that an earlier start has compiled.
 """
 
 from __future__ import annotations
@@ -10,6 +11,7 @@ import os
 import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
+from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from time import perf_counter
@@ -45,11 +47,12 @@ eventlet.wsgi.server(listener, app, log_output=False)
 def start() -> list[Row]:
     """Measure the time from a new process to the end of its answer to `/lessons`."""
     ours, environment = paths.child(*SERVE)
+    environment.pop("PYTHONDONTWRITEBYTECODE", None)
     with without_extras(environment) as plain:
-        seconds, bare_seconds = take_turns(
-            lambda: _first_page_seconds(ours, plain),
-            lambda: _first_page_seconds([sys.executable, "-c", BARE], plain),
-        )
+        sides = [partial(_first_page_seconds, each, plain) for each in (ours, [sys.executable, "-c", BARE])]
+        for start_once in sides:
+            start_once()
+        seconds, bare_seconds = take_turns(*sides)
     ratio, peer = seconds / bare_seconds, f"{bare_seconds:.2f} s, bare Flask-SocketIO"
     return [
         Row("start: to the first /lessons", f"{seconds:.2f} s", peer, ratio, f"≤ {RATIO:g}×", ratio <= RATIO)

@@ -53,7 +53,9 @@ def test_a_mistake_is_selected_and_the_mended_file_plays_its_loss(
     page.wait_for_selector(PLAYED)
     expect(page.get_by_role("button", name="Client 1, x=1 OK, then lost")).to_be_visible()
     expect(page.locator("#change")).to_contain_text("Remove the old setting on line 3", timeout=SLOWLY_MS)
-    expect(page.locator("#change details h4")).to_have_text(["Check first", "Make the change", "To undo it"])
+    expect(page.locator("#change details h4")).to_have_text(
+        ["Check first", "Make the change", "Test it, only on the copy", "To undo it"]
+    )
     for words in ("Rehearse on a copy", "PostgreSQL 13 or later", "Stop if it shows remote_apply."):
         expect(page.locator("#change")).to_contain_text(words)
     cell = page.get_by_role("button", name=re.compile("^Went on by themselves"))

@@ -455,6 +455,8 @@ def give_marks(teacher: Page) -> None:
     teacher.get_by_label("No. 1: 100%").press("ArrowDown")
     expect(teacher.locator("#students")).to_contain_text("no. 1, not counted")
     assert marks() == [("S1234567", "0")]
+    teacher.get_by_label("The best record for each mark").check()
+    expect(teacher.locator("#students")).to_contain_text("no. 2, not counted")
     teacher.get_by_label("Their no.").fill("2")
     teacher.get_by_label("Their name or id").fill("s7654321")
     teacher.keyboard.press("Enter")

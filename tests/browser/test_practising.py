@@ -50,6 +50,9 @@ def test_a_teacher_chooses_the_numbers(page: Page) -> None:
     page.locator("summary", has_text="Practice questions").click()
     page.get_by_label("Their numbers").fill("7-8")
     page.get_by_label(PRACTICE_KINDS["ok-wait"].title).check()
+    page.get_by_label("Preview their questions").select_option("ok-wait-")
+    editor.press(page, "Question 8")
+    expect(page.locator("#practice-preview .right")).to_have_count(1)
     with page.expect_request("**/create.json") as created:
         editor.press(page, "Set this homework")
     assert created.value.post_data_json["items"] == ["practice/ok-wait-7-8"]

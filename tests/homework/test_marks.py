@@ -98,6 +98,49 @@ def test_a_gradebook_gets_one_record_for_each_id(stored: School) -> None:
     assert stored.rows() == rows
 
 
+def test_each_mark_comes_from_the_best_record_for_it(stored: School) -> None:
+    due = {"lab/copy": stored.clock.now + 10, "lab/wait": stored.clock.now + 20}
+    teacher = Teacher(stored.app, *due, asks_names=True, due=due)
+    for item in due:
+        finish(stored.student(teacher, "s1"), [item])
+
+    def weeks() -> list[int]:
+        return [mark for at in due.values() for _, mark in marks(teacher, mark=at)]
+
+    assert weeks() == [100, 100]
+    teacher.do("choose", student=2)
+    assert weeks() == [0, 100]
+    assert [each["gives_a_mark"] for each in teacher.results()["students"]] == [False, True]
+    teacher.do("choose", student=2, is_chosen=False)
+    assert weeks() == [100, 100]
+
+
+def test_invisible_characters_make_no_second_student(school: School) -> None:
+    teacher, persian = Teacher(school.app, asks_names=True), "\u0647\u200c\u0632"
+    for name in (
+        "s77\u200b",
+        "\ufeffs7\u00ad7",
+        "s77\u200d",
+        "\u200es77 \u3164",
+        "s77",
+        persian,
+        persian[::2],
+    ):
+        school.student(teacher, name)
+    assert marks(teacher) == [("s77", 0), (persian, 0)]
+
+
+def test_the_first_students_can_be_asked_for_alone(school: School, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("server.homework.service.STUDENTS_PER_READ", 2)
+    teacher, seen = Teacher(school.app), []
+    for _ in range(3):
+        school.student(teacher)
+        first = teacher.do("results", is_partial=True)["results"]
+        seen.append((len(first["students"]), first["is_partial"]))
+    assert seen == [(1, False), (2, True), (2, True)]
+    assert (len(teacher.results()["students"]), teacher.results()["is_partial"]) == (3, False)
+
+
 def test_the_teacher_labels_the_students_field(stored: School) -> None:
     teacher = Teacher(stored.app, asks_names=True, name_label="<b>Student number")
     student = Student(stored.app, teacher.code)

@@ -156,6 +156,18 @@ def test_a_new_weeks_check_holds_up_only_its_own_items(school: School) -> None:
     assert ada.record()["locked"] == []
 
 
+@pytest.mark.slow
+def test_a_check_that_is_added_later_leaves_earlier_work_open(school: School) -> None:
+    school.add_our_lessons()
+    teacher = Teacher(school.app, WAIT, LAB)
+    begun, idle = school.student(teacher).report(LAB, done=["passed"]), school.student(teacher)
+    teacher.change(LOSS, has_check=True, check_seed=7)
+    teacher.change(title="Week 2")
+    assert begun.record()["locked"] == idle.record()["locked"] == [LOSS]
+    hand_in(teacher, idle, 0)
+    assert (idle.record()["locked"], teacher.do("outline")["homework"]["removed"]) == ([], [])
+
+
 def test_an_item_that_is_taken_out_comes_back_with_its_answers_and_its_due_time(school: School) -> None:
     teacher = Teacher(school.app, SMALL, LAB, due={SMALL: school.clock.now + 10})
     ada = school.student(teacher).report(answers={"later": "after"})

@@ -113,7 +113,9 @@ class HomeworkStore:
     def rename(self, code: str, number: int, name: str) -> bool:
         return self._update_student(code, number, "name = ?, choice = 0", name)
 
-    def choose(self, code: str, number: int) -> bool:
+    def choose(self, code: str, number: int, is_chosen: bool = True) -> bool:
+        if not is_chosen:
+            return self._update_student(code, number, "choice = 0")
         newest = "(SELECT max(choice) FROM student WHERE homework = ?)"
         return self._update_student(code, number, f"choice = {newest} + 1", code)
 

@@ -440,6 +440,8 @@ interface PrintedProcedure {
   /** So many of the first steps are checks, which come before any change. */
   check_count: number;
   steps: PrintedStep[];
+  /** The test of its effect. It causes an outage, so it's only for a copy of the cluster. */
+  rehearsal: PrintedStep[];
   undo: PrintedStep[];
   costs: string[];
 }
@@ -2878,8 +2880,11 @@ interface HomeworkStudent {
   percent_so_far: number | null;
   /** For each of the results' `due_times`. */
   percent_by_due: number[];
-  /** True for one record of each name. */
+  /** True for one record of each name: the teacher's choice, or else the one with the best mark so far. */
   is_in_gradebook: boolean;
+  is_chosen: boolean;
+  /** True if a gradebook gets any of its marks. */
+  gives_a_mark: boolean;
   answered: number;
   right: number;
   checks: string[];
@@ -2943,6 +2948,8 @@ interface HomeworkCheck {
 /** Everything that the teacher sees. */
 interface HomeworkResults {
   students: HomeworkStudent[];
+  /** True if it was asked to stop after the first students, and there may be more. */
+  is_partial: boolean;
   questions: HomeworkQuestion[];
   /** The numbers of the students who share each name. */
   namesakes: number[][];
@@ -3033,7 +3040,7 @@ interface TypedLine {
   text: string;
   /** The person's choice for this row, or None until they decide. */
   choice: "node" | "skip" | null;
-  /** Why it isn't a node, unless the person chose that. */
+  /** Why it isn't a node, unless the person chose that; or what we made of its name. */
   note: string;
   /** Its node's letter. Empty if it's skipped, or the rows can't be read. */
   node: string;
@@ -3348,6 +3355,10 @@ interface TeacherRequest {
   name?: string;
   /** The mark for a gradebook. */
   mark?: number | "all" | "so_far";
+  /** False takes back the choice of that record. */
+  is_chosen?: boolean;
+  /** True asks only for the results of the first students to join, which come quickly. */
+  is_partial?: boolean;
 }
 
 /** A request with a student's personal code, which their browser makes up before it joins. */

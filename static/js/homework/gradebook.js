@@ -27,17 +27,30 @@ export function unnamedNote({ asks_names: asksNames }, { students }) {
   return `The marks leave out ${exactly(unnamed, "student")} without a name. Their page asks them for it.`;
 }
 
-/** Return radio buttons for each name that several records share. Their values are students' numbers. @param {HomeworkResults} results */
-export function namesakeChoices({ students, namesakes }) {
+/**
+ * Return radio buttons for each name that several records share. A value is a student's number, or 0 for no choice.
+ * @param {HomeworkResults} results
+ */
+export function namesakeChoices({ students, namesakes, due_times: times }) {
   const byNumber = new Map(students.map((each) => [each.number, each]));
   return namesakes.map((numbers) => {
     const records = numbers.flatMap((number) => byNumber.get(number) ?? []);
+    const chosen = records.find((each) => each.is_chosen)?.number ?? 0;
+    /** @param {number} value @param {string} says */
+    const radio = (value, says) =>
+      make(
+        "label.check",
+        make("input", { type: "radio", name: numbers.join(), value, checked: value === chosen }),
+        says,
+      );
     const choices = records.map((each) => {
-      const [name, checked] = [`namesakes-${numbers[0]}`, each.is_in_gradebook];
-      const soFar = each.percent_so_far === null ? "" : `${each.percent_so_far}% of what’s due so far, `;
-      const says = `No. ${each.number}: ${soFar}${each.percent_done}% of all items, last worked ${momentOf(each.worked_at)}`;
-      return make("label.check", make("input", { type: "radio", name, value: each.number, checked }), says);
+      const marks = times.map(
+        (at, place) => `${each.percent_by_due[place]}% of the work due ${dueText(at)}; `,
+      );
+      const rest = `${each.percent_done}% of all items; last worked ${momentOf(each.worked_at)}`;
+      return radio(each.number, `No. ${each.number}: ${marks.join("")}${rest}`);
     });
-    return make("fieldset", make("legend", make("bdi", records[0].name)), ...choices);
+    const legend = make("legend", make("bdi", records[0].name));
+    return make("fieldset", legend, radio(0, "The best record for each mark"), ...choices);
   });
 }

@@ -31,14 +31,28 @@ async function load() {
     throw new Error(
       "This link is cut short. Use the whole secret link that you got when you set the homework.",
     );
-  const answer = await ask("results", own);
+  let answer = await ask("results", { ...own, is_partial: results === undefined });
+  if (answer.results.is_partial) {
+    drawFirstRows(answer);
+    answer = await ask("results", own);
+    setText(byId("news"), "");
+  }
   ({ homework, results } = answer);
   requestPersistence();
   const listed = allOwn().find((each) => each.code === homework.code);
   if (listed) keepOwn({ ...listed, secret, title: homework.title }); // Either may have changed.
   drawLinks(answer.link);
   draw();
-  for (const id of ["results", "sharing"]) byId(id).hidden = false;
+  for (const id of ["results", "sharing", "one-student"]) byId(id).hidden = false;
+}
+
+/** Show some students while the server adds up a large class. @param {TeacherAnswer} first */
+function drawFirstRows(first) {
+  const { length } = first.results.students;
+  setText(byId("homework-title"), first.homework.title);
+  setText(byId("news"), `These are the first ${length} students who joined. Adding up the whole class…`);
+  byId("students").replaceChildren(studentTable(first.homework, first.results, length));
+  byId("students-part").hidden = false;
 }
 
 /** @param {HomeworkLink} link */
@@ -123,10 +137,12 @@ offer("delete", "manage-says", async () => {
 /** Ends once every choice so far is stored. Arrow keys can make several in a row. */
 let choosing = Promise.resolve();
 byId("namesakes").onchange = ({ target }) => {
-  const student = Number(/** @type {HTMLInputElement} */ (target).value);
+  const { name: numbers, value } = /** @type {HTMLInputElement} */ (target);
+  const isChosen = value !== "0";
   choosing = choosing.then(async () => {
     try {
-      await ask("choose", { ...own, student });
+      for (const number of isChosen ? [value] : numbers.split(","))
+        await ask("choose", { ...own, student: Number(number), is_chosen: isChosen });
       ({ homework, results } = await ask("results", own));
       setText(byId("namesakes-says"), "");
       byId("students").replaceChildren(studentTable(homework, results, shown.students));

@@ -50,6 +50,15 @@ async function drawPreview() {
   }
 }
 
+async function previewPractice() {
+  const { drawPractice } = await import("../teach/practice-preview.js");
+  const kind = /** @type {HTMLSelectElement} */ (byId("practice-kind")).value;
+  const numbers = /** @type {HTMLInputElement} */ (byId("practice-numbers"));
+  const isShown = kind !== "" && numbers.reportValidity();
+  byId("practice-preview").hidden = !isShown;
+  if (isShown) drawPractice(byId("practice-preview"), { lesson: kind + numbers.value });
+}
+
 function draw() {
   byId("name-label").hidden = !field("asks_names").checked;
   drawOffered();
@@ -119,6 +128,7 @@ async function change(base) {
 // A browser can't point at a field that's folded away.
 byId("practice-numbers").oninvalid = () =>
   byId("practice-numbers").closest("details")?.setAttribute("open", "");
+byId("practice-kind").onchange = byId("practice-numbers").onchange = saying("set-says", previewPractice);
 form.oninput = draw;
 form.onsubmit = saying("set-says", async () => {
   setText(byId("total"), "Running the simulator to measure the right answers…");

@@ -20,7 +20,7 @@ function byName({ students }) {
 
 /** @param {HomeworkStudent} student */
 function nameOf(student) {
-  const note = ` no. ${student.number}${student.is_in_gradebook ? "" : ", not counted"}`;
+  const note = ` no. ${student.number}${student.gives_a_mark ? "" : ", not counted"}`;
   return make("span", make("bdi", labelOf(student)), student.name ? make("span.hint", note) : "");
 }
 
@@ -95,6 +95,7 @@ export function studentTable(homework, results, rowsMax) {
   }));
   const main = mainColumns(results);
   const columns = [...main, ...otherTotals(homework, results), ...items, LAST_WORKED];
+  if (results.is_partial) for (const column of columns) delete column.total;
   const element = tableOf(columns, byName(results).slice(0, rowsMax));
   element.dataset.pinnedMarks = String(main.length);
   return element;

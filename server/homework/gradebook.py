@@ -1,0 +1,54 @@
+"""Decides which record gives each mark, when several records have one name."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from server.homework.names import folded
+from server.homework.requests import MarkChoice
+from server.homework.schema import HomeworkStudent
+
+
+class Gradebook:
+    """The named records of a class.
+
+    A student who loses their code joins again, so one record can have week 1 and another week 2. Each mark
+    therefore comes from the record that's best for it, unless the teacher has chosen one."""
+
+    def __init__(self, due_times: Sequence[float]) -> None:
+        self._due_times = due_times
+        self.marks: list[MarkChoice] = ["all", "so_far", *due_times]
+        self._records: dict[str, list[HomeworkStudent]] = {}
+        self._choices: dict[int, int] = {}
+
+    def add(self, record: HomeworkStudent, choice: int) -> None:
+        """Add a record. `choice` is higher if the teacher chose it later, and 0 if they never did."""
+        self._choices[record["number"]] = choice
+        self._records.setdefault(folded(record["name"]), []).append(record)
+
+    def mark_of(self, record: HomeworkStudent, mark: MarkChoice) -> int | None:
+        """Return one of a record's marks."""
+        if mark == "all":
+            return record["percent_done"]
+        if mark == "so_far":
+            return record["percent_so_far"]
+        return record["percent_by_due"][self._due_times.index(mark)]
+
+    def records_for(self, mark: MarkChoice) -> list[HomeworkStudent]:
+        """Return the record that gives this mark, for each name."""
+
+        def rank(record: HomeworkStudent) -> tuple[int, ...]:
+            work = record["percent_so_far"] or 0, sum(record["done"])
+            return self._choices[record["number"]], self.mark_of(record, mark) or 0, *work
+
+        best = (max(records, key=rank) for records in self._records.values())
+        return sorted(best, key=lambda record: record["number"])
+
+    def label_records(self) -> None:
+        """Note in each record whether it counts. Call this once they've all been added."""
+        for record in self.records_for("so_far"):
+            record["is_in_gradebook"] = True
+            record["is_chosen"] = self._choices[record["number"]] > 0
+        for mark in self.marks:
+            for record in self.records_for(mark):
+                record["gives_a_mark"] = True
