@@ -91,6 +91,13 @@ class Rules:
         if stepped and stepped.reason == "hand-over" and isinstance(plan, events.HandOverStarted):
             is_near = history.state(last) == "up" and not history.trouble(last, plan.successor)
             return Vacancy("hand-over", (plan.successor,)) if is_near else Vacancy("manual")
+        running = history.running(shard)
+        if (
+            last
+            and history.state(last) == "dead"
+            and all(history.replica(node, shard).is_leader for node in running)
+        ):
+            return Vacancy("manual", (last,))  # Only replaced leaders run, so there's nobody to promote.
         return Vacancy("manual")
 
     def _winning_voters(self, node: NodeId, shard: int) -> set[NodeId]:
@@ -324,6 +331,11 @@ class BacklogRules(UpstreamRules):
         steps = (history.newest(events.SentinelChanged, step) for step in ("asks", "forced", *_GIVING_UP))
         attempt = max(filter(None, steps), key=lambda each: each.sequence, default=None)
         has_failed = attempt is not None and attempt.at_us > since_us and attempt.step in _GIVING_UP
+        started = history.newest(events.LeaderStarted, last, shard)
+        if started and started.how == "promoted" and not has_failed:
+            # The Sentinels weren't asked, so they may simply stay with their own master.
+            masters = (node for node in history.running(shard) if history.replica(node, shard).is_leader)
+            return Vacancy("sentinels", tuple(masters))
         return Vacancy("sentinels resting" if has_failed else "sentinels")
 
     def takeover(self, event: events.LeaderStarted, old: NodeId | None) -> Takeover:

@@ -124,6 +124,8 @@ def _own_crash(record: Record, node: NodeId, shard: ObservedShard) -> str:
     crash = f"which died at {seconds(copy.gone_us)} before the entry was on its disk"
     if copy.was_ignored:
         crash = "which restarted without reading the file that had it"
+    elif len(record.copies) == 1:  # Whether a disk would have saved it depends on who leads next.
+        return f"which died at {seconds(copy.gone_us)} before any other node had it, and lost its own copy."
     holders = [name for name, held in record.copies.items() if held.gone_us is None]
     if holders:
         return (

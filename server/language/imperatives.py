@@ -160,7 +160,7 @@ def _link(source: str, target: str | None, is_one_way: bool, names: Mapping[str,
     one, other = _named(source, names), _named(target, names)
     if is_one_way:
         return f"the link from {one} to {other}"
-    if source.isdigit() or target.isdigit():
+    if source.isdigit() or target.isdigit() or "the " in one + other:
         return f"the link between {one} and {other}"
     return f"the link {one}–{other}"
 

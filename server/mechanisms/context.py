@@ -74,6 +74,11 @@ class Context:
         change = min(filter(None, later), key=lambda each: each.sequence, default=None)
         return _STATE_BEFORE.get(type(change), "up") if change else self.account.state(node)
 
+    def newest_leader(self, sequence: int) -> NodeId | None:
+        """Return the node that had last taken over. One that restarts in its old role replaces nobody."""
+        starts = self.timeline.all(events.LeaderStarted, before=sequence, shard=self.shard)
+        return next((each.node for each in reversed(starts) if each.how != "resumed"), None)
+
     def setting_at(self, setting: str, node: NodeId, sequence: int) -> Any:
         """Return the value that a setting had on a node."""
         changes = [

@@ -34,7 +34,7 @@ from server.mechanisms.peers import PEER_CHANGE
 from server.mechanisms.reads import READ, lost_write, missed_write
 from server.mechanisms.settings import SETTING
 from server.mechanisms.survivals import survival
-from server.mechanisms.takeovers import NEW_LEADER, USUAL_TAKEOVERS, NewLeader
+from server.mechanisms.takeovers import ELECTION, NEW_LEADER, USUAL_TAKEOVERS, NewLeader
 from server.mechanisms.vacancies import VACANCY
 from server.mechanisms.writes import WRITTEN
 from server.narration.operation_words import verb_for
@@ -119,7 +119,12 @@ def of_loss(run: Context, write: Life, loss: Loss) -> Diagnosis | None:
     if (whole := WHOLE_LOSS.ask(run, lost)) is not None:
         grounds = run.account.confirmations.get(write.operation)
         has_given_up = loss.reason == "already replaced" and grounds and grounds.reason == "timeout"
-        return _joined(of_ok(run, write), whole, named=[whole]) if has_given_up else whole
+        if not has_given_up:
+            return whole
+        dead = run.out_of_reach("", run.others(loss.node), write.returned_sequence or NOW)
+        replaced = f"{loss.node} didn't know that {loss.leader} had taken over"
+        replaced += f", or that {dead}." if dead else "."
+        return _joined(replaced, of_ok(run, write), whole.story.sentences[-1], named=[whole])
     if loss.reason != "failover" or loss.dropped is not None:
         return None
     stop = events.NodePaused if loss.fate == "paused" else events.NodeKilled
@@ -155,6 +160,8 @@ def _of_write(run: Context, write: Life) -> Diagnosis | None:
     took = duration(max(arrivals.values()) - record.created_us)
     logged = f"{record.created_by} logged {write.noun}"
     path = f"{logged} and sent it to {listed(sorted(arrivals))}, which had it within {took}."
+    if away := run.out_of_reach(record.created_by, sorted(arrivals), record.created_sequence):
+        path = f"{logged} while {away}, and it took {took} to reach every follower."
     for node in sorted(arrivals):
         relay = upstream(run, node)
         if relay in arrivals and relay != source and arrivals[relay] < arrivals[node]:
@@ -206,7 +213,11 @@ def _of_obstacle(run: Context, operation: Life) -> Diagnosis | None:
     awaited = [node for node in blamed if node in run.account.placed[run.shard]]
     lacking = [node for node in awaited or run.others(obstacle.node) if node not in having]
     at_us = operation.returned_us or run.now_us
-    return _joined(found, *_gaps(run, Gap(tuple(lacking), operation, obstacle.node, asked.sequence, at_us)))
+    gaps = _gaps(run, Gap(tuple(lacking), operation, obstacle.node, asked.sequence, at_us))
+    kept = ""
+    if operation.outcome == "unknown" and obstacle.node in having:
+        kept = f"Giving up undoes nothing: {operation.noun} is still on {listed(having)}."
+    return _joined(found, *gaps, kept)
 
 
 def _without_leader(run: Context, operation: Life, node: str) -> Diagnosis | None:
@@ -216,7 +227,15 @@ def _without_leader(run: Context, operation: Life, node: str) -> Diagnosis | Non
         needs += f", and its last try, on {node}, got no answer, so the client can't tell what happened"
     if (found := of_vacancy(run)) is None:
         return None
-    reasons = (each for each in found.story.sentences if not each.endswith(" was the leader."))
+    reasons = [each for each in found.story.sentences if not each.endswith(" was the leader.")]
+    last = run.newest_leader(NOW) or ""
+    if (
+        len(reasons) == 1
+        and last not in reasons[0]
+        and len(run.account.takeovers) > 1
+        and run.condition(last)
+    ):
+        reasons.insert(0, f"{last} led last, and is {run.condition(last)}.")
     return Diagnosis(found.mechanism, story(opening(f"{operation.noun} {needs}."), *reasons))
 
 
@@ -255,6 +274,8 @@ def with_own_write(run: Context, leadership: Diagnosis) -> Diagnosis:
         return Diagnosis(leadership.mechanism, story(*told[: SENTENCES_MAX - 1], fate))
     mechanism, outlook = (kept or first or leadership).mechanism, leadership.story.outlook
     how = "" if found.successor.how == "promoted" else told[0]
+    if leadership.mechanism is ELECTION and len(told) == SENTENCES_MAX:  # It had to wait for a repair.
+        return Diagnosis(mechanism, story(*told[:-1], fate))
     return Diagnosis(mechanism, story(*opener, how, fate, outlook=outlook))
 
 
@@ -281,7 +302,7 @@ def of_rivals(run: Context) -> Diagnosis | None:
     if started is not None and started.how == "promoted":
         how = f"A promotion takes no vote, so {new} simply began to lead."
     elif takeover is not None and takeover.old not in (None, old, new):
-        how = f"The lead has since passed from {old} to {takeover.old}, and on to {new}."
+        how = f"The lead has moved again since {old} was replaced, last from {takeover.old} to {new}."
     elif started is not None:
         how = {
             "elected": f"{new} stopped hearing from {old}, and won an election in a newer term.",
@@ -291,7 +312,10 @@ def of_rivals(run: Context) -> Diagnosis | None:
                 f"The Sentinels had no answer from {old} for {run.time('down-after')}, and promoted {new}."
             ),
         }.get(started.how, how)
-    return _joined(how, RIVALS.ask(run, old))
+    write, stray = own_write(run.account), ""
+    if write and write.confirmed_by == old and write.operation in run.account.judges.lost:
+        stray = f"{old} has already said OK to {write.noun}, which {new} doesn't have."
+    return _joined(how, RIVALS.ask(run, old), stray)
 
 
 def of_action(run: Context, action: Sequence[Event]) -> Diagnosis | None:
@@ -303,7 +327,12 @@ def of_action(run: Context, action: Sequence[Event]) -> Diagnosis | None:
     if write and write.is_acknowledged and run.account.having(write) == [leader] and run.others(leader):
         alone = opening(f"{write.noun} has its OK, but only {leader} has it, so a failover would lose it.")
         told = [each for each in found.story.sentences if each != next_write(run, leader)]
+        if (ok := of_ok(run, write)) and not ok.mechanism.is_ordinary:
+            told[1:] = ok.story.sentences
         return Diagnosis(found.mechanism, story(*told[: SENTENCES_MAX - 1], alone))
+    if write and write.outcome == "unknown" and (write.confirmed_us or 0) > action[0].at_us:
+        late = f"Only then could {write.confirmed_by} say OK to {write.noun}, but the client had given up."
+        return Diagnosis(found.mechanism, story(*found.story.sentences[: SENTENCES_MAX - 1], late))
     return found
 
 

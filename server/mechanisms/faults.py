@@ -70,6 +70,8 @@ def _not_told(run: Context, old: NodeId) -> Story | None:
         why = f"The Sentinels weren't asked, so they still take {watched} for the leader, and {yet}."
     elif run.is_apart(old, new):
         why = f"The news can't reach {old}, because it's cut off from {_WATCHED_BY.get(run.chooser, new)}."
+    elif run.chooser == "sentinels" and not run.is_apart(old, "S1"):
+        why = f"{old} can be reached, but it stays a leader until a Sentinel tells it to follow {new}."
     else:
         why = f"The news hasn't reached {old} yet."
     outlook = f"A client that still talks to {old} can get an OK for a write that {new} never sees."
@@ -77,6 +79,11 @@ def _not_told(run: Context, old: NodeId) -> Story | None:
         outlook = f"{old} still takes writes, but says OK to none that its followers haven't confirmed."
         if not leaders.reached_voters(run, old):
             outlook = f"{old} still takes writes, but can't say OK to any, because no follower confirms them."
+    elif leaders.write_condition(run, old).needed:
+        outlook = f"{outlook.removesuffix('.')}, once its wait for a follower times out."
+    if len(rivals := run.account.rivals(run.shard)) > 1 and olds not in why:
+        others = [node for node in rivals if node != old]
+        outlook = f"{listed(others)} led before {new} too, and {verb_for('have', others)} yet to step down."
     return story(why, outlook=outlook)
 
 
@@ -109,7 +116,7 @@ def _why_not_replaced(run: Context, leader: NodeId) -> str:
             return f"No other node can get {needed} votes{why}."
     assignment = run.account.assignments.get(run.shard)
     if assignment is not None and assignment.leader is None:
-        return f"The controller has fenced {leader}, but has no other replica in sync to elect."
+        return f"The controller has given up on {leader}, but has no other replica in sync to elect."
     if run.chooser == "agents" and run.account.setting("agent-pause"):
         return f"The agents are in maintenance mode ({run.switch('agent-pause')}), so none takes over."
     yet = "" if run.chooser == "manual" else " yet"
@@ -224,6 +231,11 @@ def _old_leader_back(run: Context, now: Aftermath) -> Story | None:
         return story(first, f"{old} has come back as a follower, and hasn't heard from {leader} yet.")
     cut = run.timeline.last(events.LogTruncated, now.action[0].sequence, node=old, shard=run.shard)
     dropped = f"It discarded {labels(cut.entries)}, which {leader} never had." if cut else ""
+    stepped = run.timeline.last(events.LeaderStepped, node=old, shard=run.shard, was="leader")
+    led = run.account.newest(events.LeaderStarted, old, run.shard)
+    if started.how != "kept" and stepped and led and led.sequence < stepped.sequence < now.action[0].sequence:
+        first = f"{leaders.departure(run, old)}, and {leader} was {chosen} in its place."
+        return story(first, f"So {old} has come back as a follower, and now copies {leader}.", dropped)
     return story(first, f"{learned}, so it became a follower instead of leading again.", dropped)
 
 
@@ -281,7 +293,7 @@ def _follower_back(run: Context, now: Aftermath) -> Story | None:
 
 def _took_over_meanwhile(run: Context, now: Aftermath, node: NodeId) -> bool:
     started = run.account.newest(events.LeaderStarted, now.leader, run.shard)
-    if started is None or started.how == "initial":
+    if started is None or started.how in ("initial", "resumed"):
         return False
     return bool(run.out_of_reach(now.leader, [node], started.sequence))
 

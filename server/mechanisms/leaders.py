@@ -120,6 +120,8 @@ def departure(run: Context, node: NodeId, sequence: int = NOW) -> str:
         shutdown = run.account.newest(events.ShutdownStarted, node)
         if shutdown and since < shutdown.sequence < stepped.sequence:
             return f"{node} stepped down during its shutdown"
+        if started and started.how == "promoted" and stepped.reason == "no majority":
+            return f"{node} had been promoted, but stepped down {_STEPPED[stepped.reason]}"
         return f"{node} stepped down {_STEPPED.get(stepped.reason, 'because it had been replaced')}"
     if killed is None:
         return f"{node} was the last leader"
@@ -172,7 +174,7 @@ def next_write(run: Context, leader: NodeId) -> str:
     """Say what would become of a write now, given the followers that can't answer."""
     account, condition = run.account, write_condition(run, leader)
     if account.is_stopping(leader):
-        return f"{leader} is shutting down, though."
+        return f"{leader} is shutting down, though, and only waits to pass its log on."
     good = account.newest(events.ReplicasCounted, leader)
     if good is not None and len(good.good) < account.setting("min-followers"):
         return (
@@ -190,6 +192,8 @@ def next_write(run: Context, leader: NodeId) -> str:
         risk = f", but only {leader} has them" if is_alone else ""
         if is_unasked(run):
             return f"With acks=0, clients wait for no answer, so writes go on{risk}."
+        if view is not None and account.setting("wait-for") == "in-sync":
+            return f"{leader} is alone in the ISR, so even acks=all waits for nobody: writes go on{risk}."
         return f"{leader} says OK without waiting for a follower, so writes go on{risk}."
     able = [node for node in condition.nodes if _can_confirm(run, leader, node)]
     if len(able) >= condition.needed:

@@ -60,6 +60,12 @@ def outcome_in_doubt(run: Context, write: Life) -> str:
     if not write.is_mutation:
         return ""
     if not having:
+        copies = write.records[-1].copies if write.records else {}
+        if dropped := sorted(node for node, copy in copies.items() if copy.gone_because == "conflict"):
+            return (
+                f"{listed(dropped)} discarded {write.noun} to match a newer leader's log, so it's on no "
+                "node, but the client has no way to know that."
+            )
         return opening(f"{write.noun} is on no node, but the client has no way to know that.")
     if leader in having:
         return opening(
@@ -187,11 +193,13 @@ def _waiting_for_isr(run: Context, asked: Unanswered) -> Story | None:
         listed(wait.silent),
         asked.tense(verb_for("are", wait.silent), "was" if len(wait.silent) == 1 else "were"),
     )
+    is_cut_off = run.is_apart(node, "controller", asked.sequence)
+    view = f"{node}'s copy of it" if is_cut_off else "it"
     waits = (
-        f"acks=all waits for every replica in the ISR, and {silent} {are} still in it, "
+        f"acks=all waits for every replica in the ISR, and {silent} {are} still in {view}, "
         f"although {run.out_of_reach(node, wait.silent, asked.sequence)}."
     )
-    if run.is_apart(node, "controller", asked.sequence):
+    if is_cut_off:
         can = asked.tense("can't", "couldn't")
         return story(waits, f"{node} can only shrink the ISR through the controller, which it {can} reach.")
     if run.is_apart(wait.silent[0], "controller", asked.sequence) or run.condition(

@@ -62,9 +62,10 @@ def _what_it_had(run: Context, read: Life) -> str:
         return f"Only {node} has {write.noun}, so it's lost if another node takes over."
     if (newer := _newest_write(run, read)) is not None and newer.operation > write.operation:
         return _why_not_shown(run, read, newer)
-    return opening(
-        f"{write.noun} was the last write to {mention(read.key)}, and {node} had already applied it."
-    )
+    had = f"{node} had already applied it"
+    if run.account.family.followers_fetch:
+        had = f"{node}'s high watermark had passed it, so readers could see it"
+    return opening(f"{write.noun} was the last write to {mention(read.key)}, and {had}.")
 
 
 def _newest_write(run: Context, read: Life) -> Life | None:
@@ -196,11 +197,9 @@ def _own_copy(run: Context, read: Life) -> Story | None:
     if missed_write(run, read):
         return None
     at, role = read.returned_sequence or NOW, ""
-    newest = run.timeline.last(events.LeaderStarted, before=at, shard=run.shard)
+    newest = run.newest_leader(at)
     if acts_as_leader(run, node, at):
-        role = (
-            ", the leader" if newest is None or newest.node == node else ", a leader that had been replaced"
-        )
+        role = ", the leader" if newest in (None, node) else ", a leader that had been replaced"
     answered = f"The read went to {node}{role}, which answered from its own copy without asking another node"
     if name := run.name_of("leader-reads"):
         answered += f", because the setting {name} allowed that"

@@ -167,7 +167,9 @@ def _manual(run: Context, vacancy: Vacancy) -> Story | None:
     followers = [node for node in running if node not in run.account.rivals(run.shard)]
     if not followers:
         return story(
-            _former_leader(run), f"{listed(running)} led before that, and never heard of the promotion."
+            _former_leader(run),
+            f"{listed(running)} led before that, and never heard of the promotion.",
+            f"{rule}, and no follower is running that you could promote.",
         )
     unaware = ""
     if rivals := run.account.rivals(run.shard):

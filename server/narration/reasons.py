@@ -62,6 +62,10 @@ def no_leader(vacancy: Vacancy, *, is_past: bool = False) -> str:
     template = _VACANCIES[vacancy.reason].replace(
         "{bar}", _BARS.get(vacancy.bar, "[is|was] barred from leading")
     )
+    if vacancy.reason == "manual" and vacancy.needs:
+        template = "{none} until you restart {needs}"
+    if vacancy.reason == "sentinels" and vacancy.needs:
+        template = "{none} until the Sentinels settle on one"
     if (last := vacancy.stepped_down) is not None:
         template = f"{{none}}: {last} stepped down, and no node [can|could] get {{needed}} votes"
     if is_past and template.startswith("{none} until"):

@@ -17,7 +17,7 @@ from server.mechanisms.gaps import SPLIT_BRAIN
 from server.mechanisms.losses import briefly, in_hindsight, keepers
 from server.mechanisms.survivals import survival
 from server.narration import reasons
-from server.narration.words import opening
+from server.narration.words import listed, opening
 from server.playground import sentences
 from server.playground.promises import HEADLINES, LESSONS, OUTAGES, TITLES
 from server.run.part import PartOfRun
@@ -220,6 +220,8 @@ class Results(PartOfRun):
         shown = self.shown
         if result.rank == 2 and shown and shown.kind in LOSSES:
             return False
+        if result.kind == "committed_never_lost" and shown and shown.kind == "waiting":
+            return False  # If that write gets its OK, a plainer card tells of the loss.
         if result.operations and not self.is_asked_for(result.operations[-1]):
             return self._is_news_from_load(result)
         if shown is None or (result.rank > shown.rank and shown.kind not in _ONGOING):
@@ -354,7 +356,14 @@ class Results(PartOfRun):
             for old in account.rivals(shard):
                 if (new, old) in account.cuts or not account.family.has_elections:  # Or it's about to hear.
                     says = f"{new} has taken over, but {old} doesn't know."
-                    return self.make("rivals", f"{says} Send a write to {old} and see what happens.", event)
+                    title = None
+                    if len(olds := account.rivals(shard)) > 1:
+                        says, title = (
+                            f"{new} has taken over, but {listed(olds)} don't know.",
+                            "Several leaders at once",
+                        )
+                    card = self.make("rivals", f"{says} Send a write to {old} and see what happens.", event)
+                    return replace(card, title=title)
         return None
 
     # --- near misses ---

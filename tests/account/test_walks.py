@@ -10,8 +10,9 @@ from server.account.answers import Vacancy
 from server.account.history import History
 from server.account.rules import Rules
 from server.captions import moments
-from server.narration import environment, reasons
+from server.narration import environment
 from server.narration.words import good
+from server.playground import results
 from server.view.waiting import WaitingFold
 from tests.support import tiers
 from tests.support.statements import Statement, falsehoods
@@ -87,7 +88,7 @@ def _in_the_wrong_order(how, noun, region=None):
         ("kafka", Account, "having", lambda account, write: ["A"], "is_on"),
         ("textbook", Rules, "vacancy", lambda rules, shard: Vacancy("no majority", (), 2), "no_leader_comes"),
         ("given logs", Account, "standing", lambda account, shard: ("A",), "asks_for_votes"),
-        ("mysql", reasons, "loss", _in_the_wrong_order, "took_over_later"),
+        ("mysql", results, "briefly", _in_the_wrong_order, "took_over_later"),
         ("redis", Account, "rivals", lambda account, shard=0: ["B"], "thinks_it_leads"),
         ("postgresql", environment, "good", lambda plain: good(f"{plain} It can vote."), "has_votes"),
     ],

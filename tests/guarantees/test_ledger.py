@@ -160,8 +160,8 @@ def test_crash_of_the_only_holder_loses_the_write_at_once() -> None:
     stage.end(operation)
     stage.at(2).kill("A", keep=0)
     assert stage.judges.lost == {
-        operation: "x=3 was acknowledged at 1.00 s by A, which died at 2.00 s before the entry was on "
-        "its disk; no other node has it."
+        operation: "x=3 was acknowledged at 1.00 s by A, which died at 2.00 s before any other node "
+        "had it, and lost its own copy."
     }
 
 

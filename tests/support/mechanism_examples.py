@@ -139,7 +139,7 @@ EXAMPLES = [
         "isr-wait",
         "kafka",
         "partition A B C | controller; wait 20s; kill B; wait 60s; write k 2; wait 35s",
-        "ISR, and B was still in it.*through the controller",
+        "ISR, and B was still in A's copy of it.*through the controller",
         {"min.insync.replicas": 2},
     ),
     Example(

@@ -99,6 +99,21 @@ def test_the_checks_catch_a_wrong_sentence(monkeypatch, owner, lies, name, claim
         ("etcd: shut down, restart", "took over after A had begun to shut down"),
         ("mysql: shut down, write, read follower", "x=2, isn't in any node's"),
         ("etcd: split, read follower, kill follower", "A had received the read of x, but died"),
+        ("redis: kill leader, write @ok, restart, read", "went to B, the master,"),
+        ("postgresql-waits: split, write, heal", "while B and C were cut off"),
+        ("mariadb-waits: kill follower, kill leader @soon, promote, write, split", "fell back"),
+        ("semi-sync: split @soon, read follower, write @logged, heal", "A discarded x=2"),
+        ("mysql-waits: promote, write @logged, shut down, restart", "A has already said OK to x=2"),
+        ("sync: kill leader, write, restart", "the client had given up"),
+        ("semi-sync: split, read, heal", "A stepped down because no majority"),
+        ("etcd: write @sent, kill follower, split, restart", "for as long as C was dead"),
+        ("quorum: kill leader, split, promote", "had been promoted, but stepped down"),
+        ("kafka-waits: kill follower, kill leader, split @soon, restart", "alone in the ISR"),
+        ("kafka-waits: split, write", "in A's copy of it"),
+        ("mariadb: kill leader, promote, shut down, read", "B led last, and is shut down"),
+        ("redis-waits: split, heal", "until a Sentinel tells it"),
+        ("redis: shut down, promote, restart", "led before C too"),
+        ("mariadb-waits: kill follower, promote, kill leader, write", "B and C were dead"),
     ],
 )
 def test_a_rarer_sequence_gets_its_own_reason(name, says):
@@ -110,3 +125,15 @@ def test_a_rarer_sequence_gets_its_own_reason(name, says):
 def test_a_read_that_misses_the_newest_write_is_not_praised_for_an_older_one():
     assert "fresh" in visit("mysql: write, read follower").card()
     assert visit("mysql: write, write @logged, read follower").card() == ""
+
+
+@pytest.mark.parametrize(
+    ("name", "says"),
+    [
+        ("mysql: kill follower, promote, kill leader", "no source until you restart B"),
+        ("redis: promote, kill leader", "settle on one"),
+        ("mysql: promote, promote", "Several sources at once: C has taken over, but A and B don't know"),
+    ],
+)
+def test_the_page_tells_who_can_lead_after_a_promotion(name, says):
+    assert any(says in text for _, text in visit(name).lines)
