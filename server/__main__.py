@@ -17,6 +17,7 @@ from pathlib import Path
 import server
 from server import paths
 from server.files import console
+from server.files.saving import UnwritableFile
 from server.real.drivers import DRIVERS, WATCHED
 
 CUT_SHORT = 141
@@ -61,11 +62,7 @@ def main(arguments: list[str] | None = None) -> int:
         print(paths.missing_library(library), file=sys.stderr)
         return console.BAD_USE
     except OSError as problem:
-        if not _is_closed_pipe(problem):
-            raise
-        # The reader, such as `| head`, has quit. Discard the output that Python would still flush on exit.
-        os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
-        return CUT_SHORT
+        return _report_file_error(problem)
     except MemoryError:
         pass  # Until this block ends, the error holds on to everything that filled the memory.
     else:
@@ -75,6 +72,25 @@ def main(arguments: list[str] | None = None) -> int:
         "This machine ran out of memory. Free some, or try a smaller file or a shorter run.", file=sys.stderr
     )
     return console.OUT_OF_MEMORY
+
+
+def _report_file_error(problem: OSError) -> int:
+    """Say in one line why a file or the output couldn't be used. Return the exit code."""
+    is_cut_short = _is_closed_pipe(problem)
+    if isinstance(problem, UnwritableFile):
+        says = str(problem)
+    elif problem.filename is not None:
+        says = f"Couldn't use {problem.filename}: {problem.strerror}."
+    elif is_cut_short or problem.errno in (errno.ENOSPC, errno.EDQUOT, errno.EFBIG):
+        # Discard the output that Python would still flush on exit.
+        os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
+        says = f"Couldn't write the output: {problem.strerror}."
+    else:
+        raise problem
+    if is_cut_short:  # The reader, such as `| head`, has quit.
+        return CUT_SHORT
+    print(says, file=sys.stderr)
+    return console.BAD_USE
 
 
 def _is_closed_pipe(problem: OSError) -> bool:

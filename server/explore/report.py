@@ -22,6 +22,7 @@ from server.explore.counterexample import is_reproduced, write_counterexample
 from server.explore.families import PROFILES, PROMISES, ROWS, SENTENCES
 from server.explore.promises import POLICIES
 from server.explore.shrink import shrink
+from server.files.saving import save_text
 from server.run.scenario_reader import SEED_MAX
 
 ALL_HELD, BROKEN, BAD_USE = 0, 1, 2
@@ -245,7 +246,7 @@ def _document(tally: Tally, plan: Arguments) -> dict[str, Any]:
 def _save(text: str, tally: Tally, promise: str, plan: Arguments) -> Path:
     seed, _ = tally.broken[promise][0]
     path = plan.out / re.sub(r"[ ,_]+", "-", f"{plan.title(tally.policy)} {promise} seed {seed}.yaml")
-    path.write_text(text, encoding="utf-8")
+    save_text(path, text)
     return path
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import codecs
+import os
 import re
 from pathlib import Path
 
@@ -34,6 +35,7 @@ def load_text(path: Path, bytes_max: int = FILE_BYTES_MAX) -> str:
     """Return the text of a file, as `decode` reads it. Raises `UnreadableFile`."""
     try:
         with open(0, "rb", closefd=False) if path == STANDARD_INPUT else path.open("rb") as file:
+            check_size(os.fstat(file.fileno()).st_size, path.name, bytes_max)
             content = file.read(bytes_max + 1)  # Some files have no size and no end.
     except OSError as problem:
         raise UnreadableFile(str(path), f"{problem.strerror}.") from None

@@ -34,6 +34,9 @@ from server.language.log_rows import Kind, kind_of_key, kinds_of
 from server.language.words import shown
 
 NAME_CHARACTERS_MAX = 40
+_TERM = re.compile(
+    r"(?:(?<!for )(?<!of )(?<!^leader in )\b(?:current[ _]?)?term *[:=]? *|(?<=\()t)([0-9]+)\b", re.IGNORECASE
+)
 
 
 class Sheet(NamedTuple):
@@ -134,6 +137,7 @@ def read_terms(written: Any, sheet: Sheet) -> str:
     Without logs in `sheet`, the names are the nodes' letters. Raises `CommandRefused`."""
     nodes = sheet.nodes or {node: node for node in NODE_LETTERS}
     names = {_key(node): name for name, node in nodes.items()} | {_key(name): name for name in nodes}
+    names = {_key(name.partition("(")[0]): name for name in nodes} | names
     stated = {}
     for label, term in _stated(written, sheet):
         if (name := names.get(_key(label))) is None:
@@ -142,10 +146,20 @@ def read_terms(written: Any, sheet: Sheet) -> str:
             refuse(f"{name} has two terms. Give it one.")
         if term != NOTHING:
             stated[name] = read_term(name, term)
+    if written != HIGHEST:
+        stated = {name: read_term(name, term) for name in nodes if (term := term_in(name))} | stated
     if sheet.logs:
         check_terms(sheet.logs, stated)
     terms = (str(stated.get(name, NOTHING)) for name in sorted(nodes, key=nodes.__getitem__))
     return ",".join(terms) if stated else HIGHEST
+
+
+def term_in(name: str) -> str:
+    """Return the current term that a row's name gives, as `S1 (term 3)` does, or nothing.
+
+    The Raft paper's `leader for term 8` has yet to win that term, so such a name gives none."""
+    found = _TERM.search(name)
+    return found[1] if found else ""
 
 
 def _stated(written: Any, sheet: Sheet) -> list[tuple[str, Any]]:

@@ -97,6 +97,8 @@ def _cell_words(name: str, text: str, is_paired: bool) -> list[str]:
 
     text = _CALL.sub(r"\1", text.replace("<-", "←"))
     if re.search(r"[0-9]", text):
+        if re.search(r"(?i)\((?:[a-z]+,? )?term:? ?[0-9]+\)", text) and text.count("(") == 1:
+            refuse(f"Put a node's current term before the colon, as in {name} (term 3): 1 1 2.")
         text = _REMARK.sub("", text)
     text = _GROUP.sub(joined, _EMPTY_CELL.sub(f" {NOTHING} ", text))
     words = words_of(text)

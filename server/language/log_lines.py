@@ -14,7 +14,7 @@ LINES_MAX = 100
 
 NODE_WORDS = "server|node|peer|replica|follower"
 _BULLET = re.compile(r"(?:>+(?:\s+|$)|[-*•] +(?=[^\W\d]|\(\w\)))*")
-_LABEL = re.compile(r"((?:[^:=(\[<⟨{]|\([^():=]*\)|\[\w*\]|<[^\s,:]*>)+)([:=])")
+_LABEL = re.compile(r"((?:[^:=(\[<⟨{]|\([^():=]*(?:[tT]erm ?[:=] ?[0-9]+)?\)|\[\w*\]|<[^\s,:]*>)+)([:=])")
 _NAME = re.compile(
     rf"""(\((?!empty)\w+\)(?!\s*\() | \w+\) | \w+\.(?=\s) | \([^\W\d]\))
         | ((?:(?:{NODE_WORDS})\ [a-z] | leader\ (?:for|of|in)\ term\ (?:[0-9]+|[a-z])))\b

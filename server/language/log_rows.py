@@ -139,6 +139,8 @@ class _Table:
         """Return what a line is."""
         if kind := self.plain_kinds[place]:
             return kind
+        if self._may_be_variable(place):
+            return "unclear"
         if place in self.series:
             return "node"
         if self.numbers[place] is None:
@@ -146,6 +148,15 @@ class _Table:
         if len(self.rows) == 1:
             return "node"
         return self._kind_of_count(place) or self._kind_of_row(place)
+
+    def _may_be_variable(self, place: int) -> bool:
+        """Return whether a line such as `f = 1` could state a number, although the rows go from a to e."""
+        line = self.lines[place]
+        if line.mark != "=" or not re.fullmatch(r"[^\W\d]+ *[0-9]+", f"{line.name}{line.entries}"):
+            return False
+        logs = [self.lines[other] for other in self.rows if len(self.numbers[other] or ()) > 1]
+        is_like_logs = any(log.mark == "=" and log.name.islower() == line.name.islower() for log in logs)
+        return bool(logs) and (not is_like_logs or line.name in ("f", "n", "N"))
 
     def _is_alike(self) -> bool:
         """Return whether the rows share a form that a title doesn't have."""

@@ -10,7 +10,7 @@ from typing import Literal, TypedDict
 from server.cluster.commands import CommandRefused, refuse
 from server.cluster.given_logs import check_logs, logs_of, stated_terms
 from server.cluster.log_history import history_of, why_impossible
-from server.language.given_logs import Sheet, cells_of, read_lines, read_logs, read_terms, sheet_of
+from server.language.given_logs import Sheet, cells_of, read_lines, read_logs, read_terms, sheet_of, term_in
 from server.language.log_cells import Order, possible_orders, words_of
 from server.language.log_lines import Line
 from server.language.log_rows import Kind
@@ -44,7 +44,7 @@ class TypedLine(TypedDict):
     choice: Literal["node", "skip"] | None
     """The person's choice for this row, or None until they decide."""
     note: str
-    """Why it isn't a node, unless the person chose that."""
+    """Why it isn't a node, unless the person chose that; or what we made of its name."""
     node: str
     """Its node's letter. Empty if it's skipped, or the rows can't be read."""
     name: str
@@ -95,6 +95,9 @@ def preview_typed(logs: str, terms: str, choices: Mapping[str, object]) -> LogsP
         return preview
     # The letters, because the run's picture has those.
     given, stated = logs_of(read["logs"]), stated_terms(read["terms"])
+    for each in preview["lines"]:
+        if term_in(each["name"]) and each["node"] in stated:
+            each["note"] = f"Starts as a follower in term {stated[each['node']]}"
     preview["says"], preview["is_impossible"] = history_of(given, stated), bool(why_impossible(given, stated))
     return preview
 

@@ -221,8 +221,13 @@ class RedisOperator(Operator):
         self.cluster._usual_wait = code.split
 
     def restart(self) -> None:
+        """Redis refuses to shut down while it writes its first append-only file, as after a resync."""
+        wait_for(lambda: not any(map(self._is_rewriting, "ABC")), "the append-only files")
         super().restart()
         wait_for(self.cluster._is_streaming, "the replicas to sync")
+
+    def _is_rewriting(self, node: str) -> bool:
+        return bool(re.search("aof_rewrite_(in_progress|scheduled):1", self.run(node, "INFO persistence")))
 
 
 class PsqlOperator(Operator):

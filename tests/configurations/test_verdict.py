@@ -299,7 +299,7 @@ def test_losses_are_compared_by_their_share_of_the_tries(losses: int, tries: int
 def test_a_new_mysql_server_accepts_the_added_lines() -> None:
     code = "\n".join(step["code"] for step in first_steps("[mysqld]\ngtid_mode = ON"))
     assert "plugin_load_add = semisync_replica.so\n" in code
-    assert re.findall(r"(?m)^(\S*)rpl_semi_sync_\w+ = ", code) == ["loose-"] * 2
+    assert re.findall(r"(?m)^(\S*)rpl_semi_sync_\w+ = ", code) == ["loose-"] * 3
 
 
 def test_a_change_says_what_it_costs() -> None:

@@ -199,7 +199,7 @@ REFUSED: list[tuple[str, str]] = [
     ('{"process": 1, "value": 1, "value": 2}', 'Line 1 has "value" twice, with different values.'),
     (
         '{"process": true, "type": "ok", "f": "read"}',
-        'Line 1: "process" must be a number or a name, not true.',
+        'Line 1: "process" must be a whole number or a name, not true.',
     ),
     ('{"process": 1, "f": "read"}', 'Line 1: "type" is missing; it must be invoke, ok, fail or info.'),
     (

@@ -206,7 +206,7 @@ def test_ways_to_write_terms(written, stored):
         ("S1: (1, term 2) (2, term 2)", "", "isn't a term"),
         ("S1: 1:add 2:cmp 3:ret\nS2: 1:add", "", "terms or indexes"),
         ("S1: 1:add 5 1:sub 7", "", "aren't all written alike"),
-        ("S1: 1 1 (term 3)", "", "isn't a term"),
+        ("S1: 1 1 (term 3)", "", "before the colon"),
         ("S1: 1\nS2: 1\nS3 has an empty log", "", "S3"),
         ("-\n" * 101, "", "101 lines"),
         ("S1: 0 1", "", "add 1 to each"),
@@ -271,3 +271,25 @@ def test_the_preview_marks_each_line_and_takes_corrections():
 def test_the_preview_asks_which_way_round_pairs_are(order, stored):
     preview = preview_typed("S1: (1,2) (2,3)\nS2: (1,2)", "", {"order": order})
     assert (preview["asks_order"], preview["read"] and preview["read"]["logs"]) == (True, stored)
+
+
+@pytest.mark.parametrize(
+    "name", ["S1 (term 3)", "S1 (leader, term 3)", "S1 (currentTerm 3)", "S1 (term=3)", "S1 (t3)"]
+)
+def test_a_term_in_a_rows_name_is_that_nodes_term(name):
+    rows = f"{name}: 1 1 2\nS2: 1 1\nS3: 1"
+    preview = preview_typed(rows, "", {})
+    assert (preview["read"]["terms"], preview["lines"][0]["note"]) == (
+        "3,-,-",
+        "Starts as a follower in term 3",
+    )
+    assert read_terms("S1: 4", read_logs(rows)) == "4,-,-"
+
+
+@pytest.mark.parametrize("names", ["abcde", "ABCDE", "abc", ["S1", "S2", "S3"], ["Ann", "Ben"]])
+@pytest.mark.parametrize("mark", [":", " ="])
+def test_a_stray_variable_is_asked_about(names, mark):
+    rows = [f"{name}{mark} 1 1" for name in names]
+    for place in (0, 1, len(rows)):
+        with pytest.raises(CommandRefused, match="f = 1"):
+            read_logs("\n".join([*rows[:place], "f = 1", *rows[place:]]))

@@ -157,4 +157,4 @@ def test_pages_describe_themselves(client: FlaskClient) -> None:
     paths = ["/", "/lessons/lag", "/lessons/failover", *re.findall(r'href="([^"]+)"', menu)]
     pages = {path: client.get(path, follow_redirects=True).text for path in paths}
     assert len({tag(html, "description") for html in pages.values()}) == len(paths) > 20
-    assert pages["/interview/sheet"].count("data-run=") == 8
+    assert pages["/interview/sheet"].count("data-run=") == 8 + 3  # The essentials, and those about order.

@@ -53,7 +53,7 @@ def validate(where: str, number: int, record: Any) -> HistoryEntry | None:
     if process in ("nemesis", ":nemesis"):
         return None
     if type(process) not in (int, str):
-        raise HistoryError(f'{where}: "process" must be a number or a name, not {shown(process)}.')
+        raise HistoryError(f'{where}: "process" must be a whole number or a name, not {shown(process)}.')
     kind = _word(where, record, "type", _TYPES)
     function = _word(where, record, "f", _FUNCTIONS)
     time = record.get("time")

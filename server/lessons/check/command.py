@@ -15,6 +15,7 @@ from typing import TextIO
 from server import paths
 from server.cluster.commands import CommandRefused
 from server.cluster.phrases import capital
+from server.files.saving import save_text
 from server.lessons.cases.loader import load_case
 from server.lessons.check.advice import check_advice, check_settings, check_shown
 from server.lessons.check.cases import check_case
@@ -253,7 +254,6 @@ def new(names: list[Path], folder: Path | None, out: TextIO) -> int:
             return BAD_USE
         title = capital(identifier.replace("-", " "))
         starter = STARTERS.get(path.resolve().parent.name, LESSON).replace("@VERSION@", str(VERSION))
-        path.parent.mkdir(parents=True, exist_ok=True)
-        path.write_text(starter.replace("@ID@", identifier).replace("@TITLE@", title), encoding="utf-8")
+        save_text(path, starter.replace("@ID@", identifier).replace("@TITLE@", title))
         print(f"Created {path}. Check it with: {paths.command()} lessons check {path}", file=out)
     return GREEN

@@ -13,6 +13,7 @@ from typing import TextIO
 from server import paths
 from server.cluster import phrases
 from server.cluster.commands import CommandRefused
+from server.files.saving import save_text
 from server.lessons.check.player import Player
 from server.lessons.check.rules import check_text
 from server.lessons.check.shown import unshown_parts
@@ -74,8 +75,7 @@ def translate(language: str, names: list[Path], out: TextIO) -> int:
         except CommandRefused as problem:
             print(problem, file=sys.stderr)
             return BAD_USE
-        place.parent.mkdir(parents=True, exist_ok=True)
-        place.write_text(skeleton(lesson, language, before), encoding="utf-8")
+        save_text(place, skeleton(lesson, language, before))
         rest = gaps(lesson, load_overlay(place, language))
         print(f"Wrote {place}: {_texts_counted(lesson, rest)}.", file=out)
     return GREEN

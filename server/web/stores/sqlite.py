@@ -47,6 +47,7 @@ class Sqlite:
         self._folder = folder
         self._place = place or ("memory" if folder is None else str(folder))
         self._unlock: Callable[[], object] = lambda: None
+        self._is_open = False
         with self._guarded():
             if folder is not None and is_owner:
                 folder.mkdir(parents=True, exist_ok=True, mode=0o700)
@@ -62,6 +63,7 @@ class Sqlite:
             except BaseException:
                 self.close()
                 raise
+        self._is_open = True
 
     @contextmanager
     def _guarded(self) -> Iterator[None]:
@@ -70,7 +72,9 @@ class Sqlite:
             yield
         except (OSError, sqlite3.Error) as problem:
             reason = getattr(problem, "strerror", None) or str(problem)
-            says = f"Can't save rooms in {self._place}: {str(problem).rstrip('.')}."
+            says = f"Can't save rooms in {self._place}: {reason.rstrip('.')}."
+            if not self._is_open:
+                says += " Choose another folder with --data DIR."
             is_full = getattr(problem, "errno", None) in (errno.ENOSPC, errno.EDQUOT)
             is_full = is_full or getattr(problem, "sqlite_errorcode", None) == sqlite3.SQLITE_FULL
             raise StoreUnusable(says, reason, FULL if is_full else UNUSABLE) from problem

@@ -21,6 +21,7 @@ function contentOf({ text, note, node, name, terms }) {
   return [
     make("span.typed-name", make("b", node), name && name !== node ? ` = ${name}` : ""),
     terms.length > 0 ? make("span.typed-terms", ...cells) : make("span.hint", "An empty log"),
+    ...(note ? [make("span.hint", note)] : []),
   ];
 }
 
