@@ -67,7 +67,7 @@ class _Dialect(NamedTuple):
         return f"{self.follower.title()}_{thread}_Running: Yes"
 
 
-def _health(dialect: _Dialect) -> tuple[ProcedureStep, ProcedureStep]:
+def _health(dialect: _Dialect) -> SomeSteps:
     return dialect.position, ProcedureStep(
         StepPlace.FOLLOWERS,
         "Check that it's connected, and reaches that position within 5 seconds.",

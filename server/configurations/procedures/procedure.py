@@ -62,7 +62,7 @@ class Procedure:
     """The effect that its test shows on real servers."""
     versions: str
     """The releases that it's for, as a noun phrase."""
-    health: SomeSteps
+    health: tuple[ProcedureStep, ...]
     """These stop the reader if a follower is disconnected or behind. They change no data or setting."""
     baseline: ProcedureStep
     """This notes the values for `undo`, and stops the reader if `steps` would weaken one. The running
