@@ -130,7 +130,8 @@ class LessonPosition:
         ahead = list(steps[steps.index(self.session.step) + 1 :])
         if may_pass and step in ahead:
             acting = [each for each in ahead if each.setup or each.task or each.experiments]
-            is_needed = any(each in acting for each in ahead[ahead.index(step) :])
+            plan = self.session.lesson.plan
+            is_needed = any(each is step or plan[step.id] in plan[each.id].earlier for each in acting)
             ahead = [each for each in ahead if each is step or (is_needed and each in acting)]
         is_next = bool(ahead) and ahead[0] is step
         return is_next and not self.session.lesson.plan[step.id].needs_new_run and self.session.is_home

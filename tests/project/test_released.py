@@ -24,6 +24,7 @@ def programs() -> Iterator[Programs]:
 OWN_FORMATS = (
     "room play",
     "room mid-lesson",
+    "room question",
     "hall mid-vote",
     "homework",
     "progress",

@@ -13,7 +13,6 @@ import websocket
 
 PATIENCE_SECONDS = 600
 """A stored design case first searches for the runs that break it, which takes minutes on a busy machine."""
-"""Only reached if something hangs, so that a busy machine causes no false break."""
 Body = str | dict[str, str] | None
 """A text, the fields of a form, or nothing for a GET."""
 Heard = list[tuple[str | int, Any]]
