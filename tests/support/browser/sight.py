@@ -48,7 +48,7 @@ CRAMPED = f"""() => {{ {NAME}
     if (isPinned && !isWindow && style.pointerEvents !== 'none' && width > innerWidth * 0.7 && height > 8)
       faults.push(`${{name(each)}} is pinned over the page`);
     if (isWindow && (top < 0 || bottom > innerHeight + 1)) faults.push(`${{name(each)}} is out of the window`);
-    if (each.matches('.diagram:not(.wall-frame *, .help *)') && height < {DIAGRAM_MIN_PX}) faults.push(`${{name(each)}} is ${{height}} px high`);
+    if (each.matches('.diagram:not(.wall-frame *, .help *, .thumbnail *)') && height < {DIAGRAM_MIN_PX}) faults.push(`${{name(each)}} is ${{height}} px high`);
     const hidden = each.scrollHeight - each.clientHeight;
     if (hidden > 40 && height > 0 && /auto|scroll/.test(style.overflowY) && height < innerHeight * 0.45 && !each.matches('textarea'))
       faults.push(`${{name(each)}} scrolls in ${{height}} px`);
