@@ -35,6 +35,8 @@ STATE_STEPS = 1_000
 """Steps from one stored state to the next. Those in between are worked out from the steps."""
 EVENT_BYTES = 500
 """The memory that an event takes besides any JSON: its record in the trace, and its positions."""
+PACING_PARTS = ("pace", "timing", "lanes")
+"""The parts of the state that a room asks for in every tick. Asking for another decodes the whole state."""
 
 
 class Mark(NamedTuple):
@@ -154,7 +156,7 @@ class RunSection:
     def _note(self, run: LessonPlay) -> bool:
         """Add the run's position. Return whether the section goes on from there."""
         session, due_us, now_us = run.session, run.next_at_us(), run.now_us
-        paces: dict[str, Any] = {"pace": run.state.get("pace"), "timing": run.state.get("timing")}
+        paces: dict[str, Any] = {name: run.state.get(name) for name in PACING_PARTS}
         # A room tells cues apart by identity. The newest mark keeps them alive, so their ids are unique.
         cues = id(run.moment), id(paces["pace"]), id(paces["timing"]), cue_at(paces["timing"], now_us) is None
         rest = run.awaits_delivery, run.notice, run.script_broken, run.entered_us, run.is_sampled

@@ -17,6 +17,7 @@ from server.lessons.play import LessonPlay
 from server.lessons.position import LessonPosition
 from server.rooms.catalogue import Catalogue, ours
 from server.rooms.shared_play import SharedPlay
+from server.run.encoded import EncodedState
 from server.run.start import Start
 from server.work import finish
 from tests.support import small_lesson, tiers
@@ -168,6 +169,21 @@ def test_a_class_plays_an_experiment_once_even_across_a_restart(monkeypatch: pyt
     school.restart()
     assert [isinstance(school.run(name), SharedPlay) for name in LEARNERS] == [False, True, True]
     assert school.run("cat").lesson == before
+
+
+@pytest.mark.parametrize("pace", ["follow", "steady"])
+def test_a_shared_run_plays_without_decoding_its_state(pace: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Decoding it for every room in every tick costs more than a run of its own would."""
+    school, decoded = Classroom(), []
+    decode = EncodedState._parts.func
+    monkeypatch.setattr(EncodedState, "_parts", property(lambda state: decoded.append(1) or decode(state)))
+    at_the_bet(school)
+    bet_and_run(school, "bob")
+    assert school.send("bob", "playback", action=pace)["ok"]
+    school.tick(0.5, times=200)
+    assert has_run_it(school, "bob")
+    assert isinstance(school.run("bob"), SharedPlay)
+    assert len(decoded) == 0
 
 
 def test_a_shared_run_plays_although_its_visitor_is_in_debt() -> None:
