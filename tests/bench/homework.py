@@ -134,7 +134,8 @@ class MeasuredHomework:
                 first, second = (
                     dict[str, Any](own, item=item, done=steps[item], answers={}) for _ in range(2)
                 )
-                for question in (each for each in lessons[item].questions() if each.choice == "one"):
+                questions = [each for step in lessons[item].required_steps() for each in step.questions]
+                for question in (each for each in questions if each.choice == "one"):
                     options = random.sample(question.options, 2)
                     self.expected[item, question.ask, options[0].text] += 1
                     first["answers"][question.id], second["answers"][question.id] = (

@@ -20,7 +20,7 @@ from server.rooms.catalogue import ours as our_catalogue
 from server.run.run import Run
 from server.run.run_files import load_scenario
 from tests import bench
-from tests.bench import browser, checking, classroom, core, lecture, pipeline, replaying, starting
+from tests.bench import browser, checking, classroom, core, homework, lecture, pipeline, replaying, starting
 from tests.bench.measure import percentile, take_turns
 from tests.bench.peer import Cluster
 from tests.bench.report import Row, format_table
@@ -217,6 +217,16 @@ def test_a_real_class_gets_to_the_end(monkeypatch: pytest.MonkeyPatch) -> None:
     for name, value in {"LESSON": "scaling-reads", "LEARNERS": 3, "PAUSE_SECONDS": 0.0}.items():
         monkeypatch.setattr(classroom, name, value)
     assert len(classroom.whole_class()) == 5
+
+
+def test_a_real_homework_has_the_answers_that_the_benchmark_expects(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Lesson 1 has optional steps, which homework doesn't count."""
+    monkeypatch.setattr(homework, "ITEMS", 2)
+    with browser.served("server", "serve", "--port", "0", "--data", ":memory:") as address:
+        measured = homework.MeasuredHomework(address, students=3)
+        assert not measured.is_exact()
+        measured.hand_in(address)
+        assert measured.is_exact()
 
 
 def test_without_simpy_the_core_is_measured_alone(monkeypatch: pytest.MonkeyPatch) -> None:
