@@ -91,8 +91,11 @@ def test_limits_are_those_of_the_code() -> None:
         assert int(amount) * UNITS[unit] == pytest.approx(value * scale, rel=1e-12), name
 
 
-def test_every_part_of_the_benchmark_has_its_figures() -> None:
-    assert {cells[0].partition(":")[0] for cells in reference.benchmark_rows()} == set(bench.PARTS)
+def test_every_figure_has_a_part_of_the_benchmark_and_a_method() -> None:
+    methods = (ROOT / "docs/performance.md").read_text("utf-8").partition("## Method and peers")[2]
+    for row in reference.benchmark_rows():
+        assert row["part"].strip("`") in bench.PARTS
+        assert row["part"] in methods
 
 
 @each_page

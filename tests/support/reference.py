@@ -180,34 +180,29 @@ def _preset(system: System) -> str:
 
 # --- the README's figures ------------------------------------------------------------------------
 
-HEADLINES = {
-    "page: first load of /play": "First load of the playground",
-    "page: click to paint": "From a click to its picture, p95",
-    "class: 100 learners": "The wait for an answer while 100 learners share a server, p99",
-    "class: one alone": "The longest wait of a learner who has the server alone",
-    "lecture: 1,000 phones": "1,000 phones vote at once",
-}
-"""The benchmark's rows that the README shows: how each begins, and what the README calls it."""
+HEADLINES = ("First load of", "From a click", "Response time with 100", "1,000 phones")
+"""How the rows of docs/performance.md begin that the README repeats."""
 
 
-def benchmark_rows() -> list[list[str]]:
-    """Return the cells of the benchmark's output in docs/performance.md."""
+def benchmark_rows() -> list[dict[str, str]]:
+    """Return the figures of docs/performance.md, each with its cells by heading."""
     page = (ROOT / "docs/performance.md").read_text("utf-8")
-    output = re.search(r"```text\nwhat .*?\n(.*?)```", page, re.DOTALL)
-    assert output is not None, "docs/performance.md has lost the benchmark's output."
-    return [re.split(r" {2,}", line) for line in output[1].splitlines()]
+    found = re.search(r"^\| what .*?(?=\n\n)", page, re.DOTALL | re.MULTILINE)
+    assert found is not None, "docs/performance.md has lost its figures."
+    headings, _, *rows = (line.strip("| ").split(" | ") for line in found[0].splitlines())
+    return [dict(zip(headings, cells, strict=True)) for cells in rows]
 
 
 def headlines() -> str:
     """Return the README's figures, taken from docs/performance.md and the presets."""
     rows = []
-    for start, title in HEADLINES.items():
-        (cells,) = [cells for cells in benchmark_rows() if cells[0].startswith(start)]
-        miss = " (✗ misses [its target](docs/performance.md))" if cells[-1] == "✗" else ""
-        rows.append((title, cells[1] + miss))
+    for start in HEADLINES:
+        (row,) = [row for row in benchmark_rows() if row["what"].startswith(start)]
+        miss = " (✗ misses [its target](docs/performance.md))" if "missed" in row["target"] else ""
+        rows.append((row["what"], row["measured"] + miss, row["peer"]))
     cases = sum(int(system.compared["cases"]) for system in PRESETS if system.compared)
-    rows.append(("Scenarios that end the same on real servers", f"{cases}, in {len(PRESETS)} systems"))
-    return table(("what", "measured"), rows)
+    rows.append(("Scenarios that end the same on real servers", str(cases), f"{len(PRESETS)} systems"))
+    return table(("what", "measured", "compared with"), rows)
 
 
 def scenes() -> str:
