@@ -210,6 +210,19 @@ def test_undoing_a_procedure_keeps_the_data_and_ends_its_promise(case: str) -> N
         assert not CASES[case][1](operator)
 
 
+@pytest.mark.job("servers")
+@pytest.mark.parametrize("case", ["patroni synchronous-commit", "patroni synchronous-mode"])
+def test_an_undo_only_ends_once_patroni_has_applied_it(case: str) -> None:
+    """`patronictl` returns at once, but a member only acts in its next loop."""
+    query = "SHOW synchronous_commit; SHOW synchronous_standby_names;"
+    with with_data(case, {"ttl": "30", "loop_wait": "10"}) as operator:
+        before = operator.run("A", query)
+        operator.follow(procedure := first_missing(operator))
+        assert operator.run("A", query) != before
+        operator.undo(procedure)
+        assert operator.run("A", query) == before
+
+
 HANGING = [
     "postgresql named-standbys", "mariadb semi-sync", "mariadb long-timeout", "mysql semi-sync",
     "mysql long-timeout", "patroni synchronous-mode",

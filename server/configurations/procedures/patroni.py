@@ -75,6 +75,11 @@ def _does_not_wait(standbys: str, condition: str) -> ProcedureStep:
     )
 
 
+def _is_back(query: str, shows: str) -> ProcedureStep:
+    says = "Check that the old value is in effect. Patroni can take loop_wait seconds to apply it."
+    return ProcedureStep(StepPlace.LEADER, says, query, (shows,))
+
+
 def _lacks_mode(values: Mapping[str, str]) -> bool:
     """Return False beside a list that waits for several standbys: the mode would replace it with one."""
     standbys = read_standbys(values[STANDBYS])
@@ -116,8 +121,14 @@ _COMMIT = replace(
         _RELOAD,
         COMMITS_WAIT._replace(says="Check that it's in effect. If ALTER SYSTEM has set it, RESET it there."),
     ),
-    undo=(_in_store("--pg synchronous_commit=<old value>"), RESTORE_FILE, _RELOAD),
+    undo=(
+        _in_store("--pg synchronous_commit=<old value>"),
+        RESTORE_FILE,
+        _RELOAD,
+        _is_back(COMMITS_WAIT.commands, "<old value>"),
+    ),
 )
+_WAITS_FOR_NONE = _does_not_wait("a standby", "setting = ''")
 _MODE = Procedure(
     "synchronous-mode",
     "Turn on synchronous mode",
@@ -125,10 +136,14 @@ _MODE = Procedure(
     promise="Commits wait for one standby, and Patroni only promotes that one, so they survive the failover.",
     versions=_VERSIONS,
     health=(*_HEALTH, _is_off("synchronous_mode", "quorum"), COMMITS_WAIT),
-    baseline=_does_not_wait("a standby", "setting = ''"),
+    baseline=_WAITS_FOR_NONE,
     steps=(_in_store("--set synchronous_mode=true"), _HAS_STANDBY, _in_file("synchronous_mode", "true")),
     rehearsal=WAITS_FOR_STANDBY,
-    undo=(_in_store("--set synchronous_mode=false"), RESTORE_FILE),
+    undo=(
+        _in_store("--set synchronous_mode=false"),
+        RESTORE_FILE,
+        _is_back(_WAITS_FOR_NONE.commands, "ready"),
+    ),
     costs=("If the primary and that standby fail together, Patroni promotes nobody.",),
     source=_MODES,
 )
