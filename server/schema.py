@@ -515,6 +515,10 @@ class MessageState(TypedDict):
     """If it carries several entries: the first one's label."""
     more: NotRequired[int]
     """How many entries follow that one."""
+    last_index: NotRequired[int]
+    """If it carries entries to a node: the last one's index."""
+    confirms_index: NotRequired[int]
+    """If it's the first to confirm some entries to a leader: the last one's index."""
     snapshot_index: NotRequired[int]
     """If it carries a snapshot: the last entry in it."""
     value: NotRequired[str]
@@ -678,6 +682,8 @@ class MomentState(TypedDict):
     tone: Literal["info", "good", "bad", "vote"]
     place: list[str]
     """Nodes and clients: one for what happens there, two or more for the messages between them."""
+    actor: str | None
+    """The address of whoever acts in it, or of one of them; `None` if it's about nobody in particular."""
     from_us: int
     until_us: int
     """It's over then, even if nothing else happens."""

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable
 from typing import Any, NamedTuple
 
 from server.account.account import Account, own_account
-from server.captions.cues import Cue, chained, end_us, make_cue, remaining
+from server.captions.cues import FIRST, Cue, chained, end_us, make_cue, remaining
 from server.cluster.events import Event
 from server.narration.client_names import Sentence, spellings
 from server.schema import ClusterState, MessageState, ReplicaState
@@ -74,6 +74,7 @@ class CaptionBase:
         is_quiet: bool = False,
         is_about_cluster: bool = False,
         topic: Topic | None = None,
+        actor: str | None = FIRST,
     ) -> None:
         """Begin a cue now. If `is_quiet`, nothing happens until it ends, so time may pass quickly."""
         is_busy = self._is_about_cluster and self.cue is not None and end_us(self.cue) > event.at_us
@@ -84,7 +85,8 @@ class CaptionBase:
         texts = spellings(sentence, self._state["run"].get("names", {}))
         self._wait_text = texts["text"] if is_quiet else self._wait_text
         times = event.at_us, until_us
-        self.cue = make_cue(event.sequence, self._shard, texts["text"], place, *times, tone, is_quiet) | texts
+        cue = make_cue(event.sequence, self._shard, texts["text"], place, *times, tone, is_quiet, actor)
+        self.cue = cue | texts
 
     def _topic_of(self, event: Event, tone: str, is_about_cluster: bool) -> Topic:
         """Return the topic of a cue that doesn't name its own."""

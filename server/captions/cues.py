@@ -10,6 +10,8 @@ Cue = dict[str, Any]
 
 PACE_MAX = 20.0
 """How fast quiet time may pass."""
+FIRST = ""
+"""As a cue's `actor`: whoever comes first in its `place`."""
 
 
 def reading_ms(text: str) -> int:
@@ -26,13 +28,15 @@ def make_cue(
     until_us: int,
     tone: str,
     is_quiet: bool,
+    actor: str | None = FIRST,
 ) -> Cue:
     """Return a cue that lasts as long as it takes to read. Only a quiet one may speed time up."""
     pace = (until_us - from_us) / 1000 / reading_ms(text)
+    place = list(place)
     return {
-        "sequence": sequence, "shard": shard, "text": text, "tone": tone, "place": list(place),
+        "sequence": sequence, "shard": shard, "text": text, "tone": tone, "place": place,
         "from_us": from_us, "until_us": until_us, "rate": min(PACE_MAX if is_quiet else 1.0, pace),
-        "then": None,
+        "actor": next(iter(place), None) if actor == FIRST else actor, "then": None,
     }  # fmt: skip
 
 

@@ -67,7 +67,7 @@ class FetchMoments(Moments):
             self._phase = COPYING
             fetch = conjugated(len(targets), "fetch")
             text = f"{listed(targets)} {fetch} {entry_text(entry)} from {event.source}."
-            self._show(event, text, [event.source, *targets], event.arrives_at_us)
+            self._show(event, text, [event.source, *targets], event.arrives_at_us, actor=targets[0])
 
     def _on_fetch_sent(self, event: events.MessageSent, fetch: Fetch) -> None:
         operation = self._followed(self._operation)
@@ -85,7 +85,8 @@ class FetchMoments(Moments):
         self._assignments[event.shard] = event
         if telling is not None:
             place, until_us = [event.leader or CONTROLLER], event.at_us + self._scaled(CRASH_US)
-            self._show(event, telling.plain, place, until_us, tone=telling.tone, is_about_cluster=True)
+            text, tone = telling.plain, telling.tone
+            self._show(event, text, place, until_us, tone=tone, is_about_cluster=True, actor=CONTROLLER)
 
     def _answer(self, node: str, message: ClientReply, operation: Operation) -> Sentence:
         if message.outcome in ERRORS:

@@ -144,9 +144,9 @@ class Moments(OperationMoments):
 
     def _on_maintenance(self, event: Event) -> None:
         if (telling := maintenance.sentence(event)) is not None:
-            place = [event.node] if hasattr(event, "node") else self._state["nodes"]
-            until_us = event.at_us + self._scaled(CRASH_US)
-            self._show(event, telling.plain, place, until_us, tone=telling.tone, is_about_cluster=True)
+            node, until_us = getattr(event, "node", None), event.at_us + self._scaled(CRASH_US)
+            text, place = telling.plain, [node] if node else self._state["nodes"]
+            self._show(event, text, place, until_us, tone=telling.tone, is_about_cluster=True, actor=node)
 
     def _on_node_killed(self, event: events.NodeKilled) -> None:
         if event.reason is not None:
@@ -240,7 +240,7 @@ class Moments(OperationMoments):
         split = f"{self._cut_off or 'The network splits'}. No message gets across."
         text = "The network is repaired." if self._is_healed else split
         until_us, topic = event.at_us + self._scaled(HOLD_US), Topic(event.name, event.at_us)
-        self._show(event, text, self._state["nodes"], until_us, topic=topic)
+        self._show(event, text, self._state["nodes"], until_us, topic=topic, actor=None)
 
     def _on_link_changed(self, event: events.LinkCut | events.LinkHealed) -> None:
         """End an earlier command's caption if the link may have made it untrue."""

@@ -279,7 +279,8 @@ class OperationMoments(CaptionBase):
                     self._phase = ANSWERING
                     text = self._answer(event.source, message, operation)
                     tone = "good" if message.outcome == "ok" and not operation["stale"] else "info"
-                    self._show(event, text, [event.target, event.source], event.arrives_at_us, tone=tone)
+                    place = [event.target, event.source]
+                    self._show(event, text, place, event.arrives_at_us, tone=tone, actor=event.source)
             case _:
                 pass
 

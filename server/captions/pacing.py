@@ -87,7 +87,7 @@ class Pacer:
         if message is None:
             return False
         is_loaded = any(client["load"]["write"] for client in self._state["clients"].values())
-        brings_news = (message["count"] > 0 or message.get("routine") is False) and not is_loaded
+        brings_news = not message.get("routine", message["count"] == 0) and not is_loaded
         if isinstance(event.message, ReadIndexRequest | ReadIndexReply):
             brings_news = self._is_asked(event.message.read)
         if not (brings_news or message["kind"] in _ELECTING or self._is_asked(message["operation"])):

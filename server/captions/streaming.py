@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from server.captions.base import CRASH_US, Topic
+from server.captions.cues import FIRST
 from server.captions.moments import Moments
 from server.captions.operations import ANSWERING
 from server.cluster import events
@@ -59,7 +60,7 @@ class StreamingMoments(Moments):
                 self._stop = event.sequence, f"{event.node} stops: its disk is full."
             case events.IndexConnected() | events.IndexRebuilt() if event.at_us:
                 telling = index_news(event)
-                self._announce(event, event.source, telling.plain, telling.tone)
+                self._announce(event, event.source, telling.plain, telling.tone, INDEX)
             case events.IndexChanged():
                 self._on_index_changed(event)
 
@@ -75,11 +76,10 @@ class StreamingMoments(Moments):
             [INDEX], event.at_us + self._scaled(CRASH_US), topic=Topic(event.name, event.at_us),
         )  # fmt: skip
 
-    def _announce(self, event: Event, node: str, text: str, tone: str) -> None:
+    def _announce(self, event: Event, node: str, text: str, tone: str, actor: str = FIRST) -> None:
         if node in self._state["nodes"]:
-            self._show(
-                event, text, [node], event.at_us + self._scaled(CRASH_US), tone=tone, is_about_cluster=True
-            )
+            until_us = event.at_us + self._scaled(CRASH_US)
+            self._show(event, text, [node], until_us, tone=tone, is_about_cluster=True, actor=actor)
 
     def _wait(self, event: Event, operation: Operation, text: str, place: list[str]) -> None:
         until_us = operation["called_us"] + self._state["settings"]["operation-timeout"]

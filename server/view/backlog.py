@@ -17,6 +17,7 @@ from server.cluster.protocols.backlog.messages import (
 from server.view.document import Document, StateDocument
 from server.view.fold import Fold, on
 from server.view.logs import SNAPSHOT_SHOWN, shown_entry
+from server.view.messages import show_confirmation
 
 _BLANK_INFO = {"link": "down", "connected": [], "good": [], "needed": 0, "sync_full": 0, "sync_partial_ok": 0}
 _BESIDE_FAILOVER = ("silent", "answered", "sdown", "odown", "up", "votes")
@@ -108,11 +109,12 @@ class BacklogFold(Fold):
         message, document, name = event.message, self.document, str(event.message_id)
         if type(message) is OffsetReport:
             self._reports[event.message_id] = message
+            if document.is_drawn:
+                show_confirmation(document, event, message.applied_index)
         if not document.is_drawn or getattr(message, "is_routine", True):
             return
-        document.set_field(
-            "messages", name, "count", len(message.entries) if type(message) is StreamedWrites else 1
-        )
+        if type(message) not in (StreamedWrites, OffsetReport):
+            document.set_field("messages", name, "count", 1)
         if isinstance(message, ConnectionSignal):
             speaker = document.replica(
                 event.source if type(message) in (StreamedWrites, Resync) else event.target, 0
@@ -122,6 +124,11 @@ class BacklogFold(Fold):
             document.set_field("messages", name, "term", message.entries[0].term)
         elif type(message) is Resync:
             document.set_field("messages", name, "term", message.history)
+            if rest := message.rest:
+                several = {"first": rest[0].label, "more": len(rest) - 1} if rest[1:] else {}
+                document.update(
+                    "messages", name, {"count": len(rest), "last_index": rest[-1].index} | several
+                )
         elif type(message) is DownAnswer and message.vote:
             document.set_field("messages", name, "success", message.vote[1] == event.target)
 

@@ -8,6 +8,7 @@ from server.schema import ActorStatus, ClusterState
 from server.view.actors import show_statuses
 from server.view.document import StateDocument
 from server.view.fold import Fold, on
+from server.view.messages import show_confirmation
 
 
 class FetchFold(Fold):
@@ -23,13 +24,14 @@ class FetchFold(Fold):
         match event.message:
             case Fetch() as fetch:
                 self._fetches[event.message_id] = event.shard, fetch
-                self._show_on_lane(event, event.target, fetch.term, fetch.new_count)
+                self._show_on_lane(event, event.target, fetch.term)
+                if self.document.is_drawn and self._agrees(event.target, event.shard, fetch):
+                    show_confirmation(self.document, event, fetch.last_index)
             case Records() as records:
-                count = 1 if records.snapshot else len(records.entries)
-                self._show_on_lane(event, event.source, records.term, count)
+                self._show_on_lane(event, event.source, records.term)
                 if records.snapshot:
-                    path = ["messages", str(event.message_id), "snapshot_index"]
-                    self.document.set(path, records.snapshot.last_index)
+                    fields = {"count": 1, "snapshot_index": records.snapshot.last_index}
+                    self.document.update("messages", str(event.message_id), fields)
                 if records.is_refused or records.diverging:
                     self.document.set(["messages", str(event.message_id), "success"], False)
 
@@ -54,21 +56,24 @@ class FetchFold(Fold):
     def _on_in_sync(self, event: events.InSyncLearned) -> None:
         self.document.set(["nodes", event.node, "replicas", event.shard, "in_sync"], list(event.in_sync))
 
-    def _show_on_lane(self, event: events.MessageSent, leader: str, term: int, count: int) -> None:
+    def _show_on_lane(self, event: events.MessageSent, leader: str, term: int) -> None:
         lane = self.state["nodes"][leader]["replicas"][event.shard]["lane"]
-        for field, value in (("lane", lane), ("term", term), ("count", count)):
-            self.document.set(["messages", str(event.message_id), field], value)
+        self.document.update("messages", str(event.message_id), {"lane": lane, "term": term})
 
     def _on_fetch(self, event: events.MessageDelivered, shard: int, fetch: Fetch) -> None:
         """Note how much a follower has, if its log agrees with the leader's."""
-        follower, leader = event.source, event.target
-        replica, index = self.state["nodes"][leader]["replicas"][shard], fetch.last_index
-        log = replica["log"]
-        position = index - (log[0]["index"] if log else 1)
-        agrees = position < 0 or (position < len(log) and log[position]["term"] == fetch.last_term)
-        if replica["role"] == "leader" and replica["term"] == fetch.term and agrees:
+        if self._agrees(event.target, shard, fetch):
+            index = fetch.last_index
             for field, value in (("next", index + 1), ("match", index), ("held", index)):
-                self.document.set_progress(leader, shard, follower, field, value)
+                self.document.set_progress(event.target, shard, event.source, field, value)
+
+    def _agrees(self, leader: str, shard: int, fetch: Fetch) -> bool:
+        """Return whether a node leads the term that a fetch names, and has the entry that it comes after."""
+        replica = self.state["nodes"][leader]["replicas"][shard]
+        log = replica["log"]
+        position = fetch.last_index - (log[0]["index"] if log else 1)
+        agrees = position < 0 or (position < len(log) and log[position]["term"] == fetch.last_term)
+        return replica["role"] == "leader" and replica["term"] == fetch.term and bool(agrees)
 
 
 def controller_status(state: ClusterState, address: str) -> ActorStatus:

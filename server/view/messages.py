@@ -15,6 +15,7 @@ from server.cluster.messages import (
     ClientRequest,
     ImportKeys,
     InstallSnapshot,
+    LogEntry,
     RequestVoteReply,
     Signal,
     entries_of,
@@ -96,8 +97,11 @@ class MessageFold(Fold):
     def _describe_between_nodes(self, event: events.MessageSent, shown: Document) -> None:
         message: Any = event.message
         kind = type(message)
-        if len(entries := entries_of(message)) > 1:
-            shown["first"], shown["more"] = entries[0].label, len(entries) - 1
+        if entries := entries_of(message):
+            if len(entries) > 1:
+                shown["first"], shown["more"] = entries[0].label, len(entries) - 1
+            if self.document.is_drawn and event.target in self.state["nodes"]:
+                shown["count"], shown["last_index"] = self._news(event, entries), entries[-1].index
         if isinstance(message, Signal):
             shown["routine"] = message.is_routine
         elif kind is not ImportKeys:
@@ -105,29 +109,27 @@ class MessageFold(Fold):
             shown["lane"] = speaker["lane"] if speaker else None
             shown["term"] = message.term
         if kind is AppendEntries:
-            if entries and self.document.is_drawn:
-                shown["count"] = self._news(event, message)
             next_index = message.previous_index + len(entries) + 1
             self.document.set_progress(event.source, event.shard, event.target, "next", next_index)
         elif kind is AppendEntriesReply:
             shown["success"] = message.success
             if message.success:
-                shown["count"] = self._confirm(event, message)
+                self._confirm(event, message, shown)
         elif kind is InstallSnapshot:
             shown["count"], shown["snapshot_index"] = 1, message.last_index
         elif kind is RequestVoteReply:
             shown["success"] = message.granted
 
-    def _confirm(self, event: events.MessageSent, message: AppendEntriesReply) -> int:
-        """Note a follower's agreeing answer, and return how many entries it's the first to confirm."""
+    def _confirm(self, event: events.MessageSent, message: AppendEntriesReply, shown: Document) -> None:
+        """Note a follower's agreeing answer, and show which entries it's the first to confirm."""
         self._level = self._level or policy_and_level(self.state["settings"])[1]
         held = {"received": message.received_index, "flushed": message.flushed_index}
         held_index = held.get(self._level, message.applied_index)
         way = self._ways[event.message_id] = (event.source, event.target, event.shard)
-        count = max(0, held_index - self._told_index(*way)) if self.document.is_drawn else 0
+        if self.document.is_drawn and (count := held_index - self._told_index(*way)) > 0:
+            shown["count"], shown["confirms_index"] = count, held_index
         told = Confirmation(event.shard, message.term, message.received_index, held_index)
         self._confirming[way][event.message_id] = told
-        return count
 
     @on(events.MessageQueued)
     def _on_queued(self, event: events.MessageQueued) -> None:
@@ -166,12 +168,11 @@ class MessageFold(Fold):
         self._carrying[way].pop(message_id, None)
         return self._confirming[way].pop(message_id, None)
 
-    def _news(self, event: events.MessageSent, message: AppendEntries) -> int:
+    def _news(self, event: events.MessageSent, entries: tuple[LogEntry, ...]) -> int:
         """Return how many of a message's entries its target neither has nor is about to get.
 
         Entries that were lost on the way only count again once they can get through."""
-        if (replica := self.document.replica(event.target, event.shard)) is None:
-            return 0
+        replica, message = self.state["nodes"][event.target]["replicas"][event.shard], event.message
         first_index = replica["log"][0]["index"] if replica["log"] else 1
         way = (event.source, event.target, event.shard)
         coming = max(self._carrying[way].values(), default=(0, 0))
@@ -187,10 +188,10 @@ class MessageFold(Fold):
             )
             return not has_it and (term, index) > coming
 
-        fresh = sum(lacks(entry.term, entry.index) for entry in message.entries)
+        fresh = sum(lacks(entry.term, entry.index) for entry in entries)
         # After a gap, the target will refuse these entries.
-        if message.entries and not lacks(message.previous_term, message.previous_index):
-            last = message.entries[-1]
+        if type(message) is not AppendEntries or not lacks(message.previous_term, message.previous_index):
+            last = entries[-1]
             self._ways[event.message_id] = way
             self._carrying[way][event.message_id] = (last.term, last.index)
         return fresh
@@ -229,6 +230,22 @@ class MessageFold(Fold):
     def _on_delayed(self, event: events.MessageDelayed) -> None:
         if str(event.message_id) in self.state["messages"]:
             self.document.set(["messages", str(event.message_id), "arrives_us"], event.arrives_at_us)
+
+
+def show_confirmation(document: StateDocument, event: events.MessageSent, index: int) -> None:
+    """Show which entries a signal is the first to confirm, given how far it says that its sender has got."""
+    leader = document.replica(event.target, event.shard)
+    if leader is None or leader["role"] != "leader":
+        return
+    progress = leader["progress"].get(event.source)
+    if index <= (told := progress["held"] if progress else 0):
+        return
+    way = event.source, event.target, event.shard
+    for each in document.state["messages"].values():
+        if (each["source"], each["target"], each["shard"]) == way and each["dropped_us"] is None:
+            told = max(told, each.get("confirms_index", 0))
+    if index > told:
+        document.update("messages", str(event.message_id), {"count": index - told, "confirms_index": index})
 
 
 class SignalFold(Fold):

@@ -1001,6 +1001,10 @@ interface MessageState {
   first?: string;
   /** How many entries follow that one. */
   more?: number;
+  /** If it carries entries to a node: the last one's index. */
+  last_index?: number;
+  /** If it's the first to confirm some entries to a leader: the last one's index. */
+  confirms_index?: number;
   /** If it carries a snapshot: the last entry in it. */
   snapshot_index?: number;
   /** The value that an OK to a read brings. */
@@ -1152,6 +1156,8 @@ interface MomentState {
   tone: "info" | "good" | "bad" | "vote";
   /** Nodes and clients: one for what happens there, two or more for the messages between them. */
   place: string[];
+  /** The address of whoever acts in it, or of one of them; `None` if it's about nobody in particular. */
+  actor: string | null;
   from_us: number;
   /** It's over then, even if nothing else happens. */
   until_us: number;
