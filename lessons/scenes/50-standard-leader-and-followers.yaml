@@ -5,7 +5,7 @@ about: >-
 figure:
   source: DDIA, chapter 5
   also: single-leader primary backup replica
-  focus: { logs: rows, entries: 2 }
+  focus: { entries: 2 }
 settings: { failover: manual, jitter: 0 }
 script:
   - write x 1

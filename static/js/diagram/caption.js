@@ -1,11 +1,12 @@
 /**
- * The caption of a key moment: a bubble in the strip between the clients and the lanes, next to what it tells
- * about. It never covers a text, or a line that messages travel on.
+ * The caption of a key moment: a bubble beside whoever acts, which points at them. Where the circles stand too close
+ * for that, it stands above the lanes, and has a longer tail. It never covers a text, or a line that messages travel on.
+ * If the page has the sentence instead, as on a phone, a small bubble without words marks whoever acts.
  */
 import { aroundData } from "../core/phrases.js";
 import { dialectOf } from "../core/vocabulary.js";
 import { linkOf, tagAt } from "./clients.js";
-import { clientPath, hubAt, isClient, laneY, measuresOf, portOf, sideOf } from "./layout.js";
+import { clientPath, hubAt, isClient, laneY, measuresOf, sideOf } from "./layout.js";
 import { speakersOf, tagBoxes } from "./lanes.js";
 import { clamp, fitLabel, MONO, SANS, set, shape, show, textWidth, write } from "./svg.js";
 import { sentenceOf } from "./wording.js";
@@ -14,10 +15,15 @@ import { sentenceOf } from "./wording.js";
 /** @typedef {{ left: number, right: number, top: number, bottom: number }} Box */
 /** @typedef {Box & { lines: string[], size: number, tail: string }} Bubble */
 
-const LINES_MAX = 3;
+const LINES_MAX = 4;
 /** Font sizes and numbers of lines, from the best to the last resort. */
 const SIZES = [1, 2, 3].map((count) => ({ size: 16, count }));
 const SIZES_COMPACT = [14, 12].flatMap((size) => [1, 2, 3].map((count) => ({ size, count })));
+const SIZES_BESIDE = [16, 14, 13].flatMap((size) => [1, 2, 3, 4].map((count) => ({ size, count })));
+/** From a circle to the end of its halo, and to the end of the agent on its right. */
+const REACH = { halo: 10, agent: 40 };
+/** A small bubble, with the tip of its tail at the origin. */
+const MARK = "M0,0L4,-6Q0,-6 0,-11v-6q0,-5 5,-5h16q5,0 5,5v6q0,5 -5,5h-11z";
 const PADDING = { x: 12, y: 5 };
 const TAIL = 7;
 /** Between the bubble and a client's box, or the edge of the picture. */
@@ -42,6 +48,10 @@ export class Caption {
     this.box = shape("path", { class: "box" }, this.root);
     this.tail = shape("path", {}, this.root);
     this.lines = Array.from({ length: LINES_MAX }, () => shape("text", {}, this.root));
+    this.mark = shape("g", { "aria-hidden": "true" }, layer);
+    shape("path", { d: MARK }, this.mark);
+    shape("path", { class: "dots", d: "M7,-14h0M13,-14h0M19,-14h0" }, this.mark);
+    this.host = layer.closest(".diagram");
   }
 
   /** @param {ClusterState} state @param {Layout} layout @param {MomentState | null} cue */
@@ -49,6 +59,14 @@ export class Caption {
     cue &&= { ...cue, text: withShortData(sentenceOf(cue, layout.look)) };
     const bubble = cue === null ? null : place(state, layout, cue);
     show(this.root, bubble !== null);
+    this.host?.toggleAttribute("data-captioned", bubble !== null);
+    const circle = layout.nodes[cue?.actor ?? ""];
+    show(this.mark, circle !== undefined && (bubble === null || layout.isNarrow));
+    if (circle) {
+      const reach = layout.radius * 0.72;
+      const x = Math.min(circle.x + reach, layout.width - 27);
+      set(this.mark, { class: `speech ${cue?.tone}`, transform: `translate(${x},${circle.y - reach})` });
+    }
     if (cue === null || bubble === null) return;
     const { left, right, top, bottom, lines, size, tail } = bubble;
     set(this.root, { class: `bubble ${cue.tone}` });
@@ -64,57 +82,106 @@ export class Caption {
   }
 }
 
+/** Return the box around whoever acts; null if they aren't in the picture. @param {ClusterState} state @param {Layout} layout @param {string | null} actor @returns {Box | null} */
+function actorBox(state, { nodes, clients, others, radius }, actor) {
+  const [circle, box] = [nodes[actor ?? ""], clients[actor ?? ""] ?? others[actor ?? ""]];
+  if (box && box.y < 0) return null;
+  if (box) return around(box, box.width / 2 + 2, box.height / 2);
+  if (!circle) return null;
+  const right = circle.x + radius + (state.leader_key ? REACH.agent : REACH.halo);
+  return { ...around(circle, radius + REACH.halo, radius + REACH.halo), right };
+}
+
+/** @param {Point} centre @param {number} across @param {number} down @returns {Box} */
+const around = ({ x, y }, across, down) => ({
+  left: x - across,
+  right: x + across,
+  top: y - down,
+  bottom: y + down,
+});
+
+/** @param {Box} a @param {Box} b */
+const overlap = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+
+/** Return a text's lines, and the size of its bubble. @param {string} text @param {{ size: number, count: number }} form */
+function measured(text, { size, count }) {
+  const { lines, width } = wrap(text, count, `600 ${size}px ${SANS}`);
+  return {
+    lines,
+    size,
+    width: width + 2 * PADDING.x,
+    height: Math.round(lines.length * size * 1.28) + 2 * PADDING.y,
+  };
+}
+
 /**
- * Find the place for a caption: as near as possible to what it tells about, on as few lines as possible.
+ * Find the place for a caption: as near as possible to whoever acts, on as few lines as possible.
  * @param {ClusterState} state @param {Layout} layout @param {MomentState} cue @returns {Bubble | null}
  */
-export function place(state, layout, { text, place: about }) {
-  const at = targetOf(state, layout, about);
-  // The strip above the lanes, or else the one beside the clients.
-  const end = Math.round(Math.min(...ceilings(state, layout)) - TAIL - 2);
+export function place(state, layout, { text, place: about, actor = about[0] }) {
+  const own = actorBox(state, layout, actor);
+  const xs = about.flatMap((node) => layout.nodes[node]?.x ?? []);
+  const x = xs.length > 0 ? xs.reduce((sum, each) => sum + each, 0) / xs.length : layout.width / 2;
+  const circle = layout.nodes[actor ?? ""];
+  return (
+    (own && placeBeside(state, layout, text, own, circle !== undefined)) ??
+    placeAbove(state, layout, text, circle?.x ?? (own ? (own.left + own.right) / 2 : x), circle)
+  );
+}
+
+/** @param {ClusterState} state @param {Layout} layout @param {string} text @param {Box} own the actor's @param {boolean} isNode @returns {Bubble | null} */
+function placeBeside(state, layout, text, own, isNode) {
+  const circles = Object.keys(layout.nodes).flatMap((node) => actorBox(state, layout, node) ?? []);
+  const taken = [...circles, ...obstacles(state, layout, false)];
+  const middle = (own.top + own.bottom) / 2;
+  // It stays clear of the messages on the lanes, and of the labels below the circles.
+  const top = isNode ? laneY(layout, 0) + Math.max(layout.chip.height / 2 + 2, layout.above.ride) : 2;
+  const bottom = isNode ? own.bottom - (layout.hasLabelsInside ? 0 : 4) : stripEnd(state, layout);
+  for (const form of SIZES_BESIDE) {
+    const { width, height, ...words } = measured(text, form);
+    if (height > bottom - top) continue;
+    const y = Math.round(clamp(top, middle - height / 2, bottom - height));
+    for (const way of [1, -1]) {
+      const edge = way > 0 ? own.right + TAIL + 2 : own.left - TAIL - 2;
+      const box = {
+        left: Math.min(edge, edge + way * width),
+        right: Math.max(edge, edge + way * width),
+        top: y,
+        bottom: y + height,
+      };
+      if (box.left < 2 || box.right > layout.width - 2 || taken.some((each) => overlap(each, box))) continue;
+      const tailY = clamp(y + 12, middle, y + height - 12);
+      return {
+        ...box,
+        ...words,
+        tail: `M${edge + way},${tailY - TAIL}v${2 * TAIL}l${-way * (TAIL + 2)},${-TAIL}z`,
+      };
+    }
+  }
+  return null;
+}
+
+/** Find a place in the strip above the lanes, or else beside the clients. @param {ClusterState} state @param {Layout} layout @param {string} text @param {number} x @param {Point} [circle] the node to point at @returns {Bubble | null} */
+function placeAbove(state, layout, text, x, circle) {
+  const end = stripEnd(state, layout);
   const ends = [end, Math.min(end, Math.round(layout.busY - ROOM_ABOVE))];
-  // A caption may cover a line on which nothing travels, if that's the only way to stand by its subject.
-  /** @type {Bubble | undefined} */
-  let distant;
+  // A caption may cover a line on which nothing travels, if there's no other place.
   for (const taken of [obstacles(state, layout, true), obstacles(state, layout, false)])
     for (const bottom of ends)
-      for (const { size, count } of layout.isCompact ? SIZES_COMPACT : SIZES) {
-        const { lines, width } = wrap(text, count, `600 ${size}px ${SANS}`);
-        const top = bottom - Math.round(lines.length * size * 1.28) - 2 * PADDING.y;
-        const wide = width + 2 * PADDING.x;
+      for (const form of layout.isCompact ? SIZES_COMPACT : [...SIZES, ...SIZES_COMPACT]) {
+        const { width, height, ...words } = measured(text, form);
+        const top = bottom - height;
         const inTheWay = taken.filter((box) => box.top < bottom && box.bottom > top);
-        const left = nearest(gaps(inTheWay, layout.width), wide, at.x);
+        const left = nearest(gaps(inTheWay, layout.width), width, x + layout.radius);
         if (top < 2 || left === undefined) continue;
-        const box = { left, right: left + wide, top, bottom };
-        const hasTail = at.isOne && !pointsAtOtherClient(layout, about.find(isClient), at.x, box);
-        const bubble = { ...box, lines, size, tail: hasTail ? tailTo(at.x, box) : "" };
-        if (!at.isOne || bubble.tail !== "") return bubble;
-        distant ??= bubble;
+        const box = { left, right: left + width, top, bottom };
+        return { ...box, ...words, tail: circle ? tailTo(circle, layout.radius, box) : "" };
       }
-  return distant ?? placeBelow(layout, text, at.x);
+  return null;
 }
 
-/**
- * Return whether a sideways tail would pass above a client's line, and point at another client.
- * @param {Layout} layout @param {string | undefined} client @param {number} x the line's @param {Box} box
- */
-function pointsAtOtherClient({ clients, busY }, client, x, { left, right, top, bottom }) {
-  const own = clients[client ?? ""];
-  if (!own || (x > left && x < right) || (top + bottom) / 2 >= busY) return false;
-  return Object.values(clients).some((other) => (other.x - own.x) * (other.x - x) < 0);
-}
-
-/** Find a place below the logs, for when several candidates fill the strip. @param {Layout} layout @param {string} text @param {number} x @returns {Bubble | null} */
-function placeBelow(layout, text, x) {
-  const size = 16;
-  const { lines, width } = wrap(text, 1, `600 ${size}px ${SANS}`);
-  const wide = width + 2 * PADDING.x;
-  const bottom = layout.height - GAP;
-  const top = bottom - Math.round(size * 1.28) - 2 * PADDING.y;
-  if (top < layout.bottom + layout.foot + GAP || wide > layout.width - 2 * GAP) return null;
-  const left = clamp(GAP, x - wide / 2, layout.width - GAP - wide);
-  return { left, right: left + wide, top, bottom, lines, size, tail: "" };
-}
+/** Return the lower edge of the strip above the lanes. @param {ClusterState} state @param {Layout} layout */
+const stripEnd = (state, layout) => Math.round(Math.min(...ceilings(state, layout)) - TAIL - 2);
 
 /** Return the left edge of a box whose centre is as near to `x` as the gaps allow. @param {{ left: number, right: number }[]} free @param {number} width @param {number} x */
 function nearest(free, width, x) {
@@ -125,38 +192,18 @@ function nearest(free, width, x) {
   return edges.sort((a, b) => away(a) - away(b))[0];
 }
 
-/**
- * Return what a caption points at: a client's line, a speaker's hub or a node.
- * @param {ClusterState} state @param {Layout} layout @param {string[]} about @returns {{ x: number, isOne: boolean }}
- */
-function targetOf(state, layout, about) {
-  const client = about.find(isClient);
-  if (client !== undefined && layout.clients[client]) {
-    const node = about.find((each) => layout.nodes[each]) ?? linkOf(state, layout, client)?.node;
-    const path = node === undefined ? [layout.clients[client]] : clientPath(layout, client, node);
-    return { x: path[Math.max(0, path.length - 2)].x, isOne: true };
-  }
-  // A vote is told at the candidate, which comes last.
-  const order = (/** @type {{ node: string }} */ { node }) => about.indexOf(node);
-  const [speaker] = speakersOf(state)
-    .filter((each) => order(each) >= 0)
-    .sort((a, b) => order(b) - order(a));
-  if (speaker !== undefined)
-    return { x: layout.nodes[speaker.node].x + portOf(layout, speaker.lane), isOne: true };
-  const xs = about.flatMap((node) => layout.nodes[node]?.x ?? []);
-  const x = xs.length > 0 ? xs.reduce((sum, each) => sum + each, 0) / xs.length : layout.width / 2;
-  return { x, isOne: xs.length === 1 };
-}
-
 /** Return the top of everything that belongs to each lane above the row. @param {ClusterState} state @param {Layout} layout */
 function ceilings(state, layout) {
-  const speakers = speakersOf(state).filter(({ lane }) => lane < 4 && sideOf(lane) < 0);
+  const speakers = speakersOf(state).filter(({ lane }) => lane < 4 && sideOf(layout, lane) < 0);
   const mayCount = !dialectOf(state).hasEquals || state.leaders[0] === null; // Equal leaders wait for nobody.
   return [{ lane: 0 }, ...speakers].map(({ lane }) => {
     const { hub, ride } = measuresOf(layout, lane);
     const top =
       hub > 0 && mayCount ? hubAt(layout, Object.keys(layout.nodes)[0], lane).y - hub / 2 : Infinity;
-    return Math.min(top, laneY(layout, lane) - ride - ROOM_ABOVE);
+    return Math.min(
+      top,
+      laneY(layout, lane) - (layout.isStacked ? layout.chip.height / 2 - 4 : ride + ROOM_ABOVE),
+    );
   });
 }
 
@@ -182,7 +229,8 @@ function obstacles(state, layout, withIdle) {
   for (const { source, target, label } of Object.values(state.messages)) {
     if (!isClient(source) && !isClient(target)) continue;
     const way = isClient(source) ? `${source}${target}` : `${target}${source}`;
-    const room = clamp(ROOM_BESIDE, textWidth(label, `600 13px ${MONO}`) / 2 + 12, ROOM_BESIDE_MAX);
+    const half = Math.max(textWidth(label, `600 13px ${MONO}`) / 2 + 12, layout.chip.width / 2 + 2);
+    const room = clamp(ROOM_BESIDE, half, ROOM_BESIDE_MAX);
     ways.set(way, Math.max(room, ways.get(way) ?? 0));
   }
   for (const [[client, node], room] of ways) {
@@ -242,12 +290,10 @@ function outline({ left, right, top, bottom }) {
   return `M${left + r},${top}h${across}${turn(r, r)}v${down}${turn(-r, r)}h${-across}${turn(-r, -r)}v${-down}${turn(r, -r)}z`;
 }
 
-/** Return the bubble's tail: down to what's below it, or sideways to a line beside it. @param {number} x @param {Box} box */
-function tailTo(x, { left, right, top, bottom }) {
-  const inset = 8 + TAIL;
-  if (x > left && x < right)
-    return `M${clamp(left + inset, x, right - inset) - TAIL},${bottom - 1}h${2 * TAIL}l${-TAIL},${TAIL + 1}z`;
-  if (x < left - ROOM_BESIDE_MAX - 1 || x > right + ROOM_BESIDE_MAX + 1) return "";
-  const [edge, way] = x <= left ? [left + 1, -1] : [right - 1, 1];
-  return `M${edge},${(top + bottom) / 2 - TAIL}v${2 * TAIL}l${way * (TAIL + 1)},${-TAIL}z`;
+/** Return a tail from a bubble down to a circle. It ends beside the node's drop, on the bubble's side. @param {Point} circle @param {number} radius @param {Box} box */
+function tailTo({ x, y }, radius, { left, right, bottom }) {
+  const way = right - 2 * TAIL > x ? 1 : -1;
+  const tip = { x: x + way * (radius + 3) * 0.7, y: y - (radius + 3) * 0.7 };
+  const root = clamp(left + 2 * TAIL, tip.x + way * TAIL, right - 2 * TAIL);
+  return `M${root - TAIL},${bottom - 1}h${2 * TAIL}L${tip.x.toFixed(1)},${tip.y.toFixed(1)}z`;
 }

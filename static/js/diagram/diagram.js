@@ -5,27 +5,31 @@
  */
 import { lastIndex, replicaOf, withoutLosses } from "../core/state.js";
 import { dialectOf, needsSkins, skinOf } from "../core/vocabulary.js";
+import { filledIndexes } from "./aligned.js";
 import { Clients } from "./clients.js";
-import { ByRoads, Lanes, speakersOf } from "./lanes.js";
+import { ByRoads, isWalled, Lanes, speakersOf } from "./lanes.js";
 import { COLUMNS, COLUMNS_MIN, fittingCast, layOut, leastHeight, leastWidth } from "./layout.js";
 import { hiddenBy } from "./look.js";
 import { Messages } from "./messages.js";
 import { hasWriters, isLimited, Nodes } from "./nodes.js";
 import { Parts } from "./parts.js";
 import { ReadValues } from "./read-values.js";
-import { filledIndexes, Rows } from "./rows.js";
 import { Sides } from "./sides.js";
+import { Stacks } from "./stacks.js";
 import { askForHeight, keepLegible, Keyed, set, shape } from "./svg.js";
 import { clientsShown } from "./wording.js";
 
-/** @import { Layout } from "./layout.js" */
+/** @import { Layout, LogStyle } from "./layout.js" */
 /** @import { Look } from "./look.js" */
 /** @import { Setup, View } from "./stage.js" */
-/** @typedef {{ draw(state: ClusterState, layout: Layout, spot: Spot | null): void, boxOf(spot: Spot): import("./spots.js").Box | null, indexes?: number[] }} LogDrawer only rows have `indexes` */
+/** @typedef {{ draw(state: ClusterState, layout: Layout, spot: Spot | null): void, boxOf(spot: Spot): import("./spots.js").Box | null, indexes?: number[], besideOf?: Stacks["besideOf"] }} LogDrawer only rows have `indexes`, and only stacks `besideOf` */
 /** @typedef {{ root: SVGElement, ring: SVGElement, node: string, replica: Replica | null, left: string }} RingFigure */
 
 /** With more messages in flight, the logs are drawn a frame after them: together they'd make one long frame. */
 const CROWDED_FROM = 40;
+
+/** The most nodes whose logs are stacks, unless a lesson asks for them or rows don't fit. */
+const STACKS_MAX = 5;
 
 /** The most letters that fit into a narrow cell of a row. */
 const SHORT_LABEL_MAX = 6;
@@ -85,7 +89,7 @@ export class Diagram {
     const queues = layer(above, "send-queues");
     this.parts = new Parts(
       {
-        columns: () => import("./logs.js"),
+        rows: () => import("./rows.js"),
         wholeLogs: () => import("./whole-logs.js"),
         caption: async () => new (await import("./caption.js")).Caption(above),
         pointer: async () => new (await import("./spots.js")).Pointer(glow),
@@ -109,7 +113,7 @@ export class Diagram {
   /** Start to load what a look needs. @param {Look} look */
   prepare({ logs, spot, shows, values }) {
     if (shows.length + values.length > 0) this.parts.need("subjects");
-    if (logs === "columns") this.parts.need("columns");
+    if (logs === "rows") this.parts.need("rows");
     if (spot !== null) this.parts.need("pointer");
   }
 
@@ -129,7 +133,7 @@ export class Diagram {
     // The first picture waits for its subjects, because they move everything else.
     const isEarly = hasSubjects(state, setup.look) && !parts.need("subjects") && this.layout === null;
     const isWaiting =
-      (logsOf(state, setup.look, setup.rowsMax) === "columns" && !parts.need("columns")) ||
+      (logsOf(state, setup.look, setup.rowsMax) === "rows" && !parts.need("rows")) ||
       (!!state.given && !parts.need("wholeLogs")) ||
       (needsSkins(state) && !parts.need("skins")) ||
       (!!state.regions && !parts.need("regions")) ||
@@ -153,6 +157,7 @@ export class Diagram {
     if (cue !== null) parts.need("caption");
     if (this.layout && (isOther || cue !== this.#cue)) parts.made.caption?.draw(state, this.layout, cue);
     this.#cue = cue;
+    this.#stacks?.move(timeUs, isStill);
     this.messages.move(timeUs, isPlaying);
     if (!isStill) parts.made.flows?.move(timeUs);
     parts.made.subjects?.move(timeUs);
@@ -197,7 +202,10 @@ export class Diagram {
     const unsent = hasUnsent(state) ? parts.need("unsent") : parts.made.unsent;
     unsent?.draw(state, layout);
     const covers = [...this.lanes.hubsShown(layout), ...(unsent?.boxes ?? [])];
-    this.messages.draw(state, layout, isStill, covers, parts.made.subjects);
+    const stacks = layout.isStacked ? this.#stacks : undefined;
+    if (stacks) this.#drawLogs(); // Chips travel into their rows.
+    this.messages.draw(state, layout, isStill, covers, parts.made.subjects, stacks);
+    if (stacks) return true;
     const isCrowded = layout === before && Object.keys(state.messages).length >= CROWDED_FROM;
     if (!isCrowded || this.#areLogsDue) return this.#drawLogs();
     this.#areLogsDue = true;
@@ -205,15 +213,19 @@ export class Diagram {
     return false;
   }
 
-  /** @param {Look["logs"]} logs @param {boolean} areGiven */
+  get #stacks() {
+    return this.logs instanceof Stacks ? this.logs : undefined;
+  }
+
+  /** @param {LogStyle} logs @param {boolean} areGiven */
   #chooseLogs(logs, areGiven) {
     const kind = `${logs} ${areGiven}`;
     if (kind === this.#logKind) return;
     this.#logKind = kind;
-    const { columns, wholeLogs } = this.parts.made;
+    const { rows, wholeLogs } = this.parts.made;
     this.logLayer.replaceChildren();
-    if (logs === "rows") this.logs = new Rows(this.logLayer, areGiven ? wholeLogs : undefined);
-    else if (logs === "columns" && columns) this.logs = new columns.Logs(this.logLayer);
+    if (logs === "rows" && rows) this.logs = new rows.Rows(this.logLayer, areGiven ? wholeLogs : undefined);
+    else if (logs === "columns") this.logs = new Stacks(this.logLayer);
     else this.logs = NO_LOGS;
   }
 
@@ -252,29 +264,31 @@ export class Diagram {
       clients,
       others: skins?.actors.castOf(state, width),
       subjects: subjects?.castOf(state, look, isExcerpt),
-      hasLongLabels: look.hasRowDetails && hasLongLabels(state),
+      hasLongLabels: (look.hasRowDetails || look.logs === "columns") && hasLongLabels(state),
       positions: hiddenBy(look).includes("positions") ? 0 : skinOf(state)?.positionCount,
       lanes: Math.max(0, ...speakersOf(state).map(({ lane }) => lane)) + 1,
       hasTrays: Object.keys(state.nodes).some((node) => isLimited(state, node)),
       sides: state.groups,
+      hasOwnLanes: hasOwnLanes(state),
       lacksClients: look.lacksClients,
     };
   }
 
   /** @param {ClusterState} state @param {Setup} setup @param {boolean} isStale @returns {Layout} */
   #layoutFor(state, { look, size, isExcerpt, rowsMax }, isStale) {
-    const [logs, columns] = [
-      logsOf(state, look, rowsMax),
-      look.isCloseUp ? columnsNeeded(state, look) : look.entries,
-    ];
+    const logs = logsOf(state, look, rowsMax);
+    const columns = look.isCloseUp && logs === "rows" ? columnsNeeded(state, look) : look.entries;
     const replicas = Object.keys(state.nodes).map((id) => replicaOf(state, id));
     const hasRows = logs === "rows" && replicas.some((each) => lastIndex(each) + each.discarded.length > 0);
     // Equal rows would hide what a function is about: the nodes' values.
     const isAboutNodes =
       state.computed || (look.isAsking && !state.search_index && areShortAndLevel(replicas));
-    const part = look.part ?? (!isExcerpt ? "all" : hasRows && !isAboutNodes ? "rows" : "nodes");
+    // Stacks belong to their nodes, so their excerpt leaves out only the clients.
+    const isStacked = logs === "columns" && look.part === null && !state.computed;
+    const part = look.part ?? (!isExcerpt || isStacked ? "all" : hasRows && !isAboutNodes ? "rows" : "nodes");
     const given = state.given && logs === "rows" && this.parts.made.wholeLogs?.castOfWhole(state, size.width);
     const cast = { ...this.#castOf(state, look, size.width, isExcerpt), part, logs, columns, ...given };
+    cast.lacksClients ||= isExcerpt && isStacked;
     const key = JSON.stringify(cast);
     if (this.layout && !isStale && key === this.#cast) return this.layout;
     this.#cast = key;
@@ -287,7 +301,8 @@ export class Diagram {
       leastHeight(size.width, whole),
       leastHeight(size.width, { ...whole, part: given ? "rows" : "nodes" }),
     );
-    this.host.classList.toggle("without-clients", fitting !== whole || look.lacksClients);
+    this.host.classList.toggle("without-clients", fitting !== whole || cast.lacksClients);
+    this.host.toggleAttribute("data-stacked", layout.isStacked);
     this.#regionFrame = cast.row && this.parts.made.regions?.standInRegions(layout, cast.row);
     for (const svg of [this.below, this.above])
       set(svg, { viewBox: `0 0 ${layout.width} ${layout.height}`, "data-part": layout.part });
@@ -323,11 +338,33 @@ const areShortAndLevel = (replicas) =>
       each.term === replicas[0].term,
   );
 
-/** Return how to draw the logs, if the nodes have any. @param {ClusterState} state @param {Look} look @param {number} [rowsMax] the most that fit as rows @returns {Look["logs"]} */
+/**
+ * Return how to draw the logs, if the nodes have any. With `auto`, stacks give way to the table once they
+ * couldn't show enough: with many nodes, under traffic, and beside a search index.
+ * @param {ClusterState} state @param {Look} look @param {number} [rowsMax] the most that fit as rows @returns {LogStyle}
+ */
 export function logsOf(state, { logs }, rowsMax = Infinity) {
   if (logs === "none" || dialectOf(state).hasEquals) return "none";
   if (state.given) return "rows";
-  return Object.keys(state.nodes).length > rowsMax ? "columns" : logs;
+  const nodes = Object.keys(state.nodes);
+  if (nodes.length > rowsMax) return "columns";
+  if (logs !== "auto") return logs;
+  const isBusy = state.traffic || nodes.some((node) => isLimited(state, node));
+  return nodes.length > STACKS_MAX || isBusy || state.search_index ? "rows" : "columns";
+}
+
+/** Return whether several speakers each have a side of a partition, whose nodes are neighbours. @param {ClusterState} state */
+function hasOwnLanes(state) {
+  const speakers = speakersOf(state);
+  const row = Object.keys(state.nodes);
+  const borders = row.slice(1).filter((node, place) => isWalled(state, row[place], node));
+  const sides = state.groups?.filter((group) => group.some((member) => member in state.nodes)) ?? [];
+  return (
+    speakers.length > 1 &&
+    !state.regions &&
+    borders.length === sides.length - 1 &&
+    speakers.every((a) => speakers.every((b) => a === b || isWalled(state, a.node, b.node)))
+  );
 }
 
 /** Return how many columns the rows need. They grow by several at a time, so that they seldom move. @param {ClusterState} state @param {Look} look */
@@ -386,7 +423,7 @@ const hasSubjects = (state, { shows, values, hasRowDetails }) =>
   Object.values(state.run.names ?? {}).some((name) => name !== "you") ||
   Object.values(state.nodes).some(({ replicas }) => replicas[0]?.recycled_index);
 
-/** Add the paused node's stripes. @param {Element} svg */
+/** Add the stripes of a paused node and of an entry that can't be read yet. @param {Element} svg */
 function addDefinitions(svg) {
   const definitions = shape("defs", {}, svg);
   const stripes = shape(
@@ -395,6 +432,9 @@ function addDefinitions(svg) {
     definitions,
   );
   shape("rect", { width: 3, height: 8, class: "stripe" }, stripes);
+  const filled = /** @type {SVGElement} */ (definitions.appendChild(stripes.cloneNode(true)));
+  filled.id = "subject-stripes";
+  filled.prepend(shape("rect", { width: 8, height: 8, class: "subject-fill" }));
 }
 
 // --- rings ---------------------------------------------------------------------------------------

@@ -23,7 +23,7 @@ export class Focus {
     const clients = [...named("client"), ...ends.filter((end) => /\d/.test(end))];
     const logs = named("log").length > 0 ? named("log") : nodes;
     for (const [kind, kept] of Object.entries({ node: nodes, client: clients, log: logs }))
-      for (const figure of this.host.querySelectorAll(`.${kind}`)) {
+      for (const figure of this.host.querySelectorAll(kind === "log" ? ".log, .stacks .cell" : `.${kind}`)) {
         const id = figure.getAttribute("data-log") ?? figure.querySelector(".grip")?.getAttribute("data-id");
         figure.toggleAttribute("data-target", targets.includes(`${kind}:${id}`));
         figure.toggleAttribute("data-dimmed", dims && kept.length > 0 && !kept.includes(id ?? ""));

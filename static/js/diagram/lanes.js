@@ -13,7 +13,7 @@ import { fit, Keyed, SANS, set, shape, show, textWidth, write } from "./svg.js";
 /** @typedef {{ node: string, lane: number, role: string, tally: Tally | null }} Speaker */
 /** @typedef {{ key: string, speaker: Speaker, node: string, trouble: Trouble, mark: Mark | null, name: string }} Drop */
 /** @typedef {Record<"root" | "hit" | "line" | "head" | "gap" | "slashes" | "tag", SVGElement>} LinkFigure */
-/** @typedef {Record<"root" | "stretch" | "trace" | "ends" | "box" | "sign", SVGElement> & { link: LinkFigure }} DropFigure */
+/** @typedef {Record<"root" | "stretch" | "trace" | "ends" | "box" | "sign" | "name", SVGElement> & { link: LinkFigure }} DropFigure */
 /** @typedef {Record<"root" | "line" | "beyond", SVGElement> & { cuts: Keyed<{ root: SVGElement }> }} LaneFigure */
 /** @typedef {Record<"root" | "box" | "sum" | "small", SVGElement>} HubFigure */
 /** @typedef {{ isCut: boolean, namesEnds?: boolean, tag: string }} Trouble */
@@ -58,7 +58,7 @@ export class Lanes {
       .map((each) =>
         isSilent(state, each.node)
           ? { ...each, role: "silent", tally: null }
-          : { ...each, role: roleOf(state, each.node), tally: tallyOf(state, each.node) },
+          : { ...each, role: roleOf(state, each.node), tally: tallyOnLane(state, layout, each.node) },
       );
     this.lines.update(
       speakers,
@@ -98,6 +98,19 @@ export class Lanes {
   }
 }
 
+/** Return what a speaker counts on its lane. Stacks show copies and their confirmations themselves. @param {ClusterState} state @param {Layout} layout @param {string} node */
+function tallyOnLane(state, { isStacked }, node) {
+  const tally = tallyOf(state, node);
+  if (!isStacked || tally === null) return tally;
+  if (tally.kind === "copies") return null;
+  // Once an election is won, only the votes that won it are worth a mark.
+  const marks = Object.entries(tally.marks).filter(([, mark]) => !tally.isMet || mark === "counted");
+  return { ...tally, marks: Object.fromEntries(marks) };
+}
+
+/** Return whether each lane ends at the border of its side, because another speaker needs the room beyond it. @param {ClusterState} state @param {Layout} layout */
+const endsAtBorder = ({ groups }, { isStacked, lanes }) => isStacked && lanes > 1 && groups !== null;
+
 /** @param {Element} layer @returns {LaneFigure} */
 function makeLane(layer) {
   const root = shape("g", {}, layer);
@@ -121,6 +134,7 @@ function drawLane(figure, { node, lane }, layout, state) {
   const cuts = ends.map((end) => sharedCutX(state, layout, node, end));
   const [from, to] = [cuts[0] ?? left, cuts[1] ?? right];
   set(figure.line, { d: `M${from},${y}H${to}M${own},${y}V${landingY(layout, lane).toFixed(1)}` });
+  show(figure.beyond, !endsAtBorder(state, layout));
   set(figure.beyond, { d: `M${left},${y}H${from}M${to},${y}H${right}` });
   figure.cuts.update(
     cuts.filter((x) => x !== null),
@@ -131,30 +145,35 @@ function drawLane(figure, { node, lane }, layout, state) {
 
 /** Return one drop for each node; the speaker's own has just a box. @param {ClusterState} state @param {Layout} layout @param {Speaker} speaker @returns {Drop[]} */
 function dropsOf(state, layout, speaker) {
-  return Object.keys(state.nodes).map((node) => {
-    const pair = [speaker.node, node].sort();
-    const isOwn = node === speaker.node;
-    const trouble = isOwn
-      ? { isCut: false, tag: "" }
-      : troubleBetween(state, layout.look, speaker.node, node, layout.column);
-    const said = trouble.tag;
-    // The names of the sides say enough, and so does a cut that several links share.
-    if (
-      isWalled(state, speaker.node, node) ||
-      (said === "cut" && sharedCutX(state, layout, speaker.node, node))
-    )
-      trouble.tag = "";
-    const mark = speaker.tally?.marks[node] ?? null;
-    const answer = isOwn || mark === null ? "" : `, ${markWords(/** @type {Tally} */ (speaker.tally), mark)}`;
-    return {
-      key: `${speaker.node}>${node}`,
-      speaker,
-      node,
-      trouble,
-      mark,
-      name: isOwn ? node : `Link ${pair.join(" and ")}${said && `, ${said}`}${answer}`,
-    };
-  });
+  const isApart = (/** @type {string} */ node) =>
+    endsAtBorder(state, layout) && isWalled(state, speaker.node, node);
+  return Object.keys(state.nodes)
+    .filter((node) => !isApart(node))
+    .map((node) => {
+      const pair = [speaker.node, node].sort();
+      const isOwn = node === speaker.node;
+      const trouble = isOwn
+        ? { isCut: false, tag: "" }
+        : troubleBetween(state, layout.look, speaker.node, node, layout.column);
+      const said = trouble.tag;
+      // The names of the sides say enough, and so does a cut that several links share.
+      if (
+        isWalled(state, speaker.node, node) ||
+        (said === "cut" && sharedCutX(state, layout, speaker.node, node))
+      )
+        trouble.tag = "";
+      const mark = speaker.tally?.marks[node] ?? null;
+      const answer =
+        isOwn || mark === null ? "" : `, ${markWords(/** @type {Tally} */ (speaker.tally), mark)}`;
+      return {
+        key: `${speaker.node}>${node}`,
+        speaker,
+        node,
+        trouble,
+        mark,
+        name: isOwn ? node : `Link ${pair.join(" and ")}${said && `, ${said}`}${answer}`,
+      };
+    });
 }
 
 /** Describe a box for a screen reader. @param {Tally} tally @param {Mark} mark */
@@ -276,8 +295,9 @@ function makeDrop(layer) {
 /** @param {LinkFigure} link */
 const withBox = (link) => ({
   link,
-  box: shape("rect", { class: "box", rx: 5 }, link.root),
+  box: shape("rect", { class: "box" }, link.root),
   sign: shape("path", { class: "sign" }, link.root),
+  name: shape("text", { class: "sign name", "font-size": 11, "aria-hidden": "true" }, link.root),
 });
 
 /** Return how far from its centre a box can be pressed. @param {Layout} layout */
@@ -297,13 +317,13 @@ function drawWire({ stretch, trace, ends }, { speaker, node }, layout) {
   // The speaker's own drop goes with the link to its first neighbour. Boxes keep their own meanings.
   const row = Object.keys(layout.nodes);
   const isFirst = node === (row[row.indexOf(speaker.node) + 1] ?? row.at(-2));
-  const stub = isFirst ? `M${own},${y - sideOf(lane) * reachOf(layout)}V${end}` : "";
+  const stub = isFirst ? `M${own},${y - sideOf(layout, lane) * reachOf(layout)}V${end}` : "";
   const isNext = Math.abs(x - own) < 1.5 * layout.column;
   const start = x - way * (layout.column - (isNext && !speaker.tally ? 0 : reachOf(layout)));
   set(stretch, { d: `M${start},${y}H${x}${stub}` });
   set(trace, { d: `M${own},${end}V${y}H${x}V${end}` });
   write(ends, `${speaker.node} – ${node}`);
-  set(ends, { x: x - (way * layout.column) / 2, y: y - sideOf(lane) * 17 + 5 });
+  set(ends, { x: x - (way * layout.column) / 2, y: y - sideOf(layout, lane) * 17 + 5 });
 }
 
 /** @param {DropFigure} wire @param {Drop} drop @param {Layout} layout @param {ClusterState} state */
@@ -312,7 +332,7 @@ function drawDrop(wire, drop, layout, state) {
   const { link: figure, box, sign } = wire;
   const { speaker, node, trouble, mark, name } = drop;
   const { lane, role } = speaker;
-  const side = sideOf(lane);
+  const side = sideOf(layout, lane);
   const x = layout.nodes[node].x + portOf(layout, lane);
   const [y, end] = [laneY(layout, lane), landingY(layout, lane)];
   const isOwn = node === speaker.node;
@@ -344,18 +364,30 @@ function drawDrop(wire, drop, layout, state) {
   // Votes are asked for and given, so an election's arrows have two heads.
   const heads = [
     isFetched && !isOwn ? "" : `M${x - 5},${end + side * 9}h10l-5,${-side * 9}z`,
-    isElection || (isFetched && !isOwn)
+    (isElection && !layout.isStacked) || (isFetched && !isOwn)
       ? `M${x - 5},${y + -side * (layout.box / 2 + 9)}h10l-5,${side * 8}z`
       : "",
   ];
   show(figure.head, (!isOwn || isFetched) && !isStopped && !isSilenced);
   set(figure.head, { d: heads.join("") });
   drawCut(figure, isStopped && !isBeyond, x, (y + end) / 2 - side * layout.box * 0.2);
-  const half = layout.box / 2;
+  // A vote is a diamond with its candidate's letter, so that nobody takes it for a confirmation's tick.
+  const isVote = speaker.tally?.kind === "votes";
+  const isCast = isVote && (mark === "given" || mark === "counted");
+  const size = isVote ? Math.max(16, layout.box * 0.85) : layout.box;
   show(box, mark !== null);
-  set(box, { x: x - half, y: y - half, width: layout.box, height: layout.box });
-  show(sign, mark !== null && SIGNS[mark] !== "");
-  set(sign, { d: SIGNS[mark ?? "open"], transform: `translate(${x},${y}) scale(${layout.box / 22})` });
+  set(box, {
+    x: x - size / 2,
+    y: y - size / 2,
+    width: size,
+    height: size,
+    rx: isVote ? 2 : 5,
+    transform: isVote ? `rotate(45 ${x} ${y})` : "",
+  });
+  write(wire.name, isCast ? speaker.node : "");
+  set(wire.name, { x, y: y + 4 });
+  show(sign, mark !== null && SIGNS[mark] !== "" && !isCast);
+  set(sign, { d: SIGNS[mark ?? "open"], transform: `translate(${x},${y}) scale(${size / 22})` });
   const { room, ...at } = tagPlace(layout, speaker, node);
   write(figure.tag, lane > 1 ? "" : fit(trouble.tag, room, TAG_FONT)); // An outer lane has no space for it.
   set(figure.tag, at);
@@ -369,7 +401,9 @@ function drawDrop(wire, drop, layout, state) {
 export function tagPlace(layout, { node: speaker, lane }, node) {
   const { nodes, column, box } = layout;
   const { ride, hub } = measuresOf(layout, lane);
-  const [x, y, side] = [nodes[node].x, laneY(layout, lane) + 4, sideOf(lane)];
+  const [x, y, side] = [nodes[node].x, laneY(layout, lane) + 4, sideOf(layout, lane)];
+  if (layout.isStacked)
+    return { x, y: Math.max(TAG_Y_MIN, y - layout.chip.height / 2 - 9), room: column - 8 };
   if (side > 0 && hub === 0)
     return { x: x - (Math.sign(x - nodes[speaker].x) * column) / 2, y, room: column - box - 4 };
   const least = side < 0 ? 27 : 0; // Above the cross of a lost message.

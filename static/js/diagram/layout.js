@@ -4,9 +4,17 @@
  * The picture fills the box that it's given: `scale` turns its units into CSS pixels. Nodes form one row, by region and letter, with
  * their logs below and the clients above. Whoever addresses all others, a leader or a candidate, has a lane
  * past the whole row, with a drop to each node. A message's place is its address: its lane names the speaker,
- * its column the other node. Lanes lie on both sides of the row, so that two of them never cross.
+ * its column the other node. Lanes lie on both sides of the row, so that two of them never cross. But where each log
+ * is a stack below its node, all lanes lie above the row, and `stack-sizes.js` shares out the height.
  */
 import { DEFAULT_LOOK } from "./look.js";
+import {
+  LABELS_BELOW_FROM,
+  LABELS_INSIDE_FROM,
+  leastStackedHeight,
+  sizeStacks,
+  STACK_HEAD_HEIGHT,
+} from "./stack-sizes.js";
 import { clamp, SCALE_MIN, scaleToFit } from "./svg.js";
 
 /**
@@ -32,12 +40,12 @@ import { clamp, SCALE_MIN, scaleToFit } from "./svg.js";
  * @property {number | null} sharesY top of the lines that say what a node is busy with, if there's room
  * @property {number} busY the height at which the first client's link turns towards its node
  * @property {number} busPitch from one client's link to the next
- * @property {number} logY top of the logs
+ * @property {number} logY top of the logs; for stacks, of their first entries
  * @property {number} bottom the end of a node's column: below its log, or above the logs drawn as rows
- * @property {number} positions rows for a real system's positions below each log
- * @property {number} logLines lines of text below each log; with none, its terms are left out too
- * @property {number} cellRows rows of cells in one log
- * @property {number} columns entries shown of each log, for logs drawn as rows
+ * @property {boolean} isStacked whether each log is a stack below its node, and messages travel on the lanes themselves
+ * @property {Chip} chip the size of an entry in a stack, and of a write that travels
+ * @property {number} laneStep from one lane to the next, if they all lie above the row; 0 if each keeps to its side of a split
+ * @property {number} columns entries shown of each log
  * @property {number} aside width beside rows that show whole logs; 0 for others
  * @property {number} detailsWidth width beside other rows, for their lag and values; 0 if they have none
  * @property {number} positionsWidth width after that, for a real system's positions
@@ -58,6 +66,7 @@ import { clamp, SCALE_MIN, scaleToFit } from "./svg.js";
  * @property {Layout["clients"]} others centres of the other actors
  */
 
+/** @typedef {{ width: number, height: number, pitch: number, size: number }} Chip with the distance between two in a stack, and the size of its type */
 /**
  * The measures of the lanes on one side of the row.
  * @typedef {object} Side
@@ -74,7 +83,7 @@ import { clamp, SCALE_MIN, scaleToFit } from "./svg.js";
  * @property {number} approach from there to the lanes
  * @property {Side} above
  * @property {Side} below
- * @property {boolean} [isBrief] whether logs are drawn without terms, positions and the lines below them
+ * @property {boolean} [isBrief] true for the last resort
  */
 
 const MARGIN = 10;
@@ -86,14 +95,6 @@ export const FACE_FROM = 140;
 const CLIENT_WIDTH_MIN = 110;
 const CLIENT_WIDTH_ON_SIDE_MIN = 90;
 const CLIENT_GAP = 16;
-export const CELL_HEIGHT = 32;
-/** A row of cells, with its applied bar and a gap. */
-export const CELL_PITCH = CELL_HEIGHT + 11;
-export const POSITION_PITCH = 21;
-/** A log's heading, the terms above its cells, and each line of text below them. */
-const LOG_HEAD_HEIGHT = 20;
-export const LOG_TERMS_HEIGHT = 14;
-export const LOG_LINE_HEIGHT = 19;
 /** Space below the logs for the name of a partition's side. */
 export const SIDE_NAME_HEIGHT = 14;
 /** A line of a card that has timestamps: one for its value's, and one below it for the value before. */
@@ -102,9 +103,6 @@ export const STAMP_HEIGHT = 17;
 const HUB_GAP = 4;
 /** From the path of a message to the edge of its words. */
 const WORDS_REACH = 6;
-/** Role and term fit inside circles from this radius, and below them in columns from this width. */
-const LABELS_INSIDE_FROM = 39;
-const LABELS_BELOW_FROM = 64;
 const LABELS_HEIGHT = 36;
 const LABELS_GAP = 16;
 const ROLE_HEIGHT = 19;
@@ -114,7 +112,11 @@ export const LID_HEIGHT = 18;
 const SHARES_HEIGHT = 34;
 const RADIUS_MAX = 64;
 /** The radius and the widths that a picture needs before it's enlarged. */
-const ROOMY = { radius: 54, column: 124, width: 660, cell: 32 };
+const ROOMY = { radius: 54, column: 124, width: 660, cell: 32, stacksWidth: 760, stacksHeight: 300 };
+/** The height that lanes, circles and stacks must have left, for all else to have each of the larger `SIZES`. */
+const STACKS_FROM = [310, 250, 210];
+/** A write that waits on its lane in a picture without stacks. */
+const SMALL_CHIP = { width: 0, height: 20, pitch: 24, size: 12 };
 const COLUMN_MAX = 290;
 /** The least widths in large print: of a node's column, of one with a queue, and of a client with its gap. */
 const PRINT_MIN = { column: 42, tray: 64, client: 74 };
@@ -187,6 +189,8 @@ const SIZES = [
     isBrief: true,
   },
 ];
+/** Where the drops of four lanes above the row land, in parts of the furthest. */
+const STACKED_PORTS = [0, 0.8, -0.7, 1.2];
 /** Corners of a message's path are rounded by this much. */
 const BEND = 14;
 
@@ -200,50 +204,63 @@ const BEND = 14;
  * @property {string[][] | null} [sides] the nodes and clients on each side of a partition
  * @property {import("./region-row.js").Row} [row] the nodes' places, if there are regions
  * @property {boolean} [hasTrays] whether a node has a limited capacity
- * @property {number} [positions] rows wanted below each log, if there's room
+ * @property {number} [positions] how many of a real system's positions each log has
+ * @property {boolean} [hasOwnLanes] true if no two speakers share a side of a partition
  * @property {SubjectCast} [subjects]
  * @property {import("./look.js").Look} [look]
  * @property {Part} [part]
  * @property {boolean} [lacksClients] true if the clients and other actors lie outside the box
  * @property {LogStyle} [logs]
  * @property {number} [aside] as in the layout
- * @property {number} [columns] entries to show of each log, for logs drawn as rows
+ * @property {number} [columns] entries to show of each log; a stack may show fewer
  * @property {boolean} [hasLongLabels] true if those need wide columns
  */
 /** @typedef {{ meters: number, hasCards: boolean, hasStamps: boolean, hasInside: boolean, hasFaces: boolean, hasIndex: boolean, keyWidth: number }} SubjectCast the room that `subjects/` needs */
-/** @typedef {"columns" | "rows" | "none"} LogStyle a log below each node, all logs as rows below the picture, or neither */
+/** @typedef {"columns" | "rows" | "none"} LogStyle a stack below each node, all logs as rows below the picture, or neither */
 /** @typedef {"all" | "nodes" | "rows"} Part what to fit into the box: everything, only the nodes with their lanes, or only the logs as rows */
 
+/** Return the heights that don't depend on how the logs are drawn. @param {Cast} cast @param {Size} size @param {boolean} hasOthersRow */
+function commonHeightsOf({ clients, subjects }, { client, meter }, hasOthersRow) {
+  const boxes = (hasOthersRow ? client + EDGE : 0) + client + 5 * Math.max(0, clients.length - 2);
+  const inside = subjects?.hasInside ? Math.max(INSIDE_HEIGHT_MIN, meter * 2) : 0;
+  const cards = subjects?.hasCards
+    ? Math.round((meter * 4) / 3) + (subjects.hasStamps ? 2 * STAMP_HEIGHT : 0)
+    : 0;
+  return { boxes, inside, meters: (subjects?.meters ?? 0) * meter + inside, cards };
+}
+
 /**
- * Return the height that a picture needs above and below its circles, and for its logs.
+ * Return the height that a picture without stacks needs above and below its circles, and for its logs.
  * @param {Cast} cast @param {Size} size @param {number} lanes @param {boolean} hasOthersRow
  */
 function heightsOf(cast, size, lanes, hasOthersRow) {
-  const { clients, hasTrays, logs = "columns", part = "all", positions = 0 } = cast;
-  const { box, client, approach, above, below, isBrief } = size;
-  const boxes = (hasOthersRow ? client + EDGE : 0) + client + approach + 5 * Math.max(0, clients.length - 2);
+  const { hasTrays, logs, part = "all" } = cast;
+  const { box, approach, above, below } = size;
+  const { cards, inside, meters, ...common } = commonHeightsOf(cast, size, hasOthersRow);
+  const boxes = common.boxes + approach;
   const over =
     laneHeight(box, above) + (lanes > 2 ? outerStep(box, above) : 0) + (hasTrays ? TRAY_HEIGHT : 0);
-  // Without a hub, the messages reach furthest, and the logs' titles come right after them.
+  // Without a hub, the messages reach furthest, and the logs come right after them.
   const inner = Math.max(laneHeight(box, below), below.drop + below.ride + WORDS_REACH);
   const lane = inner + (lanes > 3 ? outerStep(box, below) : 0);
-  const details = isBrief ? 0 : LOG_TERMS_HEIGHT + positions * POSITION_PITCH + LOG_LINE_HEIGHT;
   const rows = rowsOf(cast, size);
-  const log = {
-    columns: LOG_HEAD_HEIGHT + CELL_PITCH + details,
-    rows: rows.head + rowCount(cast) * rows.pitch + rows.foot,
-    none: 0,
-  }[part === "nodes" ? "none" : logs];
+  const log = logs === "rows" && part !== "nodes" ? rows.head + rowCount(cast) * rows.pitch + rows.foot : 0;
   const under = Math.max(lanes > 1 ? lane : 0, LABELS_HEIGHT + (hasTrays ? SHARES_HEIGHT : 0));
-  const inside = cast.subjects?.hasInside ? Math.max(INSIDE_HEIGHT_MIN, size.meter * 2) : 0;
-  const meters = (cast.subjects?.meters ?? 0) * size.meter + inside;
-  const cards = cast.subjects?.hasCards
-    ? Math.round((size.meter * 4) / 3) + (cast.subjects.hasStamps ? 2 * STAMP_HEIGHT : 0)
-    : 0;
   const foot = cards + SIDE_NAME_HEIGHT + (cast.row?.foot ?? 0);
   const cluster = (hasClients(cast) ? boxes : headroom(cast)) + over + under + foot;
   const sum = 2 * EDGE + log + meters + (part === "rows" ? 0 : cluster);
   return { boxes, over, under, cards, inside, meters, log, sum };
+}
+
+/** @param {Cast} cast */
+const isStacked = ({ logs = "columns", part = "all" }) => logs === "columns" && part === "all";
+
+/** Return the height of all but the lanes, circles and stacks. @param {Cast} cast @param {Size} size @param {boolean} hasOthersRow */
+function heightAroundStacks(cast, size, hasOthersRow) {
+  const { boxes, cards, meters } = commonHeightsOf(cast, size, hasOthersRow);
+  const work = cast.hasTrays ? TRAY_HEIGHT + SHARES_HEIGHT : 0;
+  const foot = SIDE_NAME_HEIGHT + (cast.row?.foot ?? 0);
+  return 2 * EDGE + (hasClients(cast) ? boxes : headroom(cast)) + work + cards + foot + meters;
 }
 
 /** Return whether the logs are rows with details. Given logs have their votes in that place. @param {Cast} cast */
@@ -318,6 +335,8 @@ const boxesWidth = ({ clients, others = [] }) =>
 export function leastHeight(width, cast) {
   const { lanes, part = "all" } = cast;
   const last = SIZES[SIZES.length - 1];
+  if (isStacked(cast))
+    return heightAroundStacks(cast, last, needsOthersRow(width, cast)) + leastStackedHeight(cast);
   const { sum } = heightsOf(
     cast,
     last,
@@ -339,15 +358,40 @@ export function leastWidth({ nodes, clients, row, hasTrays, part = "all" }) {
   return 2 * MARGIN + Math.max(columns, isWhole ? clients.length * PRINT_MIN.client : 0);
 }
 
+/** Return the width that a picture needs before it's enlarged. @param {Cast} cast */
+const roomyWidth = (cast) =>
+  Math.max(
+    isStacked(cast) && cast.nodes.length > 2 ? ROOMY.stacksWidth : ROOMY.width,
+    cast.part === "rows" ? 0 : (cast.row?.span ?? cast.nodes.length) * ROOMY.column,
+    cast.others?.length ? boxesWidth(cast) : 0,
+    cast.aside ? cast.aside + Number(cast.columns) * ROOMY.cell : 0,
+  );
+
+/** Scale a picture to its box, and divide its width between the nodes. @param {import("./svg.js").Extent} room @param {Cast} cast @param {number} roomyHeight */
+function frameOf(room, cast, roomyHeight) {
+  const roomy = { width: roomyWidth(cast), height: roomyHeight };
+  const scale = scaleToFit(room, roomy, leastHeight(room.width, cast));
+  const [width, height] = [room.width / scale, room.height / scale];
+  const isNarrow = width < NARROW_BELOW;
+  const column = Math.min(
+    (width - 2 * MARGIN) / Math.max(1, cast.row?.span ?? cast.nodes.length),
+    COLUMN_MAX,
+  );
+  const widest = Math.min(
+    column * (column < 70 ? 0.42 : isNarrow ? 0.33 : 0.37),
+    cast.row ? Math.min(column / 2 - 6, RADIUS_MAX) : RADIUS_MAX,
+  );
+  return { scale, width, height, isNarrow, column, widest };
+}
+
 /**
- * Choose the scale and the sizes. They leave room for a second lane and for the names of a partition's sides,
+ * Choose the scale and the sizes for a picture without stacks. They leave room for a second lane and for the names of a partition's sides,
  * so that nothing shrinks when the network splits.
  * @param {import("./svg.js").Extent} room in CSS pixels @param {Cast} cast
  */
 function measure(room, cast) {
-  const { nodes, others = [], logs = "columns", part = "all" } = cast;
+  const { logs, part = "all" } = cast;
   const hasOthersRow = needsOthersRow(room.width, cast);
-  const span = cast.row?.span ?? nodes.length;
   const heightOf = (/** @type {Size} */ size, lanes = cast.lanes) =>
     heightsOf(cast, size, lanes, hasOthersRow).sum;
   // The largest size gives way to the next one while there's a second lane.
@@ -360,24 +404,9 @@ function measure(room, cast) {
   const mostPitch = leastPitch < ROW_PITCH.least ? ROW_PITCH.least : rowPitchFor(rowCount(cast));
   const hasRows = logs === "rows" && part !== "nodes";
   const rowsGrowth = hasRows ? rowCount(cast) * (mostPitch - leastPitch) : 0;
-  const roomy = {
-    width: Math.max(
-      ROOMY.width,
-      circles && span * ROOMY.column,
-      others.length && boxesWidth(cast),
-      cast.aside ? cast.aside + Number(cast.columns) * ROOMY.cell : 0,
-    ),
-    height: steadyHeightOf(SIZES[0]) + circles * ROOMY.radius + rowsGrowth,
-  };
+  const frame = frameOf(room, cast, steadyHeightOf(SIZES[0]) + circles * ROOMY.radius + rowsGrowth);
+  const { width, height, isNarrow, widest } = frame;
   const last = SIZES[SIZES.length - 1];
-  const scale = scaleToFit(room, roomy, leastHeight(room.width, cast));
-  const [width, height] = [room.width / scale, room.height / scale];
-  const isNarrow = width < NARROW_BELOW;
-  const column = Math.min((width - 2 * MARGIN) / Math.max(1, span), COLUMN_MAX);
-  const widest = Math.min(
-    column * (column < 70 ? 0.42 : isNarrow ? 0.33 : 0.37),
-    cast.row ? Math.min(column / 2 - 6, RADIUS_MAX) : RADIUS_MAX,
-  );
   const sizes = SIZES.slice(isNarrow ? 1 : 0);
   const leastRadius = (/** @type {Size} */ size) =>
     Math.min(widest, isCloseUp(cast) ? ROOMY.radius : size.radius);
@@ -400,45 +429,25 @@ function measure(room, cast) {
   const roleHeight = steadyRadius < LABELS_INSIDE_FROM ? roleHeightOf(width, cast) : 0;
   const leftForCircles = roleHeight ? height + 0.01 - heightOf(last) - growth - roleHeight : Infinity;
   const radius = Math.min(steadyRadius, Math.floor(leftForCircles / 2));
-  const wantsTwoRows = logs === "columns" && part === "all" && !isNarrow && column < 170 && !cast.positions;
-  const cellRows = wantsTwoRows && free - 2 * radius - roleHeight >= CELL_PITCH ? 2 : 1;
-  const taken = circles * radius + roleHeight + growth + (cellRows - 1) * CELL_PITCH;
+  const taken = circles * radius + roleHeight + growth;
   const fits = (/** @type {Size} */ each) => heightOf(each) + taken <= height + 0.01;
   const size = sizes.slice(sizes.indexOf(steady)).find(fits) ?? last;
   const rowPitch = logs === "rows" ? rowsOf(cast, size).pitch + Math.floor(growth / rowCount(cast)) : 0;
-  return {
-    scale,
-    width,
-    height,
-    isNarrow,
-    size,
-    column,
-    radius,
-    roleHeight,
-    rowPitch,
-    cellRows,
-    hasOthersRow,
-    span,
-  };
+  return { frame, size, radius, roleHeight, rowPitch, hasOthersRow };
 }
 
-/**
- * Lay the picture out so that it fills a box.
- * @param {import("./svg.js").Extent} room in CSS pixels @param {Cast} cast @returns {Layout}
- */
-export function layOut(room, cast) {
-  const { nodes, clients, others = [], lanes, logs = "columns", part = "all" } = cast;
-  const { size, hasOthersRow, span, ...measures } = measure(room, cast);
-  const { width, height, column, radius, roleHeight, rowPitch, cellRows } = measures;
+/** Share out the height of a picture whose logs are rows, or left out. @param {import("./svg.js").Extent} room @param {Cast} cast */
+function arrangeRows(room, cast) {
+  const { clients, lanes, part = "all" } = cast;
+  const { frame, size, radius, roleHeight, rowPitch, hasOthersRow } = measure(room, cast);
+  const { width, height, column } = frame;
   const heights = heightsOf(cast, size, lanes, hasOthersRow);
   const [tray, shares] = cast.hasTrays ? [TRAY_HEIGHT, SHARES_HEIGHT] : [0, 0];
   const foot = cast.row?.foot ?? 0;
-  const hasLog = logs === "columns" && part === "all";
   const under = lanes > 1 ? heights.under + roleHeight : gapBelow(radius, column) + shares;
   const rows = rowsOf(cast, size);
   const rowsGrowth = rowPitch && part !== "nodes" ? rowCount(cast) * (rowPitch - rows.pitch) : 0;
-  let log = heights.log + rowsGrowth + (cellRows - 1) * CELL_PITCH;
-  let spare = height - (heights.sum - heights.log + log);
+  let spare = height - heights.sum - rowsGrowth;
   if (part !== "rows") spare -= 2 * radius + under - heights.under;
   /** Return a share of the spare height, up to a limit. @param {number} most */
   const spend = (most, share = 1) => {
@@ -446,10 +455,8 @@ export function layOut(room, cast) {
     spare -= spent;
     return spent;
   };
-  // Spare height goes to the captions, to a second line below the logs, and to the links.
-  const strip = hasClients(cast) && measures.isNarrow ? spend(40) : 0; // A phone has no room beside the clients.
-  const secondLine = hasLog && !size.isBrief && spare >= LOG_LINE_HEIGHT ? spend(LOG_LINE_HEIGHT) : 0;
-  log += secondLine;
+  // Spare height goes to the captions and to the links.
+  const strip = hasClients(cast) && frame.isNarrow ? spend(40) : 0; // A phone has no room beside the clients.
   const drop = spend(16, 0.3);
   const approach = strip + (hasClients(cast) ? spend(44, 0.5) : 0);
   const lowerDrop = lanes > 1 ? spend(14, 0.5) : 0;
@@ -457,15 +464,109 @@ export function layOut(room, cast) {
   // The rest centres the picture. A part that isn't wanted lies outside the box.
   const toCircles = heights.boxes + approach + heights.over + drop + radius;
   const toCards = toCircles + radius + under + lowerDrop;
-  const toLogs = toCards + heights.cards + (hasLog ? 2 : SIDE_NAME_HEIGHT + foot);
+  const toLogs = toCards + heights.cards + SIDE_NAME_HEIGHT + foot;
   const outside = hasClients(cast) ? 0 : part === "rows" ? toLogs : heights.boxes - headroom(cast);
   const start = Math.round(EDGE + spare / 2 - outside);
-  const [y, logY] = [start + toCircles, start + toLogs + (hasLog ? 0 : heights.meters)];
-  const bottom = hasLog
-    ? Math.min(logY + log + SIDE_NAME_HEIGHT - 2, height - 1 - foot)
-    : start + toLogs + 2 - foot;
-  const metersY = bottom + foot - (hasLog || part === "rows" || foot ? 2 : 5);
+  const y = start + toCircles;
+  const bottom = start + toLogs + 2 - foot;
+  const metersY = bottom + foot - (part === "rows" || foot ? 2 : 5);
   const top = start + (hasOthersRow ? size.client + EDGE : 0);
+  const measures = {
+    ...frame,
+    radius,
+    roleHeight,
+    rowPitch,
+    isStacked: false,
+    chip: SMALL_CHIP,
+    laneStep: 0,
+    hasLabels: radius >= LABELS_INSIDE_FROM || (column >= LABELS_BELOW_FROM && lanes < 2),
+    y,
+    above: { ...size.above, drop: size.above.drop + tray + drop },
+    below: { ...size.below, drop: size.below.drop + roleHeight + lowerDrop },
+    sharesY: lanes > 1 ? null : y + radius + gapBelow(radius, column) + 2,
+    busY: top + size.client + 18,
+    busPitch: clamp(3, (start + heights.boxes + approach - top - size.client - 22) / clients.length, 9),
+    logY: start + toLogs + heights.meters,
+    bottom,
+    cardsY: start + toCards,
+    metersY,
+    ...divideRows(room.width, cast, width),
+    rowsHead: rows.head,
+    rowsFoot: rows.foot,
+  };
+  return { measures, size, start, top };
+}
+
+/**
+ * Share out the height of a picture with stacks. Nothing here depends on the speakers, the sides or the entries, so
+ * nothing moves during a run.
+ * @param {import("./svg.js").Extent} room @param {Cast} cast @returns {ReturnType<typeof arrangeRows>}
+ */
+function arrangeStacks(room, cast) {
+  const hasOthersRow = needsOthersRow(room.width, cast);
+  const around = (/** @type {Size} */ each) => heightAroundStacks(cast, each, hasOthersRow);
+  const frame = frameOf(room, cast, around(SIZES[0]) + ROOMY.stacksHeight);
+  const free = (/** @type {Size} */ each) => frame.height - around(each);
+  const size = SIZES.find((each, place) => free(each) >= STACKS_FROM[place]) ?? SIZES[SIZES.length - 1];
+  const { radius, chip, count, lanesHeight, drop, labels, hasLabels, spare } = sizeStacks(
+    frame,
+    cast,
+    free(size),
+  );
+  const { boxes, cards } = commonHeightsOf(cast, size, hasOthersRow);
+  const [tray, shares] = cast.hasTrays ? [TRAY_HEIGHT, SHARES_HEIGHT] : [0, 0];
+  // On a phone, the words below a picture keep changing its box. It would move each time if it were centred.
+  const lanesTop = Math.round(
+    EDGE + (frame.isNarrow ? 0 : spare / 2) + (hasClients(cast) ? boxes : headroom(cast)),
+  );
+  const start = lanesTop - boxes - (hasClients(cast) ? 0 : lanesTop);
+  const top = start + (hasOthersRow ? size.client + EDGE : 0);
+  const y = lanesTop + lanesHeight + tray + radius;
+  const cardsY = y + radius + labels + shares;
+  const logY = cardsY + cards + STACK_HEAD_HEIGHT;
+  const bottom = logY + count * chip.pitch + SIDE_NAME_HEIGHT + 2;
+  const side = sideWith(drop + tray, 0, 0);
+  const measures = {
+    ...frame,
+    radius,
+    roleHeight: labels >= ROLE_HEIGHT && radius < LABELS_INSIDE_FROM ? ROLE_HEIGHT : 0,
+    rowPitch: 0,
+    isStacked: true,
+    chip,
+    laneStep: cast.hasOwnLanes
+      ? 0
+      : Math.min(24, (lanesHeight - drop - 10) / Math.max(1, Math.min(4, cast.lanes) - 1)),
+    hasLabels,
+    y,
+    above: side,
+    below: side,
+    sharesY: y + radius + labels + 2,
+    busY: top + size.client + 12,
+    busPitch: 4,
+    logY,
+    bottom,
+    cardsY,
+    metersY: bottom + (cast.row?.foot ?? 0) - 2,
+    columns: count,
+    detailsWidth: 0,
+    positionsWidth: 0,
+    rowsHead: 0,
+    rowsFoot: 0,
+  };
+  return { measures, size, start, top };
+}
+
+/**
+ * Lay the picture out so that it fills a box.
+ * @param {import("./svg.js").Extent} room in CSS pixels @param {Cast} cast @returns {Layout}
+ */
+export function layOut(room, cast) {
+  const { nodes, clients, others = [], lanes, part = "all" } = cast;
+  const { measures, size, start, top } = (isStacked(cast) ? arrangeStacks : arrangeRows)(room, cast);
+  const { width, column, radius, y, metersY } = measures;
+  const hasOthersRow = top > start;
+  const span = cast.row?.span ?? nodes.length;
+  const { cards, meters, inside } = commonHeightsOf(cast, size, hasOthersRow);
   /** @type {Layout} */
   const layout = {
     ...measures,
@@ -473,31 +574,15 @@ export function layOut(room, cast) {
     part,
     isCompact: size !== SIZES[0],
     hasLabelsInside: radius >= LABELS_INSIDE_FROM,
-    hasLabels: radius >= LABELS_INSIDE_FROM || (column >= LABELS_BELOW_FROM && lanes < 2),
-    y,
     lanes,
     box: size.box,
-    above: { ...size.above, drop: size.above.drop + tray + drop },
-    below: { ...size.below, drop: size.below.drop + roleHeight + lowerDrop },
-    tray,
-    sharesY: lanes > 1 ? null : y + radius + gapBelow(radius, column) + 2,
-    busY: top + size.client + 18,
-    busPitch: clamp(3, (start + heights.boxes + approach - top - size.client - 22) / clients.length, 9),
-    logY,
-    bottom,
+    tray: cast.hasTrays ? TRAY_HEIGHT : 0,
     subjects: cast.subjects,
-    cardsY: start + toCards,
-    cardHeight: heights.cards,
-    insideY: metersY + heights.meters - heights.inside,
-    insideHeight: heights.inside,
-    metersY,
+    cardHeight: cards,
+    insideY: metersY + meters - inside,
+    insideHeight: inside,
     meterPitch: size.meter,
-    foot,
-    positions: hasLog && !size.isBrief && column >= LABELS_BELOW_FROM ? (cast.positions ?? 0) : 0,
-    logLines: size.isBrief ? 0 : secondLine ? 2 : 1,
-    ...divideRows(room.width, cast, width),
-    rowsHead: rows.head,
-    rowsFoot: rows.foot,
+    foot: cast.row?.foot ?? 0,
     aside: cast.aside ?? 0,
     nodes: Object.fromEntries(
       nodes.map((id, place) => [
@@ -583,14 +668,14 @@ export function lineUp(names, x, end, top, height, start = MARGIN, widest = CLIE
 
 // --- lanes ---------------------------------------------------------------------------------------
 
-/** Lanes alternate between the space above the row (-1) and the space below it (1). @param {number} lane */
-export const sideOf = (lane) => (lane % 2 === 0 ? -1 : 1);
+/** Return -1 for a lane above the row, and 1 for one below it. They alternate, unless stacks stand below. @param {Layout} layout @param {number} lane */
+export const sideOf = ({ isStacked }, lane) => (isStacked || lane % 2 === 0 ? -1 : 1);
 
 /** Return whether a lane is the outer one on its side. @param {number} lane */
 const isOuter = (lane) => lane % 4 > 1;
 
 /** Return the measures of a lane's side. @param {Layout} layout @param {number} lane */
-export const measuresOf = ({ above, below }, lane) => (sideOf(lane) < 0 ? above : below);
+export const measuresOf = (layout, lane) => (sideOf(layout, lane) < 0 ? layout.above : layout.below);
 
 /** Return the distance between the two lanes on one side. @param {number} box @param {Side} side */
 const outerStep = (box, { hub }) => box + HUB_GAP + hub + 12;
@@ -598,20 +683,24 @@ const outerStep = (box, { hub }) => box + HUB_GAP + hub + 12;
 /** Return the height of a lane's line. @param {Layout} layout @param {number} lane */
 export function laneY(layout, lane) {
   const measures = measuresOf(layout, lane);
-  const outward = layout.radius + measures.drop + (isOuter(lane) ? outerStep(layout.box, measures) : 0);
-  return layout.y + sideOf(lane) * outward;
+  const outer = isOuter(lane) ? outerStep(layout.box, measures) : 0;
+  const outward = layout.radius + measures.drop + (layout.isStacked ? lane * layout.laneStep : outer);
+  return layout.y + sideOf(layout, lane) * outward;
 }
 
 /** Return how far right of a node's centre a lane's drop is: an outer lane's drops pass the inner lane's boxes. @param {Layout} layout @param {number} lane */
-export const portOf = ({ column, radius }, lane) =>
-  isOuter(lane) ? Math.min(radius * 0.6, column * 0.3) : 0;
+export function portOf({ column, radius, isStacked, laneStep }, lane) {
+  const most = Math.min(radius * 0.6, column * 0.3);
+  if (isStacked) return laneStep > 0 ? most * STACKED_PORTS[lane % 4] : 0;
+  return isOuter(lane) ? most : 0;
+}
 
 /** Return where a lane's drop ends: just outside the circle, at its tray, or below its role. @param {Layout} layout @param {number} lane */
 export function landingY(layout, lane) {
   const reach = layout.radius + 7;
-  if (layout.tray > 0 && sideOf(lane) < 0) return layout.y - reach - layout.tray;
-  if (layout.roleHeight > 0 && sideOf(lane) > 0) return layout.y + reach + layout.roleHeight;
-  return layout.y + sideOf(lane) * Math.sqrt(reach ** 2 - portOf(layout, lane) ** 2);
+  if (layout.tray > 0 && sideOf(layout, lane) < 0) return layout.y - reach - layout.tray;
+  if (layout.roleHeight > 0 && sideOf(layout, lane) > 0) return layout.y + reach + layout.roleHeight;
+  return layout.y + sideOf(layout, lane) * Math.sqrt(reach ** 2 - portOf(layout, lane) ** 2);
 }
 
 /** Return the width of a lane's hubs. @param {Layout} layout @param {number} lane */
@@ -623,27 +712,27 @@ export function hubAt(layout, speaker, lane) {
   const { hub } = measuresOf(layout, lane);
   return {
     x: layout.nodes[speaker].x + portOf(layout, lane),
-    y: laneY(layout, lane) + sideOf(lane) * (layout.box / 2 + HUB_GAP + hub / 2),
+    y: laneY(layout, lane) + sideOf(layout, lane) * (layout.box / 2 + HUB_GAP + hub / 2),
   };
 }
 
 /**
  * Return the path from a speaker along its lane to another node. Questions ride on the outer side of the
- * line, answers on the inner side.
+ * line, and answers on the inner side. Above stacks, and without words, both travel on the line itself.
  * @param {Layout} layout @param {number} lane @param {string} speaker @param {string} node @param {boolean} isAnswer
  * @returns {Point[]}
  */
-export function lanePath(layout, lane, speaker, node, isAnswer) {
+export function lanePath(layout, lane, speaker, node, isAnswer, isOnLine = layout.isStacked) {
   const port = portOf(layout, lane);
   const from = layout.nodes[speaker].x + port;
   const to = layout.nodes[node].x + port;
   const side = Math.sign(to - from) || 1;
   const { ride } = measuresOf(layout, lane);
-  const y = laneY(layout, lane) + sideOf(lane) * (isAnswer ? -ride : ride);
+  const y = laneY(layout, lane) + (isOnLine ? 0 : sideOf(layout, lane) * (isAnswer ? -ride : ride));
   const path = [
-    { x: from + side * (isAnswer ? 18 : hubWidth(layout, lane) / 2 - 6), y },
+    { x: from + (isOnLine ? 0 : side * (isAnswer ? 18 : hubWidth(layout, lane) / 2 - 6)), y },
     { x: to, y },
-    { x: to, y: landingY(layout, lane) + sideOf(lane) * 8 },
+    { x: to, y: landingY(layout, lane) + sideOf(layout, lane) * 8 },
   ];
   return isAnswer ? path.reverse() : path;
 }
@@ -651,7 +740,8 @@ export function lanePath(layout, lane, speaker, node, isAnswer) {
 // --- clients -------------------------------------------------------------------------------------
 
 /** How far left of a node's centre the clients' links pass its hub. @param {Layout} layout */
-function asideOf({ column, tray, sidesY, foot }) {
+function asideOf({ column, tray, sidesY, foot, isStacked, radius }) {
+  if (isStacked && tray === 0) return Math.round(radius * 0.7); // There's no hub to pass.
   // On the border of a side or a region, a link would look cut.
   const margin = sidesY === undefined && !foot ? 2 : column * 0.16;
   return tray > 0 ? Math.min(36, column * 0.36) : Math.min(56, column * 0.5 - margin);
@@ -679,8 +769,9 @@ export function clientPath(layout, client, node) {
     y: layout.tray > 0 ? landingY(layout, 0) : y - Math.sqrt(reach ** 2 - port ** 2),
   };
   const busY = layout.busY + position * layout.busPitch;
-  const path = [{ x: from.x, y: from.y + from.height / 2 + 3 }];
-  if (Math.abs(from.x - x) > 1) path.push({ x: from.x, y: busY }, { x, y: busY });
+  const isBelow = Math.abs(from.x - x) <= (layout.isStacked ? from.width / 2 - 12 : 1);
+  const path = [{ x: isBelow ? x : from.x, y: from.y + from.height / 2 + 3 }];
+  if (!isBelow) path.push({ x: from.x, y: busY }, { x, y: busY });
   if (centre - x > port + 1) path.push({ x, y: end.y - 16 });
   return [...path, end];
 }
@@ -695,6 +786,10 @@ const between = (a, b, part) => ({ x: a.x + (b.x - a.x) * part, y: a.y + (b.y - 
 
 /** @param {Point} a @param {Point} b */
 const distance = (a, b) => Math.hypot(b.x - a.x, b.y - a.y);
+
+/** @param {Point[]} path */
+export const lengthOf = (path) =>
+  path.slice(1).reduce((sum, point, position) => sum + distance(path[position], point), 0);
 
 /** Return the point at `part` (0 to 1) of a path with rounded corners. @param {Point[]} path @param {number} part @returns {Point} */
 export function pointOn(path, part) {

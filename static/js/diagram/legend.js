@@ -2,6 +2,7 @@
  * Explains the diagram one thing at a time: a mark when it first decides something, whatever is pointed at or focused,
  * and in the playground that nodes and wires can be clicked.
  */
+import { replicaOf } from "../core/state.js";
 import { loadStyles, make } from "../core/dom.js";
 import { kept } from "../core/kept.js";
 import { isDeciding } from "./deciding.js";
@@ -27,7 +28,7 @@ const WIDTHS = [420, 260, 180];
 const NEARER = 60;
 /** What a tip never covers. Votes and copies travel on the wires. */
 const KEPT_CLEAR = [
-  ".node, .ring, .client, .actor, .unsent, .cell, .rows, .log",
+  ".node, .ring, .client, .actor, .unsent, .cell, .rows, .log, .answer, .confirmation",
   ".hub, .link .box, .wire, .message:not(.wordless), .still text, .click-hint span",
 ].join();
 const STORED_AS = "marks-explained";
@@ -211,7 +212,9 @@ function offerHint({ stage, store }, done) {
     const isLoaded = Object.values(state?.clients ?? {}).some(({ load }) => load.write || load.read);
     // So has a client's wire and its label, which pass there unless the first node leads.
     const isCrossed = speaker?.node !== Object.keys(layout?.nodes ?? {})[0];
-    hint.hidden = !isFree || isCrossed || isLoaded || !layout?.above.hub;
+    const isWaiting = state && speaker && replicaOf(state, speaker.node).unsent;
+    hint.hidden =
+      !isFree || isCrossed || isLoaded || Boolean(isWaiting) || !(layout?.above.hub || layout?.isStacked);
     if (hint.hidden || !layout) return;
     const { scale, width, above } = layout;
     const { x } = hubAt(layout, speaker.node, 0);

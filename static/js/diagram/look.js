@@ -6,9 +6,9 @@
 /** @typedef {typeof DEFAULT_LOOK} Look */
 
 export const DEFAULT_LOOK = {
-  /** @type {import("./layout.js").LogStyle} */
+  /** With `auto`, the run decides: see `logsOf`. @type {import("./layout.js").LogStyle | "auto"} */
   logs: "columns",
-  /** Entries shown of each log, for logs drawn as rows. @type {number | undefined} */
+  /** Entries shown of each log. A stack may have room for fewer. @type {number | undefined} */
   entries: undefined,
   /** True if each row of logs also says how far its node lags, what its readers see, and its system's positions. */
   hasRowDetails: false,

@@ -8,6 +8,7 @@
  */
 import { isFlow, isIdle, replicaOf } from "../core/state.js";
 import { dialectOf } from "../core/vocabulary.js";
+import { throughStacks } from "./chips.js";
 import { linkOf, tagAt } from "./clients.js";
 import { sharedCutX, tagBoxes } from "./lanes.js";
 import {
@@ -25,7 +26,7 @@ import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, write 
 import { drawsEachRequest, messageWords } from "./wording.js";
 
 /** @import { Layout } from "./layout.js" */
-/** @typedef {Pick<Token, "path" | "isCut" | "exit">} Route */
+/** @typedef {Pick<Token, "path" | "isCut" | "exit" | "isChip" | "isSubject" | "isWhole" | "partAt">} Route */
 /** @typedef {Pick<Token, "at" | "width" | "height" | "size">} Words */
 /**
  * @typedef {object} Token a message as it's drawn
@@ -40,6 +41,10 @@ import { drawsEachRequest, messageWords } from "./wording.js";
  * @property {Point[] | null} path
  * @property {boolean} isCut whether its path ends at a cut
  * @property {Point | null} exit the edge of the hub that it comes out of
+ * @property {boolean} [isChip] true for a write that's drawn as the entry it becomes
+ * @property {boolean} [isSubject] true if that's the write which the picture follows
+ * @property {boolean} [isWhole] true if it doesn't grow out of its sender, because it starts or ends as a mark
+ * @property {(part: number) => number} [partAt] the part of its path behind it, after a part of its time
  * @property {Layout | null} layout
  * @property {string} setting its lane and its number when it was last drawn
  * @property {string} words empty for a message that's only a dot
@@ -58,6 +63,7 @@ import { drawsEachRequest, messageWords } from "./wording.js";
  * @property {number} strength 1 fresh, 0 faded
  * @property {number} count how many copies it stands for; 0 if another one stands for it or covers it
  * @property {boolean} isDot
+ * @property {boolean} [isCovered] true for a chip that lies under another one, and has no words
  * @property {string | null} drawn the words drawn last, to skip what hasn't changed
  */
 
@@ -112,8 +118,8 @@ export class Messages {
       layer.closest("div")?.addEventListener(kind, () => this.tokens.used.forEach(place));
   }
 
-  /** @param {ClusterState} state @param {Layout} layout @param {boolean} isStill without motion, each message waits at a fixed place @param {Words[]} hubs the counts, which would cover a message @param {{ load(token: Token): void }} [subjects] add the cargo */
-  draw(state, layout, isStill, hubs = [], subjects) {
+  /** @param {ClusterState} state @param {Layout} layout @param {boolean} isStill without motion, each message waits at a fixed place @param {Words[]} hubs the counts, which would cover a message @param {{ load(token: Token): void }} [subjects] add the cargo @param {import("./stacks.js").Stacks} [stacks] have been drawn for this state */
+  draw(state, layout, isStill, hubs = [], subjects, stacks) {
     this.isStill = isStill;
     this.isRealTime = state.pace !== undefined;
     this.#isByHand = state.settings.delivery === "by-hand";
@@ -137,12 +143,24 @@ export class Messages {
         // By hand, a message shows the number that `deliver message` takes.
         if (isStill) order = state.settings.delivery === "by-hand" ? message.id : order + 1;
         const setting = `${lane} ${order}`;
-        if (isNew || message !== token.message || layout !== token.layout || setting !== token.setting) {
-          drawToken(token, message, routeOf(state, layout, message, lane), layout, order);
-          subjects?.load(token);
-        }
         if (isNew) token.isUnawaited = isUnawaited(state, message);
         if (isNew) token.root.toggleAttribute("data-unawaited", token.isUnawaited);
+        const isChanged =
+          isNew || message !== token.message || layout !== token.layout || setting !== token.setting;
+        // The way into a stack depends on its rows, which move.
+        if (isChanged || (stacks && token.words !== "")) {
+          const words = wordsOn(message, layout, token.isUnawaited);
+          const route = routeOf(state, layout, message, lane, layout.isStacked || words === "");
+          drawToken(
+            token,
+            message,
+            stacks && words ? throughStacks(stacks, message, route, lane) : route,
+            layout,
+            order,
+            words,
+          );
+          subjects?.load(token);
+        }
         token.setting = setting;
         if (!isStill) return;
         const way = `${message.source}>${message.target}`;
@@ -200,7 +218,7 @@ export class Messages {
       if (!this.isStill) join(tokens);
       tokens.forEach(leaveHub);
       queue(tokens);
-      for (const token of tokens) avoid(token, this.tags);
+      for (const token of tokens) if (!token.isChip) avoid(token, this.tags);
       separate(tokens, this.hubs, this.isStill);
     }
     this.#drawCrowd(this.isCrowded && isPlaying ? tokens : []);
@@ -280,6 +298,10 @@ function withoutClutter(messages, isRealTime) {
     .reverse();
 }
 
+/** Return a message's words. Above stacks, a confirmation that no OK waits for is as faint as a heartbeat. @param {MessageState} message @param {Layout} layout @param {boolean} isUnawaited */
+const wordsOn = (message, { look, isStacked }, isUnawaited) =>
+  isStacked && isUnawaited && message.success ? "" : messageWords(message, look);
+
 /** @param {MessageState} message */
 const isAnswer = ({ kind }) => ANSWERS.has(kind);
 
@@ -305,14 +327,14 @@ function outsidePath(state, layout, { source, target }) {
   return null;
 }
 
-/** Return where a message travels. @param {ClusterState} state @param {Layout} layout @param {MessageState} message @param {number} lane @returns {Route} */
-function routeOf(state, layout, message, lane) {
+/** Return where a message travels. @param {ClusterState} state @param {Layout} layout @param {MessageState} message @param {number} lane @param {boolean} isOnLine true if it doesn't ride beside its lane @returns {Route} */
+function routeOf(state, layout, message, lane, isOnLine) {
   const { source, target } = message;
   if (!layout.nodes[source] || !layout.nodes[target])
     return { path: outsidePath(state, layout, message), isCut: false, exit: null };
   const isInbound = isAnswer(message) || ("routine" in message && target === state.leaders[0]);
   const [speaker, listener] = isInbound ? [target, source] : [source, target];
-  const path = lanePath(layout, lane, speaker, listener, isInbound);
+  const path = lanePath(layout, lane, speaker, listener, isInbound, isOnLine);
   const way = Math.sign(layout.nodes[listener].x - layout.nodes[speaker].x);
   const x = layout.nodes[speaker].x + portOf(layout, lane) + way * (hubWidth(layout, lane) / 2 + GAP);
   const exit = isInbound || measuresOf(layout, lane).hub === 0 ? null : { x, y: path[0].y };
@@ -367,13 +389,15 @@ function makeToken(layer) {
   };
 }
 
-/** @param {Token} token @param {MessageState} message @param {Route} route @param {Layout} layout @param {number} order its number if nothing moves; otherwise 0 */
-function drawToken(token, message, route, layout, order) {
-  const { path } = Object.assign(token, route);
+/** @param {Token} token @param {MessageState} message @param {Route} route @param {Layout} layout @param {number} order its number if nothing moves; otherwise 0 @param {string} whole its words */
+function drawToken(token, message, route, layout, order, whole) {
+  const plain = { isChip: false, isSubject: false, isWhole: false, partAt: undefined };
+  const { path, isChip } = Object.assign(token, plain, route);
   const isDropped = message.dropped_us !== null;
-  const size = layout.isCompact ? 11 : 12.5;
+  const { chip } = layout;
+  const size = isChip ? chip.size : layout.isCompact ? 11 : 12.5;
   const font = `600 ${size}px ${ELECTION_KINDS.has(message.kind) || isAnswer(message) ? SANS : MONO}`;
-  const words = fitLabel(messageWords(message, layout.look), layout.isNarrow ? 80 : 100, font);
+  const words = fitLabel(whole, isChip ? chip.width - 8 : layout.isNarrow ? 80 : 100, font);
   token.layout = layout;
   token.message = message;
   token.drawn = null;
@@ -386,12 +410,13 @@ function drawToken(token, message, route, layout, order) {
     message.arrives_us - message.sent_us >= ADDRESSED_FROM_US;
   token.address = isSlow && order === 0 && !isDropped ? ` to ${message.target}` : "";
   token.wordsWidth = textWidth(token.words + token.address, font);
-  token.height = size + (layout.isCompact ? 6 : 9);
+  token.height = isChip ? chip.height : size + (layout.isCompact ? 6 : 9);
   const direction = path === null ? 0 : Math.sign(path[1].x - path[0].x);
   // Answers name their sender, so only questions can travel as one.
-  token.way = isAnswer(message) || isDropped || words === "" ? "" : `${message.source} ${words} ${direction}`;
+  token.way =
+    isAnswer(message) || isDropped || isChip || words === "" ? "" : `${message.source} ${words} ${direction}`;
   show(token.root, path !== null);
-  token.look = `message ${message.kind}${message.source in layout.others || message.target in layout.others ? " control" : ""}${message.success === false ? " no" : ""}${isDropped ? " dropped" : ""}${words === "" ? " wordless" : ""}${message.more ? " more" : ""}`;
+  token.look = `message ${message.kind}${message.source in layout.others || message.target in layout.others ? " control" : ""}${message.success === false ? " no" : ""}${isDropped ? " dropped" : ""}${words === "" ? " wordless" : ""}${message.more ? " more" : ""}${isChip ? " entry" : ""}${token.isSubject ? " subject" : ""}`;
   set(token.root, {
     class: token.look,
     "data-id": message.id,
@@ -428,13 +453,17 @@ function nameOf(message, { look }, order, shown = "") {
 /** Place a message on its path. @param {Token} token @param {number} part of the way @param {number} strength */
 function locate(token, part, strength) {
   if (token.path === null) return;
-  token.at = pointOn(token.path, part);
+  token.at = pointOn(token.path, token.partAt?.(part) ?? part);
   token.size = Math.min(1, 0.4 + Math.min(part, token.isCut ? 1 : 1 - part) * 8);
-  if (token.message?.dropped_us !== null || token.layout?.look.isLargePrint) token.size = 1;
+  const isWhole = token.isChip || token.isWhole || token.layout?.look.isLargePrint;
+  if (token.message?.dropped_us !== null || isWhole) token.size = 1;
   token.strength = strength;
   token.count = 1;
   token.isDot = token.words === "" || strength === 0;
   token.width = token.isDot ? DOT_SIZE : token.wordsWidth + 14;
+  if (token.isChip && !token.isDot)
+    token.width = Math.max(token.wordsWidth + 8, token.layout?.chip.width ?? 0);
+  token.isCovered = false;
   const half = (token.width * token.size) / 2; // On a path along the picture's edge, it mustn't be cut off.
   token.at.x = clamp(half, token.at.x, (token.layout?.width ?? Infinity) - half);
 }
@@ -498,7 +527,7 @@ function queue(tokens) {
     const { message, path } = token;
     if (token.isDot || message === null || path === null || !isAnswer(message) || message.dropped_us !== null)
       continue;
-    if (Math.abs(token.at.y - path[path.length - 1].y) > 1) continue; // It's still on its way to the lane.
+    if (token.isWhole || Math.abs(token.at.y - path[path.length - 1].y) > 1) continue; // It isn't on the lane.
     const way = `${message.target} ${Math.sign(path[0].x - path[path.length - 1].x)}`;
     const same = ways.get(way);
     if (same) same.push(token);
@@ -557,18 +586,27 @@ function avoid(token, tags) {
 /** Turn each message that would cover a count or an earlier message into a dot. Dots pass behind words. @param {Token[]} tokens @param {Words[]} hubs @param {boolean} isStill */
 function separate(tokens, hubs, isStill) {
   const worded = [...hubs];
-  /** @param {Point} at @param {number} width @param {number} height */
-  const covers = ({ x, y }, width, height) =>
+  /** @param {Point} at @param {number} width @param {number} height @param {number} from the first of those with words that counts */
+  const covers = ({ x, y }, width, height, from = 0) =>
     worded.some(
-      (other) =>
+      (other, place) =>
+        place >= from &&
         Math.abs(other.at.x - x) < (other.width * other.size + width) / 2 &&
         Math.abs(other.at.y - y) < (other.height * other.size + height) / 2,
     );
+  // Chips keep their shape, and overlap like a deck of cards. The last in the page lies on top.
+  const chips = tokens.filter(({ isChip, isDot }) => isChip && !isDot);
+  const isAbove = (/** @type {Token} */ a, /** @type {Token} */ b) =>
+    a.root.compareDocumentPosition(b.root) & Node.DOCUMENT_POSITION_PRECEDING;
+  for (const chip of chips.sort((a, b) => (isAbove(a, b) ? -1 : 1))) {
+    chip.isCovered = covers(chip.at, chip.wordsWidth, chip.height / 2, hubs.length);
+    worded.push(chip);
+  }
   // A client's message is soon gone, while a slow copy can be read before and after.
   const rank = (/** @type {Token} */ { message }) => Number(message?.operation === null);
   for (const token of tokens.toSorted((a, b) => rank(a) - rank(b))) {
-    if (token.isDot || token.count === 0) continue;
-    token.isDot = covers(token.at, token.width * token.size, token.height * token.size);
+    if (token.isDot || token.count === 0 || token.isChip) continue;
+    token.isDot = !token.isWhole && covers(token.at, token.width * token.size, token.height * token.size);
     if (!token.isDot) worded.push(token);
   }
   // Without motion, a hidden message would never come out again. But the crosses of lost ones pile up.
@@ -586,6 +624,7 @@ function place(token) {
   // The keyboard still reaches a hidden message. Unlike a class, a scale of 0 doesn't restyle its parts.
   const isHidden = count === 0 && root !== document.activeElement;
   const words = isDot ? "" : textOf(token);
+  root.toggleAttribute("data-covered", Boolean(token.isCovered));
   set(root, {
     transform: isHidden ? "scale(0)" : `translate(${at.x.toFixed(1)},${at.y.toFixed(1)})`,
     opacity: strength >= 1 ? "1" : Math.max(0, strength).toFixed(2),
@@ -614,6 +653,6 @@ function place(token) {
     y: -height / 2,
     width: width.toFixed(1),
     height,
-    rx: token.cargoWidth > 0 && !isDot ? 9 : height / 2,
+    rx: isDot ? height / 2 : token.isChip ? 6 : token.cargoWidth > 0 ? 9 : height / 2,
   });
 }

@@ -4,7 +4,7 @@ import { hasMixedElections, lastIndex, majority, replicaOf } from "../core/state
 import { dialectOf, roleLabels, skinOf } from "../core/vocabulary.js";
 import { apartWords } from "./lag.js";
 import { hiddenBy } from "./look.js";
-import { readValueOf } from "./read-values.js";
+import { hasReadValues, readValueOf } from "./read-values.js";
 import { clamp, Keyed, makeGrip, SANS, set, shape, show, textWidth, write } from "./svg.js";
 
 /** @import { Layout } from "./layout.js" */
@@ -96,7 +96,7 @@ function drawNode(figure, node, state, label, layout, selected, isOld) {
     class: `node ${isDead ? "dead" : replica.role} ${condition}${work}${isOld ? " old" : ""}${isLoose ? " loose" : ""}${node === selected ? " selected" : ""}`,
     transform: `translate(${x},${y})`,
   });
-  set(figure.grip, { r: radius, "data-id": node, "aria-label": nodeName(state, node, label, layout.look) });
+  set(figure.grip, { r: radius, "data-id": node, "aria-label": nodeName(state, node, label, layout) });
   set(figure.body, { r: radius });
   set(figure.halo, { r: radius + 9 });
   set(figure.chosen, { r: radius + 14 });
@@ -132,7 +132,9 @@ function drawNode(figure, node, state, label, layout, selected, isOld) {
     set(figure.role, { x: 0, y: radius + 18, "font-size": roleSize });
     set(figure.term, { y: 15, "font-size": 11 });
     write(figure.term, statusOf(state, node));
-  } else if (isDead && hasLabelsInside)
+  } else if (isDead && hasLabelsInside && layout.isStacked)
+    set(figure.role, { x: 0, y: radius + 4, "font-size": roleSize }); // In the place of its value.
+  else if (isDead && hasLabelsInside)
     set(figure.role, { x: radius * 0.68 + 1.3 * roleSize, y: radius + 6, "font-size": roleSize }); // Beside the cross.
   else {
     const roleY = isInside ? Math.round((isLeading ? 25 : 20) * scale) : radius + (isLeading ? 22 : 18);
@@ -189,8 +191,9 @@ function termLine(state, node, layout) {
   return `${isShort ? "" : `term ${replica.term}: `}${replica.votes.length} of ${voters} votes`;
 }
 
-/** Return a node's accessible name. @param {ClusterState} state @param {string} node @param {string} label @param {Layout["look"]} look */
-function nodeName(state, node, label, look) {
+/** Return a node's accessible name. @param {ClusterState} state @param {string} node @param {string} label @param {Layout} layout */
+function nodeName(state, node, label, layout) {
+  const { look } = layout;
   const replica = replicaOf(state, node);
   const condition = state.nodes[node].state;
   const late = apartWords(state, node);
@@ -202,6 +205,6 @@ function nodeName(state, node, label, look) {
   const status =
     hasEquals || (look.isGradual && hiddenBy(look).includes("term")) ? "" : `, ${statusOf(state, node)}`;
   const length = hasEquals || look.isGradual ? "" : `, ${counted(lastIndex(replica), "entry")}`;
-  const value = look.isCloseUp ? readValueOf(state, node) : "";
+  const value = look.isCloseUp || hasReadValues(layout) ? readValueOf(state, node) : "";
   return `Node ${node}, ${label}${condition === "paused" ? ", paused" : ""}${state.nodes[node].fenced ? ", fenced" : ""}${status}${votes}${length}${late === "" ? "" : `, ${late}`}${work}${value && `, readers see ${value}`}`;
 }

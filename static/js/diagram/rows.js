@@ -5,46 +5,19 @@
 import { counted } from "../core/phrases.js";
 import { lastIndex, replicaOf } from "../core/state.js";
 import { operationWords, skinOf } from "../core/vocabulary.js";
-import { ANSWERS_HEIGHT, COLUMNS, rowCount } from "./layout.js";
-import { entryWords, hasTicks, isReadable, isRecycled, makeTick, survivorOf, termColour } from "./entries.js";
-import { DEFAULT_LOOK, hiddenBy } from "./look.js";
+import { alignedName, alignLogs, hasLoss, isLossPast, namesTerms } from "./aligned.js";
+import { drawAnswer, drawCell, makeAnswer, makeCell } from "./cells.js";
+import { survivorOf } from "./entries.js";
+import { ANSWERS_HEIGHT, rowCount } from "./layout.js";
 import { RowDetails } from "./row-details.js";
-import { clamp, fitLabel, Keyed, MONO, offerWhole, SANS, set, shape, show, textWidth, write } from "./svg.js";
+import { clamp, Keyed, SANS, set, shape, show, textWidth, write } from "./svg.js";
 
 /** @import { Layout } from "./layout.js" */
 /** @import { Box } from "./spots.js" */
+/** @import { Aligned as Column } from "./aligned.js" */
+/** @import { AnswerFigure, CellFigure } from "./cells.js" */
 /** @typedef {Record<"root" | "body" | "cross" | "letter", SVGElement>} BadgeFigure */
-/** @typedef {Record<"root" | "pill" | "words" | "strike", SVGElement>} AnswerFigure */
-/** @typedef {Record<"root" | "box" | "label" | "term" | "gone" | "applied" | "tick", SVGElement>} CellFigure */
 /** @typedef {{ root: SVGElement, focus: SVGElement, index: SVGElement, answers: Keyed<AnswerFigure>, cells: Keyed<CellFigure> }} ColumnFigure */
-
-/**
- * The entry that one node's log has at an index.
- * @typedef {object} Cell
- * @property {Entry | null} entry
- * @property {string} leads the label for an empty entry that begins a term: `B leads`
- * @property {string | null} gone the entry that it had there and dropped
- * @property {number} [goneTerm] that entry's term
- * @property {boolean} isLost whether `entry`, or else `gone`, was acknowledged and is lost
- * @property {boolean} isRecycled whether `entry` has left the log, and only its effect remains
- * @property {boolean} isStalled whether its node has stopped replicating before it
- * @property {boolean} isFlushed
- * @property {boolean} isApplied
- * @property {boolean} isCommitted as far as this node knows
- */
-
-/**
- * A client's write and its answer. After a failover, one index can have had two.
- * @typedef {{ operation: number, label: string, isTold: boolean, isLost: boolean, hasSurvived: boolean }} Write
- */
-
-/**
- * @typedef {object} Column
- * @property {number} index
- * @property {boolean} isApart whether the entries after it are left out for lack of room
- * @property {Write[]} writes those that a client has an OK for, lost ones first
- * @property {Record<string, Cell>} cells by node
- */
 
 /** @typedef {typeof import("./whole-logs.js")} WholeLogs */
 /** @typedef {{ state: ClusterState, layout: Layout, columns: Column[], xs: number[] }} Drawn what was drawn last */
@@ -52,116 +25,10 @@ import { clamp, fitLabel, Keyed, MONO, offerWhole, SANS, set, shape, show, textW
 /** The widest that a column gets where there are few of them. */
 const PITCH_MAX = 130;
 const WHOLE_PITCH_MAX = 64;
-/** From this width, a cell has room for a word such as “missing”. */
-const NAMED_FROM = 72;
 /** Below this width, only every fifth column has its index. */
 const INDEXED_FROM = 14;
 
 // --- what the logs hold ------------------------------------------------------------------------------
-
-/**
- * Return the newest indexes that have something to show, oldest first.
- * @param {ClusterState} state @param {number} count the most to return @param {Layout["look"]} look
- */
-export function filledIndexes(state, count, look) {
-  const nodes = Object.keys(state.nodes);
-  const lost = Object.values(state.operations).flatMap(({ lost, index }) => (lost && index) || []);
-  const hidesBookkeeping = hiddenBy(look).includes("bookkeeping") && !look.spot;
-  const indexes = [];
-  for (let index = Math.max(endOf(state), ...lost); index > 0 && indexes.length < count; index--) {
-    const cells =
-      hidesBookkeeping && !lost.includes(index) ? nodes.map((node) => cellOf(state, node, index)) : [];
-    const hasWrite = cells.some(({ entry, gone }) => gone || (entry && !isBookkeeping(entry)));
-    if (hasWrite || cells.every(({ entry }) => !entry)) indexes.unshift(index);
-  }
-  return indexes;
-}
-
-/** @param {Entry} entry */
-const isBookkeeping = ({ kind }) => kind === "noop" || kind === "members";
-
-/** Return the last index of the longest log. @param {ClusterState} state */
-const endOf = (state) =>
-  Math.max(0, ...Object.keys(state.nodes).map((node) => lastIndex(replicaOf(state, node))));
-
-/**
- * Return the columns of the newest entries. The entry that a text speaks of, or else the first that was lost,
- * stays in view: if it's older, it takes the first place.
- * @param {ClusterState} state @param {number} count how many columns there are
- * @param {Spot | null} [spot] what the text speaks of @returns {Column[]}
- */
-export function columnsOf(state, count, spot = null, look = DEFAULT_LOOK) {
-  const writes = Object.values(state.operations).filter(
-    ({ kind, index, outcome, lost }) => kind !== "read" && index !== null && (outcome === "ok" || lost),
-  );
-  const lost = writes.filter((operation) => operation.lost).map(({ index }) => Number(index));
-  const indexes = filledIndexes(state, count, look);
-  for (let last = Math.max(endOf(state), ...lost); indexes.length < count;) indexes.push(++last);
-  const [first] = indexes;
-  const survivor = survivorOf(state, look);
-  const kept = spot !== null && "node" in spot && spot.index ? spot.index : Math.min(first, ...lost);
-  return indexes.with(0, Math.min(kept, first)).map((index) => {
-    return {
-      index,
-      isApart: index < first,
-      writes: writes
-        .filter((operation) => operation.index === index)
-        .map((operation) => ({
-          operation: operation.id,
-          label: operationWords(operation),
-          isTold: operation.outcome === "ok",
-          isLost: operation.lost,
-          hasSurvived: operation === survivor,
-        }))
-        .sort((a, b) => Number(b.isLost) - Number(a.isLost)),
-      cells: Object.fromEntries(Object.keys(state.nodes).map((node) => [node, cellOf(state, node, index)])),
-    };
-  });
-}
-
-/** @param {ClusterState} state @param {string} node @param {number} index @returns {Cell} */
-function cellOf(state, node, index) {
-  const { log, discarded, flushed_index, commit_index } = replicaOf(state, node);
-  const entry = log[index - (log[0]?.index ?? 1)] ?? null;
-  const gone = discarded.findLast((each) => each.index === index && each.kind !== "noop");
-  const shown = entry ?? gone;
-  const isCopiedBack = Boolean(entry?.operation) && entry?.operation === gone?.operation;
-  const operation = shown?.operation ? state.operations[shown.operation] : undefined;
-  const author = Object.keys(state.nodes).find(
-    (each) => replicaOf(state, each).role === "leader" && replicaOf(state, each).term === entry?.term,
-  );
-  return {
-    entry,
-    leads: author === undefined ? "new leader" : `${author} leads`,
-    gone: isCopiedBack ? null : (gone?.label ?? null),
-    goneTerm: gone?.term,
-    isLost: operation?.lost === true && operation.index === index && operation.term === shown?.term,
-    isRecycled: entry !== null && isRecycled(replicaOf(state, node), index),
-    isStalled: index >= stoppedAt(replicaOf(state, node)),
-    isFlushed: index <= flushed_index,
-    isApplied: entry !== null && isReadable(replicaOf(state, node), entry),
-    isCommitted: entry !== null && index <= commit_index && hasTicks(state),
-  };
-}
-
-/** Return the first entry that a replica will never apply: an error has stopped its receiver or its applier. @param {Replica} replica */
-export function stoppedAt(replica) {
-  if (!replica.stopped || replica.rebuilding) return Infinity; // A rebuild starts with a snapshot.
-  return 1 + (["purged", "diverged"].includes(replica.stopped) ? lastIndex(replica) : replica.applied_index);
-}
-
-/** @param {Column} column */
-const hasLoss = ({ writes }) => writes.some(({ isLost }) => isLost);
-
-/** Return whether the columns show entries of several terms, which then have to be told apart. @param {Column[]} columns */
-function hasTerms(columns) {
-  const shown = columns.flatMap((column) =>
-    Object.values(column.cells).flatMap(({ entry }) =>
-      entry === null || (entry.kind === "noop" && hasLoss(column)) ? [] : entry.term,
-    ),
-  );
-  return new Set(shown).size > 1;
-}
 
 /** Return the first and last position of each run of columns with a lost write. @param {Column[]} columns */
 export function lossesOf(columns) {
@@ -187,14 +54,6 @@ export function lossWords({ leaders: [leader] }, columns) {
   const [what, them] = lost.length === 1 ? [lost[0].label, "it"] : [several, "them"];
   const told = lost.every(({ isTold }) => isTold) ? `${what} got an OK` : `OK was sent for ${what}`;
   return `${told}, but ${leader === null ? "no live node has" : `${leader} doesn’t have`} ${them}`;
-}
-
-/** Return whether a person has written again since their last lost write. @param {ClusterState} state */
-function hasMovedOn({ operations }) {
-  const writes = Object.values(operations).filter(({ kind, index }) => kind !== "read" && index !== null);
-  const lost = writes.findLast((each) => each.lost);
-  const newest = writes.findLast(({ background }) => !background);
-  return Boolean(lost && newest && newest.client === lost.client && Number(newest.term) > Number(lost.term));
 }
 
 // --- where they stand --------------------------------------------------------------------------------
@@ -272,12 +131,9 @@ export class Rows {
   draw(state, layout, spot) {
     const grid = gridOf(layout);
     const nodes = Object.keys(state.nodes);
-    const columns = columnsOf(state, layout.columns, spot, layout.look);
+    const columns = alignLogs(state, layout.columns, spot, layout.look);
     const xs = edgesOf(layout, columns);
-    const areMixed =
-      (layout.aside > 0 || hasTerms(columns)) &&
-      state.run.has_terms !== false &&
-      !hiddenBy(layout.look).includes("bookkeeping");
+    const areMixed = namesTerms(state, columns, layout.look);
     this.#drawn = { state, layout, columns, xs };
     const isBlank = nodes.every((node) => lastIndex(replicaOf(state, node)) === 0);
     set(this.root, {
@@ -329,9 +185,7 @@ export class Rows {
     const place = columns.findIndex(({ writes }) => writes.some(({ hasSurvived }) => hasSurvived));
     const survivor = place < 0 ? undefined : survivorOf(state, look);
     const hasNote = survivor !== undefined || runs.length > 0;
-    // A lesson's text may still be about a loss after later writes.
-    const isPast = survivor !== undefined || ((look.isCloseUp || look.isBare) && hasMovedOn(state));
-    this.root.toggleAttribute("data-loss-is-past", isPast);
+    this.root.toggleAttribute("data-loss-is-past", isLossPast(state, look));
     show(this.survival, survivor !== undefined);
     show(this.note, hasNote && layout.rowsFoot > 0);
     this.note.toggleAttribute("data-tells-fate", hasNote);
@@ -443,7 +297,7 @@ function drawColumn(figure, column, layout, areMixed, whole) {
     "data-operation": writes[0]?.operation ?? "",
     role: "img",
     "aria-hidden": String(isEmpty),
-    "aria-label": isEmpty ? "" : columnName(column, areMixed, layout.look),
+    "aria-label": isEmpty ? "" : alignedName(column, areMixed, layout.look),
     tabindex: isEmpty ? -1 : 0,
   });
   set(figure.focus, { x: -3, y: 0, width: width + 6, height: rowY(layout, nodes.length - 1) + height + 3 });
@@ -462,138 +316,12 @@ function drawColumn(figure, column, layout, areMixed, whole) {
     ({ operation }) => String(operation),
     (answer, each) => {
       const aside = isPair ? (each === writes[0] ? -1 : 1) * Math.min(size, width / 4) : 0;
-      set(answer.root, {
-        class: each.isLost ? "answer lost" : "answer",
-        transform: `translate(${width / 2 + aside},${answerY(layout)})`,
-        "data-operation": each.operation,
-      });
-      set(answer.pill, { x: -wide / 2, y: -size * 0.75, width: wide, height: size * 1.5, rx: size * 0.75 });
-      set(answer.words, { y: (size * 0.36).toFixed(1), "font-size": size });
-      show(answer.strike, each.isLost);
-      set(answer.strike, { d: `M${-size * 0.85},0h${size * 1.7}` });
+      drawAnswer(answer, each, { x: width / 2 + aside, y: answerY(layout) }, size, wide);
     },
   );
   figure.cells.update(nodes, String, (cell, node) => {
     set(cell.root, { transform: `translate(0,${rowY(layout, nodes.indexOf(node))})`, "data-log": node });
     if (whole) whole.drawTerm(cell, cells[node], { width, height });
-    else drawCell(cell, cells[node], layout, hasLoss(column), areMixed);
+    else drawCell(cell, cells[node], { width, height }, layout, hasLoss(column), areMixed);
   });
-}
-
-/** Describe a column for a screen reader, with every label in full: `Entry 6: x=6 on A; nothing on B and C`. @param {Column} column @param {boolean} hasTerms @param {Layout["look"]} look */
-function columnName({ index, writes, cells }, hasTerms, look) {
-  /** @type {Map<string, string[]>} */
-  const holders = new Map();
-  const hasApplied = look.hasRowDetails && !look.isAsked && !hiddenBy(look).includes("replay");
-  for (const [node, { entry, gone, isLost, isRecycled, isFlushed, isApplied }] of Object.entries(cells)) {
-    const has = entry && `${entryWords(entry)}${hasTerms ? ` of term ${entry.term}` : ""}`;
-    const notes = [
-      isRecycled && "recycled",
-      entry && look.hasRowDetails && !isFlushed && "not on disk",
-      entry && hasApplied && !isApplied && "not applied",
-      isLost && "lost",
-    ].filter(Boolean);
-    const what = has ?? (gone === null ? "nothing" : `${gone} dropped`);
-    const words = notes.length > 0 ? `${what}, ${notes.join(", ")},` : what;
-    holders.set(words, [...(holders.get(words) ?? []), node]);
-  }
-  const held = [...holders].map(
-    ([words, nodes]) => `${words} on ${nodes.join(", ").replace(/, (?=\w+$)/, " and ")}`,
-  );
-  const told = writes.map(
-    (each) =>
-      `${each.label} got its OK${each.isLost ? " and is lost" : each.hasSurvived ? " and survived" : ""}`,
-  );
-  return [`Entry ${index}: ${held.join("; ")}`, ...told].join(". ");
-}
-
-/** @param {Element} layer @returns {AnswerFigure} */
-function makeAnswer(layer) {
-  const root = shape("g", { "aria-hidden": "true" }, layer);
-  const figure = {
-    root,
-    pill: shape("rect", { class: "pill" }, root),
-    words: shape("text", {}, root),
-    strike: shape("path", { class: "strike" }, root),
-  };
-  write(figure.words, "OK");
-  return figure;
-}
-
-/** @param {Element} layer @returns {CellFigure} */
-function makeCell(layer) {
-  const root = shape("g", { "aria-hidden": "true" }, layer);
-  return {
-    root,
-    box: shape("rect", { class: "box" }, root),
-    label: shape("text", { class: "label" }, root),
-    term: shape("text", { class: "of-term", x: 4 }, root),
-    gone: shape("text", { class: "gone" }, root),
-    applied: shape("rect", { class: "applied", height: 3, rx: 1.5 }, root),
-    tick: makeTick(root),
-  };
-}
-
-/**
- * @param {CellFigure} figure @param {Cell} cell @param {Layout} layout
- * @param {boolean} isInLoss whether a write is lost that some node had here @param {boolean} areMixed
- */
-function drawCell(figure, cell, layout, isInLoss, areMixed) {
-  const { entry, gone, isLost, isFlushed, isApplied, isCommitted } = cell;
-  const { width, height } = gridOf(layout);
-  const leads = layout.look.isBare ? "" : cell.leads;
-  const leadsSize = width >= NAMED_FROM ? 12 : 11;
-  const isNamed =
-    entry?.kind === "noop" && leads !== "" && textWidth(leads, `${leadsSize}px ${SANS}`) <= width - 6;
-  // Among many entries, a new leader's empty one would hide the hole that a lost write has left.
-  const isInTheWay =
-    !isNamed || layout.columns === COLUMNS || layout.detailsWidth > 0 || (gone !== null && height < 28);
-  const isHidden = entry !== null && isBookkeeping(entry) && hiddenBy(layout.look).includes("bookkeeping");
-  const isEmpty = entry === null || isHidden || (isInLoss && entry.kind === "noop" && isInTheWay);
-  const look = isEmpty
-    ? `cell ${gone === null ? "empty" : "dropped"}${isInLoss ? " lost" : ""}`
-    : `cell ${entry.kind} term-${termColour(entry.term)} ${isFlushed ? "flushed" : "received"}${isLost ? " lost" : ""}${isApplied ? "" : " unreadable"}${cell.isRecycled ? " recycled" : ""}`;
-  set(figure.root, {
-    class: cell.isStalled ? `${look} stalled` : look,
-    "data-operation": entry?.operation ?? "",
-  });
-  set(figure.box, { width, height, rx: 6 });
-  const isLow = height < 28;
-  const size = layout.isNarrow || isLow ? 12 : 14;
-  const hasTerm = !isEmpty && areMixed && !(layout.isNarrow && (isLow || gone !== null));
-  show(figure.term, hasTerm);
-  write(figure.term, hasTerm ? `t${entry.term}` : "");
-  set(figure.term, { y: isLow ? height / 2 + 3 : 10 });
-  const { keyWidth = 0 } = layout.subjects ?? {};
-  const key = entry?.operation && width >= 2 * keyWidth ? keyWidth : 0; // Its tag stands at the cell's end.
-  const centred = width - key - (isLow ? (hasTerm ? 34 : 14) : 8);
-  // A label that's too long for the middle of a low cell moves away from its term.
-  const label = isNamed ? leads : (entry?.label ?? "");
-  const shift = isLow && hasTerm && textWidth(label, `${size}px ${isNamed ? SANS : MONO}`) > centred ? 7 : 0;
-  const room = centred + 2 * shift;
-  const fitted = (/** @type {string} */ label) => fitLabel(label, room, `${size}px ${MONO}`);
-  // A replaced entry stands above the one that replaced it.
-  const isReplaced = !isEmpty && gone !== null && !isLow;
-  write(
-    figure.label,
-    isEmpty
-      ? fitted(gone ?? (isInLoss ? (width >= NAMED_FROM ? "missing" : "–") : ""))
-      : isNamed
-        ? leads
-        : fitted(entry.label),
-  );
-  const whole = isEmpty ? (gone ?? "") : isNamed ? "" : entry.label;
-  offerWhole(figure.root, fitted(whole), whole);
-  set(figure.label, {
-    x: (width - key) / 2 + shift,
-    y: height / 2 + size * 0.36 + (isReplaced || (hasTerm && !isLow && width < PITCH_MAX - 20) ? 4 : 0),
-    "font-size": isNamed && !isEmpty ? leadsSize : size,
-  });
-  show(figure.gone, isReplaced);
-  write(figure.gone, isReplaced ? fitLabel(gone, width - (layout.isNarrow ? 10 : 34), `11px ${MONO}`) : "");
-  set(figure.gone, { x: width / 2, y: 10 });
-  show(figure.applied, !isEmpty && isApplied);
-  set(figure.applied, { x: 5, y: height - 2, width: width - 10 });
-  show(figure.tick, !isEmpty && isCommitted);
-  set(figure.tick, { transform: `translate(${width - 5},3) scale(0.8)` });
 }

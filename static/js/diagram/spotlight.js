@@ -39,10 +39,10 @@ export function light(state, operations, messages = [], circles = []) {
     known.flatMap(({ node }) => node ?? []),
   );
   const rules = [
-    `.diagram :is(.cell:not(.empty), .discarded, .message):not(${ids}) { opacity: .28; }`,
-    `.diagram :is(.cell, .discarded)${ids} { opacity: 1; }`,
-    `.diagram :is(.cell, .discarded)${ids} > rect:first-child { stroke-width: 3.5; stroke-dasharray: none; }`,
-    `.diagram :is(.cell, .discarded)${ids}:not(.lost) > rect:first-child { stroke: var(--ink); }`,
+    `.diagram :is(.cell:not(.empty), .message):not(${ids}) { opacity: .28; }`,
+    `.diagram .cell${ids} { opacity: 1; }`,
+    `.diagram .cell${ids} > rect:first-child { stroke-width: 3.5; stroke-dasharray: none; }`,
+    `.diagram .cell${ids}:not(.lost) > rect:first-child { stroke: var(--ink); }`,
     `.diagram .cell.lost${ids} > rect:first-child { stroke-dasharray: 5 3; }`,
     `.diagram .message${ids} .pill { stroke: var(--ink); stroke-width: 3; }`,
     `.ledger tbody tr${ids} > :is(th, td) { background: var(--lit); }`,

@@ -30,7 +30,8 @@ export function boxOf(spot, state, layout, logs) {
     const [first, last] = [spot.index, spot.last ?? spot.index].map((index) =>
       logs.boxOf({ node: spot.node, index }),
     );
-    return first && last?.y === first.y ? { ...first, width: last.x + last.width - first.x } : first;
+    if (!first || !last) return first;
+    return { ...first, width: last.x + last.width - first.x, height: last.y + last.height - first.y };
   }
   if (layout.part === "rows") return logs.boxOf(spot); // Its circle is cut off, so its row stands for it.
   if (layout.tray > 0 && layout.sharesY !== null) {
@@ -68,7 +69,7 @@ function laneBox({ lane: speaker, to }, state, layout) {
       : 0;
   return around({
     x: (left + right) / 2 + portOf(layout, lane),
-    y: laneY(layout, lane) + (sideOf(lane) * outward) / 2,
+    y: laneY(layout, lane) + (sideOf(layout, lane) * outward) / 2,
     width: right - left + layout.box,
     height: layout.box + outward,
   });

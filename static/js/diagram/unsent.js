@@ -1,11 +1,12 @@
 /**
- * The copies that a leader hasn't sent yet, in a box that's attached to it. They look like the message that they'll
- * become. Words and a shrinking bar say how long they still wait. If the leader dies, they're struck out.
- * While playback holds for a person to act, the box says so, and its colour drains as the hold runs out.
+ * The copies that a leader hasn't sent yet: a chip that waits on its lane, where their way to the followers begins.
+ * Words and a shrinking bar say how long they still wait. If the leader dies, they're struck out.
+ * While playback holds for a person to act, the words say so, and the bar shows the hold running out.
  */
 import { counted, duration } from "../core/phrases.js";
 import { replicaOf } from "../core/state.js";
-import { landingY, rowCount } from "./layout.js";
+import { waitingPlace } from "./chips.js";
+import { rowCount } from "./layout.js";
 import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, write } from "./svg.js";
 
 /** @import { Layout } from "./layout.js" */
@@ -18,21 +19,11 @@ import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, write 
  * @property {boolean} isPaused
  * @property {boolean} [isHeld] true during a hold
  */
-/** @typedef {Box & { stem: string }} Place the box, and the line from it to its node */
 
-const LABEL_FONT = `600 12px ${MONO}`;
 const WORDS_FONT = `600 11px ${SANS}`;
 const LABEL_WIDTH_MAX = 84;
-const PILL_HEIGHT = 16;
-/** The heights of the box beside a circle, with two lines, and of the one with a single line. */
-const HEIGHT = { tall: 46, flat: 20 };
-/** The third line of a tall box. */
-const NOTE_HEIGHT = 14;
-/** From a circle to the box beside it, past a leader's halo, and from there to the next circle's ring. */
-const STEM = 16;
-const CLEARANCE = 12;
-/** From a node's wire to a flat box, so that the marks of a cut stay in view. */
-const PAST_WIRE = 12;
+/** From the chip to its words, past the cross that it gets if it's never sent. */
+const WORDS_GAP = 14;
 const SECOND_US = 1_000_000;
 
 /** Return the copies that wait at each node. @param {ClusterState} state @param {boolean} [isSketch] true if keys and values mean nothing @returns {Queue[]} */
@@ -48,68 +39,35 @@ export function queuesOf(state, isSketch = false) {
 }
 
 /** Say when the oldest copy leaves. A long wait counts whole seconds, so that it can be read. @param {Queue} queue @param {number} timeUs */
-export function waitWords({ unsent, isPaused, isHeld }, timeUs, isShort = false) {
+export function waitWords({ unsent, isPaused, isHeld }, timeUs) {
   const { first_index, last_index, since_us, leaves_us, dropped_us } = unsent;
   if (dropped_us !== null) return "never sent";
   if (isPaused) return "frozen";
   const stepUs = leaves_us - since_us > SECOND_US ? SECOND_US : Math.ceil((leaves_us - since_us) / 5);
   const leftUs = isHeld ? leaves_us - timeUs : Math.max(1, Math.ceil((leaves_us - timeUs) / stepUs)) * stepUs;
-  if (isShort && isHeld) return `time stopped, ${duration(leftUs)} left`;
-  if (isShort && unsent.is_long) return `added wait: ${duration(leftUs)}`;
-  if (last_index > first_index) return `${isShort ? "wait" : "next in"} ${duration(leftUs)}`;
-  return `${isShort ? "waits" : "leaves in"} ${duration(leftUs)}`;
+  return `${last_index > first_index ? "next" : "leaves"} in ${duration(leftUs)}`;
 }
 
-/** Return the third line of a tall box, or an empty string. @param {Queue} queue */
+/** Return the second line of words, or an empty string. @param {Queue} queue */
 export function noteOf({ unsent, isPaused, isHeld }) {
   if (unsent.dropped_us !== null || isPaused) return "";
   if (isHeld) return "time is stopped";
   return unsent.is_long ? "we added this wait" : "";
 }
 
-/**
- * Return where a node's box stands: beside its circle if it fits there, or else between the circles and their lane.
- * @param {Layout} layout @param {string} node @param {{ tall: number, flat: number }} widths
- * @param {boolean} hasAgents true if the place beside each circle is taken
- * @param {number} height of a tall box @returns {Place}
- */
-export function placeOf(layout, node, widths, hasAgents = false, height = HEIGHT.tall) {
-  const { radius, width: room } = layout;
-  const { x, y } = layout.nodes[node];
-  const flat = { width: widths.flat, height: HEIGHT.flat };
+/** Return where a node's chip waits, and the side of its words. @param {Layout} layout @param {string} node @param {number} lane @param {number} width @returns {Box & { way: number }} */
+export function placeOf(layout, node, lane, width) {
+  const { height } = layout.chip;
   if (layout.part === "rows") {
     const bottom = layout.logY + layout.rowsHead + rowCount(layout) * layout.rowPitch;
-    return { ...flat, x: (room - flat.width) / 2, y: bottom + 2, stem: "" };
+    return { x: layout.width / 2 - width - WORDS_GAP, y: bottom + 2, width, height, way: 1 };
   }
-  for (const way of hasAgents ? [] : [1, -1]) {
-    const gaps = Object.values(layout.nodes).map((other) => way * (other.x - x));
-    const free = Math.min(
-      way > 0 ? room - x - 2 : x - 2,
-      ...gaps.filter((gap) => gap > 0).map((gap) => gap - radius - CLEARANCE),
-    );
-    if (radius + STEM + widths.tall > free) continue;
-    const near = x + way * (radius + STEM);
-    return {
-      x: way > 0 ? near : near - widths.tall,
-      y: y - height / 2,
-      width: widths.tall,
-      height,
-      stem: `M${x + way * radius},${y}H${near}`,
-    };
-  }
-  const way = x + PAST_WIRE + flat.width <= room - 2 || x < room / 2 ? 1 : -1;
-  const near = x + way * PAST_WIRE;
-  const top = landingY(layout, 0) + 7 - flat.height;
-  return {
-    ...flat,
-    x: clamp(0, way > 0 ? near : near - flat.width, room - flat.width),
-    y: top,
-    stem: `M${x},${top + flat.height / 2}H${near}`,
-  };
+  const { x, y, way } = waitingPlace(layout, node, lane, width);
+  return { x: x - width / 2, y: y - height / 2, width, height, way };
 }
 
 export class Unsent {
-  /** What's drawn, for the frames until the next state. @type {{ figure: ReturnType<typeof makeQueue>, queue: Queue, place: Place }[]} */
+  /** What's drawn, for the frames until the next state. @type {{ figure: ReturnType<typeof makeQueue>, queue: Queue, place: Box }[]} */
   #drawn = [];
   /** @type {[ClusterState, Layout] | null} */
   #given = null;
@@ -121,7 +79,7 @@ export class Unsent {
     this.figures = new Keyed(() => makeQueue(layer));
   }
 
-  /** The boxes, by their centres. Messages pass behind them. */
+  /** The chips, by their centres. Messages pass behind them. */
   get boxes() {
     return this.#drawn.map(({ place: { x, y, width, height } }) => {
       return { at: { x: x + width / 2, y: y + height / 2 }, width, height, size: 1 };
@@ -137,7 +95,7 @@ export class Unsent {
       ({ node }) => node,
       (figure, queue) => {
         queue.isHeld = this.#heldUs !== null && queue.unsent.dropped_us === null;
-        const place = drawQueue(figure, queue, state, layout, this.#heldUs ?? queue.unsent.since_us);
+        const place = drawQueue(figure, queue, state, layout);
         this.#drawn.push({ figure, queue, place });
       },
     );
@@ -152,10 +110,10 @@ export class Unsent {
     }
     for (const { figure, queue, place } of this.#drawn) {
       const { since_us, leaves_us, dropped_us } = queue.unsent;
-      write(figure.wait, waitWords(queue, timeUs, place.height === HEIGHT.flat));
+      write(figure.wait, waitWords(queue, timeUs));
       show(figure.bar, dropped_us === null && !queue.isPaused && (!isCalm || Boolean(hold)));
       const left = hold ? partLeft(hold, isCalm) : clamp(0, (leaves_us - timeUs) / (leaves_us - since_us), 1);
-      set(figure.bar, { width: Math.round(left * (hold ? place.width : place.width - 12)) });
+      set(figure.bar, { width: Math.round(left * (place.width - 10)) });
     }
   }
 }
@@ -167,62 +125,53 @@ const partLeft = ({ left_ms, length_ms }, isCalm) =>
 /** @param {Element} layer */
 function makeQueue(layer) {
   const root = shape("g", { role: "img" }, layer);
-  const stem = shape("path", { class: "stem" }, root);
-  const inner = shape("g", {}, root);
   return {
     root,
-    stem,
-    inner,
-    box: shape("rect", { class: "box", rx: 7 }, inner),
-    bar: shape("rect", { class: "left" }, inner),
-    pill: shape("rect", { class: "pill", height: PILL_HEIGHT, rx: PILL_HEIGHT / 2 }, inner),
-    label: shape("text", { class: "label", "font-size": 12 }, inner),
-    where: shape("text", { class: "unsent-words", "font-size": 11 }, inner),
-    note: shape("text", { class: "unsent-words unsent-note", "font-size": 11, x: 7, y: 48 }, inner),
-    wait: shape("text", { class: "unsent-words", "font-size": 11 }, inner),
+    behind: shape("rect", { class: "box", x: 4, y: -4, rx: 6 }, root),
+    box: shape("rect", { class: "box", rx: 6 }, root),
+    bar: shape("rect", { class: "left", x: 5, height: 2.5, rx: 1 }, root),
+    label: shape("text", { class: "label" }, root),
+    cross: shape("path", { class: "cross", d: "M-6,-6L6,6M6,-6L-6,6" }, root),
+    wait: shape("text", { class: "unsent-words", "font-size": 11 }, root),
+    note: shape("text", { class: "unsent-words unsent-note", "font-size": 11 }, root),
   };
 }
 
-/** @param {ReturnType<typeof makeQueue>} figure @param {Queue} queue @param {ClusterState} state @param {Layout} layout @param {number} fromUs the time of its first words */
-function drawQueue(figure, queue, state, layout, fromUs) {
+/** @param {ReturnType<typeof makeQueue>} figure @param {Queue} queue @param {ClusterState} state @param {Layout} layout */
+function drawQueue(figure, queue, state, layout) {
   const { node, unsent } = queue;
+  const { chip } = layout;
   const isDropped = unsent.dropped_us !== null;
-  const label = fitLabel(queue.label, LABEL_WIDTH_MAX, LABEL_FONT);
-  const pill = textWidth(label, LABEL_FONT) + 12;
-  const where = `still at ${node}`;
-  // It's measured by its first and last words, so that it keeps its size while it counts down.
-  const [long, short] = [false, true].map((isShort) =>
-    Math.max(...[fromUs, unsent.leaves_us].map((atUs) => widthOf(waitWords(queue, atUs, isShort)))),
-  );
-  const note = noteOf(queue);
-  const widths = {
-    tall: Math.max(pill + widthOf(where) + 5, long, widthOf(note)) + 14,
-    flat: pill + short + 12,
-  };
-  const height = note ? HEIGHT.tall + NOTE_HEIGHT : HEIGHT.tall;
-  const place = placeOf(layout, node, widths, state.leader_key !== undefined, height);
-  const isTall = place.height === height;
-  const [left, middle] = isTall ? [6, 13] : [2, 10];
+  const font = `600 ${chip.size}px ${MONO}`;
+  const label = fitLabel(queue.label, Math.max(LABEL_WIDTH_MAX, chip.width - 8), font);
+  const lane = Math.min(replicaOf(state, node).lane ?? 0, layout.lanes - 1);
+  const place = placeOf(layout, node, lane, Math.max(chip.width, textWidth(label, font) + 12));
+  const { width, height } = place;
   set(figure.root, {
     class: isDropped ? "unsent dropped" : queue.isHeld ? "unsent held" : "unsent",
+    transform: `translate(${place.x.toFixed(1)},${place.y.toFixed(1)})`,
     "aria-label": isDropped
       ? `${queue.label}, never sent: ${node} died first`
       : `${queue.label}, still at ${node}, waiting to be sent`,
   });
-  set(figure.stem, { d: place.stem });
-  set(figure.inner, { transform: `translate(${place.x.toFixed(1)},${place.y.toFixed(1)})` });
-  set(figure.box, { width: place.width, height: place.height });
-  set(figure.pill, { x: left, y: middle - PILL_HEIGHT / 2, width: pill });
+  for (const each of [figure.behind, figure.box]) set(each, { width, height });
+  show(figure.behind, Object.keys(state.nodes).length > 2); // There's a copy for each follower.
   write(figure.label, label);
-  set(figure.label, { x: left + pill / 2, y: middle + 4 });
-  write(figure.note, isTall ? note : "");
-  write(figure.where, isTall ? where : "");
-  set(figure.where, { x: left + pill + 5, y: middle + 4 });
-  set(figure.wait, isTall ? { x: left + 1, y: 34 } : { x: left + pill + 5, y: middle + 3 });
-  if (queue.isHeld) set(figure.bar, { x: 0, y: 0, height: place.height, rx: 7 });
-  else set(figure.bar, { x: 6, y: place.height - (isTall ? 8 : 2), height: 3, rx: 1.5 });
+  set(figure.label, { x: width / 2, y: height / 2 + chip.size * 0.34, "font-size": chip.size });
+  set(figure.bar, { y: height - 4 });
+  show(figure.cross, isDropped);
+  set(figure.cross, { transform: `translate(${width + 2},0)` });
+  // The words stand above the lane, on the side that has room for them.
+  const note = layout.part === "rows" ? "" : noteOf(queue);
+  const wide = Math.max(
+    ...[note, waitWords(queue, unsent.since_us)].map((each) => textWidth(each, WORDS_FONT)),
+  );
+  const isRight = place.way > 0 && place.x + width + WORDS_GAP + wide <= layout.width;
+  const x = isRight ? width + WORDS_GAP : -WORDS_GAP / 2;
+  const y = layout.part === "rows" ? height / 2 + 4 : height / 2 - 7;
+  figure.root.toggleAttribute("data-flipped", !isRight);
+  write(figure.note, note);
+  set(figure.note, { x, y: y - 13 });
+  set(figure.wait, { x, y });
   return place;
 }
-
-/** @param {string} words */
-const widthOf = (words) => textWidth(words, WORDS_FONT);

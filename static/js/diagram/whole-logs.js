@@ -7,7 +7,9 @@ import { ANSWERS_HEIGHT } from "./layout.js";
 import { entryWords, TERM_COLOURS, termColour } from "./entries.js";
 import { clamp, Keyed, MONO, offerWhole, set, shape, show, textWidth, write } from "./svg.js";
 
-/** @import { Cell, CellFigure, Drawn } from "./rows.js" */
+/** @import { Cell } from "./aligned.js" */
+/** @import { CellFigure } from "./cells.js" */
+/** @import { Drawn } from "./rows.js" */
 
 /** The widths beside the rows: for the next index, a vote with its reason, and a vote alone. */
 const ASIDE = { next: 38, reason: 128, sign: 20 };

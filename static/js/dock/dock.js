@@ -240,7 +240,7 @@ export class Dock {
   #markTabs(shown) {
     // Under load, the circles need the room, and nobody can read the logs. A lesson decides for itself.
     if (document.body.dataset.page === "play")
-      this.page.stage.set({ logs: shown === "load" ? "none" : "rows" });
+      this.page.stage.set({ logs: shown === "load" ? "none" : "auto" });
     byId("verdicts").ariaExpanded = String(shown === "promises");
     this.host.setAttribute("aria-labelledby", shown === null ? "inspect" : `tab-${shown}`);
     if (this.more) this.more.hidden = this.#showsAllTabs;

@@ -5,7 +5,7 @@
 export default await Promise.all([
   import("../diagram/legend.js"),
   import("../diagram/regions.js"),
-  import("../diagram/logs.js"),
+  import("../diagram/rows.js"),
   import("../diagram/whole-logs.js"),
   import("../diagram/caption.js"),
   import("../diagram/spacetime/spacetime.js"),

@@ -1,5 +1,5 @@
-/** A system's own marks on the logs: a bar for each position, the high watermark, and errant transactions. */
-import { CELL_PITCH, POSITION_PITCH } from "../layout.js";
+/** A system's own marks on the logs: its positions, the high watermark, and errant transactions. */
+import { hiddenBy } from "../look.js";
 import { detailsEnd } from "../rows.js";
 import { clamp, fit, Keyed, MONO, SANS, set, shape, show, textWidth, write } from "../svg.js";
 import { lastIndex, replicaOf } from "../../core/state.js";
@@ -8,6 +8,7 @@ import { drawCascade, makeCascade } from "./streams.js";
 
 /** @import { Layout } from "../layout.js" */
 /** @typedef {import("../spots.js").Box & { index: number }} Slot a cell that's drawn, filled or empty */
+/** @typedef {{ index: number, positions: LogPosition[] }} Pointer */
 
 /** More cells than any log shows. */
 const CELLS_MAX = 24;
@@ -28,6 +29,9 @@ export class Positions {
     const { spot } = layout.look;
     const subject = spot && "node" in spot && spot.index ? spot.node : state.leaders[0];
     const hasCircles = layout.part !== "rows";
+    // An offset counts the entries before it, so it points past the last of them.
+    const drop = skin?.fetches ? layout.chip.pitch / 2 : 0;
+    const hidesPositions = hiddenBy(layout.look).includes("positions");
     this.figures.update(skin ? Object.keys(state.nodes) : [], String, (figure, node) => {
       const replica = replicaOf(state, node);
       const slots = Array.from(
@@ -38,16 +42,17 @@ export class Positions {
         return box ? { ...box, index } : [];
       });
       set(figure.root, { class: `marks ${state.nodes[node].state}` });
-      const positions = layout.positions > 0 && slots.length > 0 ? (skin?.positions(state, node) ?? []) : [];
-      figure.bars.update(
-        positions,
-        ({ name }) => name,
-        (bar, position) => drawBar(bar, position, positions.indexOf(position), slots),
+      const pointers =
+        skin && logs.besideOf && !hidesPositions ? pointersOf(skin.positions(state, node), slots) : [];
+      figure.pointers.update(
+        pointers,
+        ({ index }) => String(index),
+        ({ root }, pointer) => drawPointer(root, pointer, logs.besideOf?.(node, pointer.index), drop),
       );
       const row = skin && layout.positionsWidth > 0 ? logs.boxOf({ node }) : null;
       show(figure.beside.root, row !== null);
       if (skin && row) drawBeside(figure.beside, skin, state, node, layout, row);
-      drawWatermark(figure.watermark, skin?.fetches ? slots : [], replica.commit_index);
+      drawWatermark(figure.watermark, skin?.fetches ? slots : [], replica.commit_index, layout.isStacked);
       const edge = slots.find(({ index }) => index === replica.commit_index);
       const isNamed = skin?.fetches && layout.rowPitch > 0 && layout.rowsFoot > 0 && node === subject;
       const room = edge ? Math.max(...slots.map(({ x }) => x)) - edge.x : 0;
@@ -58,14 +63,6 @@ export class Positions {
       figure.name.classList.toggle("flipped", isFlipped);
       const bottom = layout.logY + layout.rowsHead + Object.keys(state.nodes).length * layout.rowPitch;
       if (edge) set(figure.name, { x: edge.x + edge.width + (isFlipped ? 4 : -4), y: bottom + 12 });
-      figure.offsets.update(
-        skin?.fetches && layout.rowPitch === 0 ? slots : [],
-        ({ index }) => String(index),
-        ({ root }, { index, x, y, width }) => {
-          write(root, String(index - 1));
-          set(root, { x: x + width - 6, y: y + 9.5 });
-        },
-      );
       drawCascade(figure.cascade, (hasCircles && skin?.cascade?.(state, node)) || null, node, layout);
       const errant = (hasCircles && replica.errant?.map(({ label }) => label).join(" ")) || "";
       show(figure.errant, errant !== "");
@@ -86,8 +83,7 @@ function makeMarks(layer) {
     errantWords: shape("text", { y: 4 }, errant),
     watermark: shape("path", { class: "watermark" }, root),
     name: shape("text", { class: "watermark-name" }, root),
-    offsets: new Keyed(() => ({ root: shape("text", { class: "offset" }, root) })),
-    bars: new Keyed(() => makeBar(root)),
+    pointers: new Keyed(() => ({ root: shape("text", { "font-size": 11 }, root) })),
     beside: makeBeside(root),
   };
 }
@@ -107,7 +103,7 @@ function makeBeside(layer) {
 }
 
 /**
- * Write a log's name and its positions beside its row, where there's no room for bars.
+ * Write a log's name and its positions beside its row of the table.
  * @param {ReturnType<typeof makeBeside>} figure @param {Dialect} skin @param {ClusterState} state @param {string} node
  * @param {Layout} layout @param {import("../spots.js").Box} row
  */
@@ -150,48 +146,43 @@ function writeNamed(figure, name, short, value, width) {
   return textWidth(fitted, font);
 }
 
-/** @param {Element} layer */
-function makeBar(layer) {
-  const root = shape("g", {}, layer);
-  const bar = (/** @type {string} */ name) => shape("rect", { class: name, y: 4, height: 5, rx: 2.5 }, root);
-  return {
-    root,
-    whole: bar("whole"),
-    part: bar("part"),
-    name: shape("text", { class: "name" }, root),
-    value: shape("text", { class: "value" }, root),
-  };
-}
+/** Group a stack's positions by the entry that they point at, if it's in view. @param {LogPosition[]} all @param {Slot[]} slots @returns {Pointer[]} */
+const pointersOf = (all, slots) =>
+  slots
+    .map(({ index }) => ({ index, positions: all.filter((each) => each.index === index) }))
+    .filter(({ positions }) => positions.length > 0);
 
 /**
- * Draw a bar that ends below the last entry of its position.
- * @param {ReturnType<typeof makeBar>} bar @param {LogPosition} position @param {number} row @param {Slot[]} slots
+ * Name the positions that have reached an entry: `← write, flush 3`. Without room for all, the last one stays.
+ * @param {SVGElement} text @param {Pointer} pointer
+ * @param {{ x: number, y: number, room: number } | null | undefined} place @param {number} drop from the entry's middle
  */
-function drawBar(bar, { name, short = name, index, value = String(index), isReadable }, row, slots) {
-  const [{ x, y }] = slots;
-  const reach = (/** @type {Slot | undefined} */ slot) => (slot ? slot.x + slot.width - x : 0);
-  const width = reach(slots.at(-1));
-  set(bar.root, {
-    class: isReadable ? "position readable" : "position",
-    transform: `translate(${x},${y + CELL_PITCH + 15 + row * POSITION_PITCH})`,
-  });
-  set(bar.whole, { width });
-  set(bar.part, { width: reach(slots.findLast((slot) => slot.index <= index)) });
-  writeNamed(bar, name, short, value, width);
-  set(bar.value, { x: width });
+function drawPointer(text, { index, positions }, place, drop) {
+  const { name, short = name, value = String(index), isReadable } = positions[positions.length - 1];
+  const names = [
+    positions.map((each) => each.name),
+    positions.map((each) => each.short ?? each.name),
+    [name],
+    [short],
+  ];
+  const versions = [...names.map((each) => `← ${each.join(", ")} ${value}`), `← ${short}`, `← ${value}`];
+  write(text, versions.find((each) => textWidth(each, `11px ${SANS}`) <= (place?.room ?? 0)) ?? "");
+  if (place)
+    set(text, { class: isReadable ? "pointer readable" : "pointer", x: place.x, y: place.y + drop + 4 });
 }
 
 /**
  * Draw a line behind the last entry that readers can see.
- * @param {SVGElement} line @param {Slot[]} slots @param {number} index
+ * @param {SVGElement} line @param {Slot[]} slots @param {number} index @param {boolean} isStacked
  */
-function drawWatermark(line, slots, index) {
+function drawWatermark(line, slots, index, isStacked) {
   const slot = slots.find((each) => each.index === index || each.index === index + 1);
   show(line, slot !== undefined);
-  if (slot)
-    set(line, {
-      d: `M${slot.x + (slot.index === index ? slot.width + 1.5 : -1.5)},${slot.y}v${slot.height}`,
-    });
+  if (slot === undefined) return;
+  const { x, y, width, height } = slot;
+  const isPast = slot.index === index;
+  const across = `M${x - 5},${y + (isPast ? height + 2 : -2)}h${width + 10}`;
+  set(line, { d: isStacked ? across : `M${x + (isPast ? width + 1.5 : -1.5)},${y}v${height}` });
 }
 
 /**

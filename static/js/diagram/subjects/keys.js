@@ -31,7 +31,7 @@ export class Keys {
   }
 
   /** @param {ClusterState} state @param {Layout} layout @param {LogDrawer} logs */
-  draw(state, { subjects, rowPitch }, logs) {
+  draw(state, { subjects }, logs) {
     const keyed = (subjects?.keyWidth ? Object.keys(state.nodes) : []).flatMap((node) =>
       replicaOf(state, node)
         .log.slice(-ENTRIES_MAX)
@@ -40,8 +40,8 @@ export class Keys {
           return box && operation !== null ? { node, index, operation, label, box } : [];
         }),
     );
-    // A wide cell in a row has room for the tag. Any other has it on its lower edge.
-    const fitsInside = (/** @type {number} */ width) => rowPitch > 0 && width >= 2 * TAG_WIDTH + 8;
+    // A wide cell has room for the tag. Any other has it on its lower edge.
+    const fitsInside = (/** @type {number} */ width) => width >= 2 * TAG_WIDTH + 8;
     this.tags.update(
       keyed.filter(({ box }) => fitsInside(box.width) || box.height >= CELL_HEIGHT_MIN),
       ({ node, index }) => `${node} ${index}`,

@@ -25,15 +25,15 @@ export function recycledWords({ log, recycled_index: index = 0, snapshot_index }
 }
 
 /**
- * Return the box over the cells that came as a snapshot, in the first line of a log below its node. Recycled cells
+ * Return the box over the cells that came as a snapshot, in a stack. Recycled cells
  * have a look of their own there.
  * @param {import("../diagram.js").LogDrawer} logs @param {string} node @param {Replica} replica
  */
 function snapshotOf(logs, node, replica) {
   const end = snapshotEnd(replica);
   const boxes = replica.log.flatMap(({ index }) => (index <= end && logs.boxOf({ node, index })) || []);
-  const [first, last] = [boxes[0], boxes.findLast(({ y }) => y === boxes[0].y)];
-  return last ? { ...first, width: last.x + last.width - first.x } : null;
+  const [first, last] = [boxes[0], boxes.at(-1)];
+  return last ? { ...first, height: last.y + last.height - first.y } : null;
 }
 
 /**

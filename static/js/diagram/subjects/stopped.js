@@ -1,7 +1,7 @@
 /** Replication that has stopped for good: a stop sign on the node, and a barrier in its log's row. */
 import { counted } from "../../core/phrases.js";
 import { lastIndex, replicaOf } from "../../core/state.js";
-import { stoppedAt } from "../rows.js";
+import { stoppedAt } from "../aligned.js";
 import { clamp, Keyed, SANS, set, shape, textWidth, write } from "../svg.js";
 import { placeIcon } from "./icons.js";
 import { drawStretch, makeStretch, stretchOf } from "./stretch.js";

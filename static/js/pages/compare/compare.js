@@ -27,6 +27,12 @@ import { buttonOf, isDead, Verbs } from "./verbs.js";
 /** @typedef {{ root: HTMLElement, stage: Stage, choice: HTMLSelectElement, told: HTMLElement }} Lane */
 
 const REPLICATIONS = ["async", "semi-sync", "quorum", "sync"];
+/** The runs differ in who has a write when, so their pictures leave out the finer marks. */
+const LOOK = {
+  dropsDetails: true,
+  hidesIdleClients: true,
+  hides: ["term", "bookkeeping", "commit", "replay", "idle-timers"],
+};
 const THIRD = { replication: "sync" };
 /** With any seed, async loses a write in this scenario, quorum goes on, and sync waits for the dead leader. */
 const STORY = "ok-before-copies";
@@ -169,7 +175,7 @@ function makeLane(name) {
   byId("lanes").append(root);
   return {
     root,
-    stage: new Stage(host, { dropsDetails: true }, { choose: (target) => act(name, target) }),
+    stage: new Stage(host, LOOK, { choose: (target) => act(name, target) }),
     choice,
     told,
   };
@@ -287,6 +293,8 @@ const PRESSES = {
   "new-seed": () => begin({ seed: store.start.seed + 1 }),
   "lane-count": () =>
     begin({ lanes: laneSettings().length === 3 ? laneSettings().slice(0, 2) : [...laneSettings(), THIRD] }),
+  "show-figures": () =>
+    (byId("show-figures").ariaExpanded = String(byId("show-figures").ariaExpanded !== "true")),
   difference: () => playback.seek(firstDifference()?.at_us ?? null),
 };
 for (const [id, press] of Object.entries(PRESSES)) byId(id).addEventListener("click", press);

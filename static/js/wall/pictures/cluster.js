@@ -74,7 +74,7 @@ export class ClusterScene {
     const state = this.stateAt(timeUs);
     if (this.followsRun) addNeeded(this.fitter.stage, state);
     if (this.fitter.stage.look.isSpaceTime) this.fitter.drawSpaceTime({ state, timeUs, ...this.#figure });
-    else this.fitter.draw(state, timeUs);
+    else this.fitter.draw(state, timeUs, null, null, this.showing.isPlaying);
     return captionOf(state, timeUs);
   }
 
@@ -111,7 +111,7 @@ export function lookOf({ is_plain = false, topics = [], focus, marks, below = ""
     topics,
     hidesIdleClients: !is_plain || marks !== undefined || state?.run.names?.[2] === undefined,
     losses: is_plain && isFilm ? "delayed" : "shown",
-    logs: /** @type {Look["logs"]} */ (focus?.logs ?? "rows"),
+    logs: /** @type {Look["logs"]} */ (focus?.logs ?? "auto"),
     // As in the playground, unless a lesson says what to show.
     hasRowDetails: focus === undefined,
     entries: focus?.entries ?? undefined,

@@ -27,10 +27,9 @@ export class ComparisonScene {
     this.stateAt = /** @type {(timeUs: number) => Comparison} */ (statesOf(recording));
     const [last, first] = [this.stateAt(Infinity), this.stateAt(-Infinity)];
     sheet.classList.add("side-by-side");
-    const logs = Object.keys(last.lanes).length > 2 ? "none" : "columns";
     this.lanes = Object.keys(last.lanes).map((name) => {
       const root = sheet.appendChild(make("section", make("h3", last.figures[name].title)));
-      const fitter = new Fitter(root, { ...plainLook(true), logs, isFilm: true }, { paint: showing.redraw });
+      const fitter = new Fitter(root, { ...plainLook(true), isFilm: true }, { paint: showing.redraw });
       const values = SHOWN.map(() => make("dd"));
       root.append(make("dl", ...SHOWN.flatMap(([title], place) => [make("dt", title), values[place]])));
       return { name, fitter, values, states: [last.lanes[name], first.lanes[name]] };

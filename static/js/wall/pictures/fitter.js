@@ -1,6 +1,7 @@
 /** Fits a stage in large print to its box, by choosing the fullest form that has room. The overview fits anywhere. */
 import { make, setText } from "../../core/dom.js";
-import { lastIndex, ofShard } from "../../core/state.js";
+import { cueAt, lastIndex, ofShard } from "../../core/state.js";
+import { logsOf } from "../../diagram/diagram.js";
 import { COLUMNS } from "../../diagram/layout.js";
 import { denseHeight } from "../../diagram/shards/dense.js";
 import { overviewHeight } from "../../diagram/shards/overview.js";
@@ -74,9 +75,14 @@ export class Fitter {
     return this.chart !== null || this.look.gauge === "load" || this.look.gauge === "status";
   }
 
+  /** @param {ClusterState} state */
+  #logsOf(state) {
+    return this.look.logs === "auto" ? logsOf(this.#partOf(state), this.look) : this.look.logs;
+  }
+
   /** Return whether the rows are too large to stand beside a slide's words, under their cluster. @param {ClusterState} state */
-  #hasWideRows({ nodes, given }) {
-    const { logs, entries = COLUMNS } = this.look;
+  #hasWideRows(state) {
+    const [{ nodes, given }, { entries = COLUMNS }, logs] = [state, this.look, this.#logsOf(state)];
     if (given) return logs !== "none";
     return logs === "rows" && (entries > NARROW_ENTRIES_MAX || Object.keys(nodes).length > NARROW_ROWS_MAX);
   }
@@ -84,7 +90,8 @@ export class Fitter {
   /** Return the forms that could be shown, the fullest first. @param {ClusterState} state @returns {Form[]} */
   #formsOf(state) {
     const { nodes } = state;
-    const { logs, isFilm, marks, hasRowDetails } = this.look;
+    const { isFilm, marks, hasRowDetails } = this.look;
+    const logs = this.#logsOf(state);
     /** @type {Form[]} */
     const bare = [
       { logs: "none", part: "all" },
@@ -98,13 +105,13 @@ export class Fitter {
     // Up to five logs keep their layout from slide to slide, and in a "what if".
     if (logs === "rows" && hasManyLogs(state)) whole.push({ logs: "columns", part: "all" });
     else if (logs === "rows") whole.push(TIGHT);
-    // The rows show the clients' answers too.
+    // Rows and stacks show the clients' answers too.
     if (logs === "rows") bare.unshift({ ...TIGHT, lacksClients: true });
+    else return [...whole, { logs, part: "all", lacksClients: true }, ...bare];
     const hasEntries = Object.values(nodes).some(({ replicas: [own] }) => own && lastIndex(own) > 0);
     // Rows alone would hide the messages of a film. A sentence's result keeps its film's form.
     if (state.computed) return [...whole, ...bare]; // Rows alone would also hide the nodes' results.
-    if (isFilm || marks || !hasEntries || ((logs !== "rows" || hasRowDetails) && hasManyLogs(state)))
-      return [...whole, ...bare];
+    if (isFilm || marks || !hasEntries || (hasRowDetails && hasManyLogs(state))) return [...whole, ...bare];
     return [
       ...whole.toSpliced(this.#hasWideRows(state) && !hasRowDetails ? 1 : 2, 0, {
         logs: "rows",
@@ -143,12 +150,12 @@ export class Fitter {
 
   /** Return the forms that the evidence needs. @param {ClusterState[]} states @returns {Form[]} */
   #formsFor([last]) {
-    const { logs } = this.look;
+    const logs = this.#logsOf(last);
     if (last.given && logs !== "none" && !this.#hasChart) return [{ logs, part: "rows" }];
     // These need the wall's width more than they need the clients.
     const isWide = this.stage.leastSize(this.#partOf(last), 0, { part: "nodes" }).width > NARROW_WIDTH;
     if (this.#hasChart || isWide) return [{ logs: "none", part: "nodes" }];
-    if (this.look.hasRowDetails && !hasManyLogs(last)) return [TIGHT];
+    if (this.look.hasRowDetails && logs === "rows" && !hasManyLogs(last)) return [TIGHT];
     if (this.look.hasRowDetails) return [{ logs: "columns", part: "all" }];
     if (!this.#hasWideRows(last)) return [{ logs, part: "all" }];
     return [
@@ -206,13 +213,14 @@ export class Fitter {
     this.#drawn = null;
   }
 
-  /** @param {ClusterState} state all shards @param {number} timeUs @param {string | null} [selected] a node @param {HoldFrame | null} [hold] */
-  draw(state, timeUs, selected = null, hold = null) {
+  /** @param {ClusterState} state all shards @param {number} timeUs @param {string | null} [selected] a node @param {HoldFrame | null} [hold] @param {boolean} [hasCaption] */
+  draw(state, timeUs, selected = null, hold = null, hasCaption = false) {
     // In the middle of a run, more candidates or clients may need more room.
     if (state !== this.#drawn && this.#forms.length > 0 && !this.#fits(state, this.#forms[0]))
       this.#choose([state]);
     const shown = this.stage.look.isOverview ? withRow(state) : this.#partOf(state);
-    this.stage.draw({ state: shown, timeUs, selected, hold });
+    const cue = hasCaption && !hold && !isSharded(state) ? cueAt(state.moment, timeUs) : null;
+    this.stage.draw({ state: shown, timeUs, selected, hold, cue });
     this.chart?.draw(state, timeUs);
     if (state === this.#drawn) return;
     this.#drawn = state;

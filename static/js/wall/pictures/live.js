@@ -141,7 +141,7 @@ export class LiveScene {
     if (choice.isSpaceTime) {
       void this.playback.recall();
       this.fitter.drawSpaceTime({ state: whole, timeUs, isPlaying, history: this.store, untilUs: nowUs });
-    } else this.fitter.draw(whole, timeUs, selected in nodes ? selected : null, this.store.hold);
+    } else this.fitter.draw(whole, timeUs, selected in nodes ? selected : null, this.store.hold, true);
     if (isPlaying) this.stage.redraw();
   }
 
