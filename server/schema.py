@@ -200,6 +200,9 @@ class ReplicaState(TypedDict):
     store: dict[str, StoredValue]
     has_more_keys: NotRequired[bool]
     """True if the page was sent only a part of `store`."""
+    read_sources: NotRequired[list[str]]
+    """The nodes whose stores decide what a read here finds; empty if it may be refused or left waiting.
+    Without this field, the node answers from its own store while it's up."""
     discarded: list[DiscardedEntry]
     recycled_index: NotRequired[int]
     """The entries up to here have left its log, although `log` may still list them. Its store has their

@@ -40,6 +40,11 @@ class Disk:
         if self._flush is None:
             self._begin()
 
+    @property
+    def is_stalled(self) -> bool:
+        """True if the flush in progress has been noticed to stall."""
+        return self._is_stalled and self._flush is not None
+
     def notice_stall(self) -> bool:
         """Return whether the flush in progress has taken more than a heartbeat, and record that once."""
         machine = self.machine

@@ -114,6 +114,13 @@ class Node:
         else:
             self.simulation.network.send(self.name, target, shard, message)
 
+    def reaches(self, name: NodeId) -> bool:
+        """Return whether a node, which may be this one, is running and can answer this one."""
+        network, other = self.simulation.network, self.simulation.nodes.get(name)
+        links = network.links.get((self.name, name)), network.links.get((name, self.name))
+        is_cut = any(link and (link.is_cut or link.loss_percent == 100) for link in links)
+        return other is not None and other.state == "up" and name not in network.fenced and not is_cut
+
     def set_timer(self, delay_us: int, action: Callable[[], None]) -> Timer:
         """Call `action` later, unless the timer is cancelled or this machine dies first."""
         if self.settings.clock_percent != 100:  # A clock that runs at 80% takes 1.25 s to count one second.

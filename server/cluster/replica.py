@@ -9,7 +9,7 @@ A replica knows the rest of the world only through its `Node` and `Placement`, s
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from functools import partial
 from itertools import takewhile
 from typing import TYPE_CHECKING, TypeVarTuple
@@ -52,7 +52,7 @@ from server.cluster.messages import (
     Signal,
     TimeoutNow,
 )
-from server.cluster.role import LeaderRole, Retired, Role
+from server.cluster.role import LeaderRole, ReadSources, Retired, Role
 from server.cluster.settings import LIMITS, Settings
 
 if TYPE_CHECKING:
@@ -610,6 +610,17 @@ class Replica:
             return self.commit_index
         return self.log.flushed_index
 
+    def read_sources(self) -> ReadSources:
+        """Return where a read without a session would get its answer, and change nothing."""
+        if self.is_closed or not self.machine.reaches(self.machine.name):
+            return ()
+        return None if self._unsettled() else self.role.read_sources()
+
+    def reached(self, nodes: Iterable[NodeId]) -> list[Replica]:
+        """Return the replicas on those nodes that can answer this one. Only an observer can know that."""
+        machines = (self.machine.simulation.nodes[name] for name in nodes if self.machine.reaches(name))
+        return [each.replicas[self.shard] for each in machines if self.shard in each.replicas]
+
     def answer_read(self, source: Address, request: ClientRequest, is_first_try: bool = True) -> None:
         """Answer from this replica's own store, however old, once it includes everything the session has seen
         and is as fresh as the session asks."""
@@ -651,13 +662,17 @@ class Replica:
         index = request.token.index
         if index > self.applied_index or self.log.term_at(index) != request.token.term:
             return "session", index
+        return self._unsettled() or (None if self._is_fresh_enough(request) else ("staleness", 0))
+
+    def _unsettled(self) -> tuple[str, int] | None:
+        """Return why the store can't be shown to anybody yet, and for which index that waits."""
         arrival = self.placement.arrival
         if arrival.index and (self.log.term_at(self.applied_index), self.applied_index) < arrival:
             return "apply", arrival.index
         policy = ACKNOWLEDGE_POLICIES[self.machine.settings.replication]
         if policy.readable == "committed" and self.applied_index > self.commit_index:
             return "commit", self.applied_index  # Applied under a policy that shows entries earlier.
-        return None if self._is_fresh_enough(request) else ("staleness", 0)
+        return None
 
     def _is_fresh_enough(self, request: ClientRequest) -> bool:
         """Return whether this replica can prove that its state is no older than the request's bound. A tenth

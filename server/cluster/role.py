@@ -20,6 +20,10 @@ if TYPE_CHECKING:
     from server.cluster.clock import SpeedChange
     from server.cluster.replica import Replica
 
+ReadSources = tuple[NodeId, ...] | None
+"""The nodes whose stores decide what a read finds. It's empty if the read can't count on an answer, and None
+if that's only so until the replica has caught up."""
+
 
 class Role:
     """A replica's behaviour in one role. Order in every subclass: state, messages, timers, helpers.
@@ -76,6 +80,10 @@ class Role:
             self.replica.answer_read(source, request)
         else:
             self.replica.refuse(source, request, "not leader", self.replica.leader)
+
+    def read_sources(self) -> ReadSources:
+        """Return where a read without a session would get its answer, and change nothing."""
+        return (self.machine.name,)
 
     def on_cancel(self, operation: int) -> None:
         """Handle a client's request to stop waiting. Only a primary can do that."""

@@ -57,6 +57,10 @@ class LabFollower(Role):
         """Refuse: only a leader's code gets requests."""
         self.replica.reject(source, request, "not leader")
 
+    def read_sources(self) -> tuple[()]:
+        """Return nothing: a follower refuses, and only the learner's code knows what a leader answers."""
+        return ()
+
 
 class LabLeader(LabFollower, LeaderRole):
     """A node with the crown."""

@@ -34,6 +34,7 @@ from server.run.wording import broken_promises, configuration_of, shown_verdict
 from server.systems import TEXTBOOK, System, system_of
 from server.view.demand import Demand
 from server.view.document import Patch
+from server.view.reads import ReadSurvey
 from server.view.state import StateProjection
 from server.view.traffic import Meter
 
@@ -118,6 +119,7 @@ class Pipeline:
         )
         simulated = self.simulation if isinstance(self.simulation, Simulation) else None
         self.meter = Meter(self.projection, self.judges, Demand(self.state, simulated, self.system))
+        self._reads = ReadSurvey(self.projection, simulated) if simulated and is_drawn else None
         self._watched: list[Watcher] = []
         self._verdicts: dict[str, Verdict] = {}
         self._steps: list[StepFrame] = []
@@ -207,6 +209,9 @@ class Pipeline:
         self._seen += len(fresh)
         for event in fresh:
             self._watch_event(event)
+        patches = self._reads.observe(fresh) if self._reads and fresh else None
+        if patches and not self._is_fast_forwarding:
+            self._steps[-1]["patches"] += patches
         if self._watched:
             self._watch_time()
 

@@ -80,8 +80,11 @@ test("a node shows a stale value only if a read can get it", () => {
   const shown = (...given) => [..."AB"].map((name) => readValueOf(after(...given), name));
   assert.deepEqual(shown(behind), ["x=1", "x=3"]);
   assert.deepEqual(shown(DEAD), ["", "x=3"]);
-  assert.deepEqual(shown(behind, { "leader-reads": "read-index-everywhere" }), ["", "x=3"]);
-  assert.deepEqual(shown(behind, { "stale-reads": false }), ["", "x=3"]);
+  const asking = (own, sources) => ({ ...own, replicas: [{ ...own.replicas[0], read_sources: sources }] });
+  const level = node("follower", [write(1, 1), noop(2, 2), write(3, 2)]);
+  assert.deepEqual(shown(asking(behind, ["B"])), ["", "x=3"]);
+  assert.deepEqual(shown(asking(level, ["B"])), ["x=3", "x=3"]);
+  assert.deepEqual(shown(asking(level, [])), ["", "x=3"]);
 });
 
 test("a survivor gives way to an open question, and to a text about a loss", () => {

@@ -32,7 +32,7 @@ from server.cluster.messages import (
     TimeoutNow,
 )
 from server.cluster.protocols.standbys import Standbys
-from server.cluster.role import LeaderRole
+from server.cluster.role import LeaderRole, ReadSources
 from server.cluster.settings import LIMITS
 
 if TYPE_CHECKING:
@@ -218,6 +218,10 @@ class Leader(LeaderRole):
         self._answer_reads()
         if self.waiting_reads and self.waiting_reads[-1] is read:
             self.replica.defer_read(request, "proof" if awaited_round else "apply", index)
+
+    def read_sources(self) -> ReadSources:
+        """Return this node, once it has applied what it inherited."""
+        return super().read_sources() if self.replica.applied_index >= self._first_readable_index() else None
 
     def begin_proof(self) -> int:
         """Begin to prove that this replica still leads, if a read has to wait for that. Return the round that

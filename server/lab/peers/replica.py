@@ -10,7 +10,7 @@ from server.cluster.commands import Command, refuse
 from server.cluster.limits import MILLISECOND
 from server.cluster.messages import Address, ClientReply, ClientRequest, Message, NodeId, Signal
 from server.cluster.replica import Replica
-from server.cluster.role import Role
+from server.cluster.role import ReadSources, Role
 from server.cluster.settings import Settings
 from server.lab.limits import TICK_US
 from server.lab.node import Request
@@ -40,6 +40,12 @@ class PeerRole(Role):
     def on_client_request(self, source: Address, request: ClientRequest) -> None:
         """Pass a request to the program."""
         self.replica.take_request(source, request)
+
+    def read_sources(self) -> ReadSources:
+        """Return the nodes that may be among a read's quorum. One of several leaders answers by itself."""
+        needed = 1 if self.name == "leader" else self.machine.settings.read_quorum
+        reached = tuple(filter(self.machine.reaches, self.machine.simulation.nodes))
+        return super().read_sources() if needed == 1 else reached if len(reached) >= needed else ()
 
 
 class CrownedPeerRole(PeerRole):

@@ -9,23 +9,18 @@ const RADIUS_MIN = 20;
 /** Return whether the nodes get tags. One with a queue is about its load. @param {import("./layout.js").Layout} layout */
 export const hasReadValues = ({ look, tray, radius }) => look.isCloseUp && tray === 0 && radius >= RADIUS_MIN;
 
-/** Return false if a setting keeps a node's own value from its readers, because it may be stale. @param {ClusterState} state @param {string} node @param {string} key */
-function servesOwnValue(state, node, key) {
-  const settings = { ...state.settings, ...state.nodes[node].settings };
-  const { role, store, info } = replicaOf(state, node);
-  if (settings["stale-reads"] === false && role !== "leader") return info?.link === "up";
-  const reads = settings["leader-reads"];
-  if (role === "leader" ? reads === "plain" : reads !== "read-index-everywhere") return true;
-  const [leader] = state.leaders;
-  if (leader === null || state.links[`${leader}>${node}`]?.cut) return false;
-  return store[key]?.value === replicaOf(state, leader).store[key]?.value;
+/** Return whether a read at a node would find the value that the node itself has stored. @param {ClusterState} state @param {string} node @param {string} key */
+export function servesOwnValue(state, node, key) {
+  const { store, read_sources: sources = [node] } = replicaOf(state, node);
+  const agrees = (/** @type {string} */ each) => replicaOf(state, each).store[key]?.value === store[key]?.value;
+  return state.nodes[node].state === "up" && sources.length > 0 && sources.every(agrees);
 }
 
 /** Return what a node's readers see of the key that was last asked for: `x=2`, `no x`, or "" if they get no such answer. @param {ClusterState} state @param {string} node */
 export function readValueOf(state, node) {
   const { store, has_more_keys: hasMore } = replicaOf(state, node);
   const key = Object.values(state.operations).findLast(({ background }) => !background)?.key;
-  if (key === undefined || state.nodes[node].state !== "up" || !servesOwnValue(state, node, key)) return "";
+  if (key === undefined || !servesOwnValue(state, node, key)) return "";
   if (Object.hasOwn(store, key)) return assignment(key, store[key].value);
   return hasMore ? "" : `no ${spelled(key)}`;
 }

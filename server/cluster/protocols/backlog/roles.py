@@ -25,7 +25,7 @@ from server.cluster.protocols.backlog.messages import (
     Resync,
     StreamedWrites,
 )
-from server.cluster.role import LeaderRole, Role
+from server.cluster.role import LeaderRole, ReadSources, Role
 
 if TYPE_CHECKING:
     from server.cluster.messages import InstallSnapshot
@@ -214,10 +214,14 @@ class Copier(Role):
             self.replica.reject(source, request, "read only")
         elif request.leader_only:
             self.replica.reject(source, request, "follower")
-        elif not self.is_linked and not self.machine.settings.stale_reads:
+        elif not self.read_sources():
             self.replica.reject(source, request, "no link")
         else:
             self.replica.answer_read(source, request)
+
+    def read_sources(self) -> ReadSources:
+        """Return this node, unless the link is down and stale data isn't wanted."""
+        return super().read_sources() if self.is_linked or self.machine.settings.stale_reads else ()
 
     def readable_index(self) -> int:
         """Return the end of the log."""

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from server.cluster.events import EntryReceived, RequestRefused
 from server.cluster.messages import Address, ClientReply, ClientRequest, NodeId
 from server.cluster.protocols.fetch.messages import Fetch, Records
-from server.cluster.role import Role
+from server.cluster.role import ReadSources, Role
 from server.cluster.settings import SECOND
 
 if TYPE_CHECKING:
@@ -87,6 +87,10 @@ class Fetcher(Role):
     def serves(self, request: ClientRequest) -> bool:
         """Return whether this is a read that a follower may answer (KIP-392)."""
         return self.replica.is_registered and super().serves(request)
+
+    def read_sources(self) -> ReadSources:
+        """Return this node, once it's registered."""
+        return super().read_sources() if self.replica.is_registered else None
 
     def readable_index(self) -> int:
         """Return this replica's own high watermark, which trails the leader's."""

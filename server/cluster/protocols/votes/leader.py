@@ -12,6 +12,7 @@ from server.cluster.settings import LIMITS
 if TYPE_CHECKING:
     from server.cluster.clock import SpeedChange
     from server.cluster.protocols.votes.replica import RaftReplica
+    from server.cluster.role import ReadSources
 
 
 class RaftLeader(Leader):
@@ -60,6 +61,18 @@ class RaftLeader(Leader):
             return 0
         self.send_round()
         return self.replica.round
+
+    def read_sources(self) -> ReadSources:
+        """Return nothing if a read may need a proof that can't come. A lease only postpones that need."""
+        settings, replica = self.machine.settings, self.replica
+        is_trusting = settings.leader_reads == "lease" and not settings.lease_step_down
+        if settings.leader_reads != "plain" and not is_trusting:
+            if settings.blocking_flush and self.machine.disk.is_stalled:
+                return None
+            terms = [each.term for each in replica.reached(replica.voting_peers)]
+            if len(terms) + replica.is_voter < replica.majority or max(terms, default=0) > replica.term:
+                return ()
+        return super().read_sources()
 
     def prove_index(self, answer: Callable[[int], None]) -> None:
         """Answer with the index that a read must include, once a majority has confirmed this leader."""

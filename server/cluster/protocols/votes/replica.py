@@ -31,6 +31,7 @@ from server.cluster.replica import Replica
 if TYPE_CHECKING:
     from server.cluster.clock import SpeedChange
     from server.cluster.machine import Node
+    from server.cluster.role import ReadSources
 
 VoteMessage = RequestVote | RequestVoteReply
 SOMEBODY = "?"
@@ -71,6 +72,17 @@ class RaftReplica(Replica):
     def on_signal(self, source: Address, message: Signal) -> None:
         """Handle a message about a follower's read."""
         self.follower_reads.receive(source, message)
+
+    def read_sources(self) -> ReadSources:
+        """Return the leader's sources if a follower has to ask it first."""
+        if not (own := super().read_sources()):
+            return own
+        if self.is_starting:
+            return None
+        if self.role.name == "leader" or self.machine.settings.leader_reads != "read-index-everywhere":
+            return own
+        leaders = [each for each in self.reached([self.leader or ""]) if each.role.name == "leader"]
+        return leaders[0].read_sources() if leaders else ()
 
     def _obstacle(self, request: ClientRequest) -> tuple[str, int] | None:
         if self.is_starting:

@@ -1,0 +1,39 @@
+"""Where a read at each node would get its answer.
+
+No event says that, so this asks the replicas, which know their own rules. Asking changes nothing in them.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from server.cluster import Simulation, events
+from server.cluster.event_log import ROUTINE
+from server.view.document import Patch
+from server.view.state import StateProjection
+
+_FREQUENT = ROUTINE | {events.CopiesQueued, events.CopiesReleased, events.NodeMeasured}
+"""These change nothing here, except for a replica that's catching up."""
+
+
+class ReadSurvey:
+    """Keeps each replica's `read_sources` up to date."""
+
+    def __init__(self, projection: StateProjection, simulation: Simulation) -> None:
+        self._projection, self._simulation = projection, simulation
+        self._is_catching_up = False
+
+    def observe(self, fresh: Sequence[events.Event]) -> list[Patch]:
+        """Take in the newest events, after the projection has. Return the changes."""
+        if not self._is_catching_up and _FREQUENT.issuperset(map(type, fresh)):
+            return []
+        patches, self._is_catching_up = [], False
+        for name, node in self._projection.state["nodes"].items():
+            for shard, replica in self._simulation.nodes[name].replicas.items():
+                sources = replica.read_sources()
+                self._is_catching_up |= sources is None
+                shown, new = node["replicas"][shard], list(sources or ())
+                if shown is not None and new != shown.get("read_sources", [name]):
+                    path = ["nodes", name, "replicas", shard, "read_sources"]
+                    patches.append(self._projection.amend(path, new))
+        return patches
