@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import copy
 import json
 from typing import Any
 
@@ -74,7 +75,10 @@ def test_a_run_that_no_page_shows_has_the_same_story(one_by_one: dict[str, Any])
     undrawn = seen(Run(scenario=SCENARIO, is_drawn=False))
     assert undrawn["steps"] == [step | {"patches": []} for step in one_by_one["steps"] if step["text"]]
     assert undrawn["expectations"] == one_by_one["expectations"]
-    assert undrawn["state"]["nodes"] == one_by_one["state"]["nodes"]
+    nodes = copy.deepcopy(one_by_one["state"]["nodes"])
+    for replica in (each for node in nodes.values() for each in node["replicas"] if each):
+        replica.pop("read_sources", None)  # Only a page needs it.
+    assert undrawn["state"]["nodes"] == nodes
     for name, operation in one_by_one["state"]["operations"].items():
         assert undrawn["state"]["operations"][name] == operation | {"staleness": None}
 

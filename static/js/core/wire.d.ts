@@ -733,6 +733,8 @@ interface Replica {
   store: Record<string, StoredValue>;
   /** True if the page was sent only a part of `store`. */
   has_more_keys?: boolean;
+  /** The nodes whose stores decide what a read here finds; empty if it may be refused or left waiting. Without this field, the node answers from its own store while it's up. */
+  read_sources?: string[];
   discarded: DiscardedEntry[];
   /** The entries up to here have left its log, although `log` may still list them. Its store has their effect. */
   recycled_index?: number;
@@ -1514,6 +1516,8 @@ interface Preview {
 /** A few real seconds in which virtual time stands still, so that a person can act right after an OK. */
 interface HoldFrame {
   says: string;
+  /** The leader at which the copies wait; for a comparison, in the first of `lanes`. */
+  node: string;
   /** For a comparison: the runs whose OK it is. */
   lanes: string[];
   /** Real time until the run goes on. It doesn't pass during a pause. */

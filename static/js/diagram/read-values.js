@@ -12,7 +12,8 @@ export const hasReadValues = ({ look, tray, radius }) => look.isCloseUp && tray 
 /** Return whether a read at a node would find the value that the node itself has stored. @param {ClusterState} state @param {string} node @param {string} key */
 export function servesOwnValue(state, node, key) {
   const { store, read_sources: sources = [node] } = replicaOf(state, node);
-  const agrees = (/** @type {string} */ each) => replicaOf(state, each).store[key]?.value === store[key]?.value;
+  const agrees = (/** @type {string} */ each) =>
+    replicaOf(state, each).store[key]?.value === store[key]?.value;
   return state.nodes[node].state === "up" && sources.length > 0 && sources.every(agrees);
 }
 
