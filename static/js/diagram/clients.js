@@ -77,7 +77,7 @@ export function linkOf(state, layout, client) {
   const hasRead = operation?.kind === "read" && operation.outcome === "ok" && !operation.background;
   // After a timeout, a line to the client's next guess would put the blame on the wrong link.
   const hasGivenUp = operation?.outcome === "unknown" && !operation.background && Boolean(state.groups);
-  const node = isPending || hasRead || hasGivenUp ? operation.target : knows;
+  const node = isPending || hasRead || hasGivenUp || hasMovedOn(state, client) ? operation.target : knows;
   if (node === null || node === undefined || !layout.nodes[node]) return null;
   const { isCut, tag } = troubleBetween(state, layout.look, client, node);
   const isWrong = knows === node && isMistaken(state, knows);
@@ -207,6 +207,15 @@ export function drawClient(figure, id, state, layout) {
   set(figure.last, { x: face / 2, y: height * 0.31, "font-size": 11 });
 }
 
+/** Return whether a client has passed over its dead leader. `knows` only changes once another node has answered. @param {ClusterState} state @param {string} id */
+function hasMovedOn({ clients, nodes, operations, settings }, id) {
+  const { knows, last } = clients[id];
+  const target = operations[last ?? ""]?.target ?? knows[0];
+  return (
+    settings.discovery === "connections" && nodes[knows[0] ?? ""]?.state === "dead" && target !== knows[0]
+  );
+}
+
 /** Describe a client's outdated belief about who leads. @param {ClusterState} state @param {string} id */
 function belief(state, id) {
   const {
@@ -214,7 +223,7 @@ function belief(state, id) {
     last,
   } = state.clients[id];
   const { outcome, target } = state.operations[last ?? ""] ?? {};
-  if (outcome === "pending" && target !== knows) return "";
+  if ((outcome === "pending" && target !== knows) || hasMovedOn(state, id)) return "";
   return last === null || !isMistaken(state, knows) ? "" : `, still pointed at ${knows}`;
 }
 
