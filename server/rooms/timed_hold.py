@@ -57,8 +57,14 @@ class TimedHold:
         leave = f"Copies of {ok.noun} leave {ok.node} in {duration(ok.gap_us)}"
         if ok.is_long:
             leave += ", after a wait that we added"
+        asks = f"We've stopped time: what if {ok.node} dies now?"
+        if not run.state.get("shards"):  # With several, the button may be for another shard's leader.
+            # A comparison has no words of its own, and neither have its buttons.
+            leader = run.state.get("run", {}).get("words", {}).get("leader", "leader")
+            asks += f" Press “Kill {leader}”."
         return {
-            "says": f"You have your OK. {leave}. We've stopped time so you can act.",
+            "says": f"You have your OK. {leave}. {asks}",
+            "node": ok.node,
             "lanes": list(oks),
             "left_ms": round(1000 * self.left_seconds(run)),
             "length_ms": round(1000 * HOLD_SECONDS),

@@ -59,6 +59,24 @@ def test_every_ok_is_held_for_three_seconds_at_any_speed(system: str) -> None:
         harness.pass_time(3)
 
 
+@pytest.mark.parametrize(
+    ("request_", "button"),
+    [
+        ({}, "Kill leader"),
+        ({"settings": {"system": "redis"}}, "Kill master"),
+        ({"lanes": [{"system": "redis"}, {"system": "mysql"}]}, "Kill leader"),
+        ({"lanes": [{"system": "redis"}, {"system": "redis"}]}, "Kill leader"),
+    ],
+)
+def test_the_hold_names_the_button_to_press(request_: dict, button: str) -> None:
+    harness = started(**request_)
+    harness.pass_time(8)
+    write_until_held(harness)
+    hold = harness.last()["hold"]
+    assert hold["says"].endswith(f"what if A dies now? Press “{button}”.")
+    assert hold["node"] == "A"
+
+
 def test_the_hold_names_the_real_gap() -> None:
     harness = started(settings={"jitter": 0})
     write_until_held(harness)
