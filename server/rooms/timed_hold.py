@@ -64,7 +64,6 @@ class TimedHold:
             asks += f" Press “Kill {leader}”."
         return {
             "says": f"You have your OK. {leave}. {asks}",
-            "node": ok.node,
             "lanes": list(oks),
             "left_ms": round(1000 * self.left_seconds(run)),
             "length_ms": round(1000 * HOLD_SECONDS),

@@ -123,8 +123,6 @@ class HoldFrame(TypedDict):
     """A few real seconds in which virtual time stands still, so that a person can act right after an OK."""
 
     says: str
-    node: str
-    """The leader at which the copies wait; for a comparison, in the first of `lanes`."""
     lanes: list[str]
     """For a comparison: the runs whose OK it is."""
     left_ms: int

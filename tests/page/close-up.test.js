@@ -7,7 +7,8 @@ import { layOut } from "../../static/js/diagram/layout.js";
 import { DEFAULT_LOOK } from "../../static/js/diagram/look.js";
 import { needsOf } from "../../static/js/diagram/needs.js";
 import { readValueOf } from "../../static/js/diagram/read-values.js";
-import { columnsOf, detailsEnd, gridOf } from "../../static/js/diagram/rows.js";
+import { alignLogs } from "../../static/js/diagram/aligned.js";
+import { detailsEnd, gridOf } from "../../static/js/diagram/rows.js";
 
 const look = {
   ...DEFAULT_LOOK,
@@ -58,7 +59,7 @@ test("the rows stay inside a box of any size", () => {
 
 test("a new leader's empty entry gets no column until it's needed", () => {
   const shown = (unneeded) =>
-    columnsOf(after(DEAD), 3, null, { ...look, unneeded }).map(({ index }) => index);
+    alignLogs(after(DEAD), 3, null, { ...look, unneeded }).map(({ index }) => index);
   assert.deepEqual(shown(["bookkeeping"]), [1, 3, 4]);
   assert.deepEqual(shown([]), [1, 2, 3]);
 });

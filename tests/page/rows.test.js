@@ -4,7 +4,8 @@ import test from "node:test";
 
 import { endWords } from "../../static/js/diagram/subjects/recycled.js";
 import { COLUMNS, layOut } from "../../static/js/diagram/layout.js";
-import { columnsOf, edgesOf, gridOf, lossesOf, lossWords } from "../../static/js/diagram/rows.js";
+import { alignLogs } from "../../static/js/diagram/aligned.js";
+import { edgesOf, gridOf, lossesOf, lossWords } from "../../static/js/diagram/rows.js";
 
 /** Entries with these values, the first one at index 1. */
 const log = (term, ...values) =>
@@ -41,7 +42,7 @@ const cluster = (replicas, operations, leader = "B") => ({
 });
 
 test("an entry that a log lacks leaves a hole in its column", () => {
-  const columns = columnsOf(cluster({ A: replica(log(1, 1, 2, 3)), B: replica(log(1, 1, 2)) }, []), COLUMNS);
+  const columns = alignLogs(cluster({ A: replica(log(1, 1, 2, 3)), B: replica(log(1, 1, 2)) }, []), COLUMNS);
   assert.deepEqual(
     columns.map(({ index }) => index),
     [1, 2, 3, 4, 5, 6, 7, 8],
@@ -54,7 +55,7 @@ test("an entry that a log lacks leaves a hole in its column", () => {
 
 test("an entry is recycled only on the node that has removed it", () => {
   const A = { ...replica(log(1, 1, 2, 3)), recycled_index: 2 };
-  const [, second, third] = columnsOf(cluster({ A, B: replica(log(1, 1, 2)) }, []), COLUMNS);
+  const [, second, third] = alignLogs(cluster({ A, B: replica(log(1, 1, 2)) }, []), COLUMNS);
   assert.deepEqual(
     [second.cells.A, third.cells.A, second.cells.B].map((cell) => cell.isRecycled),
     [true, false, false],
@@ -66,7 +67,7 @@ test("a lost write is marked where it still is, and shown as dropped where it wa
   const [kept, newer] = [log(1, 1, 2, 3), [...log(1, 1, 2), { ...log(2, 0, 0, 4)[2] }]];
   const operations = [told(1, 1, 1, false), lost, told(4, 3, 2, false)];
   const before = cluster({ A: replica(kept), B: replica(newer) }, operations);
-  const third = columnsOf(before, COLUMNS)[2];
+  const third = alignLogs(before, COLUMNS)[2];
   assert.deepEqual([third.cells.A.isLost, third.cells.B.isLost], [true, false]);
   assert.deepEqual(
     third.writes.map(({ label, isLost }) => [label, isLost]),
@@ -75,18 +76,18 @@ test("a lost write is marked where it still is, and shown as dropped where it wa
       ["x=4", false],
     ],
   );
-  assert.deepEqual(lossesOf(columnsOf(before, COLUMNS)), [[2, 2]]);
-  assert.equal(lossWords(before, columnsOf(before, COLUMNS)), "x=3 got an OK, but B doesn’t have it");
+  assert.deepEqual(lossesOf(alignLogs(before, COLUMNS)), [[2, 2]]);
+  assert.equal(lossWords(before, alignLogs(before, COLUMNS)), "x=3 got an OK, but B doesn’t have it");
 
   const after = cluster({ A: replica(newer, [kept[2]]), B: replica(newer) }, operations);
-  const { entry, gone, isLost } = columnsOf(after, COLUMNS)[2].cells.A;
+  const { entry, gone, isLost } = alignLogs(after, COLUMNS)[2].cells.A;
   assert.deepEqual([entry.label, gone, isLost], ["x=4", "x=3", false]);
 });
 
 test("the entry that a text speaks of stays in view, or else the first lost one", () => {
   const values = Array.from({ length: 20 }, (_, position) => position + 1);
   const state = cluster({ A: replica(log(1, ...values)) }, []);
-  const shown = (...given) => columnsOf(given[0], COLUMNS, given[1]).map(({ index }) => index);
+  const shown = (...given) => alignLogs(given[0], COLUMNS, given[1]).map(({ index }) => index);
   assert.deepEqual(shown(state), [13, 14, 15, 16, 17, 18, 19, 20]);
   assert.deepEqual(shown(state, { node: "A", index: 4 }), [4, 14, 15, 16, 17, 18, 19, 20]);
   assert.deepEqual(shown(state, { node: "A", index: 15 }), shown(state));
@@ -94,7 +95,7 @@ test("the entry that a text speaks of stays in view, or else the first lost one"
   assert.deepEqual(shown(withLoss), [2, 14, 15, 16, 17, 18, 19, 20]);
   // Entries between them are left out, so they aren't one frame.
   const apart = cluster({ A: replica(log(1, ...values)) }, [told(2, 2, 1, true), told(14, 14, 1, true)]);
-  assert.deepEqual(lossesOf(columnsOf(apart, COLUMNS)), [
+  assert.deepEqual(lossesOf(alignLogs(apart, COLUMNS)), [
     [0, 0],
     [1, 1],
   ]);
@@ -136,7 +137,7 @@ test("a step that needs only a few entries gets room for their labels", () => {
     [390, 400],
   ]) {
     const layout = layOut({ width, height }, cast);
-    const columns = columnsOf(cluster({ A: replica(log(1, 1, 2)) }, []), layout.columns);
+    const columns = alignLogs(cluster({ A: replica(log(1, 1, 2)) }, []), layout.columns);
     assert.deepEqual(
       columns.map(({ index }) => index),
       [1, 2, 3, 4],
@@ -148,7 +149,7 @@ test("a step that needs only a few entries gets room for their labels", () => {
 });
 
 test("an entry that was dropped and copied back isn't struck out", () => {
-  const [same, other] = columnsOf(cluster({ A: replica(log(1, 1, 3), log(1, 1, 2)) }, []), COLUMNS);
+  const [same, other] = alignLogs(cluster({ A: replica(log(1, 1, 3), log(1, 1, 2)) }, []), COLUMNS);
   assert.deepEqual([same.cells.A.gone, other.cells.A.gone], [null, "x=2"]);
 });
 

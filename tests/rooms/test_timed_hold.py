@@ -74,7 +74,6 @@ def test_the_hold_names_the_button_to_press(request_: dict, button: str) -> None
     write_until_held(harness)
     hold = harness.last()["hold"]
     assert hold["says"].endswith(f"what if A dies now? Press “{button}”.")
-    assert hold["node"] == "A"
 
 
 def test_the_hold_names_the_real_gap() -> None:

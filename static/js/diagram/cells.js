@@ -16,7 +16,7 @@ import { fitLabel, MONO, offerWhole, SANS, set, shape, show, textWidth, write } 
 /** @typedef {Record<"root" | "box" | "label" | "term" | "gone" | "applied" | "tick", SVGElement>} CellFigure */
 
 /** From this width, a cell has room for a word such as “missing”. */
-const NAMED_FROM = 56;
+const NAMED_FROM = 50;
 /** From this width, a label stays clear of the term in the corner. */
 const ROOMY_FROM = 110;
 
@@ -96,7 +96,7 @@ export function drawCell(figure, cell, { width, height }, layout, isInLoss, areM
   set(figure.term, { y: isLow ? height / 2 + 3 : 10 });
   const { keyWidth = 0 } = layout.subjects ?? {};
   const key = entry?.operation && width >= 2 * keyWidth ? keyWidth : 0; // Its tag stands at the cell's end.
-  const centred = width - key - (isLow ? (hasTerm ? 34 : 14) : 8);
+  const centred = width - key - (isLow ? (hasTerm ? 34 : layout.isStacked ? 6 : 14) : 8);
   // A label that's too long for the middle of a low cell moves away from its term.
   const label = isNamed ? leads : (entry?.label ?? "");
   const shift = isLow && hasTerm && textWidth(label, `${size}px ${isNamed ? SANS : MONO}`) > centred ? 7 : 0;

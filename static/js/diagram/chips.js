@@ -5,6 +5,7 @@
 import { lastIndex, replicaOf } from "../core/state.js";
 import { isClient, landingY, laneY, lengthOf, portOf } from "./layout.js";
 import { answerPlace, isForLog, WRITES } from "./stacks.js";
+import { EMPTY_ENTRY } from "./wording.js";
 
 /** @import { Layout } from "./layout.js" */
 /** @import { Route } from "./messages.js" */
@@ -64,7 +65,7 @@ export function throughStacks(stacks, message, route, lane) {
   if (shown === null || path === null) return route;
   const { nodes } = shown.layout;
   const isRequest = isClient(source) && target in nodes && WRITES.includes(kind);
-  const isCopy = last !== undefined && source in nodes && target in nodes;
+  const isCopy = last !== undefined && message.label !== EMPTY_ENTRY && source in nodes && target in nodes;
   const isCut = Boolean(shown.state.links[`${source}>${target}`]?.cut);
   // A write that won't arrive stops above the circle.
   const isStopped = message.dropped_us !== null || (shown.state.nodes[target]?.state ?? "up") !== "up";

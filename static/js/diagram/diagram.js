@@ -30,6 +30,7 @@ const CROWDED_FROM = 40;
 
 /** The most nodes whose logs are stacks, unless a lesson asks for them or rows don't fit. */
 const STACKS_MAX = 5;
+const EXCERPT_ENTRIES_MAX = 3;
 
 /** The most letters that fit into a narrow cell of a row. */
 const SHORT_LABEL_MAX = 6;
@@ -133,7 +134,7 @@ export class Diagram {
     // The first picture waits for its subjects, because they move everything else.
     const isEarly = hasSubjects(state, setup.look) && !parts.need("subjects") && this.layout === null;
     const isWaiting =
-      (logsOf(state, setup.look, setup.rowsMax) === "rows" && !parts.need("rows")) ||
+      (logsIn(state, setup) === "rows" && !parts.need("rows")) ||
       (!!state.given && !parts.need("wholeLogs")) ||
       (needsSkins(state) && !parts.need("skins")) ||
       (!!state.regions && !parts.need("regions")) ||
@@ -170,7 +171,7 @@ export class Diagram {
   #drawState({ state: given, selected = null, setup, isStill }, isStale) {
     const { parts, layout: before } = this;
     const state = shownOf(given, setup.look);
-    this.#chooseLogs(logsOf(state, setup.look, setup.rowsMax), state.given !== undefined);
+    this.#chooseLogs(logsIn(state, setup), state.given !== undefined);
     const layout = this.#layoutFor(state, setup, isStale);
     parts.made.regions?.figures.draw(state, this.#regionFrame, setup.look);
     for (const figures of [...this.network, this.lanes]) figures.draw(state, layout);
@@ -275,8 +276,9 @@ export class Diagram {
   }
 
   /** @param {ClusterState} state @param {Setup} setup @param {boolean} isStale @returns {Layout} */
-  #layoutFor(state, { look, size, isExcerpt, rowsMax }, isStale) {
-    const logs = logsOf(state, look, rowsMax);
+  #layoutFor(state, setup, isStale) {
+    const { look, size, isExcerpt } = setup;
+    const logs = logsIn(state, setup);
     const columns = look.isCloseUp && logs === "rows" ? columnsNeeded(state, look) : look.entries;
     const replicas = Object.keys(state.nodes).map((id) => replicaOf(state, id));
     const hasRows = logs === "rows" && replicas.some((each) => lastIndex(each) + each.discarded.length > 0);
@@ -351,6 +353,13 @@ export function logsOf(state, { logs }, rowsMax = Infinity) {
   if (logs !== "auto") return logs;
   const isBusy = state.traffic || nodes.some((node) => isLimited(state, node));
   return nodes.length > STACKS_MAX || isBusy || state.search_index ? "rows" : "columns";
+}
+
+/** Return how to draw the logs in a box. An excerpt is too low for a step that needs many entries in a stack. @param {ClusterState} state @param {Setup} setup */
+function logsIn(state, { look, isExcerpt, rowsMax }) {
+  const logs = logsOf(state, look, rowsMax);
+  const isTooLow = isExcerpt && look.part === null && (look.entries ?? 0) > EXCERPT_ENTRIES_MAX;
+  return logs === "columns" && isTooLow ? "rows" : logs;
 }
 
 /** Return whether several speakers each have a side of a partition, whose nodes are neighbours. @param {ClusterState} state */

@@ -255,11 +255,14 @@ function heightsOf(cast, size, lanes, hasOthersRow) {
 /** @param {Cast} cast */
 const isStacked = ({ logs = "columns", part = "all" }) => logs === "columns" && part === "all";
 
+/** Return the room below stacks for the names of a partition's sides. A box too low for the clients has none to spare. @param {Cast} cast */
+const sideNameHeight = ({ lacksClients, sides }) => (lacksClients && !sides ? 4 : SIDE_NAME_HEIGHT);
+
 /** Return the height of all but the lanes, circles and stacks. @param {Cast} cast @param {Size} size @param {boolean} hasOthersRow */
 function heightAroundStacks(cast, size, hasOthersRow) {
   const { boxes, cards, meters } = commonHeightsOf(cast, size, hasOthersRow);
   const work = cast.hasTrays ? TRAY_HEIGHT + SHARES_HEIGHT : 0;
-  const foot = SIDE_NAME_HEIGHT + (cast.row?.foot ?? 0);
+  const foot = sideNameHeight(cast) + (cast.row?.foot ?? 0);
   return 2 * EDGE + (hasClients(cast) ? boxes : headroom(cast)) + work + cards + foot + meters;
 }
 
@@ -524,7 +527,7 @@ function arrangeStacks(room, cast) {
   const y = lanesTop + lanesHeight + tray + radius;
   const cardsY = y + radius + labels + shares;
   const logY = cardsY + cards + STACK_HEAD_HEIGHT;
-  const bottom = logY + count * chip.pitch + SIDE_NAME_HEIGHT + 2;
+  const bottom = logY + count * chip.pitch + sideNameHeight(cast) + 2;
   const side = sideWith(drop + tray, 0, 0);
   const measures = {
     ...frame,

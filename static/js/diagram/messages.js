@@ -397,7 +397,8 @@ function drawToken(token, message, route, layout, order, whole) {
   const { chip } = layout;
   const size = isChip ? chip.size : layout.isCompact ? 11 : 12.5;
   const font = `600 ${size}px ${ELECTION_KINDS.has(message.kind) || isAnswer(message) ? SANS : MONO}`;
-  const words = fitLabel(whole, isChip ? chip.width - 8 : layout.isNarrow ? 80 : 100, font);
+  const usual = layout.isNarrow ? 80 : 100;
+  const words = fitLabel(whole, isChip ? Math.max(chip.width - 6, message.more ? usual : 0) : usual, font);
   token.layout = layout;
   token.message = message;
   token.drawn = null;
@@ -408,7 +409,8 @@ function drawToken(token, message, route, layout, order, whole) {
     message.kind === "append" &&
     message.label !== "–" &&
     message.arrives_us - message.sent_us >= ADDRESSED_FROM_US;
-  token.address = isSlow && order === 0 && !isDropped ? ` to ${message.target}` : "";
+  token.address =
+    isSlow && order === 0 && !isDropped && !(isChip && chip.width < usual) ? ` to ${message.target}` : "";
   token.wordsWidth = textWidth(token.words + token.address, font);
   token.height = isChip ? chip.height : size + (layout.isCompact ? 6 : 9);
   const direction = path === null ? 0 : Math.sign(path[1].x - path[0].x);

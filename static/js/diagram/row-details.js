@@ -3,7 +3,7 @@ import { assignments } from "../core/phrases.js";
 import { replicaOf } from "../core/state.js";
 import { lagsOf, lagWords } from "./lag.js";
 import { hiddenBy } from "./look.js";
-import { hasReadValues } from "./read-values.js";
+import { hasReadValues, servesOwnValue } from "./read-values.js";
 import { fit, Keyed, MONO, offerWhole, SANS, set, shape, textWidth, write } from "./svg.js";
 
 const LAG_FONT = `600 11px ${SANS}`;
@@ -22,10 +22,12 @@ export function detailsOf(state, node, room, isPlain = false) {
   const lags = lagsOf(state, node, isPlain);
   const parts = lags.toSorted((a, b) => b.count - a.count).map((each) => lagWords([each]));
   const lag = [lagWords(lags), ...parts].find((words) => textWidth(words, LAG_FONT) <= room) ?? "";
-  const stored = state.nodes[node].state === "dead" ? "" : assignments(replicaOf(state, node));
+  const replica = replicaOf(state, node);
+  const served = Object.entries(replica.store).filter(([key]) => servesOwnValue(state, node, key));
+  const stored = served.length === 0 ? "" : assignments({ ...replica, store: Object.fromEntries(served) });
   const left = lag === "" ? room : room - textWidth(lag, LAG_FONT) - GAP;
   const values = left < VALUES_FROM ? "" : fit(stored, left, VALUES_FONT);
-  const gone = replicaOf(state, node).discarded.filter(({ kind }) => kind !== "noop");
+  const gone = replica.discarded.filter(({ kind }) => kind !== "noop");
   const dropped = gone.length === 0 ? "" : `${gone.length === 1 ? gone[0].label : gone.length} dropped`;
   const hasRoom = textWidth(dropped, LAG_FONT) + GAP + textWidth(values, VALUES_FONT) <= room;
   return { lag: lag || (hasRoom ? dropped : ""), stored, values };

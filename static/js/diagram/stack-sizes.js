@@ -12,10 +12,10 @@ export const LABELS_BELOW_FROM = 64;
 export const STACK_HEAD_HEIGHT = 15;
 /** Below a circle: for its value, for a role that doesn't fit inside, and for the status below that. */
 const LABELS_HEIGHT = { value: 9, role: 24, status: 36 };
-const COUNT_MAX = 6;
+const COUNT_MAX = 5;
 const CHIP_WIDTH = { usual: 96, long: 136 };
 /** Without clients, their links need no room above the lanes. */
-const CLIENT_LINKS_HEIGHT = 12;
+const CLIENT_LINKS_HEIGHT = 14;
 
 /** The forms to choose from, largest first. All have room for two lanes. @type {Form[]} */
 const FORMS = [
@@ -26,7 +26,8 @@ const FORMS = [
   [39, 3, 25, 62],
   [28, 3, 25, 62],
   [22, 3, 24, 58],
-  [22, 2, 24, 56],
+  [22, 3, 22, 50],
+  [22, 2, 24, 50],
 ].map(([radius, count, pitch, lanesHeight]) => ({
   radius,
   count,
@@ -81,16 +82,16 @@ export function sizeStacks(frame, cast, height) {
   const strip = Math.floor(Math.min(left - more * pitch, cast.lacksClients ? 10 : 36));
   const widest = (cast.hasLongLabels ? CHIP_WIDTH.long : CHIP_WIDTH.usual) + (cast.subjects?.keyWidth ?? 0);
   // An OK stands between two stacks, unless their labels need the room.
-  const gap = frame.column < 70 ? 6 : frame.column < 110 || cast.hasLongLabels ? 16 : 46;
+  const gap = frame.column < 70 ? 6 : frame.column < 110 ? 20 : cast.hasLongLabels ? 28 : 46;
   const width = Math.floor(Math.min(widest, frame.column - gap));
-  const size = width < 56 ? 11 : pitch < 28 || width < 72 ? 13 : pitch < 32 ? 14 : 16;
+  const size = width < 72 || pitch < 24 ? 12 : pitch < 28 ? 13 : pitch < 32 ? 14 : 16;
   return {
     ...form,
     chip: { width, height: pitch - (pitch < 32 ? 4 : 6), pitch, size },
     count: form.count + more,
     lanesHeight: form.lanesHeight + strip,
     /** From a circle to the first lane. */
-    drop: Math.round(form.lanesHeight * 0.42),
+    drop: Math.max(21, Math.round(form.lanesHeight * 0.42)),
     spare: left - more * pitch - strip,
   };
 }

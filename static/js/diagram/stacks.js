@@ -27,7 +27,7 @@ import { clamp, fitLabel, Keyed, SANS, set, shape, show, textWidth, write } from
  */
 
 export const WRITES = ["write", "cas", "delete"];
-const ANSWER_WIDTH = { wide: 34, narrow: 26 };
+const ANSWER_WIDTH = { wide: 34, narrow: 24 };
 /** From one confirmation to the next: with a tick, and with only a letter. */
 const CONFIRMATION_PITCH = { wide: 36, narrow: 17 };
 /** The rows have made room once a write has come this part of its way. */
@@ -46,10 +46,12 @@ function subjectOf(state, spot) {
 export const isForLog = (state, { kind, target }) =>
   WRITES.includes(kind) && target in state.nodes && replicaOf(state, target).role === "leader";
 
-/** @param {ClusterState} state @param {Operation | undefined} subject @returns {Shown["confirmations"]} */
-function confirmationsOf(state, subject) {
+/** @param {ClusterState} state @param {Operation | undefined} subject @param {Layout["look"]} look @returns {Shown["confirmations"]} */
+function confirmationsOf(state, subject, { isGradual, topics }) {
   const replication = subject?.replication ?? state.settings.replication;
   if (!subject || replication === "async" || replication === "nobody") return null;
+  // Until a lesson has explained them, they only show what the OK is waiting for.
+  if (isGradual && !topics.includes("majority") && subject.outcome !== "pending") return null;
   for (const leader in state.nodes) {
     const tally = state.nodes[leader].state === "dead" ? null : tallyOf(state, leader);
     if (tally?.operation !== subject.id) continue;
@@ -79,7 +81,7 @@ export function shownIn(state, layout, spot) {
   const rows = alignLogs(state, count, kept, look, isArriving ? index : 0);
   const isFull = isArriving && index === rows[count - 1].index;
   const hasMoved = isFull && alignLogs(state, count, kept, look)[count - 1].index !== index;
-  const confirmations = confirmationsOf(state, subject);
+  const confirmations = confirmationsOf(state, subject, look);
   return { state, layout, rows, subject, index, request: hasMoved ? coming : undefined, confirmations };
 }
 
@@ -286,7 +288,7 @@ export function answerPlace({ nodes, chip, column }, node) {
   const width = ANSWER_WIDTH[gap > 70 ? "wide" : "narrow"];
   const left = nodes[node].x - chip.width / 2;
   return {
-    x: Math.max(width / 2 + 1, left - Math.min(gap - 2, width + (gap > 70 ? 12 : 3)) + width / 2),
+    x: Math.max(width / 2 + 1, left - Math.min(gap - 1, width + (gap > 70 ? 12 : 3)) + width / 2),
     width,
   };
 }

@@ -7,7 +7,7 @@ import { hiddenBy } from "./look.js";
 /** The name of client 1 while it's the only one in use. */
 const YOU = "you";
 /** The label of an entry that holds no write. */
-const EMPTY_ENTRY = "–";
+export const EMPTY_ENTRY = "–";
 /** The same, or that of an entry that changes the members, such as `+D`. */
 const BOOKKEEPING = /^(–|[-+−✓][A-Z])$/;
 
