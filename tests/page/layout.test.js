@@ -13,8 +13,8 @@ import {
   laneY,
   layOut,
   leastHeight,
-  pointOn,
 } from "../../static/js/diagram/layout.js";
+import { pointOn } from "../../static/js/diagram/paths.js";
 import { SCALE_MIN } from "../../static/js/diagram/svg.js";
 
 const ROOMS = [
@@ -30,6 +30,7 @@ const ROOMS = [
 const LANES_AND_LOGS = [
   [1, "columns"],
   [2, "columns"],
+  [4, "columns"],
   [1, "none"],
   [2, "none"],
 ];
@@ -91,9 +92,8 @@ test("every picture fills its box exactly, and nothing reaches beyond it", () =>
       assert.ok(Math.abs(layout.height * layout.scale - room.height) < 0.01, about);
       for (const { y, height } of Object.values({ ...layout.clients, ...layout.others }))
         assert.ok(y >= height / 2, about);
-      const terms = layout.logLines > 0 ? 14 : 0;
       const log = {
-        columns: 20 + terms + layout.cellRows * 43 + layout.positions * 21 + layout.logLines * 19,
+        columns: layout.columns * layout.chip.pitch,
         rows: 40 + nodes.length * layout.rowPitch + 26,
         none: 0,
       }[logs];
@@ -115,7 +115,8 @@ test("a second lane and a partition change neither the scale nor the circles", (
 test("the picture is large on a laptop and on the wall, and still legible in a low box", () => {
   const cast = { nodes: ["A", "B", "C"], clients: ["1"], lanes: 1 };
   const laptop = layOut({ width: 1000, height: 480 }, cast);
-  assert.ok(laptop.scale > 1.1 && laptop.radius * laptop.scale >= 60 && !laptop.isCompact);
+  assert.ok(laptop.scale > 1.1 && laptop.radius * laptop.scale >= 50 && !laptop.isCompact);
+  assert.ok(laptop.columns >= 4 && laptop.chip.height * laptop.scale >= 28);
   assert.ok(layOut({ width: 1920, height: 970 }, cast).scale > 2);
   assert.ok(layOut({ width: 1000, height: 230 }, cast).scale > 0.85);
 });
@@ -131,12 +132,37 @@ test("an excerpt fills the box with the nodes, or with the logs as rows", () => 
 
 test("two lanes never cross, and each has room between the clients and the logs", () => {
   for (const { name, cast, layout } of pictures()) {
+    if (layout.isStacked) continue;
     const [above, below] = [laneY(layout, 0), laneY(layout, 1)];
     assert.ok(above < landingY(layout, 0) && landingY(layout, 0) < layout.y, name);
     assert.ok(layout.y < landingY(layout, 1) && landingY(layout, 1) < below, name);
     const client = Object.values(layout.clients)[0];
     assert.ok(hubAt(layout, "A", 0).y > client.y + client.height / 2, name);
     if (cast.lanes > 1) assert.ok(below < layout.logY, name);
+  }
+});
+
+test("above stacks, every lane has its own height between the clients and the circles", () => {
+  for (const { name, cast, layout } of pictures()) {
+    if (!layout.isStacked) continue;
+    const ys = Array.from({ length: cast.lanes }, (_, lane) => laneY(layout, lane));
+    assert.ok(ys[0] + layout.chip.height / 2 < layout.y - layout.radius, name);
+    assert.ok(
+      ys.every((y, lane) => lane === 0 || y < ys[lane - 1] - 5),
+      name,
+    );
+    const { y, height } = layout.clients[1];
+    assert.ok(ys.at(-1) > y + height / 2, name);
+    assert.equal(lanePath(layout, 0, "A", "B", true)[1].y, ys[0], name);
+  }
+});
+
+test("a second lane and a partition move no circle and no entry of a stack", () => {
+  for (const { name, room, cast, layout } of pictures()) {
+    if (!layout.isStacked) continue;
+    const split = layOut(room, { ...cast, lanes: 3, sides: [["A"], cast.nodes.slice(1)] });
+    for (const part of ["nodes", "logY", "chip", "columns"])
+      assert.deepEqual(split[part], layout[part], name);
   }
 });
 
@@ -151,7 +177,7 @@ test("the words of a lower lane's messages and labels end above the logs' titles
 
 test("a question travels on the outer side of its lane, its answer on the inner side", () => {
   for (const { name, layout } of pictures())
-    for (const lane of [0, 1]) {
+    for (const lane of layout.isStacked ? [] : [0, 1]) {
       const side = lane === 0 ? -1 : 1;
       const question = pointOn(lanePath(layout, lane, "A", "B", false), 0.1);
       const answer = pointOn(lanePath(layout, lane, "A", "B", true), 0.9);
@@ -167,7 +193,8 @@ test("a client's link passes the leader's hub on its left", () => {
       const end = path[path.length - 1];
       assert.ok(Math.hypot(end.x - layout.nodes.B.x, end.y - layout.y) >= layout.radius, name);
       const atHub = path[path.length - 2];
-      if (layout.column >= 100) assert.ok(atHub.x < layout.nodes.B.x - hubWidth(layout, 0) / 2, name);
+      if (layout.column >= 100 && !layout.isStacked)
+        assert.ok(atHub.x < layout.nodes.B.x - hubWidth(layout, 0) / 2, name);
     }
 });
 
@@ -175,7 +202,7 @@ test("a tray stands between lane and circle, and the clients' links end in it", 
   for (const { name, room, cast } of pictures()) {
     const layout = layOut(room, { ...cast, hasTrays: true });
     const top = landingY(layout, 0);
-    assert.ok(laneY(layout, 0) + 20 < top && top + 35 < layout.y - layout.radius, name);
+    assert.ok(laneY(layout, 0) + 12 < top && top + 35 < layout.y - layout.radius, name);
     assert.ok((layout.sharesY ?? 0) + 30 <= layout.logY && layout.logY <= layout.height, name);
     for (const client in layout.clients) assert.equal(clientPath(layout, client, "B").at(-1)?.y, top, name);
   }
@@ -213,7 +240,7 @@ test("in a partition, each client stands on its own side, or else none moves", (
   }
 });
 
-test("a low box drops the positions, the clients and then the logs, but never the roles", () => {
+test("a low box drops the clients and then the logs, but never the roles", () => {
   const look = { dropsDetails: true };
   for (const width of [390, 874])
     for (const lanes of [1, 2, 3]) {
@@ -225,13 +252,16 @@ test("a low box drops the positions, the clients and then the logs, but never th
         const layout = layOut({ width, height }, fitting);
         const about = `${width}×${height}, ${lanes} lanes`;
         assert.ok(layout.scale >= SCALE_MIN - 1e-9 && layout.radius >= 22, about);
-        assert.ok(layout.hasLabels || landingY(layout, 1) >= layout.y + layout.radius + 26, about);
+        assert.ok(layout.hasLabels || layout.roleHeight > 0, about);
+        assert.ok(
+          layout.hasLabels || layout.isStacked || landingY(layout, 1) >= layout.y + layout.radius + 26,
+          about,
+        );
         assert.ok(laneY(layout, 0) > 0, about);
-        if (layout.part === "all")
-          assert.ok(layout.logY + 63 + 21 * layout.positions <= layout.height, about);
+        if (layout.part === "all") assert.ok(layout.logY + 2 * layout.chip.pitch <= layout.height, about);
         if (layout.part === "nodes") forms.add("no logs");
-        else forms.add(fitting.lacksClients ? "no clients" : layout.positions ? "whole" : "no positions");
+        else forms.add(fitting.lacksClients ? "no clients" : "whole");
       }
-      assert.deepEqual([...forms], ["whole", "no positions", "no clients", "no logs"]);
+      assert.deepEqual([...forms], ["whole", "no clients", "no logs"]);
     }
 });

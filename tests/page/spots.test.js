@@ -10,7 +10,7 @@ const node = (lane) => ({ replicas: [{ lane }] });
 const STATE = { nodes: { A: node(0), B: node(null), C: node(1) } };
 const LAYOUT = layOut(
   { width: 1140, height: 592 },
-  { nodes: ["A", "B", "C"], clients: ["1", "2"], lanes: 2 },
+  { nodes: ["A", "B", "C"], clients: ["1", "2"], lanes: 2, logs: "rows" },
 );
 const ENTRY = { x: 1, y: 2, width: 3, height: 4 };
 const LOGS = { boxOf: ({ node: name, index }) => (name === "B" && index === 2 ? ENTRY : null) };

@@ -87,6 +87,32 @@ def recording() -> dict[str, Any]:
     return {"steps": run.take_steps(), "ledger": run.ledger()}
 
 
+def states_after_each_step(scenario: str) -> list[dict[str, Any]]:
+    """Return a run's state at each moment at which a write, a copy or a confirmation sets off or arrives."""
+    whole = Run(scenario=read_scenario(scenario, "test.yaml"))
+    whole.play_script()
+    run, states = Run(scenario=read_scenario(scenario, "test.yaml")), []
+    for at_us in sorted({step["at_us"] for step in whole.take_steps()}):
+        run.advance(at_us)
+        news = [each for each in run.state["messages"].values() if each["count"] or each["operation"]]
+        logs = [node["replicas"][0]["log"] for node in run.state["nodes"].values()]
+        if (seen := json.dumps([news, logs])) != (states[-1][0] if states else None):
+            states.append((seen, copy.deepcopy(dict(run.state))))
+    return [state for _, state in states]
+
+
+def writes() -> dict[str, list[dict[str, Any]]]:
+    """Return the states of six writes in a row in every system, and those of a lost write."""
+    six = ", ".join(f"write x {value}, wait 3s" for value in range(1, 7))
+    starts = {name: f"system: {name}" for name in SYSTEMS if name != TEXTBOOK.name}
+    starts["sync"] = "settings: {replication: sync, send-delay: 500ms}"
+    starts["five nodes"] = "settings: {nodes: 5}"
+    scenarios = {name: f"{{{start}, script: [wait 1s, {six}]}}" for name, start in starts.items()}
+    lost = "write x 1, wait 3s, write x 2, wait 800ms, kill A, wait 15s, write x 3, wait 1s"
+    scenarios["lost"] = f"{{settings: {{send-delay: 1s}}, script: [{lost}]}}"
+    return {name: states_after_each_step(scenario) for name, scenario in scenarios.items()}
+
+
 @pytest.mark.smoke
 def test_the_pages_modules(tmp_path: Path) -> None:
     """Every test in `tests/page` passes; if not, the output is printed."""
@@ -95,6 +121,7 @@ def test_the_pages_modules(tmp_path: Path) -> None:
         "PHRASES": phrases(),
         "PRESETS": presets(tmp_path),
         "RECORDING": recording(),
+        "WRITES": writes(),
     }
     for name, value in inputs.items():
         (tmp_path / name).write_text(json.dumps(value), encoding="utf-8")

@@ -13,11 +13,12 @@ from tests.support.serving import ROOT
 
 WRITTEN = "write x 1, wait 3s"
 FOUR_WRITES = "write x 1, wait 1s, write x 2, wait 1s, write x 3, wait 1s, write x 4, wait 1s"
-PLAIN = {"unneeded": ["term", "timer", "commit", "told", "replay"]}
+PLAIN = {"unneeded": ["term", "timer", "commit", "replay"]}
 RUNS: list[tuple[str, dict[str, Any]]] = [
     (f"script: [{WRITTEN}, kill B, pause C, cut A C, write x 2, wait 310ms]", PLAIN),
     ("script: [write x 1, wait 700ms]", PLAIN),
-    (f"script: [{WRITTEN}]", {"values": ["x"]}),
+    (f"script: [{WRITTEN}]\nsettings: {{replication: sync}}", {"values": ["x"]}),
+    ("script: [write x 1, wait 700ms]", {"logs": "rows"}),
     (
         f"script: [{WRITTEN}, cut A followers, write x 2, wait 1s, wait until leader != A within 20s, "
         "wait 100ms]\nsettings: {quorum-check: off}",

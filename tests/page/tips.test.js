@@ -42,7 +42,7 @@ test("timers decide once the leader is gone, and terms once they differ", () => 
 
 test("ticks and boxes decide while a write waits for a follower, but not while its copies wait", () => {
   const stuck = { A: { commit_index: 0 }, C: { state: "dead" } };
-  const marks = [".cell .tick", ".link.given .box", ".link.counted.copies .box"];
+  const marks = [".cell .tick", ".link.given.copies .box", ".link.counted.copies .box"];
   assert.deepEqual(deciding(cluster(stuck, [WAITING])), marks);
   const unsent = { ...stuck, A: { commit_index: 0, unsent: { first_index: 1 } } };
   assert.deepEqual(deciding(cluster(unsent, [WAITING])), []);

@@ -1,4 +1,4 @@
-/** The copies that wait at a leader: their words, and where their box stands. `tests/page/test_modules.py` runs this. */
+/** The copies that wait at a leader: their words, and where their chip stands. `tests/page/test_modules.py` runs this. */
 import assert from "node:assert/strict";
 import test from "node:test";
 
@@ -47,13 +47,12 @@ test("a dead or paused leader's copies have no countdown", () => {
 test("a hold gives the exact gap, and a long wait says that we added it", () => {
   const held = { ...queueOf({ leaves_us: 1.5e6 }), isHeld: true };
   assert.deepEqual([waitWords(held, 1.384e6), noteOf(held)], ["leaves in 116 ms", "time is stopped"]);
-  assert.equal(waitWords(held, 1.384e6, true), "time stopped, 116 ms left");
   const long = queueOf({ is_long: true });
-  assert.deepEqual([noteOf(long), waitWords(long, 1e6, true)], ["we added this wait", "added wait: 3 s"]);
+  assert.equal(noteOf(long), "we added this wait");
   assert.equal(noteOf(queueOf()), "");
 });
 
-test("the box is inside the picture, and covers no node, vote or log", () => {
+test("the chip waits on its lane, inside the picture, and covers no node", () => {
   const look = { ...DEFAULT_LOOK, hasTightRows: true };
   for (const [width, height] of [
     [1010, 369],
@@ -63,14 +62,14 @@ test("the box is inside the picture, and covers no node, vote or log", () => {
     [1600, 760],
   ])
     for (let count = 2; count <= 9; count++)
-      for (const lanes of [1, 2]) {
+      for (const logs of ["rows", "columns"]) {
         const nodes = [..."ABCDEFGHI".slice(0, count)];
-        const layout = layOut({ width, height }, { nodes, clients: ["1"], lanes, logs: "rows", look });
+        const layout = layOut({ width, height }, { nodes, clients: ["1"], lanes: 1, logs, look });
         for (const node of nodes) {
-          const box = placeOf(layout, node, { tall: 130, flat: 125 });
+          const box = placeOf(layout, node, 0, Math.max(44, layout.chip.width));
           const where = `${node} of ${count}, in ${width}×${height}`;
           assert.ok(box.x >= 0 && box.x + box.width <= layout.width, where);
-          assert.ok(box.y >= laneY(layout, 0) + layout.box / 2 && box.y + box.height <= layout.logY, where);
+          assert.equal(box.y + box.height / 2, laneY(layout, 0), where);
           for (const { x, y } of Object.values(layout.nodes)) {
             const across = Math.max(box.x - x, 0, x - box.x - box.width);
             const down = Math.max(box.y - y, 0, y - box.y - box.height);

@@ -1516,8 +1516,6 @@ interface Preview {
 /** A few real seconds in which virtual time stands still, so that a person can act right after an OK. */
 interface HoldFrame {
   says: string;
-  /** The leader at which the copies wait; for a comparison, in the first of `lanes`. */
-  node: string;
   /** For a comparison: the runs whose OK it is. */
   lanes: string[];
   /** Real time until the run goes on. It doesn't pass during a pause. */

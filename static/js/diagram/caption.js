@@ -13,7 +13,7 @@ import { sentenceOf } from "./wording.js";
 
 /** @import { Layout } from "./layout.js" */
 /** @typedef {{ left: number, right: number, top: number, bottom: number }} Box */
-/** @typedef {Box & { lines: string[], size: number, tail: string }} Bubble */
+/** @typedef {Box & { lines: string[], size: number, tip: Point | null }} Bubble `tip` is the end of its tail */
 
 const LINES_MAX = 4;
 /** Font sizes and numbers of lines, from the best to the last resort. */
@@ -68,10 +68,10 @@ export class Caption {
       set(this.mark, { class: `speech ${cue?.tone}`, transform: `translate(${x},${circle.y - reach})` });
     }
     if (cue === null || bubble === null) return;
-    const { left, right, top, bottom, lines, size, tail } = bubble;
+    const { left, right, top, bottom, lines, size } = bubble;
     set(this.root, { class: `bubble ${cue.tone}` });
     set(this.box, { d: outline(bubble) });
-    set(this.tail, { d: tail });
+    set(this.tail, { d: tailOf(bubble) });
     const pitch = (bottom - top - 2 * PADDING.y) / lines.length;
     this.lines.forEach((line, position) => {
       show(line, position < lines.length);
@@ -122,11 +122,33 @@ export function place(state, layout, { text, place: about, actor = about[0] }) {
   const own = actorBox(state, layout, actor);
   const xs = about.flatMap((node) => layout.nodes[node]?.x ?? []);
   const x = xs.length > 0 ? xs.reduce((sum, each) => sum + each, 0) / xs.length : layout.width / 2;
+  if (own === null) return placeAbove(state, layout, text, x);
   const circle = layout.nodes[actor ?? ""];
-  return (
-    (own && placeBeside(state, layout, text, own, circle !== undefined)) ??
-    placeAbove(state, layout, text, circle?.x ?? (own ? (own.left + own.right) / 2 : x), circle)
+  const beside = placeBeside(state, layout, text, own, circle !== undefined);
+  if (beside) return beside;
+  const above = placeAbove(state, layout, text, circle ? circle.x + layout.radius : own.right);
+  if (above === null) return null;
+  // The tail ends at the nearer shoulder of a circle, clear of its drop, or at the nearer lower corner of a box.
+  const way = above.right - 2 * TAIL > (own.left + own.right) / 2 ? 1 : -1;
+  const reach = (layout.radius + 3) * 0.7;
+  const corner = { x: way > 0 ? own.right - 12 : own.left + 12, y: own.bottom };
+  if (circle) return { ...above, tip: { x: circle.x + way * reach, y: circle.y - reach } };
+  return above.top >= own.bottom
+    ? { ...above, tip: corner }
+    : (placeBelow(state, layout, text, own) ?? above);
+}
+
+/** Find a place just below a client whose neighbours leave none beside it. @param {ClusterState} state @param {Layout} layout @param {string} text @param {Box} own @returns {Bubble | null} */
+function placeBelow(state, layout, text, own) {
+  const { width, height, ...words } = measured(text, { size: 14, count: 1 });
+  const top = own.bottom + TAIL;
+  const inTheWay = obstacles(state, layout, false).filter(
+    (box) => box.top < top + height && box.bottom > top,
   );
+  const left = nearest(gaps(inTheWay, layout.width), width, own.right);
+  if (left === undefined || top + height > laneY(layout, 0) - 6) return null;
+  const tip = { x: clamp(own.left + 12, left + width / 2, own.right - 12), y: own.bottom };
+  return { left, right: left + width, top, bottom: top + height, ...words, tip };
 }
 
 /** @param {ClusterState} state @param {Layout} layout @param {string} text @param {Box} own the actor's @param {boolean} isNode @returns {Bubble | null} */
@@ -150,19 +172,14 @@ function placeBeside(state, layout, text, own, isNode) {
         bottom: y + height,
       };
       if (box.left < 2 || box.right > layout.width - 2 || taken.some((each) => overlap(each, box))) continue;
-      const tailY = clamp(y + 12, middle, y + height - 12);
-      return {
-        ...box,
-        ...words,
-        tail: `M${edge + way},${tailY - TAIL}v${2 * TAIL}l${-way * (TAIL + 2)},${-TAIL}z`,
-      };
+      return { ...box, ...words, tip: { x: way > 0 ? own.right : own.left, y: middle } };
     }
   }
   return null;
 }
 
-/** Find a place in the strip above the lanes, or else beside the clients. @param {ClusterState} state @param {Layout} layout @param {string} text @param {number} x @param {Point} [circle] the node to point at @returns {Bubble | null} */
-function placeAbove(state, layout, text, x, circle) {
+/** Find a place in the strip above the lanes, or else beside the clients. @param {ClusterState} state @param {Layout} layout @param {string} text @param {number} x @returns {Bubble | null} */
+function placeAbove(state, layout, text, x) {
   const end = stripEnd(state, layout);
   const ends = [end, Math.min(end, Math.round(layout.busY - ROOM_ABOVE))];
   // A caption may cover a line on which nothing travels, if there's no other place.
@@ -172,10 +189,10 @@ function placeAbove(state, layout, text, x, circle) {
         const { width, height, ...words } = measured(text, form);
         const top = bottom - height;
         const inTheWay = taken.filter((box) => box.top < bottom && box.bottom > top);
-        const left = nearest(gaps(inTheWay, layout.width), width, x + layout.radius);
+        const left = nearest(gaps(inTheWay, layout.width), width, x);
         if (top < 2 || left === undefined) continue;
         const box = { left, right: left + width, top, bottom };
-        return { ...box, ...words, tail: circle ? tailTo(circle, layout.radius, box) : "" };
+        return { ...box, ...words, tip: null };
       }
   return null;
 }
@@ -290,10 +307,12 @@ function outline({ left, right, top, bottom }) {
   return `M${left + r},${top}h${across}${turn(r, r)}v${down}${turn(-r, r)}h${-across}${turn(-r, -r)}v${-down}${turn(r, -r)}z`;
 }
 
-/** Return a tail from a bubble down to a circle. It ends beside the node's drop, on the bubble's side. @param {Point} circle @param {number} radius @param {Box} box */
-function tailTo({ x, y }, radius, { left, right, bottom }) {
-  const way = right - 2 * TAIL > x ? 1 : -1;
-  const tip = { x: x + way * (radius + 3) * 0.7, y: y - (radius + 3) * 0.7 };
-  const root = clamp(left + 2 * TAIL, tip.x + way * TAIL, right - 2 * TAIL);
-  return `M${root - TAIL},${bottom - 1}h${2 * TAIL}L${tip.x.toFixed(1)},${tip.y.toFixed(1)}z`;
+/** Return the path of a bubble's tail, which starts at the edge that faces its tip. @param {Bubble} bubble */
+function tailOf({ left, right, top, bottom, tip }) {
+  if (tip === null) return "";
+  const end = `L${tip.x.toFixed(1)},${tip.y.toFixed(1)}z`;
+  if (tip.y > top && tip.y < bottom)
+    return `M${tip.x < left ? left + 1 : right - 1},${clamp(top + 12, tip.y, bottom - 12) - TAIL}v${2 * TAIL}${end}`;
+  const x = clamp(left + 2 * TAIL, tip.x + TAIL, right - 2 * TAIL);
+  return `M${x - TAIL},${tip.y < bottom ? top + 1 : bottom - 1}h${2 * TAIL}${end}`;
 }

@@ -3,13 +3,14 @@
  * like the entry that it becomes, and its way ends in that entry's cell at the moment when it arrives.
  */
 import { lastIndex, replicaOf } from "../core/state.js";
-import { isClient, landingY, laneY, lengthOf, portOf } from "./layout.js";
-import { answerPlace, isForLog, WRITES } from "./stacks.js";
+import { isClient, landingY, laneY, portOf } from "./layout.js";
+import { lengthOf } from "./paths.js";
+import { answerPlace, confirmationPlace, isForLog, WRITES } from "./stack-rows.js";
 import { EMPTY_ENTRY } from "./wording.js";
 
 /** @import { Layout } from "./layout.js" */
 /** @import { Route } from "./messages.js" */
-/** @import { Shown, Stacks } from "./stacks.js" */
+/** @import { Shown } from "./stack-rows.js" */
 
 /** The part of its time that a message spends on the wires. It drops into a log, or leaves one, in the rest. */
 const ON_WIRE_PART = 0.65;
@@ -55,14 +56,13 @@ function inTwoLegs(first, second, firstPart, stop = Infinity) {
 
 /**
  * Lead a message's way into the stacks, or out of them.
- * @param {Stacks} stacks @param {MessageState} message @param {Route} route from circle to circle
+ * @param {Shown} shown @param {MessageState} message @param {Route} route from circle to circle
  * @param {number} lane @returns {Route}
  */
-export function throughStacks(stacks, message, route, lane) {
-  const { shown } = stacks;
+export function throughStacks(shown, message, route, lane) {
   const { source, target, kind, last_index: last, more = 0 } = message;
   const { path } = route;
-  if (shown === null || path === null) return route;
+  if (path === null) return route;
   const { nodes } = shown.layout;
   const isRequest = isClient(source) && target in nodes && WRITES.includes(kind);
   const isCopy = last !== undefined && message.label !== EMPTY_ENTRY && source in nodes && target in nodes;
@@ -78,7 +78,7 @@ export function throughStacks(stacks, message, route, lane) {
   if (isCut || isStopped || !(source in nodes)) return route;
   return {
     ...route,
-    ...(kind === "ok" ? okWay(shown, message, path) : confirmationWay(stacks, shown, message, path)),
+    ...(kind === "ok" ? okWay(shown, message, path) : confirmationWay(shown, message, path)),
   };
 }
 
@@ -126,10 +126,10 @@ function okWay(shown, { source, operation }, link) {
   return inTwoLegs([start, link[0]], link.slice(1), 1 - ON_WIRE_PART);
 }
 
-/** Return the way of the subject's confirmation, from a follower's entry to its place beside the leader's. @param {Stacks} stacks @param {Shown} shown @param {MessageState} message @param {Point[]} lane */
-function confirmationWay(stacks, shown, { source, target, confirms_index: last = 0 }, lane) {
+/** Return the way of the subject's confirmation, from a follower's entry to its place beside the leader's. @param {Shown} shown @param {MessageState} message @param {Point[]} lane */
+function confirmationWay(shown, { source, target, confirms_index: last = 0 }, lane) {
   const { confirmations, index = Infinity } = shown;
-  const end = confirmations?.leader === target && last >= index && stacks.confirmationAt(source);
+  const end = confirmations?.leader === target && last >= index && confirmationPlace(shown, source);
   if (!end) return null;
   return inTwoLegs([cellAt(shown, source, index), ...lane], [end], ON_WIRE_PART + 0.1);
 }

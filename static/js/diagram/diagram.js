@@ -205,7 +205,7 @@ export class Diagram {
     const covers = [...this.lanes.hubsShown(layout), ...(unsent?.boxes ?? [])];
     const stacks = layout.isStacked ? this.#stacks : undefined;
     if (stacks) this.#drawLogs(); // Chips travel into their rows.
-    this.messages.draw(state, layout, isStill, covers, parts.made.subjects, stacks);
+    this.messages.draw(state, layout, isStill, covers, parts.made.subjects, stacks?.shown);
     if (stacks) return true;
     const isCrowded = layout === before && Object.keys(state.messages).length >= CROWDED_FROM;
     if (!isCrowded || this.#areLogsDue) return this.#drawLogs();

@@ -4,7 +4,8 @@
  */
 import { loadStyles } from "../core/dom.js";
 import { isFlow, replicaOf } from "../core/state.js";
-import { clientPath, isClient, landingY, laneY, pathOf, portOf } from "./layout.js";
+import { clientPath, isClient, landingY, laneY, portOf } from "./layout.js";
+import { pathOf } from "./paths.js";
 import { Keyed, set, shape } from "./svg.js";
 
 /** @import { Layout } from "./layout.js" */

@@ -6,7 +6,8 @@
 import { counted, duration, EXACT } from "../core/phrases.js";
 import { hasMixedElections, lastIndex, majority, replicaOf } from "../core/state.js";
 import { dialectOf, skinOf } from "../core/vocabulary.js";
-import { hubAt, hubWidth, isClient, landingY, laneY, measuresOf, pathOf, portOf, sideOf } from "./layout.js";
+import { hubAt, hubWidth, isClient, landingY, laneY, measuresOf, portOf, sideOf } from "./layout.js";
+import { pathOf } from "./paths.js";
 import { fit, Keyed, SANS, set, shape, show, textWidth, write } from "./svg.js";
 
 /** @import { Layout } from "./layout.js" */

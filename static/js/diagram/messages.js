@@ -10,18 +10,10 @@ import { isFlow, isIdle, replicaOf } from "../core/state.js";
 import { dialectOf } from "../core/vocabulary.js";
 import { throughStacks } from "./chips.js";
 import { linkOf, tagAt } from "./clients.js";
-import { sharedCutX, tagBoxes } from "./lanes.js";
-import {
-  clientPath,
-  hubWidth,
-  isClient,
-  landingY,
-  lanePath,
-  LID_HEIGHT,
-  measuresOf,
-  pointOn,
-  portOf,
-} from "./layout.js";
+import { tagBoxes } from "./lanes.js";
+import { isClient, landingY, LID_HEIGHT } from "./layout.js";
+import { pointOn } from "./paths.js";
+import { isAnswer, laneOf, routeOf } from "./routes.js";
 import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, write } from "./svg.js";
 import { drawsEachRequest, messageWords } from "./wording.js";
 
@@ -74,7 +66,6 @@ const FADE_AT_DEAD_US = 900_000;
 const FADE_FLIGHTS = 4;
 /** The most lost messages to show on one path. */
 const DROPPED_MAX = 4;
-const ANSWERS = new Set(["reply", "vote", "fetch", "connect"]);
 const ELECTION_KINDS = new Set(["vote-request", "vote", "hand-over"]);
 /** With reduced motion, messages stay at these points of their path, before the middle so that answers stay apart. */
 const STILL_PARTS = [0.4, 0.22, 0.31, 0.13, 0.48];
@@ -118,7 +109,7 @@ export class Messages {
       layer.closest("div")?.addEventListener(kind, () => this.tokens.used.forEach(place));
   }
 
-  /** @param {ClusterState} state @param {Layout} layout @param {boolean} isStill without motion, each message waits at a fixed place @param {Words[]} hubs the counts, which would cover a message @param {{ load(token: Token): void }} [subjects] add the cargo @param {import("./stacks.js").Stacks} [stacks] have been drawn for this state */
+  /** @param {ClusterState} state @param {Layout} layout @param {boolean} isStill without motion, each message waits at a fixed place @param {Words[]} hubs the counts, which would cover a message @param {{ load(token: Token): void }} [subjects] add the cargo @param {import("./stack-rows.js").Shown | null} [stacks] what they show of this state */
   draw(state, layout, isStill, hubs = [], subjects, stacks) {
     this.isStill = isStill;
     this.isRealTime = state.pace !== undefined;
@@ -241,7 +232,7 @@ export class Messages {
   }
 }
 
-// --- which messages, and where they travel --------------------------------------------------------
+// --- which messages, and with which words ---------------------------------------------------------
 
 /** Return whether a message is a part of a flow. @param {ClusterState} state @param {Layout} layout @param {MessageState} message */
 function isInFlow(state, { look }, { kind, source, target, operation, dropped_us }) {
@@ -301,49 +292,6 @@ function withoutClutter(messages, isRealTime) {
 /** Return a message's words. Above stacks, a confirmation that no OK waits for is as faint as a heartbeat. @param {MessageState} message @param {Layout} layout @param {boolean} isUnawaited */
 const wordsOn = (message, { look, isStacked }, isUnawaited) =>
   isStacked && isUnawaited && message.success ? "" : messageWords(message, look);
-
-/** @param {MessageState} message */
-const isAnswer = ({ kind }) => ANSWERS.has(kind);
-
-/**
- * Return the lane of a message between nodes. A speaker that has moved takes its messages along. One that has
- * fallen silent leaves them where they were.
- * @param {ClusterState} state @param {MessageState} message
- */
-function laneOf(state, message) {
-  const speaker = isAnswer(message) ? message.target : message.source;
-  return (state.nodes[speaker] && replicaOf(state, speaker).lane) ?? message.lane ?? 0;
-}
-
-/** Return the path between a node and a client or actor, or null if either end has left. @param {ClusterState} state @param {Layout} layout @param {MessageState} message */
-function outsidePath(state, layout, { source, target }) {
-  const [actor, node] = source in layout.others ? [source, target] : [target, source];
-  if (actor in layout.others) {
-    const path = dialectOf(state).actorPath?.(state, layout, actor, node) ?? null;
-    return actor === source ? path : (path?.reverse() ?? null);
-  }
-  if (isClient(source)) return layout.nodes[target] ? clientPath(layout, source, target) : null;
-  if (isClient(target)) return layout.nodes[source] ? clientPath(layout, target, source).reverse() : null;
-  return null;
-}
-
-/** Return where a message travels. @param {ClusterState} state @param {Layout} layout @param {MessageState} message @param {number} lane @param {boolean} isOnLine true if it doesn't ride beside its lane @returns {Route} */
-function routeOf(state, layout, message, lane, isOnLine) {
-  const { source, target } = message;
-  if (!layout.nodes[source] || !layout.nodes[target])
-    return { path: outsidePath(state, layout, message), isCut: false, exit: null };
-  const isInbound = isAnswer(message) || ("routine" in message && target === state.leaders[0]);
-  const [speaker, listener] = isInbound ? [target, source] : [source, target];
-  const path = lanePath(layout, lane, speaker, listener, isInbound, isOnLine);
-  const way = Math.sign(layout.nodes[listener].x - layout.nodes[speaker].x);
-  const x = layout.nodes[speaker].x + portOf(layout, lane) + way * (hubWidth(layout, lane) / 2 + GAP);
-  const exit = isInbound || measuresOf(layout, lane).hub === 0 ? null : { x, y: path[0].y };
-  if (!state.links[`${source}>${target}`]?.cut) return { path, isCut: false, exit };
-  // It's lost at the mark of the cut: on the lane, or at the listener's drop.
-  const cutX = sharedCutX(state, layout, speaker, listener);
-  const cut = cutX === null ? path[1] : { x: cutX, y: path[1].y };
-  return { path: [...path.slice(0, isInbound && cutX !== null ? 2 : 1), cut], isCut: true, exit };
-}
 
 // --- drawing ---------------------------------------------------------------------------------------
 

@@ -5,85 +5,30 @@
 import { counted } from "../core/phrases.js";
 import { lastIndex, replicaOf } from "../core/state.js";
 import { skinOf } from "../core/vocabulary.js";
-import { alignedName, alignLogs, hasLoss, isBookkeeping, isLossPast, namesTerms } from "./aligned.js";
+import { alignedName, hasLoss, isBookkeeping, isLossPast, namesTerms } from "./aligned.js";
 import { drawAnswer, drawCell, makeAnswer, makeCell } from "./cells.js";
 import { lagsOf, lagWords } from "./lag.js";
-import { tallyOf } from "./lanes.js";
 import { hiddenBy } from "./look.js";
+import {
+  ANSWER_WIDTH,
+  answerPlace,
+  bandOf,
+  boxIn,
+  CONFIRMATION_PITCH,
+  confirmationPlace,
+  roomBeside,
+  shownIn,
+} from "./stack-rows.js";
 import { clamp, fitLabel, Keyed, SANS, set, shape, show, textWidth, write } from "./svg.js";
 
 /** @import { Aligned } from "./aligned.js" */
 /** @import { Layout } from "./layout.js" */
-/** @import { Box } from "./spots.js" */
-/**
- * @typedef {object} Shown what the stacks show of a state
- * @property {ClusterState} state
- * @property {Layout} layout
- * @property {Aligned[]} rows
- * @property {Operation | undefined} subject
- * @property {number | undefined} index the subject's, or the one that it's about to get
- * @property {MessageState | undefined} request the subject on its way to a leader, if the rows have moved up for it
- * @property {{ leader: string, marks: [string, boolean][] } | null} confirmations each follower that counts towards the subject's OK, and whether it has confirmed
- */
+/** @import { Shown } from "./stack-rows.js" */
 
-export const WRITES = ["write", "cas", "delete"];
-const ANSWER_WIDTH = { wide: 34, narrow: 24 };
-/** From one confirmation to the next: with a tick, and with only a letter. */
-const CONFIRMATION_PITCH = { wide: 36, narrow: 17 };
 /** The rows have made room once a write has come this part of its way. */
 const SLIDE_PART = 0.4;
 const INDEX_WIDTH = 22;
 const WORDS_FONT = `600 11px ${SANS}`;
-
-/** Return the write that a text points at, or else the newest that somebody asked for. @param {ClusterState} state @param {Spot | null} spot */
-function subjectOf(state, spot) {
-  const writes = Object.values(state.operations).filter(({ kind }) => kind !== "read");
-  if (spot && "index" in spot) return writes.findLast(({ index }) => index === (spot.last ?? spot.index));
-  return writes.findLast(({ background, lost }) => (spot && "lost" in spot ? lost : !background));
-}
-
-/** Return whether a message is a write that a leader will put into its log. @param {ClusterState} state @param {MessageState} message */
-export const isForLog = (state, { kind, target }) =>
-  WRITES.includes(kind) && target in state.nodes && replicaOf(state, target).role === "leader";
-
-/** @param {ClusterState} state @param {Operation | undefined} subject @param {Layout["look"]} look @returns {Shown["confirmations"]} */
-function confirmationsOf(state, subject, { isGradual, topics }) {
-  const replication = subject?.replication ?? state.settings.replication;
-  if (!subject || replication === "async" || replication === "nobody") return null;
-  // Until a lesson has explained them, they only show what the OK is waiting for.
-  if (isGradual && !topics.includes("majority") && subject.outcome !== "pending") return null;
-  for (const leader in state.nodes) {
-    const tally = state.nodes[leader].state === "dead" ? null : tallyOf(state, leader);
-    if (tally?.operation !== subject.id) continue;
-    const counting = replicaOf(state, leader).semi_sync?.nodes;
-    const counts = (/** @type {string} */ node) =>
-      counting?.includes(node) ?? skinOf(state)?.isAwaited(state, node) ?? true;
-    const followers = Object.keys(tally.marks).filter((node) => node !== leader && counts(node));
-    return { leader, marks: followers.map((node) => [node, tally.marks[node] === "counted"]) };
-  }
-  return null;
-}
-
-/** Choose the rows: the newest entries, with room for a write on its way. @param {ClusterState} state @param {Layout} layout @param {Spot | null} spot @returns {Shown} */
-export function shownIn(state, layout, spot) {
-  const { columns: count, look } = layout;
-  const subject = subjectOf(state, spot);
-  const coming = Object.values(state.messages).find(
-    (each) => each.operation === subject?.id && isForLog(state, each) && subject.index === null,
-  );
-  const isArriving = coming?.dropped_us === null && state.nodes[coming.target].state === "up";
-  const index = isArriving ? lastIndex(replicaOf(state, coming.target)) + 1 : (subject?.index ?? undefined);
-  // Without a spot, the first lost write stays in view. Under traffic, an old subject would only take a row away.
-  const hasNews = Object.values(state.operations).some(({ lost }) => lost) && !isLossPast(state, look);
-  const hasTraffic = Object.values(state.clients).some(({ load }) => load.write !== null);
-  const kept =
-    (spot && "index" in spot) || hasNews || hasTraffic ? spot : { node: "", index: index ?? Infinity };
-  const rows = alignLogs(state, count, kept, look, isArriving ? index : 0);
-  const isFull = isArriving && index === rows[count - 1].index;
-  const hasMoved = isFull && alignLogs(state, count, kept, look)[count - 1].index !== index;
-  const confirmations = confirmationsOf(state, subject, look);
-  return { state, layout, rows, subject, index, request: hasMoved ? coming : undefined, confirmations };
-}
 
 export class Stacks {
   /** @type {Shown | null} */
@@ -207,7 +152,8 @@ export class Stacks {
   }
 
   /** @param {Shown} shown */
-  #drawConfirmations({ confirmations, index, subject }) {
+  #drawConfirmations(shown) {
+    const { confirmations, index, subject } = shown;
     const isShown = confirmations && this.boxOf({ node: confirmations.leader, index: Number(index) });
     this.confirmations.update(
       // After the OK, nobody waits for the rest.
@@ -216,7 +162,7 @@ export class Stacks {
         : [],
       ([node]) => node,
       ({ root, pill, words }, [node, isCounted]) => {
-        const { x, y, width } = /** @type {Point & { width: number }} */ (this.confirmationAt(node));
+        const { x, y, width } = /** @type {Point & { width: number }} */ (confirmationPlace(shown, node));
         set(root, {
           class: isCounted ? "confirmation counted" : "confirmation",
           transform: `translate(${x},${y})`,
@@ -230,25 +176,6 @@ export class Stacks {
     );
   }
 
-  /** Return the place of a follower's confirmation: beside the leader's entry, or else on its lower edge. @param {string} node */
-  confirmationAt(node) {
-    const { confirmations, index = 0, layout } = this.shown ?? {};
-    const cell = confirmations && this.boxOf({ node: confirmations.leader, index });
-    const place = confirmations?.marks.findIndex(([each]) => each === node) ?? -1;
-    if (!cell || !layout || place < 0) return null;
-    const { length } = confirmations.marks;
-    const room = roomBeside(layout, confirmations.leader);
-    const pitch = CONFIRMATION_PITCH[length * CONFIRMATION_PITCH.wide <= room ? "wide" : "narrow"];
-    const width = pitch === CONFIRMATION_PITCH.wide ? pitch - 4 : pitch - 1;
-    if (length * pitch <= room)
-      return { x: cell.x + cell.width + 3 + (place + 0.5) * pitch, y: cell.y + cell.height / 2, width };
-    return {
-      x: cell.x + cell.width / 2 + (place - (length - 1) / 2) * pitch,
-      y: cell.y + cell.height + 5,
-      width,
-    };
-  }
-
   /** Return where words can begin on the right of an entry, and their room; null if it isn't drawn. @param {string} node @param {number} index */
   besideOf(node, index) {
     const cell = this.boxOf({ node, index });
@@ -258,46 +185,10 @@ export class Stacks {
     return { x, y: cell.y + cell.height / 2, room: edge + roomBeside(this.shown.layout, node) - x };
   }
 
-  /** Return the box of an entry's cell, filled or empty, or of the lost writes; null if it isn't drawn. @param {Spot} spot @returns {Box | null} */
+  /** @param {Spot} spot */
   boxOf(spot) {
-    if (this.shown === null) return null;
-    const { layout, rows } = this.shown;
-    const { width, height, pitch } = layout.chip;
-    if ("lost" in spot) {
-      const [first, last] = [rows.findIndex(hasLoss), rows.findLastIndex(hasLoss)];
-      const y = layout.logY + first * pitch;
-      return first < 0 ? null : { ...bandOf(layout), y, height: (last - first) * pitch + height };
-    }
-    if (!("node" in spot) || !layout.nodes[spot.node]) return null;
-    const place = rows.findIndex(({ index }) => index === spot.index);
-    const x = layout.nodes[spot.node].x - width / 2;
-    return place < 0 ? null : { x, y: layout.logY + place * pitch, width, height };
+    return this.shown && boxIn(this.shown, spot);
   }
-}
-
-/** Return the width between a node's stack and the next one, or the picture's edge. @param {Layout} layout @param {string} node */
-function roomBeside({ nodes, chip, width }, node) {
-  const { x } = nodes[node];
-  const others = Object.values(nodes).flatMap((other) => (other.x > x ? other.x - chip.width / 2 - 6 : []));
-  return Math.min(width - 2, ...others) - x - chip.width / 2;
-}
-
-/** Return the place of a node's OKs: on the left of its stack or, without room, on its edge. @param {Layout} layout @param {string} node */
-export function answerPlace({ nodes, chip, column }, node) {
-  const gap = column - chip.width;
-  const width = ANSWER_WIDTH[gap > 70 ? "wide" : "narrow"];
-  const left = nodes[node].x - chip.width / 2;
-  return {
-    x: Math.max(width / 2 + 1, left - Math.min(gap - 1, width + (gap > 70 ? 12 : 3)) + width / 2),
-    width,
-  };
-}
-
-/** Return the left edge and the width of a row. @param {Layout} layout */
-function bandOf({ nodes, column, width }) {
-  const xs = Object.values(nodes).map(({ x }) => x);
-  const x = Math.max(1, Math.min(...xs) - column / 2 - 8);
-  return { x, width: Math.min(width - 1, Math.max(...xs) + column / 2 + 8) - x };
 }
 
 /** @param {Element} layer */

@@ -1,6 +1,7 @@
 /** Draws the actors besides nodes and clients, as the state describes them, and the person who promotes. */
 import { drawCut, makeLink, troubleBetween } from "../lanes.js";
-import { laneY, pathOf } from "../layout.js";
+import { laneY } from "../layout.js";
+import { pathOf } from "../paths.js";
 import { fit, Keyed, makeGrip, SANS, set, shape, textWidth, write } from "../svg.js";
 import { clientName } from "../wording.js";
 import { withArticle } from "../../core/phrases.js";

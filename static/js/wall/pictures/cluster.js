@@ -72,7 +72,7 @@ export class ClusterScene {
   /** @param {number} timeUs */
   draw(timeUs) {
     const state = this.stateAt(timeUs);
-    if (this.followsRun) addNeeded(this.fitter.stage, state);
+    if (this.followsRun) addNeeded(this.fitter.stage, neededIn(state));
     if (this.fitter.stage.look.isSpaceTime) this.fitter.drawSpaceTime({ state, timeUs, ...this.#figure });
     else this.fitter.draw(state, timeUs, null, null, this.showing.isPlaying);
     return captionOf(state, timeUs);
@@ -95,9 +95,9 @@ export function captionOf({ moment }, timeUs) {
   return cue && { text: sentenceOf(cue), tone: cue.tone };
 }
 
-/** Add the marks that matter now to a picture that no text introduces. @param {Fitter["stage"]} stage @param {ClusterState} state */
-export const addNeeded = (stage, state) =>
-  stage.set({ topics: [...new Set([...stage.look.topics, "majority", ...neededIn(state)])] });
+/** Add the marks that matter now to a picture that no text introduces. @param {Fitter["stage"]} stage @param {string[]} needed */
+export const addNeeded = (stage, needed) =>
+  stage.set({ topics: [...new Set([...stage.look.topics, "majority", ...needed])] });
 
 /** @param {Partial<SlidePicture>} picture @param {ClusterState | null} state @param {Partial<Showing>} showing @returns {Partial<Look>} */
 export function lookOf({ is_plain = false, topics = [], focus, marks, below = "", proof }, state, showing) {

@@ -4,6 +4,7 @@ import { make, makeButton, replaceKeepingFocus, setText } from "../../core/dom.j
 import { Clock, Playback } from "../../core/playback.js";
 import { Store } from "../../core/store.js";
 import { speakersOf } from "../../diagram/lanes.js";
+import { needsOf } from "../../diagram/needs.js";
 import { sentenceOf } from "../../diagram/wording.js";
 import { choice } from "./choice.js";
 import { addNeeded, captionOf, lookOf } from "./cluster.js";
@@ -118,7 +119,14 @@ export class LiveScene {
     // As on a lesson's slides, clients that have names are there before they act.
     this.stage.set({ hidesIdleClients: whole.run.names?.[2] === undefined });
     const { showsAll, shard, state } = this.store;
-    if (this.followsRun && state) addNeeded(this.stage, state);
+    if (this.followsRun && state) {
+      // As in the playground, terms and empty entries wait until they decide something.
+      addNeeded(
+        this.stage,
+        Object.entries(needsOf(state)).flatMap(([topic, isNeeded]) => (isNeeded ? topic : [])),
+      );
+      this.stage.set({ hides: this.stage.look.topics.includes("bookkeeping") ? [] : ["bookkeeping"] });
+    }
     this.fitter.shard = showsAll ? null : shard;
     const cast = JSON.stringify([
       this.fitter.shard,

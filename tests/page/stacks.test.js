@@ -1,0 +1,116 @@
+/** Stacks and chips, on the states of real runs. `tests/page/test_modules.py` runs this. */
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import test from "node:test";
+
+import { replicaOf } from "../../static/js/core/state.js";
+import { throughStacks, waitingPlace } from "../../static/js/diagram/chips.js";
+import { logsOf } from "../../static/js/diagram/diagram.js";
+import { layOut } from "../../static/js/diagram/layout.js";
+import { DEFAULT_LOOK } from "../../static/js/diagram/look.js";
+import { pointOn } from "../../static/js/diagram/paths.js";
+import { routeOf } from "../../static/js/diagram/routes.js";
+import { boxIn, confirmationPlace, shownIn } from "../../static/js/diagram/stack-rows.js";
+
+/** Each run's states, one after each event. */
+const RUNS = JSON.parse(readFileSync(process.env.WRITES, "utf-8"));
+const ROOMS = [
+  { width: 1010, height: 369 },
+  { width: 390, height: 264 },
+];
+const look = { ...DEFAULT_LOOK, isCloseUp: true, unneeded: ["term", "bookkeeping"] };
+
+const layoutOf = (state, room) =>
+  layOut(room, { nodes: Object.keys(state.nodes), clients: ["1"], lanes: 1, look });
+const centre = ({ x, y, width, height }) => ({ x: x + width / 2, y: y + height / 2 });
+const near = (a, b) => Math.hypot(a.x - b.x, a.y - b.y) < 0.5;
+function wayOf(shown, message) {
+  const { state, layout } = shown;
+  const route = throughStacks(shown, message, routeOf(state, layout, message, 0, true), 0);
+  return { ...route, at: (part) => pointOn(route.path, route.partAt?.(part) ?? part) };
+}
+/** Yield what the stacks show of each state of a run, and of the states that follow it. */
+function* moments(name) {
+  for (const room of ROOMS) {
+    const all = RUNS[name].map((state) => shownIn(state, layoutOf(state, room), null));
+    for (const [place, shown] of all.entries()) yield [shown, all.slice(place + 1)];
+  }
+}
+
+for (const name of Object.keys(RUNS).filter((each) => each !== "lost"))
+  test(`${name}: a chip's way ends in the cell where its entry then stands`, () => {
+    const landed = new Set();
+    for (const [shown, later] of moments(name))
+      for (const message of Object.values(shown.state.messages)) {
+        const way = wayOf(shown, message);
+        if (!way.isSubject || message.more) continue;
+        const entryOf = ({ state }) =>
+          replicaOf(state, message.target).log.find(({ operation }) => operation === shown.subject.id);
+        const arrived = later.find(entryOf);
+        if (entryOf(shown) || arrived.subject.id !== shown.subject.id) continue;
+        const cell = boxIn(arrived, { node: message.target, index: entryOf(arrived).index });
+        assert.ok(near(way.at(1), centre(cell)), `${message.label} to ${message.target}`);
+        landed.add(`${shown.subject.value} ${message.target}`);
+      }
+    assert.equal(landed.size, 6 * Object.keys(RUNS[name][0].nodes).length);
+  });
+
+test("a copy starts where it has waited", () => {
+  const copies = [...moments("sync")].flatMap(([shown]) =>
+    Object.values(shown.state.messages).flatMap((each) => (each.last_index > 1 ? [[shown, each]] : [])),
+  );
+  assert.ok(copies.length > 0);
+  for (const [shown, copy] of copies)
+    assert.ok(near(wayOf(shown, copy).at(0), waitingPlace(shown.layout, "A", 0, shown.layout.chip.width)));
+});
+
+test("a confirmation lands on its mark, which waits for it, and only a waiting OK has marks", () => {
+  let count = 0;
+  for (const [shown] of moments("sync"))
+    for (const message of Object.values(shown.state.messages)) {
+      if (message.confirms_index !== shown.index || !shown.subject?.index) continue;
+      assert.ok(near(wayOf(shown, message).at(1), confirmationPlace(shown, message.source)));
+      assert.equal(new Map(shown.confirmations.marks).get(message.source), false);
+      count++;
+    }
+  assert.ok(count > 0);
+  for (const [{ confirmations }] of moments("five nodes")) assert.equal(confirmations, null);
+});
+
+test("the subject's row stays in view, and the rows move only by one, while a write comes in", () => {
+  for (const name of Object.keys(RUNS))
+    for (const [shown, [next]] of moments(name)) {
+      const indexes = shown.rows.map(({ index }) => index);
+      if (shown.index) assert.ok(indexes.includes(shown.index), name);
+      if (!next || name === "lost" || next.rows[0].index === indexes[0]) continue;
+      if (shown.rows.every(({ cells }) => !cells.A.entry?.operation)) continue; // The first leader's empty entry goes.
+      assert.equal(next.rows[0].index, indexes[1], name);
+      assert.ok(next.request, name);
+    }
+});
+
+test("one row shows a loss, and a chip for a dead node stays out of its log", () => {
+  const last = RUNS.lost.at(-1);
+  const shown = shownIn(last, layoutOf(last, ROOMS[0]), null);
+  const { cells, writes } = shown.rows.find((row) => row.writes.some(({ isLost }) => isLost));
+  assert.deepEqual([writes.map(({ label }) => label), cells.A.isLost], [["x=2"], true]);
+  assert.ok(!cells.B.entry?.operation && !cells.C.entry?.operation);
+  const ends = [...moments("lost")].flatMap(([each]) =>
+    Object.values(each.state.messages)
+      .filter(({ target }) => each.state.nodes[target]?.state === "dead")
+      .map((message) => wayOf(each, message))
+      .filter(({ isChip }) => isChip)
+      .map((way) => way.at(1).y < each.layout.y - each.layout.radius / 2),
+  );
+  assert.deepEqual([...new Set(ends)], [true]);
+});
+
+test("free play has stacks for up to five nodes, and the table for more or for traffic", () => {
+  const [state] = RUNS["five nodes"];
+  const logs = (changes, rowsMax) => logsOf({ ...state, ...changes }, { logs: "auto" }, rowsMax);
+  const six = { nodes: { ...state.nodes, F: state.nodes.E } };
+  assert.deepEqual(
+    [logs({}), logs(six), logs({ traffic: {} }), logs(six, 5)],
+    ["columns", "rows", "rows", "columns"],
+  );
+});
