@@ -27,6 +27,7 @@ function node(role, log, state = "up") {
 const after = (A, settings = {}) => ({
   nodes: { A, B: node("leader", [write(1, 1), noop(2, 2), write(3, 2)]) },
   leaders: ["B"],
+  led_terms: [2],
   links: {},
   operations: { 3: { id: 3, key: "x" } },
   settings: { "leader-reads": "plain", ...settings },
@@ -73,6 +74,22 @@ test("terms wait for two leaders, or for two writes at one index", () => {
     rivals.map((A) => needsOf(after(A)).term),
     [false, true, true],
   );
+});
+
+test("terms wait while a split keeps two leaders apart", () => {
+  const state = after(node("leader", [write(1, 1)]));
+  const links = Object.fromEntries(["A>B", "B>A"].map((ends) => [ends, { cut: true }]));
+  const { term, bookkeeping } = needsOf({ ...state, links });
+  assert.deepEqual([term, bookkeeping], [false, false]);
+});
+
+test("terms appear after an election without a winner", () => {
+  const needed = (term) => {
+    const state = after(DEAD);
+    Object.assign(state.nodes.B.replicas[0], { role: "candidate", term });
+    return needsOf(state).term;
+  };
+  assert.deepEqual([2, 3, 4].map(needed), [false, false, true]);
 });
 
 test("a node shows a stale value only if a read can get it", () => {
