@@ -59,7 +59,7 @@ class Moments(OperationMoments):
     ) -> None:
         super().__init__(state, is_real_time, account)
         self._trials: dict[tuple[str, int], int] = {}
-        """When each node first asked if it could win a term."""
+        """When a caption last said that a node asks if it could win a term."""
         self._campaigns: dict[tuple[str, int], int] = {}
         """The first term in which each node has asked for a shard's votes, since a leader last started."""
         self._deposed = ("", -1)
@@ -300,17 +300,26 @@ class Moments(OperationMoments):
 
     def _on_vote_requested(self, event: events.MessageSent, message: RequestVote) -> None:
         source, term = event.source, message.term
-        if (
-            self._is_real_time
-            and message.is_trial
-            and self._trials.setdefault((source, term), event.at_us) < event.at_us
-        ):
-            return  # Without a majority, it asks again every second or two.
+        is_timed_out = self._account.caused_by_command(event, TimeOut)
+        is_one_election = self._account.setting("staggered-timeouts") and self._account.setting("pre-vote")
+        if message.is_trial and (self._is_real_time or (is_one_election and not is_timed_out)):
+            heard_us = self._account.heard_us.get((source, event.shard), -1)
+            if heard_us < self._trials.get((source, term), -1) < event.at_us:
+                return  # Without a majority, it asks again at every timeout.
+            self._trials[source, term] = event.at_us
         asking = self._candidates(term)
         first_term = term if message.is_trial else self._campaigns.setdefault((source, event.shard), term)
         text = f"{source}'s timer runs out. It votes for itself and asks the others."
-        if message.is_trial:
-            why = "times out" if self._account.caused_by_command(event, TimeOut) else "hears no leader"
+        why = "times out" if is_timed_out else "hears no leader"
+        until_us = self._arrival_us(event, lambda each: each["kind"] == "vote-request")
+        if is_one_election:
+            text = f"{source} {why}, so it asks the others for their votes."
+            until_us = self._arrival_us(
+                event, lambda each: each["kind"] == "vote-request" and self._reaches(source, each["target"])
+            )
+        if message.is_trial and is_one_election:
+            until_us += 2 * (until_us - event.at_us)  # Until its real request arrives.
+        elif message.is_trial:
             text = f"{source} {why}. It asks if it could win an election."
         elif message.is_transfer:
             text = f"{source} has been told to take over, and asks for votes."
@@ -318,9 +327,35 @@ class Moments(OperationMoments):
             text = f"{some(asking, f'{len(asking)} candidates')} ask for votes at the same time."
         elif first_term < term:
             text = f"{source} tries again in a new election (term {term}). The old votes no longer count."
-        until_us = self._arrival_us(event, lambda each: each["kind"] == "vote-request")
-        topic = Topic("pre-vote", event.at_us) if message.is_trial else Topic("election", term)
+        elif is_one_election and self.cue and self._is_about(source, term, event):
+            self.cue = {**self.cue, "until_us": until_us}  # The caption of its pre-vote goes on.
+            return
+        is_apart = message.is_trial and not is_one_election
+        topic = Topic("pre-vote", event.at_us) if is_apart else Topic("election", term)
         self._show(event, text, [source], until_us, tone="vote", is_about_cluster=True, topic=topic)
+
+    def _is_about(self, node: str, term: int, event: Event) -> bool:
+        """Return whether the present caption is about this node's election."""
+        cues = remaining(self.cue, event.at_us)
+        return len(cues) == 1 and self.topic == ("election", term) and cues[0]["place"][-1:] == [node]
+
+    def _on_pre_vote_answered(self, event: events.PreVoteAnswered) -> None:
+        """Tell of refusals in a pre-vote only if they end the election that the caption has announced."""
+        account, candidate = self._account, event.candidate
+        why = {
+            "log is behind": f"{candidate}'s log is behind",
+            "has a leader": "the leader hasn't been silent for long enough",
+        }.get(event.reason)
+        if not (
+            why and account.setting("staggered-timeouts") and self._is_about(candidate, event.term, event)
+        ):
+            return
+        nodes = self._gather((why, account.newest(events.PreVoteStarted, candidate, event.shard)), event.node)
+        left = [each for each in self._voters if each not in nodes and self._reaches(candidate, each)]
+        if len(left) < account.votes_needed(event.shard):
+            text = f"{some(nodes, f'{len(nodes)} nodes')} {verb_for('say', nodes)} no, because {why}."
+            place, until_us = [*nodes, candidate], event.at_us + self._scaled(LOSS_US)
+            self._show(event, text, place, until_us, tone="vote", is_about_cluster=True, topic=self.topic)
 
     def _on_vote_refused(self, event: events.VoteRefused) -> None:
         self._refusal = event.reason
@@ -554,6 +589,7 @@ _FOLLOWERS: dict[type[Event], Callable[[Moments, Any], None]] = {
     events.DiskStalled: Moments._on_disk_stalled,
     events.NodeRestarted: Moments._on_node_restarted,
     events.ElectionTimerSet: Moments._on_timer_set,
+    events.PreVoteAnswered: Moments._on_pre_vote_answered,
     events.VoteRefused: Moments._on_vote_refused,
     events.VoteCounted: Moments._on_vote_counted,
     events.LeaderStarted: Moments._on_leader_started,

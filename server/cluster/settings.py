@@ -202,6 +202,7 @@ class Settings:
     send_delay_us: int = 0
     pinned_reads: bool = False
     leader_wait_us: int = 0
+    staggered_timeouts: bool = False
 
     @property
     def routing(self) -> Routing:
@@ -634,6 +635,11 @@ _TABLE = (
     Setting("election-timeout-max", "election_timeout_max_us", "time",
             "The longest silence after which a follower starts an election.",
             minimum=MILLISECOND, maximum=600 * SECOND, per_node=True),
+    Setting("staggered-timeouts", "staggered_timeouts", "switch",
+            "When their leader falls silent, the followers time out in turn, starting with the next letter, "
+            "so that votes rarely split. The page then shows a pre-vote as the start of its election. Real "
+            "systems choose each timeout at random.",
+            protocols=("votes",)),
     Setting("latency", "latency_us", "time", "Time a message takes from one node to another.",
             minimum=0, maximum=60 * SECOND),
     Setting("client-latency", "client_latency_us", "time", "Time a message takes from or to a client.",

@@ -273,10 +273,10 @@ def _follower_back(run: Context, now: Aftermath) -> Story | None:
     if len(nodes) == len(run.others(leader)) > 1:
         first = f"{leader} kept its role, because no other node had taken over by then."
     elif now.is_command(commands.Heal) and run.chooser == "election" and run.account.setting("pre-vote"):
-        first = (
-            f"With pre-vote, {listed(nodes)} couldn't raise the term while cut off, "
-            f"so nothing has deposed {leader}."
-        )
+        is_plain = run.account.setting("staggered-timeouts")  # Its pre-votes were shown as elections.
+        failed = "couldn't get enough votes" if is_plain else "couldn't raise the term"
+        first = f"{listed(nodes)} {failed} while cut off, so nothing has deposed {leader}."
+        first = first if is_plain else f"With pre-vote, {first}"
     if _took_over_meanwhile(run, now, nodes[0]):
         first = f"{leader} became the leader while {nodes[0]} was out of its reach."
     for node in nodes if now.nodes(events.NodeRestarted) else ():

@@ -132,6 +132,13 @@ def _election(run: Context, vacancy: Vacancy) -> Story | None:
     if standing := run.account.standing(run.shard):
         asks = f"{listed(standing)} {verb_for('have', standing)} called an election"
         return story(_departure(run), f"{asks}, {_missing_votes(run, standing[0])}.")
+    for node in run.account.running(run.shard) if run.account.setting("staggered-timeouts") else ():
+        asked = run.account.newest(events.PreVoteStarted, node, run.shard)
+        if asked and asked.at_us > run.account.heard_us.get((node, run.shard), -1):
+            needed = counted(run.account.votes_needed(run.shard), "vote")
+            return story(
+                _departure(run), f"{node} has asked for votes, but doesn't have the {needed} it takes."
+            )
     return story(
         _departure(run),
         f"Nobody has taken over yet, because {leaders.detection(run, _last_leader(run))}.",

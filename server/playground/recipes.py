@@ -27,6 +27,7 @@ VERBS: dict[str, type[commands.Command]] = {
     "restart": commands.Restart,
     "promote": commands.Promote,
     "split": commands.Partition,
+    "heal": commands.Heal,
 }
 """The buttons under the diagram, and the command that each one gives."""
 

@@ -39,11 +39,14 @@ def _added(chosen: Values, variant: Variant | None) -> dict[str, Value]:
     settings: dict[str, Value] = {}
     if system is TEXTBOOK and "protocol" not in chosen:
         settings["discovery"] = "connections"  # Or the first write after a failover goes to the dead leader.
+        settings["staggered-timeouts"] = True  # Or the first failover may be a split vote.
+        settings["pre-vote"] = True  # Or healing a split deposes the healthy leader.
     if system.defaults.operation_timeout_us <= TEXTBOOK.defaults.operation_timeout_us:
         settings["leader-wait"] = LEADER_WAIT_US  # Or its clients give up before a failover is over.
     if variant is None or variant.needs_send_delay:
         settings["send-delay"] = system.send_delay_us
-    return {name: value for name, value in settings.items() if name not in chosen}
+    own = {*chosen, *(variant.settings if variant else ())}
+    return {name: value for name, value in settings.items() if name not in own}
 
 
 FIRST_COMPARISON = new_playground(

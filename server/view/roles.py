@@ -11,10 +11,8 @@ from server.cluster.leadership import DECISIVE, Leadership
 from server.view.document import StateDocument
 from server.view.fold import Fold, on
 
-_END_ASKING = frozenset(
-    {events.PreVoteEnded, events.ElectionStarted, events.LeaderStarted, events.NodeKilled, events.NodeRemoved}
-)
-"""Events that end a node's pre-vote."""
+_END_ASKING = frozenset({events.PreVoteEnded, events.LeaderStarted, events.NodeKilled, events.NodeRemoved})
+"""Events that end a node's pre-vote without an election."""
 _CHANGE_ROLES = frozenset(
     {
         events.NodeAdded,
@@ -53,19 +51,38 @@ class RoleFold(Fold):
         self.document.set_replica(event.node, event.shard, "election_at_us", event.fires_at_us)
         self.document.set_replica(event.node, event.shard, "election_set_us", event.at_us if is_set else None)
         if self._asking.get((event.node, event.shard), event.at_us) < event.at_us:
-            del self._asking[event.node, event.shard]
+            self._stop_asking(event.node, event.shard)
             self._note_lanes(event.shard)
 
     @on(events.ElectionStarted)
     def _on_election(self, event: events.ElectionStarted) -> None:
+        self._asking.pop((event.node, event.shard), None)
         self.document.set_replica(event.node, event.shard, "role", "candidate")
         self.document.set_replica(event.node, event.shard, "votes", [event.node])
         self.document.set_replica(event.node, event.shard, "ballots", {})
 
     @on(events.PreVoteStarted)
     def _on_pre_vote(self, event: events.PreVoteStarted) -> None:
+        """With staggered timeouts, show the candidate from here on. Its count waits for the real votes."""
         self._asking[event.node, event.shard] = event.at_us
         self.document.set_replica(event.node, event.shard, "ballots", {})
+        if self.state["settings"]["staggered-timeouts"]:
+            self.document.set_replica(event.node, event.shard, "role", "candidate")
+            self.document.set_replica(event.node, event.shard, "votes", [event.node])
+
+    def _stop_asking(self, node: str, shard: int) -> None:
+        was_asking = self._asking.pop((node, shard), None) is not None
+        if was_asking and (replica := self.document.replica(node, shard)) and replica["role"] == "candidate":
+            self.document.set_replica(node, shard, "role", "follower")
+            self.document.set_replica(node, shard, "votes", [])
+
+    @on(events.PreVoteAnswered)
+    def _on_pre_vote_answered(self, event: events.PreVoteAnswered) -> None:
+        is_shown = self.state["settings"]["staggered-timeouts"]
+        if is_shown and event.reason and (event.candidate, event.shard) in self._asking:
+            self.document.set(
+                ["nodes", event.candidate, "replicas", event.shard, "ballots", event.node], False
+            )
 
     @on(events.VoteGranted, events.VoteRefused)
     def _on_ballot(self, event: events.VoteGranted | events.VoteRefused) -> None:
@@ -138,7 +155,7 @@ class RoleFold(Fold):
         """Update follower numbers and lanes in the event's shard or, if it's about a machine, in all."""
         for shard in [event.shard] if hasattr(event, "shard") else range(len(self.state["leaders"])):
             if type(event) in _END_ASKING:
-                self._asking.pop((event.node, shard), None)
+                self._stop_asking(event.node, shard)
             self._number_followers(shard)
             self._note_lanes(shard)
 

@@ -23,6 +23,8 @@ MEASURED = {
     "get-two-leaders": "leaders == 2 and op(2).acked and op(3).acked and op(2).node != op(3).node",
     "lose-a-region": "lost == 1 and last_write.acked and running(West) == 0 and store(leader).x == 1",
     "fail-over-postgresql": "leader == B and store(B).x == 1 and lost == 0",
+    "split-vote": "leader != none and node(leader).term > 2 and node(A).up",
+    "returning-node": "node(A).term > 2 and node(A).up and lost == 0",
 }
 """The promise of each recipe, in terms that don't depend on the card."""
 

@@ -79,6 +79,7 @@ class Player:
             "promote": ["promote C"] if "regions" in self.state else ["promote B", "rejoin C"],
             "restart": ["restart A"],
             "split": ["partition A client 1 | B C"],
+            "heal": ["heal"],
         }[verb])  # fmt: skip
 
     def cure(self) -> CureFrame:

@@ -90,6 +90,8 @@ _HARSH_MOVES = (
     *["cut leader -> {node}", "set {setting}", "write x {n}"] * 4, "heal {node} -> {other}",
 )  # fmt: skip
 """A harsh walk has these moves too. A system refuses the switches that it doesn't have."""
+BASIC_RAFT = {"staggered-timeouts": "off", "pre-vote": "off"}
+"""The settings that take a new playground's simple elections away."""
 LONG_WAIT_US = 3_000_000
 _FOUND_WITH_LONG_WAIT = {("kafka", 30), ("shards", 114)}
 """Walks that have found a fault, and would go elsewhere with a new playground's wait."""

@@ -3,7 +3,7 @@
 import pytest
 
 from server.view.waiting import WATCHED_MAX
-from tests.support.walks import played
+from tests.support.walks import BASIC_RAFT, played
 
 B_UNHEARD = {"more": 1, "nodes": ["B"], "troubles": {"B": "cut off"}}
 
@@ -48,7 +48,7 @@ def test_a_retried_write_waits_at_the_new_leader():
     run = played(
         "textbook",
         "set replication sync; set retries 5; kill C; write x 2; 2; kill A; restart C; 10",
-        **{"send-delay": "0s"},
+        **{"send-delay": "0s"} | BASIC_RAFT,
     )
     write = run.state["operations"]["2"]
     assert (write["outcome"], write["target"]) == ("pending", "B")

@@ -134,7 +134,9 @@ function failoverHint({ settings }) {
   const [shortest, longest] = ["min", "max"].map((end) =>
     duration(Number(settings[`election-timeout-${end}`]), EXACT),
   );
-  return `Followers hold an election after ${shortest === longest ? shortest : `${shortest} to ${longest}`} without a heartbeat.`;
+  const isStaggered = settings["staggered-timeouts"] && shortest !== longest;
+  const turns = isStaggered ? " Here they take turns; real systems choose at random." : "";
+  return `Followers hold an election after ${shortest === longest ? shortest : `${shortest} to ${longest}`} without a heartbeat.${turns}`;
 }
 
 /** @param {ClusterState} state */

@@ -70,12 +70,13 @@ class RaftFollower(Follower):
     # --- timers -----------------------------------------------------------------------------------
 
     def set_election_timer(self) -> None:
-        """Restart the election timer with a new random length, so that two followers rarely time out
-        together."""
+        """Restart the election timer with a random or staggered length, so that two followers rarely time
+        out together."""
         machine = self.machine
         if not machine.settings.has_election_timers or not self.replica.is_voter:
             return
-        timeout_at_us = machine.now_us + machine.draw_election_timeout_us()
+        turn_us = self._staggered_timeout_us() if machine.settings.staggered_timeouts else None
+        timeout_at_us = machine.now_us + (turn_us or machine.draw_election_timeout_us())
         promised_us = self.replica.promised_until_us
         self.election_at_us = timeout_at_us if timeout_at_us > promised_us else promised_us
         self._election_cause = machine.record(
@@ -86,6 +87,25 @@ class RaftFollower(Follower):
             self._election = None
         if self._election is None:
             self._wait_for_election()
+
+    def _staggered_timeout_us(self) -> int | None:
+        """Return this follower's turn between the shortest and the longest timeout, in virtual time.
+
+        The line starts after the leader, so the nodes that led before it, and may be dead, come last. The
+        first gets a head start of at least three trips: a pre-vote, its answer, and the real request. Without
+        a leader there's no line, because only chance is sure to break a tie."""
+        leader, own, settings = self.replica.leader, self.machine.name, self.machine.settings
+        if leader is None:
+            return None
+        others = set(self.replica.voting_peers) - {leader}
+        line = sorted({own, *others}, key=lambda name: (name < leader, name))
+        timeout_us = settings.election_timeout_min_us
+        if place := line.index(own):
+            spread_us = max(0, settings.election_timeout_max_us - timeout_us)
+            trips_us = 3 * settings.latency_us * (100 + settings.jitter_percent) // 100
+            head_start_us = min(spread_us, max(spread_us // 3, trips_us))
+            timeout_us += head_start_us + (spread_us - head_start_us) * (place - 1) // max(2, len(line) - 2)
+        return timeout_us * 100 // settings.clock_percent
 
     def _wait_for_election(self) -> None:
         # One timer serves every reset to a later time: if it rings too early, it's set again.
@@ -136,6 +156,8 @@ class RaftFollower(Follower):
         replica, machine = self.replica, self.machine
         self.trial_votes = [machine.name]
         term = replica.term + 1
+        if machine.settings.staggered_timeouts:
+            replica.recognise(None)  # It has had its turn. Like a candidate, it sends clients to nobody.
         replica.record(PreVoteStarted, term)
         self.set_election_timer()
         self._cancel_trial_end()

@@ -136,7 +136,7 @@ class RaftReplica(Replica):
                 self.adopt_term(message.term)
             return
         reason = self._why_not_in_trial(message)
-        if self.placement.records_pre_votes:
+        if self.placement.records_pre_votes or self.machine.settings.staggered_timeouts:
             self.record(PreVoteAnswered, message.term, source, reason)
         would = not reason
         self.send(source, RequestVoteReply(message.term if would else self.term, would, is_trial=True))
