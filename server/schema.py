@@ -522,6 +522,8 @@ class MessageState(TypedDict):
     """If it carries entries to a node: the last one's index."""
     confirms_index: NotRequired[int]
     """If it's the first to confirm some entries to a leader: the last one's index."""
+    is_trial: NotRequired[bool]
+    """True for the request and the answers of a pre-vote."""
     snapshot_index: NotRequired[int]
     """If it carries a snapshot: the last entry in it."""
     value: NotRequired[str]

@@ -16,6 +16,7 @@ from server.cluster.messages import (
     ImportKeys,
     InstallSnapshot,
     LogEntry,
+    RequestVote,
     RequestVoteReply,
     Signal,
     entries_of,
@@ -119,6 +120,8 @@ class MessageFold(Fold):
             shown["count"], shown["snapshot_index"] = 1, message.last_index
         elif kind is RequestVoteReply:
             shown["success"] = message.granted
+        if kind in (RequestVote, RequestVoteReply) and message.is_trial:
+            shown["is_trial"] = True
 
     def _confirm(self, event: events.MessageSent, message: AppendEntriesReply, shown: Document) -> None:
         """Note a follower's agreeing answer, and show which entries it's the first to confirm."""

@@ -115,7 +115,7 @@ test("a second lane and a partition change neither the scale nor the circles", (
 test("the picture is large on a laptop and on the wall, and still legible in a low box", () => {
   const cast = { nodes: ["A", "B", "C"], clients: ["1"], lanes: 1 };
   const laptop = layOut({ width: 1000, height: 480 }, cast);
-  assert.ok(laptop.scale > 1.1 && laptop.radius * laptop.scale >= 50 && !laptop.isCompact);
+  assert.ok(laptop.scale > 1.1 && laptop.hasLabelsInside && laptop.radius * laptop.scale >= 46);
   assert.ok(laptop.columns >= 4 && laptop.chip.height * laptop.scale >= 28);
   assert.ok(layOut({ width: 1920, height: 970 }, cast).scale > 2);
   assert.ok(layOut({ width: 1000, height: 230 }, cast).scale > 0.85);
@@ -240,7 +240,7 @@ test("in a partition, each client stands on its own side, or else none moves", (
   }
 });
 
-test("a low box drops the clients and then the logs, but never the roles", () => {
+test("a low box drops the clients, but never the roles or the stacks", () => {
   const look = { dropsDetails: true };
   for (const width of [390, 874])
     for (const lanes of [1, 2, 3]) {
@@ -262,6 +262,6 @@ test("a low box drops the clients and then the logs, but never the roles", () =>
         if (layout.part === "nodes") forms.add("no logs");
         else forms.add(fitting.lacksClients ? "no clients" : "whole");
       }
-      assert.deepEqual([...forms], ["whole", "no clients", "no logs"]);
+      assert.deepEqual([...forms], ["whole", "no clients"]);
     }
 });

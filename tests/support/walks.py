@@ -90,6 +90,8 @@ _HARSH_MOVES = (
     *["cut leader -> {node}", "set {setting}", "write x {n}"] * 4, "heal {node} -> {other}",
 )  # fmt: skip
 """A harsh walk has these moves too. A system refuses the switches that it doesn't have."""
+BASIC_RAFT = {"staggered-timeouts": "off", "pre-vote": "off"}
+"""The settings that take a new playground's simple elections away."""
 LONG_WAIT_US = 3_000_000
 _FOUND_WITH_LONG_WAIT = {("kafka", 30), ("shards", 114)}
 """Walks that have found a fault, and would go elsewhere with a new playground's wait."""
@@ -243,6 +245,8 @@ def walk(
     draw = Random(f"{cluster}/{seed}")
     is_prompt = seed % 3 == 2 and "program" not in CLUSTERS[cluster][1]  # As in an old link.
     settings = {"send-delay": "0s"} if is_prompt else {}
+    if is_prompt and cluster == "textbook":
+        settings |= BASIC_RAFT
     has_long_wait = seed % 3 == 1 or (cluster, seed) in _FOUND_WITH_LONG_WAIT
     run = new_run(cluster, seed, has_long_wait, nodes=draw.choice([2, 3, 3, 3, 5]), **settings)
     if is_harsh:

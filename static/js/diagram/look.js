@@ -88,7 +88,7 @@ export const DEFAULT_LOOK = {
 };
 
 /** The marks that mean nothing until they've been introduced, by topic. */
-const DETAILS = ["term", "timer", "commit", "told", "replay", "address", "watermark", "positions"];
+const DETAILS = ["term", "timer", "commit", "replay", "address", "watermark", "positions"];
 
 /** Return the marks that a look leaves out. Heartbeats are about the timers that they reset. @param {Look} look */
 export function hiddenBy({ hides, unneeded, isGradual, topics }) {

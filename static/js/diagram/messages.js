@@ -140,7 +140,7 @@ export class Messages {
           isNew || message !== token.message || layout !== token.layout || setting !== token.setting;
         // The way into a stack depends on its rows, which move.
         if (isChanged || (stacks && token.words !== "")) {
-          const words = wordsOn(message, layout, token.isUnawaited);
+          const words = wordsOn(state, message, layout, token.isUnawaited);
           const route = routeOf(state, layout, message, lane, layout.isStacked || words === "");
           drawToken(
             token,
@@ -289,9 +289,13 @@ function withoutClutter(messages, isRealTime) {
     .reverse();
 }
 
-/** Return a message's words. Above stacks, a confirmation that no OK waits for is as faint as a heartbeat. @param {MessageState} message @param {Layout} layout @param {boolean} isUnawaited */
-const wordsOn = (message, { look, isStacked }, isUnawaited) =>
-  isStacked && isUnawaited && message.success ? "" : messageWords(message, look);
+/** Return a message's words, or nothing if it's to be as faint as a heartbeat. @param {ClusterState} state @param {MessageState} message @param {Layout} layout @param {boolean} isUnawaited */
+function wordsOn({ settings }, message, { look, isStacked }, isUnawaited) {
+  if (isStacked && isUnawaited && message.success) return "";
+  // Where a pre-vote is shown as the start of its election, only a refusal is news. A yes comes again as the vote.
+  if (message.is_trial && settings["staggered-timeouts"] && message.success !== false) return "";
+  return messageWords(message, look);
+}
 
 // --- drawing ---------------------------------------------------------------------------------------
 
