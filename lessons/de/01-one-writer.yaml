@@ -127,10 +127,10 @@ texts:
     base: "a86971fd1b"
     text: "Die Lösung in Zeitlupe ansehen"
 
-  # The write went to node A first, and A copied it to B and C. Then A told the airline `OK`, which means “saved”. Each row shows one node's log, and all three say gate 4.
+  # The write went to node A first, and A copied it to B and C. Then A told the airline `OK`, which means “saved”. Each node has its own log, and all three say gate 4.
   step.meet.explain.1:
-    base: "a7151a5ba8"
-    text: "Der Schreibvorgang ging zuerst an Knoten A, und A hat ihn zu B und C kopiert. Dann hat A der Airline `OK` gesagt, also „gespeichert“. Jede Zeile zeigt das Log eines Knotens, und in allen dreien steht Gate 4."
+    base: "77ce89f426"
+    text: "Der Schreibvorgang ging zuerst an Knoten A, und A hat ihn zu B und C kopiert. Dann hat A der Airline `OK` gesagt, also „gespeichert“. Jeder Knoten hat sein eigenes Log, und in allen dreien steht Gate 4."
 
   # [beat] Read the complaint aloud. [beat] Follow the write with your finger: from the client to A, then to B and C.
   step.meet.note.1.say:

@@ -23,9 +23,10 @@ TOLERANCE = 0.97
 
 COMMAND = "(body) => fetch('real/command', { method: 'POST', body }).then(() => {})"
 ARRIVAL = """(key) => new Promise((resolve) => {
-  const [from, log] = [performance.now(), document.querySelector('#diagram .log[data-log="B"]')];
+  const [from, log] = [performance.now(), document.querySelector("#diagram .logs")];
   const observer = new MutationObserver(() => {
-    if (!log.textContent.includes(`${key}=1`)) return;
+    const cells = [...log.querySelectorAll('.cell[data-log="B"] .label')];
+    if (!cells.some(({ textContent }) => textContent === `${key}=1`)) return;
     observer.disconnect();
     window.nextPaint(() => resolve(performance.now() - from));
   });
@@ -35,7 +36,7 @@ ARRIVAL = """(key) => new Promise((resolve) => {
 """Measures from a command until a standby's new entry is painted. The wire comes later than the command, so
 this is an upper bound."""
 PICTURES = """(seconds) => new Promise((resolve) => {
-  const log = document.querySelector('#diagram .log[data-log="A"]');
+  const log = document.querySelector("#diagram .logs");
   const count = () => Number(document.querySelector("#inspector-facts").textContent.match(/x=(\\d+)/)[1]);
   const [end, first, pictures] = [performance.now() + seconds * 1000, count(), new Set()];
   requestAnimationFrame(function look(at) {
@@ -44,7 +45,7 @@ PICTURES = """(seconds) => new Promise((resolve) => {
     else resolve([pictures.size / seconds, (count() - first) / seconds]);
   });
 })"""
-"""Counts the different pictures of the primary's log, and the writes, whose values count up."""
+"""Counts the different pictures of the logs, and the writes, whose values count up."""
 
 
 def real() -> list[Row]:

@@ -74,7 +74,7 @@ def test_a_kill_two_seconds_after_the_ok(app: SteppedApp, mode: tuple[str, str, 
     app.advance_until(title)
     expect(title).to_have_text(result)
     expect(title).to_be_in_viewport()
-    expect(page.locator("#diagram .survival")).to_be_visible(visible=result == KEPT)
+    expect(page.locator(f"#diagram .stack-row.{'survived' if result == KEPT else 'lost'}")).to_be_visible()
     expect(page.locator("#diagram :is(.of-term, .cell.noop):visible")).to_have_count(0)
 
 

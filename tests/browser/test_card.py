@@ -65,7 +65,7 @@ def test_a_low_phone_keeps_the_picture_readable_beside_a_result(make_context: Ma
     visitor = Visitor(page).open()
     visitor.hold()
     links = page.locator("#diagram .wire .link:visible")
-    expect(links).to_have_count(3)
+    expect(links).to_have_count(2)
     for link in links.all():
         assert link.evaluate("(link) => Math.min(link.getBBox().width, link.getBBox().height)") >= 24
     visitor.go_at(QUICKLY)

@@ -58,7 +58,7 @@ def test_swap_and_delete(quiet: Visitor) -> None:
     quiet.options("write")
     quiet.press("Delete k")
     for node in NODES:
-        expect(quiet.stored(node)).to_have_text("")
+        expect(quiet.stored(node)).to_have_text("no k")
 
 
 test_killing_the_leader_makes_another = journeys.test_killing_the_leader_makes_another
@@ -276,7 +276,7 @@ def test_who_was_superseded_leads_no_more(quiet: Visitor) -> None:
     expect(quiet.cell("C", "x=1")).to_be_visible()
     quiet.command("partition A client 1 | B C client 2", "write x 2")
     expect(quiet.node("A")).to_contain_text("Old leader")
-    expect(quiet.log("A").locator(".lag")).to_contain_text("1 extra")
+    expect(quiet.log("A")).to_have_attribute("aria-label", re.compile("1 extra"))
     quiet.command("kill leader")
     expect(quiet.page.locator(".node.dead")).to_have_count(1)
     quiet.hold()

@@ -9,6 +9,8 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from server import paths
+from server.run.run import Run
+from server.run.scenario_reader import read_scenario
 from tests.browser.conftest import MakeContext
 from tests.support import tiers
 from tests.support.browser.looks import OVERLAPS
@@ -183,10 +185,10 @@ def test_a_mark_is_explained_once_and_then_on_request(visitor: Visitor) -> None:
 MEANT = """(id) => {
   const [from, to] = id.split('-').map((node) => document.querySelector(`.grip[data-id="${node}"]`));
   const centre = ({ left, width }) => left + width / 2;
-  const { top, height } = document.querySelector(`.link[data-id="A-C"] .box`).getBoundingClientRect();
+  const { top } = document.querySelector(`.link[data-id="A-C"] .line`).getBoundingClientRect();
   const [left, right] = [from, to].map((grip) => centre(grip.getBoundingClientRect()));
-  return [0.2, 0.5, 0.8].flatMap((part) => [-11, 11].map((off) => ({
-    x: left + part * (right - left), y: top + height / 2 + off,
+  return [0.2, 0.5, 0.8].flatMap((part) => [-10, 10].map((off) => ({
+    x: left + part * (right - left), y: top + off,
   })));
 }"""
 """JavaScript that returns points on both edges of the lane between two nodes."""
@@ -253,17 +255,49 @@ def test_fast_traffic_flows_and_a_visitors_own_write_stays_a_message(visitor: Vi
     expect(visitor.client("2")).to_contain_text("up to 100 reads/s")
 
 
-def test_the_keyboard_reaches_a_copy_that_another_stands_for(quiet: Visitor) -> None:
-    """Two copies of a write leave as one message. The hidden one appears while it has the focus."""
-    quiet.write("k", "1")
-    copies = quiet.page.locator('.message.append[aria-label*="k=1"]')
-    quiet.step_until(lambda: copies.count() == 2)
-    expect(copies.locator("visible=true")).to_have_text("k=1 ×2")
-    hidden = copies.filter(has_not_text="×2")
+def test_the_keyboard_reaches_a_copy_that_another_stands_for(page: Page) -> None:
+    """Above the table, copies of a write leave as one message. A hidden one appears while it has the focus."""
+    Visitor(page).open("/play?v=1&set=nodes:6&do=1000:write+k+1&end=1360&look=1360")
+    copies = page.locator('.message.append[aria-label*="k=1"]')
+    expect(copies).to_have_count(5)
+    expect(copies.locator("visible=true").first).to_contain_text("k=1 ×")
+    hidden = page.locator(f'.message[data-id="{copies.locator("visible=false").first.get_attribute("data-id")}"]')
     hidden.focus()
     expect(hidden).to_be_visible()
     hidden.blur()
     expect(hidden).to_be_hidden()
+
+
+TWO_WRITES = "script: [write x 1, wait 3s, write x 2, wait 2s]"
+BOX = "(each) => { const { x, y, width, height } = each.getBBox(), { e, f } = each.getCTM(); return [e + x, f + y, width, height] }"
+
+
+def test_the_chip_that_travels_is_the_entry_that_is_stored(page: Page) -> None:
+    """Just before it arrives, a copy has the size, colour and place of its entry. Going back undoes it."""
+    visitor = Visitor(page).open("/play?v=1&do=0:write+x+1;3000:write+x+2&end=5000&look=3400")
+    chips = page.locator(".message.entry.subject:visible")
+    expect(chips).to_have_count(2)
+
+    def look_at(us: int) -> None:
+        script = "(knob, us) => { knob.value = us; knob.dispatchEvent(new Event('input', { bubbles: true })); }"
+        page.locator("#scrub").evaluate(script, str(us))
+
+    wire = Run(seed=visitor.state()["run"]["seed"], scenario=read_scenario(TWO_WRITES, "test.yaml"))
+    wire.advance(3_400_000)
+    copy = next(each for each in wire.state["messages"].values() if each["count"] and each["target"] == "C")
+    look_at(copy["arrives_us"] - 1000)
+    expect(visitor.page.locator('.cell.due[data-log="C"]')).to_have_text("not yet")
+    chip = page.locator(f'.message[data-id="{copy["id"]}"] .pill')
+    until(page, lambda: abs(chip.evaluate(BOX)[1] - page.locator('.due[data-log="C"] .box').evaluate(BOX)[1]) < 6)
+    flying, fill = chip.evaluate(BOX), chip.evaluate("(each) => getComputedStyle(each).fill")
+    look_at(copy["arrives_us"] + 1000)
+    entry = visitor.cell("C", "x=2").locator(".box")
+    expect(entry).to_have_css("fill", fill)
+    assert entry.evaluate(BOX) == pytest.approx(flying, abs=6)
+    expect(visitor.cell("C", "x=1").locator(".box")).not_to_have_css("fill", fill)
+    look_at(3_400_000)
+    expect(chips).to_have_count(2)
+    expect(visitor.cell("C", "x=2")).to_have_count(0)
 
 
 def test_a_phone_shows_the_waiting_copy_and_keeps_its_rows_through_the_loss(
@@ -273,8 +307,8 @@ def test_a_phone_shows_the_waiting_copy_and_keeps_its_rows_through_the_loss(
     page = make_context(viewport={"width": 390, "height": 664}).new_page()
     link = "v=1&set=send-delay:3s&do=0:write+x+1;5000:write+x+2&end=6000&look=6000"
     visitor = Visitor(page).open(f"/play?{link}")
-    expect(page.get_by_role("img", name="x=2, still at A, waiting to be sent")).to_contain_text("wait: 3 s")
-    expect(visitor.log("B")).to_have_text("1 behind")
+    expect(page.get_by_role("img", name="x=2, still at A, waiting to be sent")).to_contain_text("we added this")
+    expect(page.locator('.cell.due[data-log="B"]')).to_have_text("not yet")
     visitor.hold()
     visitor.command("kill A")
     expect(page.get_by_role("img", name="x=2, never sent: A died first")).to_be_in_viewport()
@@ -282,7 +316,7 @@ def test_a_phone_shows_the_waiting_copy_and_keeps_its_rows_through_the_loss(
     visitor.play()
     expect(page.locator("#result-title")).to_be_visible()
     expect(page.locator(".unsent:visible")).to_have_count(0)
-    expect(page.locator(".rows .note")).to_contain_text("x=2 got an OK, but")
+    expect(page.locator(".stack-row.lost .label")).to_have_text(["x=2", "missing", "missing"])
     for name in ("Restart A", "Start over"):
         expect(visitor.button(name)).to_be_in_viewport(ratio=WHOLE)
     assert page.evaluate("document.scrollingElement.scrollHeight") <= 664

@@ -125,7 +125,7 @@ def test_the_bar_keeps_to_one_line(quiet: Visitor) -> None:
 
 LOW = """() => {
   const floor = document.querySelector('#diagram').getBoundingClientRect().bottom;
-  return [...document.querySelectorAll('.network-side rect, .log text, .discarded rect, .rows .box')].filter((part) => part.checkVisibility())
+  return [...document.querySelectorAll('.network-side rect, .log .back, .cell .box')].filter((part) => part.checkVisibility())
     .filter((part) => part.getBoundingClientRect().bottom > floor).map((part) => part.outerHTML);
 }"""
 
@@ -152,17 +152,14 @@ def test_a_partition_is_seen_whole(page: Page, nodes: int) -> None:
         expect(page.locator("#dock")).to_be_hidden()
 
 
-def test_every_term_of_a_log_in_two_rows_is_named(page: Page) -> None:
-    """The label above a log lists all of its terms, even those that begin in the second row."""
-    link = "v=1&seed=5&set=nodes:9&do=100:write+x+100;200:write+y+200;1500:kill+A&end=9000&look=8500"
+def test_stacks_name_their_entries_terms_on_request(page: Page) -> None:
+    link = "v=1&seed=5&do=100:write+x+1;1500:kill+A;12000:write+x+2+to+B&end=16000&look=15000"
     visitor = Visitor(page).open(f"/play?{link}")
-    # Keep each log below its node, in a window that's high enough for a second row of cells.
-    page.locator("#diagram").evaluate("(each) => each.style.setProperty('--rows-max', 8)")
-    page.set_viewport_size({"width": 1440, "height": 850})
+    terms = visitor.cells("B").locator(".of-term:visible")
+    expect(visitor.cells("B").locator(".label")).to_have_text(["x=1", "x=2"])
+    expect(terms).to_have_count(0)
     visitor.show_every_mark()
-    expect(visitor.cell("B", "–")).to_have_count(1)
-    expect(visitor.log("B").locator(".run")).to_have_text("term 1, then 2")
-    expect(visitor.log("A").locator(".run")).to_have_text("term 1")
+    expect(terms).to_have_text(["t1", "t2", "t2"])
 
 
 def test_the_theme_is_the_systems_until_one_is_chosen(make_context: MakeContext) -> None:

@@ -278,9 +278,8 @@ def test_a_lesson_about_lag_shows_its_curve(page: Page) -> None:
     curve = page.get_by_role("slider", name="Each follower’s lag over time, in writes")
     expect(curve).to_be_visible()
     expect(page.locator("#dock").get_by_role("slider")).to_have_count(1)
-    expect(page.locator("#diagram .rows")).to_have_count(0)
     page.goto("/lessons/lag?step=instant")
-    expect(page.locator("#diagram .rows")).to_be_visible()
+    expect(page.locator("#diagram .stacks")).to_contain_text("city=Oslo")
     expect(curve).to_be_hidden()
 
 

@@ -23,10 +23,9 @@ class Focus(Reading):
     targets: tuple[str, ...]
     dim: bool
     logs: str
-    """`rows` puts all logs below the picture, aligned by index; `columns` puts each below its node; `none`
-    leaves them out."""
+    """`columns` stacks each log below its node; `rows` puts them into one table; `none` leaves them out."""
     entries: int | None
-    """How many entries each row has room for; `None` for the usual number."""
+    """How many entries each log has room for; `None` for the usual number."""
     gauge: str
     """`lease` adds a ring for each leader's lease, and `outage` a bar with the parts of an outage. `wait`
     times the newest write, and `leaderless` the first failover. `ring` replaces the picture with the

@@ -1,4 +1,4 @@
-/** The facts and marks of a log's entry, which the rows and the logs below the nodes both draw. */
+/** The facts and marks of a log's entry, which the stacks and the table both draw. */
 import { skinOf } from "../core/vocabulary.js";
 import { shape } from "./svg.js";
 

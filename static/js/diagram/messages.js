@@ -118,7 +118,10 @@ export class Messages {
     this.hubs = hubs;
     const single = Object.values(state.messages).filter(
       (message) =>
-        !isInFlow(state, layout, message) && !isRepaired(state, message) && !isMoot(state, message),
+        !isInFlow(state, layout, message) &&
+        !isRepaired(state, message) &&
+        !isMoot(state, message) &&
+        !hidesCut(layout, message),
     );
     const messages = withoutClutter(single, this.isRealTime);
     const { activeElement } = document;
@@ -260,6 +263,9 @@ const isUnawaited = (state, { kind, success }) =>
 /** Return whether a message was lost to a cut that's gone now. A dead sender's last words stay. @param {ClusterState} state @param {MessageState} message */
 const isRepaired = ({ links, nodes }, { reason, source, target }) =>
   reason === "cut" && !links[`${source}>${target}`]?.cut && nodes[source]?.state !== "dead";
+
+/** Return whether a lost heartbeat would only cover the mark of the cut that ended it. @param {Layout} layout @param {MessageState} message */
+const hidesCut = ({ isStacked }, message) => isStacked && message.reason === "cut" && isIdle(message);
 
 /** Return whether a lost message about an election adds nothing: its target is dead, or the race is over. @param {ClusterState} state @param {MessageState} message */
 function isMoot(state, { kind, label, reason, source, dropped_us }) {
@@ -548,8 +554,8 @@ function separate(tokens, hubs, isStill) {
         Math.abs(other.at.x - x) < (other.width * other.size + width) / 2 &&
         Math.abs(other.at.y - y) < (other.height * other.size + height) / 2,
     );
-  // Chips keep their shape, and overlap like a deck of cards. The last in the page lies on top.
-  const chips = tokens.filter(({ isChip, isDot }) => isChip && !isDot);
+  // Chips and the marks that travel with them keep their shape, and overlap like a deck of cards. The last in the page lies on top.
+  const chips = tokens.filter(({ isChip, isWhole, isDot }) => (isChip || isWhole) && !isDot);
   const isAbove = (/** @type {Token} */ a, /** @type {Token} */ b) =>
     a.root.compareDocumentPosition(b.root) & Node.DOCUMENT_POSITION_PRECEDING;
   for (const chip of chips.sort((a, b) => (isAbove(a, b) ? -1 : 1))) {
@@ -559,8 +565,8 @@ function separate(tokens, hubs, isStill) {
   // A client's message is soon gone, while a slow copy can be read before and after.
   const rank = (/** @type {Token} */ { message }) => Number(message?.operation === null);
   for (const token of tokens.toSorted((a, b) => rank(a) - rank(b))) {
-    if (token.isDot || token.count === 0 || token.isChip) continue;
-    token.isDot = !token.isWhole && covers(token.at, token.width * token.size, token.height * token.size);
+    if (token.isDot || token.count === 0 || token.isChip || token.isWhole) continue;
+    token.isDot = covers(token.at, token.width * token.size, token.height * token.size);
     if (!token.isDot) worded.push(token);
   }
   // Without motion, a hidden message would never come out again. But the crosses of lost ones pile up.

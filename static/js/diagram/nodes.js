@@ -185,8 +185,9 @@ function termLine(state, node, layout) {
   // Beside a leader, a candidate with only its own vote matters for its rising term.
   const isAlone = replica.votes.length === 1 && state.leaders[0] !== null;
   if (isAlone || hasMixedElections(state)) return statusOf(state, node);
-  // The hub has the count, and a small circle has no room for both.
-  if (layout.hasLabelsInside && layout.radius < 48 && layout.above.hub > 0) return `${needed} to win`;
+  // The hub or the lane's votes have the count, and a small circle has no room for both.
+  const isCounted = layout.above.hub > 0 || layout.isStacked;
+  if (layout.hasLabelsInside && layout.radius < 48 && isCounted) return `${needed} to win`;
   const isShort = layout.hasLabelsInside || layout.column < 150;
   return `${isShort ? "" : `term ${replica.term}: `}${replica.votes.length} of ${voters} votes`;
 }

@@ -57,7 +57,10 @@ export class ReadValues {
     this.figures.update(shown, String, ({ root, box, eye, words }, node) => {
       const label = fitLabel(readValueOf(state, node), Math.min(column - 14 - EYE_WIDTH, 4 * radius), font);
       const width = textWidth(label, font) + size + EYE_WIDTH;
-      set(root, { transform: `translate(${nodes[node].x},${nodes[node].y + radius - 1})` });
+      set(root, {
+        "data-node": node,
+        transform: `translate(${nodes[node].x},${nodes[node].y + radius - 1})`,
+      });
       set(box, { x: -width / 2, y: -height / 2, width, height, rx: height / 2 });
       set(eye, { transform: `translate(${(size + 10 - width) / 2},0)` });
       write(words, label);

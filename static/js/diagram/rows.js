@@ -1,5 +1,5 @@
 /**
- * The logs as rows, aligned by index: where an entry is missing or differs, its column shows it at once. The
+ * The logs as the rows of a table, aligned by index: where an entry is missing or differs, its column shows it at once. The
  * line above them says what the clients were told.
  */
 import { counted } from "../core/phrases.js";

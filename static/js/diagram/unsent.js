@@ -168,7 +168,7 @@ function drawQueue(figure, queue, state, layout) {
   );
   const isRight = place.way > 0 && place.x + width + WORDS_GAP + wide <= layout.width;
   const x = isRight ? width + WORDS_GAP : -WORDS_GAP / 2;
-  const y = layout.part === "rows" ? height / 2 + 4 : height / 2 - 7;
+  const y = layout.part === "rows" ? height / 2 + 4 : height / 2 - (isDropped ? 14 : 7); // Clear of the votes that follow a crash.
   figure.root.toggleAttribute("data-flipped", !isRight);
   write(figure.note, note);
   set(figure.note, { x, y: y - 13 });

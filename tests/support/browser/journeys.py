@@ -147,7 +147,7 @@ def test_a_lost_write_is_red_and_explained(visitor: Visitor) -> None:
     lost = page.locator(".cell.lost:not(.empty)")
     expect(lost).to_have_count(1)
     expect(lost).to_contain_text("x=3")
-    expect(page.locator(".rows .note")).to_contain_text("x=3 got an OK, but")
+    expect(page.locator(".stack-row.lost .label")).to_have_text(["x=3", "missing", "missing"])
     expect(page.locator("#script-lines li:not(.done)")).to_have_count(0)
     visitor.hold()
     chip.click()

@@ -57,6 +57,9 @@ OVERLAPS = """async (moments) => {
     for (const [position, [one, a]] of texts.entries()) for (const [other, b] of texts.slice(position + 1)) {
       const kinds = [one, other].map((text) => text.parentElement.closest('.message, .hub')?.classList[0]);
       if (kinds.includes('message') && kinds.includes('hub')) continue;  // Messages come out from behind a hub.
+      // A write and its answers pass in front of a node on their way into its stack, and out of it.
+      const isPassing = (text) => text.closest('[data-stacked] .message:is(.entry, .ok, .reply, .fetch)');
+      if (kinds.includes(undefined) && [one, other].some(isPassing)) continue;
       if (a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom)
         found.add(`${scrub.value}: ${words(one)} / ${words(other)}`);
     }

@@ -298,8 +298,8 @@ class Visitor:
         return self.page.locator(f':is(.log, .row-details)[data-log="{letter}"]')
 
     def stored(self, letter: str) -> Locator:
-        """Return the values that a node's readers see."""
-        return self.log(letter).locator(".stored")
+        """Return the value that a node's readers see, of the key that was last asked for."""
+        return self.page.locator(f'.read-value[data-node="{letter}"]:visible')
 
     def cells(self, letter: str) -> Locator:
         """Return the entries of a node's log, in its row or below the node."""
