@@ -61,7 +61,12 @@ test("a copy starts where it has waited", () => {
   );
   assert.ok(copies.length > 0);
   for (const [shown, copy] of copies)
-    assert.ok(near(wayOf(shown, copy).at(0), waitingPlace(shown.layout, "A", 0, shown.layout.chip.width)));
+    assert.ok(
+      near(
+        wayOf(shown, copy).at(0),
+        waitingPlace(shown.state, shown.layout, "A", 0, shown.layout.chip.width),
+      ),
+    );
 });
 
 test("a confirmation lands on its mark, which waits for it, and only a waiting OK has marks", () => {

@@ -66,7 +66,7 @@ test("the chip waits on its lane, inside the picture, and covers no node", () =>
         const nodes = [..."ABCDEFGHI".slice(0, count)];
         const layout = layOut({ width, height }, { nodes, clients: ["1"], lanes: 1, logs, look });
         for (const node of nodes) {
-          const box = placeOf(layout, node, 0, Math.max(44, layout.chip.width));
+          const box = placeOf({ links: {}, run: {} }, layout, node, 0, Math.max(44, layout.chip.width));
           const where = `${node} of ${count}, in ${width}×${height}`;
           assert.ok(box.x >= 0 && box.x + box.width <= layout.width, where);
           assert.equal(box.y + box.height / 2, laneY(layout, 0), where);
@@ -77,4 +77,14 @@ test("the chip waits on its lane, inside the picture, and covers no node", () =>
           }
         }
       }
+});
+
+test("in a split, the chip waits on its own side of the cut", () => {
+  const cut = { cut: true };
+  const state = { run: {}, groups: [["A"], ["B", "C"]], links: { "A>B": cut, "A>C": cut } };
+  for (const width of [390, 640, 1010]) {
+    const layout = layOut({ width, height: 369 }, { nodes: [..."ABC"], clients: ["1"], lanes: 1 });
+    const box = placeOf(state, layout, "A", 0, layout.chip.width);
+    assert.ok(box.x >= 0 && box.x + box.width < (layout.nodes.A.x + layout.nodes.B.x) / 2 - 7, `${width}`);
+  }
 });

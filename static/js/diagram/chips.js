@@ -3,6 +3,7 @@
  * like the entry that it becomes, and its way ends in that entry's cell at the moment when it arrives.
  */
 import { lastIndex, replicaOf } from "../core/state.js";
+import { sharedCutX } from "./lanes.js";
 import { isClient, landingY, laneY, portOf } from "./layout.js";
 import { lengthOf } from "./paths.js";
 import { answerPlace, confirmationPlace, isForLog, WRITES } from "./stack-rows.js";
@@ -17,12 +18,17 @@ const ON_WIRE_PART = 0.65;
 /** From a node's drop to the chip that waits beside it, so that the marks of a cut stay in view. */
 const PAST_DROP = 14;
 
-/** Return the centre of the copies that wait at a node: on its lane, on the side of the row that has room. @param {Layout} layout @param {string} node @param {number} lane @param {number} width of their chip */
-export function waitingPlace(layout, node, lane, width) {
+/** Return the centre of the copies that wait at a node: on its lane, on the side of the row that has room, but never past a cut. @param {ClusterState} state @param {Layout} layout @param {string} node @param {number} lane @param {number} width of their chip */
+export function waitingPlace(state, layout, node, lane, width) {
   const { x } = layout.nodes[node];
   const way = Object.values(layout.nodes).some((other) => other.x > x) || x < layout.width / 2 ? 1 : -1;
   const aside = way < 0 && layout.isStacked ? Math.round(layout.radius * 0.7) + 6 : PAST_DROP; // Past a client's link.
-  return { x: x + portOf(layout, lane) + way * (aside + width / 2), y: laneY(layout, lane), way };
+  const row = Object.keys(layout.nodes);
+  const neighbour = row[row.indexOf(node) + way];
+  const cutX = neighbour ? sharedCutX(state, layout, node, neighbour) : null;
+  const furthest = cutX === null ? Infinity : Math.abs(cutX - x) - PAST_DROP - width / 2;
+  const away = Math.min(way * portOf(layout, lane) + aside + width / 2, furthest);
+  return { x: x + way * away, y: laneY(layout, lane), way };
 }
 
 /** Return the centre of an entry's cell. If that isn't shown, it's the nearest end of the stack. @param {Shown} shown @param {string} node @param {number} index @returns {Point} */
@@ -104,7 +110,7 @@ function copyWay(shown, { source, target }, { path, isCut }, lane, index, isStop
   const [junction, corner] = /** @type {Point[]} */ (path);
   const hasWaited = Number(state.settings["send-delay"]) > 0 && replicaOf(state, source).role === "leader";
   const start = hasWaited
-    ? [waitingPlace(layout, source, lane, chip.width)]
+    ? [waitingPlace(state, layout, source, lane, chip.width)]
     : [{ x: junction.x, y: landingY(layout, lane) }, junction];
   if (isCut) {
     // It ends where it touches the mark of the cut.

@@ -55,14 +55,14 @@ export function noteOf({ unsent, isPaused, isHeld }) {
   return unsent.is_long ? "we added this wait" : "";
 }
 
-/** Return where a node's chip waits, and the side of its words. @param {Layout} layout @param {string} node @param {number} lane @param {number} width @returns {Box & { way: number }} */
-export function placeOf(layout, node, lane, width) {
+/** Return where a node's chip waits, and the side of its words. @param {ClusterState} state @param {Layout} layout @param {string} node @param {number} lane @param {number} width @returns {Box & { way: number }} */
+export function placeOf(state, layout, node, lane, width) {
   const { height } = layout.chip;
   if (layout.part === "rows") {
     const bottom = layout.logY + layout.rowsHead + rowCount(layout) * layout.rowPitch;
     return { x: layout.width / 2 - width - WORDS_GAP, y: bottom + 2, width, height, way: 1 };
   }
-  const { x, y, way } = waitingPlace(layout, node, lane, width);
+  const { x, y, way } = waitingPlace(state, layout, node, lane, width);
   return { x: x - width / 2, y: y - height / 2, width, height, way };
 }
 
@@ -145,7 +145,7 @@ function drawQueue(figure, queue, state, layout) {
   const font = `600 ${chip.size}px ${MONO}`;
   const label = fitLabel(queue.label, Math.max(LABEL_WIDTH_MAX, chip.width - 8), font);
   const lane = Math.min(replicaOf(state, node).lane ?? 0, layout.lanes - 1);
-  const place = placeOf(layout, node, lane, Math.max(chip.width, textWidth(label, font) + 12));
+  const place = placeOf(state, layout, node, lane, Math.max(chip.width, textWidth(label, font) + 12));
   const { width, height } = place;
   set(figure.root, {
     class: isDropped ? "unsent dropped" : queue.isHeld ? "unsent held" : "unsent",
