@@ -54,7 +54,7 @@ def test_a_mistake_plays_and_leads_to_its_lines(page: Page, axe: str) -> None:
     expect(lab.break_it(APPENDS_WHATEVER_COMES)).to_contain_text("x=2")
     expect(page.locator("#spoken")).to_contain_text("x=2")
     expect(lab.marked("fault")).to_have_text("self.log.append(entry)")
-    expect(page.locator("#diagram .log[data-log=A] .cell").first).to_be_visible()
+    expect(page.locator("#diagram .cell[data-log=A]").first).to_be_visible()
 
     page.get_by_role("slider").press("Home")
     call = page.locator("#lab-call")
@@ -63,7 +63,7 @@ def test_a_mistake_plays_and_leads_to_its_lines(page: Page, axe: str) -> None:
     for words in ("self.log is now [x=1", "Told Ann OK line 7", "to B line 5", "<b>wrote</b> 1"):
         expect(call).to_contain_text(words)
     expect(lab.marked("pointed")).to_contain_text("def on_write")
-    point_at(page, ".log[data-log=A] .cell:has-text('x=1')")
+    point_at(page, ".cell[data-log=A]:has-text('x=1')")
     expect(lab.marked("pointed")).to_contain_text("self.log.append(Entry")
 
     lab.editor.press("ControlOrMeta+Home")
@@ -88,7 +88,7 @@ def test_a_pass_leads_on_and_everything_is_kept(page: Page) -> None:
 
     lab.press("Play with it")
     lab.press("Write")
-    expect(page.locator(".log[data-log=C] .cell").first).to_contain_text("x=1")
+    expect(page.locator(".cell[data-log=C]").first).to_contain_text("x=1")
     lab.press("Kill leader")
     lab.press("Restart A")
     page.get_by_role("textbox", name="Command").fill("kill Z")
@@ -161,8 +161,8 @@ def test_a_stall_and_a_crash_show_their_evidence_in_a_short_window(page: Page, a
 
     lab.press("Play with it")
     lab.press("Write")
-    expect(page.locator(".log[data-log=B]")).to_contain_text("x=3")
-    expect(page.locator(".log[data-log=A]")).to_contain_text("x=1")
+    expect(page.locator(".cell[data-log=B]", has_text="x=3")).to_be_visible()
+    expect(page.locator(".cell[data-log=A]", has_text="x=1")).to_be_visible()
     lab.press("Start with an empty cluster")
     expect(page.locator("#diagram .cell:has-text('x=1') >> visible=true")).to_have_count(0)
     lab.press("Hint 1 of 3")

@@ -45,7 +45,7 @@ RUNS: list[tuple[str, dict[str, Any]]] = [
     (
         "settings: {capacity: 40/s, outstanding: none, client-latency: 10ms, latency: 10ms}\n"
         "script: [load writes 20/s, load reads 30/s, wait 2s]",
-        {},
+        {"logs": "rows"},
     ),
 ]  # fmt: skip
 """Each run's scenario, and the look in which its end is drawn."""

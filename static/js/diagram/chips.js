@@ -15,6 +15,8 @@ import { EMPTY_ENTRY } from "./wording.js";
 
 /** The part of its time that a message spends on the wires. It drops into a log, or leaves one, in the rest. */
 const ON_WIRE_PART = 0.65;
+/** An OK is quick to pass the earlier ones, which it would seem to belong to. */
+const PAST_ANSWERS_PART = 0.12;
 /** From a node's drop to the chip that waits beside it, so that the marks of a cut stay in view. */
 const PAST_DROP = 14;
 
@@ -129,7 +131,7 @@ function okWay(shown, { source, operation }, link) {
   const write = shown.state.operations[operation ?? -1];
   if (!write?.index || write.kind === "read") return null;
   const start = { x: answerPlace(shown.layout, source).x, y: cellAt(shown, source, write.index).y };
-  return inTwoLegs([start, link[0]], link.slice(1), 1 - ON_WIRE_PART);
+  return inTwoLegs([start, link[0]], link.slice(1), PAST_ANSWERS_PART);
 }
 
 /** Return the way of the subject's confirmation, from a follower's entry to its place beside the leader's. @param {Shown} shown @param {MessageState} message @param {Point[]} lane */

@@ -7,14 +7,13 @@ import { lastIndex, replicaOf, withoutLosses } from "../core/state.js";
 import { dialectOf, needsSkins, skinOf } from "../core/vocabulary.js";
 import { filledIndexes } from "./aligned.js";
 import { Clients } from "./clients.js";
-import { ByRoads, isWalled, Lanes, speakersOf } from "./lanes.js";
+import { isWalled, Lanes, speakersOf } from "./lanes.js";
 import { COLUMNS, COLUMNS_MIN, fittingCast, layOut, leastHeight, leastWidth } from "./layout.js";
 import { hiddenBy } from "./look.js";
 import { Messages } from "./messages.js";
 import { hasWriters, isLimited, Nodes } from "./nodes.js";
 import { Parts } from "./parts.js";
 import { ReadValues } from "./read-values.js";
-import { Sides } from "./sides.js";
 import { Stacks } from "./stacks.js";
 import { askForHeight, keepLegible, Keyed, set, shape } from "./svg.js";
 import { clientsShown } from "./wording.js";
@@ -84,13 +83,17 @@ export class Diagram {
     this.messages = new Messages(layer(above, "messages"), (node) =>
       circles.element(node)?.focus({ preventScroll: true }),
     );
-    /** The figures that show the network. */
-    this.network = [new Sides(sides), new Clients(links, clients), new ByRoads(links)];
+    this.clients = new Clients(links, clients);
     this.lanes = new Lanes(links, layer(above, "hubs"));
     const queues = layer(above, "send-queues");
     this.parts = new Parts(
       {
         rows: () => import("./rows.js"),
+        async faults() {
+          const [{ Sides }, { ByRoads }] = await Promise.all([import("./sides.js"), import("./by-roads.js")]);
+          return [new Sides(sides), new ByRoads(links)];
+        },
+        chips: () => import("./chips.js"),
         wholeLogs: () => import("./whole-logs.js"),
         caption: async () => new (await import("./caption.js")).Caption(above),
         pointer: async () => new (await import("./spots.js")).Pointer(glow),
@@ -174,7 +177,8 @@ export class Diagram {
     this.#chooseLogs(logsIn(state, setup), state.given !== undefined);
     const layout = this.#layoutFor(state, setup, isStale);
     parts.made.regions?.figures.draw(state, this.#regionFrame, setup.look);
-    for (const figures of [...this.network, this.lanes]) figures.draw(state, layout);
+    const faults = Object.keys(state.links).length > 0 ? parts.need("faults") : parts.made.faults;
+    for (const figures of [...(faults ?? []), this.clients, this.lanes]) figures.draw(state, layout);
     this.nodes.draw(state, layout, selected);
     this.readValues.draw(state, layout);
     // For a page that can spare more height: five nodes have five rows, and two candidates have two lanes.
@@ -205,7 +209,12 @@ export class Diagram {
     const covers = [...this.lanes.hubsShown(layout), ...(unsent?.boxes ?? [])];
     const stacks = layout.isStacked ? this.#stacks : undefined;
     if (stacks) this.#drawLogs(); // Chips travel into their rows.
-    this.messages.draw(state, layout, isStill, covers, parts.made.subjects, stacks?.shown);
+    const hasNews = Object.values(state.messages).some(
+      ({ count, operation }) => count > 0 || operation !== null,
+    );
+    const chips = stacks && hasNews ? parts.need("chips") : undefined;
+    const throughStacks = chips && stacks?.shown ? chips.throughStacks.bind(null, stacks.shown) : undefined;
+    this.messages.draw(state, layout, isStill, covers, parts.made.subjects, throughStacks);
     if (stacks) return true;
     const isCrowded = layout === before && Object.keys(state.messages).length >= CROWDED_FROM;
     if (!isCrowded || this.#areLogsDue) return this.#drawLogs();

@@ -8,7 +8,6 @@
  */
 import { isFlow, isIdle, replicaOf } from "../core/state.js";
 import { dialectOf } from "../core/vocabulary.js";
-import { throughStacks } from "./chips.js";
 import { linkOf, tagAt } from "./clients.js";
 import { tagBoxes } from "./lanes.js";
 import { isClient, landingY, LID_HEIGHT } from "./layout.js";
@@ -109,8 +108,8 @@ export class Messages {
       layer.closest("div")?.addEventListener(kind, () => this.tokens.used.forEach(place));
   }
 
-  /** @param {ClusterState} state @param {Layout} layout @param {boolean} isStill without motion, each message waits at a fixed place @param {Words[]} hubs the counts, which would cover a message @param {{ load(token: Token): void }} [subjects] add the cargo @param {import("./stack-rows.js").Shown | null} [stacks] what they show of this state */
-  draw(state, layout, isStill, hubs = [], subjects, stacks) {
+  /** @param {ClusterState} state @param {Layout} layout @param {boolean} isStill without motion, each message waits at a fixed place @param {Words[]} hubs the counts, which would cover a message @param {{ load(token: Token): void }} [subjects] add the cargo @param {(message: MessageState, route: Route, lane: number) => Route} [throughStacks] leads a route on into them */
+  draw(state, layout, isStill, hubs = [], subjects, throughStacks) {
     this.isStill = isStill;
     this.isRealTime = state.pace !== undefined;
     this.#isByHand = state.settings.delivery === "by-hand";
@@ -142,13 +141,13 @@ export class Messages {
         const isChanged =
           isNew || message !== token.message || layout !== token.layout || setting !== token.setting;
         // The way into a stack depends on its rows, which move.
-        if (isChanged || (stacks && token.words !== "")) {
+        if (isChanged || (throughStacks && token.words !== "")) {
           const words = wordsOn(state, message, layout, token.isUnawaited);
           const route = routeOf(state, layout, message, lane, layout.isStacked || words === "");
           drawToken(
             token,
             message,
-            stacks && words ? throughStacks(stacks, message, route, lane) : route,
+            throughStacks && words ? throughStacks(message, route, lane) : route,
             layout,
             order,
             words,
@@ -560,7 +559,9 @@ function separate(tokens, hubs, isStill) {
     a.root.compareDocumentPosition(b.root) & Node.DOCUMENT_POSITION_PRECEDING;
   for (const chip of chips.sort((a, b) => (isAbove(a, b) ? -1 : 1))) {
     chip.isCovered = covers(chip.at, chip.wordsWidth, chip.height / 2, hubs.length);
-    worded.push(chip);
+    if (chip.isCovered && chip.message?.dropped_us !== null)
+      chip.count = 0; // Their crosses would pile up.
+    else worded.push(chip);
   }
   // A client's message is soon gone, while a slow copy can be read before and after.
   const rank = (/** @type {Token} */ { message }) => Number(message?.operation === null);

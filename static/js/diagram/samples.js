@@ -50,7 +50,12 @@ function partsOf(mark) {
   const own = mark.getBoundingClientRect();
   const beneath = [...host.querySelectorAll(".node, .cell:not(.empty)")].filter((each) => {
     const { left, right, top, bottom } = each.getBoundingClientRect();
-    return left - MARGIN < own.right && right + MARGIN > own.left && top < own.bottom && bottom > own.top;
+    return (
+      left - MARGIN < own.right &&
+      right + MARGIN > own.left &&
+      top - MARGIN < own.bottom &&
+      bottom + MARGIN > own.top
+    );
   });
   return mark.matches(".ring, .watermark") ? [...beneath, mark] : [mark.closest(FIGURES) ?? mark];
 }

@@ -1,8 +1,11 @@
 /** The sides of a split network: a named box behind the nodes of each. */
+import { loadStyles } from "../core/dom.js";
 import { majority } from "../core/state.js";
 import { dialectOf } from "../core/vocabulary.js";
 import { fit, Keyed, SANS, set, shape, write } from "./svg.js";
 import { clientName, clientsShown, sideLabel } from "./wording.js";
+
+await loadStyles(new URL("../../css/diagram/sides.css", import.meta.url));
 
 /** @import { Layout } from "./layout.js" */
 /** @typedef {{ root: SVGElement, area: SVGElement, name: SVGElement }} SideFigure */

@@ -101,7 +101,7 @@ export function confirmationPlace(shown, node) {
     return { x: cell.x + cell.width + 3 + (place + 0.5) * pitch, y: cell.y + cell.height / 2, width };
   return {
     x: cell.x + cell.width / 2 + (place - (length - 1) / 2) * pitch,
-    y: cell.y + cell.height + 5,
+    y: Math.min(cell.y + cell.height + 5, layout.height - 9),
     width,
   };
 }

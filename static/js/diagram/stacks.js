@@ -7,6 +7,7 @@ import { lastIndex, replicaOf } from "../core/state.js";
 import { skinOf } from "../core/vocabulary.js";
 import { alignedName, hasLoss, isBookkeeping, isLossPast, namesTerms } from "./aligned.js";
 import { drawAnswer, drawCell, makeAnswer, makeCell } from "./cells.js";
+import { snapshotEnd } from "./entries.js";
 import { lagsOf, lagWords } from "./lag.js";
 import { hiddenBy } from "./look.js";
 import {
@@ -111,6 +112,8 @@ export class Stacks {
     const [leader] = state.leaders;
     const holds = (/** @type {string} */ node) => subject && cells[node]?.entry?.operation === subject.id;
     const isDue = leader !== null && state.nodes[leader].state !== "dead" && holds(leader) && !hasLoss(row);
+    const isReached = (/** @type {string} */ node) =>
+      state.nodes[node].state !== "dead" && !state.links[`${leader}>${node}`]?.cut;
     figure.cells.update(Object.keys(cells), String, (cell, node) => {
       set(cell.root, {
         transform: `translate(${nodes[node].x - chip.width / 2},0)`,
@@ -118,9 +121,10 @@ export class Stacks {
       });
       const follows = {
         isSubject: holds(node),
-        isDue: isDue && !cells[node].entry && !cells[node].isStalled,
+        isDue: isDue && !cells[node].entry && !cells[node].isStalled && isReached(node),
       };
       drawCell(cell, cells[node], chip, layout, hasLoss(row), areMixed, follows);
+      cell.root.toggleAttribute("data-in-snapshot", index <= snapshotEnd(replicaOf(state, node)));
     });
     // An OK stands beside the node that gave it. One node gives only one for an index.
     const nodeOf = (/** @type {number} */ id) => state.operations[id].node ?? "";
@@ -143,7 +147,7 @@ export class Stacks {
     const place = beside ? this.besideOf(beside, index) : null;
     const room = place?.room ?? 0;
     const versions =
-      fate === "lost" ? [`${fitLabel(told?.label ?? "", 70, WORDS_FONT)} is lost`, "lost"] : [fate];
+      fate === "lost" ? [`${fitLabel(told?.label ?? "", 70, WORDS_FONT)} is lost`, "lost"] : [fate, "✓"];
     const words = versions.find((each) => textWidth(each, WORDS_FONT) <= room) ?? "";
     write(note, words);
     if (!place || words === "") return;

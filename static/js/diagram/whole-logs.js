@@ -2,10 +2,13 @@
  * The rows of a run that starts from given logs, as an exercise prints them: whole, with a term in each cell.
  * Beside each row stand its node's vote and the leader's next index for it.
  */
+import { loadStyles } from "../core/dom.js";
 import { lastIndex, replicaOf } from "../core/state.js";
 import { ANSWERS_HEIGHT } from "./layout.js";
 import { entryWords, TERM_COLOURS, termColour } from "./entries.js";
 import { clamp, Keyed, MONO, offerWhole, set, shape, show, textWidth, write } from "./svg.js";
+
+await loadStyles(new URL("../../css/diagram/whole-logs.css", import.meta.url));
 
 /** @import { Cell } from "./aligned.js" */
 /** @import { CellFigure } from "./cells.js" */

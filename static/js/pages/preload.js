@@ -6,6 +6,8 @@ export default await Promise.all([
   import("../diagram/legend.js"),
   import("../diagram/regions.js"),
   import("../diagram/rows.js"),
+  import("../diagram/sides.js"),
+  import("../diagram/by-roads.js"),
   import("../diagram/whole-logs.js"),
   import("../diagram/caption.js"),
   import("../diagram/spacetime/spacetime.js"),

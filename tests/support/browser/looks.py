@@ -50,7 +50,7 @@ OVERLAPS = """async (moments) => {
     if (moment % 15 === 1) await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
     paintNow();
     for (const animation of document.getAnimations()) animation.finish();
-    const texts = [...document.querySelectorAll('#diagram text:not(.bubble text), #diagram .bubble .box')].filter(
+    const texts = [...document.querySelectorAll('#diagram text:not(.bubble text, .sign), #diagram .bubble .box')].filter(
       (text) => (text.textContent !== '' || text.matches('.box'))
         && text.checkVisibility({ opacityProperty: true, visibilityProperty: true })
         && text.getBoundingClientRect().width > 0 && !text.closest('.dropped')).map((text) => [text, box(text)]);

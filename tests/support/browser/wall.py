@@ -45,8 +45,11 @@ FAULTS = """() => {
   }
   const overlap = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 3 * scale
     && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 3 * scale;
+  // A message passes in front of a vote's mark, and a write in front of the node whose stack it drops into.
+  const passes = ({ node: one }, { node: other }) => !other.parentElement.closest(".message")
+    && one.parentElement.closest(other.parentElement.matches(".sign") ? ".message" : "[data-stacked] .message:is(.entry, .ok, .reply, .fetch)");
   lines.forEach((one, place) => {
-    const other = lines.slice(place + 1).find(({ node, box }) => node !== one.node && overlap(box, one.box));
+    const other = lines.slice(place + 1).find((each) => each.node !== one.node && overlap(each.box, one.box) && !passes(one, each) && !passes(each, one));
     if (other) faults.push(`overlapping: ${one.text} | ${other.text}`);
   });
   for (const shape of [...wall.querySelectorAll(".message :is(.pill, .dot)")].filter(isSeen)) {

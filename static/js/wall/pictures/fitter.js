@@ -219,7 +219,8 @@ export class Fitter {
     if (state !== this.#drawn && this.#forms.length > 0 && !this.#fits(state, this.#forms[0]))
       this.#choose([state]);
     const shown = this.stage.look.isOverview ? withRow(state) : this.#partOf(state);
-    const cue = hasCaption && !hold && !isSharded(state) ? cueAt(state.moment, timeUs) : null;
+    const hasRoom = !isSharded(state) && this.look.gauge === ""; // A gauge has the place above the lanes.
+    const cue = hasCaption && hasRoom && !hold ? cueAt(state.moment, timeUs) : null;
     this.stage.draw({ state: shown, timeUs, selected, hold, cue });
     this.chart?.draw(state, timeUs);
     if (state === this.#drawn) return;
