@@ -845,6 +845,13 @@ class AssignmentState(TypedDict):
     """Replicas that are out of sync but have every committed entry."""
 
 
+class ResultDrag(TypedDict):
+    """The command behind a result that a visitor can drag, and the operation whose figure has it."""
+
+    handle: Literal["crash", "split", "read"]
+    operation: int
+
+
 class ResultState(TypedDict):
     """A broken promise or a near miss, as the playground's card shows it."""
 
@@ -860,6 +867,7 @@ class ResultState(TypedDict):
     lesson: str
     recipe: str | None
     """After a near miss: the recipe that doesn't miss."""
+    drag: ResultDrag | None
 
 
 class RecipeState(TypedDict):

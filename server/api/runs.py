@@ -7,10 +7,12 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from server.api.calls import UNKNOWN_ROOM, Call, Reply, data_reply, download, refusal
+from server.api.messages import read_record
 from server.api.service import Service
 from server.cluster.commands import CommandRefused
 from server.language.typed_logs import preview_typed, read_typed
 from server.rooms.downloads import REPLAY, make_file
+from server.rooms.requests import MoveRequest
 from server.rooms.room import Room, StillLoading
 from server.sharing import exchange
 from server.sharing.pieces import written
@@ -43,6 +45,17 @@ def winners(service: Service, call: Call) -> Work[Reply]:
     """Return who can win an election, now or as of `?at_us=`."""
     at_us = call.number("at_us", -1)
     return _replayed(service, call, lambda key: service.rooms.winners(key, None if at_us < 0 else at_us))
+
+
+def moved(service: Service, call: Call) -> Work[Reply]:
+    """Return how the run would go on from `?from_us=` with the `?handle=` of `?at_us=` at `?to_us=`."""
+    times = {name: call.number(name, -1) for name in ("from_us", "at_us", "to_us")}
+    fields = {name: None if us < 0 else us for name, us in times.items()} | {
+        "handle": call.query.get("handle")
+    }
+    return _replayed(
+        service, call, lambda key: service.rooms.moved(key, read_record(MoveRequest, fields, "query"))
+    )
 
 
 def read_logs(service: Service, call: Call) -> Work[Reply]:

@@ -23,7 +23,7 @@ from server.playground.play import PlaygroundRun
 from server.playground.promises import OUTAGES, CandidateCure, candidates
 from server.playground.results import LOSSES, Result, Results
 from server.run.branches import TimedCommand
-from server.run.rerun import Rerun
+from server.run.rerun import Rerun, as_start
 from server.run.scenario import Scenario
 from server.run.scenario_reader import LINES_MAX
 from server.run.start import Start
@@ -292,7 +292,7 @@ class _CureTrial(Rerun):
         if any("*" in str(value) for value in self.candidate.settings.values()):
             says += f" {NAME_STANDBYS}"
         end_us = max(self.end_us, subject.returned_us or 0) if subject else self.end_us
-        return Cure(says, label, self.as_start(f"Again, with {label}", says, end_us, [self._check()]))
+        return Cure(says, label, as_start(self, f"Again, with {label}", says, end_us, [self._check()]))
 
     def _check(self) -> str:
         """Return the line with which the replay checks itself."""

@@ -20,9 +20,10 @@ from server.narration import reasons
 from server.narration.words import listed, opening
 from server.playground import sentences
 from server.playground.promises import HEADLINES, LESSONS, OUTAGES, TITLES
+from server.run.moves import Handle, last_fault
 from server.run.part import PartOfRun
 from server.run.run import Run
-from server.schema import ResultState
+from server.schema import ResultDrag, ResultState
 from server.view.lookups import demand_of
 from server.work import BoundedCache
 
@@ -159,7 +160,17 @@ class Results(PartOfRun):
             "id": shown.sequence, "kind": shown.kind, "title": say(shown.headline),
             "says": say(shown.says), "is_broken": shown.is_broken, "from_us": shown.from_us,
             "at_us": shown.at_us, "lesson": shown.lesson or LESSONS[shown.kind], "recipe": shown.recipe,
+            "drag": self._drag(shown),
         }  # fmt: skip
+
+    def _drag(self, result: Result) -> ResultDrag | None:
+        """Return the command whose timing decided a result."""
+        handle: Handle | None = "read" if result.kind in ("stale", "fresh") else None
+        if result.kind in (*LOSSES, "survived"):
+            handle = last_fault(self.run, result.at_us)
+        if handle is None or self.run.feed is not None or not self.is_asked_for(result.operations[-1]):
+            return None
+        return {"handle": handle, "operation": result.operations[-1].operation}
 
     def observe(self, event: events.Event, findings: list[Finding]) -> None:
         """Update the result after the judges have seen an event."""

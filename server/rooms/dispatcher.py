@@ -26,7 +26,7 @@ from server.work import Work
 
 _UNDOABLE = (
     requests.CommandRequest, requests.RestartRequest, requests.BranchRequest, requests.EnterRequest,
-    requests.RetryRequest, requests.WithoutRequest, requests.OpenRequest,
+    requests.RetryRequest, requests.WithoutRequest, requests.MoveRequest, requests.OpenRequest,
 )  # fmt: skip
 
 
@@ -123,6 +123,8 @@ class Dispatcher:
                 deliveries = rooms.retry(connection, request.result)
             case requests.WithoutRequest():
                 deliveries = yield from rooms.without(connection, request)
+            case requests.MoveRequest():
+                deliveries = yield from rooms.move(connection, request)
             case requests.UndoRequest():
                 deliveries = yield from rooms.undo(connection)
             case requests.OpenRequest():

@@ -12,7 +12,7 @@ Each part uses only those before it:
     loader        creates and restores rooms
     table         holds the rooms in memory, and their connections
     ticker        advances them with the clock
-    actions, timelines and past carry out requests
+    actions, drags, timelines and past carry out requests
 """
 
 from __future__ import annotations
@@ -27,6 +27,7 @@ from server.captions.explained import Explained
 from server.rooms.actions import Actions
 from server.rooms.broadcast import Delivery
 from server.rooms.catalogue import Catalogue
+from server.rooms.drags import Drags
 from server.rooms.first_runs import new_playground
 from server.rooms.leases import Interrupted
 from server.rooms.limits import RoomLimits
@@ -73,6 +74,7 @@ class Rooms:
 
         replayer = Replayer(catalogue, self.slices)
         actions = Actions(self.table, self.ticker, self.saver, catalogue, self.slices, self.shared)
+        drags = Drags(self.table, replayer, self.slices)
         timelines = Timelines(self.table, self.ticker, self.saver, replayer)
         past = Past(self.table, replayer, self.slices, actions.own)
 
@@ -84,7 +86,8 @@ class Rooms:
         self.own, self.open_link, self.drop_future = actions.own, actions.open_link, actions.drop_future
         self.branch, self.enter, self.undo = timelines.branch, timelines.enter, timelines.undo
         self.history, self.track, self.cure = past.history, past.track, past.cure
-        self.winners = past.winners
+        self.winners, self.moved = past.winners, drags.preview
+        self.move = partial(timelines.move, actions=actions, drags=drags)
         self.why, self.without = past.why, partial(timelines.without, actions=actions)
 
     @property

@@ -158,6 +158,20 @@ class WithoutRequest:
     """The read or write that *Why?* was about."""
 
 
+@dataclass(frozen=True, slots=True)
+class MoveRequest:
+    """Play the run again with the crash, split or read of `at_us` at another time, and show it."""
+
+    handle: Literal["crash", "split", "read"]
+    at_us: Moment
+    to_us: Moment | None
+    """None leaves the command out."""
+    from_us: Moment
+    """A moment before both times, up to which the run stays as it is."""
+    until_us: Moment | None = None
+    """The end of the new run. By default, it's played until it has settled."""
+
+
 Request = (
     CommandRequest
     | PlaybackRequest
@@ -175,6 +189,7 @@ Request = (
     | LessonRequest
     | RetryRequest
     | WithoutRequest
+    | MoveRequest
     | CaseRequest
 )
 
@@ -195,6 +210,7 @@ REQUESTS: dict[str, type[Request]] = {
     "lesson": LessonRequest,
     "retry": RetryRequest,
     "without": WithoutRequest,
+    "move": MoveRequest,
     "case": CaseRequest,
 }
 """Every message a browser can send, by its event name."""

@@ -19,6 +19,7 @@ from server.cluster.settings import LIMITS as RUN_LIMITS
 from server.playground.play import PlaygroundRun, RecipeRun
 from server.rooms.broadcast import Broadcaster, Delivery, Tab
 from server.rooms.checkpoints import Checkpoints
+from server.rooms.copies import RunCopy
 from server.rooms.leases import Lease
 from server.rooms.limits import RoomLimits
 from server.rooms.shared_play import NotShared, SharedPlay
@@ -130,6 +131,8 @@ class Room:
     touched_at: float = field(init=False)
     """Wall time of the visitor's last action."""
     checkpoints: Checkpoints = field(init=False)
+    drag_start: tuple[tuple[int, list[TimedCommand]], RunCopy] | None = None
+    """A moment with the commands up to it, and the run there. The tries of a drag all start from it."""
     lag: Lag = field(default_factory=Lag)
     rest_seconds: float = 0.0
     """How long after `wall` the room needs no turn, unless a request comes."""

@@ -10,16 +10,18 @@ from server.playground.play import PlaygroundRun, RecipeRun
 from server.rooms.actions import Actions
 from server.rooms.broadcast import Delivery
 from server.rooms.checkpoints import still_to_give
+from server.rooms.drags import Drags
 from server.rooms.persistence import RoomSaver
 from server.rooms.replayer import Replayer
-from server.rooms.requests import BranchRequest, EnterRequest, WithoutRequest
+from server.rooms.requests import BranchRequest, EnterRequest, MoveRequest, WithoutRequest
 from server.rooms.room import Room, StillLoading
 from server.rooms.table import RoomTable
 from server.rooms.ticker import Ticker
 from server.run.branches import BRANCHES_MAX, TimedCommand
 from server.run.comparison import AnyRun, canonical_line
 from server.run.frames import Preview
-from server.run.rerun import Rerun
+from server.run.rerun import Rerun, as_start
+from server.run.run import Run
 from server.run.scenario_reader import LINES_MAX
 from server.work import Work
 
@@ -120,7 +122,7 @@ class Timelines:
         if not is_branch:
             with self._table.lock:
                 self._table.check_unchanged(room, number)
-                start = other.as_start("Without that", f"{name}.", until_us)
+                start = as_start(other, "Without that", f"{name}.", until_us)
                 return actions.begin(connection, start, preview["from_us"], plays=True, preview=preview)
         later = [each for each in other.commands if each.at_us > at_us]
         played = yield from self._replayer.played(room, None, earlier + later, until_us)
@@ -128,6 +130,45 @@ class Timelines:
             self._table.check_unchanged(room, number)
             room.undo.push(room.undo_point("the new timeline"))
             return self._add_branch(room, played, name, at_us, later, plays=False, preview=preview)
+
+    def move(
+        self, connection: str, request: MoveRequest, actions: Actions, drags: Drags
+    ) -> Work[list[Delivery]]:
+        """Show the run with a command at another time, held at its end. Raises `CommandRefused`.
+
+        As in `without`, it's a branch unless a script gave commands from there on."""
+        from_us, name = request.from_us, f"With the {request.handle} moved"
+        with self._table.lock:
+            room = self._ticker.caught_up(connection)
+            run, number, own = room.run, room.number, room.commands()
+            earlier = [each for each in own if each.at_us <= from_us]
+            is_branch = isinstance(run, Run) and run.script.is_done
+            is_branch = is_branch and len(own) - len(earlier) == sum(
+                each.at_us > from_us for each in run.commands
+            )
+            self._saver.space.check_command(room, name)
+            checkpoint = room.checkpoints.find(room.branches, room.branches.shown, from_us)
+        other, _ = yield from drags.tried(room, request)
+        later = [each for each in other.commands if each.at_us > from_us]
+        if is_branch:
+            played = yield from self._replayer.played(room, checkpoint, earlier + later, other.now_us)
+        elif len(other.commands) >= LINES_MAX - 1:
+            raise CommandRefused("This run has too many commands to move one of them.")
+        with self._table.lock:
+            self._table.check_unchanged(room, number)
+            if room.commands() != own:
+                raise CommandRefused("Something else has happened in the meantime. Try again.")
+            if is_branch:
+                room.undo.push(room.undo_point("the drag"))
+                deliveries = self._add_branch(room, played, name, from_us, later, plays=False)
+            else:
+                start = as_start(other, name, "", other.now_us)
+                start = replace(
+                    start, client_names=room.start.client_names, presented_by=room.start.presented_by
+                )
+                deliveries = actions.begin(connection, start, other.now_us)
+            self._table.by_key[room.key].hold()
+            return deliveries
 
     def enter(self, connection: str, request: EnterRequest) -> Work[list[Delivery]]:
         """Switch to another branch, at the point where it was left. Raises `CommandRefused`."""

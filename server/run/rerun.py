@@ -9,11 +9,15 @@ from server.cluster.commands import CommandRefused
 from server.guarantees import Life
 from server.language import Wait, parse, print_command
 from server.run.branches import TimedCommand
+from server.run.frames import StepFrame
 from server.run.run import Run
 from server.run.scenario import Scenario, ScriptLine
 from server.run.scenario_writer import write_scenario
 from server.run.start import OWN, Start
 from server.work import Work
+
+DRAWN = {"messages", "operations", "nodes", "links", "groups", "leaders", "clients", "others", "actors"}
+"""The parts of the state that a space-time figure reads."""
 
 
 class Rerun(Run):
@@ -62,17 +66,27 @@ class Rerun(Run):
         candidates = (lives.get(operation.operation), *lives.values())
         return next((each for each in candidates if each and _call(each) == _call(operation)), None)
 
-    def as_start(self, title: str, about: str, end_us: int, checks: Sequence[str] = ()) -> Start:
-        """Return the start of a run that plays this one's commands, up to a moment."""
-        last_us = self.commands[-1].at_us if self.commands else 0
-        lines: list[tuple[str, int | None, int | None]] = [(c.text, c.at_us, c.after) for c in self.commands]
-        lines += [(text, None, None) for text in (print_command(Wait(max(0, end_us - last_us))), *checks)]
-        script = tuple(
-            ScriptLine(text, parse(text, self.system), number, at_us, after)
-            for number, (text, at_us, after) in enumerate(lines, 1)
-        )
-        scenario = replace(self.scenario, title=title, about=about, script=script, stops=(), source="")
-        return Start(scenario=OWN, file=write_scenario(scenario))
+
+def as_start(run: Run, title: str, about: str, end_us: int, checks: Sequence[str] = ()) -> Start:
+    """Return the start of a run that plays another one's commands, up to a moment."""
+    last_us = run.commands[-1].at_us if run.commands else 0
+    lines: list[tuple[str, int | None, int | None]] = [(c.text, c.at_us, c.after) for c in run.commands]
+    lines += [(text, None, None) for text in (print_command(Wait(max(0, end_us - last_us))), *checks)]
+    script = tuple(
+        ScriptLine(text, parse(text, run.system), number, at_us, after)
+        for number, (text, at_us, after) in enumerate(lines, 1)
+    )
+    scenario = replace(run.scenario, title=title, about=about, script=script, stops=(), source="")
+    return Start(scenario=OWN, file=write_scenario(scenario))
+
+
+def figure_steps(run: Run) -> list[StepFrame]:
+    """Take a run's new steps, with only the parts that a space-time figure reads."""
+    return [
+        {**step, "patches": [patch for patch in step["patches"] if patch[1][0] in DRAWN], "text": None}
+        for step in run.take_steps()
+        if step["name"] != "timer.set"
+    ]
 
 
 def _call(operation: Life) -> tuple[object, ...]:

@@ -18,6 +18,7 @@ from server.playground.cures import CureFrame
 from server.playground.elections import Winners
 from server.rooms.dispatcher import Answer, Refusal
 from server.run.frames import RunHistory
+from server.run.moves import MovedRun
 from server.run.track import TrackFrame
 from server.schema import Setting
 from server.web.search_index import SearchEntry
@@ -367,6 +368,7 @@ ANSWERS: dict[str, object] = {
     "cure.json*": CureFrame | Refused,
     "why.json*": WhyFrame | Refused,
     "winners.json*": Winners | Refused,
+    "moved.json*": MovedRun | Refused,
     "logs/read.json": TypedLogs | LogsPreview | Refused,
     "scenario?*": Answer,
     "experiments/*/results.json*": SweepReport | Refused,

@@ -27,7 +27,7 @@ from server.playground import cures, elections
 from server.rooms import dispatcher
 from server.rooms.catalogue import ours
 from server.rooms.requests import RestartRequest
-from server.run import frames, stops, track, verdict
+from server.run import frames, moves, stops, track, verdict
 from server.run.start import Start
 from server.schema import ClusterState
 from server.web import schema as answers
@@ -61,7 +61,7 @@ CALLED = {
 """Types with a different name in the page, because the browser already uses some of the names."""
 MODULES = (
     answers, configurations, results, search_index,
-    document, frames, stops, track, verdict, shown, assessments, film, dispatcher, cures, cases, slides,
+    document, frames, moves, stops, track, verdict, shown, assessments, film, dispatcher, cures, cases, slides,
     halls, homework, explanation, typed_logs, elections, ledger, lab,
 )  # fmt: skip
 KINDS = {

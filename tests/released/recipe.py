@@ -222,6 +222,8 @@ MESSAGES = (
     ("why", {"operation": 1}),
     ("without", {"omitted": [3], "until_us": 12_000_000, "operation": 1}),
     ("undo", {}),
+    ("move", {"handle": "crash", "from_us": 500_000, "at_us": 2_000_000, "to_us": 1_100_000}),
+    ("undo", {}),
     ("share", {"look_us": 0}),
     ("branch", {"at_us": 0, "text": "kill B"}),
     ("enter", {"branch": 1}),
@@ -304,5 +306,6 @@ ROUTES = (
     "/practice/ok-wait/print?n=17-18",
     "/why.json?operation=1",
     "/winners.json",
+    "/moved.json?handle=crash&from_us=500000&at_us=2000000&to_us=1100000",
 )
 """Addresses that no earlier corpus has and that the home page doesn't link to."""

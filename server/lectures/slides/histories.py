@@ -9,33 +9,25 @@ from typing import Any
 from server.lectures.slides.clips import Clip, ClipRecipe, Clips, fingerprint
 from server.lectures.slides.recorder import ClipSpan, Packed, packed, steps_until
 from server.run.frames import StepFrame
+from server.run.rerun import figure_steps
 from server.run.run import Run
 from server.sharing.links import SharedRun, scenario_of
 from server.work import Work
 
 STEPS_MAX = 10_000
 """A longer history loses its beginning."""
-DRAWN = {"messages", "operations", "nodes", "links", "groups", "leaders", "clients", "others", "actors"}
-"""The parts of the state that a space-time figure reads."""
 
 
 def history_of(shared: SharedRun) -> Work[dict[str, Any]]:
     """Return a run as a `SlideRecording`, whose one beat is its end. Raises `CommandRefused`."""
     run = Run(scenario=scenario_of(shared, ""))
     pieces: list[tuple[object, list[StepFrame]]] = [(run.blank_state(), [])]
-
-    def take_steps() -> None:
-        for step in run.take_steps():
-            patches = [patch for patch in step["patches"] if patch[1][0] in DRAWN]
-            if step["name"] != "timer.set":
-                pieces[-1][1].append({**step, "patches": patches, "text": None})
-
     for _ in steps_until(run, lambda: False, shared.end_us):
-        take_steps()
+        pieces[-1][1].extend(figure_steps(run))
         if len(pieces[-1][1]) > STEPS_MAX // 2:
             pieces = [pieces[-1], (deepcopy(run.state), [])]
         yield
-    take_steps()
+    pieces[-1][1].extend(figure_steps(run))
     return {
         "state": pieces[0][0],
         "steps": [step for _, steps in pieces for step in steps],

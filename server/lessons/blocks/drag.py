@@ -84,6 +84,7 @@ class Drag(Answers):
             raise fields.error("do", "list the commands that are played at each value.")
         bars, bars_text = _read_bars(fields)
         values, outcomes, items = list[DragValue](), list[DragRange](), list[Sentence]()
+        claims = list[str]()
         for place, outcome in enumerate(fields.mappings("outcomes")):
             for x, tick in _read_values(outcome):
                 name = "-".join([step[:40], "at", *re.findall(r"[a-z0-9]+", tick.lower())])
@@ -96,6 +97,8 @@ class Drag(Answers):
                 items.append(replace(item, values=(*item.values, bars)) if bars else item)
             text, measured = outcome.text("text"), outcome.text("measured")
             outcomes.append(DragRange(text, measured, outcome.flag("good", False)))
+            claim = outcome.condition("versus") if "versus" in outcome and "versus" in fields else ""
+            claims += [claim] * (len(values) - len(claims))
             outcome.end()
         if len(outcomes) < 2:
             raise fields.error("outcomes", "list at least two, each with the values `at` which it happens.")
@@ -107,7 +110,7 @@ class Drag(Answers):
             if handle is None:
                 raise fields.error("versus", "only space-time figures can be compared: add a `handle`.")
             titles.append(versus.text("title"))
-            items += _read_versus(versus, items)
+            items += _read_versus(versus, items, claims)
         texts = label, why, bars, bars_text
         return cls(tuple(items), ask, tuple(values), tuple(outcomes), *texts, handle, tuple(titles))
 
@@ -170,16 +173,16 @@ class Drag(Answers):
         return [replace(item.act, is_brief=True) for item in self.items]
 
 
-def _read_versus(versus: Fields, items: list[Sentence]) -> list[Sentence]:
-    """Return the same runs under other settings, with one claim for them all."""
+def _read_versus(versus: Fields, items: list[Sentence], claims: list[str]) -> list[Sentence]:
+    """Return the same runs under other settings. Each has the common claim, and its outcome's own."""
     settings, expect = versus.settings(), versus.condition("expect")
     versus.end()
     return [
         Sentence(
             f"{item.id}-versus", item.say, Setup(settings=item.setup.settings | settings), item.script,
-            expect, "{lost} lost.", ("lost",), versus.place.line,
+            f"({expect}) and ({claim})" if claim else expect, "{lost} lost.", ("lost",), versus.place.line,
         )
-        for item in items
+        for item, claim in zip(items, claims, strict=True)
     ]  # fmt: skip
 
 

@@ -226,6 +226,8 @@ export function connect(listener, page = document.body.dataset.page) {
       replay(`why.json?sequence=${sequence ?? ""}&operation=${operation ?? ""}&at_us=${atUs}&`),
     winners: (atUs) => replay(`winners.json?at_us=${atUs === null ? "" : whole(atUs)}&`),
     without: (omitted, until_us, operation) => ask("without", { omitted, until_us, operation }),
+    moved: (query) => replay(`moved.json?${new URLSearchParams(/** @type {{}} */ (query))}&`),
+    move: (request) => ask("move", request),
     retry: (result) => ask("retry", { result }),
     async track(operation) {
       const track = await replay(`track.json?operation=${operation}&`);

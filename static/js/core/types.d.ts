@@ -91,8 +91,20 @@ interface Connection {
   ): Promise<Cause | { error: Refusal } | null>;
   /** Play the run again without the commands at these positions. */
   without?(omitted: number[], untilUs: number, operation: number | null): Promise<Answer>;
+  /** Try the run with a dragged command at another time. */
+  moved?(query: Move): Promise<MovedRun | { error: Refusal } | null>;
+  /** Make such a try the room's run. */
+  move?(request: Move & { until_us: number }): Promise<Answer>;
   /** Replay a write under each replication policy. */
   track(operation: number): Promise<Answer & { track?: WriteTrack }>;
+}
+
+/** A command that's dragged from `at_us` to `to_us`, or left out. The run is the same up to `from_us`. */
+interface Move {
+  handle: import("../diagram/spacetime/dragged.js").Handle;
+  from_us: number;
+  at_us: number;
+  to_us: number | null;
 }
 
 /** Anything on the diagram that can be clicked. */

@@ -15,6 +15,7 @@ type AnswerTo<T extends string> =
   T extends `cure.json${string}` ? Cure | Refused :
   T extends `why.json${string}` ? Cause | Refused :
   T extends `winners.json${string}` ? Winners | Refused :
+  T extends `moved.json${string}` ? MovedRun | Refused :
   T extends `logs/read.json` ? TypedLogs | LogsPreview | Refused :
   T extends `scenario?${string}` ? Answer :
   T extends `experiments/${string}/results.json${string}` ? SweepReport | Refused :
@@ -1306,6 +1307,12 @@ interface AssignmentState {
   eligible: string[];
 }
 
+/** The command behind a result that a visitor can drag, and the operation whose figure has it. */
+interface ResultDrag {
+  handle: "crash" | "split" | "read";
+  operation: number;
+}
+
 /** A broken promise or a near miss, as the playground's card shows it. */
 interface ResultState {
   /** The event at which it happened. */
@@ -1320,6 +1327,7 @@ interface ResultState {
   lesson: string;
   /** After a near miss: the recipe that doesn't miss. */
   recipe: string | null;
+  drag: ResultDrag | null;
 }
 
 /** The present step of an item under *Try this*. */
@@ -1516,8 +1524,6 @@ interface Preview {
 /** A few real seconds in which virtual time stands still, so that a person can act right after an OK. */
 interface HoldFrame {
   says: string;
-  /** The leader at which the copies wait; for a comparison, in the first of `lanes`. */
-  node: string;
   /** For a comparison: the runs whose OK it is. */
   lanes: string[];
   /** Real time until the run goes on. It doesn't pass during a pause. */
@@ -1615,6 +1621,14 @@ interface RunHistory {
   run: number;
   state: ClusterState;
   steps: Step[];
+}
+
+/** How a run goes on from a moment, with one command at another time. */
+interface MovedRun {
+  steps: Step[];
+  until_us: number;
+  /** What became of the other commands; empty if they're all as they were. */
+  says: string;
 }
 
 /** One moment of a write, at which its track stops. */

@@ -208,6 +208,11 @@ export class Stage {
     return this.#diagram.layout;
   }
 
+  /** The space-time picture, while it's shown. */
+  get picture() {
+    return this.#spaceTime;
+  }
+
   /** True while so many messages are in flight that they're drawn as dots. */
   get isCrowded() {
     return this.#diagram.messages.isCrowded;

@@ -14,8 +14,8 @@ class Slider {
   /** @type {DragRuns | null} */
   #runs = null;
   #isAsked = false;
-  /** How many values, from the first, the learner has been through. */
-  #explored = 1;
+  /** The first and the last of the values that the learner has been through. */
+  #explored = [Infinity, 0];
   /** The still that this slider has put on the stage. @type {Page["still"]} */
   #still = null;
 
@@ -74,7 +74,7 @@ class Slider {
   #draw() {
     const place = this.input.valueAsNumber;
     const { label } = this.values[place];
-    this.#explored = Math.max(this.#explored, place + 1);
+    this.#explored = [Math.min(this.#explored[0], place), Math.max(this.#explored[1], place)];
     this.#part(".drag-value").replaceChildren(...words(label));
     this.input.ariaValueText = label;
     if (this.#runs === null) return;
@@ -82,7 +82,7 @@ class Slider {
     const { says, outcome } = track.found[place];
     this.root.querySelector(".drag-track")?.remove();
     const hasFigure = "handle" in this.root.dataset;
-    if (!hasFigure) this.input.before(makeTrack(track, place, this.#explored));
+    if (!hasFigure) this.input.before(makeTrack(track, place, this.#explored[1] + 1));
     this.#part(".drag-says").replaceChildren(...words(says));
     this.input.ariaValueText = `${this.#part(".drag-value").textContent}. ${this.#part(".drag-says").textContent}`;
     const conclusion = this.#part(".drag-why");
@@ -109,7 +109,8 @@ class Slider {
       this.input.valueAsNumber = to;
       this.#draw();
     };
-    const dragging = figure && { figure, place, move, says: this.input.ariaValueText ?? "" };
+    const isTried = (/** @type {number} */ each) => each >= this.#explored[0];
+    const dragging = figure && { figure, place, isTried, move, says: this.input.ariaValueText ?? "" };
     page.still = this.#still = end
       ? { state: /** @type {ClusterState} */ (end.state), timeUs: end.beats[0].at_us, dragging }
       : null;

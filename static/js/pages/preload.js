@@ -16,6 +16,7 @@ export default await Promise.all([
   import("../panels/help.js"),
   import("../panels/menus.js"),
   import("../header/palette.js"),
+  import("../panels/own-drag.js"),
   import("../panels/provenance.js"),
   import("../panels/settings.js"),
   import("../panels/snapshot.js"),

@@ -1,7 +1,8 @@
 /** The switch between the stage's two pictures. The address keeps the choice, so links and frames have it too. */
 
 /** @param {Page} page */
-export function offerPictures({ stage }) {
+export function offerPictures(page) {
+  const { stage } = page;
   const button = document.getElementById("picture");
   if (button === null) return;
   stage.set({ isSpaceTime: new URLSearchParams(location.search).get("picture") === "space-time" });
@@ -14,6 +15,11 @@ export function offerPictures({ stage }) {
   stage.host.addEventListener("drawn", () => {
     const isPressed = String(stage.look.isSpaceTime);
     if (button.ariaPressed !== isPressed) button.ariaPressed = isPressed;
+    if (stage.picture && document.body.dataset.page === "play" && document.getElementById("card"))
+      void import("./own-drag.js").then(
+        ({ offerDrag }) => offerDrag(page),
+        () => {},
+      );
   });
   document.addEventListener("page:act", () => stage.set({ operation: null }));
 }

@@ -31,10 +31,16 @@ export class Result {
     };
     this.again = makeButton("", again, { className: "button primary", id: "try-again" });
     this.copy = makeCopyButton("Copy link", () => this.#link);
+    this.drag = makeButton("", () =>
+      page.need(
+        import("./own-drag.js"),
+        ({ offerDrag }) => this.#shown?.drag && offerDrag(page).take(this.#shown.drag),
+      ),
+    );
     const details = byId("result-details");
     this.repair = makeOfferButton((offer) => take(page, offer));
     Object.assign(this.repair.root, { id: "way-out", className: "button primary" });
-    details.before(this.repair.root, this.again, makeButton("Replay", replay), this.copy);
+    details.before(this.repair.root, this.again, this.drag, makeButton("Replay", replay), this.copy);
     details.addEventListener("click", () => (details.ariaExpanded = String(details.ariaExpanded !== "true")));
   }
 
@@ -52,6 +58,8 @@ export class Result {
     [this.#shown, this.#run] = [result, run];
     this.root.dataset.kind = result.kind;
     byId("result-details").ariaExpanded = "false";
+    this.drag.hidden = !result.drag;
+    setText(this.drag, `Drag the ${result.drag?.handle}`);
     setText(byId("result-title"), result.title);
     setText(byId("result-says"), result.says);
     for (const id of ["result-title", "result-says"]) announceElement(byId(id));

@@ -1,7 +1,8 @@
 /**
- * Lays out the figures of a `drag` block, one above the other. The runs of all values share one time axis, so only
- * the dragged event and its effects move.
+ * Lays out the figures of a drag, one above the other. The runs of all values share one time axis, so only the
+ * dragged event and its effects move. A lesson knows all its runs; the playground plays each when it's needed.
  */
+import { operationWords } from "../../core/vocabulary.js";
 import { figureOf } from "./figure.js";
 import { around, CROSSING } from "./labels.js";
 import { labelSize, MARGIN } from "./layout.js";
@@ -9,63 +10,100 @@ import { modelOf } from "./model.js";
 import { Panel } from "./panel.js";
 import { storiesOf } from "./story.js";
 
-/** @import { Figure } from "./figure.js" */
-/** @typedef {{ figure: DragFigure, place: number, says?: string, move?: (place: number) => void }} Dragging */
+/** @import { Figure, Item } from "./figure.js" */
+/** @typedef {"crash" | "split" | "read"} Handle */
+/** @typedef {{ state: unknown, steps: Step[], beats: { at_us: number }[], operation?: number, shard?: number }} DraggedRun `operation` is the one to tell of */
+/** @typedef {{ lane: string, us: number }} Stop */
+/**
+ * @typedef {object} Dragging
+ * @property {{ handle: Handle, sides: { title: string, runs: DraggedRun[] }[] }} figure `runs` has holes for values that haven't been played
+ * @property {number} place the value that the handle is at
+ * @property {number} [shown] the value whose run is drawn, until that of `place` has come
+ * @property {(place: number) => boolean} [isTried] only these values are shaded; by default, all are
+ * @property {import("./drag-axis.js").DragAxis} [axis] by default, the runs give the values' times and the axis
+ * @property {string} [says]
+ * @property {(place: number) => void} [move]
+ */
 
 export const HANDLE_RADIUS = 14;
-const SHADED = { crash: "a crash in here loses it", read: "a read in here is stale" };
-/** The figures of each slider, so that a move only lays them out. @type {WeakMap<DragSide[], Figure[][]>} */
+const SHADE_WIDTH_MIN = 6;
+const SHADED = {
+  crash: "a crash in here loses it",
+  split: "a split in here loses it",
+  read: "a read sent in here is stale",
+};
+/** Each run's figure, so that a move only lays it out. @type {WeakMap<DraggedRun, Figure>} */
 const known = new WeakMap();
 
-/** Return where and when the dragged event happens: a crash, or a read's arrival. @param {Figure} figure @param {DragFigure["handle"]} handle */
-function eventOf({ items }, handle) {
-  const item = items.findLast(({ shape, flight }) => (handle === "crash" ? shape : flight?.kind) === handle);
-  return item && { lane: item.target ?? item.lane, us: item.toUs };
+/** Return whether an item is an event that a handle can stand for. @param {Item} item @param {Handle} handle */
+export const isOfHandle = ({ shape, flight }, handle) =>
+  handle === "read" ? flight?.kind === "read" : shape === (handle === "split" ? "network" : "crash");
+
+/** @param {DraggedRun} run */
+export const modelOfRun = ({ steps, state, shard }) =>
+  modelOf({ steps, shard, stateAt: () => /** @type {ClusterState} */ (state) });
+
+/** @param {DraggedRun} run @param {Pick<import("./layout.js").Setting, "state" | "look">} setting */
+export function figureOfRun(run, { state, look }) {
+  let figure = known.get(run);
+  if (figure) return figure;
+  const model = modelOfRun(run);
+  const [story] = storiesOf(model, run.beats[0].at_us, run.operation);
+  known.set(run, (figure = figureOf(model, story, state, look)));
+  // A machine that loses its links as it crashes needs only one label.
+  const crashesUs = figure.items.filter((item) => isOfHandle(item, "crash")).map(({ fromUs }) => fromUs);
+  figure.items = figure.items.filter(
+    (item) => !(isOfHandle(item, "split") && crashesUs.includes(item.fromUs)),
+  );
+  const { operation, copies = [] } = story.subject ?? {};
+  const successor = story.signs.findLast(({ kind }) => kind === "leader");
+  const copy = copies.find(({ node, at_us }) => node === successor?.lane && at_us < successor.at_us);
+  const isDiscarded = story.signs.some(({ kind, lane }) => kind === "truncate" && lane === copy?.node);
+  if (operation?.outcome === "unknown" && copy && !isDiscarded)
+    figure.headline = { text: `${operationWords(operation)} got no OK, but survived`, tone: "plain" };
+  return figure;
 }
 
 /**
- * Return the stretches in which the dragged event does harm. A border lies between two values whose runs end
- * differently: at the last message that leaves or reaches the node in between, or else at the harmful value.
- * @param {Figure[]} figures one for each value @param {DragFigure["handle"]} handle @returns {[number, number][]}
+ * Return the stretches in which the dragged event has been seen to do harm. Next to a value whose run is harmless,
+ * a stretch goes on to the nearest message that leaves or arrives in between, preferably on the event's own lane.
+ * @param {Figure[]} figures by value @param {(Stop | undefined)[]} stops @param {Dragging} dragging
+ * @returns {[number, number][]}
  */
-export function harmfulStretches(figures, handle) {
-  const events = figures.map((figure) => eventOf(figure, handle));
+export function harmfulStretches(figures, stops, { figure: { handle }, isTried = () => true }) {
   const isHarmful = (/** @type {number} */ place) =>
-    events[place] && figures[place].story.subject?.operation[handle === "crash" ? "lost" : "stale"];
+    stops[place] && figures[place]?.story.subject?.operation[handle === "read" ? "stale" : "lost"];
+  const isShaded = (/** @type {number} */ place) => isHarmful(place) && isTried(place);
   const borderUs = (/** @type {number} */ inside, /** @type {number} */ outside) => {
-    const { lane = "", us = 0 } = events[inside] ?? {};
-    const other = events[outside] ?? { us };
-    const between = figures[Math.max(inside, outside)]?.items
+    const [{ lane = "", us = 0 } = {}, other] = [stops[inside], stops[outside]];
+    if (!other || !figures[outside] || isHarmful(outside)) return us;
+    const ends = figures[Math.max(inside, outside)].items
       .filter(({ shape }) => shape === "arrow")
-      .flatMap((item) => (item.lane === lane ? item.fromUs : item.target === lane ? item.toUs : []))
-      .filter((each) => (each - us) * (each - other.us) < 0);
-    return between?.at(-1) ?? us;
+      .flatMap((item) => [
+        { lane: item.lane, us: item.fromUs },
+        { lane: item.target, us: item.toUs },
+      ])
+      .filter((each) => (each.us - us) * (each.us - other.us) < 0)
+      .sort((a, b) => Math.abs(a.us - us) - Math.abs(b.us - us));
+    return (ends.find((each) => each.lane === lane) ?? ends.at(0))?.us ?? us;
   };
-  const places = [...figures.keys()].filter(isHarmful);
-  const ends = places.filter((place) => !isHarmful(place + 1));
+  const places = [...stops.keys()].filter(isShaded);
+  const ends = places.filter((place) => !isShaded(place + 1));
   return places
-    .filter((place) => !isHarmful(place - 1))
+    .filter((place) => !isShaded(place - 1))
     .map((first, number) => [borderUs(first, first - 1), borderUs(ends[number], ends[number] + 1)]);
 }
 
 /** @param {Dragging} dragging @param {import("./layout.js").Setting} setting */
-export function layOutDragged({ figure: { handle, sides }, place, move }, setting) {
-  const { state, look, size, measure } = setting;
-  const figures =
-    known.get(sides) ??
-    sides.map(({ runs }) =>
-      runs.map((run) => {
-        const model = modelOf({ steps: run.steps, stateAt: () => /** @type {ClusterState} */ (run.state) });
-        const [story] = storiesOf(model, run.beats[0].at_us);
-        return figureOf(model, story, state, look);
-      }),
-    );
-  known.set(sides, figures);
+export function layOutDragged(dragging, setting) {
+  const { figure, place, shown = place, axis, move } = dragging;
+  const [{ handle, sides }, { size, measure }] = [figure, setting];
+  const figures = sides.map(({ runs }) => runs.map((run) => figureOfRun(run, setting)));
   // A failover follows each value's crash at its own time, and would take as much room again.
-  const isShared = (/** @type {Figure["items"][0]} */ { shape, isSign }) => !isSign || shape === "crash";
-  const timed = figures.flatMap((own) =>
-    own.flatMap(({ items }, at) => (at === place ? items : items.filter(isShared))),
-  );
+  const isShared = (/** @type {Item} */ { shape, isSign }) => !isSign || shape === "crash";
+  const timed =
+    axis?.scaleFor(figures[0][shown].items) ??
+    figures.flatMap((own) => own.flatMap(({ items }, at) => (at === shown ? items : items.filter(isShared))));
   const style = { size: labelSize(setting), isDownward: false, isEven: false, measure };
   const height = size.height / sides.length;
   return figures.map((own, side) => {
@@ -76,19 +114,25 @@ export function layOutDragged({ figure: { handle, sides }, place, move }, settin
       width: size.width - 2 * MARGIN,
       height: height - 2 * space,
     };
-    const panel = new Panel(own[place], box, style, timed);
-    const stops = own.map((figure) => {
-      const event = eventOf(figure, handle);
-      return event && panel.point(panel.along(event.us), panel.across(event.lane));
+    const panel = new Panel(own[shown], box, style, timed);
+    const events =
+      axis?.stops ??
+      own.map(({ items }) => {
+        const item = items.findLast((each) => isOfHandle(each, handle));
+        return item && { lane: item.lane, us: item.fromUs };
+      });
+    const points = events.map((event) => event && pointOf(panel, event));
+    const shades = harmfulStretches(own, events, dragging).map(([fromUs, toUs]) => {
+      const [from, to] = [panel.along(fromUs), panel.along(toUs)];
+      return [from, Math.max(to, from + SHADE_WIDTH_MIN)];
     });
-    const shades = harmfulStretches(own, handle).map((stretch) => stretch.map((us) => panel.along(us)));
-    const at = stops[place];
-    if (at && move) {
+    const at = move && points[place];
+    if (at) {
       const [radius, side] = [HANDLE_RADIUS, 2 * HANDLE_RADIUS];
       panel.labels.symbols.push({ x: at.x - radius, y: at.y - radius, width: side, height: side });
     }
     panel.writeHeadings(sides[side].title);
-    for (const [from, to] of shades) {
+    for (const [from, to] of shades.slice(0, 1)) {
       const below = [0.5, 0.25, 0.75, 0, 1].flatMap((share, cost) =>
         around(panel.point(from + share * (to - from), panel.last), 6, cost),
       );
@@ -100,10 +144,18 @@ export function layOutDragged({ figure: { handle, sides }, place, move }, settin
       );
     }
     // The handle explains itself better than the crash's own label.
-    if (move) for (const stroke of panel.strokes) if (stroke.shape === "crash") delete stroke.item;
+    for (const stroke of at ? panel.strokes : [])
+      if (stroke.shape === "crash" && stroke.item?.fromUs === events[shown]?.us) delete stroke.item;
     panel.writeLabels();
     const hint = { text: `drag the ${handle}`, tone: "candidate" };
-    if (at && move) panel.labels.place(hint, style.size, 0, around(at, HANDLE_RADIUS + 1), CROSSING);
-    return { panel, stops, shades };
+    if (at) panel.labels.place(hint, style.size, 0, around(at, HANDLE_RADIUS + 1), CROSSING);
+    return { panel, stops: axis?.steadied(points) ?? points, shades, at };
   });
+}
+
+/** Return where a handle goes. That of a split has no lane, and goes on the cut. @param {Panel} panel @param {Stop} stop */
+export function pointOf(panel, { lane, us }) {
+  const cut = panel.strokes.findLast(({ shape }) => shape === "cut")?.line[0];
+  const middle = cut?.[panel.style.isDownward ? "x" : "y"] ?? (panel.first + panel.last) / 2;
+  return panel.point(panel.along(us), lane ? panel.across(lane) : middle);
 }

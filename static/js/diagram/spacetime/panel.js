@@ -21,7 +21,7 @@ export class Panel {
   /** How many labels had no room. */
   missing = 0;
 
-  /** @param {Figure} figure @param {Box} box @param {Style} style @param {Item[]} [timed] the items of all figures that share its time axis */
+  /** @param {Figure} figure @param {Box} box @param {Style} style @param {Item[] | ((start: number, end: number) => import("./scale.js").Scale)} [timed] the items of all figures that share its time axis, or what makes that axis */
   constructor(figure, box, style, timed = figure.items) {
     this.figure = figure;
     this.box = box;
@@ -44,7 +44,8 @@ export class Panel {
     this.last = first + last - this.first;
     this.top = isDownward ? box.y : box.y + this.first - first;
     const lead = isDownward ? row : box.width / 28;
-    this.scale = scaleOf(timed, this.start + lead, this.end - 1.7 * lead, isEven);
+    const [from, to] = [this.start + lead, this.end - 1.7 * lead];
+    this.scale = Array.isArray(timed) ? scaleOf(timed, from, to, isEven) : timed(from, to);
     this.labels = new Labels({ ...box, y: this.top, height: box.height - 2 * (this.top - box.y) }, measure);
     this.#addLifelines();
     this.#addCuts();

@@ -71,6 +71,15 @@ export class SpaceTimePicture {
     root.addEventListener("keydown", (event) => this.#press(event));
   }
 
+  get root() {
+    return this.#root;
+  }
+
+  /** The first figure, as it was last laid out. */
+  get panel() {
+    return this.#panels.at(0);
+  }
+
   remove() {
     this.#root.remove();
     this.#list.remove();
@@ -91,7 +100,8 @@ export class SpaceTimePicture {
       const model = modelOf(history);
       const untilUs = this.#untilUs(model, view, setup);
       isNew = this.#hasNews(model, untilUs, view, setup) || isNew;
-      if (isNew) this.#paint([{ panel: layOut(model, untilUs, setting), stops: [], shades: [] }], size);
+      if (isNew)
+        this.#paint([{ panel: layOut(model, untilUs, setting), stops: [], shades: [], at: undefined }], size);
     }
     if (this.#panels.length > 0) this.#reveal(dragging ? Infinity : timeUs);
     return isNew;
@@ -133,7 +143,7 @@ export class SpaceTimePicture {
     [this.#panels, this.#stops, this.#timed] = [parts.map(({ panel }) => panel), parts[0].stops, []];
     this.#laidOutAtMs = performance.now();
     this.#list.replaceChildren();
-    for (const [side, { panel, stops, shades }] of parts.entries()) {
+    for (const [side, { panel, shades, at }] of parts.entries()) {
       for (const [from, to] of shades)
         shape(
           "path",
@@ -145,7 +155,6 @@ export class SpaceTimePicture {
       for (const stroke of panel.strokes.toSorted((a, b) => isSymbol(a) - isSymbol(b)))
         paintStroke(stroke, lines);
       for (const label of panel.labels.placed) this.#timed.push([paintLabel(label, labels), label.atUs]);
-      const at = dragging?.move && stops[dragging.place];
       if (at) shape("circle", { "data-stroke": "handle", cx: at.x, cy: at.y, r: HANDLE_RADIUS }, lines);
       const { figure } = panel;
       const list = (/** @type {string | undefined} */ text, /** @type {number} */ us) =>

@@ -44,7 +44,9 @@ export class ClusterScene {
     this.picture = picture;
     this.showing = showing;
     const { figure } = recording;
-    if (figure) this.#figure.dragging = { figure, place: (picture.track?.found.length ?? 1) - 1 };
+    const place = (picture.track?.found.length ?? 1) - 1;
+    // The conclusion rests on the last value that does harm, so its band is whole.
+    if (figure) this.#figure.dragging = { figure, place, isTried: (each) => each <= place };
   }
 
   /** Choose between the two pictures, and fetch the run's past if that's needed. */

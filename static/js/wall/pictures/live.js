@@ -5,6 +5,7 @@ import { Clock, Playback } from "../../core/playback.js";
 import { Store } from "../../core/store.js";
 import { speakersOf } from "../../diagram/lanes.js";
 import { sentenceOf } from "../../diagram/wording.js";
+import { offerDrag } from "../../panels/own-drag.js";
 import { choice } from "./choice.js";
 import { addNeeded, captionOf, lookOf } from "./cluster.js";
 import { Fitter } from "./fitter.js";
@@ -18,6 +19,8 @@ const REFUSAL_MS = 6000;
 
 export class LiveScene {
   store = new Store();
+  /** A dragged run, which the stage shows in place of the room's. @type {Page["still"]} */
+  still = null;
   #clock = new Clock();
   #caption = make("p.picture-caption", { role: "status" });
   #row = make("div.picture-verbs", { role: "group", "aria-label": "Actions" });
@@ -90,6 +93,7 @@ export class LiveScene {
       this.stage.redraw();
     });
     void this.stage.load().then(() => {
+      offerDrag(this);
       this.#isLoaded = true;
       this.stage.redraw();
     });
@@ -138,7 +142,8 @@ export class LiveScene {
     }
     const selected = this.#menu?.label ?? "";
     this.stage.set({ isSpaceTime: choice.isSpaceTime === true });
-    if (choice.isSpaceTime) {
+    if (choice.isSpaceTime && this.still) this.fitter.drawSpaceTime(this.still);
+    else if (choice.isSpaceTime) {
       void this.playback.recall();
       this.fitter.drawSpaceTime({ state: whole, timeUs, isPlaying, history: this.store, untilUs: nowUs });
     } else this.fitter.draw(whole, timeUs, selected in nodes ? selected : null, this.store.hold, true);
@@ -213,6 +218,11 @@ export class LiveScene {
     this.#warn(ok ? "" : (error?.says ?? "The server refused this without giving a reason."), REFUSAL_MS);
     if (!ok) setTimeout(() => this.stage.redraw(), REFUSAL_MS);
     return ok;
+  }
+
+  /** Show a sentence in the caption's place for a while. @param {string} says */
+  say(says) {
+    this.report({ ok: false, error: { says } });
   }
 
   /** @param {string} says @param {number} forMs */
