@@ -245,6 +245,8 @@ def walk(
     draw = Random(f"{cluster}/{seed}")
     is_prompt = seed % 3 == 2 and "program" not in CLUSTERS[cluster][1]  # As in an old link.
     settings = {"send-delay": "0s"} if is_prompt else {}
+    if is_prompt and cluster == "textbook":
+        settings |= BASIC_RAFT
     has_long_wait = seed % 3 == 1 or (cluster, seed) in _FOUND_WITH_LONG_WAIT
     run = new_run(cluster, seed, has_long_wait, nodes=draw.choice([2, 3, 3, 3, 5]), **settings)
     if is_harsh:

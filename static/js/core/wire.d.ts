@@ -1008,6 +1008,8 @@ interface MessageState {
   last_index?: number;
   /** If it's the first to confirm some entries to a leader: the last one's index. */
   confirms_index?: number;
+  /** True for the request and the answers of a pre-vote. */
+  is_trial?: boolean;
   /** If it carries a snapshot: the last entry in it. */
   snapshot_index?: number;
   /** The value that an OK to a read brings. */

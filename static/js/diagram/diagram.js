@@ -205,7 +205,7 @@ export class Diagram {
     const covers = [...this.lanes.hubsShown(layout), ...(unsent?.boxes ?? [])];
     const stacks = layout.isStacked ? this.#stacks : undefined;
     if (stacks) this.#drawLogs(); // Chips travel into their rows.
-    this.messages.draw(state, layout, isStill, covers, parts.made.subjects, stacks);
+    this.messages.draw(state, layout, isStill, covers, parts.made.subjects, stacks?.shown);
     if (stacks) return true;
     const isCrowded = layout === before && Object.keys(state.messages).length >= CROWDED_FROM;
     if (!isCrowded || this.#areLogsDue) return this.#drawLogs();
@@ -298,10 +298,13 @@ export class Diagram {
     const fitting = look.dropsDetails ? fittingCast(size, whole) : whole;
     const layout = layOut(size, fitting);
     keepLegible(this.host, layout.scale);
+    const least = { part: /** @type {Layout["part"]} */ (given ? "rows" : "nodes") };
     askForHeight(
       this.host,
       leastHeight(size.width, whole),
-      leastHeight(size.width, { ...whole, part: given ? "rows" : "nodes" }),
+      Math.min(
+        ...[{ lacksClients: true }, least].map((less) => leastHeight(size.width, { ...whole, ...less })),
+      ),
     );
     this.host.classList.toggle("without-clients", fitting !== whole || cast.lacksClients);
     this.host.toggleAttribute("data-stacked", layout.isStacked);

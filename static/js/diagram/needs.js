@@ -62,7 +62,6 @@ export function needsOf(state, isEarly = false) {
     bookkeeping: term || stuck.some(({ kind }) => kind === "members"),
     timer: hasLaterTerm(state) || hasBadLink || leaders.some((leader) => nodes[leader ?? ""]?.state !== "up"),
     commit: stuck.length > 0 || "given" in state,
-    told: operations.some(({ lost }) => lost),
     replay:
       operations.some(({ kind }) => kind === "read") ||
       Object.values(nodes).some((node) => Number(node.settings.apply ?? settings.apply) >= SLOW_APPLY_US),

@@ -41,7 +41,7 @@ const BUSY_RATE = 300;
 const RANGE_US_MIN = 100_000;
 
 export class Timeline {
-  /** @type {{ from: number, term: number }[]} the start of each term's leadership; term 0 means no leader */
+  /** @type {{ from: number, term: number, leader: string | null }[]} the start of each term's leadership; term 0 means no leader */
   #bands = [];
   #banded = 0;
   /** The data behind the bands: the run, and its first known step. */
@@ -184,7 +184,7 @@ export class Timeline {
       const state = whole && ofShard(whole, store.shard);
       const leader = state && "nodes" in state ? state.leaders[0] : null;
       const term = state === null || leader === null ? 0 : replicaOf(state, leader).term;
-      if (this.#bands.at(-1)?.term !== term) this.#bands.push({ from: at_us, term });
+      if (this.#bands.at(-1)?.term !== term) this.#bands.push({ from: at_us, term, leader });
     }
     if (this.#bands.length > BANDS_MAX) this.#bands.splice(0, this.#bands.length - BANDS_MAX);
   }
@@ -200,6 +200,7 @@ export class Timeline {
     const { store } = this.page;
     const canvas = /** @type {HTMLCanvasElement} */ (byId("scrub-picture"));
     const { width, height } = this.#size;
+    const hidesTerms = this.page.stage?.look.unneeded.includes("term") ?? true; // A comparison has several stages.
     const drawn = [
       width,
       height,
@@ -210,6 +211,7 @@ export class Timeline {
       Math.round(store.nowUs / 1e5),
       isDark(),
       termWords(store.newest, 1),
+      hidesTerms,
     ].join();
     if (drawn === this.#drawn || width === 0) return;
     this.#drawn = drawn;
@@ -226,16 +228,17 @@ export class Timeline {
     const x = (/** @type {number} */ us) => 8 + ((us - from) / span) * (width - 16);
     const middle = height / 2;
     const hasManyTerms = this.#bands.filter(({ term }) => term > 0).length > 1;
-    this.#bands.forEach(({ from: since, term }, position) => {
+    this.#bands.forEach(({ from: since, term, leader }, position) => {
       if (term === 0) return;
       const until = this.#bands[position + 1]?.from ?? store.nowUs;
       context.fillStyle = colour(`--t${((term - 1) % TERM_COLOURS) + 1}`);
       context.fillRect(x(since), middle - 2, Math.max(1, x(until) - x(since)), 4);
       // A lone term needs no name, and a newcomer hasn't met the word yet.
-      if (hasManyTerms && x(until) - x(since) > 7.4 * termWords(store.newest, term).length) {
+      const name = hidesTerms ? `${leader} leads` : termWords(store.newest, term);
+      if (hasManyTerms && x(until) - x(since) > 7.4 * name.length) {
         context.font = "10px Inter, system-ui, sans-serif";
         context.fillStyle = colour("--ink-3");
-        context.fillText(termWords(store.newest, term), x(since) + 3, height - 2);
+        context.fillText(name, x(since) + 3, height - 2);
       }
     });
     for (const [kind, name] of PAINTED) this.#paintMarks(context, kind, colour(name), x, middle);
