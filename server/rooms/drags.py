@@ -46,8 +46,8 @@ class Drags:
                 raise CommandRefused("You can only drag a command in a run of the playground.")
             if from_us >= min(at_us, at_us if to_us is None else to_us):
                 raise CommandRefused("A command can't move to before the start of its diagram.")
-            before = [each for each in own.commands if each.at_us > from_us]
-            commands = moved(own, before, request.handle, at_us, to_us)
+            later = [each for each in own.commands if each.at_us > from_us]
+            commands, pushed = moved(own, later, request.handle, at_us, to_us)
             # Nothing shows that a leader who's cut off will be replaced, but the room's run may know.
             until_us = request.until_us or takeover_us(own) + (to_us or 0) - at_us
         run = yield from self._fork(room, from_us)
@@ -62,7 +62,7 @@ class Drags:
                 yield
 
         yield from self._replayer.sliced(room, play())
-        says = "" if to_us is None else side_effects(before, run.commands[count:], at_us)
+        says = side_effects(commands, pushed, run.commands[count:])
         return run, {"steps": steps + figure_steps(run), "until_us": run.now_us, "says": says}
 
     def _fork(self, room: Room, from_us: int) -> Work[Run]:

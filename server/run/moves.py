@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Literal, TypedDict
@@ -19,8 +20,8 @@ Handle = Literal["crash", "split", "read"]
 
 _FAULTS = (c.Kill, c.Partition, c.Cut)
 FAULT_COMMANDS_MAX = 20
-QUIET_US = 3_000_000
-"""How long nothing must be narrated before a run counts as settled."""
+CALM_US = 3_000_000
+"""How long a run goes on after nothing is waiting any more, for the last copies and answers."""
 SETTLING_US_MAX = 60_000_000
 """Outlasts the 30 s that Sentinel and Patroni take to notice a crash."""
 
@@ -36,25 +37,26 @@ class MovedRun(TypedDict):
 
 def moved(
     run: Run, commands: Sequence[TimedCommand], handle: Handle, at_us: int, to_us: int | None
-) -> list[TimedCommand]:
-    """Return the commands with those of a handle at `to_us`, or without them if that's None.
+) -> tuple[list[TimedCommand], list[str]]:
+    """Return the commands with a handle's at `to_us`, or without those for None, and the ones it has pushed.
 
     Reads and writes keep their times. Any other command that followed a fault may be an answer to it, such as
     a promotion, so the fault pushes it along. Raises `CommandRefused` if there's no such command."""
     kinds = c.Read if handle == "read" else _FAULTS
-    result, is_found = [], False
+    result, pushed, is_found = [], [], False
     for command in commands:
         action = parse(command.text, run.system)
         is_dragged = command.at_us == at_us and isinstance(action, kinds)
-        is_pushed = is_found and handle != "read" and not isinstance(action, c.OPERATIONS)
+        may_be_pushed = is_found and handle != "read" and not isinstance(action, c.OPERATIONS)
         is_found = is_found or is_dragged
-        if not (is_dragged or is_pushed):
+        if not (is_dragged or may_be_pushed):
             result.append(command)
         elif to_us is not None:
             result.append(replace(command, at_us=to_us if is_dragged else max(to_us, command.at_us)))
+            pushed += [] if is_dragged or command.at_us >= to_us else [command.text]
     if not is_found:
         raise CommandRefused(f"This run has no {handle} of yours at that moment.")
-    return sorted(result, key=lambda each: each.at_us)
+    return sorted(result, key=lambda each: each.at_us), pushed
 
 
 def last_fault(run: Run, until_us: int) -> Handle | None:
@@ -66,14 +68,13 @@ def last_fault(run: Run, until_us: int) -> Handle | None:
     return None
 
 
-def side_effects(before: Sequence[TimedCommand], after: Sequence[TimedCommand], at_us: int) -> str:
-    """Say which commands were pushed along or refused, apart from those at `at_us` that were dragged."""
-    texts, times = [each.text for each in after], {(each.text, each.at_us) for each in after}
-    for command in before:
-        if command.text not in texts:
-            return f"“{command.text}” no longer works in this run, so it's left out."
-        texts.remove(command.text)
-    pushed = [each.text for each in before if each.at_us != at_us and (each.text, each.at_us) not in times]
+def side_effects(
+    planned: Sequence[TimedCommand], pushed: Sequence[str], given: Sequence[TimedCommand]
+) -> str:
+    """Name the first command that was refused, or else the first that was pushed along."""
+    refused = Counter(each.text for each in planned) - Counter(each.text for each in given)
+    if refused:
+        return f"“{next(iter(refused))}” no longer works in this run, so it's left out."
     return f"“{pushed[0]}” has moved along, so that it still comes afterwards." if pushed else ""
 
 
@@ -81,10 +82,11 @@ def play_out(run: Run, commands: Sequence[TimedCommand], until_us: int, *, settl
     """Give commands, leaving out those that are refused. Play until a moment, and on if the run `settles`."""
     yield from give(run, commands, may_differ=True)
     yield from play_again(run, (), max(until_us, run.now_us))
-    end_us, told_count = run.now_us + SETTLING_US_MAX, -1
-    while settles and run.now_us < end_us and (run.told_count != told_count or _is_waiting(run)):
-        told_count = run.told_count
-        yield from play_again(run, (), run.now_us + QUIET_US)
+    end_us, is_calm = run.now_us + SETTLING_US_MAX, False
+    while settles and not is_calm and run.now_us < end_us:
+        was_waiting = _is_waiting(run)
+        yield from play_again(run, (), run.now_us + CALM_US)
+        is_calm = not (was_waiting or _is_waiting(run))
 
 
 def _is_waiting(run: Run) -> bool:

@@ -61,8 +61,8 @@ CALLED = {
 """Types with a different name in the page, because the browser already uses some of the names."""
 MODULES = (
     answers, configurations, results, search_index,
-    document, frames, moves, stops, track, verdict, shown, assessments, film, dispatcher, cures, cases, slides,
-    halls, homework, explanation, typed_logs, elections, ledger, lab,
+    document, frames, moves, stops, track, verdict, shown, assessments, film, dispatcher, cures, cases,
+    slides, halls, homework, explanation, typed_logs, elections, ledger, lab,
 )  # fmt: skip
 KINDS = {
     CALLED.get(name, name): kind

@@ -306,6 +306,6 @@ ROUTES = (
     "/practice/ok-wait/print?n=17-18",
     "/why.json?operation=1",
     "/winners.json",
-    "/moved.json?handle=crash&from_us=500000&at_us=2000000&to_us=1100000",
+    "/moved.json?handle=crash&from_us=500000&at_us=2500000&to_us=1100000",
 )
 """Addresses that no earlier corpus has and that the home page doesn't link to."""
