@@ -147,7 +147,7 @@ class Actions:
             preview["from_us"], preview["idle"] = min(preview["from_us"], look_us), []
             return self.begin(connection, start, look_us, check, preview=preview)
         deliveries = self.begin(connection, start, preview["from_us"], check, plays=True, preview=preview)
-        return (yield from self._when_ready(connection, deliveries, preview))
+        return (yield from self.when_ready(connection, deliveries, preview))
 
     def drop_future(self, connection: str, at_us: int) -> Work[list[Delivery]]:
         """Before a speaker acts in the past, take out the later commands that their run came with.
@@ -164,9 +164,9 @@ class Actions:
             shared = replace(links.shared_run(run, at_us), commands=earlier, end_us=at_us)
             file = write_scenario(links.scenario_of(shared, exchange.LINKED))
             deliveries = self.begin(connection, replace(room.start, file=file), at_us)
-        return (yield from self._when_ready(connection, deliveries, None))
+        return (yield from self.when_ready(connection, deliveries, None))
 
-    def _when_ready(
+    def when_ready(
         self, connection: str, deliveries: list[Delivery], preview: Preview | None
     ) -> Work[list[Delivery]]:
         """Wait until a room that has just begun takes commands, and return all that's to be sent."""

@@ -85,7 +85,7 @@ class RoomLimits:
     """How far one step goes if nothing is narrated."""
     checkpoint_events: int = 25_000
     """Events from one checkpoint of a long run to the next."""
-    dragged_events_max: int = 10_000
+    dragged_events_max: int = 6_000
     """The most events that are played for one position of a dragged command."""
     history_steps: int = 10_000
     """Past events that a page gets, at least. It can get up to twice as many."""

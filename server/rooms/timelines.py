@@ -168,7 +168,7 @@ class Timelines:
                 )
                 deliveries = actions.begin(connection, start, other.now_us)
             self._table.by_key[room.key].hold()
-            return deliveries
+        return (yield from actions.when_ready(connection, deliveries, None))
 
     def enter(self, connection: str, request: EnterRequest) -> Work[list[Delivery]]:
         """Switch to another branch, at the point where it was left. Raises `CommandRefused`."""

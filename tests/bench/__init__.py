@@ -23,7 +23,7 @@ aren't tests: a missed target shows up as ✗ in the table and in the exit statu
 - `cases.py`: how soon the run of a design case starts, and what it costs while it plays.
 - `engine.py`: whether lessons keep up under Pyodide. `walk.py` does them there and here.
 - `static_site.py`: how soon a lesson from plain files shows and answers, compared with bare Pyodide.
-- `dragging.py`: how soon the picture follows a lesson's slider.
+- `dragging.py`: how soon the picture follows a lesson's slider, and a visitor's own crash.
 - `slow_phone.py`: the frames of a task and of an article on a slow phone.
 - `typing_ahead.py`: how soon the results of a search follow a key, compared with MiniSearch alone.
 - `lecture.py`: how fast a full hall votes and hears of a press, compared with `bare_hall.py`; its phones are

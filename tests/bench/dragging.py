@@ -1,4 +1,4 @@
-"""Part `drag`: how soon the picture follows a lesson's slider, on the server and from a static site.
+"""Part `drag`: how soon the picture follows a lesson's slider, and a visitor's own crash.
 
 Each of 60 moves is timed until it's painted. The plain files come over the line of `static_site.py`.
 """
@@ -49,6 +49,32 @@ SWITCH = """async () => {
   await new Promise((go) => diagram.addEventListener("drawn", () => setTimeout(go), { once: true }));
   return performance.now() - began;
 }"""
+OWN_RUN = "v=1&set=replication:async,send-delay:500ms&do=1000:write+x+1;30000:write+x+2;30700:kill+A"
+OWN_MS_MAX = 150
+OWN_MOVE = """async () => {
+  const figure = document.querySelector(".space-time"), diagram = document.getElementById("diagram");
+  const drawn = () =>
+    new Promise((go) => diagram.addEventListener("drawn", () => setTimeout(go), { once: true }));
+  const times = { handle: [], outcome: [], bare: [] };
+  const [first, last] = [figure.ariaValueNow, figure.ariaValueMax].map(Number);
+  const press = (key) => figure.dispatchEvent(new KeyboardEvent("keydown", { key, cancelable: true }));
+  for (const [key, known, count] of [["ArrowLeft", 0, first], ["ArrowRight", first, last]])
+    for (let move = 0; move < count; move++) {
+      let began = performance.now();
+      press(key);
+      await drawn();
+      if (move < known) continue;
+      times.handle.push(performance.now() - began);
+      while (!figure.ariaValueText.includes("x=2")) await drawn();
+      times.outcome.push(performance.now() - began);
+      began = performance.now();
+      await fetch("/healthz");
+      await new Promise((go) => requestAnimationFrame(() => setTimeout(go)));
+      times.bare.push(performance.now() - began);
+    }
+  return times;
+}"""
+"""Moves the handle to each place that hasn't been played yet. Bare requests take turns with the moves."""
 FETCHED = (
     """() => performance.getEntriesByType("resource").find(({ name }) => name.includes("/drags/")).duration"""
 )
@@ -66,6 +92,7 @@ def drag() -> list[Row]:
                 *_rows(browser, "on the server", f"{server}/{PAGE}"),
                 *_rows(browser, "from a static site", f"{line.url}{PAGE}.html"),
                 _long_run(browser, server),
+                *_own_crash(browser, server),
             ]
 
     return in_chromium("drag", measure)
@@ -87,6 +114,26 @@ def _long_run(browser: Browser, server: str) -> Row:
     cells = f"{figure_ms:.0f} ms", f"{cluster_ms:.0f} ms, back to the cluster", figure_ms / cluster_ms
     name = f"drag: space-time figure of {events:,} events"
     return Row(name, *cells, f"< {FIGURE_MS_MAX} ms", figure_ms < FIGURE_MS_MAX)
+
+
+def _own_crash(browser: Browser, server: str) -> list[Row]:
+    """Time the handle and the outcome of a dragged crash, in a run of a minute."""
+    times: dict[str, list[float]] = {"handle": [], "outcome": [], "bare": []}
+    while len(times["outcome"]) < MOVES:
+        with closing(browser.new_context()) as context:
+            page = context.new_page()
+            page.set_default_timeout(WAIT_MS)
+            page.goto(f"{server}/play?{OWN_RUN}&end=60000&look=60000")
+            page.locator("#result").get_by_role("button", name="Drag the crash").click()
+            page.locator(".space-time[data-dragged]").wait_for()
+            for name, own in page.evaluate(OWN_MOVE).items():
+                times[name] += own
+    handle, outcome, bare = (percentile(each, 95) for each in times.values())
+    cells = f"{outcome:.0f} ms", f"{bare:.0f} ms, a bare request and a frame", outcome / bare
+    return [
+        Row("drag: your own crash, move to outcome, p95", *cells, f"< {OWN_MS_MAX} ms", outcome < OWN_MS_MAX),
+        Row("drag: … move to its handle, p95", f"{handle:.0f} ms"),
+    ]
 
 
 def _rows(browser: Browser, where: str, address: str) -> list[Row]:

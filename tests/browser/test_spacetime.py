@@ -35,12 +35,19 @@ def test_a_crash_loses_the_write_exactly_where_it_is_shaded(page):
     figure = figure_of(page, CRASH)
     shade, handles = figure.locator("[data-stroke=shade]"), figure.locator("[data-stroke=handle]")
     expect_outcomes(figure, "survived", "survived")
-    box = shade.bounding_box()  # It fails if the synchronous figure has one too.
+    is_lost_at, widths = {}, []
     for place in range(12, -1, -1):
         figure.press("ArrowLeft")
         expect(figure).to_have_attribute("aria-valuenow", str(place))
         (x,) = {centre_of(each)["x"] for each in handles.all()}
-        assert (box["x"] < x < box["x"] + box["width"]) == ("is lost" in figure.text_content())
+        is_lost_at[x] = "is lost" in figure.text_content()
+        widths.append(shade.bounding_box()["width"] if shade.count() else 0)
+        if place == 10:
+            expect_outcomes(figure, "an OK, and survived", "no OK, but survived")
+    assert widths[:4] == [0] * 4
+    assert widths[4:11] == sorted(set(widths[4:11])), "Each losing run adds to the band."
+    box = shade.bounding_box()  # It fails if the synchronous figure has one too.
+    assert all((box["x"] < x < box["x"] + box["width"]) == is_lost for x, is_lost in is_lost_at.items())
     expect_outcomes(figure, "never acknowledged", "never acknowledged")
     page.mouse.move(**centre_of(handles.first))
     page.mouse.down()
@@ -55,10 +62,21 @@ def test_a_crash_loses_the_write_exactly_where_it_is_shaded(page):
 def test_a_finger_drags_the_crash(make_context, address):
     page = make_context(viewport={"width": 390, "height": 664}, has_touch=True).new_page()
     figure, touch = figure_of(page, address), page.context.new_cdp_session(page)
-    start, end = (centre_of(figure.locator(f"[data-stroke={each}]").first) for each in ("handle", "shade"))
-    for kind, point in (("touchStart", start), ("touchMove", end)):
+    start = centre_of(figure.locator("[data-stroke=handle]").first)
+    for kind, point in (("touchStart", start), ("touchMove", {**start, "x": 125})):
         touch.send("Input.dispatchTouchEvent", {"type": kind, "touchPoints": [point]})
     expect_outcomes(figure, "is lost", "never acknowledged")
+    says = page.locator(".drag-says:visible")
+    expect(says).to_be_in_viewport(ratio=0.9)
+    assert centre_of(says)["y"] < page.locator("#go-on").bounding_box()["y"]
+
+
+def test_the_stale_stretch_begins_at_the_ok(page):
+    figure = figure_of(page, "/lessons/my-own-write?step=moment")
+    figure.press("Home")
+    expect(figure).to_have_attribute("aria-valuetext", re.compile(r"reads 0\ss after"))
+    ok = figure.locator("[data-shape=arrow][data-ink=good] [data-stroke=head]").bounding_box()
+    assert abs(figure.locator("[data-stroke=shade]").bounding_box()["x"] - ok["x"] - ok["width"]) < 4
 
 
 def test_a_result_waits_for_the_prediction(page):

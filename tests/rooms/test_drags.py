@@ -103,7 +103,8 @@ def test_a_links_crash_moves_in_a_new_run_that_can_be_undone():
     player.wait(1)
     assert player.run.evaluate("lost") == 1
     drag(player, request_for(player, "crash", 2_000_000))
-    assert player.run.evaluate("lost == 0 and leader != A") and player.rooms.room_for("tab").is_held
+    assert player.run.evaluate("lost == 0 and leader != A")
+    assert player.rooms.room_for("tab").is_held
     finish(player.rooms.undo("tab"))
     assert player.rooms.room_for("tab").run.evaluate("lost") == 1
 
@@ -124,7 +125,8 @@ def test_what_cannot_be_dragged_is_refused_and_changes_nothing():
     for wrong, says in (({"handle": "read"}, "no read of yours"), ({"to_us": 0}, "before the start")):
         with pytest.raises(CommandRefused, match=says):
             finish(player.rooms.move("tab", replace(request, **wrong)))
-    player.give("load writes 500/s")
+    player.give("restart A", "load reads 1000/s from B", "load writes 1000/s")
     with pytest.raises(CommandRefused, match="too busy to play again"):
         finish(player.rooms.move("tab", request))
-    assert room.run is player.run and len(room.branches.records) == 1
+    assert room.run is player.run
+    assert len(room.branches.records) == 1

@@ -86,9 +86,11 @@ class Slider {
     this.#part(".drag-says").replaceChildren(...words(says));
     this.input.ariaValueText = `${this.#part(".drag-value").textContent}. ${this.#part(".drag-says").textContent}`;
     const conclusion = this.#part(".drag-why");
-    // A figure opens on its last value, and is dragged back.
+    // A figure opens on its last value, and is dragged back until its band is whole.
+    const isHarmful = (/** @type {DragResult} */ each) =>
+      track.outcomes[each.outcome ?? -1]?.is_good === false;
     const isFound = hasFigure
-      ? track.outcomes[outcome ?? -1]?.is_good === false
+      ? place <= track.found.findIndex(isHarmful)
       : outcome === track.outcomes.length - 1;
     if (isFound && !conclusion.hasChildNodes()) conclusion.append(...words(why));
     this.#stage();
@@ -108,6 +110,7 @@ class Slider {
       if (to === this.input.valueAsNumber) return;
       this.input.valueAsNumber = to;
       this.#draw();
+      reveal(this.#part(".drag-now")); // On a phone, it's below the fold.
     };
     const isTried = (/** @type {number} */ each) => each >= this.#explored[0];
     const dragging = figure && { figure, place, isTried, move, says: this.input.ariaValueText ?? "" };

@@ -119,7 +119,12 @@ class OwnDrag {
     const { width, height } = picture.root.viewBox.baseVal;
     const buttons = grips.map((grip) => {
       const name = `Drag the ${grip.handle}`;
-      const button = make("button", { type: "button", title: name, ariaLabel: name });
+      const button = make("button", {
+        type: "button",
+        title: name,
+        ariaLabel: name,
+        "data-handle": grip.handle,
+      });
       const { x, y } = pointOf(panel, grip);
       Object.assign(button.style, { left: `${(100 * x) / width}%`, top: `${(100 * y) / height}%` });
       button.addEventListener("pointerdown", (event) => {
@@ -243,10 +248,9 @@ class OwnDrag {
     grip.us = to_us;
     if (!run.says) return undefined;
     this.host.say(run.says);
-    // The other commands have changed, so the other tries no longer show this run.
+    // The other commands have changed, so the other places have to be tried again.
     runs.length = 0;
     runs[(drag.shown = place)] = { ...run, says: "" };
-    drag.passed.clear();
     return undefined;
   }
 

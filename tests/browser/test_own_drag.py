@@ -1,0 +1,70 @@
+"""A visitor drags their own crash: by pointer, keys and finger, and on the projector."""
+
+import re
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.support.browser.learner import LONG_MS
+
+LOST = "v=1&set=replication:async,send-delay:500ms&do=1000:write+x+2;1700:kill+A&end=15000&look=15000"
+
+
+def centre_of(part):
+    box = part.bounding_box()
+    return {"x": box["x"] + box["width"] / 2, "y": box["y"] + box["height"] / 2}
+
+
+def expect_outcome(page, outcome):
+    expect(page.locator("[data-dragged]")).to_have_attribute(
+        "aria-valuetext", re.compile(outcome), timeout=LONG_MS
+    )
+
+
+def test_the_card_leads_to_a_drag_that_paints_the_band_and_can_be_undone(page):
+    page.goto(f"/play?{LOST}")
+    page.locator("#result").get_by_role("button", name="Drag the crash").click(timeout=LONG_MS)
+    expect_outcome(page, "is lost")
+    shade, title = page.locator("[data-stroke=shade]"), page.locator("#result-title")
+    start, first_width = centre_of(page.locator("[data-stroke=handle]")), shade.bounding_box()["width"]
+    page.mouse.move(**start)
+    page.mouse.down()
+    page.mouse.move(start["x"] + 400, start["y"], steps=4)
+    expect_outcome(page, "survived")
+    expect(title).to_contain_text("lost")  # The room keeps its run until the handle is let go.
+    page.mouse.up()
+    expect(title).to_contain_text("survived", timeout=LONG_MS)
+    page.keyboard.press("Home")
+    expect_outcome(page, "never acknowledged")
+    expect(page.locator("#result-title:visible", has_text="survived")).to_have_count(0, timeout=LONG_MS)
+    expect(shade).to_have_count(1, timeout=LONG_MS)
+    assert shade.bounding_box()["width"] >= first_width
+    for outcome in ("survived", "lost"):
+        page.locator("#undo").click()
+        expect(title).to_contain_text(outcome, timeout=LONG_MS)
+    expect(page.locator("[data-dragged]")).to_have_count(0)
+
+
+def test_a_command_ends_the_drag(page):
+    page.goto(f"/play?{LOST}&picture=space-time")
+    page.locator("#diagram").get_by_role("button", name="Drag the crash").press("ArrowRight", timeout=LONG_MS)
+    expect(page.locator("[data-dragged]")).to_be_focused(timeout=LONG_MS)
+    page.locator("[data-verb=restart]").click()
+    expect(page.locator(".space-time:not([data-dragged])")).to_contain_text("restarts")
+
+
+@pytest.mark.parametrize("query", ["", "present=live&"])
+def test_a_finger_takes_the_ring_and_the_outcome_stays_in_sight(make_context, query):
+    size = {"width": 1024, "height": 768} if query else {"width": 390, "height": 664}
+    page = make_context(viewport=size, has_touch=True).new_page()
+    page.goto(f"/play?{query}{LOST}&picture=space-time")
+    ring, touch = page.locator(".drag-grips button"), page.context.new_cdp_session(page)
+    ring.click(trial=True, timeout=LONG_MS)
+    start = centre_of(ring)
+    touch.send("Input.dispatchTouchEvent", {"type": "touchStart", "touchPoints": [start]})
+    expect_outcome(page, "is lost")
+    for x in (start["x"] + 30, size["width"] - 40):
+        touch.send("Input.dispatchTouchEvent", {"type": "touchMove", "touchPoints": [{**start, "x": x}]})
+    expect(page.locator(".space-time text", has_text="survived")).to_be_in_viewport(timeout=LONG_MS)
+    touch.send("Input.dispatchTouchEvent", {"type": "touchEnd", "touchPoints": []})
+    expect(page.locator("#narration, .picture-caption").last).to_contain_text("it has x=2", timeout=LONG_MS)
