@@ -66,9 +66,10 @@ def test_a_finger_drags_the_crash(make_context, address):
     for kind, point in (("touchStart", start), ("touchMove", {**start, "x": 125})):
         touch.send("Input.dispatchTouchEvent", {"type": kind, "touchPoints": [point]})
     expect_outcomes(figure, "is lost", "never acknowledged")
-    says = page.locator(".drag-says:visible")
-    expect(says).to_be_in_viewport(ratio=0.9)
-    assert centre_of(says)["y"] < page.locator("#go-on").bounding_box()["y"]
+    says = page.locator(".drag-now:visible")
+    expect(says).to_be_in_viewport(ratio=1)
+    box = says.bounding_box()
+    assert box["y"] + box["height"] < page.locator("#go-on").bounding_box()["y"]
 
 
 def test_the_stale_stretch_begins_at_the_ok(page):

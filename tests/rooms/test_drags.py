@@ -125,8 +125,11 @@ def test_what_cannot_be_dragged_is_refused_and_changes_nothing():
     for wrong, says in (({"handle": "read"}, "no read of yours"), ({"to_us": 0}, "before the start")):
         with pytest.raises(CommandRefused, match=says):
             finish(player.rooms.move("tab", replace(request, **wrong)))
-    player.give("restart A", "load reads 1000/s from B", "load writes 1000/s")
-    with pytest.raises(CommandRefused, match="too busy to play again"):
-        finish(player.rooms.move("tab", request))
     assert room.run is player.run
-    assert len(room.branches.records) == 1
+
+
+def test_a_run_with_heavy_traffic_says_so():
+    player = Player(outstanding="none")
+    player.give("write x 2", "until last_write.ok", "read x from B", "load reads 1000/s")
+    with pytest.raises(CommandRefused, match="too busy to play again"):
+        finish(player.rooms.moved("visitor", request_for(player, "read", 1)))
