@@ -15,6 +15,7 @@ from playwright.sync_api import BrowserContext, Page, expect
 
 from server.web.site.command import site_files
 from server.web.site.folder import Files
+from tests.browser import test_own_drag as own_drag
 from tests.browser.conftest import MakeContext
 from tests.support.browser import journeys, practice
 from tests.support.browser.exercise import solve_figure_7
