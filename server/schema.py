@@ -522,6 +522,13 @@ class MessageState(TypedDict):
     """If it carries entries to a node: the last one's index."""
     confirms_index: NotRequired[int]
     """If it's the first to confirm some entries to a leader: the last one's index."""
+    operations: NotRequired[list[int]]
+    """The writes that it carries, or is the first to confirm. A follower confirms its whole log to a new
+    leader, so writes of earlier terms don't count as confirmed."""
+    is_pre_vote: NotRequired[bool]
+    """True if it asks for a pre-vote, or answers that question."""
+    refusal: NotRequired[str]
+    """If it refuses a client's request: the outcome, as `ClientReply` names it."""
     snapshot_index: NotRequired[int]
     """If it carries a snapshot: the last entry in it."""
     value: NotRequired[str]
@@ -703,6 +710,8 @@ class SummaryState(TypedDict):
     """The event that made it true."""
     operation: int | None
     """The write that it's about."""
+    operations: list[int]
+    """The newest of the lost writes that it speaks of, or else the operation whose progress it tells."""
     text: str
     named: NotRequired[str]
     """The same with the clients' names instead of their numbers, if that differs."""
@@ -860,6 +869,8 @@ class ResultState(TypedDict):
     lesson: str
     recipe: str | None
     """After a near miss: the recipe that doesn't miss."""
+    operations: list[int]
+    """The operations that it speaks of."""
 
 
 class RecipeState(TypedDict):
@@ -956,6 +967,8 @@ class ClusterState(TypedDict):
     command: str | None
     """The last command."""
     result: NotRequired[ResultState | None]
+    first_own_write: NotRequired[int]
+    """Only in a playground: the first write that doesn't belong to its set-up or to a scenario's story."""
     recipe: NotRequired[RecipeState | None]
     gauges: NotRequired[GaugesState]
     """Only in a lesson that has a gauge."""

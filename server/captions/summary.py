@@ -22,6 +22,8 @@ from server.narration.words import named
 from server.schema import ClusterState
 from server.systems.wording import Wording
 
+OPERATIONS_MAX = 4
+"""Under load, one crash can lose hundreds of writes."""
 _CONDITIONS: dict[type[Event], str] = {
     events.NodeKilled: "dead",
     events.ShutdownStarted: "shutting down",
@@ -104,6 +106,7 @@ class Summarizer:
         summary = {field: self._wording.say(text) for field, text in texts.items()} | {
             "tone": status.tone,
             "operation": status.operation,
+            "operations": [*filter(None, self.news.lost or [self.news.operation])][-OPERATIONS_MAX:],
             "is_aside": self.news.is_aside and not self.news.lost,
         }
         if self.summary == summary | {"sequence": self.summary and self.summary["sequence"]}:

@@ -134,6 +134,11 @@ def mention(text: str) -> str:
     return spelled(text, is_reserved or text.endswith((".", ":")))
 
 
+def abbreviated(text: str) -> str:
+    """Return a long key or value without its middle, for a headline. Values differ most at their ends."""
+    return text if len(text) <= 16 or is_call(text) else f"{text[:8]}…{text[-5:]}"
+
+
 def no_such_region(name: str, known: Sequence[str]) -> str:
     """Return the refusal of a region that doesn't exist."""
     if not known:

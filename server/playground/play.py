@@ -90,7 +90,16 @@ class PlaygroundRun(Run):
             return []
         before = self.card.shown
         self.card.observe(event, findings)
-        return [] if self.card.shown is before else [self.projection.amend(["result"], self.card.frame())]
+        patches = [] if self.card.shown is before else [self.projection.amend(["result"], self.card.frame())]
+        if isinstance(event, events.OperationStarted) and self._is_first_own_write(event):
+            patches.append(self.projection.amend(["first_own_write"], event.operation))
+        return patches
+
+    def _is_first_own_write(self, event: events.OperationStarted) -> bool:
+        if "first_own_write" in self.state or event.operation_kind == "read" or event.at_us == 0:
+            return False
+        is_scripted = self.card.is_story and not self.script.is_done
+        return not is_scripted and event.operation in self.account.asked
 
 
 @cache

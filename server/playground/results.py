@@ -8,7 +8,7 @@ from server.account.account import CHANGES_WAITS
 from server.account.subject import orphan, own_write
 from server.cluster import events
 from server.cluster.functions import is_call
-from server.cluster.phrases import capital
+from server.cluster.phrases import abbreviated, capital
 from server.guarantees import Finding, Life
 from server.mechanisms import diagnoses
 from server.mechanisms.acknowledgements import ASYNCHRONOUS, confirmed
@@ -77,7 +77,9 @@ class Result:
         """Its title, which names the write that it's about if there's just one."""
         if len(self.operations) != 1 or self.others_lost or self.kind not in HEADLINES:
             return self.title or TITLES[self.kind]
-        noun = self.operations[0].noun
+        write = self.operations[0]
+        key, value, old = (text and abbreviated(text) for text in (write.key, write.value, write.expected))
+        noun = replace(write, key=key or "", value=value, expected=old).noun
         return f"{self.title}: {noun}" if self.title else opening(HEADLINES[self.kind].format(write=noun))
 
     @property
@@ -159,6 +161,7 @@ class Results(PartOfRun):
             "id": shown.sequence, "kind": shown.kind, "title": say(shown.headline),
             "says": say(shown.says), "is_broken": shown.is_broken, "from_us": shown.from_us,
             "at_us": shown.at_us, "lesson": shown.lesson or LESSONS[shown.kind], "recipe": shown.recipe,
+            "operations": [each.operation for each in shown.operations],
         }  # fmt: skip
 
     def observe(self, event: events.Event, findings: list[Finding]) -> None:

@@ -17,7 +17,7 @@ from server.cluster.protocols.backlog.messages import (
 from server.view.document import Document, StateDocument
 from server.view.fold import Fold, on
 from server.view.logs import SNAPSHOT_SHOWN, shown_entry
-from server.view.messages import show_confirmation
+from server.view.messages import operations_of, show_confirmation
 
 _BLANK_INFO = {"link": "down", "connected": [], "good": [], "needed": 0, "sync_full": 0, "sync_partial_ok": 0}
 _BESIDE_FAILOVER = ("silent", "answered", "sdown", "odown", "up", "votes")
@@ -126,9 +126,12 @@ class BacklogFold(Fold):
             document.set_field("messages", name, "term", message.history)
             if rest := message.rest:
                 several = {"first": rest[0].label, "more": len(rest) - 1} if rest[1:] else {}
-                document.update(
-                    "messages", name, {"count": len(rest), "last_index": rest[-1].index} | several
-                )
+                carried = {
+                    "count": len(rest),
+                    "last_index": rest[-1].index,
+                    "operations": operations_of(rest),
+                }
+                document.update("messages", name, carried | several)
         elif type(message) is DownAnswer and message.vote:
             document.set_field("messages", name, "success", message.vote[1] == event.target)
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict, deque
+from collections.abc import Iterable
 from typing import Any, NamedTuple
 
 from server.cluster import events
@@ -16,6 +17,7 @@ from server.cluster.messages import (
     ImportKeys,
     InstallSnapshot,
     LogEntry,
+    RequestVote,
     RequestVoteReply,
     Signal,
     entries_of,
@@ -92,6 +94,8 @@ class MessageFold(Fold):
             shown["success"] = shown["kind"] == "ok"
             if message.outcome == "ok" and message.value is not None:
                 shown["value"] = message.value
+            elif not shown["success"]:
+                shown["refusal"] = message.outcome
         self.document.add("messages", str(event.message_id), shown)
 
     def _describe_between_nodes(self, event: events.MessageSent, shown: Document) -> None:
@@ -100,8 +104,10 @@ class MessageFold(Fold):
         if entries := entries_of(message):
             if len(entries) > 1:
                 shown["first"], shown["more"] = entries[0].label, len(entries) - 1
-            if self.document.is_drawn and event.target in self.state["nodes"]:
-                shown["count"], shown["last_index"] = self._news(event, entries), entries[-1].index
+            if self.document.is_drawn:
+                shown["operations"] = operations_of(entries)
+                if event.target in self.state["nodes"]:
+                    shown["count"], shown["last_index"] = self._news(event, entries), entries[-1].index
         if isinstance(message, Signal):
             shown["routine"] = message.is_routine
         elif kind is not ImportKeys:
@@ -119,6 +125,8 @@ class MessageFold(Fold):
             shown["count"], shown["snapshot_index"] = 1, message.last_index
         elif kind is RequestVoteReply:
             shown["success"] = message.granted
+        if kind in (RequestVote, RequestVoteReply) and message.is_trial:
+            shown["is_pre_vote"] = True
 
     def _confirm(self, event: events.MessageSent, message: AppendEntriesReply, shown: Document) -> None:
         """Note a follower's agreeing answer, and show which entries it's the first to confirm."""
@@ -127,7 +135,7 @@ class MessageFold(Fold):
         held_index = held.get(self._level, message.applied_index)
         way = self._ways[event.message_id] = (event.source, event.target, event.shard)
         if self.document.is_drawn and (count := held_index - self._told_index(*way)) > 0:
-            shown["count"], shown["confirms_index"] = count, held_index
+            shown |= _confirmed(self.document.replica(event.target, event.shard), held_index, count)
         told = Confirmation(event.shard, message.term, message.received_index, held_index)
         self._confirming[way][event.message_id] = told
 
@@ -232,6 +240,22 @@ class MessageFold(Fold):
             self.document.set(["messages", str(event.message_id), "arrives_us"], event.arrives_at_us)
 
 
+def operations_of(entries: Iterable[LogEntry]) -> list[int]:
+    """Return the writes that some entries record."""
+    return [entry.operation for entry in entries if entry.operation is not None]
+
+
+def _confirmed(leader: Document | None, index: int, count: int) -> Document:
+    """Return the fields of an answer that's the first to confirm `count` entries, up to `index`."""
+    fields: Document = {"count": count, "confirms_index": index}
+    if leader and (log := leader["log"]):
+        end = max(0, index + 1 - log[0]["index"])
+        own = [each for each in log[max(0, end - count) : end] if each["term"] == leader["term"]]
+        if operations := [each["operation"] for each in own if each["operation"] is not None]:
+            fields["operations"] = operations
+    return fields
+
+
 def show_confirmation(document: StateDocument, event: events.MessageSent, index: int) -> None:
     """Show which entries a signal is the first to confirm, given how far it says that its sender has got."""
     leader = document.replica(event.target, event.shard)
@@ -245,7 +269,7 @@ def show_confirmation(document: StateDocument, event: events.MessageSent, index:
         if (each["source"], each["target"], each["shard"]) == way and each["dropped_us"] is None:
             told = max(told, each.get("confirms_index", 0))
     if index > told:
-        document.update("messages", str(event.message_id), {"count": index - told, "confirms_index": index})
+        document.update("messages", str(event.message_id), _confirmed(leader, index, index - told))
 
 
 class SignalFold(Fold):

@@ -46,6 +46,8 @@ class PeerFold(Fold):
         self.document.set([*path, "count"], 1)
         if message.word == "found":
             self.document.set([*path, "value"], message.version.value or "–")
+        elif message.kind == "append" and message.word != "repair" and message.version.key:
+            self.document.set([*path, "operations"], [message.version.number])
 
 
 def _stamp(version: Version) -> Document:

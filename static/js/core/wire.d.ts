@@ -1007,6 +1007,12 @@ interface MessageState {
   last_index?: number;
   /** If it's the first to confirm some entries to a leader: the last one's index. */
   confirms_index?: number;
+  /** The writes that it carries, or is the first to confirm. A follower confirms its whole log to a new leader, so writes of earlier terms don't count as confirmed. */
+  operations?: number[];
+  /** True if it asks for a pre-vote, or answers that question. */
+  is_pre_vote?: boolean;
+  /** If it refuses a client's request: the outcome, as `ClientReply` names it. */
+  refusal?: string;
   /** If it carries a snapshot: the last entry in it. */
   snapshot_index?: number;
   /** The value that an OK to a read brings. */
@@ -1175,6 +1181,8 @@ interface SummaryState {
   sequence: number;
   /** The write that it's about. */
   operation: number | null;
+  /** The newest of the lost writes that it speaks of, or else the operation whose progress it tells. */
+  operations: number[];
   text: string;
   /** The same with the clients' names instead of their numbers, if that differs. */
   named?: string;
@@ -1320,6 +1328,8 @@ interface ResultState {
   lesson: string;
   /** After a near miss: the recipe that doesn't miss. */
   recipe: string | null;
+  /** The operations that it speaks of. */
+  operations: number[];
 }
 
 /** The present step of an item under *Try this*. */
@@ -1411,6 +1421,8 @@ interface ClusterState {
   /** The last command. */
   command: string | null;
   result?: ResultState | null;
+  /** Only in a playground: the first write that doesn't belong to its set-up or to a scenario's story. */
+  first_own_write?: number;
   recipe?: RecipeState | null;
   /** Only in a lesson that has a gauge. */
   gauges?: GaugesState;
@@ -1516,8 +1528,6 @@ interface Preview {
 /** A few real seconds in which virtual time stands still, so that a person can act right after an OK. */
 interface HoldFrame {
   says: string;
-  /** The leader at which the copies wait; for a comparison, in the first of `lanes`. */
-  node: string;
   /** For a comparison: the runs whose OK it is. */
   lanes: string[];
   /** Real time until the run goes on. It doesn't pass during a pause. */
