@@ -88,6 +88,19 @@ def test_links_frames_and_files_keep_the_figure(page):
         )
 
 
+def test_a_failover_opens_by_pointer_and_by_keyboard(page):
+    figure = figure_of(page, f"/play?{LOST}&look=15000&picture=space-time")
+    toggle = page.get_by_role("button", name="Messages of the failover")
+    expect(toggle).to_have_attribute("aria-expanded", "false")
+    expect(figure).not_to_contain_text("RequestVote")
+    page.mouse.click(**centre_of(figure.locator("[data-shape=failover]")))
+    expect(figure).to_contain_text("RequestVote")
+    expect(toggle).to_have_attribute("aria-expanded", "true")
+    toggle.press("Space")
+    expect(figure).not_to_contain_text("RequestVote")
+    expect(toggle).to_be_focused()
+
+
 def test_any_slide_of_a_run_has_a_figure(page):
     page.goto("/lessons/my-own-write?present&step=sticky")
     expect(page.locator(".wall .node").first).to_be_visible(timeout=LONG_MS)

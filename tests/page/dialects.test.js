@@ -25,7 +25,9 @@ function everythingShown(states) {
     const waiting = { outcome: "pending", waits_for: {}, kind: "read", key: "x" };
     return [
       skin.view(state),
-      flightWords(state, { kind: "append", label: "x=1" }).text,
+      flightWords(state, { kind: "append", operation: null, operations: [1] }, [
+        { kind: "write", key: "x", value: "1" },
+      ]).text,
       skin.cancelActions({ ...state, operations: { 1: waiting } }),
       vocabulary.roleLabels(state),
       state.others.map((actor) => actorName(state, actor)),

@@ -13,20 +13,36 @@ const SIZES = [
   { width: 750, height: 230 },
 ];
 const measure = (text, size) => 0.55 * size * text.length;
-const panelOf = ({ state, steps, last, beats }, size = SIZES[0], untilUs = beats[0].at_us) =>
-  layOut(modelOf({ steps, stateAt: () => state }), untilUs, {
-    state: last,
+for (const run of runs)
+  run.live = run.steps.map((step) => ({
+    ...step,
+    patches: [...step.patches, ...(run.own[step.sequence] ?? [])],
+  }));
+/** Lay out a run as the playground has it, or with `steps` as a slide does. */
+const panelOf = (run, size = SIZES[0], { untilUs = run.beats[0].at_us, steps = run.live, isOpen } = {}) =>
+  layOut(modelOf({ steps, stateAt: () => run.state }), untilUs, {
+    state: run.last,
     look: DEFAULT_LOOK,
     size,
     measure,
+    isOpen,
   });
 const named = (name) => runs.find((run) => run.name === name);
 const wordsOf = ({ labels }) => labels.placed.map(({ lines }) => lines.join(" ")).join("\n");
 
 for (const run of runs)
   test(`${run.name}: arrows are messages, order holds, and labels stand apart`, () => {
-    for (const size of SIZES) {
-      const { strokes, labels, style, missing } = panelOf(run, size);
+    for (const [size, isOpen] of [...SIZES.map((each) => [each]), [SIZES[0], true]]) {
+      const { strokes, labels, style, missing, figure } = panelOf(run, size, { isOpen });
+      const drawn = figure.story.courses.map(({ operation }) => operation.id);
+      for (const { operations, isDecisive } of figure.story.flights)
+        assert.ok(isDecisive || operations.length === 0 || operations.some((id) => drawn.includes(id)));
+      for (const id of drawn)
+        assert.ok(
+          figure.story.flights.some(({ operation }) => operation === id) ||
+            run.last.operations[id]?.node == null,
+          `no request of ${id}`,
+        );
       const moments = [];
       for (const { item, line } of strokes.filter(({ item }) => item)) {
         const [from, to] = line.map(({ x, y }) => (style.isDownward ? y : x));
@@ -57,7 +73,7 @@ for (const run of runs)
 test("the usual stories are told", () => {
   const told = {
     lost: [/x=2 got an OK, and is lost/, /x=2, never sent/, /A crashes/, /becomes leader without x=2/],
-    kept: [/x=2 got an OK, and survived/, /A waits for B, C/, /^ack$/m, /RequestVote/],
+    kept: [/x=2 got an OK, and survived/, /A waits for B, C/, /^ack$/m, /^failover, \d/m],
     stale: [/Stale read: C returned x=1/, /x=1, stale/, /copy x=2/],
     partition: [
       /partition: A \| B C/,
@@ -66,18 +82,57 @@ test("the usual stories are told", () => {
       /network heals/,
       /^[BC] leads$/m,
     ],
-    patroni: [/WAL x=2/, /OK after [\d.]+ ms/, /^\+\d\d s$/m, /becomes primary/],
+    patroni: [/WAL x=2/, /OK after [\d.]+ ms/, /^failover, \d\d s$/m, /becomes primary/],
     retry: [/OK, dropped/, /A logs x=2 again/, /copy x=2.*copy x=2/s],
-    "two leaders": [/x=2 got an OK, and is lost/, /write x=3/, /B becomes leader/],
-    busy: [/Only x=2 is shown/],
+    "two leaders": [
+      /Two leaders said OK, and x=2 is lost/,
+      /write x=3/,
+      /B becomes leader/,
+      /^two leaders$/m,
+    ],
+    "old leader last": [/write x=2/, /write x=3/, /^two primaries$/m, /A restarts as primary/],
+    "six writes": [/write x=4/, /write x=5/, /write x=6/, /write x=7/, /Not shown: x=2 and x=3\./],
+    "late copy": [/copy x=2 and 5 more/, /Not shown/],
+    "old card": [/write x=2/, /x=2 got an OK, and is lost/, /write y=2/],
+    sentinels: [/A crashes, discards x=2/, /becomes master without x=2/],
+    election: [/^A$/m, /RequestVote/, /is the new leader/],
+    long: [/becomes leader without email="customer…e.com"/],
+    busy: [/write x=2/, /Background traffic isn't shown/],
   };
   for (const [name, patterns] of Object.entries(told))
     for (const pattern of patterns) assert.match(wordsOf(panelOf(named(name))), pattern);
 });
 
+test("a slide has both writes of a split brain, although it has no card", () => {
+  const run = named("old leader last");
+  assert.match(wordsOf(panelOf(run, SIZES[0], { steps: run.steps })), /Two primaries said OK/);
+});
+
+test("a failover's messages are drawn only when it's open, or the subject", () => {
+  for (const [name, message] of [
+    ["lost", /PreVote.*RequestVote/s],
+    ["sentinels", /^S1$/m],
+  ]) {
+    assert.doesNotMatch(wordsOf(panelOf(named(name))), /Vote|S1/);
+    assert.match(wordsOf(panelOf(named(name), SIZES[0], { isOpen: true })), message);
+  }
+  assert.doesNotMatch(wordsOf(panelOf(named("election"))), /failover|PreVote/);
+});
+
+test("a leader's restart and a switchover are no failovers", () => {
+  for (const name of ["restart", "switchover"])
+    assert.doesNotMatch(wordsOf(panelOf(named(name))), /failover/);
+});
+
+test("an unsent copy ends with the crash", () => {
+  const { items } = panelOf(named("lost")).figure;
+  const [unsent, crash] = ["unsent", "crash"].map((shape) => items.find((each) => each.shape === shape));
+  assert.deepEqual([unsent.toUs, unsent.target], [crash.fromUs, undefined]);
+});
+
 test("a figure of an earlier moment doesn't know what comes", () => {
   const crash = named("lost").steps.find(({ name }) => name === "node.killed");
-  const words = wordsOf(panelOf(named("lost"), SIZES[0], crash.at_us - 1));
+  const words = wordsOf(panelOf(named("lost"), SIZES[0], { untilUs: crash.at_us - 1 }));
   assert.match(words, /x=2 got an OK/);
   assert.doesNotMatch(words, /lost|crash|sent|heartbeat/);
 });

@@ -26,6 +26,18 @@ SCRIPTS = {
         "set retries 1; set idempotent-retries off; drop next ok A -> client 1; write x 2; 10",
     ),
     "two leaders": ("textbook", "partition A client 1; promote B; 1; write x 2; 1; write x 3 by 2 to B; 1"),
+    "old leader last": (
+        "postgresql",
+        "kill A; 3; promote B; 3; restart A; 5; write x 2 by 2 to B; 3; write x 3 by 1 to A; 3",
+    ),
+    "six writes": ("textbook", "; ".join(f"write x {value}; 3" for value in range(2, 8))),
+    "late copy": ("textbook", "kill C; 1; " + "write y 1; 3; " * 5 + "write x 2; 3; restart C; 5"),
+    "old card": ("textbook", "write x 2; 0.7; kill A; 10; " + "write y 1; 3; " * 4 + "write y 2; 3"),
+    "sentinels": ("redis", "write x 2; 0.0007; kill A; 45"),
+    "restart": ("postgresql", "write x 2; 1; kill A; 3; restart A; 6; write x 3; 1"),
+    "switchover": ("etcd", "partition C; 0.3; heal; 5; write x 2; 1; switchover B; 3; write x 3; 1"),
+    "election": ("textbook", "1; kill A; 10"),
+    "long": ("textbook", "write email customer.service@example.com; 0.7; kill A; 10"),
     "busy": ("textbook", "load writes 20/s by 2; 3; write x 2; 3"),
 }
 
@@ -46,7 +58,18 @@ def recorded(name, run):
             messages[event.message_id][3:] = [event.at_us, "dropped"]
         elif isinstance(event, events.MessageDelayed):
             messages[event.message_id][3] = event.arrives_at_us
-    return {"name": name, "last": run.state, "messages": messages, **finish(history_of(shared_run(run)))}
+    history = finish(history_of(shared_run(run)))
+    return {"name": name, "last": run.state, "messages": messages, **history, "own": playground_steps(run)}
+
+
+def playground_steps(run):
+    """Return the steps that only a playground has: a slide has neither card nor summary."""
+    parts = ("result", "summary", "first_own_write")
+    return {
+        step["sequence"]: patches
+        for step in run.take_steps()
+        if (patches := [patch for patch in step["patches"] if patch[1][0] in parts])
+    }
 
 
 def walked(cluster, seed):
@@ -56,6 +79,30 @@ def walked(cluster, seed):
         walks._press(run, cluster, draw, number, False)
         run.advance(run.now_us + draw.choice([1_500, 700_000, 2_000_000, 8_000_000]))
     return recorded(f"{cluster}/{seed}", run)
+
+
+def test_a_headline_shortens_only_the_value():
+    card = walks.played(*SCRIPTS["long"]).state["result"]
+    assert card["title"] == 'Told OK, then lost: email="customer…e.com"'
+    assert "customer.service@example.com" in card["says"]
+
+
+@pytest.mark.parametrize("cluster", ["textbook", "postgresql", "mysql", "kafka", "redis", "etcd"])
+def test_messages_name_the_writes_that_they_carry_and_confirm(cluster):
+    """Two writes with the same label can only be told apart by their numbers."""
+    run = walks.new_run(cluster)
+    run.take_steps()
+    for line in ("write x 2", "write x 2"):
+        run.command(line)
+    run.advance(run.now_us + 5_000_000)
+    messages = {}
+    for step in run.take_steps():
+        for kind, (part, *path), *value in step["patches"]:
+            if (kind, part) == ("=", "messages"):
+                messages.setdefault(path[0], {}).update({path[1]: value[0]} if path[1:] else value[0])
+    for way in (("A", "B"), ("B", "A")):
+        own = [each for each in messages.values() if (each.get("source"), each.get("target")) == way]
+        assert {number for each in own for number in each.get("operations", ())} - {1} == {2, 3}
 
 
 @pytest.mark.smoke

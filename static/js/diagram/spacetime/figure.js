@@ -1,21 +1,33 @@
 /** Turns a story into the parts of a figure. They have times and lanes, but no places yet. */
+import { duration } from "../../core/phrases.js";
 import { programOf } from "../../core/state.js";
-import { awaitedWords, operationWords, wordsOf } from "../../core/vocabulary.js";
+import { awaitedWords, wordsOf } from "../../core/vocabulary.js";
 import { clientLabel } from "../wording.js";
+import { splitBrainsOf } from "./leadership.js";
 import { operationAt } from "./model.js";
 import { writeBefore } from "./story.js";
-import { FATES, flightWords, headlineOf, networkWords, omissionWords, signWords } from "./words.js";
+import {
+  briefly,
+  FATES,
+  flightWords,
+  headlineOf,
+  leadersWords,
+  networkWords,
+  omissionWords,
+  signWords,
+} from "./words.js";
 
 /** @import { Course, SpaceTime } from "./model.js" */
 /** @import { Story } from "./story.js" */
 /**
  * @typedef {object} Item
- * @property {"arrow" | "dropped" | "unsent" | "wait" | "crash" | "mark" | "network"} shape
+ * @property {"arrow" | "dropped" | "unsent" | "wait" | "crash" | "mark" | "network" | "failover" | "rivals"} shape
  * @property {string} text
  * @property {string} tone
  * @property {number} fromUs
  * @property {number} toUs
- * @property {string} lane empty for the network
+ * @property {string} lane empty for the network and for a band
+ * @property {string[]} [lanes] those that a band covers
  * @property {boolean} [isSign] a node's signs of one instant share an item
  * @property {string} [target] where an arrow is going
  * @property {import("./model.js").Flight} [flight]
@@ -27,12 +39,16 @@ export function figureOf(model, story, state, look) {
   const { fromUs, untilUs } = story;
   const nameOf = (/** @type {string} */ id) =>
     model.lanes.get(id)?.isClient ? clientLabel(state, look, id) : (state.actors[id]?.title ?? id);
+  // Where every node leads by design, or until the next message arrives, that's no split brain.
+  const splitBrains = (programOf(state) ? [] : splitBrainsOf(model, untilUs)).filter(
+    (each) => each.toUs > fromUs && each.toUs - each.fromUs > 2 * Number(state.settings.latency),
+  );
   /** @type {Item[]} */
   const items = [
-    ...story.flights.map((flight) => arrowOf(model, flight, untilUs, state)),
+    ...story.flights.map((flight) => arrowOf(story, flight, state)),
     ...story.courses.flatMap((course) => [
       ...waitsOf(model, story, course, state),
-      ...unsentOf(model, story, course, Number(state.settings.latency)),
+      ...unsentOf(story, course),
     ]),
   ];
   // A node that's removed is also switched off, and its cuts go with it. Neither is an event of its own.
@@ -40,12 +56,20 @@ export function figureOf(model, story, state, look) {
   for (const sign of story.signs) {
     const { kind, at_us, lane, operations } = sign;
     if (removals.some((each) => each !== sign && each.lane === lane && each.at_us === at_us)) continue;
-    const isLostHere = (/** @type {Course} */ each) =>
-      each.changes.some((change) => change.field === "lost" && change.value && change.at_us === at_us);
-    const about =
+    const isMissing = (/** @type {Course} */ { changes, copies }) => {
+      const lostUs = changes.findLast(
+        (each) => each.field === "lost" && each.value && each.at_us <= at_us,
+      )?.at_us;
+      const first = story.signs.find((each) => each.kind === "leader" && each.at_us >= (lostUs ?? Infinity));
+      return first === sign && (lostUs === at_us || !copies.some(({ node }) => node === lane));
+    };
+    let about =
       kind === "leader"
-        ? story.courses.filter(isLostHere)
+        ? story.courses.filter(isMissing)
         : operations.flatMap((id) => model.course(id) ?? []);
+    // A node that keeps nothing on disk also discards the writes that live on elsewhere.
+    const lost = about.filter((each) => operationAt(each, untilUs).lost);
+    if (kind === "truncate" && lost.length > 0) about = lost;
     const words = signWords(
       state,
       sign,
@@ -53,8 +77,13 @@ export function figureOf(model, story, state, look) {
     );
     const shape = kind === "kill" || kind === "stop" ? "crash" : "mark";
     const same = items.find((each) => each.lane === lane && each.fromUs === at_us && each.isSign);
-    if (same && kind === "truncate" && !about.some((each) => operationAt(each, untilUs).lost)) continue;
-    if (same) {
+    if (same && kind === "truncate" && lost.length === 0) continue;
+    const isBack = story.signs.some(
+      (each) => each.kind === "restart" && each.lane === lane && each.at_us === at_us,
+    );
+    if (same && kind === "leader" && isBack && about.length === 0)
+      same.text += ` as ${wordsOf(state).leader}`;
+    else if (same) {
       same.text += kind === "kill" && same.text.endsWith("fenced") ? ": switched off" : `, ${words.text}`;
       if (words.tone === "bad") same.tone = "bad";
       if (shape === "crash") same.shape = shape;
@@ -77,11 +106,30 @@ export function figureOf(model, story, state, look) {
     if (us === network.at_us || (network.cuts.length > 0 && us <= untilUs))
       items.push({ shape: "network", ...words, fromUs: us, toUs: us, lane: "" });
   }
-  const taking = new Set(items.flatMap(({ lane, target }) => [lane, target]));
+  const band = { lane: "", isSign: true };
+  for (const { fromUs, toUs, lanes } of story.failovers) {
+    const text = toUs === Infinity ? "failover" : `failover, ${duration(toUs - fromUs)}`;
+    items.push({ shape: "failover", text, tone: "candidate", fromUs, toUs, lanes, ...band });
+  }
+  for (const each of splitBrains) {
+    const text = leadersWords(state, each.lanes.length);
+    items.push({
+      shape: "rivals",
+      text,
+      tone: "bad",
+      ...each,
+      fromUs: Math.max(each.fromUs, fromUs),
+      ...band,
+    });
+  }
+  const rivals = splitBrains.find(({ toUs }) => toUs === Infinity)?.lanes ?? [];
+  const taking = new Set(items.flatMap(({ lane, target }) => [lane, target, ...rivals]));
   const nodes = Object.keys(state.nodes);
   // A few nodes are all there from the start, so that no line moves when a copy leaves.
   const lanes = [...model.lanes.values()].filter(
-    ({ id }) => taking.has(id) || (nodes.includes(id) && (nodes.length <= 3 || taking.size <= 2)),
+    ({ id }) =>
+      taking.has(id) ||
+      (nodes.includes(id) && (nodes.length <= 3 || nodes.filter((each) => taking.has(each)).length < 2)),
   );
   const first = lanes.find(({ isClient }) => isClient);
   const rankOf = (/** @type {typeof lanes[0]} */ lane) =>
@@ -91,15 +139,10 @@ export function figureOf(model, story, state, look) {
     .map(({ id, isClient, segments }) => {
       const spans = segments.filter(({ from_us, to_us }) => from_us <= untilUs && to_us >= fromUs);
       const isNode = !isClient && !(id in state.actors);
-      const { role = "", condition = "up" } = spans[0] ?? {};
-      const own = programOf(state) && role !== "leader" ? "replica" : (wordsOf(state)[role] ?? role);
-      return {
-        id,
-        name: nameOf(id),
-        role: isNode ? (condition === "up" ? own : condition) : "",
-        isNode,
-        spans,
-      };
+      const { role, condition = "up" } = spans[0] ?? {};
+      const isMarked = story.signs.some((each) => each.lane === id && each.at_us === spans[0]?.from_us);
+      const own = role === "leader" && !isMarked ? wordsOf(state).leader : "";
+      return { id, name: nameOf(id), role: condition === "up" ? own : condition, isNode, spans };
     });
   const ids = ["", undefined, ...parties.map(({ id }) => id)];
   return {
@@ -108,16 +151,23 @@ export function figureOf(model, story, state, look) {
     items: items
       .filter(({ lane, target }) => ids.includes(lane) && ids.includes(target))
       .sort((a, b) => a.fromUs - b.fromUs || Number("target" in a) - Number("target" in b)),
-    headline: headlineOf(state, story),
+    headline: headlineOf(state, story, rivals),
     note: items.length > 0 ? omissionWords(story) : "Nothing has happened yet.",
   };
 }
 
-/** @param {SpaceTime} model @param {Story["flights"][0]} flight @param {number} untilUs @param {ClusterState} state @returns {Item} */
-function arrowOf(model, flight, untilUs, state) {
+/** @param {Story} story @param {Story["flights"][0]} flight @param {ClusterState} state @returns {Item} */
+function arrowOf({ courses, untilUs }, flight, state) {
   const { source: lane, target, sent_us: fromUs, to_us, arrives_us } = flight;
-  const course = model.course(flight.operations[0]);
-  const { text, tone } = flightWords(state, flight, course && operationAt(course, untilUs));
+  const drawn = courses.filter(({ operation }) => flight.operations.includes(operation.id));
+  const operations = drawn.map((each) => operationAt(each, untilUs));
+  let { text, tone } = flightWords(state, flight, operations);
+  // An OK has to name its write if the client is waiting for several.
+  const [own] = drawn;
+  const overlaps = (/** @type {Course} */ { operation, from_us, to_us }) =>
+    operation !== own.operation && operation.client === target && from_us < own.to_us && own.from_us < to_us;
+  if (flight.kind === "ok" && own && own.operation.kind !== "read" && courses.some(overlaps))
+    text = `${flight.label} for ${briefly(operations[0])}`;
   const isOver = to_us <= untilUs;
   const way = { flight, lane, target, fromUs, toUs: isOver ? to_us : arrives_us, tone };
   if (!isOver || flight.reason === null) return { shape: "arrow", text, ...way };
@@ -166,28 +216,23 @@ function waitsOf(model, { flights, signs, fromUs: beginUs, untilUs }, course, st
   const copy = missed?.copies.find(({ node }) => node === answer?.source);
   if (missed && answer && copy && copy.at_us < answer.sent_us && copy.applied_us > answer.sent_us) {
     const endUs = copy.applied_us <= untilUs ? copy.applied_us : Infinity;
-    add(copy.node, `${operationWords(missed.operation)} isn't applied yet`, copy.at_us, endUs);
+    add(copy.node, `${briefly(missed.operation)} isn't applied yet`, copy.at_us, endUs);
   }
   return items;
 }
 
-/** Return the copy of a write that its node crashed with, if none has left since. @param {SpaceTime} model @param {Story} story @param {Course} course @param {number} latencyUs @returns {Item[]} */
-function unsentOf(model, { signs, flights, untilUs }, { operation, copies }, latencyUs) {
+/** Return the stretch in which a write waited at a node that crashed before any copy left. @param {Story} story @param {Course} course @returns {Item[]} */
+function unsentOf({ signs, flights, untilUs }, { operation, copies }) {
   const [own, other] = copies.filter(({ at_us }) => at_us <= untilUs);
   const crash =
     own && signs.find(({ kind, lane, at_us }) => kind === "kill" && lane === own.node && at_us >= own.at_us);
   const carriers = flights.filter(({ operations }) => operations.includes(operation.id));
   if (!crash || other || carriers.length === 0 || carriers.some((each) => each.operation === null)) return [];
-  const successor = signs.find(
+  const isReplaced = signs.some(
     ({ kind, lane, at_us }) => kind === "leader" && lane !== own.node && at_us >= crash.at_us,
   );
-  const target =
-    successor?.lane ?? [...model.lanes.keys()].find((id) => /^[A-Z]$/.test(id) && id !== own.node);
-  const text = `${operationWords(operation)}, ${successor ? "never" : "not"} sent`;
-  const us = crash.leaves_us ?? crash.at_us;
-  return target
-    ? [{ shape: "unsent", text, tone: "muted", lane: own.node, target, fromUs: us, toUs: us + latencyUs }]
-    : [];
+  const text = `${briefly(operation)}, ${isReplaced ? "never" : "not"} sent`;
+  return [{ shape: "unsent", text, tone: "write", lane: own.node, fromUs: own.at_us, toUs: crash.at_us }];
 }
 
 /** Return an item as a sentence for a screen reader. @param {Item} item @param {Figure} figure */

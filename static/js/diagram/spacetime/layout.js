@@ -4,7 +4,7 @@ import { LINE_HEIGHT } from "./labels.js";
 import { Panel } from "./panel.js";
 import { storiesOf } from "./story.js";
 
-/** @typedef {{ state: ClusterState, look: import("../look.js").Look, size: import("../svg.js").Extent, measure: import("./labels.js").Measure }} Setting */
+/** @typedef {{ state: ClusterState, look: import("../look.js").Look, size: import("../svg.js").Extent, measure: import("./labels.js").Measure, isOpen?: boolean }} Setting `isOpen` unfolds the failovers */
 
 export const MARGIN = 10;
 const NOTE_SIZE = 12;
@@ -24,7 +24,7 @@ export function layOut(model, untilUs, setting) {
   /** @type {{ panel: Panel, cost: number }[]} */
   const tried = [];
   let [shortenings, count] = [0, Infinity];
-  for (const story of storiesOf(model, untilUs, look.operation)) {
+  for (const story of storiesOf(model, untilUs, look.operation, setting.isOpen)) {
     const figure = figureOf(model, story, state, look);
     if (figure.items.length === count) continue;
     count = figure.items.length;

@@ -24,9 +24,10 @@ import { isIdle, ofShard } from "../../core/state.js";
 /** @typedef {{ node: string, at_us: number, applied_us: number }} Copy a write in one node's log */
 /** @typedef {{ sequence: number, from_us: number, to_us: number, operation: Operation, first: Operation, changes: Change[], copies: Copy[] }} Course */
 /** @typedef {(typeof SIGNS)[keyof SIGNS] | "stop" | "repeat" | "deduplicate"} SignKind */
-/** @typedef {{ kind: SignKind, at_us: number, lane: string, term: number, operations: number[], leaves_us?: number }} Sign */
+/** @typedef {{ kind: SignKind, at_us: number, lane: string, term: number, operations: number[] }} Sign */
 /** @typedef {{ at_us: number, cuts: string[], groups: string[][] | null }} Network the cut links, such as `A>B`, from a moment on */
-/** @typedef {Omit<RoleSpan, "from_us" | "to_us"> & { log: Entry[], leaves_us?: number }} Machine */
+/** @typedef {{ at_us: number, operations: number[] }} Mention the operations that a text speaks of, from a moment on */
+/** @typedef {Omit<RoleSpan, "from_us" | "to_us"> & { log: Entry[] }} Machine */
 
 /** Marks on a node's lifeline, by event name. */
 const SIGNS = /** @type {const} */ ({
@@ -43,6 +44,7 @@ const SIGNS = /** @type {const} */ ({
   "leader.stepped_down": "deposed",
   "log.truncated": "truncate",
 });
+const FOLLOW_UPS = ["append", "records", "changes", "reply", "fetch", "read", "read-index"];
 /** The fields of an operation that has just been called. @type {Partial<Operation>} */
 const UNANSWERED = {
   attempts: 1,
@@ -75,6 +77,10 @@ export class SpaceTime {
   networks = [];
   /** The leader after the last step. @type {string | null} */
   leader = null;
+  /** What the card and the summary have spoken of. @type {Record<"result" | "summary", Mention[]>} */
+  mentions = { result: [], summary: [] };
+  /** The writes from this one on are a person's own. */
+  firstOwnWrite = Infinity;
   stepCount = 0;
 
   /** @type {Map<string, Course>} */
@@ -90,6 +96,7 @@ export class SpaceTime {
   /** Set up the state before the first step. @param {ClusterState} state @param {number} us */
   begin(state, us) {
     [this.leader] = state.leaders;
+    this.firstOwnWrite = state.first_own_write ?? Infinity;
     for (const id in state.clients) this.#addLane(id, true, us);
     for (const id of state.others ?? []) this.#addLane(id, false, us, { condition: state.actors[id].state });
     for (const [id, node] of Object.entries(state.nodes)) {
@@ -115,6 +122,9 @@ export class SpaceTime {
       else if (part === "operations") this.#onOperation(kind, path, value, step);
       else if (part === "nodes") this.#onNode(kind, path, value, step);
       else if (part === "links" || part === "groups") this.#onNetwork(path, value, step.at_us);
+      else if (part === "first_own_write") this.firstOwnWrite = value;
+      else if (part === "result" || part === "summary")
+        this.mentions[part].push({ at_us: step.at_us, operations: value?.operations ?? [] });
       else if (part === "leaders" && id === "0") this.leader = value;
       else if (part === "clients" && !this.lanes.has(id)) this.#addLane(id, true, step.at_us);
       else if (part === "others") this.#addLane(value, false, step.at_us);
@@ -162,11 +172,9 @@ export class SpaceTime {
     const node = this.#nodes.get(id);
     // A new node's fields arrive as separate patches.
     if (path.length === 2 && kind === "=") this.#addLane(id, false, us);
-    else if (node && field === "progress" && path[6] === "held") this.#onConfirmed(node.log, value, step);
     else if (node === undefined || path.length > 5) return;
     else if (path.length === 2 || field === "state") this.#change(id, us, { condition: value ?? "dead" });
     else if (field === "role" || field === "term") this.#change(id, us, { [field]: value });
-    else if (field === "unsent") node.leaves_us = value?.leaves_us;
     else if (field === "applied_index") {
       const course = this.course(node.log.findLast(({ index }) => index === value)?.operation ?? "");
       const copy = course?.copies.findLast((each) => each.node === id);
@@ -178,17 +186,6 @@ export class SpaceTime {
       if (kind === "=") node.log = [];
       for (const entry of [value].flat()) this.#append(id, node.log, entry, step);
     }
-  }
-
-  /** One answer can confirm the entries of several messages. @param {Entry[]} log the leader's @param {number} held @param {Step} step */
-  #onConfirmed(log, held, step) {
-    const reply = this.#delivered.get(step.sequence);
-    if (reply?.kind !== "reply" || reply.term === null || reply.count === 0) return;
-    const entries = log.filter(({ index }) => index > held - reply.count && index <= held);
-    // A follower confirms its whole log to a new leader, which is no news about old writes.
-    const isOwn = (/** @type {Entry} */ { term, operation }) =>
-      term === reply.term || reply.operations.includes(operation ?? 0);
-    reply.operations = entries.filter(isOwn).flatMap(({ operation }) => operation ?? []);
   }
 
   /** @param {string} node @param {Entry[]} log @param {Entry} entry @param {Step} step */
@@ -226,15 +223,10 @@ export class SpaceTime {
 
   /** @param {MessageState} message @param {Flight} [asked] */
   #addFlight(message, asked) {
-    const { kind, source, operation, label, first = label, more = 0, count } = message;
-    let operations = operation === null ? [] : [operation];
-    if (["append", "records", "changes"].includes(kind)) {
-      const log = this.#nodes.get(source)?.log ?? [];
-      const from = log.findLastIndex((entry, place) => entry.label === first && place + more < log.length);
-      if (from >= 0) operations = log.slice(from, from + more + 1).flatMap((entry) => entry.operation ?? []);
-      else operations = asked?.operations ?? [];
-    } else if (operation === null && ["reply", "fetch", "read", "read-index"].includes(kind))
-      operations = asked?.operations ?? [];
+    const { kind, operation, count } = message;
+    // A message that names no operation belongs to that of the message which caused it.
+    const inherited = FOLLOW_UPS.includes(kind) ? asked?.operations : undefined;
+    let operations = operation === null ? (message.operations ?? inherited ?? []) : [operation];
     // A heartbeat that a read waits for, and an answer that tells of a new term, are news.
     const isForRead = (asked?.kind === "read" || asked?.kind === "read-index") && kind === "heartbeat";
     if (isForRead) operations = asked.operations;
@@ -290,7 +282,7 @@ export class SpaceTime {
   /** @param {SignKind} kind @param {string} lane @param {Step} step @param {number[]} operations */
   #addSign(kind, lane, { at_us }, operations = []) {
     const node = this.#nodes.get(lane); // It's missing if it holds only other shards.
-    if (node) this.signs.push({ kind, at_us, lane, term: node.term, operations, leaves_us: node.leaves_us });
+    if (node) this.signs.push({ kind, at_us, lane, term: node.term, operations });
   }
 }
 

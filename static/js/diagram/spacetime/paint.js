@@ -15,10 +15,11 @@ export function paintStroke({ shape: kind, tone, line: [a, b], item }, parent) {
   const add = (/** @type {string} */ part, /** @type {string} */ d) =>
     shape("path", { "data-stroke": part, d }, group);
   const whole = `M${a.x},${a.y}L${b.x},${b.y}`;
+  if (item?.lanes) return void add("band", `M${a.x},${a.y}H${b.x}V${b.y}H${a.x}z`);
   if (kind === "crash" || kind === "mark") {
     shape("circle", { cx: a.x, cy: a.y, r: kind === "crash" ? CRASH_RADIUS : 4 }, group);
     if (kind === "crash") add("cross", cross(a, 3.5));
-  } else if (kind === "arrow" || kind === "unsent") {
+  } else if (kind === "arrow") {
     const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
     const [dx, dy] = [(b.x - a.x) / length, (b.y - a.y) / length];
     const base = (/** @type {number} */ side) =>
@@ -38,7 +39,8 @@ export const momentOf = ({ fromUs, toUs, target }) => (target ? Math.round((from
 /** @param {import("./labels.js").Label} label @param {Element} parent */
 export function paintLabel({ x, y, width, height, lines, size, tone, isOnLine }, parent) {
   const group = shape("g", { "data-ink": tone }, parent);
-  if (isOnLine) shape("rect", { x, y: y + 2, width, height: height - 3 }, group);
+  if (tone === "write") shape("rect", { x: x - 3, y, width: width + 6, height, rx: 4 }, group);
+  else if (isOnLine) shape("rect", { x, y: y + 2, width, height: height - 3 }, group);
   for (const [row, line] of lines.entries()) {
     const place = { x: x + width / 2, y: y + size * (row * LINE_HEIGHT + 0.96) };
     shape("text", { ...place, "font-size": size }, group).textContent = line;

@@ -2,6 +2,7 @@
 import { duration } from "../../core/phrases.js";
 import { clamp } from "../svg.js";
 import { around, beside, CROSSING, Labels, LINE_HEIGHT } from "./labels.js";
+import { isVote } from "./leadership.js";
 import { scaleOf } from "./scale.js";
 
 /** @import { Figure, Item } from "./figure.js" */
@@ -12,8 +13,9 @@ import { scaleOf } from "./scale.js";
 export const CRASH_RADIUS = 9;
 const LANE_GAP_MAX = 105;
 const NARROW = 520;
-/** Longer labels are cut short: a person's key or value can have any length. */
-const LABEL_CHARACTERS_MAX = 48;
+/** How far a band reaches beyond its outer lifelines, and how far an unsent copy lies beside its own. */
+const BAND_MARGIN = 10;
+const UNSENT_OFFSET = 14;
 
 export class Panel {
   /** @type {Stroke[]} */
@@ -28,9 +30,7 @@ export class Panel {
     this.style = style;
     const { size, isDownward, isEven, measure } = style;
     const row = size * LINE_HEIGHT;
-    const names = figure.parties.flatMap(({ name, role }) =>
-      box.width < NARROW || !role ? name : `${name}, ${role}`,
-    );
+    const names = figure.parties.map(({ name }) => name);
     const margin = Math.min(box.width / 4, Math.max(0, ...names.map((name) => measure(name, size))) + 8);
     const [right, bottom, count] = [box.x + box.width, box.y + box.height, figure.parties.length];
     /** The ends of the lifelines, along the time axis. */
@@ -75,6 +75,9 @@ export class Panel {
   /** @param {Stroke["shape"]} shape @param {string} tone @param {Line} line @param {Item} [item] */
   #add(shape, tone, line, item) {
     this.strokes.push({ shape, tone, line, item });
+    if (shape === "failover")
+      this.labels.symbols.push({ x: line[0].x - 12, y: line[1].y - 12, width: 24, height: 24 });
+    if (item?.lanes) return; // Labels may lie on a band, but not on the toggle at its corner.
     const radius = { crash: CRASH_RADIUS, mark: 4, dropped: 5, arrow: 3 }[String(shape)];
     const [, { x, y }] = line;
     if (radius)
@@ -85,11 +88,17 @@ export class Panel {
   }
 
   #addLifelines() {
+    const votes = this.figure.story.flights.filter(isVote);
     for (const { id, isNode, spans } of this.figure.parties) {
       const across = this.across(id);
       for (const { from_us, to_us, role, condition } of spans) {
         const line = this.#stretch(from_us, to_us, across);
-        if (condition === "up") this.#add("life", isNode ? role : "plain", line);
+        // A candidate's colour needs a drawn vote to explain it.
+        const asks = votes.some(
+          ({ source, sent_us }) => source === id && sent_us >= from_us && sent_us < to_us,
+        );
+        const tone = role === "candidate" && !asks ? "follower" : role;
+        if (condition === "up") this.#add("life", isNode ? tone : "plain", line);
         else this.#add("down", "muted", line);
       }
       for (const { place } of this.scale.breaks)
@@ -117,16 +126,26 @@ export class Panel {
   }
 
   /** @param {Item} item @returns {Line} */
-  #lineOf({ shape, lane, target = lane, fromUs, toUs, flight }) {
+  #lineOf({ shape, lane, target = lane, fromUs, toUs, flight, lanes }) {
     const [from, source] = [this.along(fromUs), this.across(lane)];
     const to = this.along(toUs);
     let across = this.across(target);
     if (shape === "network") return [this.point(from, this.first - 4), this.point(from, this.last + 4)];
+    if (shape === "unsent")
+      return [this.point(from, source + UNSENT_OFFSET), this.point(to, source + UNSENT_OFFSET)];
+    if (lanes) {
+      const places = this.figure.parties.flatMap(({ id, isNode }) =>
+        isNode && lanes.includes(id) ? this.across(id) : [],
+      );
+      const [first, last] =
+        places.length > 0 ? [Math.min(...places), Math.max(...places)] : [this.first, this.last];
+      return [this.point(from, first - BAND_MARGIN), this.point(to, last + BAND_MARGIN)];
+    }
     // It ends at a cut or short of its target's line, unless that's dead.
     const { untilUs, networks } = this.figure.story;
     const isNearingCut =
       shape === "arrow" && toUs > untilUs && networks.at(-1)?.cuts.includes(`${lane}>${target}`);
-    if (isNearingCut || shape === "unsent" || (shape === "dropped" && flight?.reason !== "dead")) {
+    if (isNearingCut || (shape === "dropped" && flight?.reason !== "dead")) {
       const [along, other] = this.style.isDownward
         ? /** @type {const} */ (["y", "x"])
         : /** @type {const} */ (["x", "y"]);
@@ -144,9 +163,6 @@ export class Panel {
 
   /** Place a label that the figure can't do without. @type {Labels["place"]} */
   require({ text, tone }, ...rest) {
-    const letters = [...text];
-    if (letters.length > LABEL_CHARACTERS_MAX)
-      text = letters.toSpliced(20, letters.length - 44, "…").join("");
     const isPlaced = this.labels.place({ text, tone }, ...rest);
     if (!isPlaced) this.missing++;
     return isPlaced;
@@ -163,20 +179,32 @@ export class Panel {
     if (title) this.require({ text: title, tone: "plain" }, size, 0, corner(1));
     if (figure.headline.text)
       this.require(figure.headline, size, Math.min(lastUs, figure.story.untilUs), corner(title ? -1 : 1));
-    for (const { id, name, role, isNode, spans } of figure.parties) {
+    for (const { id, name } of figure.parties) {
       const [dx, dy] = style.isDownward ? [0, -1] : [-1, 0];
       const anchors = [
         { ...this.point(this.start - (style.isDownward ? 2 : 6), this.across(id)), dx, dy, cost: 0 },
       ];
-      const tone = isNode && spans[0]?.condition === "up" ? spans[0].role : "plain";
-      const text = `${name}, ${role}`;
-      const hasRoom = style.isDownward ? this.gap > style.measure(text, style.size) + 8 : box.width >= NARROW;
-      if (!(role && hasRoom && this.labels.place({ text, tone }, style.size, 0, anchors, CROSSING)))
-        this.require({ text: name, tone }, style.size, 0, anchors);
+      this.require({ text: name, tone: "plain" }, style.size, 0, anchors);
     }
   }
 
-  /** Label the marks, then the arrows, which have more places to choose from, then the breaks. */
+  /** Label a band between two of its lifelines, or else beside it. @param {Item} item @param {Line} corners */
+  #labelBand(item, [a, b]) {
+    const anchors = [0.5, 0.3, 0.7, 0.15, 0.85].flatMap((x, far) =>
+      [0.5, 0.75, 0.25, 5 / 6, 1 / 6].flatMap((y, off) => {
+        const point = { x: a.x + x * (b.x - a.x), y: a.y + BAND_MARGIN + y * (b.y - a.y - 2 * BAND_MARGIN) };
+        return [
+          { ...point, dx: 0, dy: 0, cost: (far + off) / 4 },
+          ...(off ? [] : around(point, 12, 4 + far)),
+        ];
+      }),
+    );
+    // A failover's label tells how long it took.
+    const isKnownLater = item.shape === "failover" && item.toUs < Infinity;
+    this.require(item, this.style.size, isKnownLater ? item.toUs : item.fromUs, anchors);
+  }
+
+  /** Label the bands and the marks, then the arrows, which have more places to choose from, then the breaks. */
   writeLabels() {
     const { size, isDownward } = this.style;
     const told = this.strokes.flatMap(({ item, line }) => (item ? { ...item, line } : []));
@@ -184,7 +212,14 @@ export class Panel {
       ...around(this.point(place, this.last), 7),
       ...around(this.point(place, this.first), 7, 1),
     ];
-    const marks = told.filter(({ target }) => !target).sort((a, b) => b.text.length - a.text.length);
+    for (const item of told.filter(({ lanes }) => lanes)) this.#labelBand(item, item.line);
+    const isOnBand = (/** @type {number} */ x, /** @type {number} */ y) =>
+      told.some(
+        ({ shape, line: [a, b] }) => shape === "failover" && a.x < x && x < b.x + 40 && a.y < y && y < b.y,
+      );
+    const marks = told
+      .filter(({ target, lanes }) => !target && !lanes)
+      .sort((a, b) => b.text.length - a.text.length);
     for (const item of marks) {
       const [a, b] = item.line;
       let anchors = around(
@@ -195,7 +230,10 @@ export class Panel {
       if (item.shape === "network") anchors = [...around(a, 2), ...around(b, 2), ...beside(item.line, 2)];
       if (item.toUs === Infinity) anchors.push(...around(a, 6, -2).filter(({ dx }) => dx === 1));
       if (item.shape === "wait") anchors.push(...beside(item.line, 0.5));
-      this.require(item, size, item.fromUs, anchors);
+      if (item.shape === "unsent")
+        anchors.push(...around(b, 7, -1).filter(({ dx, dy }) => (isDownward ? dx : dy) > 0));
+      for (const each of anchors) if (isOnBand(each.x + 9 * each.dx, each.y + 9 * each.dy)) each.cost += 1.5;
+      this.require(item, size, item.shape === "unsent" ? item.toUs : item.fromUs, anchors);
     }
     // The arrows of a broadcast, and the answers to it, share one label.
     /** @type {Map<string, typeof told>} */
@@ -224,6 +262,14 @@ export class Panel {
           anchors[group.length - 1],
           CROSSING,
         );
+    }
+    // A role is named where it begins. A later one has a mark of its own.
+    for (const { id, role, spans } of this.figure.parties.filter((each) => each.role)) {
+      const anchors = around(this.point(this.start + 2, this.across(id)), 4).filter(({ dx, dy }) =>
+        isDownward ? dy === 0 || dx !== 0 : dx === 1 && dy !== 0,
+      );
+      const tone = spans[0].condition === "up" ? "leader" : "muted";
+      this.labels.place({ text: role, tone }, Math.min(size, 12), 0, anchors.reverse(), CROSSING);
     }
     for (const { gapUs, endUs, place } of this.scale.breaks)
       this.labels.place(

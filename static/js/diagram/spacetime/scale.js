@@ -5,6 +5,8 @@ const FOLDED_FROM = 4.5;
 /** The lengths of a folded gap and of the shortest one, in usual messages. */
 const FOLD = 0.7;
 const GAP_MIN = 0.03;
+/** The length of a band with nothing in it, which needs room for its label. */
+const BAND = 2;
 /** The most room for a usual message, so that a short story doesn't lie flat. */
 const MESSAGE_LENGTH_MAX = 150;
 
@@ -22,17 +24,21 @@ export function scaleOf(items, start, end, isEven) {
   );
   const usualUs = flightsUs[Math.floor(0.7 * flightsUs.length)] || 1;
   const gapsUs = timesUs.slice(1).map((us, place) => us - timesUs[place]);
-  const isFolded = (/** @type {number} */ gapUs) => gapUs > FOLDED_FROM * usualUs;
+  const bandAt = (/** @type {number} */ at) =>
+    items.find(({ lanes, fromUs, toUs }) => lanes && fromUs === timesUs[at] && toUs === timesUs[at + 1]);
+  // A failover's own label says how long it took.
+  const isFolded = (/** @type {number} */ at) =>
+    gapsUs[at] > FOLDED_FROM * usualUs && bandAt(at)?.shape !== "failover";
   const sums = [0];
-  for (const gapUs of gapsUs) {
+  for (const [at, gapUs] of gapsUs.entries()) {
     const length = Math.max(GAP_MIN, (gapUs / usualUs) ** (isEven ? 0.4 : 1));
-    sums.push(sums[sums.length - 1] + (isFolded(gapUs) ? FOLD : length));
+    sums.push(sums[at] + (bandAt(at) ? BAND : isFolded(at) ? FOLD : length));
   }
   const unit = Math.min(MESSAGE_LENGTH_MAX, (end - start) / sums[sums.length - 1]);
   const places = sums.map((sum) => start + unit * sum);
   return {
     breaks: gapsUs.flatMap((gapUs, at) =>
-      isFolded(gapUs) ? { gapUs, endUs: timesUs[at + 1], place: (places[at] + places[at + 1]) / 2 } : [],
+      isFolded(at) ? { gapUs, endUs: timesUs[at + 1], place: (places[at] + places[at + 1]) / 2 } : [],
     ),
     /** Return a moment's place. Outside of the story, that's infinite. @param {number} us */
     at(us) {

@@ -9,6 +9,7 @@ import { askForHeight, clamp, SANS, scaleToFit, set, shape, show, textWidth } fr
 import { HANDLE_RADIUS, layOutDragged } from "./dragged.js";
 import { describe } from "./figure.js";
 import { layOut } from "./layout.js";
+import { splitBrainsOf } from "./leadership.js";
 import { modelOf } from "./model.js";
 import { momentOf, paintLabel, paintStroke } from "./paint.js";
 import { storiesOf } from "./story.js";
@@ -31,6 +32,9 @@ const measure = (text, size) => textWidth(text, `600 ${size}px ${SANS}`);
 export class SpaceTimePicture {
   #root = /** @type {SVGSVGElement} */ (shape("svg", { class: "space-time" }));
   #list = make("ol.hidden.space-time-list", { ariaLabel: "Events, in order" });
+  /** It lies on the last failover's band, and isn't part of a saved picture. */
+  #toggle = make("button.space-time-toggle", { type: "button", ariaLabel: "Messages of the failover" });
+  #isOpen = false;
   #veil = shape("path", { "data-stroke": "veil" });
   #cursor = shape("path", { "data-stroke": "cursor" });
   /** @type {Panel[]} */
@@ -52,8 +56,10 @@ export class SpaceTimePicture {
     this.host = host;
     this.seek = seek;
     const root = this.#root;
-    host.append(root, this.#list);
+    host.append(root, this.#toggle, this.#list);
+    this.#toggle.addEventListener("click", () => this.#toggleFailovers());
     root.addEventListener("click", ({ target }) => {
+      if (/** @type {Element} */ (target).closest("[data-shape=failover]")) return this.#toggleFailovers();
       const us = /** @type {Element} */ (target).getAttribute("data-us");
       const { dragging, timeUs = 0, untilUs = 0, isPlaying } = this.#view ?? {};
       if (us !== null && !dragging) seek?.(Number(us));
@@ -73,7 +79,26 @@ export class SpaceTimePicture {
 
   remove() {
     this.#root.remove();
+    this.#toggle.remove();
     this.#list.remove();
+  }
+
+  #toggleFailovers() {
+    const [setup] = this.#inputs;
+    [this.#isOpen, this.#inputs] = [!this.#isOpen, []];
+    if (this.#view) this.draw(this.#view, /** @type {Setup} */ (setup));
+  }
+
+  /** Put the toggle on a corner of the last failover's band. @param {import("../svg.js").Extent} size */
+  #placeToggle({ width, height }) {
+    const band = this.#panels[0].strokes.findLast(({ shape }) => shape === "failover");
+    this.#toggle.hidden = !band?.item || Boolean(this.#view?.dragging);
+    this.#isOpen &&= !this.#toggle.hidden;
+    this.#toggle.ariaExpanded = String(this.#isOpen);
+    if (!band?.item) return;
+    const [a, b] = band.line;
+    Object.assign(this.#toggle.style, { left: `${(100 * a.x) / width}%`, top: `${(100 * b.y) / height}%` });
+    this.#timed.push([this.#toggle, band.item.fromUs]);
   }
 
   /** Return whether anything new was drawn. @param {View} view @param {Setup} setup */
@@ -82,7 +107,7 @@ export class SpaceTimePicture {
     if (setup.size.width === 0 || setup.size.height === 0) return false;
     const scale = scaleToFit(setup.size, ROOMY, LEAST_HEIGHT);
     const size = { width: setup.size.width / scale, height: setup.size.height / scale };
-    const setting = { state, look: setup.look, size, measure };
+    const setting = { state, look: setup.look, size, measure, isOpen: this.#isOpen };
     const inputs = [setup, dragging ?? history?.steps, history?.shard, state.run];
     let isNew = inputs.some((each, place) => each !== this.#inputs[place]);
     this.#inputs = inputs;
@@ -112,7 +137,8 @@ export class SpaceTimePicture {
     const stepCount = firstAfter(history?.steps ?? [], untilUs);
     if (stepCount === this.#stepCount || (isBusy && performance.now() - this.#laidOutAtMs < BUSY_EVERY_MS))
       return false;
-    const [{ flights, signs, networks, courses }] = storiesOf(model, untilUs, look.operation);
+    const [story] = storiesOf(model, untilUs, look.operation, this.#isOpen);
+    const { flights, signs, networks, courses, failovers, subject } = story;
     const before = this.#news;
     this.#stepCount = stepCount;
     this.#news = String([
@@ -121,7 +147,13 @@ export class SpaceTimePicture {
         firstAfter(changes, untilUs),
         copies.map((each) => each.applied_us <= untilUs),
       ]),
-      [signs.length, networks.map(({ cuts }) => cuts.length)],
+      [
+        signs.length,
+        failovers.length,
+        subject?.sequence,
+        splitBrainsOf(model, untilUs).length,
+        networks.map(({ cuts }) => cuts.length),
+      ],
     ]);
     return this.#news !== before;
   }
@@ -140,9 +172,9 @@ export class SpaceTimePicture {
           { "data-stroke": "shade", d: `M${from},${panel.first}H${to}V${panel.last}H${from}z` },
           lines,
         );
-      const isSymbol = (/** @type {Panel["strokes"][0]} */ each) =>
-        Number(["crash", "mark"].includes(each.shape));
-      for (const stroke of panel.strokes.toSorted((a, b) => isSymbol(a) - isSymbol(b)))
+      const layerOf = (/** @type {Panel["strokes"][0]} */ each) =>
+        each.item?.lanes ? -1 : Number(["crash", "mark"].includes(each.shape));
+      for (const stroke of panel.strokes.toSorted((a, b) => layerOf(a) - layerOf(b)))
         paintStroke(stroke, lines);
       for (const label of panel.labels.placed) this.#timed.push([paintLabel(label, labels), label.atUs]);
       const at = dragging?.move && stops[dragging.place];
@@ -162,12 +194,13 @@ export class SpaceTimePicture {
     this.#root.replaceChildren(lines, this.#veil, this.#cursor, labels);
     this.#root.toggleAttribute("data-dragged", Boolean(dragging?.move));
     set(this.#root, { viewBox: `0 0 ${width} ${height}` });
+    this.#placeToggle({ width, height });
     askForHeight(this.host, 280, 200);
   }
 
   /** The items that the keyboard goes through, in the order of their moments. */
   get #moments() {
-    const items = this.#panels[0].figure.items.filter(({ shape }) => shape !== "unsent");
+    const items = this.#panels[0].figure.items.filter(({ shape, lanes }) => shape !== "unsent" && !lanes);
     return items.sort((a, b) => momentOf(a) - momentOf(b));
   }
 

@@ -1,7 +1,9 @@
 /**
  * Chooses what a space-time figure tells. A story begins with the last write that somebody asked for, or with the
- * faults that led up to it. It reaches further back for a write that's lost or missed in it.
+ * faults that led up to it. It reaches further back for a write that's lost or missed in it, for the operations that
+ * the card and the summary speak of, and for a person's last writes. An operation is told whole or not at all.
  */
+import { failoversOf, isControl, isVote, splitBrainsOf } from "./leadership.js";
 import { operationAt } from "./model.js";
 
 /** @import { Course, Flight, Network, Sign, SpaceTime } from "./model.js" */
@@ -11,7 +13,9 @@ import { operationAt } from "./model.js";
  * @property {number} untilUs nothing that became known later is in it
  * @property {Course | undefined} subject the operation that its headline is about
  * @property {Course[]} courses
+ * @property {Course[]} omitted the operations that somebody asked for, and might look for in vain
  * @property {Flight[]} flights
+ * @property {import("./leadership.js").Failover[]} failovers those that are folded, or that somebody has opened
  * @property {Sign[]} signs
  * @property {Network[]} networks the first one is in force at its beginning
  * @property {"" | "details" | "operations" | "earlier"} lacks the most that was left out to make room
@@ -20,13 +24,14 @@ import { operationAt } from "./model.js";
 const FAULTS = ["kill", "stop", "pause", "wipe", "election", "leader"];
 /** No figure has room for more arrows and marks than this. */
 const ITEMS_MAX = 48;
+/** A story reaches back to this many of a person's writes, for as long as it has few enough arrows and marks. */
+const WRITES_RECALLED = 4;
+const RECALLED_ITEMS_MAX = 24;
+/** With more arrows than this, a story does without those that change nothing. */
+const FLIGHTS_PLAIN_MAX = 12;
 
 /** @param {Course} course */
 const isWrite = ({ operation }) => operation.kind !== "read";
-/** @param {Flight} flight */
-export const isVote = ({ kind }) => kind.startsWith("vote");
-/** @param {Flight} flight */
-export const isPreVote = (flight) => isVote(flight) && flight.label.startsWith("would");
 
 /** Return the newest write of a read's key that had its OK before the read began. @param {SpaceTime} model @param {Course} read */
 export const writeBefore = (model, read) =>
@@ -54,6 +59,13 @@ function frame(model, untilUs, chosen) {
     const sinceUs = writes.findLast(({ from_us }) => from_us < us)?.from_us ?? -1;
     return Math.min(us, ...faultsUs.filter((each) => each > sinceUs));
   };
+  const [onCard, inSummary] = [model.mentions.result, model.mentions.summary].map(
+    (mentions) => mentions.findLast(({ at_us }) => at_us <= untilUs)?.operations ?? [],
+  );
+  const named = asked.filter(
+    ({ operation: { id }, from_us }) =>
+      !own && from_us > 0 && (onCard.includes(id) || inSummary.includes(id)),
+  );
   const last = writes.at(-1) ?? asked.at(0);
   // A run's first data is no part of what comes after it.
   const isSetUp = last?.from_us === 0 && faultsUs[0] > last.to_us && last === asked.at(-1);
@@ -67,12 +79,23 @@ function frame(model, untilUs, chosen) {
     own ??
     known.findLast(isLostHere) ??
     inside.findLast((each) => then(each).stale) ??
+    named.findLast((each) => then(each).lost) ??
     inside.at(-1) ??
     known.findLast(({ operation, to_us }) => operation.background && to_us <= untilUs);
   const missed = subject && !isWrite(subject) ? writeBefore(model, subject) : undefined;
-  const core = known.filter(
-    (each) => each === subject || each === missed || (subject === rival && each === last),
+  const newest = own || subject?.operation.background ? [] : [inside.findLast(isWrite), inside.at(-1)];
+  const splitBrain = splitBrainsOf(model, untilUs).find(
+    (each) => subject && each.fromUs <= subject.from_us && subject.from_us < each.toUs,
   );
+  const atOtherLeader = writes.findLast(
+    ({ from_us, operation }) =>
+      splitBrain &&
+      from_us >= splitBrain.fromUs &&
+      from_us < splitBrain.toUs &&
+      operation.target !== subject?.operation.target,
+  );
+  const needed = new Set([subject, missed, atOtherLeader, ...named, ...newest]);
+  const core = known.filter((each) => needed.has(each));
   fromUs = Math.min(
     own ? Infinity : fromUs,
     ...core.map(({ from_us, operation }) => (operation.background ? from_us : leadingTo(from_us))),
@@ -84,8 +107,22 @@ function frame(model, untilUs, chosen) {
   for (const course of own ? [] : asked.toReversed())
     if (course.to_us > fromUs || arrivalsUs.get(course.operation.id) > fromUs)
       fromUs = Math.min(fromUs, leadingTo(course.from_us));
-  const all = known.filter(({ from_us }) => from_us >= fromUs);
-  return { fromUs, subject, core, all, isChosen: own !== undefined };
+  const ownWrites = own ? [] : writes.filter(({ operation }) => operation.id >= model.firstOwnWrite);
+  const recalledUs = ownWrites
+    .slice(-WRITES_RECALLED)
+    .flatMap(({ from_us }) => (from_us < fromUs ? leadingTo(from_us) : []));
+  const isOnCard = named.some(({ operation }) => onCard.includes(operation.id));
+  return {
+    fromUs,
+    recalledUs,
+    subject,
+    missed,
+    core,
+    known,
+    ownWrites,
+    isOnCard,
+    isChosen: own !== undefined,
+  };
 }
 
 /** Leave out the messages that only repeat one, or that carry nothing of interest. @param {Flight[]} flights @param {number} untilUs */
@@ -95,8 +132,7 @@ function news(flights, untilUs) {
     const { kind, source, target, label, operations, operation, success, asked } = flight;
     if (operation !== null || flight.isDecisive) return true;
     const isEmpty = operations.length === 0 && flight.snapshot_index === undefined && success !== false;
-    if (isEmpty && ["append", "reply", "fetch", "records"].includes(kind) && !/vote|down/.test(label))
-      return false;
+    if (isEmpty && ["append", "reply", "fetch", "records"].includes(kind)) return false;
     // A follower answers when it receives an entry, and again when it has flushed it. Only one of those counts.
     if (kind === "reply" && success && flight.term !== null && !flight.count && asked?.kind === "append")
       return false;
@@ -127,60 +163,119 @@ function withoutRefusedRetries(flights) {
 }
 
 /**
+ * Return whether a story is about how a leader was chosen: it has no operation, or it ends with the nodes' election,
+ * and no card or loss draws the eye to an operation.
+ * @param {ReturnType<frame>} frame @param {import("./leadership.js").Failover | undefined} failover the last one
+ */
+function isAboutElection({ core, isOnCard, isChosen }, failover) {
+  if (core.length === 0) return true;
+  if (!failover || isOnCard || isChosen) return false;
+  const isOver = core.every(({ to_us, operation }) => to_us < failover.fromUs && !operation.lost);
+  return isOver && failover.flights.some((each) => isVote(each) && each.term !== null);
+}
+
+/**
  * Yield ever shorter versions of the last story, for the layout to take the first that it can label.
  * @param {SpaceTime} model @param {number} untilUs @param {number | null} chosen an operation to tell of instead
+ * @param {boolean} isOpen true to show the messages of its failovers
  * @returns {Generator<Story>}
  */
-export function* storiesOf(model, untilUs, chosen = null) {
-  const { fromUs, subject, core, all, isChosen } = frame(model, untilUs, chosen);
-  const isInside = (/** @type {number} */ us) => us >= fromUs && us <= untilUs;
-  const sent = model.flights.filter(({ sent_us }) => isInside(sent_us));
-  const told = news(sent, untilUs);
-  const flights = withoutRefusedRetries(told);
-  const signs = model.signs.filter(({ at_us }) => isInside(at_us));
-  const lastTerm = flights.findLast((each) => isVote(each) && !isPreVote(each))?.term;
+export function* storiesOf(model, untilUs, chosen = null, isOpen = false) {
+  const framed = frame(model, untilUs, chosen);
+  const { fromUs, recalledUs, subject, missed, core, known, ownWrites, isChosen } = framed;
+  const firstUs = recalledUs[0] ?? fromUs;
+  const sent = model.flights.filter(({ sent_us }) => sent_us >= firstUs && sent_us <= untilUs);
+  const flights = withoutRefusedRetries(news(sent, untilUs));
+  const failovers = failoversOf(model, sent, untilUs);
+  const networks = model.networks.filter(({ at_us }) => at_us <= untilUs);
+  const since = (/** @type {number} */ us) => known.filter(({ from_us }) => from_us >= us);
+  const all = since(fromUs);
 
-  /** @param {Course[]} courses @param {(flight: Flight) => boolean} keeps @param {number} [sinceUs] @returns {Story} */
-  function tell(courses, keeps, sinceUs = fromUs) {
+  /** @param {Course[]} wanted @param {(flight: Flight) => boolean} keeps @param {number} [sinceUs] @returns {Story} */
+  function tell(wanted, keeps, sinceUs = fromUs) {
+    const courses = wanted.filter(({ from_us }) => from_us >= sinceUs);
     const ids = new Set(courses.map(({ operation }) => operation.id));
     const isOurs = (/** @type {Flight | Sign} */ { operations }) =>
-      operations.length === 0 || courses === all || operations.some((id) => ids.has(id));
-    const kept = flights.filter((each) => each.sent_us >= sinceUs && isOurs(each) && keeps(each));
+      operations.length === 0 || operations.some((id) => ids.has(id));
+    const ours = flights.filter((each) => each.sent_us >= sinceUs && (isOurs(each) || each.isDecisive));
+    let kept = ours.filter(keeps);
+    if (kept.length > FLIGHTS_PLAIN_MAX) kept = kept.filter((each) => isControl(each) || isNeeded(each));
     const hasVotes = (/** @type {Sign} */ sign) =>
-      kept.some((each) => isVote(each) && each.term === sign.term);
-    const networks = model.networks.filter(({ at_us }) => at_us <= untilUs);
+      kept.some((each) => isBallot(each) && each.term === sign.term);
     /** @type {Story["lacks"]} */
-    let lacks = kept.length < told.length ? "details" : "";
+    let lacks = ours.some((each) => !isControl(each) && !kept.includes(each)) ? "details" : "";
     if (courses.length < all.length) lacks = "operations";
     if (sinceUs > fromUs) lacks = "earlier";
     return {
       ...{ fromUs: sinceUs, untilUs, subject, courses, lacks, flights: kept },
-      signs: signs.filter(
-        (each) => each.at_us >= sinceUs && isOurs(each) && (each.kind !== "election" || hasVotes(each)),
+      omitted: [...new Set([...ownWrites, ...since(sinceUs)])].filter(
+        ({ operation }) => !operation.background && !ids.has(operation.id),
+      ),
+      failovers: failovers.filter(
+        (each) => each.fromUs >= sinceUs && (isOpen || !each.flights.some((flight) => kept.includes(flight))),
+      ),
+      signs: model.signs.filter(
+        (each) =>
+          each.at_us >= sinceUs &&
+          each.at_us <= untilUs &&
+          (wanted === all || isOurs(each)) &&
+          (each.kind !== "election" || hasVotes(each)),
       ),
       networks: networks.slice(networks.findLastIndex(({ at_us }) => at_us < sinceUs)),
     };
   }
 
-  const hasData = (/** @type {Flight} */ { operations, isDecisive = false }) =>
-    operations.length > 0 || isDecisive;
+  const isBallot = (/** @type {Flight} */ each) => isVote(each) && !each.is_pre_vote;
+  const lastBallot = flights.findLast(isBallot);
+  const hasData = (/** @type {Flight} */ each) => !isControl(each);
   const decides = (/** @type {Flight} */ each) =>
-    hasData(each) || (isVote(each) && !isPreVote(each) && each.term === lastTerm);
+    hasData(each) || (isBallot(each) && each.term === lastBallot?.term);
   const isAwaited = (/** @type {Flight} */ { operations, sent_us }) =>
     operations.some((id) => sent_us < (model.course(id)?.to_us ?? 0));
+  // A leader probes for the place where two logs agree, and then sends the same entries again.
+  const probes = new Set(
+    sent.flatMap(({ kind, success, asked }) => (kind === "reply" && success === false ? asked : [])),
+  );
   const isNeeded = (/** @type {Flight} */ each) =>
-    hasData(each) && (!["reply", "fetch"].includes(each.kind) || isAwaited(each));
-  const isBusy = all.length > ITEMS_MAX / 2;
-  for (const courses of isChosen || isBusy ? [core] : [all, core])
-    for (const keeps of [() => true, decides, hasData, isNeeded]) {
+    each.isDecisive ||
+    (hasData(each) && !probes.has(each) && (!["reply", "fetch"].includes(each.kind) || isAwaited(each)));
+  const isOpened = (/** @type {Flight} */ each) => failovers.some((own) => own.flights.includes(each));
+  // The marks of crashes and restarts stand for the handshakes that follow, and an election for its pre-votes.
+  const isNotable = (/** @type {Flight} */ each) =>
+    hasData(each) ||
+    (each.is_pre_vote
+      ? !lastBallot && core.length === 0
+      : !["connect", "close", "reply"].includes(each.kind));
+  const ownIds = [subject, missed].map((each) => each?.operation.id);
+  const isOfSubject = (/** @type {Flight} */ each) =>
+    isNeeded(each) &&
+    (each.operation !== null || each.isDecisive || each.operations.some((id) => ownIds.includes(id)));
+  let filters = [hasData, isNeeded, isOfSubject];
+  if (isOpen && failovers.length > 0) filters = [(each) => isOpened(each) || isNeeded(each)];
+  else if (failovers.length === 0 || isAboutElection(framed, failovers.at(-1)))
+    filters.unshift(isNotable, decides);
+
+  const sizeOf = (/** @type {Story} */ story) =>
+    story.flights.length + story.signs.length + story.networks.length;
+  for (const us of recalledUs) {
+    const story = tell(since(us), filters[0], us);
+    if (sizeOf(story) <= RECALLED_ITEMS_MAX) yield story;
+  }
+  const recent = all.filter(
+    (each) => core.includes(each) || ownWrites.slice(-WRITES_RECALLED).includes(each),
+  );
+  for (const courses of isChosen ? [core] : all.length > ITEMS_MAX / 2 ? [recent, core] : [all, recent, core])
+    for (const keeps of filters) {
       const story = tell(courses, keeps);
-      if (story.flights.length + story.signs.length + story.networks.length <= ITEMS_MAX) yield story;
+      if (sizeOf(story) <= ITEMS_MAX) yield story;
     }
+  for (const keeps of isOpen && failovers.length > 0 ? [isOpened, decides] : [])
+    yield tell([], keeps, failovers[failovers.length - 1].fromUs);
   const least = tell(core, isNeeded);
   const timesUs = [...least.signs, ...least.networks.slice(1)].map(({ at_us }) => at_us);
   timesUs.push(...least.flights.map(({ sent_us }) => sent_us));
   timesUs.sort((a, b) => b - a);
   const beginsUs = [24, 16, 11, 7, 4, 1].map((count) => timesUs[count] ?? fromUs);
-  if (core[0]?.from_us > beginsUs[0]) beginsUs.push(core[0].from_us);
+  beginsUs.push(...core.map(({ from_us }) => from_us).filter((us) => us > beginsUs[0]));
   for (const us of beginsUs.sort((a, b) => a - b)) yield tell(core, isNeeded, us);
 }

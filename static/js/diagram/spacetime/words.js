@@ -1,8 +1,8 @@
 /** The labels of a space-time figure, in the words of the system that its run imitates. */
-import { assignment, counted, duration, spelled } from "../../core/phrases.js";
+import { assignment, capital, counted, duration, plural, spelled } from "../../core/phrases.js";
 import { operationWords, termWords, wordsOf } from "../../core/vocabulary.js";
+import { isVote } from "./leadership.js";
 import { operationAt } from "./model.js";
-import { isPreVote, isVote } from "./story.js";
 
 /** @import { Flight, Network, Sign } from "./model.js" */
 /** @import { Story } from "./story.js" */
@@ -18,45 +18,69 @@ export const FATES = {
   dead: "",
 };
 
-/** @param {ClusterState} state @param {Flight} flight @param {Operation | undefined} operation the first that it carries, as far as it's known @returns {Words} */
-export function flightWords(state, flight, operation) {
-  const { kind, label, success, value } = flight;
+/** Return a long key or value without its middle, as `abbreviated` in `server/cluster/phrases.py` does. @param {string} text */
+function abbreviated(text) {
+  const letters = [...text];
+  return letters.length <= 16 ? text : letters.toSpliced(8, letters.length - 13, "…").join("");
+}
+
+/** Return an operation's name for a label: `x=1`, `read x`. @param {Operation} operation */
+export function briefly(operation) {
+  const { key, value, expected, is_call: isCall } = operation;
+  return operationWords({
+    ...operation,
+    key: abbreviated(key),
+    value: value && !isCall ? abbreviated(value) : value,
+    expected: expected && abbreviated(expected),
+  });
+}
+
+/** @param {ClusterState} state @param {Flight} flight @param {Operation[]} drawn those of its operations that the figure shows, as far as they're known @returns {Words} */
+export function flightWords(state, flight, drawn) {
+  const { kind, label, success, value, refusal = "" } = flight;
+  const operation = drawn.at(-1);
   const isOfClient = operation !== undefined && flight.operation !== null;
   if (isOfClient && kind === "ok") return answerWords(flight, operation);
   if (kind === "refused") {
-    const text = { down: "connection refused", follower: `not the ${wordsOf(state).leader}` }[label] ?? label;
+    const text =
+      { down: "connection refused", follower: `not the ${wordsOf(state).leader}` }[refusal] ?? label;
     return { text, tone: "bad" };
   }
   if (isOfClient) {
-    const text = kind === "write" ? `write ${label}` : label;
-    const isRetry = operation.attempts > 1 && flight.sent_us > operation.called_us && kind !== "cancel";
-    return { text: isRetry ? `retry ${label}` : text, tone: "plain" };
+    if (kind === "cancel") return { text: label, tone: "plain" };
+    const isRetry = operation.attempts > 1 && flight.sent_us > operation.called_us;
+    const verb = isRetry ? "retry " : kind === "write" ? "write " : "";
+    return { text: verb + briefly(operation), tone: "plain" };
   }
   if (isVote(flight)) {
     if (flight.term === null) return { text: label, tone: "candidate" }; // Sentinels have their own words.
-    const [ask, yes] = isPreVote(flight) ? ["PreVote", "yes"] : ["RequestVote", "vote"];
+    const [ask, yes] = flight.is_pre_vote ? ["PreVote", "yes"] : ["RequestVote", "vote"];
     const answer = success ? yes : "no";
     return { text: kind === "vote" ? answer : ask, tone: "candidate" };
   }
   if (kind === "heartbeat") return { text: "heartbeat", tone: "leader" };
   if (kind === "reply" || kind === "fetch") {
-    let text = value === undefined ? label.replace(/^✓\d*$/, "ack") : `has ${spelled(value)}`;
-    if (value === undefined && label.includes("=")) text = "ack";
-    if (success === false) text = "rejected";
+    let text = kind === "reply" && (success || operation) ? "ack" : label;
+    if (value !== undefined) text = `has ${spelled(abbreviated(value))}`;
+    const term = flight.isDecisive && flight.term ? termWords(state, flight.term) : "";
+    if (success === false) text = term ? `rejected: ${term}` : "rejected";
     return { text, tone: "follower" };
   }
   if (!["append", "records", "changes"].includes(kind)) return { text: label, tone: "muted" };
-  const { first = label, more = 0 } = flight;
-  if (first === "–" && operation === undefined) return { text: `${flight.source} leads`, tone: "leader" };
-  // A new leader's empty entry can come before the first write.
-  const isEmpty = first === "–" && operation !== undefined;
-  const entries = (isEmpty ? operationWords(operation) : first) + (more > Number(isEmpty) ? ", …" : "");
-  const carrier = state.run.labels?.copy ?? "copy";
-  return { text: /[=→]/.test(entries) ? `${carrier} ${entries}` : entries, tone: "leader" };
+  if (operation === undefined || operation.kind === "read")
+    return {
+      text: flight.isDecisive && flight.last_index ? `${flight.source} leads` : label,
+      tone: "leader",
+    };
+  const others = flight.operations.length - 1;
+  let writes = briefly(operation) + (others > 0 ? ` and ${others} more` : "");
+  if (others === 1 && drawn.length === 2) writes = drawn.map(briefly).join(", ");
+  return { text: `${state.run.labels?.copy ?? "copy"} ${writes}`, tone: "leader" };
 }
 
 /** @param {Flight} flight @param {Operation} operation @returns {Words} */
-function answerWords({ label, value, to_us }, { kind, key, stale, called_us, returned_us }) {
+function answerWords({ label: own, value, to_us }, { kind, key, stale, called_us, returned_us }) {
+  const label = value === undefined ? own : "OK";
   const isHeard = to_us === returned_us;
   if (kind !== "read")
     return { text: isHeard ? `${label} after ${duration(to_us - called_us)}` : label, tone: "good" };
@@ -65,11 +89,12 @@ function answerWords({ label, value, to_us }, { kind, key, stale, called_us, ret
 }
 
 /** @param {string} key @param {string | null} value */
-const readWords = (key, value) => (value === null ? `no ${spelled(key)}` : assignment(key, value));
+const readWords = (key, value) =>
+  value === null ? `no ${spelled(abbreviated(key))}` : assignment(abbreviated(key), abbreviated(value));
 
 /** @param {ClusterState} state @param {Sign} sign @param {Operation[]} writes those that it's about, or that were lost at it @returns {Words} */
 export function signWords(state, { kind, term }, writes) {
-  const what = writes.length === 1 ? operationWords(writes[0]) : counted(writes.length, "write");
+  const what = writes.length === 1 ? briefly(writes[0]) : counted(writes.length, "write");
   const leads = `becomes ${wordsOf(state).leader}`;
   const [text, tone] = {
     kill: ["crashes", "bad"],
@@ -104,16 +129,22 @@ export function networkWords({ cuts, groups }, nameOf) {
   return { text: `${links.length > 3 ? counted(links.length, "link") : links.join(", ")} cut`, tone: "bad" };
 }
 
-/** Return the story's outcome so far. @param {ClusterState} state @param {Story} story @returns {Words} */
-export function headlineOf(state, { subject, untilUs, signs }) {
+/** @param {ClusterState} state @param {number} count */
+export const leadersWords = (state, count) =>
+  `${count === 2 ? "two" : count} ${plural(count, wordsOf(state).leader)}`;
+
+/** Return the story's outcome so far. @param {ClusterState} state @param {Story} story @param {string[]} rivals the nodes that all lead at its end @returns {Words} */
+export function headlineOf(state, { subject, courses, untilUs, signs }, rivals) {
+  const leader = signs.findLast(({ kind }) => kind === "leader")?.lane;
+  const atOnce = rivals.length > 0 ? `${leadersWords(state, rivals.length)} at once` : "";
   if (subject === undefined) {
-    const last = signs.at(-1);
-    if (last?.kind !== "leader") return { text: "", tone: "plain" };
-    return { text: `${last.lane} is the new ${wordsOf(state).leader}`, tone: "plain" };
+    if (atOnce) return { text: capital(atOnce), tone: "bad" };
+    return { text: leader ? `${leader} is the new ${wordsOf(state).leader}` : "", tone: "plain" };
   }
   const operation = operationAt(subject, untilUs);
   const { id, outcome, lost, key, result, node } = operation;
-  const what = operationWords(operation);
+  const what = briefly(operation);
+  const writes = courses.map((each) => operationAt(each, untilUs)).filter(({ kind }) => kind !== "read");
   const say = (/** @type {string} */ text, tone = "plain") => ({ text, tone });
   if (operation.kind === "read" && outcome === "ok") {
     const returned = `${node} returned ${readWords(key, result)}`;
@@ -121,10 +152,18 @@ export function headlineOf(state, { subject, untilUs, signs }) {
     return say(`Stale read: ${returned}`, "bad");
   }
   const done = `${what} got an OK`;
+  const lostCount = writes.filter((each) => each.lost && each.outcome === "ok").length;
+  if (lost && lostCount > 1) return say(`${lostCount} writes got an OK, and are lost`, "bad");
+  const confirming = rivals.filter((id) => writes.some((each) => each.outcome === "ok" && each.node === id));
+  if (lost && confirming.length > 1)
+    return say(`${capital(leadersWords(state, confirming.length))} said OK, and ${what} is lost`, "bad");
   if (lost) return say(outcome === "ok" ? `${done}, and is lost` : `${what} is lost`, "bad");
   if (signs.some(({ kind, operations }) => kind === "repeat" && operations[0] === id))
     return say(`${what} was retried, and logged again`, "bad");
-  if (outcome === "ok") return say(operation.survived_on ? `${done}, and survived` : done, "good");
+  if (outcome === "ok" && atOnce) return say(`${done}, with ${atOnce}`, "bad");
+  if (outcome === "ok" && operation.survived_on) return say(`${done}, and survived`, "good");
+  const isOneOfMany = writes.length > 2 && writes.every((each) => each.outcome === "ok" && !each.lost);
+  if (outcome === "ok") return say(isOneOfMany ? `${writes.length} writes got an OK` : done, "good");
   if (outcome === "pending") return say(`${what} is still waiting`);
   if (outcome === "failed" || operation.kind === "read") return say(`${what} failed`);
   return say(
@@ -133,10 +172,16 @@ export function headlineOf(state, { subject, untilUs, signs }) {
 }
 
 /** Say what a story leaves out. @param {Story} story */
-export function omissionWords({ lacks, courses }) {
+export function omissionWords({ lacks, courses, omitted }) {
+  const names = (/** @type {Story["courses"]} */ some) =>
+    some.map(({ operation }) => briefly(operation)).join(" and ");
+  if (omitted.length > 0) {
+    const noun = omitted.some(({ operation }) => operation.kind === "read") ? "operation" : "write";
+    const what = omitted.length > 2 ? counted(omitted.length, `other ${noun}`) : names(omitted);
+    return `Not shown: ${what}${lacks === "earlier" ? ", and earlier events" : ""}.`;
+  }
   if (lacks === "") return "";
   if (lacks === "details") return "Only the main messages are shown.";
   if (lacks === "earlier" || courses.length === 0) return "Only the last events are shown.";
-  const names = courses.map(({ operation }) => operationWords(operation));
-  return `Only ${names.join(" and ")} ${names.length > 1 ? "are" : "is"} shown.`;
+  return "Background traffic isn't shown.";
 }
