@@ -525,10 +525,10 @@ class MessageState(TypedDict):
     operations: NotRequired[list[int]]
     """The writes that it carries, or is the first to confirm. A follower confirms its whole log to a new
     leader, so writes of earlier terms don't count as confirmed."""
-    is_pre_vote: NotRequired[bool]
-    """True if it asks for a pre-vote, or answers that question."""
     refusal: NotRequired[str]
     """If it refuses a client's request: the outcome, as `ClientReply` names it."""
+    is_trial: NotRequired[bool]
+    """True for the request and the answers of a pre-vote."""
     snapshot_index: NotRequired[int]
     """If it carries a snapshot: the last entry in it."""
     value: NotRequired[str]

@@ -126,7 +126,7 @@ class MessageFold(Fold):
         elif kind is RequestVoteReply:
             shown["success"] = message.granted
         if kind in (RequestVote, RequestVoteReply) and message.is_trial:
-            shown["is_pre_vote"] = True
+            shown["is_trial"] = True
 
     def _confirm(self, event: events.MessageSent, message: AppendEntriesReply, shown: Document) -> None:
         """Note a follower's agreeing answer, and show which entries it's the first to confirm."""

@@ -1009,10 +1009,10 @@ interface MessageState {
   confirms_index?: number;
   /** The writes that it carries, or is the first to confirm. A follower confirms its whole log to a new leader, so writes of earlier terms don't count as confirmed. */
   operations?: number[];
-  /** True if it asks for a pre-vote, or answers that question. */
-  is_pre_vote?: boolean;
   /** If it refuses a client's request: the outcome, as `ClientReply` names it. */
   refusal?: string;
+  /** True for the request and the answers of a pre-vote. */
+  is_trial?: boolean;
   /** If it carries a snapshot: the last entry in it. */
   snapshot_index?: number;
   /** The value that an OK to a read brings. */

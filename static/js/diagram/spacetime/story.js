@@ -225,7 +225,7 @@ export function* storiesOf(model, untilUs, chosen = null, isOpen = false) {
     };
   }
 
-  const isBallot = (/** @type {Flight} */ each) => isVote(each) && !each.is_pre_vote;
+  const isBallot = (/** @type {Flight} */ each) => isVote(each) && !each.is_trial;
   const lastBallot = flights.findLast(isBallot);
   const hasData = (/** @type {Flight} */ each) => !isControl(each);
   const decides = (/** @type {Flight} */ each) =>
@@ -243,9 +243,7 @@ export function* storiesOf(model, untilUs, chosen = null, isOpen = false) {
   // The marks of crashes and restarts stand for the handshakes that follow, and an election for its pre-votes.
   const isNotable = (/** @type {Flight} */ each) =>
     hasData(each) ||
-    (each.is_pre_vote
-      ? !lastBallot && core.length === 0
-      : !["connect", "close", "reply"].includes(each.kind));
+    (each.is_trial ? !lastBallot && core.length === 0 : !["connect", "close", "reply"].includes(each.kind));
   const ownIds = [subject, missed].map((each) => each?.operation.id);
   const isOfSubject = (/** @type {Flight} */ each) =>
     isNeeded(each) &&

@@ -54,7 +54,7 @@ export function flightWords(state, flight, drawn) {
   }
   if (isVote(flight)) {
     if (flight.term === null) return { text: label, tone: "candidate" }; // Sentinels have their own words.
-    const [ask, yes] = flight.is_pre_vote ? ["PreVote", "yes"] : ["RequestVote", "vote"];
+    const [ask, yes] = flight.is_trial ? ["PreVote", "yes"] : ["RequestVote", "vote"];
     const answer = success ? yes : "no";
     return { text: kind === "vote" ? answer : ask, tone: "candidate" };
   }
