@@ -522,6 +522,11 @@ class MessageState(TypedDict):
     """If it carries entries to a node: the last one's index."""
     confirms_index: NotRequired[int]
     """If it's the first to confirm some entries to a leader: the last one's index."""
+    operations: NotRequired[list[int]]
+    """The writes that it carries, or is the first to confirm. A follower confirms its whole log to a new
+    leader, so writes of earlier terms don't count as confirmed."""
+    refusal: NotRequired[str]
+    """If it refuses a client's request: the outcome, as `ClientReply` names it."""
     is_trial: NotRequired[bool]
     """True for the request and the answers of a pre-vote."""
     snapshot_index: NotRequired[int]
@@ -705,6 +710,8 @@ class SummaryState(TypedDict):
     """The event that made it true."""
     operation: int | None
     """The write that it's about."""
+    operations: list[int]
+    """The newest of the lost writes that it speaks of, or else the operation whose progress it tells."""
     text: str
     named: NotRequired[str]
     """The same with the clients' names instead of their numbers, if that differs."""
@@ -847,13 +854,6 @@ class AssignmentState(TypedDict):
     """Replicas that are out of sync but have every committed entry."""
 
 
-class ResultDrag(TypedDict):
-    """The command behind a result that a visitor can drag, and the operation whose figure has it."""
-
-    handle: Literal["crash", "split", "read"]
-    operation: int
-
-
 class ResultState(TypedDict):
     """A broken promise or a near miss, as the playground's card shows it."""
 
@@ -869,7 +869,10 @@ class ResultState(TypedDict):
     lesson: str
     recipe: str | None
     """After a near miss: the recipe that doesn't miss."""
-    drag: ResultDrag | None
+    operations: list[int]
+    """The operations that it speaks of."""
+    handle: Literal["crash", "split", "read"] | None
+    """The kind of command whose timing decided it, if a visitor can drag that."""
 
 
 class RecipeState(TypedDict):
@@ -966,6 +969,8 @@ class ClusterState(TypedDict):
     command: str | None
     """The last command."""
     result: NotRequired[ResultState | None]
+    first_own_write: NotRequired[int]
+    """Only in a playground: the first write that doesn't belong to its set-up or to a scenario's story."""
     recipe: NotRequired[RecipeState | None]
     gauges: NotRequired[GaugesState]
     """Only in a lesson that has a gauge."""

@@ -70,7 +70,7 @@ def lost_write(**settings):
 def test_letting_go_makes_a_held_branch_that_undo_takes_back():
     player = lost_write()
     player.give("until lost > 0")
-    assert player.state["result"]["drag"] == {"handle": "crash", "operation": 2}
+    assert player.state["result"]["handle"] == "crash"
     events = player.run.event_count
     finish(player.rooms.moved("visitor", request_for(player, "crash", 2_000_000)))
     assert player.run.event_count == events

@@ -1008,6 +1008,10 @@ interface MessageState {
   last_index?: number;
   /** If it's the first to confirm some entries to a leader: the last one's index. */
   confirms_index?: number;
+  /** The writes that it carries, or is the first to confirm. A follower confirms its whole log to a new leader, so writes of earlier terms don't count as confirmed. */
+  operations?: number[];
+  /** If it refuses a client's request: the outcome, as `ClientReply` names it. */
+  refusal?: string;
   /** True for the request and the answers of a pre-vote. */
   is_trial?: boolean;
   /** If it carries a snapshot: the last entry in it. */
@@ -1178,6 +1182,8 @@ interface SummaryState {
   sequence: number;
   /** The write that it's about. */
   operation: number | null;
+  /** The newest of the lost writes that it speaks of, or else the operation whose progress it tells. */
+  operations: number[];
   text: string;
   /** The same with the clients' names instead of their numbers, if that differs. */
   named?: string;
@@ -1309,12 +1315,6 @@ interface AssignmentState {
   eligible: string[];
 }
 
-/** The command behind a result that a visitor can drag, and the operation whose figure has it. */
-interface ResultDrag {
-  handle: "crash" | "split" | "read";
-  operation: number;
-}
-
 /** A broken promise or a near miss, as the playground's card shows it. */
 interface ResultState {
   /** The event at which it happened. */
@@ -1329,7 +1329,10 @@ interface ResultState {
   lesson: string;
   /** After a near miss: the recipe that doesn't miss. */
   recipe: string | null;
-  drag: ResultDrag | null;
+  /** The operations that it speaks of. */
+  operations: number[];
+  /** The kind of command whose timing decided it, if a visitor can drag that. */
+  handle: "crash" | "split" | "read" | null;
 }
 
 /** The present step of an item under *Try this*. */
@@ -1421,6 +1424,8 @@ interface ClusterState {
   /** The last command. */
   command: string | null;
   result?: ResultState | null;
+  /** Only in a playground: the first write that doesn't belong to its set-up or to a scenario's story. */
+  first_own_write?: number;
   recipe?: RecipeState | null;
   /** Only in a lesson that has a gauge. */
   gauges?: GaugesState;

@@ -100,13 +100,13 @@ class OwnDrag {
     this.#placeButtons();
   }
 
-  /** Show the figure of an operation, and take the handle that a result names. @param {ResultDrag} drag */
-  take({ handle, operation }) {
+  /** Show the figure of a result, and take the handle that it names. @param {ResultState} result */
+  take({ handle, operations }) {
     const { stage } = this.host;
     this.#end();
     this.#wanted = handle;
     stage.set({ operation: null }); // The figure is drawn again even if it was about this operation.
-    stage.set({ isSpaceTime: true, operation });
+    stage.set({ isSpaceTime: true, operation: operations.at(-1) });
   }
 
   #placeButtons() {

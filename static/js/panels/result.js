@@ -32,10 +32,7 @@ export class Result {
     this.again = makeButton("", again, { className: "button primary", id: "try-again" });
     this.copy = makeCopyButton("Copy link", () => this.#link);
     this.drag = makeButton("", () =>
-      page.need(
-        import("./own-drag.js"),
-        ({ offerDrag }) => this.#shown?.drag && offerDrag(page).take(this.#shown.drag),
-      ),
+      page.need(import("./own-drag.js"), ({ offerDrag }) => this.#shown && offerDrag(page).take(this.#shown)),
     );
     const details = byId("result-details");
     this.repair = makeOfferButton((offer) => take(page, offer));
@@ -58,8 +55,8 @@ export class Result {
     [this.#shown, this.#run] = [result, run];
     this.root.dataset.kind = result.kind;
     byId("result-details").ariaExpanded = "false";
-    this.drag.hidden = !result.drag;
-    setText(this.drag, `Drag the ${result.drag?.handle}`);
+    this.drag.hidden = !result.handle;
+    setText(this.drag, `Drag the ${result.handle}`);
     setText(byId("result-title"), result.title);
     setText(byId("result-says"), result.says);
     for (const id of ["result-title", "result-says"]) announceElement(byId(id));

@@ -2,13 +2,13 @@
  * Lays out the figures of a drag, one above the other. The runs of all values share one time axis, so only the
  * dragged event and its effects move. A lesson knows all its runs; the playground plays each when it's needed.
  */
-import { operationWords } from "../../core/vocabulary.js";
 import { figureOf } from "./figure.js";
 import { around, CROSSING } from "./labels.js";
 import { labelSize, MARGIN } from "./layout.js";
 import { modelOf } from "./model.js";
 import { Panel } from "./panel.js";
 import { storiesOf } from "./story.js";
+import { briefly } from "./words.js";
 
 /** @import { Figure, Item } from "./figure.js" */
 /** @typedef {"crash" | "split" | "read"} Handle */
@@ -60,7 +60,7 @@ export function figureOfRun(run, { state, look }) {
   const copy = copies.find(({ node, at_us }) => node === successor?.lane && at_us < successor.at_us);
   const isDiscarded = story.signs.some(({ kind, lane }) => kind === "truncate" && lane === copy?.node);
   if (operation?.outcome === "unknown" && copy && !isDiscarded)
-    figure.headline = { text: `${operationWords(operation)} got no OK, but survived`, tone: "plain" };
+    figure.headline = { text: `${briefly(operation)} got no OK, but survived`, tone: "plain" };
   return figure;
 }
 
