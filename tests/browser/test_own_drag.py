@@ -53,6 +53,17 @@ def test_a_command_ends_the_drag(page):
     expect(page.locator(".space-time:not([data-dragged])")).to_contain_text("restarts")
 
 
+def test_the_projector_leaves_its_keys_to_the_drag(page):
+    page.goto(f"/play?present=live&{LOST}&picture=space-time")
+    page.get_by_role("button", name="Drag the crash").press("Enter", timeout=LONG_MS)
+    expect(page.locator("[data-dragged]")).to_be_focused(timeout=LONG_MS)
+    for _ in range(10):
+        page.keyboard.press("ArrowRight")
+    expect(page.locator(".picture-caption").last).to_contain_text("it has x=2", timeout=LONG_MS)
+    page.keyboard.press("Escape")
+    expect(page.locator(".wall .space-time:not([data-dragged])")).to_contain_text("survived")
+
+
 @pytest.mark.parametrize("query", ["", "present=live&"])
 def test_a_finger_takes_the_ring_and_the_outcome_stays_in_sight(make_context, query):
     size = {"width": 1024, "height": 768} if query else {"width": 390, "height": 664}

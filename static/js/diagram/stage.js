@@ -239,7 +239,7 @@ export class Stage {
     const choose = (/** @type {Event} */ event, /** @type {Point | null} */ point) => {
       const found = event.target instanceof Element ? event.target.closest("[data-kind]") : null;
       const element = found?.querySelector(".grip, .link") ?? found;
-      if (element === null) return;
+      if (element === null || !this.host.contains(found)) return; // A slide has a kind too.
       event.preventDefault();
       element.dispatchEvent(new Event("chosen", { bubbles: true }));
       const { left, top, width, height } = element.getBoundingClientRect();

@@ -35,6 +35,8 @@ const ACTIONS = {
 function isForControl({ key, target }) {
   if (!(target instanceof Element) || key === "PageDown" || key === "PageUp") return false;
   if (target.closest("dialog, [popover], [role=menu], input, select, textarea")) return true;
+  if (/^(Arrow|Escape)/.test(key) && target.closest("[data-dragged]")) return true;
+  if (key.startsWith("Arrow") && target.closest(".drag-grips")) return true;
   if (/^(ArrowUp|ArrowDown|Home|End)$/.test(key)) return target.matches('[tabindex="0"]'); // It scrolls.
   if (key === "Escape") return target.closest("[data-has-menu]") !== null;
   return (key === "Enter" || key === " ") && target.closest("button, a, summary, [role=button]") !== null;
