@@ -34,6 +34,7 @@ export class Result {
     this.drag = makeButton("", () =>
       page.need(import("./own-drag.js"), ({ offerDrag }) => this.#shown && offerDrag(page).take(this.#shown)),
     );
+    this.drag.id = "drag-result";
     const details = byId("result-details");
     this.repair = makeOfferButton((offer) => take(page, offer));
     Object.assign(this.repair.root, { id: "way-out", className: "button primary" });
