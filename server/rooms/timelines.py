@@ -142,10 +142,8 @@ class Timelines:
             room = self._ticker.caught_up(connection)
             run, number, own = room.run, room.number, room.commands()
             earlier = [each for each in own if each.at_us <= from_us]
-            is_branch = isinstance(run, Run) and run.script.is_done
-            is_branch = is_branch and len(own) - len(earlier) == sum(
-                each.at_us > from_us for each in run.commands
-            )
+            given = run.commands if isinstance(run, Run) and run.script.is_done else []
+            is_branch = len(own) - len(earlier) == sum(each.at_us > from_us for each in given) > 0
             self._saver.space.check_command(room, name)
             checkpoint = room.checkpoints.find(room.branches, room.branches.shown, from_us)
         other, _ = yield from drags.tried(room, request)

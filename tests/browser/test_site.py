@@ -15,9 +15,8 @@ from playwright.sync_api import BrowserContext, Page, expect
 
 from server.web.site.command import site_files
 from server.web.site.folder import Files
-from tests.browser import test_own_drag as own_drag
 from tests.browser.conftest import MakeContext
-from tests.support.browser import journeys, practice
+from tests.support.browser import dragging, journeys, practice
 from tests.support.browser.exercise import solve_figure_7
 from tests.support.browser.learner import CURRENT, LESSONS, LONG_MS, Learner
 from tests.support.browser.sharing import downloaded
@@ -98,7 +97,7 @@ test_back_goes_a_step_back = journeys.test_back_goes_a_step_back_and_changes_no_
 test_killing_the_leader_makes_another = journeys.test_killing_the_leader_makes_another
 test_a_lost_write_is_red_and_explained = journeys.test_a_lost_write_is_red_and_explained
 test_write_counts_on_after_a_reload = journeys.test_write_counts_on_after_a_reload
-test_own_drag = own_drag.test_the_card_leads_to_a_drag_that_paints_the_band_and_can_be_undone
+test_own_drag = dragging.test_the_card_leads_to_a_drag_that_paints_the_band_and_can_be_undone
 test_practice = practice.test_three_right_in_a_row_master_a_kind
 test_practice_sheet = practice.test_a_practice_sheet_keeps_its_questions_for_the_key
 test_practice_wall = practice.test_a_practice_question_is_presented

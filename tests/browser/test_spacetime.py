@@ -6,6 +6,7 @@ from xml.etree import ElementTree
 import pytest
 from playwright.sync_api import expect
 
+from tests.support.browser.dragging import centre_of
 from tests.support.browser.learner import LONG_MS
 from tests.support.browser.visitor import hurry
 
@@ -23,11 +24,6 @@ def figure_of(page, address):
 def expect_outcomes(figure, *outcomes):
     headlines = figure.locator("text", has_text=re.compile("^x=2 (got|was)"))
     expect(headlines).to_have_text([re.compile(f"{each}$") for each in outcomes])
-
-
-def centre_of(part):
-    box = part.bounding_box()
-    return {"x": box["x"] + box["width"] / 2, "y": box["y"] + box["height"] / 2}
 
 
 @pytest.mark.smoke
