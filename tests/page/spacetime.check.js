@@ -95,6 +95,7 @@ test("the usual stories are told", () => {
     "late copy": [/copy x=2 and 5 more/, /Not shown/],
     "old card": [/write x=2/, /x=2 got an OK, and is lost/, /write y=2/],
     sentinels: [/A crashes, discards x=2/, /becomes master without x=2/],
+    "late OK": [/x=2 got no OK in time/],
     election: [/^A$/m, /RequestVote/, /is the new leader/],
     long: [/becomes leader without email="customer…e.com"/],
     busy: [/write x=2/, /Background traffic isn't shown/],

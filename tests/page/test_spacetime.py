@@ -36,6 +36,7 @@ SCRIPTS = {
     "sentinels": ("redis", "write x 2; 0.0007; kill A; 45"),
     "restart": ("postgresql", "write x 2; 1; kill A; 3; restart A; 6; write x 3; 1"),
     "switchover": ("etcd", "partition C; 0.3; heal; 5; write x 2; 1; switchover B; 3; write x 3; 1"),
+    "late OK": ("textbook", "set replication sync; partition C; 1; write x 2; 3; heal; 8"),
     "election": ("textbook", "1; kill A; 10"),
     "long": ("textbook", "write email customer.service@example.com; 0.7; kill A; 10"),
     "busy": ("textbook", "load writes 20/s by 2; 3; write x 2; 3"),

@@ -108,7 +108,8 @@ export function figureOf(model, story, state, look) {
   }
   const band = { lane: "", isSign: true };
   for (const { fromUs, toUs, lanes } of story.failovers) {
-    const text = toUs === Infinity ? "failover" : `failover, ${duration(toUs - fromUs)}`;
+    const text =
+      toUs === Infinity ? `no ${wordsOf(state).leader} yet` : `failover, ${duration(toUs - fromUs)}`;
     items.push({ shape: "failover", text, tone: "candidate", fromUs, toUs, lanes, ...band });
   }
   for (const each of splitBrains) {

@@ -20,10 +20,10 @@ export const isControl = ({ operations, isDecisive, snapshot_index }) =>
 export function failoversOf(model, flights, untilUs) {
   const starts = model.signs.filter(({ kind, at_us }) => kind === "leader" && at_us <= untilUs);
   const control = flights.filter(isControl);
-  const leadsUntil = (/** @type {string} */ lane, /** @type {number} */ us) => {
-    const span = model.lanes.get(lane)?.segments.findLast(({ from_us }) => from_us < us);
-    return span?.role === "leader" && span.condition === "up";
-  };
+  const spanBefore = (/** @type {string} */ lane, /** @type {number} */ us) =>
+    model.lanes.get(lane)?.segments.findLast(({ from_us }) => from_us < us);
+  const leadsUntil = (/** @type {string} */ lane, /** @type {number} */ us) =>
+    spanBefore(lane, us)?.role === "leader" && spanBefore(lane, us)?.condition === "up";
   return [...starts, undefined].flatMap((start, place) => {
     const [sinceUs, toUs] = [starts[place - 1]?.at_us ?? -1, start?.at_us ?? Infinity];
     const isBefore = (/** @type {{ at_us: number }} */ { at_us }) =>
@@ -43,8 +43,9 @@ export function failoversOf(model, flights, untilUs) {
     // Until somebody wins, only a crash and a vote show that a failover is under way.
     const isFailover = start ? own.length > 0 && old !== start.lane : old === down?.lane && own.some(isVote);
     if (!old || !isFailover) return [];
+    const isUp = (/** @type {string} */ id) => spanBefore(id, Math.min(toUs, untilUs))?.condition === "up";
     const lanes = [...model.lanes.keys()].filter(
-      (id) => id !== old && !cuts.includes(`${start?.lane}>${id}`),
+      (id) => id !== old && isUp(id) && !cuts.includes(`${start?.lane}>${id}`),
     );
     return { fromUs, toUs, lanes, flights: own };
   });

@@ -57,7 +57,10 @@ export class SpaceTimePicture {
     this.seek = seek;
     const root = this.#root;
     host.append(root, this.#toggle, this.#list);
-    this.#toggle.addEventListener("click", () => this.#toggleFailovers());
+    this.#toggle.addEventListener("click", ({ detail }) => {
+      if (detail > 0) this.#toggle.blur(); // After a click on the projector, Space must mean Next again.
+      this.#toggleFailovers();
+    });
     root.addEventListener("click", ({ target }) => {
       if (/** @type {Element} */ (target).closest("[data-shape=failover]")) return this.#toggleFailovers();
       const us = /** @type {Element} */ (target).getAttribute("data-us");

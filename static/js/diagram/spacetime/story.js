@@ -78,7 +78,10 @@ function frame(model, untilUs, chosen) {
   const subject =
     own ??
     known.findLast(isLostHere) ??
-    inside.findLast((each) => then(each).stale) ??
+    inside.findLast(
+      (each) =>
+        then(each).stale || (each === asked.at(-1) && !isWrite(each) && onCard.includes(each.operation.id)),
+    ) ??
     named.findLast((each) => then(each).lost) ??
     inside.at(-1) ??
     known.findLast(({ operation, to_us }) => operation.background && to_us <= untilUs);
@@ -255,7 +258,7 @@ export function* storiesOf(model, untilUs, chosen = null, isOpen = false) {
 
   const sizeOf = (/** @type {Story} */ story) =>
     story.flights.length + story.signs.length + story.networks.length;
-  for (const us of recalledUs) {
+  for (const us of recalledUs.filter((each) => since(each).length <= RECALLED_ITEMS_MAX)) {
     const story = tell(since(us), filters[0], us);
     if (sizeOf(story) <= RECALLED_ITEMS_MAX) yield story;
   }

@@ -134,7 +134,7 @@ export const leadersWords = (state, count) =>
   `${count === 2 ? "two" : count} ${plural(count, wordsOf(state).leader)}`;
 
 /** Return the story's outcome so far. @param {ClusterState} state @param {Story} story @param {string[]} rivals the nodes that all lead at its end @returns {Words} */
-export function headlineOf(state, { subject, courses, untilUs, signs }, rivals) {
+export function headlineOf(state, { subject, courses, untilUs, signs, flights }, rivals) {
   const leader = signs.findLast(({ kind }) => kind === "leader")?.lane;
   const atOnce = rivals.length > 0 ? `${leadersWords(state, rivals.length)} at once` : "";
   if (subject === undefined) {
@@ -166,8 +166,9 @@ export function headlineOf(state, { subject, courses, untilUs, signs }, rivals) 
   if (outcome === "ok") return say(isOneOfMany ? `${writes.length} writes got an OK` : done, "good");
   if (outcome === "pending") return say(`${what} is still waiting`);
   if (outcome === "failed" || operation.kind === "read") return say(`${what} failed`);
+  const isLate = flights.some((each) => each.kind === "ok" && each.operation === id);
   return say(
-    `${what} ${operation.acknowledged_us === null ? "was never acknowledged" : "got no OK in time"}`,
+    `${what} ${isLate || operation.acknowledged_us !== null ? "got no OK in time" : "was never acknowledged"}`,
   );
 }
 
