@@ -261,7 +261,9 @@ def test_the_keyboard_reaches_a_copy_that_another_stands_for(page: Page) -> None
     copies = page.locator('.message.append[aria-label*="k=1"]')
     expect(copies).to_have_count(5)
     expect(copies.locator("visible=true").first).to_contain_text("k=1 ×")
-    hidden = page.locator(f'.message[data-id="{copies.locator("visible=false").first.get_attribute("data-id")}"]')
+    hidden = page.locator(
+        f'.message[data-id="{copies.locator("visible=false").first.get_attribute("data-id")}"]'
+    )
     hidden.focus()
     expect(hidden).to_be_visible()
     hidden.blur()
@@ -279,7 +281,9 @@ def test_the_chip_that_travels_is_the_entry_that_is_stored(page: Page) -> None:
     expect(chips).to_have_count(2)
 
     def look_at(us: int) -> None:
-        script = "(knob, us) => { knob.value = us; knob.dispatchEvent(new Event('input', { bubbles: true })); }"
+        script = (
+            "(knob, us) => { knob.value = us; knob.dispatchEvent(new Event('input', { bubbles: true })); }"
+        )
         page.locator("#scrub").evaluate(script, str(us))
 
     wire = Run(seed=visitor.state()["run"]["seed"], scenario=read_scenario(TWO_WRITES, "test.yaml"))
@@ -288,7 +292,10 @@ def test_the_chip_that_travels_is_the_entry_that_is_stored(page: Page) -> None:
     look_at(copy["arrives_us"] - 1000)
     expect(visitor.page.locator('.cell.due[data-log="C"]')).to_have_text("not yet")
     chip = page.locator(f'.message[data-id="{copy["id"]}"] .pill')
-    until(page, lambda: abs(chip.evaluate(BOX)[1] - page.locator('.due[data-log="C"] .box').evaluate(BOX)[1]) < 6)
+    until(
+        page,
+        lambda: abs(chip.evaluate(BOX)[1] - page.locator('.due[data-log="C"] .box').evaluate(BOX)[1]) < 6,
+    )
     flying, fill = chip.evaluate(BOX), chip.evaluate("(each) => getComputedStyle(each).fill")
     look_at(copy["arrives_us"] + 1000)
     entry = visitor.cell("C", "x=2").locator(".box")
@@ -307,7 +314,9 @@ def test_a_phone_shows_the_waiting_copy_and_keeps_its_rows_through_the_loss(
     page = make_context(viewport={"width": 390, "height": 664}).new_page()
     link = "v=1&set=send-delay:3s&do=0:write+x+1;5000:write+x+2&end=6000&look=6000"
     visitor = Visitor(page).open(f"/play?{link}")
-    expect(page.get_by_role("img", name="x=2, still at A, waiting to be sent")).to_contain_text("we added this")
+    expect(page.get_by_role("img", name="x=2, still at A, waiting to be sent")).to_contain_text(
+        "we added this"
+    )
     expect(page.locator('.cell.due[data-log="B"]')).to_have_text("not yet")
     visitor.hold()
     visitor.command("kill A")
