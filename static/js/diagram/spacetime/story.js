@@ -276,7 +276,7 @@ export function* storiesOf(model, untilUs, chosen = null, isOpen = false) {
   const timesUs = [...least.signs, ...least.networks.slice(1)].map(({ at_us }) => at_us);
   timesUs.push(...least.flights.map(({ sent_us }) => sent_us));
   timesUs.sort((a, b) => b - a);
-  const beginsUs = [24, 16, 11, 7, 4, 1].map((count) => timesUs[count] ?? fromUs);
+  const beginsUs = [24, 16, 11, 7, 4, 1, 0].map((count) => timesUs[count] ?? fromUs);
   beginsUs.push(...core.map(({ from_us }) => from_us).filter((us) => us > beginsUs[0]));
   for (const us of beginsUs.sort((a, b) => a - b)) yield tell(core, isNeeded, us);
 }
