@@ -8,7 +8,7 @@ from server.account.account import CHANGES_WAITS
 from server.account.subject import orphan, own_write
 from server.cluster import events
 from server.cluster.functions import is_call
-from server.cluster.phrases import capital
+from server.cluster.phrases import abbreviated, capital
 from server.guarantees import Finding, Life
 from server.mechanisms import diagnoses
 from server.mechanisms.acknowledgements import ASYNCHRONOUS, confirmed
@@ -20,6 +20,7 @@ from server.narration import reasons
 from server.narration.words import listed, opening
 from server.playground import sentences
 from server.playground.promises import HEADLINES, LESSONS, OUTAGES, TITLES
+from server.run.moves import Handle, last_fault
 from server.run.part import PartOfRun
 from server.run.run import Run
 from server.schema import ResultState
@@ -77,7 +78,9 @@ class Result:
         """Its title, which names the write that it's about if there's just one."""
         if len(self.operations) != 1 or self.others_lost or self.kind not in HEADLINES:
             return self.title or TITLES[self.kind]
-        noun = self.operations[0].noun
+        write = self.operations[0]
+        key, value, old = (text and abbreviated(text) for text in (write.key, write.value, write.expected))
+        noun = replace(write, key=key or "", value=value, expected=old).noun
         return f"{self.title}: {noun}" if self.title else opening(HEADLINES[self.kind].format(write=noun))
 
     @property
@@ -159,7 +162,17 @@ class Results(PartOfRun):
             "id": shown.sequence, "kind": shown.kind, "title": say(shown.headline),
             "says": say(shown.says), "is_broken": shown.is_broken, "from_us": shown.from_us,
             "at_us": shown.at_us, "lesson": shown.lesson or LESSONS[shown.kind], "recipe": shown.recipe,
+            "operations": [each.operation for each in shown.operations],
+            "handle": self._handle(shown),
         }  # fmt: skip
+
+    def _handle(self, result: Result) -> Handle | None:
+        """Return the kind of command whose timing decided a result."""
+        if self.run.feed is not None or not all(map(self.is_asked_for, result.operations)):
+            return None
+        if result.kind in (*LOSSES, "survived"):
+            return last_fault(self.run, result.at_us)
+        return "read" if result.kind in ("stale", "fresh") else None
 
     def observe(self, event: events.Event, findings: list[Finding]) -> None:
         """Update the result after the judges have seen an event."""

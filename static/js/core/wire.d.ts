@@ -15,6 +15,7 @@ type AnswerTo<T extends string> =
   T extends `cure.json${string}` ? Cure | Refused :
   T extends `why.json${string}` ? Cause | Refused :
   T extends `winners.json${string}` ? Winners | Refused :
+  T extends `moved.json${string}` ? MovedRun | Refused :
   T extends `logs/read.json` ? TypedLogs | LogsPreview | Refused :
   T extends `scenario?${string}` ? Answer :
   T extends `experiments/${string}/results.json${string}` ? SweepReport | Refused :
@@ -1007,6 +1008,10 @@ interface MessageState {
   last_index?: number;
   /** If it's the first to confirm some entries to a leader: the last one's index. */
   confirms_index?: number;
+  /** The writes that it carries, or is the first to confirm. A follower confirms its whole log to a new leader, so writes of earlier terms don't count as confirmed. */
+  operations?: number[];
+  /** If it refuses a client's request: the outcome, as `ClientReply` names it. */
+  refusal?: string;
   /** True for the request and the answers of a pre-vote. */
   is_trial?: boolean;
   /** If it carries a snapshot: the last entry in it. */
@@ -1177,6 +1182,8 @@ interface SummaryState {
   sequence: number;
   /** The write that it's about. */
   operation: number | null;
+  /** The newest of the lost writes that it speaks of, or else the operation whose progress it tells. */
+  operations: number[];
   text: string;
   /** The same with the clients' names instead of their numbers, if that differs. */
   named?: string;
@@ -1322,6 +1329,10 @@ interface ResultState {
   lesson: string;
   /** After a near miss: the recipe that doesn't miss. */
   recipe: string | null;
+  /** The operations that it speaks of. */
+  operations: number[];
+  /** The kind of command whose timing decided it, if a visitor can drag that. */
+  handle: "crash" | "split" | "read" | null;
 }
 
 /** The present step of an item under *Try this*. */
@@ -1413,6 +1424,8 @@ interface ClusterState {
   /** The last command. */
   command: string | null;
   result?: ResultState | null;
+  /** Only in a playground: the first write that doesn't belong to its set-up or to a scenario's story. */
+  first_own_write?: number;
   recipe?: RecipeState | null;
   /** Only in a lesson that has a gauge. */
   gauges?: GaugesState;
@@ -1615,6 +1628,14 @@ interface RunHistory {
   run: number;
   state: ClusterState;
   steps: Step[];
+}
+
+/** How a run goes on from a moment, with one command at another time. */
+interface MovedRun {
+  steps: Step[];
+  until_us: number;
+  /** What became of the other commands; empty if they're all as they were. */
+  says: string;
 }
 
 /** One moment of a write, at which its track stops. */

@@ -208,6 +208,11 @@ export class Stage {
     return this.#diagram.layout;
   }
 
+  /** The space-time picture, while it's shown. */
+  get picture() {
+    return this.#spaceTime;
+  }
+
   /** True while so many messages are in flight that they're drawn as dots. */
   get isCrowded() {
     return this.#diagram.messages.isCrowded;
@@ -234,7 +239,7 @@ export class Stage {
     const choose = (/** @type {Event} */ event, /** @type {Point | null} */ point) => {
       const found = event.target instanceof Element ? event.target.closest("[data-kind]") : null;
       const element = found?.querySelector(".grip, .link") ?? found;
-      if (element === null) return;
+      if (element === null || !this.host.contains(found)) return; // A slide has a kind too.
       event.preventDefault();
       element.dispatchEvent(new Event("chosen", { bubbles: true }));
       const { left, top, width, height } = element.getBoundingClientRect();

@@ -14,8 +14,8 @@ class Slider {
   /** @type {DragRuns | null} */
   #runs = null;
   #isAsked = false;
-  /** How many values, from the first, the learner has been through. */
-  #explored = 1;
+  /** The first and the last of the values that the learner has been through. */
+  #explored = [Infinity, 0];
   /** The still that this slider has put on the stage. @type {Page["still"]} */
   #still = null;
 
@@ -74,7 +74,7 @@ class Slider {
   #draw() {
     const place = this.input.valueAsNumber;
     const { label } = this.values[place];
-    this.#explored = Math.max(this.#explored, place + 1);
+    this.#explored = [Math.min(this.#explored[0], place), Math.max(this.#explored[1], place)];
     this.#part(".drag-value").replaceChildren(...words(label));
     this.input.ariaValueText = label;
     if (this.#runs === null) return;
@@ -82,13 +82,15 @@ class Slider {
     const { says, outcome } = track.found[place];
     this.root.querySelector(".drag-track")?.remove();
     const hasFigure = "handle" in this.root.dataset;
-    if (!hasFigure) this.input.before(makeTrack(track, place, this.#explored));
+    if (!hasFigure) this.input.before(makeTrack(track, place, this.#explored[1] + 1));
     this.#part(".drag-says").replaceChildren(...words(says));
     this.input.ariaValueText = `${this.#part(".drag-value").textContent}. ${this.#part(".drag-says").textContent}`;
     const conclusion = this.#part(".drag-why");
-    // A figure opens on its last value, and is dragged back.
+    // A figure opens on its last value, and is dragged back until its band is whole.
+    const isHarmful = (/** @type {DragResult} */ each) =>
+      track.outcomes[each.outcome ?? -1]?.is_good === false;
     const isFound = hasFigure
-      ? track.outcomes[outcome ?? -1]?.is_good === false
+      ? place <= track.found.findIndex(isHarmful)
       : outcome === track.outcomes.length - 1;
     if (isFound && !conclusion.hasChildNodes()) conclusion.append(...words(why));
     this.#stage();
@@ -108,8 +110,10 @@ class Slider {
       if (to === this.input.valueAsNumber) return;
       this.input.valueAsNumber = to;
       this.#draw();
+      reveal(this.#part(".drag-now")); // On a phone, it's below the fold.
     };
-    const dragging = figure && { figure, place, move, says: this.input.ariaValueText ?? "" };
+    const isTried = (/** @type {number} */ each) => each >= this.#explored[0];
+    const dragging = figure && { figure, place, isTried, move, says: this.input.ariaValueText ?? "" };
     page.still = this.#still = end
       ? { state: /** @type {ClusterState} */ (end.state), timeUs: end.beats[0].at_us, dragging }
       : null;

@@ -1,0 +1,46 @@
+"""A visitor drags their own crash: by pointer, keys and finger, and on the projector."""
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.support.browser import dragging
+from tests.support.browser.dragging import LOST, centre_of, expect_outcome
+from tests.support.browser.learner import LONG_MS
+
+test_the_card_leads_to_a_drag = dragging.test_the_card_leads_to_a_drag_that_paints_the_band_and_can_be_undone
+
+
+def test_a_command_ends_the_drag(page):
+    page.goto(f"/play?{LOST}&picture=space-time")
+    page.locator("#diagram").get_by_role("button", name="Drag the crash").press("ArrowRight", timeout=LONG_MS)
+    expect(page.locator("[data-dragged]")).to_be_focused(timeout=LONG_MS)
+    page.locator("[data-verb=restart]").click()
+    expect(page.locator(".space-time:not([data-dragged])")).to_contain_text("restarts")
+
+
+def test_the_projector_leaves_its_keys_to_the_drag(page):
+    page.goto(f"/play?present=live&{LOST}&picture=space-time")
+    page.get_by_role("button", name="Drag the crash").press("Enter", timeout=LONG_MS)
+    expect(page.locator("[data-dragged]")).to_be_focused(timeout=LONG_MS)
+    for _ in range(10):
+        page.keyboard.press("ArrowRight")
+    expect(page.locator(".picture-caption").last).to_contain_text("it has x=2", timeout=LONG_MS)
+    page.keyboard.press("Escape")
+    expect(page.locator(".wall .space-time:not([data-dragged])")).to_contain_text("survived")
+
+
+@pytest.mark.parametrize("query", ["", "present=live&"])
+def test_a_finger_takes_the_ring_and_the_outcome_stays_in_sight(make_context, query):
+    size = {"width": 1024, "height": 768} if query else {"width": 390, "height": 664}
+    page = make_context(viewport=size, has_touch=True).new_page()
+    page.goto(f"/play?{query}{LOST}&picture=space-time")
+    ring, touch = page.locator(".drag-grips button"), page.context.new_cdp_session(page)
+    ring.click(trial=True, timeout=LONG_MS)
+    start = centre_of(ring)
+    touch.send("Input.dispatchTouchEvent", {"type": "touchStart", "touchPoints": [start]})
+    expect_outcome(page, "is lost")
+    for x in (start["x"] + 30, size["width"] - 40):
+        touch.send("Input.dispatchTouchEvent", {"type": "touchMove", "touchPoints": [{**start, "x": x}]})
+    expect(page.locator(".space-time text", has_text="survived")).to_be_in_viewport(timeout=LONG_MS)
+    touch.send("Input.dispatchTouchEvent", {"type": "touchEnd", "touchPoints": []})
+    expect(page.locator("#narration, .picture-caption").last).to_contain_text("it has x=2", timeout=LONG_MS)
