@@ -91,7 +91,14 @@ class Rehearsal:
         now = {"sequence": event.sequence, "from_us": event.at_us, "then": None}
         if wait is not None and wait.caption:
             self._is_authored = self._is_latest = True
-            self._caption = {"shard": 0, "text": wait.caption, "tone": "info", "place": [], **now}
+            self._caption = {
+                "shard": 0,
+                "text": wait.caption,
+                "tone": "info",
+                "place": [],
+                "actor": None,
+                **now,
+            }
         elif told is not self._told:
             self._told, self._is_latest = told, False
             for cue in remaining(told, event.at_us):

@@ -148,11 +148,12 @@ def test_a_link_can_be_cut_by_hand(quiet: Visitor) -> None:
 
 def test_a_leaders_own_box_opens_its_menu(quiet: Visitor) -> None:
     """The box over the leader belongs to the leader, not to a link."""
-    quiet.write("k", "1")
-    quiet.play()
+    quiet.open(
+        "/play?v=1&set=nodes:6&do=0:write+k+1&end=2000&look=2000"
+    )  # With more nodes, copies have boxes.
     box = quiet.page.locator('.link.counted[data-id="A"] .box')
     expect(box).to_be_visible()
-    quiet.hold()
+    quiet.page.locator(".messages").evaluate("(layer) => layer.remove()")  # A heartbeat may be in the way.
     box.click()
     expect(quiet.page.get_by_role("menu")).to_contain_text("Kill")
 

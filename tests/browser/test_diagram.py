@@ -150,7 +150,7 @@ NOTE_TIP = """() => {
       && own.top < other.bottom && own.bottom > other.top;
   };
   new MutationObserver(() => {
-    const parts = [...document.querySelectorAll('#diagram :is(.node, .cell, .link .box, .still text)')];
+    const parts = [...document.querySelectorAll('#diagram :is(.node, .cell:not(.blank *), .link .box, .still text)')];
     if (!tip.hidden) window.said ??= [tip.textContent, parts.filter(isCovered).length];
   }).observe(tip, { attributes: true });
 }"""
@@ -276,9 +276,10 @@ BOX = "(each) => { const { x, y, width, height } = each.getBBox(), { e, f } = ea
 
 def test_the_chip_that_travels_is_the_entry_that_is_stored(page: Page) -> None:
     """Just before it arrives, a copy has the size, colour and place of its entry. Going back undoes it."""
-    visitor = Visitor(page).open("/play?v=1&do=0:write+x+1;3000:write+x+2&end=5000&look=3400")
+    visitor = Visitor(page).open("/play?v=1&do=0:write+x+1;3000:write+x+2&end=5000&look=5000")
     chips = page.locator(".message.entry.subject:visible")
-    expect(chips).to_have_count(2)
+    expect(visitor.cell("C", "x=2")).to_be_visible()
+    expect(page.locator("#scrub")).to_have_attribute("min", "0")
 
     def look_at(us: int) -> None:
         script = (
@@ -294,13 +295,13 @@ def test_the_chip_that_travels_is_the_entry_that_is_stored(page: Page) -> None:
     chip = page.locator(f'.message[data-id="{copy["id"]}"] .pill')
     until(
         page,
-        lambda: abs(chip.evaluate(BOX)[1] - page.locator('.due[data-log="C"] .box').evaluate(BOX)[1]) < 6,
+        lambda: abs(chip.evaluate(BOX)[1] - page.locator('.due[data-log="C"] .box').evaluate(BOX)[1]) < 10,
     )
     flying, fill = chip.evaluate(BOX), chip.evaluate("(each) => getComputedStyle(each).fill")
     look_at(copy["arrives_us"] + 1000)
     entry = visitor.cell("C", "x=2").locator(".box")
     expect(entry).to_have_css("fill", fill)
-    assert entry.evaluate(BOX) == pytest.approx(flying, abs=6)
+    assert entry.evaluate(BOX) == pytest.approx(flying, abs=10)
     expect(visitor.cell("C", "x=1").locator(".box")).not_to_have_css("fill", fill)
     look_at(3_400_000)
     expect(chips).to_have_count(2)

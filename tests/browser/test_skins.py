@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 from playwright.sync_api import Page, expect
 
 from tests.support.browser.visitor import Visitor
@@ -39,7 +41,7 @@ def test_a_commit_hangs_in_postgresql_until_it_is_cancelled(page: Page) -> None:
     page.get_by_role("menuitem", name="Textbook").click()
     expect(visitor.radio("Replication", "Async")).to_be_visible()
     expect(visitor.node("B")).to_contain_text("Follower 1")
-    expect(page.locator(".position:visible, .actor:visible, .parameters")).to_have_count(0)
+    expect(page.locator(".pointer:visible, .actor:visible, .parameters")).to_have_count(0)
 
 
 def test_a_sentinel_can_be_cut_off_and_killed(page: Page) -> None:
@@ -58,8 +60,9 @@ def test_a_sentinel_can_be_cut_off_and_killed(page: Page) -> None:
 def test_kafka_shows_its_high_watermark_and_its_controller(page: Page) -> None:
     """A dead follower holds the high watermark back. Every panel copes with the controller."""
     visitor = Visitor(page).open("/play?v=1&system=kafka&do=0:kill+C;10:write+x+1&end=100&look=100")
-    positions = page.locator(".marks").first.locator(".position")
-    expect(positions).to_have_text(["log end offset1", "high watermark0"])
+    positions = page.locator(".marks").first.locator(".pointer:visible")
+    expect(positions).to_have_text([re.compile("← (log )?end( offset)? 1")])
+    expect(page.locator(".marks").first.locator(".watermark")).to_have_attribute("d", re.compile("h"))
     visitor.press("Controller, in sync: A B C")
     page.get_by_role("menuitem", name="Cut the link to B").click()
     expect(visitor.button("Link B and controller, cut")).to_be_attached()

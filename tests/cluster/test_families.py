@@ -66,6 +66,8 @@ def test_a_preset_has_its_family_in_every_layer(system: str, name: str) -> None:
         narrator.tell(event)
     assert narrator.memory.family is FAMILIES[name]
     assert projection.state["run"]["dialect"] == run.blank_state()["run"]["dialect"] == FAMILIES[name].dialect
+    for node in run.state["nodes"].values():
+        node["replicas"][0].pop("read_sources", None)  # No event has it: a drawn run asks its replicas.
     assert projection.state["nodes"] == run.state["nodes"]
 
 

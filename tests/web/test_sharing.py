@@ -175,7 +175,7 @@ def test_a_link_shows_a_moment(rooms: Rooms, tab: SocketIOTestClient, browser: F
     assert [line["done"] for line in frame["script"]["lines"]] == [True, False, False]
     there = Run(scenario=sharing.scenario_of(sharing.read_link(LINK), "again"))
     there.play_script(2_499_500)
-    assert frame["state"] == there.state
+    assert frame["state"] == {**there.state, "first_own_write": 1}  # Only a playground's run has that.
     history = browser.get("/history.json").get_json()
     assert [step["sequence"] for step in history["steps"]] == list(range(frame["sequence"] + 1))
     look = ask(tab, "share", look_us=600_000)["link"]

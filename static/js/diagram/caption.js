@@ -75,7 +75,7 @@ export class Caption {
     const pitch = (bottom - top - 2 * PADDING.y) / lines.length;
     this.lines.forEach((line, position) => {
       show(line, position < lines.length);
-      write(line, lines[position] ?? "");
+      write(line, position < lines.length - 1 ? `${lines[position]} ` : (lines[position] ?? ""));
       const y = top + PADDING.y + pitch * (position + 0.5) + size * 0.35;
       set(line, { x: (left + right) / 2, y: y.toFixed(1), "font-size": size });
     });

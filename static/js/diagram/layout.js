@@ -116,7 +116,7 @@ const ROOMY = { radius: 54, column: 124, width: 660, cell: 32, stacksWidth: 760,
 /** The height that lanes, circles and stacks must have left, for all else to have each of the larger `SIZES`. */
 const STACKS_FROM = [310, 250, 210];
 /** A write that waits on its lane in a picture without stacks. */
-const SMALL_CHIP = { width: 0, height: 20, pitch: 24, size: 12 };
+const SMALL_CHIP = { width: 40, height: 20, pitch: 24, size: 12 };
 const COLUMN_MAX = 290;
 /** The least widths in large print: of a node's column, of one with a queue, and of a client with its gap. */
 const PRINT_MIN = { column: 42, tray: 64, client: 74 };

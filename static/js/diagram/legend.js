@@ -28,7 +28,7 @@ const WIDTHS = [420, 260, 180];
 const NEARER = 60;
 /** What a tip never covers. Votes and copies travel on the wires. */
 const KEPT_CLEAR = [
-  ".node, .ring, .client, .actor, .unsent, .cell, .rows, .log, .answer, .confirmation",
+  ".node, .ring, .client, .actor, .unsent, .cell:not(.blank *), .rows, .answer, .confirmation",
   ".hub, .link .box, .wire, .message:not(.wordless), .still text, .click-hint span",
 ].join();
 const STORED_AS = "marks-explained";

@@ -375,7 +375,7 @@ function drawToken(token, message, route, layout, order, whole) {
   token.way =
     isAnswer(message) || isDropped || isChip || words === "" ? "" : `${message.source} ${words} ${direction}`;
   show(token.root, path !== null);
-  token.look = `message ${message.kind}${message.source in layout.others || message.target in layout.others ? " control" : ""}${message.success === false ? " no" : ""}${isDropped ? " dropped" : ""}${words === "" ? " wordless" : ""}${message.more ? " more" : ""}${isChip ? " entry" : ""}${token.isSubject ? " subject" : ""}`;
+  token.look = `message ${message.kind}${message.source in layout.others || message.target in layout.others ? " control" : ""}${message.success === false ? " no" : ""}${isDropped ? " dropped" : ""}${words === "" ? " wordless" : ""}${message.more ? " more" : ""}${words === "" && order === 0 ? " faint" : ""}${isChip ? " entry" : ""}${token.isSubject ? " subject" : ""}`;
   set(token.root, {
     class: token.look,
     "data-id": message.id,
@@ -572,7 +572,11 @@ function separate(tokens, hubs, isStill) {
   }
   // Without motion, a hidden message would never come out again. But the crosses of lost ones pile up.
   const mayHide = (/** @type {Token} */ { message }) => !isStill || message?.dropped_us !== null;
-  for (const token of tokens) if (token.isDot && mayHide(token) && covers(token.at, 0, 0)) token.count = 0;
+  for (const token of tokens) {
+    if (!token.isDot || !mayHide(token)) continue;
+    if (covers(token.at, 0, 0)) token.count = 0;
+    else if (token.message?.dropped_us !== null) worded.push({ ...token, width: 2, height: 2 });
+  }
 }
 
 /** @param {Token} token */

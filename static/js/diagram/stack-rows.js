@@ -3,6 +3,7 @@ import { lastIndex, replicaOf } from "../core/state.js";
 import { skinOf } from "../core/vocabulary.js";
 import { alignLogs, hasLoss, isLossPast } from "./aligned.js";
 import { tallyOf } from "./lanes.js";
+import { clamp } from "./svg.js";
 
 /** @import { Aligned } from "./aligned.js" */
 /** @import { Layout } from "./layout.js" */
@@ -99,8 +100,9 @@ export function confirmationPlace(shown, node) {
   const width = pitch === CONFIRMATION_PITCH.wide ? pitch - 4 : pitch - 1;
   if (length * pitch <= room)
     return { x: cell.x + cell.width + 3 + (place + 0.5) * pitch, y: cell.y + cell.height / 2, width };
+  const half = (length * pitch) / 2;
   return {
-    x: cell.x + cell.width / 2 + (place - (length - 1) / 2) * pitch,
+    x: clamp(half, cell.x + cell.width / 2, layout.width - half) + (place - (length - 1) / 2) * pitch,
     y: Math.min(cell.y + cell.height + 5, layout.height - 9),
     width,
   };

@@ -61,11 +61,11 @@ def test_the_presses_tell_the_story(home: Visitor) -> None:
     expect(page.locator("#says")).to_contain_text("That’s synchronous replication.")
     press(home, "Cut B’s power")
     expect(page.locator("#asks")).to_contain_text("Does C know")
-    expect(page.locator(".survival")).to_be_hidden()
+    expect(page.locator(".stack-row.survived")).to_have_count(0)
     press(home, "Ask C for x")
     expect(page.locator("#says")).to_contain_text("x=3 survived")
     expect(home.cells("C")).to_have_text(["x=1", "x=3"])
-    expect(page.locator("[data-loss-is-past] .note")).to_contain_text("x=3 got an OK, and survived")
+    expect(page.locator("[data-loss-is-past] .stack-row.survived")).to_contain_text("x=3")
     for name in ("Start the first lesson", "Practise for interviews"):
         expect(page.get_by_role("link", name=name)).to_be_in_viewport()
     press(home, "Try both in the playground")
