@@ -271,7 +271,9 @@ def test_the_keyboard_reaches_a_copy_that_another_stands_for(page: Page) -> None
 
 
 TWO_WRITES = "script: [write x 1, wait 3s, write x 2, wait 2s]"
-BOX = "(each) => { const { x, y, width, height } = each.getBBox(), { e, f } = each.getCTM(); return [e + x, f + y, width, height] }"
+BOX = (
+    "(each) => { const { x, y, width, height } = each.getBoundingClientRect(); return [x, y, width, height] }"
+)
 
 
 def test_the_chip_that_travels_is_the_entry_that_is_stored(page: Page) -> None:
@@ -279,7 +281,6 @@ def test_the_chip_that_travels_is_the_entry_that_is_stored(page: Page) -> None:
     visitor = Visitor(page).open("/play?v=1&do=0:write+x+1;3000:write+x+2&end=5000&look=5000")
     chips = page.locator(".message.entry.subject:visible")
     expect(visitor.cell("C", "x=2")).to_be_visible()
-    expect(page.locator("#scrub")).to_have_attribute("min", "0")
 
     def look_at(us: int) -> None:
         script = (
@@ -290,8 +291,11 @@ def test_the_chip_that_travels_is_the_entry_that_is_stored(page: Page) -> None:
     wire = Run(seed=visitor.state()["run"]["seed"], scenario=read_scenario(TWO_WRITES, "test.yaml"))
     wire.advance(3_400_000)
     copy = next(each for each in wire.state["messages"].values() if each["count"] and each["target"] == "C")
-    look_at(copy["arrives_us"] - 1000)
-    expect(visitor.page.locator('.cell.due[data-log="C"]')).to_have_text("not yet")
+    due = page.locator('.cell.due[data-log="C"]')
+    until(
+        page, lambda: look_at(copy["arrives_us"] - 1000) or due.count()
+    )  # The timeline loads a moment later.
+    expect(due).to_have_text("not yet")
     chip = page.locator(f'.message[data-id="{copy["id"]}"] .pill')
     until(
         page,

@@ -3,6 +3,7 @@
  * state; the upper one holds everything that moves with time (messages, election rings), so that a frame repaints
  * only that. It knows nothing about the socket, the panels or the rules of replication. Only `Stage` makes one.
  */
+import { loadStyles } from "../core/dom.js";
 import { lastIndex, replicaOf, withoutLosses } from "../core/state.js";
 import { dialectOf, needsSkins, skinOf } from "../core/vocabulary.js";
 import { filledIndexes } from "./aligned.js";
@@ -97,7 +98,11 @@ export class Diagram {
         wholeLogs: () => import("./whole-logs.js"),
         caption: async () => new (await import("./caption.js")).Caption(above),
         pointer: async () => new (await import("./spots.js")).Pointer(glow),
-        unsent: async () => new (await import("./unsent.js")).Unsent(queues),
+        async unsent() {
+          const styles = loadStyles(new URL("../../css/diagram/unsent.css", import.meta.url));
+          const [{ Unsent }] = await Promise.all([import("./unsent.js"), styles]);
+          return new Unsent(queues);
+        },
         flows: async () => new (await import("./flows.js")).Flows(flows),
         work: async () => new (await import("./work.js")).Work(work, circles),
         subjects: async () => new (await import("./subjects/subjects.js")).Subjects(subjects, meters),
