@@ -1,4 +1,4 @@
-"""Where a read at each node would get its answer.
+"""Finds where a read at each node would get its answer.
 
 No event says that, so this asks the replicas, which know their own rules. Asking changes nothing in them.
 """

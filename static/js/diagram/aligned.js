@@ -27,7 +27,7 @@ import { DEFAULT_LOOK, hiddenBy } from "./look.js";
  */
 
 /**
- * What all logs have at one index.
+ * The entries of all logs at one index.
  * @typedef {object} Aligned
  * @property {number} index
  * @property {boolean} isApart whether the entries after it are left out for lack of room

@@ -189,7 +189,7 @@ const SIZES = [
     isBrief: true,
   },
 ];
-/** Where the drops of four lanes above the row land, in parts of the furthest. */
+/** The offsets at which four lanes above the row reach a circle, as multiples of the usual one. */
 const STACKED_PORTS = [0, 0.8, -0.7, 1.2];
 
 /**
