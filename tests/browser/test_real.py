@@ -29,7 +29,8 @@ def shows(page: Page, selector: str, text: str) -> None:
 def both_show(page: Page, node: str, entry: str) -> None:
     """Wait until a node has an entry, on the real servers and in their twin."""
     for diagram in ("#diagram", "#twin"):
-        shows(page, f'{diagram} .log[data-log="{node}"]', entry)
+        cell = page.locator(f'{diagram} .cell[data-log="{node}"]:not(.empty, .dropped)', has_text=entry)
+        expect(cell.first).to_be_visible(timeout=PATIENCE_MS)
 
 
 def shown_us(page: Page) -> float:
