@@ -10,9 +10,11 @@ from server.homework.gradebook import Gradebook
 from server.homework.items import KeptQuestion
 from server.homework.loaded import FirstAnswer, LoadedHomework, checks_of
 from server.homework.marks import Marking, percent
+from server.homework.names import folded
 from server.homework.schema import HomeworkQuestion, HomeworkStudent
 from server.homework.storage import StoredStudent
 from server.lessons.library import Library
+from server.work import Work
 
 
 @dataclass(slots=True, eq=False)
@@ -24,6 +26,8 @@ class QuestionTally:
     """The newest wording."""
     is_earlier: bool
     counts: Counter[str] = field(default_factory=Counter)
+    people: set[str | int] = field(default_factory=set)
+    """The students who are counted, by name or else by number."""
 
     def document(self) -> HomeworkQuestion:
         """Return the counts, with the commonest misconception."""
@@ -61,6 +65,8 @@ class ClassTally:
         """Each student's first answers."""
         self.check = CheckTally(library, homework)
         self.gradebook = Gradebook(self.marking.due_times)
+        self._checks: dict[str | int, tuple[int, list[FirstAnswer]]] = {}
+        """For each student, the record with the most checks: their number, and its answers."""
         self._steps = [len(homework.newest(item)["steps"]) for item in homework.stored.items]
         self._tallies: dict[tuple[str, str], QuestionTally] = {}
         """By revision and question."""
@@ -78,17 +84,20 @@ class ClassTally:
         return [each for each in dict.fromkeys(self._tallies.values()) if each.counts or not each.is_earlier]
 
     def add(self, student: StoredStudent) -> None:
-        """Count a student."""
+        """Count a record. Of several with one name, each question gets the earliest record's answer."""
         answers, checks = self.homework.answers_of(student), checks_of(student)
-        if checks:
-            self.check.add(answers)
+        person = folded(student.name) or student.number
+        if len(checks) > self._checks.get(person, (0, []))[0]:
+            self._checks[person] = len(checks), answers
         own = {
             tally: each
             for each in answers
             if (tally := self._tallies.get((each.row.revision, each.row.question)))
         }
         for tally, answer in own.items():
-            tally.counts[answer.row.answer] += 1
+            if person not in tally.people:
+                tally.counts[answer.row.answer] += 1
+                tally.people.add(person)
         homework, items = self.homework, self.homework.stored.items
         left = [homework.steps_left(student, item) for item in items]
         done = [count - len(steps) for count, steps in zip(self._steps, left, strict=True)]
@@ -120,3 +129,10 @@ class ClassTally:
         )
         if student.name:
             self.gradebook.add(self.students[-1], student.choice)
+
+    def finish(self) -> Work[None]:
+        """Add up what depends on all of a student's records. Call this once they've all been added."""
+        self.gradebook.label_records()
+        for _, answers in self._checks.values():
+            self.check.add(answers)
+            yield

@@ -217,7 +217,7 @@ class HomeworkService:
                     yield
                 if is_partial:
                     break
-            tally.gradebook.label_records()
+            yield from tally.finish()
             return tally
 
         return self._in_slices(adding())

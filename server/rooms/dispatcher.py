@@ -127,6 +127,8 @@ class Dispatcher:
                 deliveries = yield from rooms.move(connection, request)
             case requests.UndoRequest():
                 deliveries = yield from rooms.undo(connection)
+            case requests.OpenRequest(as_branch=True):
+                deliveries = yield from rooms.adopt(connection, request.link)
             case requests.OpenRequest():
                 deliveries = yield from rooms.open_link(connection, request.link)
             case _:

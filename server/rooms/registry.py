@@ -86,7 +86,7 @@ class Rooms:
         self.own, self.open_link, self.drop_future = actions.own, actions.open_link, actions.drop_future
         self.branch, self.enter, self.undo = timelines.branch, timelines.enter, timelines.undo
         self.history, self.track, self.cure = past.history, past.track, past.cure
-        self.winners, self.moved = past.winners, drags.preview
+        self.winners, self.moved, self.adopt = past.winners, drags.preview, timelines.adopt
         self.move = partial(timelines.move, actions=actions, drags=drags)
         self.why, self.without = past.why, partial(timelines.without, actions=actions)
 

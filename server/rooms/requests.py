@@ -132,6 +132,8 @@ class OpenRequest:
     """Replace the room's run with the one that a link describes."""
 
     link: Annotated[str, MaxLen(LINK_CHARACTERS_MAX)]
+    as_branch: bool = False
+    """True to keep the room's run, and add whatever the link does differently as a branch."""
 
 
 @dataclass(frozen=True, slots=True)

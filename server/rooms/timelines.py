@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from itertools import zip_longest
 
 from server.cluster.commands import CommandRefused
 from server.playground.play import PlaygroundRun, RecipeRun
@@ -23,7 +24,11 @@ from server.run.frames import Preview
 from server.run.rerun import Rerun, as_start
 from server.run.run import Run
 from server.run.scenario_reader import LINES_MAX
+from server.sharing import links
 from server.work import Work
+
+PRESENTED = "On the projector"
+NO_BRANCH = "That run can't be a branch of this one."
 
 
 class Timelines:
@@ -168,6 +173,40 @@ class Timelines:
             self._table.by_key[room.key].hold()
         return (yield from actions.when_ready(connection, deliveries, None))
 
+    def adopt(self, connection: str, link: str) -> Work[list[Delivery]]:
+        """Take back a run that went to the projector, and pause at its link's end. No branch is lost.
+
+        If the link has other commands, they become a branch. Raises `CommandRefused` if they can't."""
+        theirs = links.read_link(link)
+        with self._table.lock:
+            room = self._ticker.caught_up(connection)
+            room.check_ready()
+            run, number, end_us = room.run, room.number, theirs.end_us
+            if not isinstance(run, Run) or not links.begins_alike(links.shared_run(run), theirs):
+                raise CommandRefused(NO_BRANCH)
+            room.pause()
+            at_us = _fork_us([each for each in run.commands if each.at_us <= end_us], theirs.commands)
+            if at_us is None and end_us <= run.now_us:
+                self._saver.save_position(room)
+                return self._ticker.flush(room)
+            is_branch, at_us = at_us is not None, run.now_us if at_us is None else min(at_us, run.now_us)
+            earlier = [each for each in room.commands() if each.at_us <= at_us]
+            later = list(theirs.commands[sum(each.at_us <= at_us for each in run.commands) :])
+            self._saver.space.check_command(room, link)
+            checkpoint = room.checkpoints.find(room.branches, room.branches.shown, at_us)
+        played = yield from self._replayer.played(room, checkpoint, earlier + later, end_us)
+        # A script's commands are in every branch, even if the projector did without them.
+        if not isinstance(played, Run) or at_us < 0 or _fork_us(played.commands, theirs.commands) is not None:
+            raise CommandRefused(NO_BRANCH)
+        with self._table.lock:
+            self._table.check_unchanged(room, number)
+            if is_branch:
+                room.undo.push(room.undo_point("what you did on the projector"))
+                return self._add_branch(room, played, PRESENTED, at_us, later, plays=False)
+            room.take_run(played, room.branches, self._table.take_number())
+            self._saver.save_position(room)
+            return self._ticker.flush(room)
+
     def enter(self, connection: str, request: EnterRequest) -> Work[list[Delivery]]:
         """Switch to another branch, at the point where it was left. Raises `CommandRefused`."""
         with self._table.lock:
@@ -232,3 +271,13 @@ class Timelines:
         return (
             yield from self._replayer.played(room, checkpoint, commands, branch.now_us, branch.events or None)
         ), None
+
+
+def _fork_us(own: Sequence[TimedCommand], other: Sequence[TimedCommand]) -> int | None:
+    """Return the last moment up to which `other` has all of `own`, or None if they're the same commands."""
+    for mine, theirs in zip_longest(own, other):
+        if mine is None:
+            return theirs.at_us
+        if theirs is None or (mine.at_us, mine.text) != (theirs.at_us, theirs.text):
+            return min(mine.at_us, (theirs or mine).at_us) - 1
+    return None

@@ -103,5 +103,5 @@ class UndoStack:
     def frame(self, *, is_lesson: bool) -> UndoFrame:
         """Return what a page shows on its button."""
         if (newest := self.newest) is None:
-            return {"what": "", "why_not": IN_LESSON if is_lesson else NOTHING}
-        return {"what": newest.what, "why_not": ""}
+            return {"what": "", "why_not": IN_LESSON if is_lesson else NOTHING, "is_touched": False}
+        return {"what": newest.what, "why_not": "", "is_touched": newest.start is None}

@@ -102,6 +102,8 @@ class UndoFrame(TypedDict):
     """The action it takes back, such as `“kill A”`; empty if there's nothing."""
     why_not: str
     """Why it can't be used; empty if it can."""
+    is_touched: bool
+    """True if the visitor has done something since this run began."""
 
 
 class Preview(TypedDict):

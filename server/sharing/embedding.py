@@ -9,7 +9,7 @@ STARTS = ("visible", "paused")
 """When a frame starts to play: once it's on screen, or when the reader presses *Play*."""
 SIZES = ("desk", "wall")
 """The size of a frame's print: for one reader, or for a hall."""
-FRAME_FIELDS = ("theme=", "start=", "size=")
+FRAME_FIELDS = ("theme=", "start=", "size=", "keys=")
 """Fields of a frame's address that set up the frame and not its run."""
 
 

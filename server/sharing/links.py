@@ -32,7 +32,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from itertools import pairwise
 from urllib.parse import parse_qsl, quote_plus, urlencode
 
@@ -97,6 +97,16 @@ def shared_run(run: Run, look_us: int | None = None) -> SharedRun:
         look_us,
         run.scenario.version,
         digest_of(run) if run.commands else None,
+    )
+
+
+def begins_alike(one: SharedRun, other: SharedRun) -> bool:
+    """Return whether two runs have the same system, seed and first settings."""
+    first, second = (scenario_of(replace(each, commands=()), "") for each in (one, other))
+    return (first.system, first.seed, first.first_settings) == (
+        second.system,
+        second.seed,
+        second.first_settings,
     )
 
 

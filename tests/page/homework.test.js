@@ -4,6 +4,7 @@ import test from "node:test";
 
 import { merged } from "../../static/js/homework/choices.js";
 import { localTime, momentAt } from "../../static/js/homework/due.js";
+import { marksOf } from "../../static/js/homework/student-table.js";
 
 test("a due time has the offset of its own day", () => {
   for (const [zone, typed, utc] of [
@@ -43,4 +44,12 @@ test("two tabs keep each other's changes", () => {
     items: ["b", "e", "d"],
     due: { b: 2, d: 4, e: 5 },
   });
+});
+
+test("a student with several records has one mark", () => {
+  const students = [20, 20, 0, 50].map((percent_done, place) => ({ number: place + 1, percent_done }));
+  const marks = () => marksOf({ students, namesakes: [[1, 2, 3]] }, (each) => each.percent_done);
+  assert.deepEqual(marks(), [20, 50]);
+  students[2].is_chosen = true;
+  assert.deepEqual(marks(), [0, 50]);
 });

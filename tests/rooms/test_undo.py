@@ -66,13 +66,13 @@ def offered(harness: Harness) -> dict[str, str]:
 
 def test_each_undo_goes_back_to_just_before_a_command_and_plays_on() -> None:
     harness = opened()
-    assert offered(harness) == {"what": "", "why_not": NOTHING}
+    assert offered(harness) == {"what": "", "why_not": NOTHING, "is_touched": False}
     moments = []
     for text in ("write x 2", "kill A", "write x 3"):
         moments.append(moment(harness))
         send(harness, "command", text=text)
         harness.pass_time(2)
-    assert offered(harness) == {"what": "“write x 3”", "why_not": ""}
+    assert offered(harness) == {"what": "“write x 3”", "why_not": "", "is_touched": True}
     for before in reversed(moments):
         send(harness, "undo")
         assert moment(harness) == before

@@ -212,7 +212,7 @@ export function connect(listener, page = document.body.dataset.page) {
       }),
     lesson: (request) => ask("lesson", request),
     case: (request) => ask("case", request),
-    open: (link) => ask("open", { link }),
+    open: (link, options) => ask("open", { link, ...options }),
     share: (look_us) => ask("share", look_us === undefined ? {} : { look_us: whole(look_us) }),
     branch: (at_us, text) => ask("branch", { at_us: whole(at_us), text, press, resumes: text !== undefined }),
     undo: () => ask("undo", {}),

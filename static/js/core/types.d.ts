@@ -67,7 +67,7 @@ interface Connection {
   /** Show a part of a design case. */
   case(request: CaseRequest): Promise<Answer>;
   /** Start the run that a link describes. */
-  open(link: string): Promise<Answer>;
+  open(link: string, options?: { as_branch: boolean }): Promise<Answer>;
   /** Ask for a link to the current run, or to a moment of it. */
   share(look_us?: number): Promise<Answer>;
   /** Continue from a past moment on a new branch. With a command, the run plays on. */

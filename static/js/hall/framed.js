@@ -92,7 +92,7 @@ async function press(action, fields) {
       return parent.postMessage({ from: "follow-the-leader", event: "key", key: DECK_KEYS[action] }, "*");
   }
   if (action === "counts") return void saveCounts();
-  if (!isShown || ["console", "fullscreen", "leave", "what-if"].includes(action)) return;
+  if (!isShown || ["console", "fullscreen", "present", "leave", "what-if"].includes(action)) return;
   isRestarting = action === "restart";
   if (action !== "hands") return void wall?.press(action, fields);
   if (doc?.slide.kind !== "ask" || !doc.vote) return;

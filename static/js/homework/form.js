@@ -34,7 +34,7 @@ export function drawOffered() {
     setText(box.parentElement?.querySelector(".hint") ?? null, hint);
   }
   for (const group of form.querySelectorAll("details:has(.offered)")) {
-    const count = group.querySelectorAll(":checked").length;
+    const count = group.querySelectorAll(".offered :checked").length;
     setText(group.querySelector("summary .hint"), count === 0 ? "" : `${count} chosen`);
   }
 }

@@ -9,7 +9,7 @@ import { offerOpener } from "../teach/opener.js";
 import { ask } from "./api.js";
 import { chosenMark, namesakeChoices, offerMarks, unnamedNote } from "./gradebook.js";
 import { allOwn, forgetOwn, keepOwn, resultsLink } from "./own-list.js";
-import { printedTables, studentTable } from "./student-table.js";
+import { marksOf, printedTables, studentTable } from "./student-table.js";
 import { checkParts, questionCard } from "./tables.js";
 import { dayOf, exactly, grouped, isLabStage, labelOf, saying } from "./words.js";
 
@@ -70,17 +70,25 @@ function drawLinks({ url, is_local: isLocal }) {
   setText(byId("close"), homework.is_closed ? "Reopen" : "Close");
 }
 
-function draw() {
-  const { students, check, opening } = results;
+/** Draw the parts that depend on which record of a name counts. */
+function drawTotals() {
+  const { students } = results;
   // Once something is due, work for later weeks doesn't lower this count.
-  const finished = students.filter((each) => (each.percent_so_far ?? each.percent_done) === 100).length;
+  const marks = marksOf(results, (each) => each.percent_so_far ?? each.percent_done);
+  const finished = marks.filter((mark) => mark === 100).length;
   const what = students.some((each) => each.percent_so_far !== null) ? "all that’s due so far" : "every item";
-  const sum = `${exactly(students.length, "student")} joined, and ${finished} finished ${what}.`;
+  const sum = `${exactly(marks.length, "student")} joined, and ${finished} finished ${what}.`;
   const state = homework.is_closed ? " This homework is closed." : "";
   setText(
     byId("sum"),
     (students.length > 0 ? sum : "Nobody has joined yet. Give your students the link.") + state,
   );
+  byId("students").replaceChildren(studentTable(homework, results, shown.students));
+}
+
+function draw() {
+  const { students, check, opening } = results;
+  drawTotals();
   const questions = results.questions.filter((each) => each.answered > 0).sort((a, b) => b.missed - a.missed);
   const titles = new Map(homework.items.map(({ id, title }) => [id, title]));
   const cards = questions
@@ -92,7 +100,6 @@ function draw() {
   byId("check-part").hidden = !check?.topics.length || students.length === 0;
   byId("lab-note").hidden = !homework.items.some(isLabStage);
   byId("check").replaceChildren(...(check ? checkParts(check) : []));
-  byId("students").replaceChildren(studentTable(homework, results, shown.students));
   for (const [name, { length }] of Object.entries({ questions, students })) {
     byId(`all-${name}`).hidden = length <= shown[/** @type {keyof FIRST} */ (name)];
     setText(byId(`all-${name}`), `Show all ${length.toLocaleString("en")} ${name}`);
@@ -145,7 +152,7 @@ byId("namesakes").onchange = ({ target }) => {
         await ask("choose", { ...own, student: Number(number), is_chosen: isChosen });
       ({ homework, results } = await ask("results", own));
       setText(byId("namesakes-says"), "");
-      byId("students").replaceChildren(studentTable(homework, results, shown.students));
+      drawTotals();
     } catch (problem) {
       setText(byId("namesakes-says"), /** @type {Error} */ (problem).message);
       byId("namesakes").replaceChildren(...namesakeChoices(results));

@@ -24,23 +24,50 @@ function nameOf(student) {
   return make("span", make("bdi", labelOf(student)), student.name ? make("span.hint", note) : "");
 }
 
-/** @param {string} heading @param {HomeworkStudent[]} students @param {(student: HomeworkStudent) => number | null} markOf @returns {Column} */
-function markColumn(heading, students, markOf) {
-  const marks = students.flatMap((each) => markOf(each) ?? []);
+/**
+ * Return each student's records that count: the one that the teacher chose, or else all with their name.
+ * @param {Pick<HomeworkResults, "students" | "namesakes">} results
+ */
+function recordsByStudent({ students, namesakes }) {
+  const firsts = new Map(namesakes.flatMap((numbers) => numbers.map((number) => [number, numbers[0]])));
+  /** @type {Map<number, HomeworkStudent[]>} */
+  const groups = new Map();
+  for (const each of students) {
+    const first = firsts.get(each.number) ?? each.number;
+    groups.set(first, [...(groups.get(first) ?? []), each]);
+  }
+  return [...groups.values()].map((records) => {
+    const chosen = records.find((each) => each.is_chosen);
+    return chosen ? [chosen] : records;
+  });
+}
+
+/** Return each student's mark, as the gradebook gets it. @param {Parameters<typeof recordsByStudent>[0]} results @param {(record: HomeworkStudent) => number | null} markOf */
+export const marksOf = (results, markOf) =>
+  recordsByStudent(results).flatMap((records) => {
+    const marks = records.flatMap((each) => markOf(each) ?? []);
+    return marks.length > 0 ? Math.max(...marks) : [];
+  });
+
+/** @param {string} heading @param {HomeworkResults} results @param {(student: HomeworkStudent) => number | null} markOf @returns {Column} */
+function markColumn(heading, results, markOf) {
+  const marks = marksOf(results, markOf);
   const mean = Math.floor(marks.reduce((sum, each) => sum + each, 0) / marks.length);
   return { heading, total: marks.length > 0 ? percent(mean) : "", cell: (each) => percent(markOf(each)) };
 }
 
 /** Return the columns that stay beside the names. @param {HomeworkResults} results */
-function mainColumns({ students, due_times: times }) {
-  const all = markColumn("All items", students, (each) => each.percent_done);
-  return times.length > 0 ? [markColumn("Due so far", students, (each) => each.percent_so_far), all] : [all];
+function mainColumns(results) {
+  const all = markColumn("All items", results, (each) => each.percent_done);
+  return results.due_times.length > 0
+    ? [markColumn("Due so far", results, (each) => each.percent_so_far), all]
+    : [all];
 }
 
 /** @param {HomeworkOutline} homework @param {HomeworkResults} results */
-function otherTotals({ has_check: hasCheck }, { students, due_times: times }) {
-  const columns = times.map((at, place) =>
-    markColumn(`Due ${dueText(at)}`, students, (each) => each.percent_by_due[place]),
+function otherTotals({ has_check: hasCheck }, results) {
+  const columns = results.due_times.map((at, place) =>
+    markColumn(`Due ${dueText(at)}`, results, (each) => each.percent_by_due[place]),
   );
   columns.push({ heading: "Right at first", cell: (each) => outOf(each.right, each.answered) });
   if (hasCheck)
@@ -59,7 +86,8 @@ const titleOf = ({ title, due_at: at }) =>
   make("span.item", title, at === null ? "" : make("span.due", ` Due ${dueText(at)}`));
 
 /** @param {HomeworkResults} results @param {number} place */
-const finishedCount = ({ students }, place) => students.filter((each) => each.finished[place]).length;
+const finishedCount = (results, place) =>
+  marksOf(results, (each) => Number(each.finished[place])).filter(Boolean).length;
 
 /** @param {HomeworkItem} item @param {number} place @param {HomeworkStudent} student */
 function workOn(item, place, student) {

@@ -2,10 +2,16 @@
  * The cluster embedded in another site. It loads the run from the frame's URL and plays it once the frame is
  * visible: a demo on a later slide waits for its slide.
  */
+import { isShortcut } from "../core/dom.js";
 import { openLink, whenReady } from "./opening.js";
 
 /** How much of the frame must be visible before it plays. */
 const SEEN = 0.3;
+/** A deck only ever hears of the clicker's two keys. @type {Record<string, string>} */
+const DECK_KEYS = {
+  ...Object.fromEntries(["PageDown", "ArrowRight", "ArrowDown", " "].map((key) => [key, "PageDown"])),
+  ...Object.fromEntries(["PageUp", "ArrowLeft", "ArrowUp"].map((key) => [key, "PageUp"])),
+};
 
 export class EmbedPanel {
   /** @param {Page} page */
@@ -17,12 +23,29 @@ export class EmbedPanel {
   change() {}
 }
 
-/** After a click into the frame, the browser sends all keys here. Pass on those that the slides need for a clicker. */
+/**
+ * After a click into the frame, the browser sends all keys here. Pass on those that the slides need for a clicker.
+ * With `keys=deck` in the address, the arrow keys and Space count as those too.
+ */
 export function handBackKeys() {
-  document.addEventListener("keydown", ({ key }) => {
-    if (window.parent !== window && (key === "PageDown" || key === "PageUp"))
-      window.parent.postMessage({ from: "follow-the-leader", event: "key", key }, "*");
-  });
+  if (window.parent === window) return;
+  const isForDeck = new URLSearchParams(location.search).get("keys") === "deck";
+  /** @param {KeyboardEvent} event */
+  const handBack = (event) => {
+    const key = DECK_KEYS[event.key === " " && event.shiftKey ? "PageUp" : event.key];
+    if (!key || isShortcut(event)) return;
+    if (!event.key.startsWith("Page")) {
+      // Somebody who has come to a control with Tab needs these keys for it.
+      if (!isForDeck || hasTabbed || /** @type {Element} */ (event.target).closest("input, dialog")) return;
+      event.preventDefault();
+      event.stopPropagation();
+    }
+    window.parent.postMessage({ from: "follow-the-leader", event: "key", key }, "*");
+  };
+  let hasTabbed = false;
+  addEventListener("keyup", ({ key }) => (hasTabbed ||= key === "Tab"));
+  addEventListener("pointerdown", () => (hasTabbed = false));
+  addEventListener("keydown", handBack, { capture: true });
 }
 
 /** Start the frame's run. @param {import("./opening.js").Opener} page */

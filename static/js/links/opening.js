@@ -1,4 +1,5 @@
 /** Starts the run that a link describes. The server parses the link, not this page. */
+import { byId } from "../core/dom.js";
 
 /** @typedef {Pick<Page, "store" | "connection" | "report">} Opener */
 
@@ -18,18 +19,45 @@ export async function openLink(page, link) {
 
 /** Open the link or the `scenario` in the page's URL, if there is one. @param {Page} page */
 export async function openAddress(page) {
-  const link = location.search.slice(1);
-  const scenario = new URLSearchParams(link).get("scenario");
-  if (scenario === null && !/(^|&)(v|system|seed|set|do|end)=/.test(link)) return;
-  await whenReady(page);
+  const query = new URLSearchParams(location.search);
+  const isBack = query.get("from") === "projector";
+  const { style } = byId("main");
+  if (
+    query.has("scenario") ||
+    ["v", "system", "seed", "set", "do", "end"].some((field) => query.has(field))
+  ) {
+    await whenReady(page);
+    if (isBack) style.opacity = "0";
+    const isDone = (isBack && (await takeBack(page, query))) || (await replaceRun(page, query, isBack));
+    // Keep an invalid link in the URL, so that it can be corrected. Remove a valid one, so that a reload doesn't restart the run.
+    const picture = page.stage.look.isSpaceTime ? "?picture=space-time" : "";
+    if (isDone) history.replaceState(null, "", location.pathname + picture + location.hash);
+  }
+  requestAnimationFrame(() => (style.opacity = ""));
+}
+
+/** Return the address's query as it was written, without the field that `wall/leaving.js` adds. */
+const ownLink = () => location.search.slice(1).replace("&from=projector", "");
+
+/** @param {URLSearchParams} query */
+function lookUs(query) {
+  const lookMs = Number(query.get("look") ?? NaN);
+  return lookMs >= 0 ? Math.round(1000 * lookMs) : undefined;
+}
+
+/** Keep the room's run, with what was done on the projector as a branch. Resolve to whether that's possible. @param {Page} page @param {URLSearchParams} query */
+async function takeBack(page, query) {
+  if (!query.has("v") || !(await page.connection.open(ownLink(), { as_branch: true })).ok) return false;
+  const us = lookUs(query);
+  if (us !== undefined && us < page.store.nowUs) await page.playback.jump(() => us);
+  return true;
+}
+
+/** Resolve to false if the address is invalid. @param {Page} page @param {URLSearchParams} query @param {boolean} isBack */
+async function replaceRun(page, query, isBack) {
   const { undo, branches } = page.store;
-  const hasWork = branches.length > 1 || !["", "the new start"].includes(undo.what);
-  const isDeclined = hasWork && !(await (await import("./outside-link.js")).mayReplaceRun());
-  const lookMs = Number(new URLSearchParams(link).get("look") ?? NaN);
-  const moment = lookMs >= 0 ? { look_us: Math.round(1000 * lookMs) } : {};
-  const isDone =
-    isDeclined || (await (scenario === null ? openLink(page, link) : page.restart({ scenario, ...moment })));
-  // Keep an invalid link in the URL, so that it can be corrected. Remove a valid one, so that a reload doesn't restart the run.
-  const picture = page.stage.look.isSpaceTime ? "?picture=space-time" : "";
-  if (isDone) history.replaceState(null, "", location.pathname + picture + location.hash);
+  const hasWork = branches.length > 1 || undo.is_touched;
+  if (hasWork && !(await (await import("./outside-link.js")).mayReplaceRun(isBack))) return true;
+  const scenario = query.get("scenario");
+  return scenario === null ? openLink(page, ownLink()) : page.restart({ scenario, look_us: lookUs(query) });
 }

@@ -4,8 +4,13 @@ import { choose } from "../core/choice.js";
 /** The server says so, or else `site/arrival.js`. */
 export const isOutsideLink = () => "outsideLink" in document.body.dataset;
 
-/** Resolve to whether the page's address may replace the visitor's run. */
-export async function mayReplaceRun() {
+/** Resolve to whether the page's address may replace the visitor's run. @param {boolean} isBack true after the projector view */
+export async function mayReplaceRun(isBack) {
+  if (isBack) {
+    const presented = "The run on the projector isn’t the one you’ve been working on in the playground.";
+    const answers = ["Keep my run", "Open the projector’s"];
+    return (await choose("Replace your run?", presented, answers)) === answers[1];
+  }
   const says = "This link opens another run in place of the one you’ve been working on.";
   return !isOutsideLink() || mayOpen("Replace your run?", says, "Keep my run");
 }

@@ -29,11 +29,24 @@ const ACTIONS = {
   f: "fullscreen",
   r: "restart",
   escape: "leave",
+  a: "play",
+  f5: "present",
 };
 
-/** Return whether a key belongs to the control that has the focus. The clicker's own two keys never do. @param {KeyboardEvent} event */
+/** Return a key's name in `ACTIONS`. A letter of another alphabet counts as the Latin one in its place. @param {KeyboardEvent} event */
+export function keyOf({ key, code }) {
+  const place = /^(?:Key|Digit)(.)$/.exec(code)?.[1] ?? (code === "Period" ? "." : key);
+  return (/^[ -~]$/.test(key) ? key : place).toLowerCase();
+}
+
+/** Ask the browser to keep the screen on. It lets go whenever the tab is hidden. */
+function stayAwake() {
+  if (!document.hidden) void navigator.wakeLock?.request("screen").catch(() => {});
+}
+
+/** Return whether a key belongs to the control that has the focus. The clicker's own keys never do. @param {KeyboardEvent} event */
 function isForControl({ key, target }) {
-  if (!(target instanceof Element) || key === "PageDown" || key === "PageUp") return false;
+  if (!(target instanceof Element) || ["PageDown", "PageUp", "F5"].includes(key)) return false;
   if (target.closest("dialog, [popover], [role=menu], input, select, textarea")) return true;
   if (/^(Arrow|Escape)/.test(key) && target.closest("[data-dragged]")) return true;
   if (key.startsWith("Arrow") && target.closest(".drag-grips")) return true;
@@ -72,16 +85,19 @@ export function listen(bar, act, presses) {
     (event) => {
       if (isShortcut(event) || isSwitchedOff(event) || (isForControl(event) && !number?.isTyping)) return;
       if (number?.take(event.key)) return (event.preventDefault(), event.stopImmediatePropagation());
-      const action = event.key === " " && event.shiftKey ? "back" : ACTIONS[event.key.toLowerCase()];
-      const isNumber = /^[1-9]$/.test(event.key);
+      const key = keyOf(event);
+      const action = key === " " && event.shiftKey ? "back" : ACTIONS[key];
+      const isNumber = /^[1-9]$/.test(key);
       if (action === undefined && !isNumber) return void (event.key.length === 1 && showBar());
       event.preventDefault();
       event.stopImmediatePropagation();
       if (event.repeat && !presses?.turnsPage(action)) return;
-      if (isNumber) act("pick", { option: Number(event.key) });
+      if (isNumber) act("pick", { option: Number(key) });
       else press(action);
     },
     { capture: true },
   );
   showBar();
+  stayAwake();
+  for (const name of ["visibilitychange", "fullscreenchange"]) document.addEventListener(name, stayAwake);
 }

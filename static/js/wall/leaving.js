@@ -9,10 +9,11 @@ export async function addressAfter(wall) {
   const isOneRun = !hasSteps && shown?.items === 1 && shown.slide.picture?.kind === "cluster";
   const run = (await liveLink(wall)) ?? (isOneRun ? slideLink(shown.slide, query, wall.picture.atUs) : null);
   const isSpaceTime = query.has("picture") || (isOneRun && shown.slide.picture?.is_space_time);
-  if (run) return address(`play?${run}${isSpaceTime ? "&picture=space-time" : ""}`);
+  if (run) return address(`play?${run}&from=projector${isSpaceTime ? "&picture=space-time" : ""}`);
   if (!query.has("present")) return address("teach");
   for (const field of ["present", "name"]) query.delete(field);
   if (hasSteps && shown) query.set("step", shown.slide.id.split("/")[0]);
+  if (location.pathname.endsWith("/play") && query.size > 0) query.set("from", "projector");
   return location.pathname + (query.size > 0 ? `?${query}` : "");
 }
 

@@ -6,14 +6,14 @@ import { addressAfter } from "./leaving.js";
 import { switchPicture } from "./pictures/choice.js";
 import { Wall } from "./wall.js";
 
+const fillScreen = () => document.documentElement.requestFullscreen?.().catch(() => {});
+
 /** The actions that concern this window; all others go to the hall. @type {Record<string, () => unknown>} */
 const OWN_ACTIONS = {
   console: () =>
     open(address(`hall/${document.body.dataset.hall}/console`), "console", "width=900,height=760"),
-  fullscreen: () =>
-    document.fullscreenElement
-      ? document.exitFullscreen()
-      : document.documentElement.requestFullscreen?.().catch(() => {}),
+  fullscreen: () => (document.fullscreenElement ? document.exitFullscreen() : fillScreen()),
+  present: fillScreen,
   picture: () => switchPicture(byId("wall")),
   leave: async () => location.assign(await addressAfter(wall)),
 };

@@ -54,6 +54,8 @@ const OWN_ACTIONS = {
   leave: () => close(),
   console() {},
   fullscreen() {},
+  present() {},
+  play() {},
 };
 const press = (/** @type {string} */ action, /** @type {object} */ fields = {}) =>
   action in OWN_ACTIONS ? OWN_ACTIONS[action]() : act(action, fields);

@@ -17,7 +17,7 @@ export class KeyMoments {
 
   /** True once the speaker has given a command. */
   get isTouched() {
-    return !["", "the new start"].includes(this.playback.store.undo.what);
+    return this.playback.store.undo.is_touched;
   }
 
   /** Return the times at which a caption begins. */
