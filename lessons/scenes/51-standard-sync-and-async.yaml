@@ -3,17 +3,24 @@ about: >-
   A waits for its synchronous follower, B, before it says OK. It doesn't wait for its asynchronous follower, C, which
   gets the write later.
 figure:
-  source: DDIA, chapter 5
+  source: DDIA, chapter 5 (1st edition) or 6 (2nd)
   also: semi-synchronous replication
-  focus: { logs: none, picture: space-time }
+  focus: { entries: 2, picture: space-time }
 settings: { clients: 1, replication: semi-sync, semi-sync-nodes: B, failover: manual, jitter: 0 }
 script:
   - wait 500ms
-  - stop
+  - stop: B is A's synchronous follower, and C is an asynchronous one.
   - latency A -> C 2s
   - write x 1
+  - wait until log(A).writes == 1
+  - stop: Your write reaches A, which adds it to its log.
+  - ask
+  - wait until log(B).writes == 1
+  - expect not last_write.ok
+  - stop: A sends a copy to both followers, and waits. B's copy arrives first.
   - wait until last_write.ok
   - expect log(B).writes == 1 and log(C).writes == 0
+  - stop: B answers, so A says `OK`. C's copy is still on its way.
   - wait until log(C).writes == 1
   - wait 500ms
 predict:

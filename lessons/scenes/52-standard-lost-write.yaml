@@ -3,20 +3,25 @@ about: >-
   With asynchronous replication, A says OK before its copies leave. It dies in between, so the new leader never gets
   the write.
 figure:
-  source: DDIA, chapter 5
+  source: DDIA, chapter 5 (1st edition) or 6 (2nd)
   also: data loss durability
-  focus: { logs: none, picture: space-time }
+  focus: { entries: 2, picture: space-time }
 settings: { clients: 1, send-delay: 1s, failover: manual, jitter: 0 }
 script:
   - wait 500ms
-  - stop
+  - stop: Replication is asynchronous, and A's copies leave a second late.
   - write x 1
   - wait until last_write.ok
+  - expect log(B).writes == 0 and log(C).writes == 0
+  - stop: A says `OK` to `x=1` while it has the only copy.
   - wait 200ms
   - kill A
   - wait 1s
+  - stop: A dies before its copies leave.
   - promote B
   - wait 1s
+  - stop: An operator makes B the leader.
+  - ask
   - read x from B
   - wait until last_read.ok
   - expect lost == 1

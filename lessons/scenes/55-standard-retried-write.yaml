@@ -5,13 +5,21 @@ about: >-
 figure:
   source: Cambridge, 5.1
   also: retry idempotence duplicate exactly-once
-  focus: { logs: none, picture: space-time }
+  focus: { entries: 2, picture: space-time }
 settings: { nodes: 2, clients: 1, retries: 1, operation-timeout: 2s, idempotent-retries: off, discovery: names, failover: manual, jitter: 0 }
 script:
   - wait 500ms
-  - stop
+  - stop: You're about to send a payment, which has no id.
   - drop next ok A -> client 1
   - write pay 20
+  - wait until log(A).writes == 1
+  - stop: A adds the payment to its log.
+  - wait 1s
+  - expect not last_write.ok
+  - stop: A says `OK`, but the network drops that answer.
+  - ask
+  - wait until log(A).writes == 2
+  - stop: After 2 s without an answer, you send it again, and A takes it for a new payment.
   - wait until last_write.ok
   - wait 500ms
   - expect log(A).writes == 2

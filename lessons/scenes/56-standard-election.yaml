@@ -11,13 +11,22 @@ script:
   - set election-timeout-max 9s on C
   - set election-timeout-min 9s on C
   - wait 1500ms
-  - stop
+  - stop: A leads. B and C each have a timer, which every message from A resets.
   - kill A
+  - wait 1s
+  - stop: A dies, and nobody tells B or C.
+  - ask
+  - wait until node(B).role == candidate
+  - wait 100ms
+  - stop: B's timer runs out first. It starts term 2, votes for itself, and asks for votes.
+  - wait 300ms
+  - expect leader == none
+  - stop: C hasn't voted in term 2, and B's log is as complete as its own, so it votes for B.
   - wait until leader != none
   - wait 500ms
   - expect leader == B and term == 2
 predict:
-  premise: "These nodes use Raft, and have the same log. A is about to die, and B's timer will run out first."
+  premise: "These nodes use Raft, and have the same log. A has died, and B's timer will run out first."
   ask: "Who leads next?"
   measure: { probe: "leader", means: "{x} won with two of three votes." }
   options:

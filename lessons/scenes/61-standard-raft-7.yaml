@@ -16,15 +16,22 @@ logs:
 settings: { clients: 1, jitter: 0, replication: quorum, elections: by-hand }
 script:
   - wait 500ms
-  - stop
+  - stop: Seven nodes come back with different logs, and nobody leads.
   - timeout G
+  - wait 450ms
+  - stop: G asks for votes. C and D refuse, because their logs are more up to date.
   - wait until leader == G
+  - stop: G wins term 8 without them, and begins it with an empty entry, number 11.
+  - ask
+  - wait until log(C) == log(G) and log(D) == log(G)
+  - stop: G's log wins. C loses its entry of term 6, and D its two of term 7.
   - wait until log(E) == log(G) and log(F) == log(G)
+  - stop: E and F agree with G only further back, so G backs up, and replaces the rest.
   - wait 1500ms
   - expect term == 8 and log(D).kept == 10
 predict:
-  ask: "G wins term 8. How many of its 12 entries does D keep?"
-  measure: { probe: "log(D).kept", means: "D keeps {x} entries." }
+  ask: "G leads term 8. How many of its 12 entries does D keep?"
+  measure: { probe: "log(D).kept", means: "D keeps {x} of its own entries. Number 11 is G's." }
   options:
     - { id: right, text: "Ten", match: "x == 10", why: "The rest differ from G's log." }
     - { id: b, text: "Eleven", match: "x == 11", why: "G's entry 11 has another term." }

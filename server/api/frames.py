@@ -8,6 +8,7 @@ from server.api.calls import Call, Reply, data_reply, refusal
 from server.api.service import Service
 from server.cluster.commands import CommandRefused
 from server.lectures.addresses import presented
+from server.lectures.figures import standard_figures
 from server.lectures.slides import Decks, Item
 from server.lessons import lookup
 from server.lessons.documents import FOLDERS
@@ -32,7 +33,7 @@ def slides(service: Service, call: Call) -> Work[Reply]:
 def vote_values(
     service: Service, name: str | None, embedded: dict[str, Any] | None, language: str, *, is_whole: bool
 ) -> Work[dict[str, Any]]:
-    """Return the page's values for an embedded lesson or, without a `name`, for the join slide.
+    """Return the page's values for an embedded lesson or figure or, without a `name`, for the join slide.
 
     It starts at the first vote, unless `is_whole`. Raises `CommandRefused`."""
     decks, address = service.decks, "/join"
@@ -41,8 +42,10 @@ def vote_values(
         if language in decks.library.languages():
             query += f"&language={language}"
         address = f"/{FOLDERS[lesson['kind']]}/{lesson['id']}?{query}"
+    elif name in standard_figures(decks.library):  # Its first moments are its question's premise.
+        address, is_whole = f"/play?scenario={name}", True
     found = presented(address, decks.library, decks.describe, is_one_step=True)
-    if found is None or (name is not None and embedded is None):
+    if found is None or (name is not None and address == "/join"):
         raise CommandRefused(NO_VOTE)
     work = _first_vote(decks, found.order.entries[0].item, is_whole)
     path, first = yield from service.host.in_slices(service.rooms.slices.cut(work))

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 
-from server.cluster.commands import CommandRefused
+from server.cluster.commands import CommandRefused, SetSetting
+from server.language import print_command
 from server.language.imperatives import in_words
 from server.lectures.documents import LIVE_PAGE
 from server.playground.what_if import WhatIfRun
@@ -38,7 +39,10 @@ class SpeakersRooms:
             room = self._rooms.look(_key(speaker))
             if not isinstance(room.run, Run):
                 raise CommandRefused("A comparison has no link.")
-            return shared_run(room.run), [_in_words(room.run, each.text) for each in room.commands()]
+            changed = room.start.settings if room.start.what_if else {}
+            lines = [print_command(SetSetting(name, value)) for name, value in changed.items()]
+            lines += [each.text for each in room.commands()]
+            return shared_run(room.run), [_in_words(room.run, each) for each in lines]
 
     @contextmanager
     def _tab(self, speaker: str) -> Iterator[tuple[str, list[Delivery]]]:

@@ -15,6 +15,7 @@ from server.cluster import commands as c
 from server.language import Wait, print_command
 from server.language.imperatives import in_words
 from server.playground.play import PlaygroundRun
+from server.run.branches import TimedCommand
 from server.run.frames import LineFrame, MoveFrame, ScriptFrame
 from server.run.scenario import Scenario, ScriptLine
 from server.run.script_player import ScriptPlayer
@@ -34,6 +35,16 @@ class _Move(NamedTuple):
     from_us: int
     """The moment at which the run waits for it."""
     lines: list[ScriptLine]
+
+
+class Story(NamedTuple):
+    """A "what if" as it would go if the speaker made all its remaining moves."""
+
+    given: list[TimedCommand]
+    """The commands up to its next wait."""
+    waits_us: int
+    coming: list[TimedCommand]
+    end_us: int
 
 
 def moment_before(at_us: int, after: int | None) -> int:
@@ -82,6 +93,22 @@ class WhatIfRun(PlaygroundRun):
             return [line]
         return [each.text for each in self._moves[int(line.removeprefix(MOVE_LINE)) - 1].lines]
 
+    def story(self) -> Story:
+        """Return the commands so far, and those still to come."""
+
+        def timed(lines: Sequence[ScriptLine], late_us: int = 0) -> list[TimedCommand]:
+            own = (each for each in lines if isinstance(each.action, c.Command))
+            return [TimedCommand((each.at_us or 0) + late_us, each.text) for each in own]
+
+        given = [*self.commands, *timed(self.script.script[self.script.next_line :])]
+        waits_us = max(self.now_us, self.script.script[-1].at_us or 0 if self.script.script else 0)
+        if self._is_overruled or self._made == len(self._moves):
+            end_us = max(waits_us, self._end_us) if not self._moves else waits_us
+            return Story(given, end_us, [], end_us)
+        late_us = waits_us - self._moves[self._made].from_us
+        coming = timed([line for move in self._moves[self._made :] for line in move.lines], late_us)
+        return Story(given, waits_us, coming, self._end_us + late_us)
+
     def command(self, text: str) -> None:
         """Carry out a command, or make the next move. Raises `CommandRefused`."""
         if not text.startswith(MOVE_LINE):
@@ -123,8 +150,8 @@ class WhatIfRun(PlaygroundRun):
 
     @property
     def results(self) -> int:
-        """How many moves have been played out. The room stops after each one."""
-        return self._made if self.script.is_done else max(0, self._made - 1)
+        """How many waits have been reached: the first, and one after each move. The room stops at each."""
+        return self._made + self.script.is_done
 
     @property
     def script_frame(self) -> ScriptFrame:

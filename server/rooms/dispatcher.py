@@ -100,6 +100,11 @@ class Dispatcher:
             yield from rooms.own(room)
         if room is not None and isinstance(request, _UNDOABLE):
             yield from rooms.ticker.prepare_undo(room)
+        line = request.text if isinstance(request, requests.CommandRequest | requests.BranchRequest) else None
+        if line and room is not None and room.start.what_if:
+            replayed = yield from rooms.replay_under(connection, line)
+            if replayed is not None:
+                return Done(answer, replayed)
         match request:
             case requests.CommandRequest():
                 deliveries = rooms.command(connection, request.text, request.press)

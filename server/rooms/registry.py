@@ -41,6 +41,7 @@ from server.rooms.storage import Storage
 from server.rooms.table import RoomTable
 from server.rooms.ticker import Ticker
 from server.rooms.timelines import Timelines
+from server.rooms.what_ifs import replay_under
 from server.run.start import Start
 
 
@@ -88,6 +89,7 @@ class Rooms:
         self.history, self.track, self.cure = past.history, past.track, past.cure
         self.winners, self.moved, self.adopt = past.winners, drags.preview, timelines.adopt
         self.move = partial(timelines.move, actions=actions, drags=drags)
+        self.replay_under = partial(replay_under, table=self.table, replayer=replayer, actions=actions)
         self.why, self.without = past.why, partial(timelines.without, actions=actions)
 
     @property

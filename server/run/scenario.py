@@ -68,6 +68,10 @@ class Scenario:
     """The version whose defaults apply to whatever `settings` leaves out."""
     stops: tuple[int, ...] = ()
     """The number of lines before each `stop`, where a presenter's clicker takes over."""
+    sentences: dict[int, str] = field(default_factory=dict)
+    """The sentences of the stops that have one, by the same numbers."""
+    asked_at: int | None = None
+    """The number of lines before `ask`. Without that, a prediction is asked at the first stop."""
     source: str = field(default="", compare=False, repr=False)
     """The text of its file, if that has a `predict` or `figure` block. Only slides read those."""
 

@@ -43,6 +43,8 @@ Parser = Callable[[str], Command | Directive]
 
 GIVEN = ("logs", "terms")
 """The settings that may be mappings, and may also stand beside `settings`."""
+SENTENCE_CHARACTERS_MAX = 160
+"""The longest sentence of a `stop`: two lines on the projector."""
 LINES_MAX = 2_000
 """The most lines in a script."""
 WATCHED_MAX = 48
@@ -136,7 +138,7 @@ def building_scenario(
     with at_line_of(document, "system"):
         system = system_named(read_word(document.get("system", TEXTBOOK.name), "system"))
     with at_line_of(document, "script"):
-        script, stops = yield from _script(
+        script, pauses = yield from _script(
             document.get("script", []), partial(_parse_stored if is_saved else read, system=system)
         )
     with at_line_of(document, "seed"):
@@ -153,7 +155,7 @@ def building_scenario(
         settings=settings,
         script=script,
         version=version,
-        stops=stops,
+        **pauses,
     )
 
 
@@ -243,20 +245,25 @@ def _parse_stored(text: str, system: System) -> Command | Directive:
         return parse_saved(text, system)
 
 
-def _script(entries: Any, read: Parser) -> Work[tuple[tuple[ScriptLine, ...], tuple[int, ...]]]:
-    """Return a script's lines, and how many of them come before each `stop`."""
+def _script(entries: Any, read: Parser) -> Work[tuple[tuple[ScriptLine, ...], dict[str, Any]]]:
+    """Return a script's lines, and the fields of a `Scenario` that say where a presenter rests."""
     if not isinstance(entries, list) or len(entries) > LINES_MAX:
         raise CommandRefused(
             f"script: this must be a list of at most {LINES_MAX} commands, each after a dash and a space."
         )
     lines: list[ScriptLine] = []
-    stops = []
+    stops, sentences, asked_at = list[int](), dict[int, str](), None
     watched = weight = 0
     for number, entry in enumerate(entries, 1):
-        if entry == "stop":
+        if entry in ("stop", "ask"):
             stops.append(len(lines))
+            asked_at = len(lines) if entry == "ask" else asked_at
             continue
         with at_line_of(entries, number - 1):
+            if isinstance(entry, Mapping) and set(entry) == {"stop"}:
+                stops.append(len(lines))
+                sentences[len(lines)] = _sentence(number, entry["stop"])
+                continue
             fresh = yield from _lines(number, entry, LINES_MAX - len(lines), read)
             lines += fresh
             for expression in (line.condition for line in fresh):
@@ -268,7 +275,16 @@ def _script(entries: Any, read: Parser) -> Work[tuple[tuple[ScriptLine, ...], tu
                     f"is checked after every event, so a script can have {WATCHED_MAX}, or fewer if they "
                     "search through operations. Remove some."
                 )
-    return tuple(lines), tuple(stops)
+    return tuple(lines), {"stops": tuple(stops), "sentences": sentences, "asked_at": asked_at}
+
+
+def _sentence(number: int, value: Any) -> str:
+    if not isinstance(value, str) or not 0 < len(value.strip()) <= SENTENCE_CHARACTERS_MAX:
+        raise CommandRefused(
+            f"script, entry {number}: stop takes one sentence of up to {SENTENCE_CHARACTERS_MAX} characters. "
+            "Put it in quotes if it has a colon."
+        )
+    return value.strip()
 
 
 def _lines(number: int, entry: Any, lines_max: int, read: Parser) -> Work[list[ScriptLine]]:

@@ -43,6 +43,7 @@ class Start:
     client_names: dict[str, str] | None = None
     """The clients' names by their numbers, if the run goes on from one that had its own."""
     what_if: list[int] | None = None
-    """For a "what if": how many of the file's commands are played, and the time at which it then waits."""
+    """For a "what if": how many of the file's commands are played, the time at which it then waits, and
+    the time at which its story opens. An earlier release stored only the first two."""
     presented_by: str | None = None
     """For a speaker's live run: the source of the hall that started it."""

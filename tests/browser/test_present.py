@@ -113,7 +113,7 @@ def test_a_figure_is_saved_embedded_presented_and_added(page: Page) -> None:
     assert saving.value.path().read_bytes().startswith(b"\x89PNG")
     card.get_by_role("button", name="Embed").click()
     expect(page.get_by_role("dialog")).to_contain_text(
-        "/embed/standard-monotonic-reads?size=wall&amp;picture="
+        "/embed/standard-monotonic-reads?size=wall&amp;keys=deck&amp;picture="
     )
     page.keyboard.press("Escape")
     card.get_by_role("link", name="Present").click()

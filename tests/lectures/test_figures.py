@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from functools import cache
+from itertools import pairwise
+
 import pytest
 
 from server.cluster.commands import CommandRefused
@@ -10,23 +13,54 @@ from server.lectures.slides import Decks, Item
 from server.lectures.slides.scenarios import prediction_of
 from server.rooms.catalogue import ours
 from server.work import finish
+from tests.support.slides import recording_of
 
 NAMES = [name for name in ours().library.scenarios if name.startswith("standard-")]
 
 
+@cache
+def decks() -> Decks:
+    return Decks(ours())
+
+
 @pytest.mark.parametrize("name", NAMES)
-def test_a_figure_asks_one_question_that_its_run_answers(name: str) -> None:
-    assert standard_figures(ours().library)[name].source
-    deck = finish(Decks(ours()).deck(Item("scenario", name)))
+def test_a_figure_goes_from_moment_to_moment_and_asks_one_question(name: str) -> None:
+    assert "edition" in (source := standard_figures(ours().library)[name].source) or "DDIA" not in source
+    deck = finish(decks().deck(Item("scenario", name)))
     slides = [finish(deck.slide(each)) for each in deck.path]
-    assert [each["kind"] for each in slides] == ["ask", "run", "result", "words"]
-    assert [note for note in slides[0]["speaker"]["notes"] if note["label"] == "Problem"] == []
-    answer = slides[2]["answer"]
-    assert answer is not None
+    assert [note for each in slides for note in each["speaker"]["notes"] if note["label"] == "Problem"] == []
+    rests = [each for each in slides if each["kind"] != "run"]
+    assert [each["speaker"]["back"] for each in rests[1:]] == [each["id"] for each in rests[:-1]]
+    moments = [each for each in rests if each["kind"] == "result" or each["id"] == "run/start"]
+    assert 4 <= len(moments) <= 8
+    assert all(each["html"] for each in moments)
+    for run in (each for each in slides if each["kind"] == "run"):
+        assert 0 < recording_of(decks(), run)["beats"][-1]["position_ms"] <= 3_000
+
+    ((premise, ask),) = [pair for pair in pairwise(slides) if pair[1]["kind"] == "ask"]
+    assert premise["kind"] == "result"
+    assert recording_of(decks(), ask)["state"] == recording_of(decks(), premise)["state"]
+    assert not any(each["speaker"]["runs"] for each in slides[: slides.index(ask)]), "a link gives it away"
+    (answer,) = [each["answer"] for each in slides if each["answer"]]
     assert (question := prediction_of(ours().library.scenarios[name])) is not None
     assert [question.options[number - 1].id for number in answer["right"]] == ["right"]
 
 
-def test_a_mistake_in_the_block_is_named() -> None:
-    with pytest.raises(CommandRefused, match="sauce"):
-        Decks(ours()).describe(Item("scenario", text="script: [kill A]\nfigure: { sauce: DDIA }"))
+def test_figure_8_has_both_endings() -> None:
+    deck = finish(decks().deck(Item("scenario", "standard-raft-8")))
+    endings = [recording_of(decks(), finish(deck.slide(name))) for name in ("run/about/1", deck.last)]
+    assert [each["state"]["nodes"]["B"]["replicas"][0]["log"][1]["term"] for each in endings] == [3, 2]
+
+
+@pytest.mark.parametrize(
+    ("text", "says"),
+    [
+        ("script: [kill A]\nfigure: { sauce: DDIA }", "sauce"),
+        ("script: [{stop: [A]}]", "stop takes one sentence"),
+        ("script: [kill A]\nfigure: { moment: 5 }", "has only 1"),
+        ("script: [kill A]\nfigure: { then: nothing }", "no scenario called nothing"),
+    ],
+)
+def test_a_mistake_is_named(text: str, says: str) -> None:
+    with pytest.raises(CommandRefused, match=says):
+        finish(decks().deck(Item("scenario", text=text)))

@@ -17,9 +17,14 @@ from server.lectures.order_files import load_order
 from server.lectures.slides import Decks, Item
 from server.playground.what_if import WhatIfRun
 from server.rooms.catalogue import ours
+from server.rooms.dispatcher import Dispatcher
+from server.rooms.requests import CommandRequest
 from server.run.start import Start
 from server.sharing.links import read_link, shared_run
+from server.web.stores.store import Store
 from server.work import finish
+from tests.support.real_rooms import opened_harness
+from tests.support.rooms import Harness
 from tests.support.slides import recording_of
 
 LOST = Item("lesson", "lost-after-ok")
@@ -139,6 +144,45 @@ def test_a_move_is_refused_out_of_turn() -> None:
     run.command("what-if 1")
     with pytest.raises(CommandRefused, match="too early"):
         run.command("what-if 2")
+
+
+def in_a_room(item: Item, slide: str) -> Harness:
+    harness = opened_harness(Store(None))
+    start, at_us = finish(finish(decks().deck(item)).live(slide)) or pytest.fail("It has a run.")
+    harness.take(harness.rooms.begin("tab", start, at_us))
+    return harness
+
+
+def ask(harness: Harness, line: str) -> WhatIfRun:
+    """Send a line as the wall does, and play until the room waits."""
+    harness.take(finish(Dispatcher(harness.rooms).carry_out("tab", CommandRequest(line))).deliveries)
+    room = harness.rooms.look("key")
+    room.play()
+    while room.playing:
+        harness.pass_time(1)
+    assert isinstance(room.run, WhatIfRun)
+    return room.run
+
+
+def test_another_mode_replays_the_story_and_the_crash_still_follows_the_ok() -> None:
+    harness = in_a_room(Item("scenario", "standard-lost-write"), "run/answer/bet")
+    run = ask(harness, "set replication sync")
+    assert [run.evaluate(each) for each in ("last_write.ok", "log(C).writes", "node(A).up")] == [
+        True,
+        1,
+        True,
+    ]
+    assert buttons(run) == ["Kill A", "Promote B and read x from B"]
+    ask(harness, "what-if 1")
+    assert (ask(harness, "what-if 2").evaluate("last_read.value == 1"), run.evaluate("lost")) == (True, 0)
+    assert ask(harness, "set replication async").evaluate("lost") == 1
+
+
+def test_a_read_after_the_ok_waits_for_the_slower_ok() -> None:
+    harness = in_a_room(Item("scenario", "standard-reading-your-writes"), "run/answer/bet")
+    assert ask(harness, "set replication sync").evaluate("last_read.value == 2")
+    with pytest.raises(CommandRefused):
+        ask(harness, "set replication sometimes")
 
 
 WORDS = {

@@ -180,12 +180,12 @@ class Deck:
             if clip.problem is not None:
                 notes.insert(0, {"label": "Problem", "lines": [clip.problem]})
             if (span := _span(clip, shot)) is not None:
-                picture = fields["picture"] = self._picture(shot, span)
+                picture = fields["picture"] = self._picture(shot, clip)
                 if picture.get("is_space_time"):  # A page fetches several at once, so they must be ready.
                     yield from self._clips.file(picture["history"])
                 if draft.kind == "result" or (shot.part == "after" and draft.kind != "ask"):
                     fields["link"] = address_of(span.last[0].run)
-                if draft.kind in ("run", "result") and shot.recipe in self._plays:
+                if draft.kind in ("run", "result") and shot.recipe in self._plays and not _is_midway(draft):
                     runs = _runs(self._plays[shot.recipe], clip)
                 sides = [side.title for side in span.last if side.title]
         if draft.measured is not None:
@@ -206,11 +206,17 @@ class Deck:
         }
         return cast(Slide, {**fields, "ahead": self._ready_ahead(draft), "speaker": speaker})
 
-    def _picture(self, shot: Shot, span: ClipSpan) -> dict[str, Any]:
+    def _picture(self, shot: Shot, clip: Clip) -> dict[str, Any]:
+        span = clip.spans[shot.span]
         picture = {"kind": "cluster", "recording": span.parts[shot.part].key, **shot.look}
         if picture.pop("ends_in_space_time", False) and shot.part == "after":
             picture["is_space_time"] = True
-        if picture["kind"] == "cluster":
+        if picture.get("is_moment"):  # One time axis serves all moments, so nothing moves between them.
+            last, from_us = clip.spans[-1], clip.spans[0].first[0].run.end_us
+            picture["history"] = offer_history(
+                self._clips, last.last[0].run, last.parts["after"].key, from_us
+            )
+        elif picture["kind"] == "cluster":
             sides, end = (span.first, "before") if shot.part == "before" else (span.last, "after")
             picture["history"] = offer_history(self._clips, sides[0].run, span.parts[cast(Part, end)].key)
         return picture
@@ -234,10 +240,11 @@ class Deck:
         clip = None if shot is None else (yield from self._clips.clip(shot.recipe))
         if shot is None or clip is None or (span := _span(clip, shot)) is None:
             return None
-        _, run, names = span.last[side]
+        _, run, names = (clip.spans[-1] if "is_moment" in shot.look else span).last[side]
         given, from_us = _before_fault(shot, clip, side)
         file = write_scenario(scenario_of(run, self.title))
-        return Start(scenario=OWN, file=file, client_names=dict(names), what_if=[given, from_us]), from_us
+        what_if = [given, from_us, min(from_us, shot.begins_us or clip.spans[0].first[side].run.end_us)]
+        return Start(scenario=OWN, file=file, client_names=dict(names), what_if=what_if), from_us
 
     def _coming(self, draft: Draft) -> Iterator[Draft]:
         for _ in range(AHEAD):
@@ -249,8 +256,8 @@ class Deck:
         """Return the recordings of the next slides, as far as they've been made."""
         keys = []
         for shot in (each.shot for each in self._coming(draft) if each.shot is not None):
-            if (span := _span(self._clips.ready(shot.recipe), shot)) is not None:
-                picture = self._picture(shot, span)
+            if (clip := self._clips.ready(shot.recipe)) is not None and clip.spans:
+                picture = self._picture(shot, clip)
                 keys.append(picture["recording"])
                 if picture.get("is_space_time"):
                     keys.append(picture["history"])
@@ -259,6 +266,11 @@ class Deck:
 
 def _span(clip: Clip | None, shot: Shot) -> ClipSpan | None:
     return clip.spans[shot.span] if clip is not None and clip.spans else None
+
+
+def _is_midway(draft: Draft) -> bool:
+    """Return whether a slide is a key moment before the end. A link to its whole run would give that away."""
+    return draft.shot is not None and "is_moment" in draft.shot.look and draft.paper == "nothing"
 
 
 def _before_fault(shot: Shot, clip: Clip, side: int) -> tuple[int, int]:

@@ -101,6 +101,8 @@ class Decks:
                 scenario, start = self._scenario(item)
                 name = (item.kind, fingerprint(item.text, scenario))
                 drafts = yield from scenario_drafts(self.clips, name, scenario, start)
+                if (figure := figure_of(scenario)) and figure.then:
+                    drafts += yield from self._other_ending(figure.then)
             case "pdf":
                 return pdf_deck(self.clips, PdfPages.of(item))
             case "story":
@@ -151,6 +153,16 @@ class Decks:
             scenario = own_scenario(item.text) if item.text else self._named(item.name)
         return scenario, partial(Run, scenario=scenario)
 
+    def _other_ending(self, name: str) -> Work[list[Draft]]:
+        """Return the slides of the scenario that follows a figure. Its own `then` isn't followed."""
+        scenario, start = self._scenario(Item("scenario", name))
+        if prediction_of(scenario):
+            raise CommandRefused(f"A figure asks one question, so {name} can't have a `predict` block.")
+        drafts = yield from scenario_drafts(
+            self.clips, ("scenario", fingerprint("", scenario)), scenario, start
+        )
+        return [replace(each, id=each.id.replace("/", "/then/", 1)) for each in drafts]
+
     def _named(self, name: str) -> Scenario:
         if name in self.library.playable:
             return self.library.playable[name]
@@ -176,7 +188,8 @@ class Decks:
         lanes: list[dict[str, Any]] = [
             {"system": word} if word in SYSTEMS else read_settings({"replication": word}) for word in words
         ]
-        plain = replace(scenario, about="", source="")  # Both speak of the scenario's own settings.
+        # All of these speak of the scenario's own settings.
+        plain = replace(scenario, about="", source="", sentences={})
 
         def start_run(start: Start) -> Run:
             return Run(scenario=replace(plain, settings={**plain.settings, **start.settings}))

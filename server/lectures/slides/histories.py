@@ -7,7 +7,7 @@ from functools import partial
 from typing import Any
 
 from server.lectures.slides.clips import Clip, ClipRecipe, Clips, fingerprint
-from server.lectures.slides.recorder import ClipSpan, Packed, packed, steps_until
+from server.lectures.slides.recorder import ClipSpan, Packed, packed, skip, steps_until
 from server.run.frames import StepFrame
 from server.run.rerun import figure_steps
 from server.run.run import Run
@@ -18,10 +18,15 @@ STEPS_MAX = 10_000
 """A longer history loses its beginning."""
 
 
-def history_of(shared: SharedRun) -> Work[dict[str, Any]]:
-    """Return a run as a `SlideRecording`, whose one beat is its end. Raises `CommandRefused`."""
+def history_of(shared: SharedRun, from_us: int = 0) -> Work[dict[str, Any]]:
+    """Return a run from a moment on as a `SlideRecording`, whose one beat is its end.
+
+    Raises `CommandRefused`."""
     run = Run(scenario=scenario_of(shared, ""))
     pieces: list[tuple[object, list[StepFrame]]] = [(run.blank_state(), [])]
+    if from_us > 0:
+        yield from skip(run, steps_until(run, lambda: False, from_us - 1))
+        pieces = [(deepcopy(run.state), [])]
     for _ in steps_until(run, lambda: False, shared.end_us):
         pieces[-1][1].extend(figure_steps(run))
         if len(pieces[-1][1]) > STEPS_MAX // 2:
@@ -36,13 +41,13 @@ def history_of(shared: SharedRun) -> Work[dict[str, Any]]:
     }
 
 
-def offer_history(clips: Clips, shared: SharedRun, recording: str) -> str:
+def offer_history(clips: Clips, shared: SharedRun, recording: str, from_us: int = 0) -> str:
     """Return the key of the history that ends in a recording. It's made when a page fetches it."""
-    key = fingerprint(repr(shared), recording)[:24]
-    clips.offer(key, ClipRecipe(key, partial(_recorded, shared, key)))
+    key = fingerprint(repr(shared), recording, from_us)[:24]
+    clips.offer(key, ClipRecipe(key, partial(_recorded, shared, key, from_us)))
     return key
 
 
-def _recorded(shared: SharedRun, key: str) -> Work[Clip]:
-    file = yield from packed((yield from history_of(shared)))
+def _recorded(shared: SharedRun, key: str, from_us: int) -> Work[Clip]:
+    file = yield from packed((yield from history_of(shared, from_us)))
     return Clip((ClipSpan({"after": Packed(key, file.data)}, (), ()),))

@@ -8,7 +8,7 @@ from bisect import bisect_right
 from collections.abc import Callable, Iterable, Mapping
 from copy import deepcopy
 from dataclasses import dataclass
-from itertools import groupby
+from itertools import accumulate, groupby, pairwise
 from typing import Any, Literal, NamedTuple
 
 from server.captions.cues import cue_at
@@ -37,6 +37,13 @@ FRAMES_MAX = 600
 """A busy span that plays for longer gets longer frames."""
 REST_MS = 700
 """How long the last moment stays before the result takes its place."""
+BRISK_SLOWER = 3
+"""A brisk span plays this many times more slowly than real time, within the three limits below."""
+BRISK_GAP_MS_MAX = 1_000
+"""From one narrated event to the next."""
+BRISK_TAIL_MS_MAX = 500
+"""After the last of them."""
+BRISK_MS_MAX = 2_800
 TOO_LONG = f"This run has more than {EVENTS_MAX:,} events, too many for slides. Show it in the playground."
 
 
@@ -113,8 +120,10 @@ class Recorder:
         self._beats: list[SlideBeat] = []
         self._cue = playback_cue(run.state, run.moment, run.now_us, speed)
 
-    def record(self, work: Iterable[None]) -> Work[ClipSpan]:
-        """Record what `work` does to the run. Raises `CommandRefused` if the run gets too long."""
+    def record(self, work: Iterable[None], *, is_brisk: bool = False) -> Work[ClipSpan]:
+        """Record what `work` does to the run. Raises `CommandRefused` if the run gets too long.
+
+        A brisk span leaves no time to read captions: the speaker talks once it has come to rest."""
         run = self.run
         run.take_steps()
         state, first = deepcopy(run.state), _sides(run)
@@ -126,10 +135,26 @@ class Recorder:
         self._add_beat()
         self.position_ms += REST_MS
         self._add_beat()
+        if is_brisk:
+            self._beats = self._brisk_beats()
         steps = self.steps if len(self.steps) <= EXACT_STEPS_MAX else (yield from self._frames())
         playing = yield from self._packed(state, steps, self._beats)
         after = yield from self._packed(run.state, [], self._still())
         return ClipSpan({"before": before, "playing": playing, "after": after}, first, _sides(run))
+
+    def _brisk_beats(self) -> list[SlideBeat]:
+        told_us = sorted({self._beats[0]["at_us"], *(step["at_us"] for step in self.steps if step["text"])})
+        times_us = [*told_us, self.run.now_us]
+        limits_ms = [*[BRISK_GAP_MS_MAX] * (len(told_us) - 1), BRISK_TAIL_MS_MAX]
+        gaps_ms = [
+            min(limit_ms, BRISK_SLOWER * (late - early) / 1000) + 1
+            for (early, late), limit_ms in zip(pairwise(times_us), limits_ms, strict=True)
+        ]
+        share = min(1.0, BRISK_MS_MAX / sum(gaps_ms))
+        beats = {
+            round(share * ms): us for us, ms in zip(times_us, accumulate(gaps_ms, initial=0), strict=True)
+        }
+        return [{"at_us": us, "position_ms": ms} for ms, us in beats.items()]
 
     def _still(self) -> list[SlideBeat]:
         return [{"at_us": self.run.now_us, "position_ms": 0}]

@@ -14,6 +14,7 @@ from server.lectures.slides.clips import Clip, ClipRecipe, Clips
 from server.lectures.slides.deck import SKIP, Draft, Shot
 from server.lectures.slides.questions import Asked
 from server.lectures.slides.recorder import ClipSpan, Recorder, skip, steps_until
+from server.lessons.blocks.declarations import Paper
 from server.lessons.blocks.focus import Focus
 from server.lessons.blocks.questions import Question
 from server.lessons.fields import load
@@ -57,6 +58,10 @@ class StandardFigure(NamedTuple):
     also: str
     """Further words that a search finds it by."""
     look: dict[str, Any]
+    then: str
+    """The id of a scenario that's shown after it, such as another ending; may be empty."""
+    moment: int
+    """The key moment whose picture goes with its explanation, from 1; 0 for the last."""
 
 
 def figure_of(scenario: Scenario) -> StandardFigure | None:
@@ -72,7 +77,14 @@ def _read_figure(text: str, title: str) -> StandardFigure | None:
     if (focus := fields.mapping("focus")) is not None:
         look = Focus.read(focus, STEP, 1).look
         focus.end()
-    figure = StandardFigure(title, fields.text("source", ""), fields.text("also", ""), look)
+    figure = StandardFigure(
+        title,
+        fields.text("source", ""),
+        fields.text("also", ""),
+        look,
+        fields.text("then", ""),
+        fields.whole("moment", 0, MOMENTS_MAX, 0),
+    )
     fields.end()
     return figure
 
@@ -91,25 +103,51 @@ def scenario_drafts(
     look: dict[str, Any] = {"kind": clip.facts["kind"], "is_plain": True}
     if scenario.about:
         look["topics"] = ["majority", *named_in([title, scenario.about])]
-    shot = Shot(recipe, "before", look)
     if figure := figure_of(scenario):
         look = look | figure.look | {"topics": list(named_in([title, scenario.about]))}
-        shot = Shot(recipe, "before", look | {"is_space_time": False})  # It would still be empty.
-    start_slide = Draft(f"{STEP}/start", "words", f"Show “{title}”", {"title": title}, shot)
-    drafts = [asked.asking(STEP, shot) if asked else start_slide]
-    for number, moment in enumerate(clip.facts["moments"], 1):
-        shot = Shot(recipe, "playing", look, number - 1)
-        count = f"{number} of {len(clip.spans)}"
+    if scenario.sentences:
+        look["is_moment"] = True
+    at_first = look | {"is_space_time": False} if figure else look  # It would still be empty.
+    drafts, moments = list[Draft](), clip.facts["moments"]
+    paper: Paper | None = "nothing" if scenario.sentences else None
+    lines = [moment["from_line"] for moment in moments]
+    asked_number = lines.index(scenario.asked_at) + 1 if scenario.asked_at in lines else 1
+    opening = _sentence(scenario, lines[0])
+    if opening or not asked or asked_number > 1:
+        shot, fields = Shot(recipe, "before", at_first), {"title": title, **opening}
+        drafts.append(Draft(f"{STEP}/start", "words", f"Show “{title}”", fields, shot, paper=paper))
+    for number, moment in enumerate(moments, 1):
+        if asked and number == asked_number:
+            drafts.append(
+                asked.asking(STEP, Shot(recipe, "before", look if number > 1 else at_first, number - 1))
+            )
+        shot, is_last = Shot(recipe, "playing", look, number - 1), number == len(moments)
+        count = f"{number} of {len(moments)}"
+        sentence = _sentence(scenario, moment["until_line"])
         press = f"Play {count}: {moment['command']}" if moment["command"] else "Run it"
-        run = Draft(f"{STEP}/{number}/run", "run", press, {"title": title}, shot)
-        after, fields = shot.at("after"), {"title": title, **moment["fields"]}
-        if asked and number == len(clip.spans):
-            run.fields = {"title": asked.question.ask, "question": asked.shown}
+        fields = {"title": title, **(sentence or moment["fields"])}
+        if scenario.sentences:
+            press, fields = f"Play {count}", {"title": title, **(sentence or _below_title(moment["fields"]))}
+        run = Draft(f"{STEP}/{number}/run", "run", press, {"title": title}, shot, paper=paper)
+        after = shot.at("after")
+        results = [Draft(f"{STEP}/{number}", "result", SKIP, fields, after, paper=None if is_last else paper)]
+        if asked and is_last:
+            run.fields = {
+                "title": title if scenario.sentences else asked.question.ask,
+                "question": asked.shown,
+            }
             run.measured = asked.for_speaker
-            results = asked.results(STEP, after, SKIP, lambda option: None, is_explained=bool(scenario.about))
-        else:
-            results = [Draft(f"{STEP}/{number}", "result", SKIP, fields, after)]
+            answers = asked.results(STEP, after, SKIP, lambda option: None, is_explained=bool(scenario.about))
+            if sentence:
+                results[0].paper, answers[0].press = paper, "Show the answer"
+            results = [*results, *answers] if sentence else answers
         drafts += [run, *results]
+    if figure and figure.moment:
+        if figure.moment > len(moments):
+            raise CommandRefused(
+                f"figure: moment is {figure.moment}, but the script has only {len(moments)}."
+            )
+        shot = replace(shot, span=figure.moment - 1)
     # `about` tells how it ends, so the hall reads it last.
     for number, html in enumerate(prose.paragraphs(scenario.about, prose.WITH_PICTURE), 1):
         fields = {"title": title, "html": html}
@@ -117,6 +155,15 @@ def scenario_drafts(
     for draft in drafts:
         draft.notes = [{"label": "About", "lines": [scenario.about]}] if scenario.about else []
     return drafts
+
+
+def _sentence(scenario: Scenario, line: int) -> dict[str, str]:
+    """Return the fields for the sentence of the stop after so many lines, if it has one."""
+    return {"html": prose.paragraph(scenario.sentences[line])} if line in scenario.sentences else {}
+
+
+def _below_title(fields: dict[str, str]) -> dict[str, str]:
+    return {"html": prose.paragraph(fields["title"])} if "title" in fields else fields
 
 
 def _recorded(scenario: Scenario, start: Callable[[], AnyRun], question: Question | None) -> Work[Clip]:
@@ -147,12 +194,20 @@ def _recorded(scenario: Scenario, start: Callable[[], AnyRun], question: Questio
 
     spans, moments = list[ClipSpan](), list[dict[str, Any]]()
     while not spans or not (is_over() or run.next_at_us() is None):
-        recorder, given = Recorder(run), len(first.commands)
-        may_rest = question is None and len(moments) + 1 < MOMENTS_MAX
-        spans.append((yield from recorder.record(playing(recorder, may_rest))))
+        recorder, given, from_line = Recorder(run), len(first.commands), script.next_line
+        is_brisk = bool(scenario.sentences)
+        may_rest = question is None and not is_brisk and len(moments) + 1 < MOMENTS_MAX
+        spans.append((yield from recorder.record(playing(recorder, may_rest), is_brisk=is_brisk)))
         texts = [each.text for each in first.commands[given:]]
         command = in_words(texts, first.scenario.system, first.state["run"].get("names", {}))
-        moments.append({"command": command, "fields": _outcome(run)})
+        moments.append(
+            {
+                "command": command,
+                "fields": _outcome(run),
+                "from_line": from_line,
+                "until_line": script.next_line,
+            }
+        )
         stops = [line for line in stops if line > script.next_line][: max(0, MOMENTS_MAX - len(moments) - 1)]
     measured = {} if gauge is None else {gauge.question.id: {STEP: gauge.result(first.facts())}}
     kind = "comparison" if isinstance(run, Lanes) else "cluster"

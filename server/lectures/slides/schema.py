@@ -122,6 +122,8 @@ class SlidePicture(TypedDict):
     focus: NotRequired[SlideFocus]
     is_asked: NotRequired[bool]
     """True before a prediction: the picture hides the marks that would give its answer away."""
+    is_moment: NotRequired[bool]
+    """True if it's one of a run's key moments, which share one layout. `history` then goes on past it."""
     marks: NotRequired[list[str]]
     """The marks on the diagram, for a sentence of an interview answer."""
     below: NotRequired[str]

@@ -23,6 +23,8 @@ const PITCH_ROOMY = 19;
 /** Logs that grow stay whole up to this length, if there's room. */
 const GROWN_MAX = 24;
 
+const NO_VOTE = { tone: "", why: "", says: "" };
+
 /** Return how many columns to draw, and the width beside them. @param {ClusterState} state @param {number} width */
 export function castOfWhole(state, width) {
   const logs = String(state.settings.logs)
@@ -39,7 +41,7 @@ export function castOfWhole(state, width) {
   return { columns: clamp(2, wanted, fitting(3 + 7 * digits)), aside };
 }
 
-/** @param {CellFigure} figure @param {Cell} cell @param {{ width: number, height: number }} size */
+/** @param {CellFigure & { strike?: SVGElement }} figure @param {Cell} cell @param {{ width: number, height: number }} size */
 export function drawTerm(figure, { entry, goneTerm, isLost, isFlushed, isCommitted }, { width, height }) {
   const term = String(entry?.term ?? goneTerm ?? "");
   // The colours repeat, so every other round of them is solid.
@@ -53,14 +55,25 @@ export function drawTerm(figure, { entry, goneTerm, isLost, isFlushed, isCommitt
     class: `cell ${look}${isLost ? " lost" : ""}`,
     "data-operation": entry?.operation ?? "",
   });
-  set(figure.box, { width, height, rx: Math.min(5, width / 4) });
   const full = entry?.key ? `${term} ${entry.label}` : term;
-  const label = textWidth(full, `11px ${MONO}`) <= width - 4 ? full : term;
-  const size = textWidth(label, `14px ${MONO}`) <= width - 4 ? 14 : 11;
+  // A replaced entry stays beside the one that took its place, or else equal logs would hide what happened.
+  const old = entry && goneTerm !== undefined && goneTerm !== entry.term ? String(goneTerm) : "";
+  const oldWidth = textWidth(old, `12px ${MONO}`) + 5;
+  const hasOld = old !== "" && oldWidth + textWidth(term, `12px ${MONO}`) <= width - 2;
+  const left = hasOld ? Math.max(oldWidth, Math.min(width / 2, 24)) : 0;
+  const label = textWidth(full, `11px ${MONO}`) <= width - left - 4 ? full : term;
+  const size = textWidth(label, `14px ${MONO}`) <= width - left - 4 ? 14 : 11;
+  set(figure.box, { x: left, width: width - left, height, rx: Math.min(5, width / 4) });
   write(figure.label, label);
-  set(figure.label, { x: width / 2, y: height / 2 + size * 0.36, "font-size": size });
+  set(figure.label, { x: (left + width) / 2, y: height / 2 + size * 0.36, "font-size": size });
+  show(figure.gone, hasOld);
+  write(figure.gone, hasOld ? old : "");
+  set(figure.gone, { x: left / 2, y: height / 2 + 4.3 });
+  const struck = hasOld ? left : entry === null && term ? width : 0;
+  figure.strike ??= shape("path", { class: "struck" }, figure.root);
+  set(figure.strike, { d: struck ? `M${struck / 2 - 5},${height / 2 + 6}l10,-12` : "" });
   offerWhole(figure.root, "", entry && entry.kind !== "given" ? `${entryWords(entry)}, of term ${term}` : "");
-  for (const unused of [figure.term, figure.gone, figure.applied]) show(unused, false);
+  for (const unused of [figure.term, figure.applied]) show(unused, false);
   show(figure.tick, isCommitted);
   set(figure.tick, { transform: `translate(${width - 3},2) scale(${width < 30 ? 0.55 : 0.75})` });
 }
@@ -68,7 +81,7 @@ export function drawTerm(figure, { entry, goneTerm, isLost, isFlushed, isCommitt
 /** Return a node's part in the last election: a sign, a few words, and a sentence. @param {GivenLogsState} given @param {string} node */
 function voteOf({ candidate, is_trial, votes }, node) {
   if (node === candidate) return { tone: "yes", why: "its own vote", says: `${node} asked for votes.` };
-  if (!votes[node]) return { tone: "", why: "", says: "" };
+  if (!votes[node]) return NO_VOTE;
   const { is_granted, why } = votes[node];
   const tone = is_granted ? "yes" : "no";
   return {
@@ -112,13 +125,25 @@ export class Beside {
     set(this.nextTitle, { x: end + 7, y: ANSWERS_HEIGHT - 8 });
     const cells = columns[1].index > 2 ? "Earlier entries don’t fit" : "Cells show terms";
     const asks = hasReasons ? `${given.is_trial ? "pre-vote" : "vote"} for ` : "";
-    write(this.voteTitle, given.candidate ? `${asks}${given.candidate}?` : "");
+    const newest = (/** @type {string} */ node) => replicaOf(state, node).log.at(-1)?.term;
+    // On a slide, the votes give way once the logs that they compared have been replaced.
+    const isRepairing =
+      leader !== null && nodes.some((node) => node !== leader && newest(node) === newest(leader));
+    const hasVotes = !(layout.look.isFilm && isRepairing && newest(leader) === replicaOf(state, leader).term);
+    const hasStruck = columns.some(({ cells }) =>
+      Object.values(cells).some(({ entry, goneTerm }) => goneTerm !== undefined && goneTerm !== entry?.term),
+    );
+    const arrows = hasNext ? ` Arrows show ${leader}’s next index.` : "";
+    write(this.voteTitle, hasVotes && given.candidate ? `${asks}${given.candidate}?` : "");
     set(this.voteTitle, { x: voteX, y: ANSWERS_HEIGHT - 8 });
-    write(this.key, hasNote ? "" : `${cells}.${hasNext ? ` Arrows show ${leader}’s next index.` : ""}`);
+    write(
+      this.key,
+      hasNote ? "" : `${cells}.${arrows || (hasStruck ? " Struck entries were discarded." : "")}`,
+    );
     set(this.key, { x: xs[0], y: ANSWERS_HEIGHT + nodes.length * layout.rowPitch + 13 });
     this.rows.update(nodes, String, (figure, node) => {
       const next = hasNext ? (given.next[node] ?? 0) : 0;
-      const { tone, why, says } = voteOf(given, node);
+      const { tone, why, says } = hasVotes ? voteOf(given, node) : NO_VOTE;
       const label = `${says}${next ? ` ${leader}’s next index for ${node} is ${next}.` : ""}`.trim();
       set(figure.root, {
         transform: `translate(0,${ANSWERS_HEIGHT + nodes.indexOf(node) * layout.rowPitch + height / 2})`,

@@ -125,14 +125,26 @@ function offerFigure(card) {
         .catch(() => say("Couldn’t save this picture. Check your connection, and try again.")),
     );
   card.querySelector("[data-do=embed]")?.addEventListener("click", () => {
-    const src = address(card.getAttribute("data-embed") ?? "");
-    const code = `<iframe src="${src.replaceAll("&", "&amp;")}" width="1200" height="620" title="${title.replaceAll('"', "&quot;")}"></iframe>`;
-    const field = make(
-      "p.ways",
-      make("code.frame-code", code),
-      makeCopyButton("Copy", () => code),
+    const fields = [
+      ["Step by step, with its question", `embed/${card.id}?vote`],
+      ["Only its run, with a Play button", card.getAttribute("data-embed") ?? ""],
+    ].flatMap(([kind, path]) => {
+      const code = `<iframe src="${address(path).replaceAll("&", "&amp;")}" width="1200" height="675" title="${title.replaceAll('"', "&quot;")}"></iframe>`;
+      return [
+        make("h3", kind),
+        make(
+          "p.ways",
+          make("code.frame-code", code),
+          makeCopyButton("Copy", () => code),
+        ),
+      ];
+    });
+    void choose(
+      `Embed “${title}”`,
+      "Paste one of these into a web page or web slides.",
+      ["Close"],
+      ...fields,
     );
-    void choose(`Embed “${title}”`, "Paste this into a web page or web slides.", ["Close"], field);
   });
 }
 

@@ -25,6 +25,8 @@ const LAYOUTS = {
   image: { title: [64, 170], text: [40, Infinity] },
   "image-beside": { title: [64, 170], text: [44, 760] },
   film: { title: [52, 124], text: [40, 130] },
+  moment: { title: [52, 124], text: [44, 116] },
+  result: { title: [46, 124], text: [32, 84], options: [34, 256] },
   question: { title: [46, 124], text: [32, 84], options: [34, 256] },
   "question-beside": { title: [46, 228], text: [30, 150], options: [34, 580] },
   quiz: { title: [68, 270], text: [40, 160], options: [44, 500] },
@@ -44,13 +46,15 @@ function layoutOf({ kind, question, picture, html, number }) {
   }
   if (picture === null && html.includes("<img ")) return "image";
   if (picture === null) return kind === "poster" || kind === "end" || html === "" ? "poster" : "prose";
+  if (picture.is_moment) return "moment";
   // A measured number takes the place of its run's caption.
   return kind === "run" || number !== "" ? "film" : "picture";
 }
 
 /** Return the small and the large line above a slide. @param {Slide} slide */
-function headingsOf({ kind, kicker, crumb, title, question, chosen }) {
-  if (!question?.options.length) return [kicker || (crumb === title ? "" : crumb), title];
+function headingsOf({ kind, kicker, crumb, title, question, chosen, picture }) {
+  if (!question?.options.length || (kind === "run" && picture?.is_moment))
+    return [kicker || (crumb === title ? "" : crumb), title];
   if (kind !== "run") return ["", title];
   // The hall has just read the question, so its run gets the room.
   return ["", chosen === null ? "" : `${chosen} · ${question.options[chosen - 1]}`];
@@ -189,7 +193,12 @@ export class SlideView {
     if (layout === "image") return this.#text.offsetHeight > BELOW_IMAGE_PX ? this.#fit(beside) : undefined;
     if (!(beside in LAYOUTS)) return;
     const ask = slide.question?.ask;
-    if (this.#box.clientHeight >= neededPx && ask !== this.#besideAsk) return;
+    const isTight = this.#box.clientHeight < neededPx;
+    // Time runs across the wall, so a space-time figure keeps the width, and the words give way.
+    const { is_space_time: isSpaceTime, is_moment: isMoment } = slide.picture ?? {};
+    if ((isSpaceTime || isMoment) && slide.answer?.right.length === 1 && isTight) return this.#fit("result");
+    if (isSpaceTime && isMoment) return;
+    if (!isTight && ask !== this.#besideAsk) return;
     this.#besideAsk = ask ?? this.#besideAsk;
     this.#fit(beside);
   }
@@ -204,6 +213,7 @@ export class SlideView {
     this.#premise.style.fontSize = `${options?.[0] ?? PREMISE_PX}px`;
     this.root.style.setProperty("--premise", `${this.#premise.offsetHeight}px`);
     if (options) fitOptions(this.#options, ...options);
+    if (layout === "result") this.#options.style.setProperty("--columns", "1");
     fitText(this.#title, ...title);
     // A slide without a title has its room too.
     fitText(this.#text, text[0], text[1] + (layout === "prose" ? title[1] - this.#title.offsetHeight : 0));

@@ -12,6 +12,8 @@ import { invitation } from "./vote.js";
 
 /** How often the server hears how far a run has played, so that a reload resumes it. */
 const REPORT_MS = 500;
+/** How long *Play* rests at a key moment. It's a multiple of `REPORT_MS`. */
+const READ_MS = 2000;
 /** How long a page of a PDF that's being drawn can hold up the next one. */
 const PAGE_MS = 300;
 
@@ -32,6 +34,8 @@ export class Wall {
   /** Names the slide that's drawn, so that news about the vote doesn't start a run again. */
   #drawn = "";
   #hasPlayed = false;
+  /** Set while *Play* presses *Next*. @type {ReturnType<typeof setInterval> | undefined} */
+  #playTimer;
   /** The presses in a live run, each after the one before. @type {Promise<unknown>} */
   #steps = Promise.resolve();
 
@@ -89,13 +93,39 @@ export class Wall {
 
   /** Carry out one of the speaker's actions. Return the server's answer, if it's there. @param {string} action @param {object} [fields] */
   press(action, fields = {}) {
+    if (action === "play") return this.#play();
+    if (!["ran", "played", "reclaim"].includes(action)) this.#stopPlaying();
     if (action === "what-if") action = this.#position.shown?.live?.what_if ? "return" : "leave";
     const [{ shown }, { live }] = [this.#position, this];
     if (!live || shown?.blank || shown?.join || (action !== "next" && action !== "back"))
       return this.presses.press(action, fields);
-    const step = async () =>
-      (await live.moments[action](this.isInLecture)) ? null : this.presses.press(action, fields);
+    const move = () => {
+      if (!shown?.live?.what_if) return live.moments[action](this.isInLecture);
+      return action === "back" ? live.moments.back(false) : live.moments.nextInWhatIf();
+    };
+    const step = async () => ((await move()) ? null : this.presses.press(action, fields));
     return (this.#steps = this.#steps.then(step, step));
+  }
+
+  /** Go through the rest of this item's key moments without presses, up to a question or its explanation. */
+  #play() {
+    const { live } = this;
+    if (live) return live.playback.isPlaying ? live.playback.pause() : live.playback.play();
+    if (this.#playTimer) return this.#stopPlaying();
+    let [rested, restedMs] = ["", 0];
+    if (this.#position.shown?.slide.kind !== "run") void this.presses.press("next");
+    this.#playTimer = setInterval(() => {
+      const { kind, id, question, picture } = this.#position.shown?.slide ?? {};
+      [rested, restedMs] = [id ?? "", id === rested ? restedMs + REPORT_MS : 0];
+      if (kind === "run" || restedMs !== READ_MS) return;
+      if (kind === "result" && picture && !question) void this.presses.press("next");
+      else this.#stopPlaying();
+    }, REPORT_MS);
+  }
+
+  #stopPlaying() {
+    clearInterval(this.#playTimer);
+    this.#playTimer = undefined;
   }
 
   /** Tell the server how far the run has played, if that's news to it. */

@@ -75,8 +75,11 @@ export class ClusterScene {
   draw(timeUs) {
     const state = this.stateAt(timeUs);
     if (this.followsRun) addNeeded(this.fitter.stage, neededIn(state));
-    if (this.fitter.stage.look.isSpaceTime) this.fitter.drawSpaceTime({ state, timeUs, ...this.#figure });
-    else this.fitter.draw(state, timeUs, null, null, this.showing.isPlaying);
+    // The next moment's command is given at the very instant at which this one rests.
+    const earlyUs = Number(this.picture.is_moment === true && timeUs < (this.#figure.untilUs ?? 0));
+    if (this.fitter.stage.look.isSpaceTime)
+      this.fitter.drawSpaceTime({ state, timeUs: timeUs - earlyUs, ...this.#figure });
+    else this.fitter.draw(state, timeUs, null, null, this.showing.isPlaying && !this.picture.is_moment);
     return captionOf(state, timeUs);
   }
 
@@ -102,8 +105,10 @@ export const addNeeded = (stage, needed) =>
   stage.set({ topics: [...new Set([...stage.look.topics, "majority", ...needed])] });
 
 /** @param {Partial<SlidePicture>} picture @param {ClusterState | null} state @param {Partial<Showing>} showing @returns {Partial<Look>} */
-export function lookOf({ is_plain = false, topics = [], focus, marks, below = "", proof }, state, showing) {
-  const { isPlaying: isFilm = false, isAsked = false } = showing;
+export function lookOf(picture, state, { isPlaying = false, isAsked = false }) {
+  const { is_plain = false, is_moment = false, topics = [], focus, marks, below = "", proof } = picture;
+  // A key moment is a film that has been stopped.
+  const isFilm = isPlaying || is_moment;
   const spot = proof ? spotOf(proof) : null;
   /** @type {Partial<Look>} */
   const step = {
@@ -111,8 +116,8 @@ export function lookOf({ is_plain = false, topics = [], focus, marks, below = ""
     isFilm,
     isAsked,
     topics,
-    hidesIdleClients: !is_plain || marks !== undefined || state?.run.names?.[2] === undefined,
-    losses: is_plain && isFilm ? "delayed" : "shown",
+    hidesIdleClients: !is_moment && (!is_plain || marks !== undefined || state?.run.names?.[2] === undefined),
+    losses: is_plain && isPlaying && !is_moment ? "delayed" : "shown",
     logs: /** @type {Look["logs"]} */ (focus?.logs ?? "auto"),
     // As in the playground, unless a lesson says what to show.
     hasRowDetails: focus === undefined,

@@ -1,4 +1,5 @@
 /** Moves a live run from one key moment to the next, for a clicker. */
+import { nextMove } from "./verbs.js";
 
 /** A cluster without a majority never comes to rest, so a lecture goes on after this many skips in a row. */
 const SKIPS_MAX = 8;
@@ -44,8 +45,20 @@ export class KeyMoments {
     });
   }
 
+  /** Go to the next key moment of a "what if", or make its next move. Return false at its end. */
+  async nextInWhatIf() {
+    const { store, connection } = this.playback;
+    const move = nextMove(store);
+    if (store.viewUs !== null) return this.next(false);
+    if (!move && !store.isPlaying) return false;
+    if (!move) return this.next(true, true);
+    if (!move.isEarly) await connection.command(move.commands?.[0] ?? "");
+    await connection.playback(move.isEarly ? "ahead" : "play");
+    return true;
+  }
+
   /** Go to the next key moment, and return whether there's one. @param {boolean} isInLecture */
-  async next(isInLecture) {
+  async next(isInLecture, isTouched = this.isTouched) {
     const { store, connection } = this.playback;
     if (store.viewUs !== null) {
       this.playback.pause();
@@ -53,7 +66,7 @@ export class KeyMoments {
       return true;
     }
     if (this.#skips.after !== store.undo.what) this.#skips = { after: store.undo.what, count: 0 };
-    if (isInLecture && (!this.isTouched || !store.isPlaying || this.#skips.count >= SKIPS_MAX)) return false;
+    if (isInLecture && (!isTouched || !store.isPlaying || this.#skips.count >= SKIPS_MAX)) return false;
     this.#skips.count += 1;
     const before = store.newest?.moment?.text;
     await connection.playback("ahead");

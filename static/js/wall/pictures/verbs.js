@@ -1,4 +1,5 @@
 /** The few verbs of a live cluster on the wall. */
+import { programOf } from "../../core/state.js";
 import { skinOf, wordsOf } from "../../core/vocabulary.js";
 import { actionsOf, isolationCommands } from "../../panels/node-actions.js";
 import { foldRareActions, readActions } from "../../panels/node-menu.js";
@@ -58,7 +59,7 @@ export function verbsOf(store) {
   if (candidates.length > 0) verbs.push({ label: "Promote…", more: candidates });
   verbs.push(...repairs.filter(({ verb }) => isFree(verb) && !(mayPromote && verb === "promote")));
   // A real system has parameters of its own.
-  if (!state.run.words)
+  if (!state.run.words && !programOf(state))
     verbs.push({
       label: `Mode: ${state.settings.replication}`,
       more: REPLICATIONS.map((name) => sends(name, `set replication ${name}`)),
@@ -75,7 +76,7 @@ export function nextMove({ script }) {
   return { ...sends(line.text, command), kind: "move", verbs, isEarly: line !== coming[0] };
 }
 
-/** Return whether a paused run has to play for commands to show. A setting waits for the slide's fault. @param {Store} store @param {string[]} commands */
+/** Return whether a paused run has to play for commands to show. A node's setting waits for the slide's fault. @param {Store} store @param {string[]} commands */
 export const needsTime = (store, commands) =>
   !store.isPlaying && commands.some((command) => !command.startsWith("set ") || nextMove(store) === null);
 

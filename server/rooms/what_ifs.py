@@ -1,0 +1,66 @@
+"""Replays a "what if" when one of its settings is changed, so that the setting holds from the start."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from server.cluster.commands import SetSetting
+from server.language import parse
+from server.playground.what_if import MOVE_LINE, WhatIfRun
+from server.rooms.actions import Actions
+from server.rooms.broadcast import Delivery
+from server.rooms.replayer import Replayer
+from server.rooms.table import RoomTable
+from server.run.rerun import as_start
+from server.run.retiming import Retiming
+from server.run.scenario import overridden
+from server.work import Work
+
+
+def _setting_in(text: str, run: WhatIfRun) -> SetSetting | None:
+    """Return a line as a command, if it changes a setting of the whole cluster."""
+    command = None if text.startswith(MOVE_LINE) else parse(text, run.system)
+    return command if isinstance(command, SetSetting) and command.node is None else None
+
+
+def replay_under(
+    connection: str, text: str, *, table: RoomTable, replayer: Replayer, actions: Actions
+) -> Work[list[Delivery] | None]:
+    """Play a "what if" again under the setting in a line, up to where it is now. Raises `CommandRefused`.
+
+    Return None if the line sets nothing for the whole cluster."""
+    with table.lock:
+        room = table.room_for(connection)
+        room.check_ready()
+        run, number = room.run, room.number
+        if not isinstance(run, WhatIfRun) or (change := _setting_in(text, run)) is None:
+            return None
+        story, (_, _, *opening) = run.story(), room.start.what_if or ()
+    settings = {**room.start.settings, change.setting: change.value}
+    retiming = Retiming(
+        run.scenario, replace(run.scenario, settings=overridden(run.scenario.settings, settings))
+    )
+    earlier = [
+        each
+        for each in (*story.given, *story.coming)
+        if (other := _setting_in(each.text, run)) and other.setting == change.setting
+    ]
+
+    def retime() -> Work[tuple[list[int], int]]:
+        opening_us = next(iter(opening), 0)
+        yield from retiming.give([each for each in story.given if each.at_us < opening_us], earlier)
+        new_opening_us = yield from retiming.reach(opening_us)
+        yield from retiming.give([each for each in story.given if each.at_us >= opening_us], earlier)
+        waits_us = yield from retiming.reach(story.waits_us)
+        what_if = [len(retiming.new.commands), waits_us, new_opening_us]
+        yield from retiming.give(story.coming, earlier)
+        return what_if, (yield from retiming.reach(story.end_us))
+
+    what_if, end_us = yield from replayer.sliced(room, retime())
+    file = as_start(retiming.new, run.scenario.title, "", end_us).file
+    with table.lock:
+        table.check_unchanged(room, number)
+        start = replace(room.start, file=file, settings=settings, what_if=what_if)
+        _, waits_us, opening_us = what_if
+        deliveries = actions.begin(connection, start, opening_us, plays=opening_us < waits_us)
+    return (yield from actions.when_ready(connection, deliveries, None))

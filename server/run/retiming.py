@@ -1,0 +1,66 @@
+"""Gives a run's commands to a run with other settings, at the times at which they mean the same.
+
+Somebody who kills the leader just after an OK means that moment, not its time on the clock. So a command that
+followed a client's answer follows it here too, by as much as it did.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from server.cluster.commands import OPERATIONS, CommandRefused
+from server.language import parse
+from server.run.branches import TimedCommand
+from server.run.rerun import Rerun
+from server.run.scenario import Scenario
+from server.work import Work
+
+ANSWER_US_MAX = 60_000_000
+"""How long a command waits for an answer that doesn't come."""
+EVENTS_MAX = 80_000
+
+
+class Retiming:
+    """Plays the two runs side by side. `new.commands` has the commands at their new times."""
+
+    def __init__(self, old: Scenario, new: Scenario) -> None:
+        self.old, self.new = Rerun(old), Rerun(new)
+        self._later_us = 0
+        """How far the new run is behind the old one; negative if it's ahead."""
+        self._unanswered: dict[int, int] = {}
+        """The operations that the old run still waits for, with their numbers in the new one."""
+
+    def reach(self, at_us: int, after: int | None = None) -> Work[int]:
+        """Play up to a moment of the old run, and return its time in the new one. Raises `CommandRefused`."""
+        old, new = self.old, self.new
+        yield from self._play(old, at_us, after)
+        lives = old.judges.ledger.lives
+        returns_us = {each: lives[each].returned_us for each in self._unanswered if each in lives}
+        answered = sorted((us, each) for each, us in returns_us.items() if us is not None)
+        for returned_us, operation in answered:
+            life = new.judges.ledger.lives.get(self._unanswered.pop(operation))
+            while life and life.returned_us is None and new.now_us < life.called_us + ANSWER_US_MAX:
+                yield from self._play(new, max(new.now_us, new.next_at_us() or new.now_us + ANSWER_US_MAX))
+            if life and life.returned_us is not None:
+                self._later_us = life.returned_us - returned_us
+        self._later_us = max(self._later_us, new.now_us - at_us)
+        yield from self._play(new, at_us + self._later_us)
+        return new.now_us
+
+    def give(self, commands: Sequence[TimedCommand], left_out: Sequence[TimedCommand]) -> Work[None]:
+        """Give commands to both runs. The new one skips those that it refuses, or that are left out."""
+        for command in commands:
+            yield from self.reach(command.at_us, command.after)
+            was_given = yield from self.old.give(command, is_exact=True)
+            if command in left_out or not (
+                yield from self.new.give(TimedCommand(self.new.now_us, command.text))
+            ):
+                continue
+            if was_given and isinstance(parse(command.text, self.old.system), OPERATIONS):
+                self._unanswered[self.old.simulation.operation_count] = self.new.simulation.operation_count
+
+    def _play(self, run: Rerun, until_us: int, after: int | None = None) -> Work[None]:
+        for _ in run.play_until(until_us, after):
+            if run.event_count > EVENTS_MAX:
+                raise CommandRefused("This run is too long to play again under another setting.")
+            yield
