@@ -7,10 +7,11 @@ Only `true` and `false` are booleans, as in the expression language; `off`, `no`
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from difflib import get_close_matches
 from functools import lru_cache
+from itertools import chain
 from typing import Any, TypeVar
 
 from server.cluster.commands import CommandRefused
@@ -356,3 +357,8 @@ def _with_fields(value: Any, file: str) -> Any:
     fields = Fields(file, value.line, "")
     fields.values, fields.lines, fields.written = dict(value), value.lines, value.written
     return fields
+
+
+def joined(*scripts: Iterable[ScriptLine]) -> Commands:
+    """Return several lists of commands as one, numbered from 1."""
+    return tuple(replace(line, entry=number) for number, line in enumerate(chain(*scripts), 1))

@@ -28,22 +28,26 @@ class StepPlan:
 
     def __init__(self, lesson: Lesson, step: Step, previous: StepPlan | None) -> None:
         self.lesson, self.step = lesson, step
-        self.scene = scene = step.setup or Setup()
-        """Its scene block, or one that changes nothing."""
+        acts = (act for block in step.blocks for act in block.acts)
+        self.acts = sorted(acts, key=lambda act: act.kind != "show")
+        """Everything that it can play: the solution first, because the experiments build on it."""
+        self.premise = next((act for act in self.acts if act.premise_lines), None)
+        """The act whose first lines have been played when the step opens."""
+        scene = step.setup or Setup()
+        self.scene = scene = scene if self.premise is None else replace(scene, is_still=True)
+        """Its scene block, or one that changes nothing. Time stands still on a premise."""
         self.earlier: tuple[StepPlan, ...] = (
             () if previous is None or scene.is_fresh else (*previous.earlier, previous)
         )
         """The steps whose run it continues."""
         self.start: Setup = self.earlier[0].scene if self.earlier else scene
         """The scene block that its run begins with."""
-        self.needs_new_run = scene.is_fresh or scene.is_still
+        is_after_try = previous is not None and previous.premise in previous.sentences
+        self.needs_new_run: bool = scene.is_fresh or scene.is_still or is_after_try
         """True if it can't begin at whatever moment the learner leaves the step before it."""
         is_waiting = any(block.pauses for block in step.blocks)
         self.is_paused = scene.is_still or (step.task is None if lesson.kind == "interview" else is_waiting)
         """True if a page opens it with time paused. Only a still scene also fixes the moment."""
-        acts = (act for block in step.blocks for act in block.acts)
-        self.acts = sorted(acts, key=lambda act: act.kind != "show")
-        """Everything that it can play: the solution first, because the experiments build on it."""
         self.sentences = [act for act in self.acts if act.kind == "sentence"]
         self.apart = [act for act in self.acts if act.kind == "run" and act.place is not None]
         """The experiments that have a run of their own."""

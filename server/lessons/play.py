@@ -55,6 +55,8 @@ class LessonPlay(LessonPosition, SampledRun):
         LessonPosition.__init__(self, start, lesson, library)
         self.expectations: list[tuple[Act, Expectation]] = []
         """Results of all `expect` lines played in this run."""
+        self._resting: Act | None = None
+        """The act whose premise has been played, and that can go on from there."""
         self._ended = ended_act(lesson, step, start.place)
         self._place = self._ended.place if self._ended else start.place
         self.opening: Opening = open_place(library.scenes, lesson, step, self._place, start.seed)
@@ -94,7 +96,9 @@ class LessonPlay(LessonPosition, SampledRun):
 
     def _captions(self, event: Event) -> Cue | None:
         return self._act_captions.caption(
-            self, event, is_playing=self.is_ready and self.session.act is not None
+            self,
+            event,
+            is_playing=self.is_ready and (self.session.act is not None or not self.script.is_done),
         )
 
     def _reworded(self, cue: Cue | None) -> Cue | None:
@@ -189,8 +193,24 @@ class LessonPlay(LessonPosition, SampledRun):
         if self.sentence is not None and self.sentence.before:
             self.session.watch(self.sentence, self.facts())
             yield from self.performing(Act("setup", self.sentence.id, self.sentence.before), 1)
+        plan = self.session.plan
+        act = plan.premise if self._place is None else plan.act(self._place)
+        if act is not None and act.premise_lines:
+            yield from self._play_premise(act)
         if self._ended is not None:
             yield from self._play_again(self._ended)
+
+    def _play_premise(self, act: Act) -> Iterator[None]:
+        """Play an act up to its question. It's measured from its first line, as if played in one go."""
+        self.session.measure(act, self.facts())
+        self._load(act)
+        self.script.end_line = act.premise_lines
+        while not self.script.is_done and self.now_us < END_US:
+            self._play_script(END_US, 1)
+            yield
+        if self.notice is not None:
+            raise CommandRefused(f"The step {self.session.step.id} can't be opened. {self.notice}")
+        self._resting, self.entered_us = act, self.now_us
 
     def _play_again(self, last: Act) -> Iterator[None]:
         """Play a finished step up to the end of an act. Its solution doesn't count as asked for."""
@@ -229,10 +249,17 @@ class LessonPlay(LessonPosition, SampledRun):
     def begin(self, act: Act) -> None:
         """Start playing something; it goes on as time passes."""
         self.session.begin(act, self.facts())
+        if self._resting is not None and self._resting.stage == act.stage:
+            self.script.end_line = len(act.lines)
+        else:
+            self._load(act)
+        self._resting = None
+        self._play_script(self.now_us)
+
+    def _load(self, act: Act) -> None:
         self.projection.survival.has_begun = act.kind != "setup"
         self.script = ScriptPlayer(self, act.lines)
         self._act_captions.begin(self, act)
-        self._play_script(self.now_us)
 
     def _play_script(self, until_us: int, steps_max: int | None = None) -> None:
         super()._play_script(until_us, steps_max)

@@ -245,15 +245,20 @@ class Session:
         self.act, self.stopped = act, None
         if act.kind == "run":
             self.played.append(act.name)
-            self._gauges = self._gauges_of(f"run:{act.name}", facts)
         elif act.kind == "show":
             self.is_shown = True
             self._learn(Learned("shown", self.step.id))
+        self.measure(act, facts)
+        self._changed()
+
+    def measure(self, act: Act, facts: Facts) -> None:
+        """Start to measure an experiment or a sentence, unless that began with its premise."""
+        if act.kind == "run" and not self._gauges:
+            self._gauges = self._gauges_of(act.stage, facts)
         elif act.kind == "sentence":
             item = self.lesson.sentence(act.name)
             assert item is not None
             self.watch(item, facts)
-        self._changed()
 
     def watch(self, item: Sentence, facts: Facts) -> None:
         """Start to measure a sentence, unless that began with its `before`."""

@@ -54,6 +54,8 @@ class ScriptPlayer(PartOfRun):
         self.script = tuple(_of_its_own(line) for line in script)
         self.next_line = 0
         """How many lines are done."""
+        self.end_line = len(self.script)
+        """How many lines are to be played. Lower it to rest there, and raise it again to go on."""
         self.is_refused = False
         """True if the cluster refused a command, which ends the script."""
         self.expectations: list[Expectation] = []
@@ -69,8 +71,8 @@ class ScriptPlayer(PartOfRun):
 
     @property
     def is_done(self) -> bool:
-        """True once every line has been played or one was refused."""
-        return self.is_refused or self.next_line >= len(self.script)
+        """True once every line up to `end_line` has been played, or one was refused."""
+        return self.is_refused or self.next_line >= self.end_line
 
     def advance(self, until_us: int, steps_max: int | None = None) -> None:
         """Play what's due up to `until_us`, or at most `steps_max` lines and events.

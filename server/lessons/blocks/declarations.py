@@ -39,6 +39,8 @@ class Act:
     """True if the captions leave out the steps that every operation takes."""
     done: int = 0
     """How many of its lines have been played."""
+    premise_lines: int = 0
+    """How many of its lines have happened when its question is asked. A step opens with those played."""
 
     @property
     def stage(self) -> str:

@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import Any, Self
+from typing import TYPE_CHECKING, Any, Self
 
 from server.lessons.blocks.block import Block, Translate
 from server.lessons.blocks.declarations import Act, ScreenPart, Wall
 from server.lessons.blocks.scene import Setup, opening
-from server.lessons.fields import Commands, Fields
+from server.lessons.fields import Commands, Fields, Place, joined
+
+if TYPE_CHECKING:
+    from server.lessons.records import Lesson, Step
 
 
 @dataclass(frozen=True, slots=True)
@@ -22,6 +25,8 @@ class Experiment(Block):
     script: Commands
     is_brief: bool = False
     """True if the captions leave out the steps that every operation takes."""
+    premise_lines: int | None = None
+    """How many lines of `script` come from `before`; `None` if the file doesn't say."""
 
     paper = "answer"
     is_about_cluster = True
@@ -31,10 +36,25 @@ class Experiment(Block):
         """Read an experiment."""
         name, text = fields.identifier("id", step), fields.optional_text("text")
         setup = Setup(*opening(fields)) if any(name in fields for name in ("use", "set", "logs")) else None
-        script = fields.commands("do")
+        before, script = fields.commands("before"), fields.commands("do")
         if not script:
             raise fields.error("do", "an experiment needs at least one command.")
-        return cls(name, text, setup, script, fields.flag("brief", False))
+        if before and setup is not None:
+            says = "a question rests on the step's own run, so move `use`, `set` and `logs` to its `scene`."
+            raise fields.error("before", says)
+        premise_lines = len(before) if "before" in fields else None
+        return cls(name, text, setup, joined(before, script), fields.flag("brief", False), premise_lines)
+
+    def linked(self, lesson: Lesson, step: Step) -> Self:
+        """Refuse a premise that anything else in the step's own run would have to start from, or precede."""
+        plan = lesson.plan[step.id]
+        others = [act for act in plan.path if act.stage != f"run:{self.id}"]
+        if self.premise_lines and not all(
+            plan.cluster_left_by(act.name) and act.line > self.line for act in others
+        ):
+            says = "the step's task or other runs would start after these too. Move them to its `scene`."
+            raise Place(lesson.file, self.line).error(says, "run.before")
+        return self
 
     def slides(self, wall: Wall) -> None:
         """Play the experiment."""
@@ -58,7 +78,17 @@ class Experiment(Block):
     def acts(self) -> list[Act]:
         """The experiment."""
         place = None if self.setup is None else f"run:{self.id}"
-        return [Act("run", self.id, self.script, self.line, place, self.is_brief)]
+        return [
+            Act(
+                "run",
+                self.id,
+                self.script,
+                self.line,
+                place,
+                self.is_brief,
+                premise_lines=self.premise_lines or 0,
+            )
+        ]
 
     @property
     def setups(self) -> list[Setup]:

@@ -11,7 +11,7 @@ from server.lessons.blocks.block import Block, Translate
 from server.lessons.blocks.declarations import Act, ScreenPart, Wall
 from server.lessons.blocks.scene import Setup
 from server.lessons.blocks.sentences import Answers, Sentence, read_measured
-from server.lessons.fields import Commands, Fields, Place
+from server.lessons.fields import Commands, Fields, Place, joined
 from server.run.scenario import ScriptLine
 
 if TYPE_CHECKING:
@@ -30,6 +30,8 @@ class Tries(Answers):
     """True if the captions leave out the steps that every operation takes."""
     premise: str | None = field(default=None, kw_only=True)
     """The facts that stay with it on the wall and on phones; `None` for the text above it."""
+    before: Commands = field(default=(), kw_only=True)
+    """Commands that each try plays first, and that have happened when the question is asked."""
 
     paper = "question"
     is_about_cluster = True
@@ -46,7 +48,15 @@ class Tries(Answers):
         is_brief, premise = fields.flag("brief", False), fields.optional_text("premise")
         use = fields.identifier("use") if "use" in fields else None
         tries = tuple(replace(each, setup=replace(each.setup, use=use)) for each in tries)
-        return cls(tries, fields.text("ask"), repeats, script, is_brief, premise=premise)
+        return cls(
+            tries,
+            fields.text("ask"),
+            repeats,
+            script,
+            is_brief,
+            premise=premise,
+            before=fields.commands("before"),
+        )
 
     def linked(self, lesson: Lesson, step: Step) -> Block:
         """Fill in where each try begins, and what it plays: the experiments without what they claim."""
@@ -62,8 +72,7 @@ class Tries(Answers):
         def begun(item: Sentence) -> Sentence:
             scene = Setup(item.setup.use) if item.setup.use else lesson.plan[step.id].start
             settings = {**scene.settings, **item.setup.settings}
-            lines = enumerate([*item.script, *script], 1)
-            played = tuple(replace(line, entry=number) for number, line in lines)
+            played = joined(self.before, item.script, script)
             return replace(item, setup=replace(scene, settings=settings), script=played)
 
         return replace(self, items=tuple(map(begun, self.items)))
@@ -89,7 +98,9 @@ class Tries(Answers):
     @property
     def acts(self) -> list[Act]:
         """The tries."""
-        return [replace(item.act, is_brief=self.is_brief) for item in self.items]
+        return [
+            replace(item.act, is_brief=self.is_brief, premise_lines=len(self.before)) for item in self.items
+        ]
 
     @property
     def misconceptions(self) -> list[tuple[str, int]]:
