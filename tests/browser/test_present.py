@@ -13,6 +13,7 @@ from tests.support.browser.wall import FAULTS, LONG_MS, Projector
 LABEL_PX_MIN = """() => Math.min(...[...document.querySelectorAll(".wall svg text")]
   .filter((each) => each.getBoundingClientRect().width > 0)
   .map((each) => parseFloat(getComputedStyle(each).fontSize) * each.getScreenCTM().a))"""
+DOUBLE_PRESS_MS = 600
 KILLED = "v=1&seed=7&do=1000:kill+A&end=1000"
 
 
@@ -97,12 +98,72 @@ def test_each_address_shows_its_own_run(page: Page) -> None:
 
 def test_leaving_a_figure_keeps_its_run_and_its_picture(page: Page) -> None:
     projector = Projector(page, "/play?present&scenario=standard-lost-write")
-    projector.press()
-    projector.press()
+    while projector.data("slide") != "run/answer/bet":
+        page.wait_for_timeout(DOUBLE_PRESS_MS)
+        projector.press()
     page.keyboard.press("Escape")
     expect(page.locator("#diagram .space-time")).to_contain_text("lost", timeout=LONG_MS)
     page.get_by_role("button", name="Present").click()
     expect(page.locator(".wall-live .space-time")).to_contain_text("lost", timeout=LONG_MS)
+
+
+def test_leaving_keeps_the_playgrounds_branches(page: Page) -> None:
+    page.goto("/play")
+    page.get_by_role("button", name="Kill leader").click()
+    expect(page.locator("#diagram .node.dead")).to_have_count(1)
+    for acts in (False, True):
+        page.get_by_role("button", name="Present").click()
+        expect(page.locator(".wall .node.dead")).to_have_count(1, timeout=LONG_MS)
+        if acts:
+            page.get_by_role("button", name="Restart A").click()
+            expect(page.locator(".wall .node.dead")).to_have_count(0)
+        page.keyboard.press("Escape")
+        expect(page).to_have_url(re.compile("/play$"), timeout=LONG_MS)
+        expect(page.locator("#main")).to_have_css("opacity", "1")
+        expect(page.locator("#diagram .node.dead")).to_have_count(int(not acts))
+    page.get_by_role("button", name="Undo").click()
+    expect(page.locator("#diagram .node.dead")).to_have_count(1)
+    Projector(page, "/play?present&scenario=standard-raft-8")
+    page.keyboard.press("Escape")
+    page.get_by_role("button", name="Keep my run").click()
+    page.get_by_role("button", name="Undo").click()
+    expect(page.locator("#diagram .node.dead")).to_have_count(0)
+
+
+def test_a_clickers_own_keys_and_another_alphabet(page: Page) -> None:
+    page.add_init_script("window.locks = 0; navigator.wakeLock.request = async () => window.locks++")
+    Projector(page, "/play?present&scenario=standard-election")
+    is_taken = "(key) => !dispatchEvent(new KeyboardEvent('keydown', { ...key, cancelable: true }))"
+    assert page.evaluate(is_taken, {"key": "F5", "shiftKey": True})
+    assert not page.evaluate(is_taken, {"key": "F5", "ctrlKey": True})
+    assert page.evaluate(is_taken, {"key": "и", "code": "KeyB"})
+    expect(page.locator(".wall-blank")).to_be_visible()
+    locks = page.evaluate("locks")
+    assert locks > 0
+    assert page.evaluate("document.dispatchEvent(new Event('visibilitychange')), locks") > locks
+
+
+def test_play_goes_through_a_figures_moments_up_to_its_question(page: Page) -> None:
+    projector = Projector(page, "/play?present&scenario=standard-raft-8")
+    page.evaluate("window.plays = true")
+    page.keyboard.press("a")
+    expect(projector.wall).to_have_attribute("data-phase", "open", timeout=LONG_MS)
+    page.keyboard.press("a")
+    expect(projector.wall).to_have_attribute("data-slide", "run/answer/bet", timeout=LONG_MS)
+    expect(projector.wall.locator(".cell .gone:visible")).to_have_text(["2", "2", "2", "4"])
+
+
+def test_a_frame_hands_the_arrow_keys_to_its_deck(page: Page) -> None:
+    page.goto("/embed/async-loss")
+    address = page.url
+    page.goto("about:blank")
+    page.set_content(f'<iframe src="{address}?keys=deck" width="1000" height="600"></iframe>')
+    page.evaluate("window.keys = []; onmessage = ({ data }) => data.event === 'key' && keys.push(data.key)")
+    page.frame_locator("iframe").locator("#diagram .node").first.click(force=True)
+    page.keyboard.press("Escape")
+    for key in ("ArrowRight", "ArrowLeft", "Space"):
+        page.keyboard.press(key)
+    page.wait_for_function("String(keys) === 'PageDown,PageUp,PageDown'")
 
 
 def test_a_figure_is_saved_embedded_presented_and_added(page: Page) -> None:
@@ -117,7 +178,7 @@ def test_a_figure_is_saved_embedded_presented_and_added(page: Page) -> None:
     )
     page.keyboard.press("Escape")
     card.get_by_role("link", name="Present").click()
-    expect(page.locator(".wall")).to_have_attribute("data-phase", "open", timeout=LONG_MS)
+    expect(page.locator(".wall")).to_have_attribute("data-slide", "run/start", timeout=LONG_MS)
     page.go_back()
     card.get_by_role("link", name="Add to my lecture").click()
     expect(page.locator("#entries h2")).to_have_text(["Monotonic reads"])

@@ -186,3 +186,11 @@ def test_a_homework_of_0_4_0_gets_a_label_and_a_new_name(
         assert teacher.do("outline")["homework"]["name_label"] == ""
         teacher.do("change", edition=0, choices={"items": ["lessons/mine"], "name_label": "Login"})
         assert teacher.do("outline")["homework"]["name_label"] == "Login"
+
+
+def test_a_question_counts_a_name_once(stored: School) -> None:
+    teacher = Teacher(stored.app, SMALL, asks_names=True)
+    for name, choice in (("ada", "none"), ("Ada", "both"), ("Bo", "both")):
+        stored.student(teacher, name).report(answers={"bet": choice})
+    (question,) = [each for each in teacher.results()["questions"] if each["answered"]]
+    assert sorted(each["count"] for each in question["options"]) == [1, 1]

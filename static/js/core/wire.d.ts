@@ -1512,6 +1512,8 @@ interface UndoFrame {
   what: string;
   /** Why it can't be used; empty if it can. */
   why_not: string;
+  /** True if the visitor has done something since this run began. */
+  is_touched: boolean;
 }
 
 /** What a run that the visitor didn't make is about to show. It holds until they give a command. */
@@ -2430,6 +2432,8 @@ interface SlidePicture {
   focus?: SlideFocus;
   /** True before a prediction: the picture hides the marks that would give its answer away. */
   is_asked?: boolean;
+  /** True if it's one of a run's key moments, which share one layout. `history` then goes on past it. */
+  is_moment?: boolean;
   /** The marks on the diagram, for a sentence of an interview answer. */
   marks?: string[];
   /** The picture that goes under the diagram, for such a sentence. */
