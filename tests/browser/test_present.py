@@ -109,6 +109,7 @@ def test_leaving_a_figure_keeps_its_run_and_its_picture(page: Page) -> None:
 
 def test_leaving_keeps_the_playgrounds_branches(page: Page) -> None:
     page.goto("/play")
+    expect(page.locator("#diagram .node.leader")).to_be_visible()
     page.get_by_role("button", name="Kill leader").click()
     expect(page.locator("#diagram .node.dead")).to_have_count(1)
     for acts in (False, True):

@@ -49,7 +49,7 @@ function lookUs(query) {
 async function takeBack(page, query) {
   if (!query.has("v") || !(await page.connection.open(ownLink(), { as_branch: true })).ok) return false;
   const us = lookUs(query);
-  if (us !== undefined && us < page.store.nowUs) await page.playback.jump(() => us);
+  if (us !== undefined && us < page.store.nowUs) await page.jump(() => us);
   return true;
 }
 

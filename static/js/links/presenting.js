@@ -6,9 +6,8 @@ import { whenReady } from "./opening.js";
 /** Present a scenario from its beginning, and a person's own run live from the moment shown. @param {Page} page */
 export async function present(page) {
   await whenReady(page);
-  const { shownUs } = page.store;
   await page.connection.playback("pause"); // The room waits for the speaker to come back.
-  const answer = await page.connection.share(shownUs);
+  const answer = await page.connection.share(page.store.shownUs);
   const look = lookFields(page);
   const { item } = answer;
   if (item) {

@@ -20,6 +20,7 @@ export async function addressAfter(wall) {
 /** Return the link to the live run at the moment shown, unless it's an untouched part of a lecture. @param {import("./wall.js").Wall} wall */
 async function liveLink({ live, isInLecture }) {
   if (!live || (isInLecture && !live.moments.isTouched)) return null;
+  await live.connection.playback("pause"); // Or else the moment shown would already be in the past.
   return (await live.connection.share(live.store.shownUs)).link;
 }
 
