@@ -302,8 +302,7 @@ replication factor:
   says: How many nodes hold each shard.
 hot key:
   says: A single key that gets a large share of all requests. More shards don't spread it out.
-  also: [hot spot]
-  near: [hotspot, hot partition, hot shard]
+  near: [hot spot, hotspot, hot partition, hot shard]
 resharding:
   says: Changing which keys belong to which shard, and moving them there.
   also: [rebalancing]
@@ -580,7 +579,7 @@ log matching:
 leader completeness:
   says: Raft's guarantee that the leaders of all later terms have every committed entry. It follows from the election restriction.
 log compaction:
-  says: Replacing the start of a log with a snapshot, so that it doesn't grow forever. A Raft follower that needs those entries gets InstallSnapshot instead. In Kafka, it means keeping only each key's latest record.
+  says: Replacing the start of a log with a snapshot, so that it doesn't grow forever. A Raft follower that needs those entries gets InstallSnapshot instead. In Kafka, it means dropping old records, but keeping at least each key's latest.
 membership change:
   says: Adding or removing a voter. Raft changes one at a time, or uses joint consensus, which needs a majority of both the old and the new members.
   also: [reconfiguration]

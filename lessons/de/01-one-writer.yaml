@@ -108,34 +108,35 @@ texts:
     base: "676b95ccac"
     text: "Ein Fluggast, eine Minute zu spät"
 
-  # Copies bring a problem of their own: they can disagree. The airport put its departures on three nodes, and let all three machines accept changes. One ended up with gate 4, and the others with gate 9.
-  #
-  # Each change is called a *write*, and a node lists its writes in a *log*.
-  #
-  # The usual fix is to let only one node accept writes: the `leader`. The other nodes are `followers`. They copy its writes, in the same order.
+  # Copies bring a problem of their own: they can disagree. Here, both A and B accept changes. Each change is called a *write*, and a node lists its writes in a *log*.
   step.meet.prose.1:
-    base: "1c8b3c01b8"
-    text: |
-      Kopien bringen ein eigenes Problem mit: Sie können sich widersprechen. Der Flughafen legte seinen Flugplan auf drei Knoten, und alle drei Rechner nahmen Änderungen an. Am Ende stand auf einem Gate 4, auf den anderen Gate 9.
+    base: "09ab9137b1"
+    text: "Kopien bringen ein eigenes Problem mit: Sie können sich widersprechen. Hier nehmen sowohl A als auch B Änderungen an. Jede Änderung heißt *Schreibvorgang*, und ein Knoten listet seine Schreibvorgänge in einem *Log* auf."
 
-      Eine Änderung heißt *Schreibvorgang*. Jeder Knoten führt seine Schreibvorgänge in einem *Log*.
+  # Change the gate twice
+  run.differ.text:
+    base: "3f2c562076"
+    text: "Das Gate zweimal ändern"
 
-      Die übliche Lösung: Nur ein Knoten nimmt Schreibvorgänge an, der `Leader`. Die anderen sind `Follower`. Sie kopieren seine Schreibvorgänge in derselben Reihenfolge.
-
-  # Watch the fix in slow motion
-  run.change.text:
-    base: "a86971fd1b"
-    text: "Die Lösung in Zeitlupe ansehen"
-
-  # The write went to node A first, and A copied it to B and C. Then A told the airline `OK`, which means “saved”. Each node has its own log, and all three say gate 4.
+  # Neither node knows which gate is right. The usual fix is to let only one node accept writes: the `leader`. The other nodes are `followers`. They copy its writes, in the same order.
   step.meet.explain.1:
-    base: "77ce89f426"
-    text: "Der Schreibvorgang ging zuerst an Knoten A, und A hat ihn zu B und C kopiert. Dann hat A der Airline `OK` gesagt, also „gespeichert“. Jeder Knoten hat sein eigenes Log, und in allen dreien steht Gate 4."
+    base: "b62cc45478"
+    text: "Keiner der beiden Knoten weiß, welches Gate stimmt. Die übliche Lösung: Nur ein Knoten nimmt Schreibvorgänge an, der `Leader`. Die anderen sind `Follower`. Sie kopieren seine Schreibvorgänge in derselben Reihenfolge."
 
-  # [beat] Read the complaint aloud. [beat] Follow the write with your finger: from the client to A, then to B and C.
+  # Try it with a leader
+  run.change.text:
+    base: "3dcfa1cad9"
+    text: "Mit einem Leader versuchen"
+
+  # Each write went to A first, and A copied it to B and C. Then A told the airline `OK`, which means “saved”. All three logs end with gate 4.
+  step.meet.explain.2:
+    base: "4a3c783c47"
+    text: "Jeder Schreibvorgang ging zuerst an A, und A hat ihn zu B und C kopiert. Dann hat A der Airline `OK` gesagt, also „gespeichert“. Alle drei Logs enden mit Gate 4."
+
+  # [beat] Read the complaint aloud. [beat] Play it, and ask which node is right. [beat] Then follow a write with your finger: to A, then to B and C.
   step.meet.note.1.say:
-    base: "90f5370769"
-    text: "[beat] Die Beschwerde vorlesen. [beat] Dem Schreibvorgang mit dem Finger folgen: vom Client zu A, dann zu B und C."
+    base: "efa2cce7c4"
+    text: "[beat] Die Beschwerde vorlesen. [beat] Abspielen und fragen, welcher Knoten recht hat. [beat] Dann einem Schreibvorgang mit dem Finger folgen: zu A, dann zu B und C."
 
   # Someone asking when the OK came. Good question: save it for the lesson on OK.
   step.meet.note.1.watch_for:
@@ -227,10 +228,10 @@ texts:
     base: "a49856e64f"
     text: "Ein Wechsel des Leaders"
 
-  # So every write depends on A. But A is due for maintenance, so it swaps roles with C. It keeps running for now. The change of leader goes into the logs too.
+  # So every write depends on A. But A is due for maintenance, so it has swapped roles with C. It keeps running for now. The change of leader goes into the logs too.
   step.roles.prose.1:
-    base: "67725f3a58"
-    text: "Jeder Schreibvorgang hängt also von A ab. Aber A soll gewartet werden und tauscht deshalb mit C die Rollen. Vorerst läuft er weiter. Auch dieser Wechsel kommt in die Logs."
+    base: "d048ab97fd"
+    text: "Jeder Schreibvorgang hängt also von A ab. Aber A muss gewartet werden und hat deshalb mit C die Rollen getauscht. Vorerst läuft A weiter. Auch der Wechsel des Leaders kommt in die Logs."
 
   # The airline hasn't heard of the change, so it sends `gate=5` to A as usual. Which node accepts it?
   question.roles.ask:
@@ -267,10 +268,10 @@ texts:
     base: "f2b72fc4bd"
     text: "A hat geantwortet und die Airline an C verwiesen."
 
-  # Hand over to C
+  # Send it to A
   run.former.text:
-    base: "1219b9f507"
-    text: "An C übergeben"
+    base: "096f9cc3e6"
+    text: "An A schicken"
 
   # [beat] Cover the letters with your hand: which node is the leader? [beat] The crown tells you, not the letter.
   step.roles.note.1.say:

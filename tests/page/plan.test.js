@@ -5,6 +5,7 @@ import test from "node:test";
 import { dateInWords, dateOf, daysBetween, plusDays, startOf } from "../../static/js/interview/dates.js";
 import { nextQuestion } from "../../static/js/interview/drill-order.js";
 import {
+  closingSheet,
   minutesOf,
   nameOf,
   readDays,
@@ -210,4 +211,18 @@ test("a weak answer comes back once, after three others, and a skipped question 
     sitting(QUESTIONS, { a: scored(1) }, () => null),
     "a c e b d f",
   );
+});
+
+test("the last day's sheet has only practised questions, and fits into the day", () => {
+  for (const minutes of [30, 60, 120]) {
+    const wishes = wishesOf({ minutes });
+    for (const done of [0, 5, 33]) {
+      const tasks = TASKS.map((each, place) => ({ ...each, isDone: place >= 3 && place < 3 + done }));
+      const share = shareOfToday(tasks, {}, 1, 1, wishes);
+      const sheet = closingSheet(tasks, share, wishes);
+      const own = [...share, ...tasks.filter(({ isDone }) => isDone)].map(({ id }) => id);
+      assert.ok(sheet.length > 0 && sheet.every((id) => id.startsWith("q") && own.includes(id)));
+      assert.ok(minutesOf(share) + sheet.length <= minutes);
+    }
+  }
 });

@@ -13,7 +13,6 @@ from server.language.vocabulary import NUMBER, TIME
 from server.lessons.blocks.block import Block, Translate
 from server.lessons.blocks.declarations import Act, ScreenPart, Wall
 from server.lessons.blocks.focus import Focus
-from server.lessons.blocks.poster import Poster
 from server.lessons.blocks.questions import Question
 from server.lessons.blocks.scene import Setup
 from server.lessons.blocks.sentences import Answers, Sentence, read_measured
@@ -118,7 +117,7 @@ class Drag(Answers):
         """Start each value's run from the step's scene. Refuse blocks that also need the picture."""
         for block in step.blocks:
             place = Place(lesson.file, block.line)
-            if block is not self and (block.acts or isinstance(block, Question | Poster)):
+            if block is not self and (block.acts or isinstance(block, Question)):
                 says = "a drag block takes over the picture, so move this block to another step."
                 raise place.error(says, block.block)
             if isinstance(block, Focus) and any(each.startswith("chart:") for each in block.targets):

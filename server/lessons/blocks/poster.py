@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True)
 class Poster(Reading):
-    """A sentence in place of the diagram, until something is played."""
+    """A sentence above the diagram or in its place, until something is played."""
 
     text: str | None
     """`None` for the sentence to remember from the lesson."""
@@ -38,9 +38,9 @@ class Poster(Reading):
         return cls(text, title, detail)
 
     def linked(self, lesson: Lesson, step: Step) -> Self:
-        """Make room for the cluster if the step `shows` a subject, or has a task or a question about it."""
-        asking = (each for each in step.blocks if each.paper == "question")
-        has_subject = step.focus is not None and bool(step.focus.shows)
+        """Make room for the cluster if the step has a `focus`, or plays or asks something about it."""
+        asking = (each for each in step.blocks if each.paper == "question" or each.acts)
+        has_subject = step.focus is not None
         return replace(self, is_above=has_subject or any(each.is_about_cluster for each in asking))
 
     @property

@@ -120,7 +120,9 @@ class Task(Block):
         return replace(self, goal=tuple(goal), nudges=tuple(nudges), hints=tuple(hints), controls=controls)
 
     def page(self) -> dict[str, Any]:
-        """Return the task without its solution, but with the key that it writes and the number of hints."""
+        """Return the task without its solution, but with what *Write* sends and the number of hints."""
+        writes = [each.action for each in self.solution if isinstance(each.action, Write)]
+        is_repeated = len(writes) > 1 and all(each == writes[0] for each in writes)
         return {
             "kind": self.block,
             "id": self.id,
@@ -128,7 +130,9 @@ class Task(Block):
             "need": self.need,
             "fade": self.fade,
             "controls": self.controls,
-            "key": next((each.action.key for each in self.solution if isinstance(each.action, Write)), None),
+            "key": writes[0].key if writes else None,
+            "client": writes[0].client if writes else None,
+            "value": writes[0].value if is_repeated else None,
             "hints": len(self.hints),
             "within_ms": None if self.within_us is None else self.within_us // 1_000,
             "allow": None if self.allow is None else list(self.allow),

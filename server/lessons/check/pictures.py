@@ -1,7 +1,8 @@
 """Checks that the picture beside a prediction shows the cluster that its run begins with.
 
-It finds what is never an event of the story: another cluster, other settings, and slow or lossy links. Only
-the words can tell whether a crash or a cut has already happened.
+Another cluster, other settings, and slow or lossy links are never events of the story, so they must be in the
+picture. Only the words can tell whether a write or a crash has already happened. So if a run has several of
+those, and the picture has none, the author has to say which come `before` the question.
 """
 
 from __future__ import annotations
@@ -10,10 +11,13 @@ import re
 from itertools import takewhile
 
 from server.lessons.blocks.declarations import Act
+from server.lessons.blocks.run import Experiment
 from server.lessons.records import Lesson, Step
 from server.schema import ClusterState
 
 _CONDITION = re.compile(r"(latency|loss|place|set(?! shards)) ")
+_FAULT_OR_WRITE = re.compile(r"(write|cas|compute|delete|kill|wipe|shutdown|pause|cut|partition|isolate) ")
+_REQUEST = re.compile(r"(read|promote|restart|resume|heal)\b")
 
 
 def first_run(lesson: Lesson, step: Step) -> Act | None:
@@ -26,7 +30,24 @@ def first_run(lesson: Lesson, step: Step) -> Act | None:
 
 def conditions(run: Act) -> Act:
     """Return the commands with which a run arranges its cluster, before anything happens."""
-    return Act("setup", run.name, tuple(takewhile(lambda line: _CONDITION.match(line.text), run.lines)))
+    lines = () if run.premise_lines else takewhile(lambda line: _CONDITION.match(line.text), run.lines)
+    return Act("setup", run.name, tuple(lines))
+
+
+def unplayed_premise(run: Experiment) -> str | None:
+    """Return the first fault or write that leads up to a later command, unless the run has `before`."""
+    texts = [
+        line.text for line in run.script if _FAULT_OR_WRITE.match(line.text) or _REQUEST.match(line.text)
+    ]
+    earlier = texts[:-1] if run.premise_lines is None else []
+    return next((text for text in earlier if _FAULT_OR_WRITE.match(text)), None)
+
+
+def is_untouched(picture: ClusterState) -> bool:
+    """Return whether a cluster shows no request, no entry and no fault."""
+    is_cut = bool(picture["groups"]) or any(link["cut"] for link in picture["links"].values())
+    is_down = any(node["state"] != "up" for node in picture["nodes"].values())
+    return not (picture["operations"] or picture["traffic"] or "given" in picture or is_cut or is_down)
 
 
 def unpictured(picture: ClusterState, run: ClusterState) -> list[str]:

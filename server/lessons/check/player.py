@@ -23,7 +23,7 @@ from server.lessons.check.challenges import check_impossible, check_par
 from server.lessons.check.charts import chart_of, has_curve, remedy
 from server.lessons.check.effort import BoundedPlay, Effort, TooLong
 from server.lessons.check.marks import strangers
-from server.lessons.check.pictures import conditions, first_run, unpictured
+from server.lessons.check.pictures import conditions, first_run, is_untouched, unpictured, unplayed_premise
 from server.lessons.check.rules import ADVICE, BrokenRule
 from server.lessons.check.verdicts import LINGER_US, WHERE, Outcome, Where, said_where, verdicts
 from server.lessons.fields import Commands
@@ -369,6 +369,8 @@ class Player:
     def _picture(self, step: Step) -> None:
         """Check that a prediction's picture shows how its run begins, on the seed that learners get."""
         act, seed = first_run(self.lesson, step), self.lesson.seeds[0]
+        if act is not None and self.lesson.kind != "practice":
+            self._premise(step, act, seed)
         if act is None or not (act.place or conditions(act).lines):
             return
         picture, run = self.open(step, seed), self.open(step, seed, act.place)
@@ -379,6 +381,17 @@ class Player:
         if found := unpictured(picture.state, run.state):
             says = f"the picture beside the question isn't this run's cluster, which has {found[0]}."
             self.hold(act.line, ADVICE, False, f"{act.name}: {says} Set that up in the step's `scene`.")
+
+    def _premise(self, step: Step, act: Act, seed: int) -> None:
+        """Check that a prediction doesn't rest on an untouched cluster if its story has begun by then."""
+        earlier = unplayed_premise(next(each for each in step.experiments if each.id == act.name))
+        picture = None if earlier is None else self.open(step, seed)
+        if picture is not None and is_untouched(picture.state):
+            says = (
+                f"{act.name}: the question rests on an untouched cluster, but `{earlier}` leads up to it. "
+                "Move the commands that it takes as given to `before`, or write `before: []`."
+            )
+            self.hold(act.line, ADVICE, False, says)
 
     def _question(self, question: Question) -> None:
         """Check rule 4: in every run, the measured answer is the one that the file marks as right."""

@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
+from server.lessons.blocks.drag import Drag
 from server.lessons.blocks.questions import Question
 from server.lessons.blocks.task import Task
 from server.lessons.blocks.texts import Explain, Prose
@@ -34,7 +35,7 @@ CATCH_ALL = re.compile(r"\b(all|none|any|both) of (the above|these)\b", re.IGNOR
 
 
 RULES = {
-    1: "A lesson needs a predict block, a do or try block, short steps, and scenes described in words.",
+    1: "A lesson needs a predict block, a do, try or drag block, short steps, and scenes described in words.",
     2: "A goal can't be reached at the start or by waiting, and its solution reaches it on every seed.",
     3: "A nudge's misfire brings up that nudge and doesn't reach the goal.",
     4: "On every seed, only the options without `mis` fit the measured value. Every wrong option has a `mis` "
@@ -93,8 +94,10 @@ def _shape(library: Library, lesson: Lesson) -> Iterator[BrokenRule]:
                 yield BrokenRule(file, block.line, 1, f"{found[0]!r}: don't identify things by colour alone.")
     if not any(each.is_prediction for each in lesson.questions()) and lesson.kind in ("lesson", "interview"):
         yield BrokenRule(file, 1, 1, "there is no predict block.")
-    if lesson.kind == "lesson" and not any(isinstance(block, Task | Tries) for block in lesson.blocks()):
-        yield BrokenRule(file, 1, 1, "there is no do or try block.")
+    if lesson.kind == "lesson" and not any(
+        isinstance(block, Task | Tries | Drag) for block in lesson.blocks()
+    ):
+        yield BrokenRule(file, 1, 1, "there is no do, try or drag block.")
     if lesson.kind == "challenge" and not lesson.steps[0].explains:
         yield BrokenRule(file, 1, 1, "there is no explain block: say what the challenge teaches.")
     for name in scenes_of(lesson):

@@ -58,8 +58,7 @@ const bar = new StageBar(byId("stage-bar"), {
 const answers = [];
 
 const remember = () => history.replaceState(sitting, "");
-const toPlan = (className = "button") =>
-  make("a", { className, href: address(`interview${query}`) }, "Back to Interview");
+const toPlan = () => make("a.button", { href: address(`interview${query}`) }, "Back to Interview");
 
 function candidates() {
   const progress = load();
@@ -157,7 +156,12 @@ function drill(question) {
     const more = makeButton("Next question", () => (finish(), next()), {
       className: isLastWanted ? "button" : "button primary",
     });
-    const back = isLastWanted ? [toPlan("button primary")] : [];
+    const back = isLastWanted ? [toPlan()] : [];
+    // Leaving is only the main thing to do once the answer has a score.
+    const offerBack = () =>
+      back[0]?.classList.toggle("primary", main.querySelector(".checklist:not(:has(:checked))") === null);
+    compared?.checklist.addEventListener("change", offerBack);
+    queueMicrotask(offerBack);
     for (const way of [...others, ...back]) way.addEventListener("click", finish);
     return make("div.talk-end", play, make("span.spring"), ...others, more, ...back);
   };

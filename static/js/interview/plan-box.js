@@ -6,6 +6,8 @@ import { load, update } from "../learner/progress.js";
 import { withLanguage } from "../lessons/questions.js";
 import { dateInWords, dateOf, daysBetween, plusDays, startOf } from "./dates.js";
 import {
+  READING_MINUTES,
+  closingSheet,
   isNeeded,
   minutesOf,
   nameOf,
@@ -105,6 +107,7 @@ function show() {
   const dayCount = date === null ? -1 : daysBetween(today, date);
   for (const id of ["plan-body", "plan-change", "plan-remove"]) byId(id).hidden = dayCount < 0;
   form.hidden = dayCount >= 0;
+  document.querySelector("section.first")?.toggleAttribute("hidden", dayCount >= 0); // The plan has them.
   const wishes = wishesOf(plan ?? {});
   fillForm(wishes, dayCount);
   byId("plan-title").textContent = dayCount < 0 ? "Make a plan" : `Your interview is ${inDays(dayCount)}`;
@@ -132,7 +135,7 @@ function show() {
   ];
   byId("plan-body").replaceChildren(
     ...notes.flatMap((text) => (text ? note(text) : [])),
-    ...todayOf(share, dayCount),
+    ...todayOf(share, dayCount, dayCount > 1 ? [] : closingSheet(tasks, share, wishes)),
     ...laterDays(days, today),
     ...(leftOut.length > 0 && dayCount > 0 ? [leftOutOf(leftOut, wishes)] : []),
     ...(unneeded.length > 0 && dayCount > 0 ? [unneededOf(unneeded, wishes)] : []),
@@ -170,22 +173,26 @@ function showRows({ cases }, tasks) {
   }
 }
 
-/** @param {Task[]} share @param {number} dayCount */
-function todayOf(share, dayCount) {
-  const sheet = make("a", { href: /** @type {HTMLAnchorElement} */ (byId("to-sheet")).href }, "the sheet");
+/** @param {Task[]} share @param {number} dayCount @param {string[]} toRead the ids of the answers that close the plan */
+function todayOf(share, dayCount, toRead) {
+  const address = new URL(/** @type {HTMLAnchorElement} */ (byId("to-sheet")).href);
+  for (const id of toRead) address.searchParams.append("question", id);
+  const readingMinutes = toRead.length * READING_MINUTES;
+  const words = `your ${counted(toRead.length, "answer")} (${timeFor(readingMinutes)})`;
+  const sheet = make("a", { href: address.href }, toRead.length > 0 ? words : "the sheet");
   if (dayCount === 0) return [note("Read ", sheet, " once, and say one answer aloud to warm up. Good luck!")];
   const open = share.filter(({ isDone }) => !isDone);
   const left =
     open.length === 0
       ? "all done"
-      : `${timeFor(minutesOf(open))}${open.length < share.length ? " to go" : ""}`;
+      : `${timeFor(minutesOf(open) + readingMinutes)}${open.length < share.length ? " to go" : ""}`;
   const parts = [heading("h3", "Today", left), taskList(share, open)];
   if (open.some(({ kind }) => kind === "quick"))
     parts.push(note("In a quick pass, you only answer and compare, with no animation."));
   if (dayCount === 1) parts.push(note("Finish by reading ", sheet, " once, then get some sleep."));
   if (open.length > 0) {
-    const words = open.length < share.length ? "Continue" : "Start today’s practice";
-    parts.push(make("a.button.primary.onward-button", { href: addressOf(open[0], open) }, words));
+    const label = open.length < share.length ? "Continue" : "Start today’s practice";
+    parts.push(make("a.button.primary.onward-button", { href: addressOf(open[0], open) }, label));
   }
   return parts;
 }

@@ -1,6 +1,6 @@
 /** Shares out the questions and cases that a person hasn't done over the days before their interview. */
 
-/** The part of a day that's kept for its reviews. */
+/** The part of a day that's kept for its reviews, or on the last day for the sheet. */
 const REVIEWING_MINUTES = 10;
 /** The hardest questions that each level of interview is likely to ask. */
 const HARDEST = { junior: 2, senior: 3, staff: 4 };
@@ -16,6 +16,8 @@ const DURABILITY = {
   redis: "redis-loses-writes",
 };
 const REVIEW_MINUTES = 3;
+/** An answer on the sheet has about 170 words. */
+export const READING_MINUTES = 1;
 const QUICK_MINUTES = 5;
 const REVIEWS_A_DAY = 3;
 const REVIEWS_ON_LAST_DAY = 8;
@@ -191,8 +193,21 @@ export function shareOfToday(tasks, drills, dayCount, morningMs, wishes) {
   const isLight = study.length === 0 && dayCount === 1;
   // A day without new material also has time for answers that were good.
   const good = study.length > 0 ? [] : [...known.filter(({ isFirst }) => isFirst && isLight), ...known];
-  const room = Math.max(0, Math.floor((wishes.minutes - minutesOf(study)) / REVIEW_MINUTES));
+  const freeMinutes = wishes.minutes - minutesOf(study) - (dayCount === 1 ? REVIEWING_MINUTES : 0);
+  const room = Math.max(0, Math.floor(freeMinutes / REVIEW_MINUTES));
   const count = Math.min(room, isLight ? REVIEWS_ON_LAST_DAY : REVIEWS_A_DAY);
   const again = [...new Set([...weak, ...good])].slice(0, count);
   return [...again.map((task) => reviewOf(task, false)), ...study];
+}
+
+/**
+ * Return the ids of the answers to read at the end: those that the person has practised, as many as the day has
+ * time for. Today's come first, and then the ones to do first.
+ * @param {Task[]} tasks @param {Task[]} share today's @param {Wishes} wishes
+ */
+export function closingSheet(tasks, share, wishes) {
+  const practised = tasks.filter(({ isDone, isScored }) => isDone || isScored);
+  const own = [...share, ...practised.filter(({ isFirst }) => isFirst), ...practised];
+  const ids = new Set(own.filter((task) => !isCase(task)).map(({ id }) => id));
+  return [...ids].slice(0, Math.max(1, Math.floor((wishes.minutes - minutesOf(share)) / READING_MINUTES)));
 }

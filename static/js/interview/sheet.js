@@ -1,5 +1,5 @@
-/** The answer sheet: opens its folded parts for paper, and the one that a search leads to. */
-import { byId } from "../core/dom.js";
+/** The answer sheet: shows a plan's questions, and opens its folded parts for paper or for a search. */
+import { byId, make } from "../core/dom.js";
 import "../lessons/article.js";
 
 const unfold = /** @type {HTMLInputElement} */ (byId("unfold"));
@@ -15,6 +15,22 @@ function showTarget() {
   target.closest("details")?.toggleAttribute("open", true);
 }
 
+/** Take out the answers that the address doesn't name, if it names any that exist. */
+function keepWanted() {
+  const address = new URL(location.href);
+  const wanted = address.searchParams.getAll("question");
+  const answers = [...document.querySelectorAll(".paragraph")];
+  if (!answers.some(({ id }) => wanted.includes(id))) return;
+  for (const answer of answers) if (!wanted.includes(answer.id)) answer.remove();
+  for (const topic of document.querySelectorAll(".topics > section:not(:has(.paragraph))")) {
+    document.querySelector(`.letters [href="#${topic.id}"]`)?.remove();
+    topic.remove();
+  }
+  address.searchParams.delete("question");
+  const all = make("a", { href: address.href }, "Show all the answers");
+  document.querySelector(".lead")?.after(make("p.no-print", "These are your plan’s questions. ", all));
+}
+
 function applyUnfold() {
   for (const each of document.querySelectorAll(".paragraph details"))
     each.toggleAttribute("open", unfold.checked);
@@ -27,4 +43,5 @@ addEventListener("hashchange", () => {
   showTarget();
   document.querySelector(":target")?.scrollIntoView();
 });
+keepWanted();
 showTarget();

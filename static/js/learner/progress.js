@@ -25,6 +25,8 @@ const inMemory = /** @type {any} */ ({
 /** A course platform's learners may share a browser, and its other courses share our storage. */
 const kept = new Kept("", () => (globalThis.site?.isCourse ? inMemory : localStorage));
 
+export const NOT_SAVED = "This browser’s storage is full or turned off, so your progress can’t be saved.";
+
 /** @returns {object | null} the saved progress if a newer version wrote it */
 export function fromNewerVersion() {
   const found = kept.parsed(PLACE);

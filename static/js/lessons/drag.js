@@ -74,6 +74,10 @@ class Slider {
   #draw() {
     const place = this.input.valueAsNumber;
     const { label } = this.values[place];
+    if (this.input.value !== this.input.defaultValue && this.root.dataset.dragged === undefined) {
+      this.root.dataset.dragged = "";
+      this.root.dispatchEvent(new CustomEvent("lesson:dragged", { bubbles: true }));
+    }
     this.#explored = [Math.min(this.#explored[0], place), Math.max(this.#explored[1], place)];
     this.#part(".drag-value").replaceChildren(...words(label));
     this.input.ariaValueText = label;

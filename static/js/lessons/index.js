@@ -1,5 +1,6 @@
 /** The lists of lessons, interview questions and challenges, with this browser's progress and the exercises due. */
 import { isConfirmed, make, saveFile, setText } from "../core/dom.js";
+import { kept } from "../core/kept.js";
 import { requestPersistence } from "../core/persistence.js";
 import { counted } from "../core/phrases.js";
 import "../header/header.js";
@@ -10,6 +11,7 @@ import { withLanguage } from "./questions.js";
 import { decoded, exported, imported } from "../learner/progress-file.js";
 import {
   NEWER_VERSION,
+  NOT_SAVED,
   bestOf,
   fromNewerVersion,
   isEmpty,
@@ -41,14 +43,15 @@ function showProgress() {
     const lesson = { id, rev, steps, optional, formerly: JSON.parse(formerly), added: JSON.parse(added) };
     const summary = summaryOf(progress, lesson);
     const { done, at, isUpdated, isFinished, news } = summary;
-    const counting = steps.filter((step) => done.includes(step) || !optional.includes(step));
+    const counting = steps.filter((step) => !optional.includes(step));
+    const doneCount = counting.filter((step) => done.includes(step)).length;
     const open = isFinished ? undefined : stepToContinue(summary, counting);
     entry.dataset.state = open === undefined ? "done" : done.length > 0 ? "begun" : "";
     entry.dataset.done = done.join(" ");
     const says = entry.querySelector(".entry-progress");
     const drill = kind === "interview" ? progress.drills[id] : undefined;
     // A question's page shows stages, so a count of its steps would mean nothing there.
-    const begun = kind === "interview" ? "started" : `${done.length} of ${counting.length} done`;
+    const begun = kind === "interview" ? "started" : `${doneCount} of ${counting.length} done`;
     const facts = [
       open === undefined ? "✓ done" : done.length > 0 && begun,
       news.length > 0 ? newsWords(news) : isUpdated && "updated since then",
@@ -171,5 +174,6 @@ if (pathChoice) offerPaths(pathChoice, showProgress);
 showAll();
 // Back and Forward restore the page as it was, and a tab can stay open for days.
 document.addEventListener("visibilitychange", () => document.hidden || showProgress());
-if (fromNewerVersion())
-  document.querySelector(".reading-head")?.append(make("p.said", { role: "status" }, NEWER_VERSION));
+const canSave = kept.set("storage-test", "") && kept.set("storage-test", null);
+const warning = fromNewerVersion() ? NEWER_VERSION : !canSave && NOT_SAVED;
+if (warning) document.querySelector(".reading-head")?.append(make("p.said", { role: "status" }, warning));

@@ -18,7 +18,7 @@ import { mayLeave, wouldReplaceWork } from "./own-run.js";
 import { forgetOwnWords } from "./own-words.js";
 import { choosePicture } from "./picture-choice.js";
 import { followPath } from "./path.js";
-import { NEWER_VERSION, fromNewerVersion } from "../learner/progress.js";
+import { NEWER_VERSION, NOT_SAVED, fromNewerVersion } from "../learner/progress.js";
 import { Question, locale } from "./questions.js";
 import { remember, rememberVisit } from "./remember.js";
 import { reveal } from "./reveal.js";
@@ -136,6 +136,7 @@ export class LessonPanel {
       const play = () => void this.act(run === null ? { action: "sentence", item } : { action: "run", run });
       each.querySelector("button")?.addEventListener("click", play);
     }
+    this.root.addEventListener("lesson:dragged", () => this.redraw());
     for (const each of this.root.querySelectorAll(".take-hint"))
       each.addEventListener("click", () => void this.act({ action: "hint" }));
   }
@@ -313,14 +314,25 @@ export class LessonPanel {
     const before = this.#drawn;
     const isOpening = state.step !== this.#step;
     this.#drawn = state;
-    const lesson = { ...state, done: this.doneSteps(state) };
+    const done = this.doneSteps(state);
+    const lesson = { ...state, done: done.filter((step) => !this.#awaitsDrag(step)) };
     Object.assign(locale, { language: lesson.language ?? "", english: lesson.english });
     this.#draw(lesson, before);
     if (this.remembersSteps) remember(this.id, this.rev, lesson, before, this.questions);
-    document.dispatchEvent(new CustomEvent("lesson:changed", { detail: lesson }));
+    document.dispatchEvent(new CustomEvent("lesson:changed", { detail: { ...state, done } }));
     choosePicture(this.page, this.current.element, lesson);
     // In a step that's already done, each block has just asked to be in view. Only its verdict may scroll it.
     if (isOpening && !isInterview) requestAnimationFrame(scrollToTop);
+  }
+
+  /**
+   * Return whether a step has a slider that the learner has never moved. Dragging happens in the page alone, so
+   * the server counts such a step as done, and so does the score of a homework or a course.
+   * @param {string} step
+   */
+  #awaitsDrag(step) {
+    const slider = this.root.querySelector(`.step[data-step="${step}"] .drag:not([data-dragged])`);
+    return slider !== null && !this.earlier.hasDone(step);
   }
 
   /** @param {LessonState | null} lesson */
@@ -375,7 +387,7 @@ export class LessonPanel {
     drawPlayed(element, isInterview ? null : lesson.playing);
     drawFoot(this, lesson, ticks, isOpening);
     this.drawMore(lesson);
-    drawTools(element);
+    drawTools(element, lesson);
     void this.#drawProof(element, lesson);
     // A question that appears after a run may be below the fold, where *Skip* seems to be the only way on.
     const news = fresh ?? waiting.find((each) => !each.hasAttribute("hidden"));
@@ -415,7 +427,9 @@ export class LessonPanel {
     document.dispatchEvent(new CustomEvent("lesson:step"));
     if (!isFirst && this.#follows) byId(`title-${id}`).focus({ preventScroll: true });
     this.#follows = this.isReturning;
-    if (this.remembersSteps) rememberVisit(this.id, this.rev, id);
+    const isSaved = !this.remembersSteps || rememberVisit(this.id, this.rev, id);
+    if (!isSaved && isFirst && "resumes" in this.root.dataset && !fromNewerVersion())
+      this.page.say(NOT_SAVED);
     this.page.stage.set({ topics: this.current.topics });
     if (isInterview) return; // There, the focus changes with each sentence.
     const focus = this.current.element.querySelector("[data-focus]");

@@ -36,9 +36,9 @@ export function remember(id, rev, lesson, before, questions) {
   });
 }
 
-/** Count a visit to a step. @param {string} id @param {string} rev @param {string} step */
+/** Count a visit to a step, and return whether that was saved. @param {string} id @param {string} rev @param {string} step */
 export function rememberVisit(id, rev, step) {
-  update((progress) => {
+  return update((progress) => {
     const record = stepRecord(progress, keyOf(id, step, rev));
     record.seen += 1;
     record.at = Date.now();

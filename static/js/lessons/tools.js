@@ -10,10 +10,17 @@ export function offerTools() {
   });
 }
 
-/** Put *Restore the scene* beside a task, whose notes name it, and otherwise into the menu. @param {HTMLElement} step */
-export function drawTools(step) {
+/**
+ * Put *Restore the scene* beside a task, whose notes name it, and otherwise into the menu. After a wrong turn it's
+ * a large button, because the cluster may have no other left to press.
+ * @param {HTMLElement} step @param {LessonState} lesson
+ */
+export function drawTools(step, { goal, nudge }) {
   const [menu, restore] = [byId("lesson-tools"), byId("restore")];
   const place = step.querySelector(".task-tools") ?? menu;
   if (restore.parentElement !== place) place.insertBefore(restore, place === menu ? menu.firstChild : null);
+  const isStuck =
+    goal?.reached === false && (nudge !== null || goal.late || goal.clauses.some((each) => each.broken));
+  restore.className = isStuck ? "button primary" : "as-link";
   byId("open-tools").hidden = [...menu.children].every((each) => getComputedStyle(each).display === "none");
 }

@@ -302,8 +302,11 @@ function isBrief(cue) {
 const isHere = ({ shard, place }, state) =>
   shard === null ? place[0] in state.nodes : shard === store.shard;
 
-/** Return the one picture that stands for a whole cue, for visitors who have turned animations off. @param {ClusterState} state @param {MomentState} cue */
-function stillOf(state, cue) {
+/** Return the one picture that stands for a whole cue, for visitors who have turned animations off. @param {ClusterState} state @param {MomentState} cue @param {number} nowUs */
+function stillOf(state, cue, nowUs) {
+  // An author's caption has no end, and so no middle. The picture then follows the run once a second.
+  if (cue.until_us - cue.from_us > 3.6e9)
+    return { state, timeUs: page.isPlaying ? Math.max(cue.from_us, nowUs - (nowUs % 1e6)) : nowUs };
   const timeUs = cue.from_us + STILL_PART * (cue.until_us - cue.from_us);
   const later = store.stateAt(timeUs);
   // Another key moment may begin before that.
@@ -327,7 +330,7 @@ function paint(atMs) {
   const { hold } = store;
   const caption = cue === null || hold || isBrief(cue) || isSecret ? null : cue;
   const told = caption !== null && isHere(caption, state) ? caption : null;
-  const shown = told !== null && stillness.matches ? stillOf(state, told) : { state, timeUs };
+  const shown = told !== null && stillness.matches ? stillOf(state, told, timeUs) : { state, timeUs };
   const { selected, isPlaying } = page;
   stage.set({ isOverview: store.showsAll });
   if (page.still) stage.draw(stillView(page.still));

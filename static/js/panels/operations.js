@@ -63,10 +63,9 @@ export class Operations {
   #reset() {
     this.#hasOwnValue = false;
     this.#highest.clear();
-    const taskKey = document.querySelector(".step:not([hidden]) .task")?.getAttribute("data-key");
-    field("key").value = taskKey ?? field("key").defaultValue;
+    field("key").value = ofTask("key") ?? field("key").defaultValue;
     field("expected").value = list("reads").value = list("write-to").value = list("function").value = "";
-    list("clients").selectedIndex = 0;
+    list("clients").selectedIndex = Number(ofTask("client") ?? 1) - 1;
     this.draw();
   }
 
@@ -104,7 +103,8 @@ export class Operations {
     for (const { key, value, background } of Object.values(state.operations))
       if (!background && NUMBER.test(value ?? ""))
         this.#highest.set(key, Math.max(Number(value), this.#highest.get(key) ?? 0));
-    if (!this.#hasOwnValue) field("value").value = String((this.#highest.get(typed("key")) ?? 0) + 1);
+    if (!this.#hasOwnValue)
+      field("value").value = ofTask("value") ?? String((this.#highest.get(typed("key")) ?? 0) + 1);
     byId("function-form").hidden = !page.offers("compute x uuid()");
     const call = list("function").value;
     field("value").disabled = field("expected").disabled = call !== "";
@@ -135,6 +135,9 @@ export class Operations {
     byId("cas-form").hidden = !page.offers("cas x 1 2");
   }
 }
+
+/** Return the `key`, `client` or `value` that *Write* has in a lesson's task. @param {string} part */
+const ofTask = (part) => document.querySelector(".step:not([hidden]) .task")?.getAttribute(`data-${part}`);
 
 /** Offer the run's clients and nodes. A choice that's gone gives way to the first one. @param {ClusterState} state @param {Page["stage"]["look"]} look */
 function fillRoutes(state, look) {

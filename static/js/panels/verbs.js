@@ -86,7 +86,7 @@ export class Verbs {
         this.#drawRepairs(page.store.state ?? state);
       });
     const ofRegions = this.#regions?.regionVerbs(state, leadersOf(page)[0]) ?? [];
-    this.#repairs = [...ofRegions, ...destruction(page), ...firstCopy(state), ...neededRepairs(page, state)];
+    this.#repairs = [...ofRegions, ...firstCopy(state), ...destruction(page), ...neededRepairs(page, state)];
     const hadFocus = host.contains(document.activeElement);
     const labels = this.#repairs.map(({ label }) => label).join();
     if (host.dataset.for !== labels) {

@@ -37,6 +37,8 @@ const GOOD = { coverage: 0.9, mean: 0.53 };
 const QUESTION = /^\W*(how|why|what|when|which|who|where|is|are|can|do|does|should|will)\s|\?/i;
 /** The words around a name in "What is …?" and "What does … do?" */
 const DEFINITION = /^\s*what(?:'s| is| does)\s|\s(?:do|mean)\s*\??\s*$|\?\s*$/g;
+/** The name in "What is a …?" */
+const WHAT_IS = /^\s*what(?:['’]?s| is| are)\s+(?:an? |the )?(.+)/i;
 const QUESTION_PARTS = 4;
 const QUERY_WORDS_MAX = 24;
 const COMPARED_MAX = 80;
@@ -117,14 +119,14 @@ export class Finder {
     const ranked = this.#candidates(parts, query).slice(0, COMPARED_MAX);
     for (const candidate of ranked) this.#compareHeadings(candidate, parts, query);
     ranked.sort(byScore);
-    const errors = this.#errorsIn(query);
+    const leading = [...this.#errorsIn(query), ...this.#termAskedFor(query)];
     const all = [
-      ...errors.map((entry) => ({ entry, isNamed: true })),
-      ...ranked.filter(({ entry }) => !errors.some(({ address }) => address === entry.address)),
+      ...leading.map((entry) => ({ entry, isNamed: true })),
+      ...ranked.filter(({ entry }) => !leading.some(({ address }) => address === entry.address)),
     ];
     // No word is rarer than one that we never use.
     const hasUnknown = parts.some(({ hits, isFiller }) => hits.size === 0 && !isFiller);
-    const isWeak = errors.length === 0 && ranked.length > 0 && (hasUnknown || !isGood(ranked[0]));
+    const isWeak = leading.length === 0 && ranked.length > 0 && (hasUnknown || !isGood(ranked[0]));
     const shown = varied(all).slice(0, isWeak ? WEAK_RESULTS_MAX : RESULTS_MAX);
     const marked = parts.filter(({ isFiller }) => !isFiller || parts.length === 1);
     const stems = new Set(
@@ -257,6 +259,15 @@ export class Finder {
     return this.entries.filter(({ signs }) =>
       signs?.flatMap(forms).some((sign) => line.includes(spaced(sign))),
     );
+  }
+
+  /** Return the glossary's entry for "What is X?", under its own name or else another, as a list of at most one. @param {string} query */
+  #termAskedFor(query) {
+    const stemmed = (/** @type {string} */ text) => wordsOf(text).map(this.vocabulary.stem).join(" ");
+    const asked = stemmed(WHAT_IS.exec(query)?.[1] ?? "");
+    const terms = asked === "" ? [] : this.entries.filter(({ kind }) => kind === "term");
+    const names = [asked, ...this.vocabulary.synonymsOf(asked)];
+    return names.flatMap((name) => terms.filter(({ title }) => stemmed(title) === name)).slice(0, 1);
   }
 
   /** The manual quotes some typos, such as "leeder", and that doesn't make them words. @param {string} stem */
