@@ -4,8 +4,8 @@ import { choose } from "../core/choice.js";
 /** The server says so, or else `site/arrival.js`. */
 export const isOutsideLink = () => "outsideLink" in document.body.dataset;
 
-/** Resolve to whether the page's address may replace the visitor's run. @param {boolean} isBack true after the projector view */
-export async function mayReplaceRun(isBack) {
+/** Resolve to whether the page's address may replace the visitor's run. @param {boolean} [isBack] true after the projector view */
+export async function mayReplaceRun(isBack = false) {
   if (isBack) {
     const presented = "The run on the projector isn’t the one you’ve been working on in the playground.";
     const answers = ["Keep my run", "Open the projector’s"];

@@ -93,7 +93,7 @@ export class Wall {
 
   /** Carry out one of the speaker's actions. Return the server's answer, if it's there. @param {string} action @param {object} [fields] */
   press(action, fields = {}) {
-    if (action === "play") return this.#play();
+    if (action === "play") return void this.#play();
     if (!["ran", "played", "reclaim"].includes(action)) this.#stopPlaying();
     if (action === "what-if") action = this.#position.shown?.live?.what_if ? "return" : "leave";
     const [{ shown }, { live }] = [this.#position, this];
@@ -111,15 +111,17 @@ export class Wall {
   #play() {
     const { live } = this;
     if (live) return live.playback.isPlaying ? live.playback.pause() : live.playback.play();
-    if (this.#playTimer) return this.#stopPlaying();
-    let [rested, restedMs] = ["", 0];
-    if (this.#position.shown?.slide.kind !== "run") void this.presses.press("next");
+    if (this.#playTimer && this.#position.shown?.slide.kind !== "ask") return this.#stopPlaying();
+    this.#stopPlaying();
+    const first = this.#position.shown?.slide;
+    let [rested, restedMs] = [first?.id, 0];
+    if (first?.kind !== "run") void this.presses.press("next");
     this.#playTimer = setInterval(() => {
       const { kind, id, question, picture } = this.#position.shown?.slide ?? {};
-      [rested, restedMs] = [id ?? "", id === rested ? restedMs + REPORT_MS : 0];
-      if (kind === "run" || restedMs !== READ_MS) return;
-      if (kind === "result" && picture && !question) void this.presses.press("next");
-      else this.#stopPlaying();
+      [rested, restedMs] = [id, id === rested ? restedMs + REPORT_MS : 0];
+      if (kind === "run" || (id === first?.id && restedMs < READ_MS)) return;
+      if (kind !== "result" || !picture || question || restedMs > 2 * READ_MS) this.#stopPlaying();
+      else if (restedMs === READ_MS) void this.presses.press("next");
     }, REPORT_MS);
   }
 
