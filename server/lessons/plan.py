@@ -31,10 +31,11 @@ class StepPlan:
         acts = (act for block in step.blocks for act in block.acts)
         self.acts = sorted(acts, key=lambda act: act.kind != "show")
         """Everything that it can play: the solution first, because the experiments build on it."""
-        self.premise = next((act for act in self.acts if act.premise_lines), None)
+        self.premise: Act | None = next((act for act in self.acts if act.premise_lines), None)
         """The act whose first lines have been played when the step opens."""
         scene = step.setup or Setup()
-        self.scene = scene = scene if self.premise is None else replace(scene, is_still=True)
+        scene = scene if self.premise is None else replace(scene, is_still=True)
+        self.scene: Setup = scene
         """Its scene block, or one that changes nothing. Time stands still on a premise."""
         self.earlier: tuple[StepPlan, ...] = (
             () if previous is None or scene.is_fresh else (*previous.earlier, previous)
@@ -48,7 +49,7 @@ class StepPlan:
         is_waiting = any(block.pauses for block in step.blocks)
         self.is_paused = scene.is_still or (step.task is None if lesson.kind == "interview" else is_waiting)
         """True if a page opens it with time paused. Only a still scene also fixes the moment."""
-        self.sentences = [act for act in self.acts if act.kind == "sentence"]
+        self.sentences: list[Act] = [act for act in self.acts if act.kind == "sentence"]
         self.apart = [act for act in self.acts if act.kind == "run" and act.place is not None]
         """The experiments that have a run of their own."""
         own = (act for act in self.acts if act.place is None and act.lines)

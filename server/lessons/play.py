@@ -194,9 +194,9 @@ class LessonPlay(LessonPosition, SampledRun):
             self.session.watch(self.sentence, self.facts())
             yield from self.performing(Act("setup", self.sentence.id, self.sentence.before), 1)
         plan = self.session.plan
-        act = plan.premise if self._place is None else plan.act(self._place)
-        if act is not None and act.premise_lines:
-            yield from self._play_premise(act)
+        asked = plan.premise if self._place is None else plan.act(self._place)
+        if asked is not None and asked.premise_lines:
+            yield from self._play_premise(asked)
         if self._ended is not None:
             yield from self._play_again(self._ended)
 

@@ -9,7 +9,18 @@ from server.lessons.blocks.block import Reading
 from server.lessons.blocks.declarations import Wall
 from server.lessons.fields import Fields
 
-SUBJECTS = ("keys", "firewall", "writers", "inside", "machines", "unapplied", "quorums", "reads", "clients")
+SUBJECTS = (
+    "keys",
+    "firewall",
+    "writers",
+    "inside",
+    "machines",
+    "unapplied",
+    "quorums",
+    "reads",
+    "clients",
+    "slowness",
+)
 """The things that a run's state can't ask for, because only the text makes them matter."""
 VALUES_MAX = 2
 SPACE_TIME = "space-time"

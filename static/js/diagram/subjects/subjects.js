@@ -16,6 +16,7 @@ import { People } from "./people.js";
 import { quorumMeters, Quorums } from "./quorums.js";
 import { Recycled } from "./recycled.js";
 import { indexMeters, SearchIndex } from "./search-index.js";
+import { Slowness } from "./slowness.js";
 import { Stopped } from "./stopped.js";
 import { Cards, keysOf } from "./values.js";
 
@@ -42,6 +43,7 @@ export class Subjects {
       new Cards(onNodes),
       new Recycled(onLogs),
       new Stopped(onNodes, onLogs),
+      new Slowness(onNodes),
       new Keys(onLogs),
       new Inside(below, onLogs),
       new Firewalls(below),
