@@ -188,6 +188,8 @@ class ReplicaState(TypedDict):
     ballots: dict[str, bool]
     """How each voter has answered its request for a vote, whether it has heard the answer or not."""
     handing_over_to: str | None
+    resigned_because: NotRequired[Literal["no majority", "lease expired", "no store", "no key"]]
+    """Why it gave up leading by itself. It's there until it leads again."""
     election_at_us: int | None
     """When the election timer fires. `None` if it isn't running."""
     election_set_us: int | None

@@ -165,7 +165,7 @@ class MoveRequest:
     handle: Literal["crash", "split", "read"]
     at_us: Moment
     to_us: Moment | None
-    """None leaves the command out."""
+    """The command's new time, or None to leave it out."""
     from_us: Moment
     """A moment before both times, up to which the run stays as it is."""
     until_us: Moment | None = None

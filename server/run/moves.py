@@ -32,7 +32,7 @@ class MovedRun(TypedDict):
     steps: list[StepFrame]
     until_us: int
     says: str
-    """What became of the other commands; empty if they're all as they were."""
+    """A sentence about a command that was pushed along or left out. It's empty if there was none."""
 
 
 def moved(

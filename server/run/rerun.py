@@ -16,7 +16,10 @@ from server.run.scenario_writer import write_scenario
 from server.run.start import OWN, Start
 from server.work import Work
 
-DRAWN = {"messages", "operations", "nodes", "links", "groups", "leaders", "clients", "others", "actors"}
+DRAWN = {
+    "messages", "operations", "nodes", "links", "groups", "leaders", "clients", "others", "actors",
+    "assignments",
+}  # fmt: skip
 """The parts of the state that a space-time figure reads."""
 
 

@@ -100,6 +100,8 @@ class RoleFold(Fold):
         if event.term > self.state["led_terms"][event.shard]:
             self.document.set(["led_terms", event.shard], event.term)
         self.document.set_replica(event.node, event.shard, "role", "leader")
+        if "resigned_because" in self.state["nodes"][event.node]["replicas"][event.shard]:
+            self.document.delete(["nodes", event.node, "replicas", event.shard, "resigned_because"])
         self.document.set_replica(event.node, event.shard, "leader", event.node)
         self.document.set_replica(event.node, event.shard, "votes", list(event.votes))
         if event.votes:
@@ -121,6 +123,10 @@ class RoleFold(Fold):
     @on(events.LeaderStepped)
     def _on_stepped_down(self, event: events.LeaderStepped) -> None:
         self.document.set_replica(event.node, event.shard, "role", "follower")
+        if event.was == "leader" and event.reason in ("no majority", "lease expired", "no store", "no key"):
+            self.document.set(
+                ["nodes", event.node, "replicas", event.shard, "resigned_because"], event.reason
+            )
         self.document.set_replica(event.node, event.shard, "votes", [])
         self.document.set_replica(event.node, event.shard, "handing_over_to", None)
         self.document.set_replica(event.node, event.shard, "progress", {})

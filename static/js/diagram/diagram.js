@@ -50,7 +50,7 @@ export class Diagram {
   #areRingsResting = false;
   /** @type {import("./region-row.js").Frame | undefined} */
   #regionFrame;
-  /** What `logs` was made for. */
+  /** The inputs that `logs` was made for. */
   #logKind = "";
 
   /** @param {HTMLElement} host @param {() => void} refresh asks for a new setup @param {() => void} redraw asks for another frame */

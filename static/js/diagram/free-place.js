@@ -26,7 +26,7 @@ export function freePlace({ width, height }, mark, frame, taken) {
     for (let left = frame.left + MARGIN; left + width <= frame.right - MARGIN; left += STEP) {
       const box = { left, top, right: left + width, bottom: top + height };
       const gap = Math.hypot(Math.max(left - x, x - box.right, 0), Math.max(top - y, y - box.bottom, 0));
-      // Of places that are equally near, take the one that's centred on the mark.
+      // If several places are equally near, take the one that's centred on the mark.
       const distance = gap + Math.abs(left + width / 2 - x) / 100;
       if (best !== null && distance >= best.distance) continue;
       if (!taken.some((each) => touches(box, each))) best = { ...box, distance };

@@ -26,7 +26,7 @@ const QUIET_MS = 1200;
 const WIDTHS = [420, 260, 180];
 /** A tip at a narrower width has to be this much nearer to its mark. */
 const NEARER = 60;
-/** What a tip never covers. Votes and copies travel on the wires. */
+/** The parts that a tip never covers. Votes and copies travel on the wires. */
 const KEPT_CLEAR = [
   ".node, .ring, .client, .actor, .unsent, .cell:not(.blank *), .rows, .answer, .confirmation",
   ".hub, .link .box, .wire, .message:not(.wordless), .still text, .click-hint span",

@@ -28,6 +28,8 @@ export const DEFAULT_LOOK = {
   isSpaceTime: false,
   /** The operation that such a figure is about; null for the last story. @type {number | null} */
   operation: null,
+  /** True in a playground: such a figure has handles on its commands, and shows the set-up write. */
+  isOwnRun: false,
   /** A name from `gauges/gauges.js`. */
   gauge: "",
   /** The subjects that only a text can ask for, such as `keys` or `firewall`. @type {string[]} */

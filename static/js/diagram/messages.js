@@ -297,7 +297,7 @@ function withoutClutter(messages, isRealTime) {
 /** Return a message's words, or nothing if it's to be as faint as a heartbeat. @param {ClusterState} state @param {MessageState} message @param {Layout} layout @param {boolean} isUnawaited */
 function wordsOn({ settings }, message, { look, isStacked }, isUnawaited) {
   if (isStacked && isUnawaited && message.success) return "";
-  // Where a pre-vote is shown as the start of its election, only a refusal is news. A yes comes again as the vote.
+  // If a pre-vote is shown as the start of its election, only a refusal is news. A yes comes again as the vote.
   if (message.is_trial && settings["staggered-timeouts"] && message.success !== false) return "";
   return messageWords(message, look);
 }

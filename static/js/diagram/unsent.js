@@ -67,7 +67,7 @@ export function placeOf(state, layout, node, lane, width) {
 }
 
 export class Unsent {
-  /** What's drawn, for the frames until the next state. @type {{ figure: ReturnType<typeof makeQueue>, queue: Queue, place: Box }[]} */
+  /** The drawn queues, kept for the frames until the next state. @type {{ figure: ReturnType<typeof makeQueue>, queue: Queue, place: Box }[]} */
   #drawn = [];
   /** @type {[ClusterState, Layout] | null} */
   #given = null;

@@ -5,14 +5,18 @@
 import { loadStyles, make, replaceKeepingFocus } from "../core/dom.js";
 import { duration } from "../core/phrases.js";
 import { DragAxis } from "../diagram/spacetime/drag-axis.js";
-import { figureOfRun, isOfHandle, modelOfRun, pointOf } from "../diagram/spacetime/dragged.js";
+import { figureOfRun, modelOfRun } from "../diagram/spacetime/dragged.js";
+import { modelOf } from "../diagram/spacetime/model.js";
 
 /** @import { DraggedRun, Handle, Stop } from "../diagram/spacetime/dragged.js" */
+/** @import { Item } from "../diagram/spacetime/figure.js" */
+/** @import { Panel } from "../diagram/spacetime/panel.js" */
 /** @typedef {Pick<Page, "stage" | "store" | "connection" | "say" | "still">} Host */
-/** @typedef {Stop & { handle: Handle, write: Operation }} Grip a command that can be dragged, and the write that it's dragged along */
+/** @typedef {Stop & { handle: Handle, write?: Operation, ringX?: number, lanes: string[] }} Grip a command that can be dragged, the write that it's dragged along, and its figure's lanes */
 /**
  * @typedef {object} Drag
  * @property {Grip} grip its `us` is where the room's run has the command
+ * @property {number} firstUs where it had the command when the drag began
  * @property {{ from_us: number, state: ClusterState | null, steps: Step[] }} past what all tries have in common
  * @property {DragAxis} [axis] comes with the first answer
  * @property {(DraggedRun & MovedRun)[]} runs by place
@@ -24,8 +28,6 @@ import { figureOfRun, isOfHandle, modelOfRun, pointOf } from "../diagram/spaceti
 
 await loadStyles(new URL("../../css/diagram/own-drag.css", import.meta.url));
 
-/** The handle of a command, by its first word. @type {Record<string, Handle>} */
-const HANDLES = { kill: "crash", partition: "split", cut: "split", read: "read" };
 /** Key presses that follow each other within this time are one drag. */
 const KEYS_REST_MS = 700;
 const NO_ANSWER = "The server is too busy to play this run again. Try again in a moment.";
@@ -39,24 +41,33 @@ export function offerDrag(host) {
   return /** @type {OwnDrag} */ (offered.get(host));
 }
 
-/** Return the commands in a figure that can be dragged. @param {import("../diagram/spacetime/figure.js").Figure} figure @param {Step[]} steps @returns {Grip[]} */
-function gripsOf({ items, story }, steps) {
-  const writes = story.courses
-    .map(({ operation }) => operation)
-    .filter(({ kind, background }) => kind !== "read" && !background);
-  const given = steps.filter(({ name, at_us }) => name === "command.accepted" && at_us > 0);
-  /** @type {Map<number, Grip>} */
-  const grips = new Map();
-  for (const { at_us: us, patches } of given) {
-    const text = String(patches.find(([, [part]]) => part === "command")?.[2]);
-    const handle = HANDLES[text.split(" ")[0]];
-    const item = handle && items.find((each) => each.fromUs === us && isOfHandle(each, handle));
+/** Return the commands in a figure that can be dragged. @param {Panel} panel @param {Host["store"]} store @returns {Grip[]} */
+function gripsOf(panel, store) {
+  const { items, story, parties } = panel.figure;
+  const writesOf = (/** @type {typeof story.courses} */ courses) =>
+    courses
+      .map(({ operation }) => operation)
+      .filter(({ kind, background }) => kind !== "read" && !background);
+  const writes = writesOf(story.courses);
+  // An operation from before the known steps has no messages to drag along.
+  const known = writesOf(modelOf(store).courses.filter(({ sequence }) => sequence >= 0));
+  return items.flatMap(({ handle, lane, fromUs: us }) => {
+    if (!handle) return [];
+    const isEarlier = (/** @type {Operation} */ { called_us }) => called_us <= us;
     const lost = handle === "read" ? undefined : writes.findLast((each) => each.lost);
-    const write = lost ?? writes.findLast(({ called_us }) => called_us <= us) ?? writes.at(0);
-    if (item && write && grips.get(us)?.handle !== "crash")
-      grips.set(us, { handle, lane: item.lane, us, write });
-  }
-  return [...grips.values()];
+    const write = lost ?? writes.findLast(isEarlier) ?? writes.at(0) ?? known.findLast(isEarlier);
+    const ringX = panel.style.isDownward ? undefined : panel.along(us);
+    return { handle, lane, us, write, ringX, lanes: parties.map(({ id }) => id) };
+  });
+}
+
+/** Return the stretch that a command is dragged along in a run without a write. @param {Grip} grip @param {ClusterState} state @returns {Item} */
+function stretchAround({ handle, lane, us }, { settings }) {
+  const reachUs = Math.max(
+    1000,
+    handle === "read" ? 4 * Number(settings["client-latency"]) : Number(settings.heartbeat),
+  );
+  return { shape: "wait", text: "", tone: "", lane, fromUs: Math.max(0, us - reachUs), toUs: us + reachUs };
 }
 
 class OwnDrag {
@@ -75,6 +86,7 @@ class OwnDrag {
   constructor(host) {
     this.host = host;
     const [box, { store }] = [host.stage.host, host];
+    host.stage.set({ isOwnRun: true });
     box.append(this.#buttons);
     box.addEventListener("drawn", () => this.#placeButtons());
     for (const kind of ["pointerup", "pointercancel"]) box.addEventListener(kind, () => this.#letGo());
@@ -115,7 +127,7 @@ class OwnDrag {
     if (!picture) this.#end();
     const panel = this.host.still ? undefined : picture?.panel;
     if (!picture || !panel) return this.#buttons.replaceChildren();
-    const grips = gripsOf(panel.figure, store.steps);
+    const grips = gripsOf(panel, store);
     const { width, height } = picture.root.viewBox.baseVal;
     const buttons = grips.map((grip) => {
       const name = `Drag the ${grip.handle}`;
@@ -125,7 +137,7 @@ class OwnDrag {
         ariaLabel: name,
         "data-handle": grip.handle,
       });
-      const { x, y } = pointOf(panel, grip);
+      const { x, y } = panel.pointOf(grip);
       Object.assign(button.style, { left: `${(100 * x) / width}%`, top: `${(100 * y) / height}%` });
       button.addEventListener("pointerdown", (event) => {
         if (event.button !== 0) return;
@@ -153,12 +165,31 @@ class OwnDrag {
   /** @param {Grip} grip */
   #begin(grip) {
     const { store } = this.host;
-    const beforeUs = Math.min(grip.us, grip.write.called_us) - 1;
+    const stretch = stretchAround(grip, /** @type {ClusterState} */ (store.newest));
+    const beforeUs = Math.min(grip.us, grip.write?.called_us ?? stretch.fromUs) - 1;
     const from_us = Math.max(0, beforeUs);
     const steps = store.steps.slice(store.positionAt(beforeUs), store.positionAt(from_us));
     const past = { from_us, state: store.stateAt(beforeUs), steps };
-    this.#drag = { grip, past, runs: [], passed: new Set(), place: 0, shown: 0, isHeld: false };
+    const drag = {
+      grip,
+      past,
+      firstUs: grip.us,
+      runs: [],
+      passed: new Set(),
+      place: 0,
+      shown: 0,
+      isHeld: false,
+    };
+    this.#drag = drag;
+    if (!grip.write) this.#setAxis(drag, [stretch]);
     void this.#ask();
+  }
+
+  /** @param {Drag} drag @param {Item[]} items those to drag along */
+  #setAxis(drag, items) {
+    const { lane, us, ringX } = drag.grip;
+    drag.axis = new DragAxis(items, { lane, us }, ringX);
+    drag.place = drag.shown = drag.axis.stops.findIndex((stop) => stop.us === us);
   }
 
   #end() {
@@ -216,12 +247,12 @@ class OwnDrag {
     if (!answer || "error" in answer) return answer?.error?.says ?? NO_ANSWER;
     const [steps, beats] = [[...past.steps, ...answer.steps], [{ at_us: answer.until_us }]];
     /** @type {Drag["runs"][0]} */
-    const run = { ...answer, state: past.state, steps, beats, shard: store.shard };
+    const run = { ...answer, state: past.state, steps, beats, shard: store.shard, lanes: grip.lanes };
     // An operation's number changes when a read is dragged past it.
     const isTold = (/** @type {Operation} */ { kind, called_us, value }) =>
       grip.handle === "read" && place !== null
         ? kind === "read" && called_us === to_us
-        : kind !== "read" && called_us === grip.write.called_us && value === grip.write.value;
+        : kind !== "read" && called_us === grip.write?.called_us && value === grip.write.value;
     run.operation = modelOfRun(run).courses.find(({ operation }) => isTold(operation))?.operation.id;
     if (place !== null) return void (drag.runs[place] = run);
     const { items } = figureOfRun(run, {
@@ -231,8 +262,7 @@ class OwnDrag {
     const arrows = items.filter(({ flight }) => flight?.operations.includes(run.operation ?? -1));
     if (arrows.length === 0)
       return `Without that ${grip.handle}, the write isn’t sent, so there’s nothing to drag it along.`;
-    drag.axis = new DragAxis(arrows, { lane: grip.lane, us: grip.us });
-    drag.place = drag.shown = drag.axis.stops.findIndex(({ us }) => us === grip.us);
+    this.#setAxis(drag, arrows);
     return undefined;
   }
 
@@ -262,8 +292,9 @@ class OwnDrag {
     const [{ shown }, state] = [drag, /** @type {ClusterState} */ (host.store.newest)];
     const { headline } = figureOfRun(runs[shown], { state, look: host.stage.look });
     const us = axis?.stops[place].us ?? 0;
-    const gapUs = us - grip.write.called_us;
-    const when = `${duration(Math.abs(gapUs))} ${gapUs < 0 ? "before" : "after"} the write begins.`;
+    const gapUs = us - (grip.write?.called_us ?? drag.firstUs);
+    const origin = grip.write ? "the write begins" : `your ${grip.handle}`;
+    const when = `${duration(Math.abs(gapUs))} ${gapUs < 0 ? "before" : "after"} ${origin}.`;
     const says = shown === place ? `${when} ${headline.text}. ${runs[shown].says}`.trim() : when;
     const figure = { handle: grip.handle, sides: [{ title: "", runs }] };
     const move = (/** @type {number} */ to) => this.#move(drag, to);

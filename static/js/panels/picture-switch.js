@@ -5,7 +5,8 @@ export function offerPictures(page) {
   const { stage } = page;
   const button = document.getElementById("picture");
   if (button === null) return;
-  stage.set({ isSpaceTime: new URLSearchParams(location.search).get("picture") === "space-time" });
+  const isOwnRun = document.body.dataset.page === "play" && document.getElementById("card") !== null;
+  stage.set({ isOwnRun, isSpaceTime: new URLSearchParams(location.search).get("picture") === "space-time" });
   button.addEventListener("click", ({ target }) => {
     const { half } = /** @type {HTMLElement} */ (target).dataset;
     stage.set({ isSpaceTime: half ? half === "space-time" : !stage.look.isSpaceTime, operation: null });
@@ -15,7 +16,7 @@ export function offerPictures(page) {
   stage.host.addEventListener("drawn", () => {
     const isPressed = String(stage.look.isSpaceTime);
     if (button.ariaPressed !== isPressed) button.ariaPressed = isPressed;
-    if (stage.picture && document.body.dataset.page === "play" && document.getElementById("card"))
+    if (stage.picture && isOwnRun)
       void import("./own-drag.js").then(
         ({ offerDrag }) => offerDrag(page),
         () => {},

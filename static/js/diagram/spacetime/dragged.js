@@ -2,17 +2,16 @@
  * Lays out the figures of a drag, one above the other. The runs of all values share one time axis, so only the
  * dragged event and its effects move. A lesson knows all its runs; the playground plays each when it's needed.
  */
-import { figureOf } from "./figure.js";
+import { figureOf, isOfHandle } from "./figure.js";
 import { around, CROSSING } from "./labels.js";
-import { labelSize, MARGIN } from "./layout.js";
+import { boxOf, labelSize, MARGIN } from "./layout.js";
 import { modelOf } from "./model.js";
-import { Panel } from "./panel.js";
+import { Panel, RING_ROOM } from "./panel.js";
 import { storiesOf } from "./story.js";
-import { briefly } from "./words.js";
 
 /** @import { Figure, Item } from "./figure.js" */
-/** @typedef {"crash" | "split" | "read"} Handle */
-/** @typedef {{ state: unknown, steps: Step[], beats: { at_us: number }[], operation?: number, shard?: number }} DraggedRun `operation` is the one to tell of */
+/** @typedef {import("./model.js").Handle} Handle */
+/** @typedef {{ state: unknown, steps: Step[], beats: { at_us: number }[], operation?: number, shard?: number, lanes?: string[] }} DraggedRun `operation` is the one to tell of, and `lanes` are drawn in any case */
 /** @typedef {{ lane: string, us: number }} Stop */
 /**
  * @typedef {object} Dragging
@@ -35,10 +34,6 @@ const SHADED = {
 /** Each run's figure, so that a move only lays it out. @type {WeakMap<DraggedRun, Figure>} */
 const known = new WeakMap();
 
-/** Return whether an item is an event that a handle can stand for. @param {Item} item @param {Handle} handle */
-export const isOfHandle = ({ shape, flight }, handle) =>
-  handle === "read" ? flight?.kind === "read" : shape === (handle === "split" ? "network" : "crash");
-
 /** @param {DraggedRun} run */
 export const modelOfRun = ({ steps, state, shard }) =>
   modelOf({ steps, shard, stateAt: () => /** @type {ClusterState} */ (state) });
@@ -48,19 +43,14 @@ export function figureOfRun(run, { state, look }) {
   let figure = known.get(run);
   if (figure) return figure;
   const model = modelOfRun(run);
-  const [story] = storiesOf(model, run.beats[0].at_us, run.operation);
-  known.set(run, (figure = figureOf(model, story, state, look)));
+  const [story] = storiesOf(model, run.beats[0].at_us, { ...look, operation: run.operation ?? null });
+  known.set(run, (figure = figureOf(model, story, state, look, run.lanes)));
+  for (const item of figure.items) delete item.handle; // A drag has only the one handle that's held.
   // A machine that loses its links as it crashes needs only one label.
   const crashesUs = figure.items.filter((item) => isOfHandle(item, "crash")).map(({ fromUs }) => fromUs);
   figure.items = figure.items.filter(
     (item) => !(isOfHandle(item, "split") && crashesUs.includes(item.fromUs)),
   );
-  const { operation, copies = [] } = story.subject ?? {};
-  const successor = story.signs.findLast(({ kind }) => kind === "leader");
-  const copy = copies.find(({ node, at_us }) => node === successor?.lane && at_us < successor.at_us);
-  const isDiscarded = story.signs.some(({ kind, lane }) => kind === "truncate" && lane === copy?.node);
-  if (operation?.outcome === "unknown" && copy && !isDiscarded)
-    figure.headline = { text: `${briefly(operation)} got no OK, but survived`, tone: "plain" };
   return figure;
 }
 
@@ -102,18 +92,21 @@ export function layOutDragged(dragging, setting) {
   // A failover follows each value's crash at its own time, and would take as much room again.
   const isShared = (/** @type {Item} */ { shape, isSign }) => !isSign || shape === "crash";
   const timed =
-    axis?.scaleFor(figures[0][shown].items) ??
+    axis?.scaleFor(figures[0][shown].items, shown) ??
     figures.flatMap((own) => own.flatMap(({ items }, at) => (at === shown ? items : items.filter(isShared))));
   const style = { size: labelSize(setting), isDownward: false, isEven: false, measure };
   const height = size.height / sides.length;
   return figures.map((own, side) => {
     const space = height > 220 ? 14 : 2;
-    const box = {
-      x: MARGIN,
-      y: side * height + space,
-      width: size.width - 2 * MARGIN,
-      height: height - 2 * space,
-    };
+    // A visitor's figure keeps its box, so that the handle stays under the pointer.
+    const box = axis
+      ? boxOf(size)
+      : {
+          x: MARGIN,
+          y: side * height + space,
+          width: size.width - 2 * MARGIN,
+          height: height - 2 * space,
+        };
     const panel = new Panel(own[shown], box, style, timed);
     const events =
       axis?.stops ??
@@ -121,16 +114,13 @@ export function layOutDragged(dragging, setting) {
         const item = items.findLast((each) => isOfHandle(each, handle));
         return item && { lane: item.lane, us: item.fromUs };
       });
-    const points = events.map((event) => event && pointOf(panel, event));
+    const points = events.map((event) => event && panel.pointOf(event));
     const shades = harmfulStretches(own, events, dragging).map(([fromUs, toUs]) => {
       const [from, to] = [panel.along(fromUs), panel.along(toUs)];
       return [from, Math.max(to, from + SHADE_WIDTH_MIN)];
     });
     const at = move && points[place];
-    if (at) {
-      const [radius, side] = [HANDLE_RADIUS, 2 * HANDLE_RADIUS];
-      panel.labels.symbols.push({ x: at.x - radius, y: at.y - radius, width: side, height: side });
-    }
+    if (at) panel.keepClear(at, RING_ROOM.crash);
     panel.writeHeadings(sides[side].title);
     for (const [from, to] of shades.slice(0, 1)) {
       const below = [0.5, 0.25, 0.75, 0, 1].flatMap((share, cost) =>
@@ -148,14 +138,7 @@ export function layOutDragged(dragging, setting) {
       if (stroke.shape === "crash" && stroke.item?.fromUs === events[shown]?.us) delete stroke.item;
     panel.writeLabels();
     const hint = { text: `drag the ${handle}`, tone: "candidate" };
-    if (at) panel.labels.place(hint, style.size, 0, around(at, HANDLE_RADIUS + 1), CROSSING);
+    if (at) panel.labels.place(hint, style.size, 0, around(at, RING_ROOM.crash + 1), CROSSING);
     return { panel, stops: axis?.steadied(points) ?? points, shades, at };
   });
-}
-
-/** Return where a handle goes. That of a split has no lane, and goes on the cut. @param {Panel} panel @param {Stop} stop */
-export function pointOf(panel, { lane, us }) {
-  const cut = panel.strokes.findLast(({ shape }) => shape === "cut")?.line[0];
-  const middle = cut?.[panel.style.isDownward ? "x" : "y"] ?? (panel.first + panel.last) / 2;
-  return panel.point(panel.along(us), lane ? panel.across(lane) : middle);
 }

@@ -7,6 +7,7 @@ import { splitBrainsOf } from "./leadership.js";
 import { operationAt } from "./model.js";
 import { writeBefore } from "./story.js";
 import {
+  aftermathOf,
   briefly,
   FATES,
   flightWords,
@@ -29,17 +30,62 @@ import {
  * @property {string} lane empty for the network and for a band
  * @property {string[]} [lanes] those that a band covers
  * @property {boolean} [isSign] a node's signs of one instant share an item
+ * @property {import("./model.js").Handle} [handle] the ring that lies on it, if a visitor can drag it
  * @property {string} [target] where an arrow is going
  * @property {import("./model.js").Flight} [flight]
  */
 /** @typedef {ReturnType<typeof figureOf>} Figure */
 
-/** @param {SpaceTime} model @param {Story} story @param {ClusterState} state for its words @param {import("../look.js").Look} look */
-export function figureOf(model, story, state, look) {
+/** Return whether an item is an event that a handle can stand for. @param {Item} item @param {import("./model.js").Handle} handle */
+export const isOfHandle = ({ shape, flight }, handle) =>
+  handle === "read" ? flight?.kind === "read" : shape === (handle === "split" ? "network" : "crash");
+
+/** Return whether a node had a write at a moment. @param {SpaceTime} model @param {string} node @param {Course} write @param {number} us */
+function hasWrite({ signs }, node, { copies, operation }, us) {
+  const copy = copies.findLast((each) => each.node === node && each.at_us <= us);
+  const removes = (/** @type {SpaceTime["signs"][0]} */ { kind, operations }) =>
+    kind === "wipe" || (kind === "truncate" && operations.includes(operation.id));
+  return (
+    copy !== undefined &&
+    !signs.some((each) => each.lane === node && each.at_us > copy.at_us && each.at_us <= us && removes(each))
+  );
+}
+
+/**
+ * Return whether the lanes start with the set-up write: it isn't drawn, but the card or the summary may name it.
+ * @param {SpaceTime} model @param {Story} story @param {Course} setUp
+ */
+function isFirstState(model, { courses, fromUs, untilUs }, setUp) {
+  const { id, key, value } = setUp.operation;
+  const later = model.courses.filter(
+    ({ from_us, operation }) => operation.kind !== "read" && from_us > 0 && from_us <= untilUs,
+  );
+  const isReplaced = later.some(({ from_us, operation }) => operation.key === key && from_us < fromUs);
+  if (courses.includes(setUp) || isReplaced) return false;
+  const isRead = courses.some(
+    (each) => each.operation.key === key && operationAt(each, untilUs).result === value,
+  );
+  const isNamed = Object.values(model.mentions).some((mentions) =>
+    mentions.findLast(({ at_us }) => at_us <= untilUs)?.operations.includes(id),
+  );
+  return isRead || isNamed || later.every(({ operation }) => operation.background);
+}
+
+/** Return whether the newest leader took over with a write, and still has it. @param {SpaceTime} model @param {Course} write @param {number} untilUs */
+function hasSurvived(model, write, untilUs) {
+  const start = model.signs.findLast(({ kind, at_us }) => kind === "leader" && at_us <= untilUs);
+  return start !== undefined && [start.at_us, untilUs].every((us) => hasWrite(model, start.lane, write, us));
+}
+
+/**
+ * @param {SpaceTime} model @param {Story} story @param {ClusterState} state for its words @param {import("../look.js").Look} look
+ * @param {string[]} keptLanes those to draw even if nothing happens on them
+ */
+export function figureOf(model, story, state, look, keptLanes = []) {
   const { fromUs, untilUs } = story;
   const nameOf = (/** @type {string} */ id) =>
     model.lanes.get(id)?.isClient ? clientLabel(state, look, id) : (state.actors[id]?.title ?? id);
-  // Where every node leads by design, or until the next message arrives, that's no split brain.
+  // It's no split brain if every node leads by design, or only until the next message arrives.
   const splitBrains = (programOf(state) ? [] : splitBrainsOf(model, untilUs)).filter(
     (each) => each.toUs > fromUs && each.toUs - each.fromUs > 2 * Number(state.settings.latency),
   );
@@ -123,8 +169,17 @@ export function figureOf(model, story, state, look) {
       ...band,
     });
   }
+  for (const { at_us, handle } of look.isOwnRun ? model.draggable : []) {
+    const now = items.filter((each) => each.fromUs === at_us);
+    // All faults of one instant move together, so they share a ring.
+    const item = now.find((each) => isOfHandle(each, handle));
+    const other = now.find((each) => each.handle && (each.handle === "read") === (handle === "read"));
+    if (!item || (other && (other.handle !== "split" || handle !== "crash"))) continue;
+    if (other) delete other.handle;
+    item.handle = handle;
+  }
   const rivals = splitBrains.find(({ toUs }) => toUs === Infinity)?.lanes ?? [];
-  const taking = new Set(items.flatMap(({ lane, target }) => [lane, target, ...rivals]));
+  const taking = new Set(items.flatMap(({ lane, target }) => [lane, target]).concat(rivals, keptLanes));
   const nodes = Object.keys(state.nodes);
   // A few nodes are all there from the start, so that no line moves when a copy leaves.
   const lanes = [...model.lanes.values()].filter(
@@ -135,6 +190,7 @@ export function figureOf(model, story, state, look) {
   const first = lanes.find(({ isClient }) => isClient);
   const rankOf = (/** @type {typeof lanes[0]} */ lane) =>
     lane === first ? 0 : 1 + Number(lane.isClient) + 2 * Number(lane.id in state.actors);
+  const setUp = story.setUp && isFirstState(model, story, story.setUp) ? story.setUp : undefined;
   const parties = lanes
     .sort((a, b) => rankOf(a) - rankOf(b))
     .map(({ id, isClient, segments }) => {
@@ -143,7 +199,8 @@ export function figureOf(model, story, state, look) {
       const { role, condition = "up" } = spans[0] ?? {};
       const isMarked = story.signs.some((each) => each.lane === id && each.at_us === spans[0]?.from_us);
       const own = role === "leader" && !isMarked ? wordsOf(state).leader : "";
-      return { id, name: nameOf(id), role: condition === "up" ? own : condition, isNode, spans };
+      const has = setUp && hasWrite(model, id, setUp, fromUs) ? `has ${briefly(setUp.operation)}` : "";
+      return { id, name: nameOf(id), role: condition === "up" ? own : condition, has, isNode, spans };
     });
   const ids = ["", undefined, ...parties.map(({ id }) => id)];
   return {
@@ -152,17 +209,20 @@ export function figureOf(model, story, state, look) {
     items: items
       .filter(({ lane, target }) => ids.includes(lane) && ids.includes(target))
       .sort((a, b) => a.fromUs - b.fromUs || Number("target" in a) - Number("target" in b)),
-    headline: headlineOf(state, story, rivals),
+    headline:
+      headlineOf(state, story, rivals, (write) => hasSurvived(model, write, untilUs)) ??
+      aftermathOf(state, story, parties),
     note: items.length > 0 ? omissionWords(story) : "Nothing has happened yet.",
   };
 }
 
 /** @param {Story} story @param {Story["flights"][0]} flight @param {ClusterState} state @returns {Item} */
-function arrowOf({ courses, untilUs }, flight, state) {
+function arrowOf({ courses, flights, untilUs }, flight, state) {
   const { source: lane, target, sent_us: fromUs, to_us, arrives_us } = flight;
   const drawn = courses.filter(({ operation }) => flight.operations.includes(operation.id));
   const operations = drawn.map((each) => operationAt(each, untilUs));
-  let { text, tone } = flightWords(state, flight, operations);
+  const isFirst = flights.find(({ operation }) => operation === flight.operation) === flight;
+  let { text, tone } = flightWords(state, flight, operations, isFirst);
   // An OK has to name its write if the client is waiting for several.
   const [own] = drawn;
   const overlaps = (/** @type {Course} */ { operation, from_us, to_us }) =>

@@ -10,28 +10,45 @@ export const MARGIN = 10;
 const NOTE_SIZE = 12;
 /** Below this width, time may run downwards. */
 const DOWNWARD_BELOW = 480;
-/** A figure looks crowded if it has less area than this for each arrow or mark. */
-const ITEM_AREA_MIN = 5200;
+/**
+ * The area that each arrow or mark needs, and the cost of each one too many. A playground's figure drops messages
+ * sooner, because no text beside it asks for them, but it holds on to its operations.
+ */
+const CROWDING = { usual: { itemArea: 5200, itemCost: 1 / 3 }, own: { itemArea: 19000, itemCost: 0.8 } };
+const OWN_OPERATION_COST = 5;
 
 /** @param {Setting} setting */
 export const labelSize = ({ size, look }) => (size.width < 600 || look.isLargePrint ? 12 : 14);
 
+/** Return the room for a figure, above its note. @param {Setting["size"]} size */
+export const boxOf = ({ width, height }) => ({
+  x: MARGIN,
+  y: 4,
+  width: width - 2 * MARGIN,
+  height: height - NOTE_SIZE * LINE_HEIGHT - 8,
+});
+
 /** @param {import("./model.js").SpaceTime} model @param {number} untilUs @param {Setting} setting */
 export function layOut(model, untilUs, setting) {
   const { state, look, size, measure } = setting;
-  const noteHeight = NOTE_SIZE * LINE_HEIGHT + 2;
-  const box = { x: MARGIN, y: 4, width: size.width - 2 * MARGIN, height: size.height - noteHeight - 6 };
+  const box = boxOf(size);
   /** @type {{ panel: Panel, cost: number }[]} */
   const tried = [];
   let [shortenings, count] = [0, Infinity];
-  for (const story of storiesOf(model, untilUs, look.operation, setting.isOpen)) {
+  /** @type {import("./story.js").Story | undefined} */
+  let fullest;
+  for (const story of storiesOf(model, untilUs, look, setting.isOpen)) {
     const figure = figureOf(model, story, state, look);
     if (figure.items.length === count) continue;
     count = figure.items.length;
     // Leaving out an operation or a story's beginning is worse than a few labels that lie on a line.
-    const loss = shortenings++ + { "": 0, details: 0, operations: 3, earlier: 12 }[story.lacks];
+    let loss = shortenings++ + { "": 0, details: 0, operations: 3, earlier: 12 }[story.lacks];
+    fullest ??= story;
+    if (look.isOwnRun)
+      loss += OWN_OPERATION_COST * Math.max(0, fullest.courses.length - story.courses.length);
     if (tried.some(({ cost }) => cost <= loss)) break;
-    const crowding = Math.max(0, count - (box.width * box.height) / ITEM_AREA_MIN) / 3;
+    const { itemArea, itemCost } = look.isOwnRun ? CROWDING.own : CROWDING.usual;
+    const crowding = itemCost * Math.max(0, count - (box.width * box.height) / itemArea);
     for (const isDownward of size.width < DOWNWARD_BELOW ? [false, true] : [false])
       for (const isEven of [false, true]) {
         const panel = new Panel(figure, box, { size: labelSize(setting), isDownward, isEven, measure });

@@ -8,9 +8,9 @@ const STOPS = ["kill", "stop", "pause"];
 
 /** @param {Flight} flight */
 export const isVote = ({ kind }) => kind.startsWith("vote");
-/** Return whether a message neither belongs to an operation, nor makes a node step down or discard a write. @param {Flight} flight */
-export const isControl = ({ operations, isDecisive, snapshot_index }) =>
-  operations.length === 0 && !isDecisive && snapshot_index === undefined;
+/** Return whether a message neither belongs to an operation, nor explains why a node steps down or discards a write. @param {Flight} flight */
+export const isControl = ({ operations, isDecisive, isUnanswered, snapshot_index }) =>
+  operations.length === 0 && !isDecisive && !isUnanswered && snapshot_index === undefined;
 
 /**
  * Return the failovers in which some of these messages were sent. A failover lasts from the leader's crash, or from

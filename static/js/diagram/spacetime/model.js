@@ -18,13 +18,17 @@ import { isIdle, ofShard } from "../../core/state.js";
  * @property {Flight | undefined} asked the message that caused it
  * @property {boolean} isRoutine
  * @property {boolean} [isDecisive] true if it made its target step down or discard a write
+ * @property {boolean} [isUnanswered] true for a leader's last heartbeat before it gave up for lack of answers
+ * @property {boolean} [isFromController] true for a controller's news, which goes to every node
+ * @property {[AssignmentState, AssignmentState]} [decision] the assignment before and after the change that it announces
  * @typedef {MessageState & Journey} Flight
  */
 /** @typedef {{ at_us: number, field: string, value: unknown }} Change */
 /** @typedef {{ node: string, at_us: number, applied_us: number }} Copy a write in one node's log */
 /** @typedef {{ sequence: number, from_us: number, to_us: number, operation: Operation, first: Operation, changes: Change[], copies: Copy[] }} Course */
 /** @typedef {(typeof SIGNS)[keyof SIGNS] | "stop" | "repeat" | "deduplicate"} SignKind */
-/** @typedef {{ kind: SignKind, at_us: number, lane: string, term: number, operations: number[] }} Sign */
+/** @typedef {{ kind: SignKind, at_us: number, lane: string, term: number, operations: number[], reason?: Replica["resigned_because"] }} Sign */
+/** @typedef {"crash" | "split" | "read"} Handle */
 /** @typedef {{ at_us: number, cuts: string[], groups: string[][] | null }} Network the cut links, such as `A>B`, from a moment on */
 /** @typedef {{ at_us: number, operations: number[] }} Mention the operations that a text speaks of, from a moment on */
 /** @typedef {Omit<RoleSpan, "from_us" | "to_us"> & { log: Entry[] }} Machine */
@@ -44,6 +48,8 @@ const SIGNS = /** @type {const} */ ({
   "leader.stepped_down": "deposed",
   "log.truncated": "truncate",
 });
+/** The handle by which a command is dragged, by its first word. @type {Record<string, Handle>} */
+const HANDLES = { kill: "crash", partition: "split", cut: "split", read: "read" };
 const FOLLOW_UPS = ["append", "records", "changes", "reply", "fetch", "read", "read-index"];
 /** The fields of an operation that has just been called. @type {Partial<Operation>} */
 const UNANSWERED = {
@@ -77,10 +83,12 @@ export class SpaceTime {
   networks = [];
   /** The leader after the last step. @type {string | null} */
   leader = null;
-  /** What the card and the summary have spoken of. @type {Record<"result" | "summary", Mention[]>} */
+  /** The operations that the card and the summary have spoken of. @type {Record<"result" | "summary", Mention[]>} */
   mentions = { result: [], summary: [] };
   /** The writes from this one on are a person's own. */
   firstOwnWrite = Infinity;
+  /** The commands that a playground lets a visitor drag. @type {{ at_us: number, handle: Handle }[]} */
+  draggable = [];
   stepCount = 0;
 
   /** @type {Map<string, Course>} */
@@ -91,12 +99,22 @@ export class SpaceTime {
   #delivered = new Map();
   /** @type {Map<string, Machine>} */
   #nodes = new Map();
+  /** Each node's newest routine message that was dropped. @type {Map<string, Flight>} */
+  #lastDropped = new Map();
+  /** A controller's last two assignments, and the time of the second. @type {{ at_us: number, pair: AssignmentState[] }} */
+  #assigned = { at_us: -1, pair: [] };
   #hasCommands = false;
+
+  /** @param {number} shard */
+  constructor(shard = 0) {
+    this.shard = shard;
+  }
 
   /** Set up the state before the first step. @param {ClusterState} state @param {number} us */
   begin(state, us) {
     [this.leader] = state.leaders;
     this.firstOwnWrite = state.first_own_write ?? Infinity;
+    this.#assigned.pair = state.assignments?.slice(0, 1) ?? [];
     for (const id in state.clients) this.#addLane(id, true, us);
     for (const id of state.others ?? []) this.#addLane(id, false, us, { condition: state.actors[id].state });
     for (const [id, node] of Object.entries(state.nodes)) {
@@ -122,6 +140,8 @@ export class SpaceTime {
       else if (part === "operations") this.#onOperation(kind, path, value, step);
       else if (part === "nodes") this.#onNode(kind, path, value, step);
       else if (part === "links" || part === "groups") this.#onNetwork(path, value, step.at_us);
+      else if (part === "command") this.#onCommand(String(value), step.at_us);
+      else if (part === "assignments" && value[this.shard]) this.#onAssignment(value[this.shard], step.at_us);
       else if (part === "first_own_write") this.firstOwnWrite = value;
       else if (part === "result" || part === "summary")
         this.mentions[part].push({ at_us: step.at_us, operations: value?.operations ?? [] });
@@ -198,6 +218,19 @@ export class SpaceTime {
     log.push(entry);
   }
 
+  /** @param {string} text @param {number} at_us */
+  #onCommand(text, at_us) {
+    const handle = HANDLES[text.split(" ")[0]];
+    if (handle && at_us > 0) this.draggable.push({ at_us, handle });
+  }
+
+  /** @param {AssignmentState} assignment @param {number} at_us */
+  #onAssignment(assignment, at_us) {
+    const { pair, at_us: lastUs } = this.#assigned;
+    const before = pair.at(lastUs === at_us ? 0 : -1) ?? assignment;
+    this.#assigned = { at_us, pair: [before, assignment] };
+  }
+
   /** @param {Path} path @param {any} value @param {number} at_us */
   #onNetwork([part, link], value, at_us) {
     const last = this.networks[this.networks.length - 1];
@@ -216,6 +249,7 @@ export class SpaceTime {
     if (flight === undefined) return;
     if (kind === "=") Object.assign(flight, { [field]: value });
     if (field === "dropped_us") flight.to_us = value;
+    if (field === "dropped_us" && flight.isRoutine) this.#lastDropped.set(flight.source, flight);
     if (field !== undefined || flight.to_us !== Infinity) return;
     flight.to_us = Math.min(step.at_us, flight.arrives_us); // In a sampled run, the step comes later.
     this.#delivered.set(step.sequence, flight);
@@ -232,7 +266,13 @@ export class SpaceTime {
     if (isForRead) operations = asked.operations;
     const isEcho = kind === "reply" && asked?.isRoutine === true && !count && message.success !== false;
     const isRoutine = (isIdle(message) && !isForRead) || isEcho;
+    /** @type {Flight} */
     const flight = { ...message, to_us: message.dropped_us ?? Infinity, operations, asked, isRoutine };
+    const [before, after] = this.#assigned.pair;
+    flight.isFromController = kind === "metadata" && before !== undefined;
+    if (flight.isFromController && message.sent_us === this.#assigned.at_us)
+      flight.decision = [before, after];
+    if (isRoutine && message.dropped_us !== null) this.#lastDropped.set(flight.source, flight);
     this.#flights.set(String(message.id), flight);
     if (!isRoutine) this.flights.push(flight);
   }
@@ -275,14 +315,21 @@ export class SpaceTime {
       if (cause.isRoutine && !cause.isDecisive) this.flights.push(cause);
       cause.isDecisive = true;
     }
+    const reason =
+      kind === "deposed" ? own.find(([, path]) => path[4] === "resigned_because")?.[2] : undefined;
+    const unanswered = reason && this.#lastDropped.get(lane);
+    if (unanswered && !unanswered.isUnanswered && unanswered.sent_us >= (before?.from_us ?? 0)) {
+      unanswered.isUnanswered = true;
+      this.flights.push(unanswered);
+    }
     const isClean = kind === "kill" && own.some(([, , value]) => value === "stopped");
-    this.#addSign(isClean ? "stop" : kind, lane, step, discarded);
+    this.#addSign(isClean ? "stop" : kind, lane, step, discarded, reason);
   }
 
-  /** @param {SignKind} kind @param {string} lane @param {Step} step @param {number[]} operations */
-  #addSign(kind, lane, { at_us }, operations = []) {
+  /** @param {SignKind} kind @param {string} lane @param {Step} step @param {number[]} operations @param {Sign["reason"]} [reason] */
+  #addSign(kind, lane, { at_us }, operations = [], reason = undefined) {
     const node = this.#nodes.get(lane); // It's missing if it holds only other shards.
-    if (node) this.signs.push({ kind, at_us, lane, term: node.term, operations });
+    if (node) this.signs.push({ kind, at_us, lane, term: node.term, operations, reason });
   }
 }
 
@@ -299,7 +346,7 @@ export function modelOf(history) {
   const known = models.get(steps) ?? [];
   models.set(steps, known);
   if (!known[shard]) {
-    known[shard] = new SpaceTime();
+    known[shard] = new SpaceTime(shard);
     known[shard].begin(ofShard(/** @type {ClusterState} */ (history.stateAt(-1)), shard), 0);
   }
   for (const step of steps.slice(known[shard].stepCount)) {

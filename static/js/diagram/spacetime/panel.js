@@ -11,8 +11,11 @@ import { scaleOf } from "./scale.js";
 /** @typedef {{ size: number, isDownward: boolean, isEven: boolean, measure: Measure }} Style `size` is that of a label */
 
 export const CRASH_RADIUS = 9;
+/** The room for each kind of handle: its ring in `css/diagram/own-drag.css`, and a gap. */
+export const RING_ROOM = { crash: 17, split: 17, read: 11 };
 const LANE_GAP_MAX = 105;
 const NARROW = 520;
+const BREAKS_MAX = 2;
 /** How far a band reaches beyond its outer lifelines, and how far an unsent copy lies beside its own. */
 const BAND_MARGIN = 10;
 const UNSENT_OFFSET = 14;
@@ -44,12 +47,31 @@ export class Panel {
     this.last = first + last - this.first;
     this.top = isDownward ? box.y : box.y + this.first - first;
     const lead = isDownward ? row : box.width / 28;
-    const [from, to] = [this.start + lead, this.end - 1.7 * lead];
+    const [{ handle = undefined } = {}] = figure.items;
+    const state = figure.parties.find(({ has }) => has)?.has;
+    // The first event leaves room for its ring, and for the state that the lanes start with.
+    const stateLength = state ? (isDownward ? row : measure(state, Math.min(size, 12))) + 4 : 0;
+    const ring = handle ? RING_ROOM[handle] : 0;
+    const [from, to] = [this.start + Math.max(lead, stateLength + ring), this.end - 1.7 * lead];
     this.scale = Array.isArray(timed) ? scaleOf(timed, from, to, isEven) : timed(from, to);
     this.labels = new Labels({ ...box, y: this.top, height: box.height - 2 * (this.top - box.y) }, measure);
     this.#addLifelines();
     this.#addCuts();
     for (const item of figure.items) this.#add(item.shape, item.tone, this.#lineOf(item), item);
+    for (const { handle, lane, fromUs } of figure.items)
+      if (handle) this.keepClear(this.pointOf({ lane, us: fromUs }), RING_ROOM[handle]);
+  }
+
+  /** Return where a handle goes. That of a split has no lane, and goes on the cut. @param {import("./dragged.js").Stop} stop */
+  pointOf({ lane, us }) {
+    const cut = this.strokes.findLast(({ shape }) => shape === "cut")?.line[0];
+    const middle = cut?.[this.style.isDownward ? "x" : "y"] ?? (this.first + this.last) / 2;
+    return this.point(this.along(us), lane ? this.across(lane) : middle);
+  }
+
+  /** Keep the labels off a round symbol. @param {Point} centre @param {number} radius */
+  keepClear({ x, y }, radius) {
+    this.labels.symbols.push({ x: x - radius, y: y - radius, width: 2 * radius, height: 2 * radius });
   }
 
   /** @param {number} along the time axis @param {number} across @returns {Point} */
@@ -76,15 +98,12 @@ export class Panel {
   /** @param {Stroke["shape"]} shape @param {string} tone @param {Line} line @param {Item} [item] */
   #add(shape, tone, line, item) {
     this.strokes.push({ shape, tone, line, item });
-    if (shape === "failover")
-      this.labels.symbols.push({ x: line[0].x - 12, y: line[1].y - 12, width: 24, height: 24 });
+    if (shape === "failover") this.keepClear({ x: line[0].x, y: line[1].y }, 12);
     if (item?.lanes) return; // Labels may lie on a band, but not on the toggle at its corner.
     const radius = { crash: CRASH_RADIUS, mark: 4, dropped: 5, arrow: 3 }[String(shape)];
-    const [, { x, y }] = line;
-    if (radius)
-      this.labels.symbols.push({ x: x - radius, y: y - radius, width: 2 * radius, height: 2 * radius });
+    if (radius) this.keepClear(line[1], radius);
     // A line through the length of a label strikes it out. One across it only hides behind a letter.
-    const isStruck = line[0].y === y && !item?.target;
+    const isStruck = line[0].y === line[1].y && !item?.target;
     this.labels.lines.push([line, isStruck ? 3 * CROSSING : item?.target ? CROSSING : 3]);
   }
 
@@ -102,7 +121,10 @@ export class Panel {
         if (condition === "up") this.#add("life", isNode ? tone : "plain", line);
         else this.#add("down", "muted", line);
       }
-      for (const { place } of this.scale.breaks)
+      // Many breaks on every lifeline would hide the messages.
+      const isMarked =
+        this.scale.breaks.length <= BREAKS_MAX || across < this.first + 1 || across > this.last - 1;
+      for (const { place } of isMarked ? this.scale.breaks : [])
         this.#add("break", "muted", [this.point(place + 2, across - 6), this.point(place - 2, across + 6)]);
     }
   }
@@ -189,6 +211,13 @@ export class Panel {
     }
   }
 
+  /** Return the places for a label at the start of a lifeline, the upper one first. @param {string} lane */
+  #atStart(lane) {
+    return around(this.point(this.start + 2, this.across(lane)), 4)
+      .filter(({ dx, dy }) => (this.style.isDownward ? dy === 0 || dx !== 0 : dx === 1 && dy !== 0))
+      .reverse();
+  }
+
   /** Label a band between two of its lifelines, or else beside it. @param {Item} item @param {Line} corners */
   #labelBand(item, [a, b]) {
     const anchors = [0.5, 0.3, 0.7, 0.15, 0.85].flatMap((x, far) =>
@@ -213,6 +242,8 @@ export class Panel {
       ...around(this.point(place, this.last), 7),
       ...around(this.point(place, this.first), 7, 1),
     ];
+    for (const { id, has } of this.figure.parties.filter((each) => each.has))
+      this.require({ text: has, tone: "muted" }, Math.min(size, 12), 0, this.#atStart(id).reverse());
     for (const item of told.filter(({ lanes }) => lanes)) this.#labelBand(item, item.line);
     const isOnBand = (/** @type {number} */ x, /** @type {number} */ y) =>
       told.some(
@@ -223,14 +254,14 @@ export class Panel {
       .sort((a, b) => b.text.length - a.text.length);
     for (const item of marks) {
       const [a, b] = item.line;
+      const reach = item.handle ? RING_ROOM[item.handle] : CRASH_RADIUS;
       let anchors = around(
         { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 },
-        item.shape === "crash" ? CRASH_RADIUS + 1 : 6,
+        item.shape === "crash" ? reach + 1 : 6,
       );
       anchors.push(...around(b, 8 + size * LINE_HEIGHT, 6));
       // Several crashes of one instant leave no room between their symbols.
-      if (item.shape === "crash")
-        anchors.push({ x: b.x + CRASH_RADIUS + 3, y: b.y - 2, dx: 1, dy: -1, cost: 5 });
+      if (item.shape === "crash") anchors.push({ x: b.x + reach + 3, y: b.y - 2, dx: 1, dy: -1, cost: 5 });
       if (item.shape === "network") anchors = [...around(a, 2), ...around(b, 2), ...beside(item.line, 2)];
       if (item.toUs === Infinity) anchors.push(...around(a, 6, -2).filter(({ dx }) => dx === 1));
       if (item.shape === "wait") anchors.push(...beside(item.line, 0.5));
@@ -254,7 +285,8 @@ export class Panel {
         if (!flight?.operation || isDownward) return all;
         // As in a textbook, what a client asks and hears stands outside of its line.
         const end = line[["ok", "refused"].includes(flight.kind) ? 1 : 0];
-        return [...all, ...around(end, 5, -1.5).filter(({ y }) => y < this.first || y > this.last)];
+        const near = [...around(end, 5, -1.5), ...around(end, RING_ROOM.read + 1, -1)];
+        return [...all, ...near.filter(({ y }) => y < this.first || y > this.last)];
       });
       const isFarApart = this.along(group[group.length - 1].toUs) - this.along(group[0].toUs) > 8 * size;
       this.require(group[0], size, group[0].fromUs, isFarApart ? anchors[0] : anchors.flat());
@@ -269,11 +301,8 @@ export class Panel {
     }
     // A role is named where it begins. A later one has a mark of its own.
     for (const { id, role, spans } of this.figure.parties.filter((each) => each.role)) {
-      const anchors = around(this.point(this.start + 2, this.across(id)), 4).filter(({ dx, dy }) =>
-        isDownward ? dy === 0 || dx !== 0 : dx === 1 && dy !== 0,
-      );
       const tone = spans[0].condition === "up" ? "leader" : "muted";
-      this.labels.place({ text: role, tone }, Math.min(size, 12), 0, anchors.reverse(), CROSSING);
+      this.labels.place({ text: role, tone }, Math.min(size, 12), 0, this.#atStart(id), CROSSING);
     }
     for (const { gapUs, endUs, place } of this.scale.breaks)
       this.labels.place(

@@ -35,6 +35,7 @@ export class SpaceTimePicture {
   /** It lies on the last failover's band, and isn't part of a saved picture. */
   #toggle = make("button.space-time-toggle", { type: "button", ariaLabel: "Messages of the failover" });
   #isOpen = false;
+  #removal = new AbortController();
   #veil = shape("path", { "data-stroke": "veil" });
   #cursor = shape("path", { "data-stroke": "cursor" });
   /** @type {Panel[]} */
@@ -50,6 +51,8 @@ export class SpaceTimePicture {
   #news = "";
   #stepCount = -1;
   #laidOutAtMs = 0;
+  /** The distance from the pointer to the centre of the handle that it holds, in CSS pixels. */
+  #gripOffset = 0;
 
   /** @param {HTMLElement} host @param {(us: number) => void} [seek] goes to a moment that somebody has chosen */
   constructor(host, seek) {
@@ -67,6 +70,10 @@ export class SpaceTimePicture {
       const { dragging, timeUs = 0, untilUs = 0, isPlaying } = this.#view ?? {};
       if (us !== null && !dragging) seek?.(Number(us));
       else if (timeUs < untilUs && !isPlaying) seek?.(Infinity); // A lesson has no button for the present.
+    });
+    host.addEventListener("pointerdown", (event) => this.#noteGrip(event), {
+      capture: true,
+      signal: this.#removal.signal,
     });
     root.addEventListener("pointerdown", (event) => {
       if (!this.#view?.dragging?.move || event.button !== 0) return;
@@ -90,6 +97,7 @@ export class SpaceTimePicture {
   }
 
   remove() {
+    this.#removal.abort();
     this.#root.remove();
     this.#toggle.remove();
     this.#list.remove();
@@ -140,7 +148,7 @@ export class SpaceTimePicture {
     const shown = this.#panels.at(0)?.figure.story;
     if (timeUs >= untilUs || look.isFilm || (shown?.untilUs === untilUs && timeUs >= shown.fromUs))
       return untilUs;
-    const [latest] = storiesOf(model, untilUs, look.operation);
+    const [latest] = storiesOf(model, untilUs, look);
     return timeUs >= latest.fromUs ? untilUs : timeUs;
   }
 
@@ -150,7 +158,7 @@ export class SpaceTimePicture {
     const stepCount = firstAfter(history?.steps ?? [], untilUs);
     if (stepCount === this.#stepCount || (isBusy && performance.now() - this.#laidOutAtMs < BUSY_EVERY_MS))
       return false;
-    const [story] = storiesOf(model, untilUs, look.operation, this.#isOpen);
+    const [story] = storiesOf(model, untilUs, look, this.#isOpen);
     const { flights, signs, networks, courses, failovers, subject } = story;
     const before = this.#news;
     this.#stepCount = stepCount;
@@ -195,6 +203,7 @@ export class SpaceTimePicture {
       const list = (/** @type {string | undefined} */ text, /** @type {number} */ us) =>
         text && this.#timed.push([this.#list.appendChild(make("li", text)), us]);
       list(dragging?.figure.sides[side].title, 0);
+      for (const { name, has } of figure.parties) list(has && `At the start, ${name} ${has}.`, 0);
       for (const item of figure.items) {
         const times = [item.fromUs, ...(item.shape === "arrow" ? [item.toUs] : [])].map((us) =>
           seconds(state, us),
@@ -246,9 +255,19 @@ export class SpaceTimePicture {
     });
   }
 
+  /** A handle that's taken by its edge must not jump to the pointer. @param {PointerEvent} event */
+  #noteGrip({ target, clientX, clientY }) {
+    const ring = /** @type {Element} */ (target).closest("[data-handle]");
+    const box = (ring ?? this.#root.querySelector("[data-stroke=handle]"))?.getBoundingClientRect();
+    const [dx, dy] = box ? [box.x + box.width / 2 - clientX, box.y + box.height / 2 - clientY] : [0, 0];
+    this.#gripOffset = Math.hypot(dx, dy) <= (box?.width ?? 0) / 2 + 1 ? dx : 0;
+  }
+
   /** @param {PointerEvent} event */
   #drag({ clientX, clientY }) {
-    const { x } = new DOMPoint(clientX, clientY).matrixTransform(this.#root.getScreenCTM()?.inverse());
+    const { x } = new DOMPoint(clientX + this.#gripOffset, clientY).matrixTransform(
+      this.#root.getScreenCTM()?.inverse(),
+    );
     const distances = this.#stops.map((stop) => Math.abs((stop?.x ?? Infinity) - x));
     this.#view?.dragging?.move?.(distances.indexOf(Math.min(...distances)));
   }

@@ -7,12 +7,14 @@ import { failoversOf, isControl, isVote, splitBrainsOf } from "./leadership.js";
 import { operationAt } from "./model.js";
 
 /** @import { Course, Flight, Network, Sign, SpaceTime } from "./model.js" */
+/** @typedef {Pick<import("../look.js").Look, "operation" | "isOwnRun">} Focus `operation` is one to tell of, instead of the last story */
 /**
  * @typedef {object} Story
  * @property {number} fromUs
  * @property {number} untilUs nothing that became known later is in it
  * @property {Course | undefined} subject the operation that its headline is about
  * @property {Course[]} courses
+ * @property {Course | undefined} setUp a playground's first write. If it isn't among the courses, the lanes start with it
  * @property {Course[]} omitted the operations that somebody asked for, and might look for in vain
  * @property {Flight[]} flights
  * @property {import("./leadership.js").Failover[]} failovers those that are folded, or that somebody has opened
@@ -43,8 +45,8 @@ export const writeBefore = (model, read) =>
       each.to_us <= read.from_us,
   );
 
-/** Return the operations of the last story, and when it begins. @param {SpaceTime} model @param {number} untilUs @param {number | null} chosen */
-function frame(model, untilUs, chosen) {
+/** Return the operations of the last story, and when it begins. @param {SpaceTime} model @param {number} untilUs @param {Focus} focus */
+function frame(model, untilUs, { operation: chosen, isOwnRun }) {
   // An operation from before the known steps has no messages to show.
   const known = model.courses.filter(({ from_us, sequence }) => from_us <= untilUs && sequence >= 0);
   const asked = known.filter(({ operation }) => !operation.background);
@@ -62,6 +64,7 @@ function frame(model, untilUs, chosen) {
   const [onCard, inSummary] = [model.mentions.result, model.mentions.summary].map(
     (mentions) => mentions.findLast(({ at_us }) => at_us <= untilUs)?.operations ?? [],
   );
+  const setUp = isOwnRun ? writes.findLast(({ from_us }) => from_us === 0) : undefined;
   const named = asked.filter(
     ({ operation: { id }, from_us }) =>
       !own && from_us > 0 && (onCard.includes(id) || inSummary.includes(id)),
@@ -123,17 +126,32 @@ function frame(model, untilUs, chosen) {
     core,
     known,
     ownWrites,
+    setUp,
     isOnCard,
     isChosen: own !== undefined,
   };
 }
+
+/** Return whether a message tells the leader of a new leader or a new in-sync set. @param {Flight} flight */
+function isAnnouncement({ decision, target }) {
+  if (!decision) return false;
+  const [before, after] = decision;
+  const isNew = before.leader !== after.leader || String(before.in_sync) !== String(after.in_sync);
+  return isNew && target === after.leader;
+}
+
+/** Return whether a message lets a leader stop waiting for a follower. @param {Flight} flight */
+const shrinksInSync = ({ decision: [before, after] = [] }) =>
+  before?.leader === after?.leader && Number(after?.in_sync.length) < Number(before?.in_sync.length);
 
 /** Leave out the messages that only repeat one, or that carry nothing of interest. @param {Flight[]} flights @param {number} untilUs */
 function news(flights, untilUs) {
   const seen = new Set();
   return flights.filter((flight) => {
     const { kind, source, target, label, operations, operation, success, asked } = flight;
-    if (operation !== null || flight.isDecisive) return true;
+    if (operation !== null || flight.isDecisive || flight.isUnanswered) return true;
+    // A controller tells every node of each change, but only the leader acts on it.
+    if (flight.isFromController) return isAnnouncement(flight);
     const isEmpty = operations.length === 0 && flight.snapshot_index === undefined && success !== false;
     if (isEmpty && ["append", "reply", "fetch", "records"].includes(kind)) return false;
     // A follower answers when it receives an entry, and again when it has flushed it. Only one of those counts.
@@ -179,14 +197,16 @@ function isAboutElection({ core, isOnCard, isChosen }, failover) {
 
 /**
  * Yield ever shorter versions of the last story, for the layout to take the first that it can label.
- * @param {SpaceTime} model @param {number} untilUs @param {number | null} chosen an operation to tell of instead
+ * @param {SpaceTime} model @param {number} untilUs @param {Focus} focus
  * @param {boolean} isOpen true to show the messages of its failovers
  * @returns {Generator<Story>}
  */
-export function* storiesOf(model, untilUs, chosen = null, isOpen = false) {
-  const framed = frame(model, untilUs, chosen);
-  const { fromUs, recalledUs, subject, missed, core, known, ownWrites, isChosen } = framed;
-  const firstUs = recalledUs[0] ?? fromUs;
+export function* storiesOf(model, untilUs, focus, isOpen = false) {
+  const framed = frame(model, untilUs, focus);
+  const { fromUs, recalledUs, subject, missed, core, known, ownWrites, setUp, isChosen } = framed;
+  // Until somebody writes, the set-up write is the only one that the summary can name or a command be dragged along.
+  const isSetUpOnly = !isChosen && fromUs > 0 && setUp !== undefined && setUp === known.findLast(isWrite);
+  const firstUs = isSetUpOnly ? 0 : (recalledUs[0] ?? fromUs);
   const sent = model.flights.filter(({ sent_us }) => sent_us >= firstUs && sent_us <= untilUs);
   const flights = withoutRefusedRetries(news(sent, untilUs));
   const failovers = failoversOf(model, sent, untilUs);
@@ -202,15 +222,24 @@ export function* storiesOf(model, untilUs, chosen = null, isOpen = false) {
       operations.length === 0 || operations.some((id) => ids.has(id));
     const ours = flights.filter((each) => each.sent_us >= sinceUs && (isOurs(each) || each.isDecisive));
     let kept = ours.filter(keeps);
+    // An unanswered heartbeat adds nothing if another of the leader's messages is seen to be cut off.
+    const cutOff = kept.filter(({ reason, isUnanswered }) => reason === "cut" && !isUnanswered);
+    kept = kept.filter(
+      (each) =>
+        !each.isUnanswered ||
+        !cutOff.some(({ source, sent_us }) => source === each.source && sent_us < each.sent_us),
+    );
     if (kept.length > FLIGHTS_PLAIN_MAX) kept = kept.filter((each) => isControl(each) || isNeeded(each));
     const hasVotes = (/** @type {Sign} */ sign) =>
       kept.some((each) => isBallot(each) && each.term === sign.term);
     /** @type {Story["lacks"]} */
-    let lacks = ours.some((each) => !isControl(each) && !kept.includes(each)) ? "details" : "";
+    let lacks = ours.some((each) => !isControl(each) && !each.isUnanswered && !kept.includes(each))
+      ? "details"
+      : "";
     if (courses.length < all.length) lacks = "operations";
     if (sinceUs > fromUs) lacks = "earlier";
     return {
-      ...{ fromUs: sinceUs, untilUs, subject, courses, lacks, flights: kept },
+      ...{ fromUs: sinceUs, untilUs, subject, setUp, courses, lacks, flights: kept },
       omitted: [...new Set([...ownWrites, ...since(sinceUs)])].filter(
         ({ operation }) => !operation.background && !ids.has(operation.id),
       ),
@@ -230,7 +259,7 @@ export function* storiesOf(model, untilUs, chosen = null, isOpen = false) {
 
   const isBallot = (/** @type {Flight} */ each) => isVote(each) && !each.is_trial;
   const lastBallot = flights.findLast(isBallot);
-  const hasData = (/** @type {Flight} */ each) => !isControl(each);
+  const hasData = (/** @type {Flight} */ each) => !isControl(each) || shrinksInSync(each);
   const decides = (/** @type {Flight} */ each) =>
     hasData(each) || (isBallot(each) && each.term === lastBallot?.term);
   const isAwaited = (/** @type {Flight} */ { operations, sent_us }) =>
@@ -241,6 +270,7 @@ export function* storiesOf(model, untilUs, chosen = null, isOpen = false) {
   );
   const isNeeded = (/** @type {Flight} */ each) =>
     each.isDecisive ||
+    each.isUnanswered ||
     (hasData(each) && !probes.has(each) && (!["reply", "fetch"].includes(each.kind) || isAwaited(each)));
   const isOpened = (/** @type {Flight} */ each) => failovers.some((own) => own.flights.includes(each));
   // The marks of crashes and restarts stand for the handshakes that follow, and an election for its pre-votes.
@@ -250,14 +280,38 @@ export function* storiesOf(model, untilUs, chosen = null, isOpen = false) {
   const ownIds = [subject, missed].map((each) => each?.operation.id);
   const isOfSubject = (/** @type {Flight} */ each) =>
     isNeeded(each) &&
-    (each.operation !== null || each.isDecisive || each.operations.some((id) => ownIds.includes(id)));
-  let filters = [hasData, isNeeded, isOfSubject];
+    (each.operation !== null ||
+      each.isDecisive ||
+      each.isUnanswered ||
+      shrinksInSync(each) ||
+      each.operations.some((id) => ownIds.includes(id)));
+  const refused = new Set(sent.flatMap((each) => (each.kind === "refused" ? [each, each.asked] : [])));
+  const isAnswered = (/** @type {Flight} */ { operation }) =>
+    sent.some((each) => each.kind === "ok" && each.operation === operation);
+  const isResent = (/** @type {Flight} */ { operation, operations, target, sent_us, isDecisive }) =>
+    operation === null &&
+    !isDecisive &&
+    operations.length > 0 &&
+    operations.every((id) => {
+      const { to_us = Infinity, copies = [] } = model.course(id) ?? {};
+      return to_us < sent_us && copies.some(({ node, at_us }) => node === target && at_us < sent_us);
+    });
+  // The shortest version does without another operation's refused try, and without copies for a node that had them.
+  const isEssential = (/** @type {Flight} */ each) =>
+    isOfSubject(each) &&
+    !isResent(each) &&
+    !(refused.has(each) && !ownIds.includes(each.operation ?? -1) && isAnswered(each));
+  let filters = [hasData, isNeeded, isOfSubject, isEssential];
   if (isOpen && failovers.length > 0) filters = [(each) => isOpened(each) || isNeeded(each)];
   else if (failovers.length === 0 || isAboutElection(framed, failovers.at(-1)))
     filters.unshift(isNotable, decides);
 
   const sizeOf = (/** @type {Story} */ story) =>
     story.flights.length + story.signs.length + story.networks.length;
+  for (const keeps of isSetUpOnly && known.length <= RECALLED_ITEMS_MAX ? filters.slice(0, -2) : []) {
+    const story = tell(known, keeps, 0);
+    if (sizeOf(story) <= RECALLED_ITEMS_MAX) yield story;
+  }
   for (const us of recalledUs.filter((each) => since(each).length <= RECALLED_ITEMS_MAX)) {
     const story = tell(since(us), filters[0], us);
     if (sizeOf(story) <= RECALLED_ITEMS_MAX) yield story;

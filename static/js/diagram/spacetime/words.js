@@ -18,6 +18,14 @@ export const FATES = {
   dead: "",
 };
 
+/** Why a leader gave up by itself. */
+const RESIGNATIONS = {
+  "no majority": "no majority answers",
+  "lease expired": "its lease ran out",
+  "no store": "it can't renew its key",
+  "no key": "it has lost its key",
+};
+
 /** Return a long key or value without its middle, as `abbreviated` in `server/cluster/phrases.py` does. @param {string} text */
 function abbreviated(text) {
   const letters = [...text];
@@ -35,8 +43,8 @@ export function briefly(operation) {
   });
 }
 
-/** @param {ClusterState} state @param {Flight} flight @param {Operation[]} drawn those of its operations that the figure shows, as far as they're known @returns {Words} */
-export function flightWords(state, flight, drawn) {
+/** @param {ClusterState} state @param {Flight} flight @param {Operation[]} drawn those of its operations that the figure shows, as far as they're known @param {boolean} [isFirst] true for the first request that's drawn of an operation @returns {Words} */
+export function flightWords(state, flight, drawn, isFirst = false) {
   const { kind, label, success, value, refusal = "" } = flight;
   const operation = drawn.at(-1);
   const isOfClient = operation !== undefined && flight.operation !== null;
@@ -48,7 +56,7 @@ export function flightWords(state, flight, drawn) {
   }
   if (isOfClient) {
     if (kind === "cancel") return { text: label, tone: "plain" };
-    const isRetry = operation.attempts > 1 && flight.sent_us > operation.called_us;
+    const isRetry = !isFirst && operation.attempts > 1 && flight.sent_us > operation.called_us;
     const verb = isRetry ? "retry " : kind === "write" ? "write " : "";
     return { text: verb + briefly(operation), tone: "plain" };
   }
@@ -58,7 +66,9 @@ export function flightWords(state, flight, drawn) {
     const answer = success ? yes : "no";
     return { text: kind === "vote" ? answer : ask, tone: "candidate" };
   }
-  if (kind === "heartbeat") return { text: "heartbeat", tone: "leader" };
+  if (flight.decision) return { text: decisionWords(state, ...flight.decision), tone: "plain" };
+  if (kind === "heartbeat" || (flight.isUnanswered && flight.target.length === 1))
+    return { text: "heartbeat", tone: "leader" };
   if (kind === "reply" || kind === "fetch") {
     let text = kind === "reply" && (success || operation) ? "ack" : label;
     if (value !== undefined) text = `has ${spelled(abbreviated(value))}`;
@@ -78,6 +88,15 @@ export function flightWords(state, flight, drawn) {
   return { text: `${state.run.labels?.copy ?? "copy"} ${writes}`, tone: "leader" };
 }
 
+/** Say what a controller has decided. @param {ClusterState} state @param {AssignmentState} before @param {AssignmentState} after */
+function decisionWords(state, before, after) {
+  if (before.leader !== after.leader) return `${after.leader ?? "nobody"} is ${wordsOf(state).leader} now`;
+  const gone = before.in_sync.filter((each) => !after.in_sync.includes(each));
+  const added = after.in_sync.filter((each) => !before.in_sync.includes(each));
+  if (gone.length > 0) return `drop ${gone.join(", ")} from the ISR`;
+  return added.length > 0 ? `add ${added.join(", ")} to the ISR` : `${after.leader} leads`;
+}
+
 /** @param {Flight} flight @param {Operation} operation @returns {Words} */
 function answerWords({ label: own, value, to_us }, { kind, key, stale, called_us, returned_us }) {
   const label = value === undefined ? own : "OK";
@@ -93,7 +112,7 @@ const readWords = (key, value) =>
   value === null ? `no ${spelled(abbreviated(key))}` : assignment(abbreviated(key), abbreviated(value));
 
 /** @param {ClusterState} state @param {Sign} sign @param {Operation[]} writes those that it's about, or that were lost at it @returns {Words} */
-export function signWords(state, { kind, term }, writes) {
+export function signWords(state, { kind, term, reason }, writes) {
   const what = writes.length === 1 ? briefly(writes[0]) : counted(writes.length, "write");
   const leads = `becomes ${wordsOf(state).leader}`;
   const [text, tone] = {
@@ -108,7 +127,7 @@ export function signWords(state, { kind, term }, writes) {
     wipe: ["is erased", "bad"],
     election: [`stands for ${termWords(state, term) || "election"}`, "candidate"],
     leader: writes.length > 0 ? [`${leads} without ${what}`, "bad"] : [leads, "leader"],
-    deposed: ["steps down", "plain"],
+    deposed: [reason ? `steps down: ${RESIGNATIONS[reason]}` : "steps down", "plain"],
     truncate: [writes.length > 0 ? `discards ${what}` : "discards writes", "bad"],
     repeat: [`logs ${what} again`, "bad"],
     deduplicate: ["spots the duplicate", "good"],
@@ -133,13 +152,16 @@ export function networkWords({ cuts, groups }, nameOf) {
 export const leadersWords = (state, count) =>
   `${count === 2 ? "two" : count} ${plural(count, wordsOf(state).leader)}`;
 
-/** Return the story's outcome so far. @param {ClusterState} state @param {Story} story @param {string[]} rivals the nodes that all lead at its end @returns {Words} */
-export function headlineOf(state, { subject, courses, untilUs, signs, flights }, rivals) {
+/** Return the story's outcome so far. @param {ClusterState} state @param {Story} story @param {string[]} rivals the nodes that all lead at its end @param {(write: import("./model.js").Course) => boolean} hasSurvived @returns {Words | undefined} */
+export function headlineOf(state, { subject, setUp, courses, untilUs, signs, flights }, rivals, hasSurvived) {
   const leader = signs.findLast(({ kind }) => kind === "leader")?.lane;
   const atOnce = rivals.length > 0 ? `${leadersWords(state, rivals.length)} at once` : "";
   if (subject === undefined) {
     if (atOnce) return { text: capital(atOnce), tone: "bad" };
-    return { text: leader ? `${leader} is the new ${wordsOf(state).leader}` : "", tone: "plain" };
+    const has = setUp && hasSurvived(setUp) ? `, and it has ${briefly(setUp.operation)}` : "";
+    return leader
+      ? { text: `${leader} is the new ${wordsOf(state).leader}${has}`, tone: "plain" }
+      : undefined;
   }
   const operation = operationAt(subject, untilUs);
   const { id, outcome, lost, key, result, node } = operation;
@@ -166,10 +188,29 @@ export function headlineOf(state, { subject, courses, untilUs, signs, flights },
   if (outcome === "ok") return say(isOneOfMany ? `${writes.length} writes got an OK` : done, "good");
   if (outcome === "pending") return say(`${what} is still waiting`);
   if (outcome === "failed" || operation.kind === "read") return say(`${what} failed`);
-  const isLate = flights.some((each) => each.kind === "ok" && each.operation === id);
-  return say(
-    `${what} ${isLate || operation.acknowledged_us !== null ? "got no OK in time" : "was never acknowledged"}`,
-  );
+  const isLate =
+    operation.acknowledged_us !== null || flights.some((each) => each.kind === "ok" && each.operation === id);
+  if (hasSurvived(subject)) return say(`${what} got no OK, but survived`);
+  if (!isLate && leader !== operation.target && rivals.includes(operation.target ?? ""))
+    return say(`${what} got no OK from ${operation.target}, the old ${wordsOf(state).leader}`);
+  return say(`${what} ${isLate ? "got no OK in time" : "was never acknowledged"}`);
+}
+
+/**
+ * Say who's down and who leads, after a visitor's faults that have brought no new leader.
+ * @param {ClusterState} state @param {Story} story @param {{ id: string, isNode: boolean, spans: import("./model.js").RoleSpan[] }[]} parties
+ * @returns {Words}
+ */
+export function aftermathOf(state, { setUp, signs, networks }, parties) {
+  if (!setUp || (signs.length === 0 && networks.length < 2)) return { text: "", tone: "plain" };
+  const ends = parties.flatMap(({ id, isNode, spans }) => (isNode ? { id, ...spans.at(-1) } : []));
+  const down = ends.filter(({ condition }) => condition !== "up").map(({ id }) => id);
+  const leaders = ends.filter(({ condition, role }) => condition === "up" && role === "leader");
+  const noun = wordsOf(state).leader;
+  if (leaders.length > 1 || ends.length < Object.keys(state.nodes).length) return { text: "", tone: "plain" };
+  const leads = leaders.length > 0 ? `${leaders[0].id} is still the ${noun}` : `there's no ${noun}`;
+  const who = down.length > 1 ? `${counted(down.length, "node")} are` : `${down[0]} is`;
+  return { text: down.length > 0 ? `${who} down, and ${leads}` : capital(leads), tone: "plain" };
 }
 
 /** Say what a story leaves out. @param {Story} story */

@@ -45,7 +45,7 @@ export class Firewalls {
             ? "firewall"
             : "";
         const wide = textWidth(text, `600 13px ${SANS}`);
-        // Where only the logs are shown, it stands on the line below them.
+        // If only the logs are shown, it stands on the line below them.
         const at = isBelowRows
           ? [
               (layout.width + wide) / 2,
