@@ -18,6 +18,20 @@ def test_a_command_ends_the_drag(page):
     expect(page.locator(".space-time:not([data-dragged])")).to_contain_text("restarts")
 
 
+@pytest.mark.parametrize(("first", "outcome"), [("0:write+x+1;", "x=1 was never"), ("", "before your crash")])
+def test_a_crash_without_a_write_of_ones_own_is_taken_where_it_is(page, first, outcome):
+    page.goto(f"/play?v=1&do={first}3000:kill+A&end=15000&look=15000&picture=space-time")
+    ring = page.locator(".drag-grips button")
+    ring.click(trial=True, timeout=LONG_MS)
+    start = centre_of(ring)
+    page.mouse.move(start["x"] + 10, start["y"])
+    page.mouse.down()
+    expect(page.locator("[data-dragged]")).to_be_focused(timeout=LONG_MS)
+    assert centre_of(page.locator("[data-stroke=handle]")) == pytest.approx(start, abs=2)
+    page.keyboard.press("Home")
+    expect_outcome(page, outcome)
+
+
 def test_the_projector_leaves_its_keys_to_the_drag(page):
     page.goto(f"/play?present=live&{LOST}&picture=space-time")
     page.get_by_role("button", name="Drag the crash").press("Enter", timeout=LONG_MS)

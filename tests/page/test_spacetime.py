@@ -39,6 +39,10 @@ SCRIPTS = {
     "late OK": ("textbook", "set replication sync; partition C; 1; write x 2; 3; heal; 8"),
     "election": ("textbook", "1; kill A; 10"),
     "long": ("textbook", "write email customer.service@example.com; 0.7; kill A; 10"),
+    "no OK": ("textbook", "set replication sync; write x 2; 1; kill A; 15"),
+    "no OK, gone": ("textbook", "set replication sync; write x 2; 0.5; kill A; 15"),
+    "no majority": ("textbook", "1; partition A; 15"),
+    "in sync": ("kafka", "kill C; 2; write x 2; 15; restart C; 15"),
     "busy": ("textbook", "load writes 20/s by 2; 3; write x 2; 3"),
 }
 
@@ -65,7 +69,7 @@ def recorded(name, run):
 
 def playground_steps(run):
     """Return the steps that only a playground has: a slide has neither card nor summary."""
-    parts = ("result", "summary", "first_own_write")
+    parts = ("result", "summary", "first_own_write", "command")
     return {
         step["sequence"]: patches
         for step in run.take_steps()

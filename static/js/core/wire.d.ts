@@ -722,6 +722,8 @@ interface Replica {
   /** How each voter has answered its request for a vote, whether it has heard the answer or not. */
   ballots: Record<string, boolean>;
   handing_over_to: string | null;
+  /** Why it gave up leading by itself. It's there until it leads again. */
+  resigned_because?: "no majority" | "lease expired" | "no store" | "no key";
   /** When the election timer fires. `None` if it isn't running. */
   election_at_us: number | null;
   /** When the election timer was last set. The ring around a node runs from here to `election_at_us`. */
@@ -1634,7 +1636,7 @@ interface RunHistory {
 interface MovedRun {
   steps: Step[];
   until_us: number;
-  /** What became of the other commands; empty if they're all as they were. */
+  /** A sentence about a command that was pushed along or left out. It's empty if there was none. */
   says: string;
 }
 

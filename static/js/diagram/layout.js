@@ -9,6 +9,15 @@
  */
 import { DEFAULT_LOOK } from "./look.js";
 import {
+  divideRows,
+  isCloseUp,
+  NARROW_BELOW,
+  ROW_PITCH,
+  rowCount,
+  rowPitchFor,
+  rowsOf,
+} from "./row-sizes.js";
+import {
   LABELS_BELOW_FROM,
   LABELS_INSIDE_FROM,
   leastStackedHeight,
@@ -16,6 +25,8 @@ import {
   STACK_HEAD_HEIGHT,
 } from "./stack-sizes.js";
 import { clamp, SCALE_MIN, scaleToFit } from "./svg.js";
+
+export { ANSWERS_HEIGHT, COLUMNS, COLUMNS_MIN, rowCount } from "./row-sizes.js";
 
 /**
  * @typedef {object} Layout
@@ -83,6 +94,7 @@ import { clamp, SCALE_MIN, scaleToFit } from "./svg.js";
  * @property {number} approach from there to the lanes
  * @property {Side} above
  * @property {Side} below
+ * @property {boolean} [isLargest]
  * @property {boolean} [isBrief] true for the last resort
  */
 
@@ -121,27 +133,8 @@ const COLUMN_MAX = 290;
 /** The least widths in large print: of a node's column, of one with a queue, and of a client with its gap. */
 const PRINT_MIN = { column: 42, tray: 64, client: 74 };
 const INSIDE_HEIGHT_MIN = 52;
-const NARROW_BELOW = 620;
 /** Above and below the picture. */
 const EDGE = 5;
-
-/** Logs as rows: the lines with the indexes and the clients' answers above them, and the one with a note below them. */
-export const ANSWERS_HEIGHT = 40;
-const ROWS_NOTE_HEIGHT = 26;
-/** Entries shown of each log, unless a page needs fewer. */
-export const COLUMNS = 8;
-export const COLUMNS_MIN = 3;
-const ROW_PITCH = { least: 24, most: 40 };
-/** Tight rows, in which indexes and answers share a line. */
-const TIGHT_ROWS = { head: 22, pitch: 20, foot: 18 };
-/** If there are many, or the nodes have queues, they're lower still, and their note gives way. */
-const CROWDED_ROWS = { from: 5, head: 20, pitch: 18, foot: 0 };
-/** The widths beside rows with details: for lag and values, and for each of a real system's positions. */
-const DETAILS_WIDTH = { narrow: 96, wide: 170 };
-const POSITIONS_WIDTH = { one: 170, several: 330, from: 860 };
-/** The least widths of their columns, and the width of the badges and margins. */
-const COLUMN_MIN = { narrow: 56, wide: 74, long: 108 };
-const AROUND_ROWS = 60;
 
 /** @param {number} drop @param {number} ride @param {number} hub @returns {Side} */
 const sideWith = (drop, ride, hub) => ({ drop, ride, hub });
@@ -159,6 +152,7 @@ const SIZES = [
     approach: 26,
     above: sideWith(40, 24, 38),
     below: sideWith(32, 16, 22),
+    isLargest: true,
   },
   {
     radius: 26,
@@ -262,49 +256,6 @@ function heightAroundStacks(cast, size, hasOthersRow) {
   const work = cast.hasTrays ? TRAY_HEIGHT + SHARES_HEIGHT : 0;
   const foot = sideNameHeight(cast) + (cast.row?.foot ?? 0);
   return 2 * EDGE + (hasClients(cast) ? boxes : headroom(cast)) + work + cards + foot + meters;
-}
-
-/** Return whether the logs are rows with details. Given logs have their votes in that place. @param {Cast} cast */
-const hasRowDetails = ({ logs, look, aside }) => logs === "rows" && look?.hasRowDetails === true && !aside;
-
-/** Return whether the circles come first when the height is shared out. With many rows, there's little to share. @param {Cast} cast */
-const isCloseUp = (cast) =>
-  cast.look?.isCloseUp === true &&
-  hasRowDetails(cast) &&
-  !cast.hasTrays &&
-  rowCount(cast) < CROWDED_ROWS.from;
-
-/** Return the least heights of logs as rows. @param {Cast} cast @param {Size} size */
-function rowsOf(cast, size) {
-  // Under load, the circles need the room, and nobody can read the logs.
-  const isShort = size.isBrief || cast.hasTrays || (isCloseUp(cast) && size !== SIZES[0]);
-  if (!isShort || !cast.look?.hasTightRows || cast.aside)
-    return { head: ANSWERS_HEIGHT, pitch: ROW_PITCH.least, foot: ROWS_NOTE_HEIGHT };
-  return rowCount(cast) >= CROWDED_ROWS.from || cast.hasTrays ? CROWDED_ROWS : TIGHT_ROWS;
-}
-
-/**
- * Divide the width of rows between their columns and their details.
- * @param {number} width in CSS pixels, so that a picture keeps its columns when it's reduced @param {Cast} cast
- * @param {number} drawnWidth the picture's own width, which is less than its box's if it's enlarged
- */
-function divideRows(width, cast, drawnWidth) {
-  const { columns = COLUMNS, positions = 0 } = cast;
-  const kind = width < NARROW_BELOW ? "narrow" : "wide";
-  const usable = Math.min(width, drawnWidth) - AROUND_ROWS;
-  // In a low row, a key's tag covers the label unless there is room beside it.
-  const canFitKeys = cast.logs === "rows" && !cast.aside && (kind === "wide" || cast.look?.isLargePrint);
-  const hasKeys = canFitKeys && Boolean(cast.subjects?.keyWidth);
-  if (!hasRowDetails(cast)) {
-    const fitting = hasKeys ? Math.floor(usable / COLUMN_MIN.long) : columns;
-    return { columns: Math.min(Math.max(COLUMNS_MIN, fitting), columns), detailsWidth: 0, positionsWidth: 0 };
-  }
-  const hasPositions = positions > 0 && width >= POSITIONS_WIDTH.from;
-  const positionsWidth = hasPositions ? POSITIONS_WIDTH[positions > 1 ? "several" : "one"] : 0;
-  const detailsWidth = DETAILS_WIDTH[hasPositions && cast.look?.isCloseUp ? "narrow" : kind];
-  const room = usable - detailsWidth - positionsWidth;
-  const fitting = Math.floor(room / COLUMN_MIN[cast.hasLongLabels || hasKeys ? "long" : kind]);
-  return { columns: clamp(COLUMNS_MIN, fitting, columns), detailsWidth, positionsWidth };
 }
 
 /** @param {Cast} cast */
@@ -573,7 +524,7 @@ export function layOut(room, cast) {
     ...measures,
     look: cast.look ?? DEFAULT_LOOK,
     part,
-    isCompact: size !== SIZES[0],
+    isCompact: !size.isLargest,
     hasLabelsInside: radius >= LABELS_INSIDE_FROM,
     lanes,
     box: size.box,
@@ -636,12 +587,6 @@ export const clientWidth = ({ subjects }) => (subjects?.hasFaces ? FACE_WIDTH : 
 /** Return the room above an excerpt's lanes, for their labels and messages, or for a stopwatch. A phone has no more to spare. @param {Cast} cast */
 const headroom = ({ look }) =>
   (look?.isLargePrint ? 26 : 0) + (["wait", "leaderless"].includes(look?.gauge ?? "") ? 22 : 0);
-
-/** Return how many rows the logs have. A search index gets one too. @param {Pick<Cast | Layout, "nodes" | "subjects">} cast */
-export const rowCount = ({ nodes, subjects }) => Object.keys(nodes).length + (subjects?.hasIndex ? 1 : 0);
-
-/** Return the distance between two rows: smaller if there are many. @param {number} count */
-const rowPitchFor = (count) => Math.floor(clamp(ROW_PITCH.least, 160 / count, ROW_PITCH.most));
 
 /** Return the height of one side's lane, from a circle's edge to the end of its hub. @param {number} box @param {Side} side */
 const laneHeight = (box, { drop, hub }) => drop + box / 2 + (hub > 0 ? hub + HUB_GAP : 0);

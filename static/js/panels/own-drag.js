@@ -12,7 +12,7 @@ import { modelOf } from "../diagram/spacetime/model.js";
 /** @import { Item } from "../diagram/spacetime/figure.js" */
 /** @import { Panel } from "../diagram/spacetime/panel.js" */
 /** @typedef {Pick<Page, "stage" | "store" | "connection" | "say" | "still">} Host */
-/** @typedef {Stop & { handle: Handle, write?: Operation, ringX?: number, lanes: string[] }} Grip a command that can be dragged, the write that it's dragged along, and its figure's lanes */
+/** @typedef {Stop & { handle: Handle, write?: Operation, ringX?: number, share: number, lanes: string[] }} Grip a command that can be dragged, the write that it's dragged along, its ring's place and share of the axis, and its figure's lanes */
 /**
  * @typedef {object} Drag
  * @property {Grip} grip its `us` is where the room's run has the command
@@ -57,17 +57,17 @@ function gripsOf(panel, store) {
     const lost = handle === "read" ? undefined : writes.findLast((each) => each.lost);
     const write = lost ?? writes.findLast(isEarlier) ?? writes.at(0) ?? known.findLast(isEarlier);
     const ringX = panel.style.isDownward ? undefined : panel.along(us);
-    return { handle, lane, us, write, ringX, lanes: parties.map(({ id }) => id) };
+    const share = (panel.along(us) - panel.start) / (panel.end - panel.start);
+    return { handle, lane, us, write, ringX, share, lanes: parties.map(({ id }) => id) };
   });
 }
 
 /** Return the stretch that a command is dragged along in a run without a write. @param {Grip} grip @param {ClusterState} state @returns {Item} */
-function stretchAround({ handle, lane, us }, { settings }) {
-  const reachUs = Math.max(
-    1000,
-    handle === "read" ? 4 * Number(settings["client-latency"]) : Number(settings.heartbeat),
-  );
-  return { shape: "wait", text: "", tone: "", lane, fromUs: Math.max(0, us - reachUs), toUs: us + reachUs };
+function stretchAround({ handle, lane, us, share }, { settings }) {
+  const usualUs = handle === "read" ? 4 * Number(settings["client-latency"]) : Number(settings.heartbeat);
+  const lengthUs = 2 * Math.max(1000, usualUs);
+  const fromUs = Math.max(0, us - Math.ceil(Math.min(0.9, share) * lengthUs));
+  return { shape: "wait", text: "", tone: "", lane, fromUs, toUs: fromUs + lengthUs };
 }
 
 class OwnDrag {

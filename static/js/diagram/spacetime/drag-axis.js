@@ -14,6 +14,7 @@ import { scaleOf } from "./scale.js";
 const STOPS = 20;
 /** The shares of the axis at which the stretch usually begins, if anything comes before it, and ends. */
 const [FROM_SHARE, UNTIL_SHARE] = [0.25, 0.68];
+const UNTIL_SHARE_MAX = 0.88;
 /** The least shares for the stretch, and between it and a command that lies outside. */
 const [STRETCH_SHARE_MIN, GAP_SHARE] = [0.14, 0.05];
 
@@ -46,7 +47,12 @@ export class DragAxis {
     this.givenUs = given.us;
     this.ringX = ringX;
     this.arrows = [...arrows, { ...arrows[0], fromUs: untilUs, toUs: untilUs }];
-    const scale = scaleOf(this.arrows, 0, 1, true);
+    const own = scaleOf(this.arrows, 0, 1, true);
+    const scale = bent(own, [
+      [0, 0],
+      [own.at(untilUs), 1],
+    ]);
+    this.givenShare = scale.at(given.us);
     const timesUs = Array.from({ length: STOPS }, (_, stop) => {
       let [low, high] = [fromUs, untilUs];
       while (high - low > 1) {
@@ -77,8 +83,14 @@ export class DragAxis {
       const ring = clamp(start + least + gap, ringX ?? usualUntil + gap, end);
       return { from: start, ring, until: Math.min(usualUntil, ring - gap) };
     }
-    const ring = ringX === undefined ? undefined : clamp(start + 1, ringX, end - gap);
-    return { from: start, ring, until: Math.max(usualUntil, Math.min((ring ?? 0) + gap, end - gap / 2)) };
+    if (ringX === undefined) return { from: start, ring: undefined, until: usualUntil };
+    // The rest of the stretch keeps its proportion to the part before the ring, as far as there's room.
+    const ring = clamp(start + 1, ringX, end - gap);
+    const wanted = Math.min(
+      start + (ring - start) / this.givenShare,
+      start + UNTIL_SHARE_MAX * (end - start),
+    );
+    return { from: start, ring, until: Math.max(usualUntil, wanted, ring + gap / 2) };
   }
 
   /** Return a function that makes the scale for one run. @param {Item[]} items that run's @param {number} place its stop */
@@ -114,7 +126,9 @@ export class DragAxis {
       const before = part(within(0, fromUs), start, from);
       const after = part(within(untilUs, Infinity), middle.at(untilUs), end);
       return {
-        breaks: [before, middle, after].flatMap(({ breaks }) => breaks),
+        breaks: (this.arrows[0].flight ? [before, middle, after] : [before, after]).flatMap(
+          ({ breaks }) => breaks,
+        ),
         at: (/** @type {number} */ us) => (us < fromUs ? before : us > untilUs ? after : middle).at(us),
       };
     };

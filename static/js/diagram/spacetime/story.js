@@ -100,7 +100,16 @@ function frame(model, untilUs, { operation: chosen, isOwnRun }) {
       from_us < splitBrain.toUs &&
       operation.target !== subject?.operation.target,
   );
-  const needed = new Set([subject, missed, atOtherLeader, ...named, ...newest]);
+  // A read that overlaps a write may return either value, so its figure needs that write too.
+  const overlapping = writes.findLast(
+    ({ operation, from_us, to_us }) =>
+      own &&
+      !isWrite(own) &&
+      operation.key === own.operation.key &&
+      from_us < own.to_us &&
+      own.from_us < to_us,
+  );
+  const needed = new Set([subject, missed, overlapping, atOtherLeader, ...named, ...newest]);
   const core = known.filter((each) => needed.has(each));
   fromUs = Math.min(
     own ? Infinity : fromUs,
@@ -141,8 +150,11 @@ function isAnnouncement({ decision, target }) {
 }
 
 /** Return whether a message lets a leader stop waiting for a follower. @param {Flight} flight */
-const shrinksInSync = ({ decision: [before, after] = [] }) =>
-  before?.leader === after?.leader && Number(after?.in_sync.length) < Number(before?.in_sync.length);
+function shrinksInSync({ decision }) {
+  if (!decision) return false;
+  const [before, after] = decision;
+  return before.leader === after.leader && after.in_sync.length < before.in_sync.length;
+}
 
 /** Leave out the messages that only repeat one, or that carry nothing of interest. @param {Flight[]} flights @param {number} untilUs */
 function news(flights, untilUs) {

@@ -183,7 +183,8 @@ export function headlineOf(state, { subject, setUp, courses, untilUs, signs, fli
   if (signs.some(({ kind, operations }) => kind === "repeat" && operations[0] === id))
     return say(`${what} was retried, and logged again`, "bad");
   if (outcome === "ok" && atOnce) return say(`${done}, with ${atOnce}`, "bad");
-  if (outcome === "ok" && operation.survived_on) return say(`${done}, and survived`, "good");
+  const hasOutlived = operation.survived_on || (subject === setUp && leader !== node && hasSurvived(subject));
+  if (outcome === "ok" && hasOutlived) return say(`${done}, and survived`, "good");
   const isOneOfMany = writes.length > 2 && writes.every((each) => each.outcome === "ok" && !each.lost);
   if (outcome === "ok") return say(isOneOfMany ? `${writes.length} writes got an OK` : done, "good");
   if (outcome === "pending") return say(`${what} is still waiting`);
