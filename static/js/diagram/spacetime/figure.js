@@ -212,7 +212,7 @@ export function figureOf(model, story, state, look, keptLanes = []) {
     headline:
       headlineOf(state, story, rivals, (write) => hasSurvived(model, write, untilUs)) ??
       aftermathOf(state, story, parties),
-    note: items.length > 0 ? omissionWords(story) : "Nothing has happened yet.",
+    note: items.length > 0 ? omissionWords(story) : "There are no events to show yet.",
   };
 }
 

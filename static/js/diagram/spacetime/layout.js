@@ -49,6 +49,8 @@ export function layOut(model, untilUs, setting) {
     if (tried.some(({ cost }) => cost <= loss)) break;
     const { itemArea, itemCost } = look.isOwnRun ? CROWDING.own : CROWDING.usual;
     const crowding = itemCost * Math.max(0, count - (box.width * box.height) / itemArea);
+    // A drag always runs to the right, so a figure with handles avoids running down.
+    const turning = figure.items.some(({ handle }) => handle) ? 6 : 3;
     for (const isDownward of size.width < DOWNWARD_BELOW ? [false, true] : [false])
       for (const isEven of [false, true]) {
         const panel = new Panel(figure, box, { size: labelSize(setting), isDownward, isEven, measure });
@@ -58,7 +60,10 @@ export function layOut(model, untilUs, setting) {
         const isSteep = (/** @type {Panel["strokes"][0]} */ { shape, item }) =>
           shape === "arrow" && item && panel.along(item.toUs) - panel.along(item.fromUs) < 10;
         const flaws = 30 * missing + labels.crossings + strokes.filter(isSteep).length / 3;
-        tried.push({ panel, cost: loss + crowding + flaws + (isEven ? 0.5 : 0) + (isDownward ? 3 : 0) });
+        tried.push({
+          panel,
+          cost: loss + crowding + flaws + (isEven ? 0.5 : 0) + (isDownward ? turning : 0),
+        });
         if (flaws === 0) break;
       }
   }

@@ -19,8 +19,7 @@ import { isIdle, ofShard } from "../../core/state.js";
  * @property {boolean} isRoutine
  * @property {boolean} [isDecisive] true if it made its target step down or discard a write
  * @property {boolean} [isUnanswered] true for a leader's last heartbeat before it gave up for lack of answers
- * @property {boolean} [isFromController] true for a controller's news, which goes to every node
- * @property {[AssignmentState, AssignmentState]} [decision] the assignment before and after the change that it announces
+ * @property {[AssignmentState, AssignmentState]} [decision] for a controller's message, the assignment before and after the change that it announces, if any
  * @typedef {MessageState & Journey} Flight
  */
 /** @typedef {{ at_us: number, field: string, value: unknown }} Change */
@@ -269,9 +268,8 @@ export class SpaceTime {
     /** @type {Flight} */
     const flight = { ...message, to_us: message.dropped_us ?? Infinity, operations, asked, isRoutine };
     const [before, after] = this.#assigned.pair;
-    flight.isFromController = kind === "metadata" && before !== undefined;
-    if (flight.isFromController && message.sent_us === this.#assigned.at_us)
-      flight.decision = [before, after];
+    const isNews = message.sent_us === this.#assigned.at_us;
+    if (kind === "metadata" && after) flight.decision = [isNews ? before : after, after];
     if (isRoutine && message.dropped_us !== null) this.#lastDropped.set(flight.source, flight);
     this.#flights.set(String(message.id), flight);
     if (!isRoutine) this.flights.push(flight);

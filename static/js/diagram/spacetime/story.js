@@ -163,7 +163,7 @@ function news(flights, untilUs) {
     const { kind, source, target, label, operations, operation, success, asked } = flight;
     if (operation !== null || flight.isDecisive || flight.isUnanswered) return true;
     // A controller tells every node of each change, but only the leader acts on it.
-    if (flight.isFromController) return isAnnouncement(flight);
+    if (flight.decision) return isAnnouncement(flight);
     const isEmpty = operations.length === 0 && flight.snapshot_index === undefined && success !== false;
     if (isEmpty && ["append", "reply", "fetch", "records"].includes(kind)) return false;
     // A follower answers when it receives an entry, and again when it has flushed it. Only one of those counts.
@@ -313,14 +313,18 @@ export function* storiesOf(model, untilUs, focus, isOpen = false) {
     isOfSubject(each) &&
     !isResent(each) &&
     !(refused.has(each) && !ownIds.includes(each.operation ?? -1) && isAnswered(each));
-  let filters = [hasData, isNeeded, isOfSubject, isEssential];
+  let filters = [hasData, isNeeded, isEssential];
   if (isOpen && failovers.length > 0) filters = [(each) => isOpened(each) || isNeeded(each)];
   else if (failovers.length === 0 || isAboutElection(framed, failovers.at(-1)))
     filters.unshift(isNotable, decides);
 
   const sizeOf = (/** @type {Story} */ story) =>
     story.flights.length + story.signs.length + story.networks.length;
-  for (const keeps of isSetUpOnly && known.length <= RECALLED_ITEMS_MAX ? filters.slice(0, -2) : []) {
+  // Beside that write, there's only room for a plain election: not for Sentinels, or for one behind a cut.
+  const isPlain = networks.length === 1 && flights.every((each) => !isVote(each) || each.term !== null);
+  const besideSetUp =
+    isPlain || isOpen || failovers.length === 0 ? filters.slice(0, -1) : [hasData, isNeeded];
+  for (const keeps of isSetUpOnly && known.length <= RECALLED_ITEMS_MAX ? besideSetUp : []) {
     const story = tell(known, keeps, 0);
     if (sizeOf(story) <= RECALLED_ITEMS_MAX) yield story;
   }

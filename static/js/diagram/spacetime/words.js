@@ -94,7 +94,7 @@ function decisionWords(state, before, after) {
   const gone = before.in_sync.filter((each) => !after.in_sync.includes(each));
   const added = after.in_sync.filter((each) => !before.in_sync.includes(each));
   if (gone.length > 0) return `drop ${gone.join(", ")} from the ISR`;
-  return added.length > 0 ? `add ${added.join(", ")} to the ISR` : `${after.leader} leads`;
+  return added.length > 0 ? `add ${added.join(", ")} to the ISR` : `${after.leader ?? "nobody"} leads`;
 }
 
 /** @param {Flight} flight @param {Operation} operation @returns {Words} */
