@@ -7,6 +7,7 @@ import { duration } from "../core/phrases.js";
 import { DragAxis } from "../diagram/spacetime/drag-axis.js";
 import { figureOfRun, modelOfRun } from "../diagram/spacetime/dragged.js";
 import { modelOf } from "../diagram/spacetime/model.js";
+import { clamp } from "../diagram/svg.js";
 
 /** @import { DraggedRun, Handle, Stop } from "../diagram/spacetime/dragged.js" */
 /** @import { Item } from "../diagram/spacetime/figure.js" */
@@ -66,7 +67,7 @@ function gripsOf(panel, store) {
 function stretchAround({ handle, lane, us, share }, { settings }) {
   const usualUs = handle === "read" ? 4 * Number(settings["client-latency"]) : Number(settings.heartbeat);
   const lengthUs = 2 * Math.max(1000, usualUs);
-  const fromUs = Math.max(0, us - Math.ceil(Math.min(0.9, share) * lengthUs));
+  const fromUs = Math.max(0, us - Math.ceil(clamp(0.1, share, 0.9) * lengthUs));
   return { shape: "wait", text: "", tone: "", lane, fromUs, toUs: fromUs + lengthUs };
 }
 

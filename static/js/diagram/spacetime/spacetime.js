@@ -21,6 +21,8 @@ await loadStyles(new URL("../../../css/diagram/spacetime.css", import.meta.url))
 
 const ROOMY = { width: 940, height: 340 };
 const LEAST_HEIGHT = 170;
+/** A pointer that has moved less than this many CSS pixels hasn't begun to drag. */
+const TREMBLE_MAX = 3;
 /** Under load, every frame has news, and nobody could read a figure that followed it. */
 const BUSY_EVERY_MS = 1500;
 /** @type {Record<string, number>} */
@@ -53,6 +55,8 @@ export class SpaceTimePicture {
   #laidOutAtMs = 0;
   /** The distance from the pointer to the centre of the handle that it holds, in CSS pixels. */
   #gripOffset = 0;
+  /** The place at which the pointer took a handle, until it has really moved. @type {number | null} */
+  #gripX = null;
 
   /** @param {HTMLElement} host @param {(us: number) => void} [seek] goes to a moment that somebody has chosen */
   constructor(host, seek) {
@@ -260,11 +264,14 @@ export class SpaceTimePicture {
     const ring = /** @type {Element} */ (target).closest("[data-handle]");
     const box = (ring ?? this.#root.querySelector("[data-stroke=handle]"))?.getBoundingClientRect();
     const [dx, dy] = box ? [box.x + box.width / 2 - clientX, box.y + box.height / 2 - clientY] : [0, 0];
-    this.#gripOffset = Math.hypot(dx, dy) <= (box?.width ?? 0) / 2 + 1 ? dx : 0;
+    const isTaken = box !== undefined && Math.hypot(dx, dy) <= box.width / 2 + 1;
+    [this.#gripOffset, this.#gripX] = isTaken ? [dx, clientX] : [0, null];
   }
 
   /** @param {PointerEvent} event */
   #drag({ clientX, clientY }) {
+    if (this.#gripX !== null && Math.abs(clientX - this.#gripX) < TREMBLE_MAX) return;
+    this.#gripX = null;
     const { x } = new DOMPoint(clientX + this.#gripOffset, clientY).matrixTransform(
       this.#root.getScreenCTM()?.inverse(),
     );
