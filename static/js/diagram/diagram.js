@@ -50,7 +50,7 @@ export class Diagram {
   #areRingsResting = false;
   /** @type {import("./region-row.js").Frame | undefined} */
   #regionFrame;
-  /** What `logs` was made for. */
+  /** The inputs that `logs` was made for. */
   #logKind = "";
 
   /** @param {HTMLElement} host @param {() => void} refresh asks for a new setup @param {() => void} redraw asks for another frame */
@@ -421,7 +421,7 @@ function hasEarlyEnd(state) {
 
 /** Return a state without the losses that a look holds back. @param {ClusterState} state @param {Look} look */
 function shownOf(state, look) {
-  const { losses } = look;
+  const losses = look.losses === "shown" && (look.isAsking || look.isAsked) ? "delayed" : look.losses;
   if (hasWriters(state, look)) return asEquals(state);
   if (losses === "shown" || (losses === "delayed" && dialectOf(state).hasEquals)) return state;
   const leaders = Object.values(state.nodes).filter(
