@@ -464,6 +464,8 @@ class Operation(TypedDict):
     """True if it's background traffic and not the result of a single command."""
     waits_for: AwaitedState | None
     """The followers that keep its OK waiting; only set for the newest few pending writes."""
+    ok_under: NotRequired[str]
+    """The replication mode under which it got its OK, if the mode has been changed since."""
     survived_on: NotRequired[str]
     """For the newest write, once the node that said OK has died: the new leader, which has it."""
     is_call: NotRequired[bool]

@@ -5,7 +5,7 @@ about: >-
 figure:
   source: DDIA, chapter 5 (1st edition) or 6 (2nd)
   also: single-leader primary backup replica
-  focus: { entries: 2 }
+  focus: { entries: 2, shows: [requests] }
 settings: { failover: manual, jitter: 0 }
 script:
   - write x 1

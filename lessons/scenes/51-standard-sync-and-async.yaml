@@ -5,7 +5,7 @@ about: >-
 figure:
   source: DDIA, chapter 5 (1st edition) or 6 (2nd)
   also: semi-synchronous replication
-  focus: { entries: 2, picture: space-time }
+  focus: { logs: none, picture: space-time }
 settings: { clients: 1, replication: semi-sync, semi-sync-nodes: B, failover: manual, jitter: 0 }
 script:
   - wait 500ms

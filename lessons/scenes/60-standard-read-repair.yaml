@@ -5,7 +5,7 @@ about: >-
 figure:
   source: DDIA, chapter 5 (1st edition) or 6 (2nd) · Cambridge, 5.2
   also: leaderless stale replica
-  focus: { logs: none, values: [x], picture: space-time }
+  focus: { values: [x], picture: space-time }
 settings: { protocol: primary, failover: manual, program: quorums, latency: 100ms, client-latency: 100ms, apply: 0ms, jitter: 0 }
 script:
   - write x 1

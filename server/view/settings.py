@@ -16,6 +16,11 @@ class SettingsFold(Fold):
         if event.node is not None:
             self.document.set(["nodes", event.node, "settings", event.setting], event.value)
             return
+        mode = self.state["settings"].get("replication")
+        if event.values.get("replication", mode) != mode:
+            for name, operation in self.state["operations"].items():
+                if operation["acknowledged_us"] is not None and "ok_under" not in operation:
+                    self.document.set(["operations", name, "ok_under"], operation["replication"] or mode)
         for setting, value in event.values.items():
             self.document.set(["settings", setting], value)
         if event.setting in SAFETY_SWITCHES:

@@ -159,7 +159,9 @@ def test_a_frame_hands_the_arrow_keys_to_its_deck(page: Page) -> None:
     address = page.url
     page.goto("about:blank")
     page.set_content(f'<iframe src="{address}?keys=deck" width="1000" height="600"></iframe>')
-    page.evaluate("window.keys = []; addEventListener('message', ({ data }) => data.key && keys.push(data.key))")
+    page.evaluate(
+        "window.keys = []; addEventListener('message', ({ data }) => data.key && keys.push(data.key))"
+    )
     page.frame_locator("iframe").locator("#diagram .node").first.click(force=True)
     page.keyboard.press("Escape")
     for key in ("ArrowRight", "ArrowLeft", "Space"):

@@ -225,3 +225,12 @@ def test_the_speaker_and_the_phones_read_no_script_code() -> None:
     slide = finish(finish(decks().deck(LOST)).slide("bet/why-not/bet.five"))
     option = slide["title"].removeprefix("Wrong: ").rstrip(".")
     assert [run["title"] for run in slide["speaker"]["runs"]] == [f"Why it isn't “{option}”"]
+
+
+def test_a_write_keeps_the_mode_of_its_ok() -> None:
+    harness = opened_harness(Store(None))
+    for line in ("write x 1", "set replication sync", "write x 2", "set replication quorum", "write x 3"):
+        harness.command(line)
+        harness.pass_time(30)
+    operations = harness.rooms.look("key").run.state["operations"].values()
+    assert [each.get("ok_under") for each in operations] == ["async", "sync", None]

@@ -78,6 +78,9 @@ test("a lost write is marked where it still is, and shown as dropped where it wa
   );
   assert.deepEqual(lossesOf(alignLogs(before, COLUMNS)), [[2, 2]]);
   assert.equal(lossWords(before, alignLogs(before, COLUMNS)), "x=3 got an OK, but B doesn’t have it");
+  const changed = structuredClone({ ...before, run: {}, settings: { replication: "sync" } });
+  for (const each of Object.values(changed.operations)) each.ok_under = "async";
+  assert.match(lossWords(changed, alignLogs(changed, COLUMNS)), /^x=3 got an OK under async, but/);
 
   const after = cluster({ A: replica(newer, [kept[2]]), B: replica(newer) }, operations);
   const { entry, gone, isLost } = alignLogs(after, COLUMNS)[2].cells.A;

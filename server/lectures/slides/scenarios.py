@@ -107,7 +107,9 @@ def scenario_drafts(
         look = look | figure.look | {"topics": list(named_in([title, scenario.about]))}
     if scenario.sentences:
         look["is_moment"] = True
-    at_first = look | {"is_space_time": False} if figure else look  # It would still be empty.
+    # A space-time figure would still be empty, but its lanes say more than a cluster without logs.
+    keeps_lanes = scenario.sentences and look.get("focus", {}).get("logs") == "none"
+    at_first = look | {"is_space_time": False} if figure and not keeps_lanes else look
     drafts, moments = list[Draft](), clip.facts["moments"]
     paper: Paper | None = "nothing" if scenario.sentences else None
     lines = [moment["from_line"] for moment in moments]

@@ -17,6 +17,7 @@ SUBJECTS = (
     "machines",
     "unapplied",
     "quorums",
+    "requests",
     "reads",
     "clients",
     "slowness",

@@ -6,7 +6,7 @@ import { counted } from "../core/phrases.js";
 import { lastIndex, replicaOf } from "../core/state.js";
 import { operationWords, skinOf } from "../core/vocabulary.js";
 import { alignedName, alignLogs, hasLoss, isLossPast, namesTerms } from "./aligned.js";
-import { drawAnswer, drawCell, makeAnswer, makeCell } from "./cells.js";
+import { drawAnswer, drawCell, earlierMode, makeAnswer, makeCell } from "./cells.js";
 import { survivorOf } from "./entries.js";
 import { ANSWERS_HEIGHT, rowCount } from "./layout.js";
 import { RowDetails } from "./row-details.js";
@@ -44,7 +44,8 @@ export function lossesOf(columns) {
 }
 
 /** Say what happened to the lost writes: `x=6 got an OK, but B doesn’t have it`. @param {ClusterState} state @param {Column[]} columns */
-export function lossWords({ leaders: [leader] }, columns) {
+export function lossWords(state, columns) {
+  const [leader] = state.leaders;
   const lost = columns.flatMap(({ writes }) => writes.filter(({ isLost }) => isLost));
   // After a rebuild, the frame holds only the writes that took their places.
   const isReplaced = columns
@@ -53,7 +54,11 @@ export function lossWords({ leaders: [leader] }, columns) {
   const several = counted(lost.length, isReplaced ? "other write" : "write");
   const [what, them] = lost.length === 1 ? [lost[0].label, "it"] : [several, "them"];
   const told = lost.every(({ isTold }) => isTold) ? `${what} got an OK` : `OK was sent for ${what}`;
-  return `${told}, but ${leader === null ? "no live node has" : `${leader} doesn’t have`} ${them}`;
+  const mode = earlierMode(
+    state,
+    lost.map(({ operation }) => state.operations[operation]),
+  );
+  return `${told}${mode}, but ${leader === null ? "no live node has" : `${leader} doesn’t have`} ${them}`;
 }
 
 // --- where they stand --------------------------------------------------------------------------------
