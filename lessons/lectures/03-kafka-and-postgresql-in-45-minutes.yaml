@@ -20,13 +20,13 @@ order:
       To move on, say: “So we tell the database to wait for a second copy. What if there isn't one?”
 
   - lesson: real-systems
-    steps: [night, postgresql, kafka]
+    steps: [night, postgresql, kafka, recall]
     title: When the second copy is gone
-    minutes: 11
+    minutes: 14
     notes: |
       Teach the picture first: each row is one machine's log, and the moving dots are heartbeats.
       A system that can't make its second copy has three choices: go on, wait or refuse. Don't list them yet.
-      MySQL comes first, to show one of them. The two votes bring out the others.
+      MySQL comes first, to show one of them. Two votes bring out the others, and a third compares them.
       Fill in the second row. Then ask which choice people would want for payments, and which for page views.
       To move on, say: “That customer on PostgreSQL is still waiting. Sooner or later, somebody presses Ctrl-C.”
 
@@ -61,10 +61,10 @@ order:
   - lesson: real-systems
     steps: [levels]
     title: "PostgreSQL: when can you read it?"
-    minutes: 6
+    minutes: 3
     notes: |
-      Before the vote, draw the standby's three stages on the board: write, flush, apply.
-      If the class is split, let neighbours talk for a minute and vote again.
+      Draw the standby's three stages on the board: write, flush, apply.
+      Let neighbours agree on a setting, and then step along the track.
       Fill in the third row for PostgreSQL: a synchronous standby can still answer with old data.
       You should be 27 minutes in at the end of this. Then say: “Let's ask Kafka the same question.”
 

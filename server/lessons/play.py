@@ -57,6 +57,8 @@ class LessonPlay(LessonPosition, SampledRun):
         """Results of all `expect` lines played in this run."""
         self._resting: Act | None = None
         """The act whose premise has been played, and that can go on from there."""
+        self.premise_start: tuple[int, int] | None = None
+        """How many commands had been given when the step's premise began, and the time then."""
         self._ended = ended_act(lesson, step, start.place)
         self._place = self._ended.place if self._ended else start.place
         self.opening: Opening = open_place(library.scenes, lesson, step, self._place, start.seed)
@@ -202,6 +204,7 @@ class LessonPlay(LessonPosition, SampledRun):
 
     def _play_premise(self, act: Act) -> Iterator[None]:
         """Play an act up to its question. It's measured from its first line, as if played in one go."""
+        self.premise_start = (len(self.commands), self.now_us)
         self.session.measure(act, self.facts())
         self._load(act)
         self.script.end_line = act.premise_lines

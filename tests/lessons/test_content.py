@@ -37,6 +37,12 @@ def test_half_of_the_lessons_end_with_a_task_that_has_a_hint() -> None:
     assert 2 * sum(task is not None and bool(task.hints) for task in tasks) >= len(tasks)
 
 
+@pytest.mark.parametrize("lesson", LIBRARY.lessons.values(), ids=lambda lesson: lesson.id)
+def test_a_lesson_opens_on_its_cluster_and_has_a_step_for_the_learners_own_hand(lesson: Lesson) -> None:
+    assert all(block.is_above for block in lesson.steps[0].blocks if block.block == "poster")
+    assert any(block.block in ("do", "drag") for step in lesson.required_steps() for block in step.blocks)
+
+
 def test_split_brain_asks_what_is_kept_before_the_diagram_marks_a_write_as_lost() -> None:
     """The run that writes on both sides waits until the learner has said whose write is kept."""
     lesson = LIBRARY.lessons["split-brain"]

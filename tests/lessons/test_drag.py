@@ -65,7 +65,6 @@ def runs_of(library: Library) -> dict[str, Any]:
         ("[0, 50, 100]", str(list(range(17))), "at: a slider has room for 16 values"),
         ("    good: true", "    solves: true", "solves: there is no such field here"),
         ('"lost == 0"', '"lots == 0"', "expect: 'lots == 0'"),
-        ("```drag", "```poster\n```\n```drag", "poster: a drag block takes over the picture"),
         ("```drag", "```run\ndo: [wait 1s]\n```\n```drag", "run: a drag block takes over the picture"),
         ("```drag", "```focus\ntargets: [chart:lag]\n```\n```drag", "focus: a chart can't follow a slider"),
     ],

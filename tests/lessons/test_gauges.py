@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import pytest
 
-from server.lessons.blocks.declarations import Act
 from server.lessons.play import LessonPlay
 from server.lessons.requests import start_of
 from server.rooms.catalogue import ours
@@ -19,7 +18,7 @@ def playing(name: str, step_id: str) -> LessonPlay:
     step = lesson.step(step_id)
     assert step is not None
     play = LessonPlay(start_of(lesson, step, {}), lesson, step, library)
-    play.begin(Act("setup", step.id, step.experiments[0].script))
+    play.begin(step.experiments[0].acts[0])
     return play
 
 
@@ -41,7 +40,7 @@ def test_the_parts_of_an_outage_reach_from_the_crash_to_the_next_ok() -> None:
     while play.session.act is not None:
         play.step()
     crashed, noticed, elected, served = play.state["gauges"]["outage_us"]
-    assert (crashed, served) == (play.entered_us, play.now_us)
+    assert (crashed, served) == (play.evaluate("op(1).returned + 1s"), play.now_us)
     assert round((noticed - crashed) / 1e6) == 3
     assert 0 < elected - noticed < 1e6
     assert 30e6 < served - elected < 32e6

@@ -36,7 +36,7 @@ REFUTED = {
         "13", "doesn't bring back", "system=postgresql",
         f"{STRANDED}; expect always(leaders < 2) and lost == 1"),
     "an old leader never ends up with both sides' writes": Counterexample(
-        "14", "In this cluster, a follower", "system=mysql",
+        "14", "This cluster follows Raft's rules", "system=mysql",
         f"{STRANDED}; write y 2 to B; restart A; rejoin A; wait 5s; "
         "expect store(A).x == 1 and store(A).y == 2"),
     "MySQL keeps the extra writes and carries on": Counterexample(

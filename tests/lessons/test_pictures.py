@@ -16,8 +16,14 @@ from tests.support import small_lesson
 from tests.support.small_lesson import FRONT, PREDICT
 
 DESCRIBED = {
+    "the-log/pause": "node(C).state == paused and lag(C) == 3",
+    "elections/tie": "node(B).role == candidate and node(C).role == candidate and node(C).votes == 1",
+    "make-sure-its-dead/frozen": "node(A).state == paused and leader != A and op(1).pending",
+    "safe-retries/failover": "not node(A).up and leader == B and log(C).writes == 1 and op(1).pending",
+    "new-replica/gap": "behind(D) == 6 and not node(D).wal_gone",
+    "scaling-reads/share": "node(A).busy > 0.95 and node(B).busy < 0.35",
     "dead-or-quiet/one-way": "link(A, B).cut and not link(B, A).cut and node(B).role == follower",
-    "keep-consistent/bet": "store(C).x == 1 and count(writes) == 1",
+    "keep-consistent/bet": "store(C).x == 1 and log(C).flushed == 2 and last_write.ok and count(reads) == 0",
     "pros-and-cons/bet": "all n in nodes: store(n).x == 1",
     "give-read-your-writes/bet": "store(C).x == old and link(A, C).delay == 3s and count(reads) == 0",
     "prevent-split-brain/bet": "link(A, B).cut and leader == B and leaders == 2 and count(writes) == 0",
@@ -31,7 +37,7 @@ DESCRIBED = {
     "acks-all/bet": "link(A, B).cut and link(A, C).cut and count(in_sync) == 3",
     "answer-before-question/bet": "count(reads) == 1 and last_read.value == noon",
     "redis-loses-writes/bet": "link(A, B).cut and link(A, C).cut and count(writes) == 0",
-    "redis-loses-writes/choice": "link(A, C).cut and not link(A, B).cut and leader == A",
+    "redis-loses-writes/choice": "link(A, C).cut and not node(A).up and store(C).x == none",
     "explain-raft/bet": "not node(A).up and log(C).writes == 1 and log(D).writes == 0 and term == 1",
     "upgrade-without-downtime/bet": "node(B).stopped and node(C).stopped and leader == A",
 }

@@ -142,9 +142,9 @@ def test_a_history_fits_the_samples_until_the_learner_explores(name: str) -> Non
     """From then on, the timeline and Inspect are in view, and they get every event of the past too."""
     school = Classroom(RoomLimits(shared_seconds_per_tick=0))
     for each in dict.fromkeys((LEARNERS[0], name)):
-        school.send(each, "lesson", action="open", lesson="scaling-reads", still=True)
+        school.send(each, "lesson", action="open", lesson="sharding", still=True)
     school.got.clear()
-    school.send(name, "lesson", action="run", run="sale")
+    school.send(name, "lesson", action="run", run="full")
     school.tick(0.5, times=20)
     frames = [each[2] for each in school.got if isinstance(each, tuple) and each[0] == name]
     sent = [step for frame in frames for step in frame["steps"]]

@@ -30,6 +30,8 @@ class Clip:
     facts: Mapping[str, Any] = field(default_factory=dict)
     problem: str | None = None
     """Why the run stopped early, or has no spans."""
+    premise_start: tuple[int, int] | None = None
+    """The count of commands and the time at which its story begins, if that's before its first span."""
 
     @property
     def files(self) -> dict[str, bytes]:

@@ -273,6 +273,8 @@ def _before_fault(shot: Shot, clip: Clip, side: int) -> tuple[int, int]:
     )
     begin, own, from_us = len(opening.commands), len(first.commands), first.end_us
     seen = len(commands) if shot.part == "after" else begin
+    if clip.premise_start is not None:  # The hall has seen the premise, so its faults count too.
+        begin = clip.premise_start[0]
     if shot.at_us is not None:  # A story is one span, and a slide shows a part of it.
         from_us = shot.begins_us
         begin = own = sum(each.at_us < from_us for each in commands)

@@ -83,7 +83,7 @@ class LessonRuns:
         memory = play.session.memory
         item = self._lesson.sentence(act.name) if act and act.kind == "sentence" else None
         facts = {"measured": memory.measured, "sentence": item and sentence_result(item, memory)}
-        return Clip((span,), facts, play.session.stopped)
+        return Clip((span,), facts, play.session.stopped, play.premise_start)
 
     def _replayed(self, stage: str, name: str) -> Work[Clip]:
         """Record the part of a run that an option names, which may begin in an earlier step.
