@@ -29,6 +29,7 @@ aren't tests: a missed target shows up as ✗ in the table and in the exit statu
 - `lecture.py`: how fast a full hall votes and hears of a press, compared with `bare_hall.py`; its phones are
   in `websockets.py`.
 - `presenting.py`: how soon a standard figure is on the wall.
+- `premises.py`: how soon a lesson's step shows its resting picture.
 - `turning.py`: how soon the wall turns a PDF's page, compared with pdf.js alone.
 - `homework.py`: how fast a large class hands in and its results open, compared with `bare_homework.py`.
 - `workers.py`: how many rooms two workers hold, compared with one. `school.py` starts them behind nginx.
@@ -59,6 +60,7 @@ from . import (
     neighbours,
     pipeline,
     practising,
+    premises,
     presenting,
     real,
     replaying,
@@ -99,6 +101,7 @@ PARTS: dict[str, Callable[[], list[Row]]] = {
     "phone": slow_phone.phone,
     "lecture": lecture.lecture,
     "present": presenting.present,
+    "premises": premises.open_steps,
     "pdf": turning.turn,
     "homework": homework.homework,
     "workers": workers.workers,

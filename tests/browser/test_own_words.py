@@ -32,6 +32,7 @@ def test_our_reasons_wait_for_words_that_stay_in_the_browser(page: Page) -> None
     expect(field).to_be_visible(timeout=LONG_MS)
     expect(step.locator(".truth")).to_be_visible()
     expect(ours).to_be_hidden()
+    expect(page.locator("#go-on.primary")).to_be_in_viewport()
     field.fill("Zebras")
     page.reload()
     expect(field).to_have_value("Zebras")

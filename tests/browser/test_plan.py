@@ -220,3 +220,13 @@ def test_the_checker_finds_nothing_in_interview_practice(
     page.get_by_role("button", name="That’s my answer").click()
     expect(page.get_by_role("checkbox").first).to_be_visible()
     check()
+
+
+def test_a_plan_replaces_the_first_list_and_ends_with_its_own_answers(page: Page) -> None:
+    page.goto("/interview")
+    page.locator("#plan-days").fill("1")
+    page.get_by_role("button", name="Plan my days").click()
+    expect(page.locator("section.first")).to_be_hidden()
+    planned = page.locator("#plan-body > .task-list li:not(:has-text('Design case'))").count()
+    page.get_by_role("link", name=f"your {planned} answers").click()
+    expect(page.locator(".paragraph")).to_have_count(planned, timeout=120_000)

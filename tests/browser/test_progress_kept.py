@@ -75,3 +75,18 @@ def test_progress_from_a_newer_version(page: Page) -> None:
     expect(page.locator("#toasts")).to_contain_text("from a newer version")
     expect(page.locator(".steps [aria-current]")).to_have_count(1)
     assert saved(page) == newer
+
+
+def test_a_card_counts_only_the_steps_of_its_total(page: Page) -> None:
+    steps = {f"lost-after-ok/{step}@5": DONE for step in ("timing", "moment")}
+    open_with(page, {"version": 1, "steps": steps})
+    card = page.locator("[data-entry=lost-after-ok]")
+    expect(card).to_contain_text("6 steps")
+    expect(card).to_contain_text("1 of 6 done")
+
+
+def test_a_lesson_and_the_list_say_if_progress_cannot_be_saved(page: Page) -> None:
+    page.add_init_script("Object.defineProperty(window, 'localStorage', { get() { throw new Error(); } })")
+    for address in ("/lessons", "/lessons/one-writer"):
+        page.goto(address)
+        expect(page.get_by_text("your progress can’t be saved").first).to_be_visible()

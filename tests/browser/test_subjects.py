@@ -27,15 +27,11 @@ OPENINGS = {
     "index": ("lessons/search-index?step=task", "Entry 2 in the index: hat=20 unlike B"),
     "bookmark": ("lessons/search-index?step=follow", "A has a slot for the index, after entry 1"),
     "inside": ("lessons/what-travels?step=clock", r"Entry 1 carries a statement: .*now\(\), with time"),
-    "values": ("lessons/one-many-none?step=likes", "A has likes 10", "B has likes 10"),
+    "values": ("lessons/one-many-none?step=likes", "A has likes 11", "B has likes 10"),
+    "slowness": ("lessons/new-replica?step=delete", "D: applies 10 s late"),
 }
 """Steps, and the names of the figures that they open with."""
 RESULTS = {
-    "keys": (
-        "lessons/safe-retries?step=key",
-        "new-key",
-        r"pay=20 with key (\w+); A has pay=20 with key (?!\1)",
-    ),
     "snapshot": ("lessons/new-replica?step=join", "", "D’s log: snapshot up to entry 16"),
     "gone": ("lessons/new-replica?step=gap", "", "D’s log: stopped: it needs entry 21"),
     "full": ("lessons/new-replica?step=slot", "", "A’s disk: full, 12 of 12, 12 kept for D"),
@@ -84,8 +80,9 @@ def test_a_step_ends_on_its_subject(page: Page, name: str) -> None:
 def test_the_step_about_keys_has_room_for_them(page: Page, size: tuple[int, int]) -> None:
     page.set_viewport_size({"width": size[0], "height": size[1]})
     learner = Learner(page).open("/lessons/safe-retries?step=key")
-    learner.start(learner.step.locator("[data-item=new-key]").get_by_role("button").first)
+    learner.start(page.locator("#show-me"))
     expect(page.locator(".log-keys .key-tag:visible")).to_have_count(2 * 3, timeout=LONG_MS)
+    expect(figure(page, r"pay=20 with key (\w+); A has pay=20 with key (?!\1)")).to_be_visible()
 
 
 def test_a_standby_that_waits_for_its_copy_has_not_stopped(page: Page) -> None:

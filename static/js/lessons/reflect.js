@@ -15,10 +15,12 @@ export function start(root, lesson, page) {
   const answer = new Answer({
     done: ({ text }) => finish(text),
     submit: "Compare with ours",
+    pass: "Just show ours",
     placeholder: "A sentence or two. Nobody marks it, and it stays in this browser.",
     rows: 3,
     canRecord: false,
   });
+  answer.element.querySelector(".primary")?.classList.remove("primary"); // *Next* keeps its place.
   answer.field.value = words.text;
   answer.field.setAttribute("aria-labelledby", part("h3").id);
   answer.field.addEventListener("input", () =>

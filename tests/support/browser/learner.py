@@ -97,7 +97,7 @@ class Learner:
 
     def work(self) -> None:
         """Work through everything in the step, from top to bottom."""
-        for block in self.step.locator("[data-question], .experiment, .task, .tries").all():
+        for block in self.step.locator("[data-question], .experiment, .task, .tries, .drag").all():
             kind = block.get_attribute("class") or ""
             if "experiment" in kind:
                 self.run(block)
@@ -105,6 +105,8 @@ class Learner:
                 self.watch_solution(block)
             elif "tries" in kind:
                 self.try_settings(block)
+            elif "drag" in kind:
+                self.drag(block)
             elif "quiz" in kind:
                 self.try_all(block)
             else:
@@ -126,6 +128,12 @@ class Learner:
         self.start(self.page.locator("#show-me"))
         expect(block.locator(".tally")).to_have_text(re.compile(r"^(\d+) of \1 done$"), timeout=LONG_MS)
         expect(self.page.locator("#played")).to_be_hidden(timeout=LONG_MS)
+
+    def drag(self, block: Locator) -> None:
+        """Move a slider to both of its ends."""
+        expect(block.locator("input")).to_be_enabled()
+        for key in ("End", "Home"):
+            block.locator("input").press(key)
 
     def try_settings(self, block: Locator) -> None:
         """Try every setting in the experiment."""

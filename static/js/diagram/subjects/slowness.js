@@ -19,7 +19,7 @@ export class Slowness {
   /** @param {Element} layer */
   constructor(layer) {
     this.figures = new Keyed(() => {
-      const root = shape("g", { class: "slowness" }, layer);
+      const root = shape("g", { class: "slowness", role: "img" }, layer);
       const box = shape("rect", { y: -HEIGHT / 2, height: HEIGHT, rx: HEIGHT / 2 }, root);
       return { root, box, words: shape("text", { y: 4.5, "font-size": FONT_PX }, root) };
     });
@@ -41,7 +41,10 @@ export class Slowness {
         const width = textWidth(text, `600 ${FONT_PX}px ${SANS}`) + 14;
         const { x, y } = layout.nodes[node];
         const centre = Math.min(Math.max(x, width / 2), layout.width - width / 2);
-        set(root, { transform: `translate(${centre},${y - layout.radius - ringPx - HEIGHT / 2})` });
+        set(root, {
+          transform: `translate(${centre},${y - layout.radius - ringPx - HEIGHT / 2})`,
+          "aria-label": `${node}: ${text}`,
+        });
         set(box, { x: -width / 2, width });
         write(words, text);
       },
