@@ -14,10 +14,10 @@ from tests.support.browser.wall import Projector
 OPENINGS = {
     "recycled": (
         "lessons/new-replica?step=gap",
-        "A’s log: recycled up to x=16",
+        "A’s log: recycled up to x=22",
         "A firewall blocks .* A to D",
     ),
-    "disk": ("lessons/new-replica?step=slot", "A’s disk: 4 of 12, with a slot for D"),
+    "disk": ("lessons/new-replica?step=slot", "A’s disk: 5 of 12, 5 kept for D"),
     "lease": (
         "lessons/make-sure-its-dead?step=lease",
         "A’s leader key: (19|20) s left",

@@ -297,8 +297,9 @@ export class Diagram {
     const replicas = Object.keys(state.nodes).map((id) => replicaOf(state, id));
     const hasRows = logs === "rows" && replicas.some((each) => lastIndex(each) + each.discarded.length > 0);
     // Equal rows would hide what a function is about: the nodes' values.
-    const isAboutNodes =
-      state.computed || (look.isAsking && !state.search_index && areShortAndLevel(replicas));
+    const areLogsIdle =
+      look.shows.includes("slowness") || (!state.search_index && areShortAndLevel(replicas));
+    const isAboutNodes = state.computed || (look.isAsking && areLogsIdle);
     // Stacks belong to their nodes, so their excerpt leaves out only the clients.
     const isStacked = logs === "columns" && look.part === null && !state.computed;
     const part = look.part ?? (!isExcerpt || isStacked ? "all" : hasRows && !isAboutNodes ? "rows" : "nodes");
@@ -350,6 +351,7 @@ export class Diagram {
 
 /** Such logs decide no question, so the roles and links matter more. @param {ReturnType<typeof replicaOf>[]} replicas */
 const areShortAndLevel = (replicas) =>
+  replicas.every(({ log }) => log.every(({ kind }) => kind === "noop")) ||
   replicas.every(
     (each) =>
       lastIndex(each) < COLUMNS_MIN &&
