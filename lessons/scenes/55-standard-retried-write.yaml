@@ -19,6 +19,7 @@ script:
   - stop: A says `OK`, but the network drops that answer.
   - ask
   - wait until log(A).writes == 2
+  - wait 50ms
   - stop: After 2 s without an answer, you send it again, and A takes it for a new payment.
   - wait until last_write.ok
   - wait 500ms

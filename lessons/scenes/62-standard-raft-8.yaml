@@ -31,7 +31,7 @@ script:
   - expect log(B).kept == 1
 predict:
   ask: "E asks for votes. What happens to entry 2 of term 2?"
-  measure: { probe: "log(B).kept", means: "Entry 2 of term 2 was on a majority, and is gone." }
+  measure: { probe: "log(B).kept" }
   options:
     - { id: a, text: "It stays: a majority has it", match: "x == 2", why: "Voters only compare last entries, and E's was newer." }
     - { id: right, text: "E wins, and replaces it", match: "x == 1", why: "E's last term beats theirs." }

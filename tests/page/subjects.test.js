@@ -121,6 +121,16 @@ test("a quorum's frame leaves out a node between its members", () => {
   assert.deepEqual(frames, ["write A", "write C", "read B,C"]);
 });
 
+test("a film frames the answer that will complete a read's quorum", () => {
+  const answer = (source, arrives_us) => ({ source, target: "C", value: "2", arrives_us });
+  const state = {
+    quorums: { read: { heard: ["C"], needed: 2 } },
+    messages: [answer("A", 9), answer("B", 5)],
+  };
+  assert.deepEqual(framesOf(state, ["A", "B", "C"], true)[0].nodes, ["B", "C"]);
+  assert.deepEqual(framesOf(state, ["A", "B", "C"])[0].nodes, ["C"]);
+});
+
 test("an index that's only late isn't offered a repair", () => {
   const commands = (state) => indexRepairs(state).flatMap((action) => action.commands);
   assert.deepEqual(commands(indexed({ x: "1", y: "2" })), []);

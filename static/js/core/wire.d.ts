@@ -978,6 +978,8 @@ interface Operation {
   background: boolean;
   /** The followers that keep its OK waiting; only set for the newest few pending writes. */
   waits_for: AwaitedFollowers | null;
+  /** The replication mode under which it got its OK, if the mode has been changed since. */
+  ok_under?: string;
   /** For the newest write, once the node that said OK has died: the new leader, which has it. */
   survived_on?: string;
   /** True if `value` names a function, such as `uuid()`. */

@@ -71,7 +71,7 @@ export function drawTerm(figure, { entry, goneTerm, isLost, isFlushed, isCommitt
   set(figure.gone, { x: left / 2, y: height / 2 + 4.3 });
   const struck = hasOld ? left : entry === null && term ? width : 0;
   figure.strike ??= shape("path", { class: "struck" }, figure.root);
-  set(figure.strike, { d: struck ? `M${struck / 2 - 5},${height / 2 + 6}l10,-12` : "" });
+  set(figure.strike, { d: struck ? `M${struck / 2 - 5},${height / 2 - 5}l10,10` : "" });
   offerWhole(figure.root, "", entry && entry.kind !== "given" ? `${entryWords(entry)}, of term ${term}` : "");
   for (const unused of [figure.term, figure.applied]) show(unused, false);
   show(figure.tick, isCommitted);

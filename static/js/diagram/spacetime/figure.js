@@ -40,6 +40,14 @@ import {
 export const isOfHandle = ({ shape, flight }, handle) =>
   handle === "read" ? flight?.kind === "read" : shape === (handle === "split" ? "network" : "crash");
 
+/** Return whether a follower is synchronous, if the settings name those that every write waits for. @param {ClusterState} state @param {string} node */
+function waitedFor({ settings }, node) {
+  const named = String(settings["semi-sync-nodes"]).split(",");
+  const isFixed = named[0] !== "all" && named.length === settings["semi-sync-followers"];
+  if (settings.replication !== "semi-sync" || !isFixed) return "";
+  return named.includes(node) ? "synchronous" : "asynchronous";
+}
+
 /** Return whether a node had a write at a moment. @param {SpaceTime} model @param {string} node @param {Course} write @param {number} us */
 function hasWrite({ signs }, node, { copies, operation }, us) {
   const copy = copies.findLast((each) => each.node === node && each.at_us <= us);
@@ -198,7 +206,12 @@ export function figureOf(model, story, state, look, keptLanes = []) {
       const isNode = !isClient && !(id in state.actors);
       const { role, condition = "up" } = spans[0] ?? {};
       const isMarked = story.signs.some((each) => each.lane === id && each.at_us === spans[0]?.from_us);
-      const own = role === "leader" && !isMarked ? wordsOf(state).leader : "";
+      const own =
+        role === "leader" && !isMarked
+          ? wordsOf(state).leader
+          : isNode && role === "follower"
+            ? waitedFor(state, id)
+            : "";
       const has = setUp && hasWrite(model, id, setUp, fromUs) ? `has ${briefly(setUp.operation)}` : "";
       return { id, name: nameOf(id), role: condition === "up" ? own : condition, has, isNode, spans };
     });

@@ -301,7 +301,7 @@ export class Panel {
     }
     // A role is named where it begins. A later one has a mark of its own.
     for (const { id, role, spans } of this.figure.parties.filter((each) => each.role)) {
-      const tone = spans[0].condition === "up" ? "leader" : "muted";
+      const tone = spans[0].condition === "up" ? spans[0].role : "muted";
       this.labels.place({ text: role, tone }, Math.min(size, 12), 0, this.#atStart(id), CROSSING);
     }
     for (const { gapUs, endUs, place } of this.scale.breaks)

@@ -37,12 +37,15 @@ export class SpaceTimePicture {
   /** It lies on the last failover's band, and isn't part of a saved picture. */
   #toggle = make("button.space-time-toggle", { type: "button", ariaLabel: "Messages of the failover" });
   #isOpen = false;
+  #isFilm = false;
   #removal = new AbortController();
   #veil = shape("path", { "data-stroke": "veil" });
+  /** The lifelines ahead of the cursor. A film's veil is opaque. */
+  #guides = shape("path", { "data-stroke": "guides" });
   #cursor = shape("path", { "data-stroke": "cursor" });
   /** @type {Panel[]} */
   #panels = [];
-  /** The labels and sentences, each with the moment from which it's true. @type {[Element, number][]} */
+  /** The labels and sentences, each with the moment from which it's true, and its place along the time axis. @type {[Element, number, number?][]} */
   #timed = [];
   /** The places of a dragged event, by value. @type {(Point | undefined)[]} */
   #stops = [];
@@ -129,6 +132,7 @@ export class SpaceTimePicture {
   draw(view, setup) {
     const { state, timeUs, history, dragging } = (this.#view = view);
     if (setup.size.width === 0 || setup.size.height === 0) return false;
+    this.#isFilm = setup.look.isFilm;
     const scale = scaleToFit(setup.size, ROOMY, LEAST_HEIGHT);
     const size = { width: setup.size.width / scale, height: setup.size.height / scale };
     const setting = { state, look: setup.look, size, measure, isOpen: this.#isOpen };
@@ -199,9 +203,14 @@ export class SpaceTimePicture {
         );
       const layerOf = (/** @type {Panel["strokes"][0]} */ each) =>
         each.item?.lanes ? -1 : Number(["crash", "mark"].includes(each.shape));
-      for (const stroke of panel.strokes.toSorted((a, b) => layerOf(a) - layerOf(b)))
+      for (const stroke of panel.strokes.toSorted((a, b) => layerOf(a) - layerOf(b))) {
         paintStroke(stroke, lines);
-      for (const label of panel.labels.placed) this.#timed.push([paintLabel(label, labels), label.atUs]);
+        // The veil would cover only half of a symbol that's just about to come.
+        if (this.#isFilm && layerOf(stroke) > 0)
+          this.#timed.push([/** @type {Element} */ (lines.lastElementChild), stroke.item?.fromUs ?? 0]);
+      }
+      for (const label of panel.labels.placed)
+        this.#timed.push([paintLabel(label, labels), label.atUs, panel.style.isDownward ? label.y : label.x]);
       if (at) shape("circle", { "data-stroke": "handle", cx: at.x, cy: at.y, r: HANDLE_RADIUS }, lines);
       const { figure } = panel;
       const list = (/** @type {string | undefined} */ text, /** @type {number} */ us) =>
@@ -216,7 +225,7 @@ export class SpaceTimePicture {
       }
       for (const text of [figure.headline.text, figure.note]) list(text, figure.story.untilUs);
     }
-    this.#root.replaceChildren(lines, this.#veil, this.#cursor, labels);
+    this.#root.replaceChildren(lines, this.#veil, this.#guides, this.#cursor, labels);
     this.#root.toggleAttribute("data-dragged", Boolean(dragging?.move));
     set(this.#root, { viewBox: `0 0 ${width} ${height}` });
     this.#placeToggle({ width, height });
@@ -242,10 +251,17 @@ export class SpaceTimePicture {
     const [now, first, last] = [panel.along(timeUs), panel.first - 11, panel.last + 11];
     const edge = `M${corner(now, first)}L${corner(now, last)}`;
     set(this.#cursor, { d: edge });
+    const lanes = this.#isFilm ? panel.figure.parties.map(({ id }) => panel.across(id)) : [];
+    set(this.#guides, {
+      d: lanes.map((lane) => `M${corner(now, lane)}L${corner(panel.end, lane)}`).join(""),
+    });
     set(this.#veil, { d: `${edge}L${corner(panel.end + 2, last)}L${corner(panel.end + 2, first)}z` });
     this.#root.toggleAttribute("data-at-end", timeUs >= panel.figure.story.untilUs && !this.#view?.isPlaying);
-    for (const each of [this.#veil, this.#cursor]) show(each, !isOver);
-    for (const [element, us] of this.#timed) element.toggleAttribute("data-coming", !isOver && us > timeUs);
+    for (const each of [this.#veil, this.#guides, this.#cursor]) show(each, !isOver);
+    for (const [element, us, from = -Infinity] of this.#timed) {
+      const isAhead = this.#isFilm && us > 0 && from > now; // It would stand beside an arrow that isn't there yet.
+      element.toggleAttribute("data-coming", !isOver && (us > timeUs || isAhead));
+    }
     const name = `Space-time diagram${dragging?.move ? `: drag the ${dragging.figure.handle}` : ""}`;
     if (!this.seek && !dragging?.move) return set(this.#root, { role: "img", "aria-label": name });
     const place = moments.findLastIndex((item) => momentOf(item) <= timeUs);

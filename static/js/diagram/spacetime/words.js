@@ -1,6 +1,7 @@
 /** The labels of a space-time figure, in the words of the system that its run imitates. */
 import { assignment, capital, counted, duration, plural, spelled } from "../../core/phrases.js";
 import { operationWords, termWords, wordsOf } from "../../core/vocabulary.js";
+import { earlierMode } from "../cells.js";
 import { isVote } from "./leadership.js";
 import { operationAt } from "./model.js";
 
@@ -175,11 +176,25 @@ export function headlineOf(state, { subject, setUp, courses, untilUs, signs, fli
   }
   const done = `${what} got an OK`;
   const lostCount = writes.filter((each) => each.lost && each.outcome === "ok").length;
-  if (lost && lostCount > 1) return say(`${lostCount} writes got an OK, and are lost`, "bad");
+  if (lost && lostCount > 1)
+    return say(
+      `${lostCount} writes got an OK${earlierMode(
+        state,
+        writes.filter((each) => each.lost),
+      )}, and are lost`,
+      "bad",
+    );
   const confirming = rivals.filter((id) => writes.some((each) => each.outcome === "ok" && each.node === id));
   if (lost && confirming.length > 1)
-    return say(`${capital(leadersWords(state, confirming.length))} said OK, and ${what} is lost`, "bad");
-  if (lost) return say(outcome === "ok" ? `${done}, and is lost` : `${what} is lost`, "bad");
+    return say(
+      `${capital(leadersWords(state, confirming.length))} said OK${earlierMode(state, [operation])}, and ${what} is lost`,
+      "bad",
+    );
+  if (lost)
+    return say(
+      outcome === "ok" ? `${done}${earlierMode(state, [operation])}, and is lost` : `${what} is lost`,
+      "bad",
+    );
   if (signs.some(({ kind, operations }) => kind === "repeat" && operations[0] === id))
     return say(`${what} was retried, and logged again`, "bad");
   if (outcome === "ok" && atOnce) return say(`${done}, with ${atOnce}`, "bad");

@@ -9,15 +9,30 @@ const WORDS = { write: ["W", "confirmed the write"], read: ["R", "answered the r
 /** Return how many meters' rows the frames' names need. @param {Layout["look"]} look */
 export const quorumMeters = ({ shows }) => (shows.includes("quorums") ? 2 : 0);
 
-/** Return a frame for each run of neighbours in a group. @param {ClusterState} state @param {string[]} row the nodes from left to right */
-export function framesOf({ quorums }, row) {
+/** Return the nodes that a read has heard from, and those whose answers will complete its quorum. @param {ClusterState} state @param {QuorumState} read */
+function answering({ messages }, { heard, needed }) {
+  const answers = Object.values(messages).filter(
+    ({ target, value }) => target === heard[0] && value !== undefined,
+  );
+  const coming = answers.sort((a, b) => a.arrives_us - b.arrives_us).map(({ source }) => source);
+  return heard.length < needed ? [...new Set([...heard, ...coming])].slice(0, needed) : heard;
+}
+
+/**
+ * Return a frame for each run of neighbours in a group.
+ * @param {ClusterState} state @param {string[]} row the nodes from left to right
+ * @param {boolean} [isEarly] true to count an answer that's on its way: the read's repair hides the overlap once it's there
+ */
+export function framesOf(state, row, isEarly = false) {
   /** @type {Frame[]} */
   const frames = [];
   for (const kind of /** @type {const} */ (["write", "read"])) {
-    const quorum = quorums?.[kind];
+    const quorum = state.quorums?.[kind];
+    if (!quorum) continue;
+    const members = isEarly && kind === "read" ? answering(state, quorum) : quorum.heard;
     row.forEach((node, place) => {
-      if (!quorum?.heard.includes(node)) return;
-      if (quorum.heard.includes(row[place - 1])) frames[frames.length - 1].nodes.push(node);
+      if (!members.includes(node)) return;
+      if (members.includes(row[place - 1])) frames[frames.length - 1].nodes.push(node);
       else frames.push({ kind, nodes: [node], quorum });
     });
   }
@@ -37,7 +52,7 @@ export class Quorums {
   /** @param {ClusterState} state @param {Layout} layout */
   draw(state, { look, nodes, column, cardsY, metersY, meterPitch, isNarrow }) {
     this.figures.update(
-      quorumMeters(look) ? framesOf(state, Object.keys(nodes)) : [],
+      quorumMeters(look) ? framesOf(state, Object.keys(nodes), look.isFilm) : [],
       (frame) => `${frame.kind} ${frame.nodes[0]}`,
       ({ root, box, words }, { kind, nodes: members, quorum }) => {
         // The read's frame is a little larger, so that both show around the same nodes.
