@@ -35,7 +35,7 @@ def replay_under(
         run, number = room.run, room.number
         if not isinstance(run, WhatIfRun) or (change := _setting_in(text, run)) is None:
             return None
-        story, (_, _, *opening) = run.story(), room.start.what_if or ()
+        story, opening_us = run.story(), next(iter((room.start.what_if or [])[2:]), 0)
     settings = {**room.start.settings, change.setting: change.value}
     retiming = Retiming(
         run.scenario, replace(run.scenario, settings=overridden(run.scenario.settings, settings))
@@ -47,7 +47,6 @@ def replay_under(
     ]
 
     def retime() -> Work[tuple[list[int], int]]:
-        opening_us = next(iter(opening), 0)
         yield from retiming.give([each for each in story.given if each.at_us < opening_us], earlier)
         new_opening_us = yield from retiming.reach(opening_us)
         yield from retiming.give([each for each in story.given if each.at_us >= opening_us], earlier)
@@ -61,6 +60,6 @@ def replay_under(
     with table.lock:
         table.check_unchanged(room, number)
         start = replace(room.start, file=file, settings=settings, what_if=what_if)
-        _, waits_us, opening_us = what_if
-        deliveries = actions.begin(connection, start, opening_us, plays=opening_us < waits_us)
+        _, waits_us, from_us = what_if
+        deliveries = actions.begin(connection, start, from_us, plays=from_us < waits_us)
     return (yield from actions.when_ready(connection, deliveries, None))
