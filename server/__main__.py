@@ -129,7 +129,9 @@ def parser() -> argparse.ArgumentParser:
         "--database", metavar="URL", help=f"save them in PostgreSQL instead (default: ${paths.DATABASE})"
     )
     serving.add_argument("--lessons", metavar="DIR", type=Path, help="a folder of your own lessons to add")
-    serving.add_argument(
+    starting = serving.add_mutually_exclusive_group()
+    starting.add_argument("--open", action="store_true", help="open it in your browser, if there's a display")
+    starting.add_argument(
         "--dev", action="store_true", help="restart when a Python file, a template or a preset changes"
     )
     serving.add_argument("--real", action="store_true", help="let the page /real start real servers here")
@@ -321,7 +323,13 @@ def delegate(flags: argparse.Namespace) -> int:
         from server.web import serve
 
         return serve.serve(
-            flags.host, flags.port, flags.data, flags.lessons, allows_real=flags.real, database=flags.database
+            flags.host,
+            flags.port,
+            flags.data,
+            flags.lessons,
+            allows_real=flags.real,
+            database=flags.database,
+            opens_browser=flags.open,
         )
     if flags.subcommand == "build":
         from server.web.site import command as building

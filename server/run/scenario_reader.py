@@ -10,6 +10,7 @@ from functools import partial
 from typing import Any
 
 from server.cluster.commands import Command, CommandRefused
+from server.cluster.given_logs import HIGHEST
 from server.cluster.settings import LIMITS, SETTINGS
 from server.files.text import UnreadableFile
 from server.files.yaml_reader import (
@@ -179,7 +180,10 @@ def read_given(mapping: Mapping[Any, Any]) -> dict[str, str]:
         sheet = read_logs(mapping.get("logs"))
     with at_line_of(mapping, "terms"):
         values = {"logs": sheet.stored, "terms": read_terms(mapping.get("terms"), sheet)}
-    return {name: value for name, value in values.items() if mapping.get(name) is not None}
+    given = {name for name in values if mapping.get(name) is not None}
+    if values["terms"] != HIGHEST:  # A row's name can give a term too.
+        given.add("terms")
+    return {name: value for name, value in values.items() if name in given}
 
 
 def read_settings(

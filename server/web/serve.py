@@ -23,7 +23,7 @@ from server.web.process.signals import FINISH_SECONDS, SAVED, catch_signals, ext
 
 REQUEST_SECONDS = 75.0
 """How long a connection can be idle before it's closed. Must be longer than a proxy's own timeout."""
-INSTALL = "python3 -m venv .venv && .venv/bin/pip install -q -e . && .venv/bin/follow-the-leader"
+INSTALL = "python3 -m venv .venv && .venv/bin/pip install -q -e . && .venv/bin/follow-the-leader --open"
 """The command that installs and starts a clone. The README has the same line."""
 
 
@@ -35,6 +35,7 @@ def serve(
     *,
     allows_real: bool = False,
     database: str | None = None,
+    opens_browser: bool = False,
 ) -> int:
     """Run the web server until it's interrupted, then exit the process. Return 2 if it can't start."""
     missing = paths.missing()
@@ -56,7 +57,7 @@ def serve(
     import eventlet.wsgi
 
     from server.rooms.storage import StoreUnusable
-    from server.web.process import listening, logs
+    from server.web.process import browser, listening, logs
     from server.web.stores import opening
 
     logs.start_logging()
@@ -71,6 +72,7 @@ def serve(
         "--database": database and "URL",
     }
     flags = [str(word) for flag in given.items() if flag[1] for word in flag] + ["--real"] * allows_real
+    flags += ["--open"] * opens_browser
     database = opening.database_url(data, database)
     try:
         with watchdog.starting():
@@ -93,6 +95,8 @@ def serve(
         return console.BAD_USE
     app.config["LISTENS_ON"] = listener.getsockname()[0]
     app.config["ROUTED"] = database is not None
+    if opens_browser:  # The port is open, so the browser's request waits until the server answers.
+        browser.open_browser(listening.address(listener))
     _run(listener, app, is_stored=database is not None or data != paths.MEMORY, allows_real=allows_real)
 
 

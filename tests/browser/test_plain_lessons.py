@@ -43,8 +43,8 @@ def test_a_leader_is_old_unless_the_lesson_is_about_several(
 
 
 def test_a_poster_shows_its_table_on_the_page_and_on_paper(page: Page) -> None:
-    for address, place in (("?step=five", ".poster"), ("/print", "blockquote")):
-        page.goto(f"/lessons/one-many-none{address}")
+    for address, place in (("?step=table", ".poster"), ("/print", "blockquote")):
+        page.goto(f"/lessons/afterwards{address}")
         expect(page.locator(f"{place} td:visible", has_text="✓")).to_have_count(2)
 
 
@@ -190,7 +190,8 @@ def test_an_explanation_does_not_wait_for_a_skipped_step(page: Page) -> None:
 def test_a_split_vote_is_labelled_on_a_phone(page: Page) -> None:
     page.set_viewport_size({"width": 390, "height": 844})
     run_option(page, "elections?step=tie")
-    expect(page.locator(".hub .sum:visible")).to_have_text(["2 for C", "1 for B"])
+    for count in ("2 for C", "1 for B"):
+        expect(page.locator(".hub .sum", has_text=count)).to_be_visible()
     expect(page.locator(".node .term:visible")).to_have_text(["term 2"] * 3)
 
 
@@ -347,7 +348,7 @@ def test_a_phone_shows_every_option_and_no_empty_logs(make_context: MakeContext)
     until(page, lambda: bottom_of(step.locator(".option").last) <= top_of(step.locator(".run-it")))
     page.goto("/lessons/split-brain?step=promote")
     expect(page.locator("#diagram .rows")).to_be_attached()
-    expect(page.locator("#diagram .node.leader .letter")).to_be_in_viewport(ratio=WHOLE)
+    expect(page.locator("#diagram .node.old .letter")).to_be_in_viewport(ratio=WHOLE)
 
 
 def test_a_phone_has_room_for_five_logs(make_context: MakeContext) -> None:

@@ -98,10 +98,13 @@ def test_a_fenced_node_says_so_where_terms_are_hidden(visitor: Visitor) -> None:
     expect(visitor.page.locator(".node .term:visible")).to_have_text(["⊘ fenced"])
 
 
-def test_the_complaint_in_one_writer_shows_three_that_disagree(page: Page) -> None:
-    Projector(page, "/lessons/one-writer?present&step=meet").press()
-    expect(page.locator(".wall .node .role")).to_have_text(["Writer"] * 3)
-    expect(figure(page, "B has gate 9, unlike A")).to_be_visible()
+def test_the_complaint_in_one_writer_shows_two_that_come_to_disagree(page: Page) -> None:
+    projector = Projector(page, "/lessons/one-writer?present&step=meet")
+    projector.press()
+    expect(page.locator(".wall .node .role")).to_have_text(["Writer"] * 2)
+    expect(figure(page, "B has no gate")).to_be_visible()
+    projector.press()
+    expect(figure(page, "B has gate 9, unlike A")).to_be_visible(timeout=LONG_MS)
 
 
 WRITES = ";".join(f"{200 * number}:write+x+{number}" for number in range(1, 6))

@@ -6,11 +6,12 @@ from random import Random
 
 import pytest
 
+from server import Cluster
 from server.cluster.commands import CommandRefused
 from server.language.given_logs import read_logs, read_terms
 from server.language.typed_logs import preview_typed
 from server.run.run import Run
-from server.run.scenario_reader import read_scenario
+from server.run.scenario_reader import read_given, read_scenario
 from server.run.scenario_writer import write_scenario
 from server.sharing.links import read_link, shared_run, write_link
 from tests.support.given_logs import FIGURE_7
@@ -284,6 +285,8 @@ def test_a_term_in_a_rows_name_is_that_nodes_term(name):
         "Starts as a follower in term 3",
     )
     assert read_terms("S1: 4", read_logs(rows)) == "4,-,-"
+    assert read_given({"logs": rows})["terms"] == "3,-,-"
+    assert Cluster(logs={name: [1, 1, 2], "S2": [1, 1], "S3": [1]}).ask("node(A).term") == 3
 
 
 @pytest.mark.parametrize("names", ["abcde", "ABCDE", "abc", ["S1", "S2", "S3"], ["Ann", "Ben"]])

@@ -245,5 +245,5 @@ export function connect(listener, page = document.body.dataset.page) {
 function outageWords() {
   return navigator.onLine
     ? "The server isn’t responding. Your own connection looks fine. Trying again…"
-    : "This device is offline. Your run is waiting on the server. Trying again…";
+    : "This device is offline. The server keeps your run, which may play on. Trying again…";
 }

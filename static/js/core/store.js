@@ -351,6 +351,12 @@ export class Store {
     for (const listener of this.#listeners) listener();
   }
 
+  /** Forget the hold. Without a connection, the page can't know whether the server has ended it. */
+  dropHold() {
+    this.#hold = null;
+    for (const listener of this.#listeners) listener();
+  }
+
   /** The hold in which time stands still for a person to act, with the real time that it has left now. */
   get hold() {
     if (this.#hold === null || this.viewUs !== null) return null;

@@ -238,6 +238,7 @@ let trouble = "";
 function showStatus(status, says) {
   trouble = status === "open" ? "" : says;
   document.body.dataset.connection = status;
+  if (status === "lost" && store.hold) store.dropHold();
   showBanner();
 }
 
