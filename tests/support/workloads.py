@@ -1,0 +1,114 @@
+"""Counts the calls into `server/` that some everyday workloads take. Run as a module, it prints them as JSON.
+
+It needs its own process, because the first workload must find every cache empty. None reads a clock.
+"""
+
+import cProfile
+import json
+from contextlib import contextmanager
+
+from server import Cluster
+from server.rooms.catalogue import ours
+from server.rooms.limits import RoomLimits
+from server.web.app import create_app, open_rooms
+from server.web.stores.store import Store
+from tests.support.classroom import Classroom
+from tests.support.rooms import FakeTimer
+from tests.support.serving import ROOT
+
+COUNTS = {}
+
+
+@contextmanager
+def counting(name):
+    """Count calls of named functions. Comprehensions are left out, because newer Pythons inline them."""
+    with cProfile.Profile() as profile:
+        yield
+    COUNTS[name] = sum(
+        each.callcount
+        for each in profile.getstats()
+        if getattr(each.code, "co_filename", "").startswith(str(ROOT / "server"))
+        and not each.code.co_name.startswith("<")
+    )
+
+
+class School(Classroom):
+    def __init__(self, learners):
+        super().__init__(RoomLimits(requests_burst=1e6))
+        self.timer = FakeTimer()
+        self._start()
+        self.learners = [f"learner-{number}" for number in range(learners)]
+        for name in self.learners:
+            self.rooms.open(name, name)
+        for name in ("ann", "bob", "cat"):
+            self.do(name, "playback", action="pause")
+
+    def do(self, name, event, **fields):
+        answer = self.send(name, event, **fields)
+        assert answer["ok"], answer
+        return answer
+
+
+def open_first_page():
+    client = create_app(open_rooms(Store(None), ours()), ours()).test_client()
+    with counting("the first /play of a new server"):
+        assert client.get("/play").status_code == 200
+
+
+def use_playground():
+    school = School(1)
+    (name,) = school.learners
+    school.do(name, "command", text="load writes 1/s on y by 2")
+    school.tick(0.25, times=240)
+    with counting("a second of a room"):
+        school.tick(0.05, times=20)
+    with counting("a press"):
+        school.do(name, "command", text="write x 2")
+    school.tick(0.25, times=20)
+    school.do(name, "command", text="kill leader")
+    school.tick(0.25, times=20)
+    with counting("Undo"):
+        school.do(name, "undo")
+        school.tick(0.05, times=5)
+    assert school.run(name).evaluate("node(A).up")
+
+
+def ask_why():
+    cluster = Cluster()
+    for line in ("write x 1", "wait 20s", "cut A followers", "write x 2", "wait 1s", "kill A", "wait 20s"):
+        cluster.do(line)
+    with counting("Why?"):
+        assert cluster.why("lost == 1")
+
+
+def take_lesson(learners, name):
+    school = School(learners)
+    ours().library.find("lag")
+    with counting(name):
+        for each in school.learners:
+            school.do(each, "lesson", action="open", lesson="lag", step="bet", still=True)
+        for each in school.learners:
+            school.do(each, "lesson", action="answer", question="bet", answer="level")
+            school.do(each, "lesson", action="run", run="minute")
+            school.do(each, "playback", action="follow")
+        while any(school.run(each).session.act for each in school.learners):
+            school.tick(0.25)
+    assert all(school.run(each).lesson["questions"]["bet"]["result"] for each in school.learners)
+
+
+def play_run(seconds, name):
+    cluster = Cluster()
+    cluster.do("load writes 5/s")
+    with counting(name):
+        cluster.do(f"wait {seconds}s")
+
+
+if __name__ == "__main__":
+    open_first_page()
+    use_playground()
+    ask_why()
+    take_lesson(1, "a lesson's step")
+    take_lesson(20, "that step for twenty learners")
+    play_run(6, "a run")
+    play_run(60, "a run of ten times the length")
+    print(json.dumps(COUNTS, indent=2))
