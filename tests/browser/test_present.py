@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Callable
 
 import pytest
 from playwright.sync_api import Page, expect
@@ -154,11 +155,10 @@ def test_play_goes_through_a_figures_moments_up_to_its_question(page: Page) -> N
     expect(projector.wall.locator(".cell .gone:visible")).to_have_text(["2", "2", "2", "4"])
 
 
-def test_a_frame_hands_the_arrow_keys_to_its_deck(page: Page) -> None:
+def test_a_frame_hands_the_arrow_keys_to_its_deck(page: Page, course_of: Callable[[str], str]) -> None:
     page.goto("/embed/async-loss")
     address = page.url
-    page.goto("about:blank")
-    page.set_content(f'<iframe src="{address}?keys=deck" width="1000" height="600"></iframe>')
+    page.goto(course_of(f'<iframe src="{address}?keys=deck" width="1000" height="600"></iframe>'))
     page.evaluate(
         "window.keys = []; addEventListener('message', ({ data }) => data.key && keys.push(data.key))"
     )
