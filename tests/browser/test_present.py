@@ -6,15 +6,16 @@ import re
 from collections.abc import Callable
 
 import pytest
-from playwright.sync_api import Page, expect
+from playwright.sync_api import Browser, Page, expect
 
 from tests.support.browser.learner import Learner
+from tests.support.browser.pacing import new_context
 from tests.support.browser.wall import FAULTS, LONG_MS, Projector
+from tests.support.serving import Server
 
 LABEL_PX_MIN = """() => Math.min(...[...document.querySelectorAll(".wall svg text")]
   .filter((each) => each.getBoundingClientRect().width > 0)
   .map((each) => parseFloat(getComputedStyle(each).fontSize) * each.getScreenCTM().a))"""
-DOUBLE_PRESS_MS = 600
 KILLED = "v=1&seed=7&do=1000:kill+A&end=1000"
 
 
@@ -99,9 +100,10 @@ def test_each_address_shows_its_own_run(page: Page) -> None:
 
 def test_leaving_a_figure_keeps_its_run_and_its_picture(page: Page) -> None:
     projector = Projector(page, "/play?present&scenario=standard-lost-write")
-    while projector.data("slide") != "run/answer/bet":
-        page.wait_for_timeout(DOUBLE_PRESS_MS)
-        projector.press()
+    page.evaluate("window.plays = true")
+    for slide in ("run/ask/bet", "run/answer/bet"):
+        page.keyboard.press("a")
+        expect(projector.wall).to_have_attribute("data-slide", slide, timeout=LONG_MS)
     page.keyboard.press("Escape")
     expect(page.locator("#diagram .space-time")).to_contain_text("lost", timeout=LONG_MS)
     page.get_by_role("button", name="Present").click()
@@ -155,10 +157,12 @@ def test_play_goes_through_a_figures_moments_up_to_its_question(page: Page) -> N
     expect(projector.wall.locator(".cell .gone:visible")).to_have_text(["2", "2", "2", "4"])
 
 
-def test_a_frame_hands_the_arrow_keys_to_its_deck(page: Page, course_of: Callable[[str], str]) -> None:
-    page.goto("/embed/async-loss")
-    address = page.url
-    page.goto(course_of(f'<iframe src="{address}?keys=deck" width="1000" height="600"></iframe>'))
+def test_a_frame_hands_the_arrow_keys_to_its_deck(
+    chromium: Browser, server: Server, course_of: Callable[[str], str]
+) -> None:
+    context = new_context(chromium)
+    page, address = context.new_page(), f"{server.url}embed/async-loss?keys=deck"
+    page.goto(course_of(f'<iframe src="{address}" width="1000" height="600"></iframe>'))
     page.evaluate(
         "window.keys = []; addEventListener('message', ({ data }) => data.key && keys.push(data.key))"
     )
@@ -167,6 +171,7 @@ def test_a_frame_hands_the_arrow_keys_to_its_deck(page: Page, course_of: Callabl
     for key in ("ArrowRight", "ArrowLeft", "Space"):
         page.keyboard.press(key)
     page.wait_for_function("String(keys) === 'PageDown,PageUp,PageDown'")
+    context.close()
 
 
 def test_a_figure_is_saved_embedded_presented_and_added(page: Page) -> None:

@@ -123,27 +123,8 @@ def scenario_drafts(
             drafts.append(
                 asked.asking(STEP, Shot(recipe, "before", look if number > 1 else at_first, number - 1))
             )
-        shot, is_last = Shot(recipe, "playing", look, number - 1), number == len(moments)
-        count = f"{number} of {len(moments)}"
-        sentence = _sentence(scenario, moment["until_line"])
-        press = f"Play {count}: {moment['command']}" if moment["command"] else "Run it"
-        fields = {"title": title, **(sentence or moment["fields"])}
-        if scenario.sentences:
-            press, fields = f"Play {count}", {"title": title, **(sentence or _below_title(moment["fields"]))}
-        run = Draft(f"{STEP}/{number}/run", "run", press, {"title": title}, shot, paper=paper)
-        after = shot.at("after")
-        results = [Draft(f"{STEP}/{number}", "result", SKIP, fields, after, paper=None if is_last else paper)]
-        if asked and is_last:
-            run.fields = {
-                "title": title if scenario.sentences else asked.question.ask,
-                "question": asked.shown,
-            }
-            run.measured = asked.for_speaker
-            answers = asked.results(STEP, after, SKIP, lambda option: None, is_explained=bool(scenario.about))
-            if sentence:
-                results[0].paper, answers[0].press = paper, "Show the answer"
-            results = [*results, *answers] if sentence else answers
-        drafts += [run, *results]
+        shot = Shot(recipe, "playing", look, number - 1)
+        drafts += _moment_drafts(scenario, moment, shot, len(moments), asked)
     if figure and figure.moment:
         if figure.moment > len(moments):
             raise CommandRefused(
@@ -157,6 +138,30 @@ def scenario_drafts(
     for draft in drafts:
         draft.notes = [{"label": "About", "lines": [scenario.about]}] if scenario.about else []
     return drafts
+
+
+def _moment_drafts(
+    scenario: Scenario, moment: dict[str, Any], shot: Shot, count: int, asked: Asked | None
+) -> list[Draft]:
+    """Return the slides of one press: its run, and where that rests. The last one has the answer."""
+    title, number, after = scenario.title, shot.span + 1, shot.at("after")
+    sentence, press = _sentence(scenario, moment["until_line"]), f"Play {number} of {count}"
+    paper: Paper | None = None
+    if scenario.sentences:
+        paper, fields = "nothing", sentence or _below_title(moment["fields"])
+    else:
+        press, fields = f"{press}: {moment['command']}" if moment["command"] else "Run it", moment["fields"]
+    run = Draft(f"{STEP}/{number}/run", "run", press, {"title": title}, shot, paper=paper)
+    rest = Draft(f"{STEP}/{number}", "result", SKIP, {"title": title, **fields}, after, paper=paper)
+    if number < count:
+        return [run, rest]
+    if asked is None:
+        return [run, replace(rest, paper=None)]
+    run.fields = {"title": title if scenario.sentences else asked.question.ask, "question": asked.shown}
+    run.measured = asked.for_speaker
+    press = "Show the answer" if sentence else SKIP
+    answers = asked.results(STEP, after, press, lambda option: None, is_explained=bool(scenario.about))
+    return [run, rest, *answers] if sentence else [run, *answers]
 
 
 def _sentence(scenario: Scenario, line: int) -> dict[str, str]:
