@@ -180,7 +180,8 @@ def test_another_mode_replays_the_story_and_the_crash_still_follows_the_ok() -> 
 
 def test_a_read_after_the_ok_waits_for_the_slower_ok() -> None:
     harness = in_a_room(Item("scenario", "standard-reading-your-writes"), "run/answer/bet")
-    assert ask(harness, "set replication sync").evaluate("last_read.value == 2")
+    assert buttons(ask(harness, "set replication sync")) == ["Read x from C"]
+    assert ask(harness, "what-if 1").evaluate("last_read.value == 2")
     with pytest.raises(CommandRefused):
         ask(harness, "set replication sometimes")
 

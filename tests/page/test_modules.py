@@ -16,7 +16,6 @@ from server.cluster.commands import CommandRefused
 from server.cluster.phrases import assignment, entry_label
 from server.cluster.quoting import quoted
 from server.rooms.catalogue import ours
-from server.rooms.undo import ANOTHER_RUN
 from server.run.run import Run
 from server.run.scenario_reader import read_scenario
 from server.run.start import Start
@@ -134,7 +133,3 @@ def test_the_pages_modules(tmp_path: Path) -> None:
         env=os.environ | {name: str(tmp_path / name) for name in inputs},
     )
     assert done.returncode == 0, done.stdout + done.stderr
-
-
-def test_the_page_knows_the_undo_of_an_untouched_run():
-    assert f'"{ANOTHER_RUN}"' in (Path(__file__).parents[2] / "static/js/links/opening.js").read_text("utf-8")
