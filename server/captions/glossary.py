@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from server.captions.cues import Cue, reading_ms
-from server.cluster.phrases import outside_data
+from server.cluster.phrases import outside_data, sentences_of
 
 _PARTICULARS = re.compile(r"\b[A-Z]\b|\S*\d\S*|\band\b|\W")
 """Nodes, numbers and what joins them: all that may differ when a sentence is said again."""
@@ -41,7 +41,7 @@ class Glossary:
         for word, plain in self._plain_words.items():
             if word not in text:
                 continue
-            shape = _PARTICULARS.sub("", next(each for each in text.split(". ") if word in each))
+            shape = _PARTICULARS.sub("", next(each for each in sentences_of(text) if word in each))
             if self._first_uses.get(word, shape) != shape:
                 continue
             texts = {

@@ -21,13 +21,17 @@ UNPROVED = "We haven't proved that Raft can produce these logs"
 
 def history_of(logs: Logs, stated: Mapping[str, int]) -> str:
     """Say whether Raft can have produced logs that `check_logs` and `check_terms` have passed."""
+    return " ".join(verdict_on(logs, stated)).strip()
+
+
+def verdict_on(logs: Logs, stated: Mapping[str, int]) -> tuple[str, str]:
+    """Return the two parts of `history_of`: the verdict, and the reasons for it."""
     if not any(logs.values()):
-        return ""
+        return "", ""
     if reason := why_impossible(logs, stated):
-        return f"Raft can't have produced these logs. {reason}"
-    if doubt := _doubt(logs):
-        return f"{UNPROVED}. {doubt}"
-    return f"{UNPROVED}. We checked where each term begins and who could have voted, and found no conflict."
+        return "Raft can't have produced these logs.", reason
+    checked = "We checked where each term begins and who could have voted, and found no conflict."
+    return f"{UNPROVED}.", _doubt(logs) or checked
 
 
 def why_impossible(logs: Logs, stated: Mapping[str, int]) -> str:

@@ -169,6 +169,11 @@ def outside_data(text: str, change: Callable[[str], str]) -> str:
     return first + "".join(next(data, "") + piece for piece in rest)
 
 
+def sentences_of(text: str) -> list[str]:
+    """Return a text's sentences. A full stop inside a quoted value doesn't end one."""
+    return re.split(r'(?<=\.) (?=(?:[^"]*"[^"]*")*[^"]*$)', text)
+
+
 def listed(names: Sequence[str], word: str = "and") -> str:
     """Return a list in words: `A`, `A and B`, `A, B and C`."""
     return f" {word} ".join(filter(None, [", ".join(names[:-1]), names[-1]]))

@@ -38,6 +38,8 @@ class Availability:
     """Its shard's leader when it failed."""
     hanging: Life | None = None
     """A pending write that waits for followers that can't answer."""
+    _failure: str = ""
+    """`unanswered` without its time: `x=2 timed out`."""
 
     def leaders_changed(self, at_us: int) -> None:
         """Update the leaders after a role or machine changed."""
@@ -66,7 +68,8 @@ class Availability:
         self.unanswered_count += 1
         if self.unanswered is None:
             what = "was refused" if life.outcome == "failed" else "timed out"
-            self.unanswered = f"{life.label} {what} at {seconds(life.returned_us or 0)}"
+            self._failure = f"{life.label} {what}"
+            self.unanswered = f"{self._failure} at {seconds(life.returned_us or 0)}"
             self._failed, self._leader_then = life, self.leaders.get(life.shard)
 
     @property
@@ -104,7 +107,7 @@ class Availability:
         if self.unanswered is not None:
             says = f"{self.unanswered}, and nothing has succeeded since."
             says += " The leader is still waiting for its followers." if self.is_waiting else ""
-            return Verdict(_TITLE, False, says, self.unanswered.rpartition(" at ")[0])
+            return Verdict(_TITLE, False, says, self._failure)
         if self.hanging is not None:
             says = f"{self.hanging.label} is waiting for followers that can't answer"
             return Verdict(_TITLE, False, f"{says}.", says)

@@ -4,12 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from itertools import groupby
+from string import Formatter
+from typing import Any, NamedTuple
 
 from server.cluster import commands as c
 from server.cluster.actor_profiles import ACTORS
 from server.cluster.functions import FunctionCall
 from server.cluster.phrases import EXACT, assignment, capital, duration, mention
-from server.language.lines import parse_saved, print_command
+from server.language.grammar import Plain
+from server.language.lines import parse_saved, row_of
 from server.language.settings import print_value
 from server.narration.words import listed
 from server.systems import system_named
@@ -22,6 +25,15 @@ _ROLES = {
     "stalest": "the stalest follower", "all": "all nodes", "others": "the others", "any": "any node",
     "clients": "the clients", **{each.address: each.name for each in ACTORS.values()},
 }  # fmt: skip
+
+
+class Deed(NamedTuple):
+    """One verb with its objects, for one or more commands of a kind: `kill` and `A and B`."""
+
+    plain: Plain
+    rest: str
+    is_compound: bool = False
+    """True if `rest` joins several things with "and"."""
 
 
 def in_words(texts: Sequence[str], system: str, names: Mapping[str, str]) -> str:
@@ -39,24 +51,51 @@ def in_full_words(
     """Return all that some commands do, or did: `cut the link A–C and killed A and B`.
 
     `inflect` puts each verb into another form, such as `gerund`."""
-    phrases = []
-    for kind, [*alike] in groupby(
-        (each for each in map(parse_saved, texts) if isinstance(each, c.Command)), type
-    ):
-        own = list(dict.fromkeys(_split_off(each) or _phrase(each, {}) for each in alike))
-        if kind in _ON_A_NODE:
-            nodes = dict.fromkeys(
-                node for each in alike for node in _named(getattr(each, "node", ""), {}).split(", ")
-            )
-            own = [_ON_A_NODE[kind].format(listed(list(nodes)))]
-        elif len(own) > 1 and all(each.startswith("cut the link ") and "–" in each for each in own):
-            own = [f"cut the links {listed([each.removeprefix('cut the link ') for each in own])}"]
-        for verb, _, rest in (each.partition(" ") for each in own):
-            rest = rest if verb == "set" else system_named(system).wording.say(rest)
-            past = _PAST.get(verb) or f"{verb.removesuffix('e')}ed"
-            phrases.append(f"{past if is_past else inflect(verb)} {rest}")
-    is_nested = len(phrases) > 1 and any(" and " in each for each in phrases)
+    deeds, say = _deeds(texts), system_named(system).wording.say
+    verbs = [_past(each.plain) if is_past else inflect(each.plain.verb) for each in deeds]
+    # A setting keeps its name: `set failover to manual`.
+    rests = [each.rest if "setting" in _fields(each.plain) else say(each.rest) for each in deeds]
+    is_nested = len(deeds) > 1 and any(each.is_compound for each in deeds)
+    are_on_a_node = len(deeds) == 2 and all(each.plain.rest == "{node}" for each in deeds)
+    if is_past and are_on_a_node and not is_nested and rests[0] == rests[1]:
+        return f"{listed(verbs)} {rests[0]}"  # killed and restarted A
+    phrases = [f"{verb} {rest}" for verb, rest in zip(verbs, rests, strict=True)]
     return f"{', '.join(phrases[:-1])}, and {phrases[-1]}" if is_nested else listed(phrases)
+
+
+def is_one_deed(texts: Sequence[str]) -> bool:
+    """Return whether `in_full_words` lists nothing for some commands, so that an "and" can follow them."""
+    deeds = _deeds(texts)
+    return len(deeds) == 1 and not deeds[0].is_compound
+
+
+def _deeds(texts: Sequence[str]) -> list[Deed]:
+    deeds: list[Deed] = []
+    actions: list[Any] = [each for each in map(parse_saved, texts) if isinstance(each, c.Command)]
+    for kind, repeated in groupby(actions, type):
+        alike = list(dict.fromkeys(repeated))
+        plain = row_of(alike[0]).plain
+        if _fields(plain) == ["node"]:
+            nodes = list(dict.fromkeys(node for each in alike for node in _named(each.node, {}).split(", ")))
+            deeds.append(Deed(plain, plain.rest.format(node=listed(nodes)), len(nodes) > 1))
+        elif kind is c.Cut and len(alike) > 1 and all(links := [_short_link(each) for each in alike]):
+            deeds.append(Deed(plain, f"the links {listed(links)}", is_compound=True))
+        else:
+            deeds += dict.fromkeys(map(_deed, alike))
+    return deeds
+
+
+def _deed(command: Any) -> Deed:
+    plain = row_of(command).plain
+    if isinstance(command, c.Partition) and len(command.groups) <= 2:
+        side = [_named(each, {}) for each in command.groups[0]]
+        return Deed(plain, f"{listed(side)} off from the rest", len(side) > 1)
+    is_between = "link" in _fields(plain) and command.target and not (command.one_way or _short_link(command))
+    return Deed(plain, _rest(command, {}), bool(is_between))
+
+
+def _past(plain: Plain) -> str:
+    return plain.past or f"{plain.verb.removesuffix('e')}ed"
 
 
 def gerund(verb: str) -> str:
@@ -68,20 +107,6 @@ def gerund(verb: str) -> str:
 def third_person(verb: str) -> str:
     """Return `kills` for `kill`."""
     return f"{verb}es" if verb.endswith("ch") else f"{verb}s"
-
-
-def _split_off(command: c.Command) -> str:
-    """Return `split A and client 1 off` for a partition into two sides, or else an empty text."""
-    if not isinstance(command, c.Partition) or len(command.groups) > 2:
-        return ""
-    return f"split {listed([_named(each, {}) for each in command.groups[0]])} off from the rest"
-
-
-_PAST = {
-    **{verb: verb for verb in ("cut", "set", "reset", "split", "shut", "let", "spread", "read")},
-    "write": "wrote", "send": "sent", "make": "made", "lose": "set a loss of", "rebuild": "rebuilt",
-    "rewind": "rewound", "drop": "dropped", "stop": "stopped", "cancel": "cancelled",
-}  # fmt: skip
 
 
 def _of_several(alike: list[c.Command], names: Mapping[str, str]) -> str:
@@ -112,86 +137,54 @@ def _named(selector: str, names: Mapping[str, str]) -> str:
 
 
 def _phrase(command: c.Command, names: Mapping[str, str]) -> str:
-    if type(command) in _PLAIN:
-        return _PLAIN[type(command)]
-    if type(command) in _ON_A_NODE:
-        return _ON_A_NODE[type(command)].format(_named(getattr(command, "node", ""), names))
-    return _of_traffic(command, names) or _of_network(command, names) or _of_cluster(command, names)
+    return f"{row_of(command).plain.verb} {_rest(command, names)}"
 
 
-def _of_traffic(command: c.Command, names: Mapping[str, str]) -> str:
-    match command:
-        case c.Write(key, value, to=node):
-            value = FunctionCall(value) if isinstance(command, c.Compute) else value
-            return f"write {assignment(key, value)}" + (f" to {_named(node, names)}" if node else "")
-        case c.Read(key, source=node):
-            return f"read {mention(key)}" + (f" from {_named(node, names)}" if node else "")
-        case c.CompareAndSet(key, value=value):
-            return f"write {assignment(key, value)} if it's unchanged"
-        case c.Delete(key):
-            return f"delete {mention(key)}"
-        case c.StartLoad(kind):
-            return f"send a stream of {kind}s"
-    return ""
+def _fields(plain: Plain) -> list[str]:
+    return [name for _, name, _, _ in Formatter().parse(plain.rest) if name]
 
 
-def _of_network(command: c.Command, names: Mapping[str, str]) -> str:
-    match command:
-        case c.Cut(source, target, is_one_way):
-            return f"cut {_link(source, target, is_one_way, names)}"
-        case c.Heal(source=None):
-            return "heal the network"
-        case c.Heal(str() as source, target, is_one_way):
-            return f"heal {_link(source, target, is_one_way, names)}"
-        case c.SetLatency(source, target, is_one_way, time_us):
-            return f"delay {_link(source, target, is_one_way, names)} by {duration(time_us, EXACT)}"
-        case c.SetLoss(source, target, is_one_way, percent):
-            return f"lose {percent}% on {_link(source, target, is_one_way, names)}"
-        case c.DropNext(_, source, target):
-            return f"drop a message from {_named(source, names)} to {_named(target, names)}"
-        case c.DropMessage() | c.DelayMessage() | c.DuplicateMessage() | c.DeliverMessage():
-            return f"{print_command(command).split()[0]} a message"
-    return ""
+def _rest(command: c.Command, names: Mapping[str, str]) -> str:
+    plain = row_of(command).plain
+    return plain.rest.format_map({field: _worded(field, command, names) for field in _fields(plain)})
 
 
-def _link(source: str, target: str | None, is_one_way: bool, names: Mapping[str, str]) -> str:
-    if target is None:
-        return "all links" if source == "all" else "the clients' links"
-    one, other = _named(source, names), _named(target, names)
-    if is_one_way:
-        return f"the link from {one} to {other}"
-    if source.isdigit() or target.isdigit() or "the " in one + other:
-        return f"the link between {one} and {other}"
-    return f"the link {one}–{other}"
+def _worded(field: str, command: Any, names: Mapping[str, str]) -> str:
+    """Return the words for a name in braces in `Plain.rest`."""
+    match field:
+        case "node" | "source" | "target" | "upstream":
+            return _named(getattr(command, field), names)
+        case "to" | "from" | "on":
+            node = getattr(command, {"to": "to", "from": "source", "on": "node"}[field])
+            return f" {field} {_named(node, names)}" if node else ""
+        case "key" | "region":
+            return mention(getattr(command, field))
+        case "assignment":
+            value = FunctionCall(command.value) if isinstance(command, c.Compute) else command.value
+            return assignment(command.key, value)
+        case "setting_value":
+            return print_value(command.setting, command.value) or "an empty value"
+        case "ends":
+            return ", ".join(_named(end, names) for end in command.ends)
+        case "latency":
+            return duration(command.latency_us, EXACT)
+        case "link":
+            return _link(command, names)
+    return str(getattr(command, field))
 
 
-def _of_cluster(command: c.Command, names: Mapping[str, str]) -> str:
-    match command:
-        case c.SetSetting(name, value, node):
-            where = f" on {_named(node, names)}" if node else ""
-            return f"set {name} to {print_value(name, value) or 'an empty value'}{where}"
-        case c.ForceFailover(sentinel):
-            return f"make {sentinel} fail over"
-        case c.MoveShard(shard, node):
-            return f"move shard {shard} to {_named(node, names)}"
-        case c.PlaceInRegion(ends, region):
-            return f"move {', '.join(_named(end, names) for end in ends)} to {mention(region)}"
-        case c.AddRegion(region) | c.RemoveRegion(region):
-            return f"{print_command(command).split()[0]} the region {mention(region)}"
-        case c.SetUpstream(upstream, node):
-            return f"point {_named(node, names)} at {_named(upstream, names)}"
-    raise KeyError(type(command))
+def _short_link(command: Any) -> str:
+    """Return `A–C` if a command is about both ways between two ends that have short names."""
+    ends = command.source, command.target
+    if command.one_way or any(end.isdigit() or _ROLES.get(end, end) != end for end in ends):
+        return ""
+    return "–".join(_named(end, {}) for end in ends)
 
 
-_PLAIN: dict[type[c.Command], str] = {
-    c.CancelOperation: "cancel the request", c.Partition: "split the network", c.StopLoad: "stop the traffic",
-    c.RestartAll: "restart the nodes in turn", c.AddShard: "add a shard",
-    c.Rebalance: "spread the leaders evenly",
-}  # fmt: skip
-_ON_A_NODE: dict[type[c.Command], str] = {
-    c.Kill: "kill {}", c.Restart: "restart {}", c.ShutDown: "shut {} down", c.Wipe: "wipe {}",
-    c.Pause: "pause {}", c.Resume: "resume {}", c.AddNode: "add {}", c.RemoveNode: "remove {}",
-    c.Promote: "promote {}", c.Switchover: "switch over to {}", c.Rejoin: "let {} rejoin",
-    c.Rebuild: "rebuild {}", c.ResetReplica: "reset {}", c.CreateSlot: "create a slot for {}",
-    c.DropSlot: "drop the slot of {}", c.Fence: "fence {}", c.Rewind: "rewind {}", c.TimeOut: "time out {}",
-}  # fmt: skip
+def _link(command: Any, names: Mapping[str, str]) -> str:
+    if command.target is None:
+        return {None: "the network", "all": "all links"}.get(command.source, "the clients' links")
+    if short := _short_link(command):
+        return f"the link {short}"
+    one, other = _named(command.source, names), _named(command.target, names)
+    return f"the link from {one} to {other}" if command.one_way else f"the link between {one} and {other}"

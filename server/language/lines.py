@@ -100,7 +100,7 @@ def _parse_recent(text: str, system_name: str) -> Command | Directive:
 
 def print_command(command: Command | Directive) -> str:
     """Return the canonical line for a command: `parse(print_command(command)) == command`."""
-    row = _row_of(command)
+    row = row_of(command)
     words = [part if isinstance(part, str) else _printed(part, command) for part in row.parts]
     defaults = row.defaults()
     for tail in row.tails:
@@ -116,10 +116,11 @@ def script_text(text: str, command: Command | Directive) -> str:
 
     Pages tell waits and expectations from commands by the first word."""
     written = evened(text)
-    return written if written.split()[0] == _row_of(command).parts[0] else print_command(command)
+    return written if written.split()[0] == row_of(command).parts[0] else print_command(command)
 
 
-def _row_of(command: Command | Directive) -> Row:
+def row_of(command: Command | Directive) -> Row:
+    """Return a command's row in the grammar."""
     rows = [row for row in ROWS if isinstance(command, row.make) and _agrees(row, command)]
     return next((row for row in rows if type(command) is row.make), rows[0])
 

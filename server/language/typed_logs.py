@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
-from typing import Literal, TypedDict
+from typing import Literal, NotRequired, TypedDict
 
 from server.cluster.commands import CommandRefused, refuse
 from server.cluster.given_logs import check_logs, logs_of, stated_terms
-from server.cluster.log_history import history_of, why_impossible
+from server.cluster.log_history import history_of, verdict_on, why_impossible
 from server.language.given_logs import Sheet, cells_of, read_lines, read_logs, read_terms, sheet_of, term_in
 from server.language.log_cells import Order, possible_orders, words_of
 from server.language.log_lines import Line
@@ -62,6 +62,8 @@ class LogsPreview(TypedDict):
     says: str
     """Why it can't start, or else whether Raft can produce the logs."""
     is_impossible: bool
+    verdict: NotRequired[list[str]]
+    """If the run can start: `says` in two parts, the verdict and the reasons for it."""
 
 
 def read_typed(logs: str, terms: str) -> TypedLogs:
@@ -99,6 +101,7 @@ def preview_typed(logs: str, terms: str, choices: Mapping[str, object]) -> LogsP
         if term_in(each["name"]) and each["node"] in stated:
             each["note"] = f"Starts as a follower in term {stated[each['node']]}"
     preview["says"], preview["is_impossible"] = history_of(given, stated), bool(why_impossible(given, stated))
+    preview["verdict"] = [*verdict_on(given, stated)]
     return preview
 
 

@@ -16,6 +16,7 @@ from server.cluster.actor_profiles import ACTORS
 from server.cluster.phrases import EXACT, counted, duration
 from server.guarantees import Life
 from server.mechanisms.catalogue import Mechanism, Question, Story, story
+from server.mechanisms.clauses import Clause
 from server.mechanisms.context import Context
 from server.mechanisms.leaders import awaited
 from server.narration.operation_words import some, verb_for
@@ -113,7 +114,12 @@ def confirmed(grounds: Grounds, noun: str) -> str:
     return f"{node} {ok} without waiting for any other node."
 
 
-ACKNOWLEDGED = Question[Acknowledged]()
+def _about(run: Context, ok: Acknowledged) -> Clause:
+    number, grounds = ok.write.operation, ok.grounds
+    return Clause(nodes=grounds.followers, other=ok.node, operation=number, sequence=ok.sequence(run))
+
+
+ACKNOWLEDGED = Question[Acknowledged]("ok", "grounds", _about)
 WAIT_SETTINGS = frozenset({
     "replication", "semi-sync-followers", "semi-sync-nodes", "semi-sync-timeout", "commit-level", "level",
     "wait-for",
@@ -217,7 +223,6 @@ def left_isr(run: Context, leader: str, sequence: int, rejoining: tuple[str, ...
     if reason == "lagging":
         return f"{listed(gone)} had left the ISR after lagging for {run.time('lag-timeout')}"
     why = run.out_of_reach(leader, gone, sequence)
-    why = why.replace(f"{listed(gone)} was", "it was").replace(f"{listed(gone)} were", "they were")
     return f"{listed(gone)} had left the ISR, because {why}" if why else f"{listed(gone)} had left the ISR"
 
 

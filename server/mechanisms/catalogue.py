@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Generic, NamedTuple, TypeVar
 
+from server.mechanisms.clauses import Clause, Kind, Role, declare
 from server.mechanisms.context import Context
 
 Subject = TypeVar("Subject")
@@ -27,18 +28,29 @@ class Mechanism(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Story:
-    """A mechanism as it happened in one run, in the textbook's words."""
+    """A mechanism as it happened in one run."""
 
-    sentences: tuple[str, ...]
-    outlook: str = ""
-    """A sentence about what comes next. It can stop being true, so a card that stays leaves it out."""
+    clauses: tuple[Clause, ...]
+    """In the order in which they're told. An `outlook` comes last."""
     repair: tuple[str, ...] = ()
     """The commands that end it, if no setting can."""
 
+    def of(self, *roles: Role) -> list[Clause]:
+        """Return the clauses that have one of these roles."""
+        return [each for each in self.clauses if each.role in roles]
 
-def story(*sentences: str, outlook: str = "", repair: tuple[str, ...] = ()) -> Story:
-    """Return a story of those sentences that aren't empty."""
-    return Story(tuple(each for each in sentences if each), outlook, repair)
+    def without(self, *roles: Role) -> list[Clause]:
+        """Return the other clauses."""
+        return [each for each in self.clauses if each.role not in roles]
+
+
+def story(
+    *parts: Clause | str | None, outlook: str = "", repair: tuple[str, ...] = (), reason: str = ""
+) -> Story:
+    """Return a story of the parts that aren't empty. A plain text gets its question's role."""
+    given = (*parts, Clause(outlook, "outlook"))
+    clauses = (Clause(each) if isinstance(each, str) else each for each in given if each is not None)
+    return Story(tuple(replace(each, reason=each.reason or reason) for each in clauses if each.text), repair)
 
 
 class Diagnosis(NamedTuple):
@@ -58,7 +70,12 @@ Teller = Callable[[Context, Subject], Story | None]
 class Question(Generic[Subject]):
     """One thing to ask about a run, and the mechanisms that may be its answer."""
 
-    entries: list[tuple[Mechanism, Teller[Subject]]] = field(default_factory=list)
+    name: str
+    role: Role
+    """The role of an answer's clauses, unless they name their own."""
+    about: Callable[[Context, Subject], Clause]
+    """Returns a clause without a text, whose fields say what an answer is about."""
+    entries: list[tuple[Mechanism, Kind, Teller[Subject]]] = field(default_factory=list)
 
     def answered_by(self, mechanism: Mechanism) -> Callable[[Teller[Subject]], Teller[Subject]]:
         """Register a function that returns the mechanism's story, or None if the run doesn't have it."""
@@ -66,14 +83,24 @@ class Question(Generic[Subject]):
         def register(teller: Teller[Subject]) -> Teller[Subject]:
             known = CATALOGUE.setdefault(mechanism.id, mechanism)
             assert known is mechanism, f"Two mechanisms are called {mechanism.id}."
-            self.entries.append((mechanism, teller))
+            self.entries.append((mechanism, declare(f"{self.name}/{mechanism.id}", self.role), teller))
             return teller
 
         return register
 
     def ask(self, run: Context, subject: Subject) -> Diagnosis | None:
         """Return the first mechanism that recognises the subject."""
-        for mechanism, teller in self.entries:
+        run = replace(run, cited=[])
+        for mechanism, kind, teller in self.entries:
+            run.cited.clear()
             if (told := teller(run, subject)) is not None:
-                return Diagnosis(mechanism, told)
+                about = replace(
+                    self.about(run, subject), kind=kind.name, shard=run.shard, cited=(*run.cited,)
+                )
+                clauses = tuple(each if each.kind else self._filled(each, about) for each in told.clauses)
+                return Diagnosis(mechanism, Story(clauses, told.repair))
         return None
+
+    def _filled(self, clause: Clause, about: Clause) -> Clause:
+        role, reason = clause.role or self.role, clause.reason or about.reason
+        return replace(about, text=clause.text, role=role, reason=reason)

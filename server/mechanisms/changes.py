@@ -8,13 +8,14 @@ from server.cluster.phrases import EXACT, counted, duration
 from server.mechanisms import gaps, leaders, takeovers
 from server.mechanisms.acknowledgements import NO_SYNC_STANDBY
 from server.mechanisms.catalogue import Mechanism, Question, Story, story
+from server.mechanisms.clauses import Clause
 from server.mechanisms.context import Context
 from server.mechanisms.faults import OLD_LEADER_RETURNS, catching_up
 from server.mechanisms.obstacles import OVERLOAD
 from server.narration.operation_words import verb_for, writes_of
 from server.narration.words import entry_text, labels, listed, named
 
-EVENT = Question[Event]()
+EVENT = Question[Event]("event", "effect", lambda run, event: Clause(sequence=event.sequence))
 
 # --- links and load ---
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from itertools import permutations
 from typing import Any
 
@@ -13,10 +13,16 @@ from server.cluster import events
 from server.cluster.messages import Address, NodeId
 from server.cluster.phrases import EXACT, duration, plural
 from server.cluster.settings import Settings
-from server.narration.words import listed, named
+from server.mechanisms.clauses import Clause, Kind, declare
+from server.narration.words import all_named, listed, named
 from server.systems import System
 
 _STATE_BEFORE: dict[type[events.Event], str] = {events.NodeRestarted: "dead", events.NodeResumed: "paused"}
+_CONDITIONS = {
+    "dead": "dead", "shut down": "shut down", "wiped": "down with an empty disk", "paused": "frozen",
+    "removed": "no longer a member",
+}  # fmt: skip
+CONDITION, CUT_OFF = declare("condition", "reason"), declare("cut-off", "reason")
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,6 +33,8 @@ class Context:
     system: System
     now_us: int
     shard: int = 0
+    cited: list[Clause] = field(default_factory=list)
+    """The reasons that have been looked up so far. See `cite`."""
 
     @property
     def timeline(self) -> Timeline:
@@ -41,6 +49,17 @@ class Context:
     def others(self, node: NodeId) -> list[NodeId]:
         """Return the shard's nodes except one."""
         return [each for each in self.account.placed[self.shard] if each != node]
+
+    # --- clauses ---
+
+    def clause(self, kind: Kind, text: str, *nodes: Address, **fields: Any) -> Clause:
+        """Return a clause about some nodes of this shard, with further `fields` of `Clause`."""
+        return Clause(text, kind.role, kind.name, nodes, shard=self.shard, cited=(*self.cited,), **fields)
+
+    def cite(self, kind: Kind, text: str, *nodes: Address, **fields: Any) -> str:
+        """Return a reason's text for use within a sentence. The sentence's clause keeps its fields."""
+        self.cited.append(Clause(text, kind.role, kind.name, nodes, shard=self.shard, **fields))
+        return text
 
     # --- settings ---
 
@@ -116,13 +135,14 @@ class Context:
 
     def condition(self, node: Address, sequence: int = NOW) -> str:
         """Return `dead`, `shut down`, `wiped` or `frozen`; empty for a node that runs."""
-        state = self.state_at(node, sequence)
-        if state != "dead":
-            return {"paused": "frozen", "removed": "no longer a member"}.get(state, "")
-        killed = self.timeline.last(events.NodeKilled, before=sequence, node=node)
-        if killed and self.timeline.last(events.DiskErased, killed.sequence, sequence, node=node):
-            return "down with an empty disk"
-        return "shut down" if killed and killed.reason == "shutdown" else "dead"
+        if (state := self.state_at(node, sequence)) == "up":
+            return ""
+        if state == "dead" and (killed := self.timeline.last(events.NodeKilled, before=sequence, node=node)):
+            if self.timeline.last(events.DiskErased, killed.sequence, sequence, node=node):
+                state = "wiped"
+            elif killed.reason == "shutdown":
+                state = "shut down"
+        return self.cite(CONDITION, _CONDITIONS[state], node, sequence=sequence, reason=state)
 
     def cut_links(self, nodes: Sequence[NodeId]) -> str:
         """Return a clause that names every cut between some nodes; empty if there's none."""
@@ -133,18 +153,21 @@ class Context:
             clauses.insert(0, f"the {plural(len(both), 'link')} {listed(both)} {be(both)} cut")
         return listed(clauses) if clauses else ""
 
-    def out_of_reach(self, asker: Address, nodes: Iterable[Address], sequence: int = NOW) -> str:
+    def out_of_reach(
+        self, asker: Address, nodes: Iterable[Address], sequence: int = NOW, asker_name: str = ""
+    ) -> str:
         """Return a clause such as `B is dead and C is cut off from A`; empty if all of them can answer."""
-        groups: dict[str, list[str]] = {}
+        groups: dict[str, list[Address]] = {}
+        apart = []
         for node in nodes:
-            why = self.condition(node, sequence)
-            if not why and self.is_apart(asker, node, sequence):
-                why = f"cut off from {named(asker)}"
-            if why:
-                groups.setdefault(why, []).append(named(node))
-        # "Cut off from A" comes last: before "and C is dead", it would read as "from A and C".
-        ordered = sorted(groups.items(), key=lambda group: group[0].startswith("cut off"))
-        clauses = [f"{listed(names)} {be(names, sequence)} {why}" for why, names in ordered]
+            if condition := self.condition(node, sequence):
+                groups.setdefault(condition, []).append(node)
+            elif self.is_apart(asker, node, sequence):
+                apart.append(node)
+        if apart:  # These come last: before "and C is dead", "cut off from A" would read as "from A and C".
+            cut_off = f"cut off from {asker_name or named(asker)}"
+            groups[self.cite(CUT_OFF, cut_off, *apart, other=asker, sequence=sequence)] = apart
+        clauses = [f"{all_named(group)} {be(group, sequence)} {why}" for why, group in groups.items()]
         return listed(clauses) if clauses else ""
 
 

@@ -15,12 +15,12 @@ from server.guarantees import Life
 from server.guarantees.findings import value_text
 from server.guarantees.losses import Loss
 from server.mechanisms.acknowledgements import ACKNOWLEDGED, Acknowledged
-from server.mechanisms.catalogue import Diagnosis, Mechanism, Story, story
+from server.mechanisms.catalogue import Diagnosis, Mechanism, story
 from server.mechanisms.changes import EVENT
+from server.mechanisms.clauses import Clause, declare
 from server.mechanisms.context import Context
 from server.mechanisms.faults import AFTERMATH, RIVALS, Aftermath
 from server.mechanisms.gaps import GAP, LAG, UNSENT_COPY, Gap, added_wait, upstream
-from server.mechanisms.leaders import next_write
 from server.mechanisms.losses import CONFLICT, FAILOVER_LOSS, WHOLE_LOSS, Lost, in_hindsight, keepers
 from server.mechanisms.obstacles import (
     BLOCKED_WRITE,
@@ -34,8 +34,8 @@ from server.mechanisms.peers import PEER_CHANGE
 from server.mechanisms.reads import READ, lost_write, missed_write
 from server.mechanisms.settings import SETTING
 from server.mechanisms.survivals import survival
-from server.mechanisms.takeovers import ELECTION, NEW_LEADER, USUAL_TAKEOVERS, NewLeader
-from server.mechanisms.vacancies import VACANCY
+from server.mechanisms.takeovers import NEW_LEADER, USUAL_TAKEOVERS, NewLeader
+from server.mechanisms.vacancies import FORMER_LEADER, TOTAL_OUTAGE, VACANCY
 from server.mechanisms.writes import WRITTEN
 from server.narration.operation_words import verb_for
 from server.narration.words import listed, opening
@@ -43,11 +43,14 @@ from server.narration.words import listed, opening
 SENTENCES_MAX = 3
 """With the sentence that names the commands, an answer has four."""
 
-Part = Diagnosis | str | None
-"""A piece of a longer story: a diagnosis, a sentence between two, or nothing."""
+ADDED_WAIT, PATH = declare("added-wait", "effect"), declare("path", "effect")
+UNAWARE, OWN_COPY = declare("unaware", "obstacle"), declare("own-copy", "answer")
+UNAPPLIED, NO_LEADER = declare("unapplied", "gap"), declare("no-leader", "obstacle")
+HOLDERS, REPLACEMENT = declare("holders", "fate"), declare("replacement", "takeover")
+LATE_OK = declare("late-ok", "fate")
 
 
-def _joined(*parts: Part, named: Sequence[Diagnosis | None] = ()) -> Diagnosis | None:
+def _joined(*parts: Diagnosis | Clause | None, named: Sequence[Diagnosis | None] = ()) -> Diagnosis | None:
     """Return the parts as one story. It's named after the first that isn't ordinary, or else the first.
 
     `named` has the parts in the order for that choice, if it isn't the order in which they're told."""
@@ -55,12 +58,17 @@ def _joined(*parts: Part, named: Sequence[Diagnosis | None] = ()) -> Diagnosis |
     if not found:
         return None
     main = next((each for each in found if not each.mechanism.is_ordinary), found[0])
-    sentences: list[str] = []
+    clauses: list[Clause] = []
     for part in filter(None, parts):
-        sentences += [part] if isinstance(part, str) else part.story.sentences
-    outlook = next((each.story.outlook for each in (main, *found) if each.story.outlook), "")
+        clauses += [part] if isinstance(part, Clause) else part.story.without("outlook")
+    outlooks = [clause for each in (main, *found) for clause in each.story.of("outlook")]
     repair = next((each.story.repair for each in (main, *found) if each.story.repair), ())
-    return Diagnosis(main.mechanism, Story(tuple(sentences[:SENTENCES_MAX]), outlook, repair))
+    return Diagnosis(main.mechanism, story(*clauses[:SENTENCES_MAX], *outlooks[:1], repair=repair))
+
+
+def _holding(run: Context, text: str, write: Life, nodes: Sequence[str]) -> Clause:
+    """Return a clause which says that these nodes have a write."""
+    return run.clause(HOLDERS, text, *nodes, operation=write.operation)
 
 
 def _gaps(run: Context, gap: Gap) -> list[Diagnosis]:
@@ -92,14 +100,16 @@ def of_operation(run: Context, operation: Life) -> Diagnosis | None:
     return _joined(found, wait) if (wait := _added_wait(run, operation)) else found
 
 
-def _added_wait(run: Context, write: Life) -> str:
-    """Say that we added a long `send-delay`, if a write has waited for its copies. Otherwise, say nothing."""
+def _added_wait(run: Context, write: Life) -> Clause | None:
+    """Say that we added a long `send-delay`, if a write has waited for its copies."""
     if not write.records or write.outcome == "pending":
-        return ""
+        return None
     node, grounds = write.records[-1].created_by, run.account.confirmations.get(write.operation)
     has_waited = write.outcome != "ok" or (grounds and (grounds.followers or grounds.reason == "timeout"))
     wait = added_wait(run, node, write.called_sequence)
-    return f"{wait}." if wait and has_waited else ""
+    if not (wait and has_waited):
+        return None
+    return run.clause(ADDED_WAIT, f"{wait}.", node, sequence=write.called_sequence)
 
 
 def of_ok(run: Context, write: Life) -> Diagnosis | None:
@@ -124,7 +134,8 @@ def of_loss(run: Context, write: Life, loss: Loss) -> Diagnosis | None:
         dead = run.out_of_reach("", run.others(loss.node), write.returned_sequence or NOW)
         replaced = f"{loss.node} didn't know that {loss.leader} had taken over"
         replaced += f", or that {dead}." if dead else "."
-        return _joined(replaced, of_ok(run, write), whole.story.sentences[-1], named=[whole])
+        unaware = run.clause(UNAWARE, replaced, loss.node, other=loss.leader, operation=write.operation)
+        return _joined(unaware, of_ok(run, write), *whole.story.of("fate"), named=[whole])
     if loss.reason != "failover" or loss.dropped is not None:
         return None
     stop = events.NodePaused if loss.fate == "paused" else events.NodeKilled
@@ -134,8 +145,8 @@ def of_loss(run: Context, write: Life, loss: Loss) -> Diagnosis | None:
     gaps = _gaps(run, Gap(heirs, write, loss.node, end.sequence, end.at_us)) if end else []
     ok, takeover = of_ok(run, write), FAILOVER_LOSS.ask(run, lost)
     # A repair of that gap comes too late for this write.
-    gap = Diagnosis(gaps[0].mechanism, story(*gaps[0].story.sentences)) if gaps else None
-    if ok is not None and len(ok.story.sentences) > 1:
+    gap = Diagnosis(gaps[0].mechanism, story(*gaps[0].story.without("outlook"))) if gaps else None
+    if ok is not None and len(ok.story.clauses) > 1:
         return _joined(ok, takeover)
     if takeover is not None and takeover.mechanism.cured_by:  # A setting chose the node that lacked it.
         return _joined(ok, gap, takeover, named=[takeover])
@@ -166,15 +177,15 @@ def _of_write(run: Context, write: Life) -> Diagnosis | None:
         relay = upstream(run, node)
         if relay in arrivals and relay != source and arrivals[relay] < arrivals[node]:
             path = f"{logged}, and every follower had it within {took}: {node} copies by way of {relay}."
-    return _joined(path, ok)
+    return _joined(run.clause(PATH, path, *arrivals, operation=write.operation), ok)
 
 
 def _of_read(run: Context, read: Life) -> Diagnosis | None:
     node, missed = read.answered_by or "", missed_write(run, read)
     judgement = run.account.judges.read(read.operation)
     if missed is None and (lost := lost_write(run.account, read)) and (loss := of_operation(run, lost)):
-        *earlier, last = loss.story.sentences
-        result = f"{last.removesuffix('.')}: that's why the read found {value_text(read.key, read.result)}."
+        *earlier, last = loss.story.without("outlook")
+        result = last.continued(f": that's why the read found {value_text(read.key, read.result)}")
         return Diagnosis(loss.mechanism, story(*earlier, result))
     if (found := READ.ask(run, read)) is not None or missed is None or judgement is None:
         return _joined(resent(run, read, node), found)
@@ -186,9 +197,13 @@ def _of_read(run: Context, read: Life) -> Diagnosis | None:
     answered = f"{node} answered from its own copy without asking the leader, so {returned}"
     if node == judgement.leader:
         answered = f"So {returned}"
-    return _joined(resent(run, read, node), gap, answered) or Diagnosis(
-        LAG, story(opening(f"{missed.noun} hadn't been applied on {node} yet."), answered)
-    )
+    answer = run.clause(OWN_COPY, answered, node, operation=read.operation, sequence=at)
+    if gap is None:
+        text = opening(f"{missed.noun} hadn't been applied on {node} yet.")
+        gap = Diagnosis(
+            LAG, story(run.clause(UNAPPLIED, text, node, operation=missed.operation, sequence=at))
+        )
+    return _joined(resent(run, read, node), gap, answer)
 
 
 def _of_obstacle(run: Context, operation: Life) -> Diagnosis | None:
@@ -214,10 +229,10 @@ def _of_obstacle(run: Context, operation: Life) -> Diagnosis | None:
     lacking = [node for node in awaited or run.others(obstacle.node) if node not in having]
     at_us = operation.returned_us or run.now_us
     gaps = _gaps(run, Gap(tuple(lacking), operation, obstacle.node, asked.sequence, at_us))
-    kept = ""
-    if operation.outcome == "unknown" and obstacle.node in having:
-        kept = f"Giving up undoes nothing: {operation.noun} is still on {listed(having)}."
-    return _joined(found, *gaps, kept)
+    if operation.outcome != "unknown" or obstacle.node not in having:
+        return _joined(found, *gaps)
+    kept = f"Giving up undoes nothing: {operation.noun} is still on {listed(having)}."
+    return _joined(found, *gaps, _holding(run, kept, operation, having))
 
 
 def _without_leader(run: Context, operation: Life, node: str) -> Diagnosis | None:
@@ -227,16 +242,14 @@ def _without_leader(run: Context, operation: Life, node: str) -> Diagnosis | Non
         needs += f", and its last try, on {node}, got no answer, so the client can't tell what happened"
     if (found := of_vacancy(run)) is None:
         return None
-    reasons = [each for each in found.story.sentences if not each.endswith(" was the leader.")]
+    told = [each for each in found.story.without("outlook") if each.kind != FORMER_LEADER.name]
     last = run.newest_leader(NOW) or ""
-    if (
-        len(reasons) == 1
-        and last not in reasons[0]
-        and len(run.account.takeovers) > 1
-        and run.condition(last)
-    ):
-        reasons.insert(0, f"{last} led last, and is {run.condition(last)}.")
-    return Diagnosis(found.mechanism, story(opening(f"{operation.noun} {needs}."), *reasons))
+    # After a failover, the person may not know whose absence matters. A total outage names every node.
+    is_unnamed = len(told) == 1 and found.mechanism is not TOTAL_OUTAGE and last not in told[0].nodes
+    if is_unnamed and len(run.account.takeovers) > 1 and (condition := run.condition(last)):
+        told.insert(0, run.clause(FORMER_LEADER, f"{last} led last, and is {condition}.", last))
+    first = run.clause(NO_LEADER, opening(f"{operation.noun} {needs}."), operation=operation.operation)
+    return Diagnosis(found.mechanism, story(first, *told))
 
 
 # --- leaders ---
@@ -258,39 +271,37 @@ def with_own_write(run: Context, leadership: Diagnosis) -> Diagnosis:
     """Return the story of a vacancy or a takeover, retold as that of the write whose fate it decides."""
     if (found := orphan(run.account)) is None:
         return leadership
-    write, told = found.write, leadership.story.sentences
+    write, told = found.write, leadership.story.without("outlook")
     first = of_ok(run, write) if write.is_acknowledged else _of_obstacle(run, write)
-    detour = resent(run, write, found.old)
-    opener = [each for each in first.story.sentences if each != detour][:1] if first else []
+    opener = first.story.without("detour", "outlook")[:1] if first else []
     if found.successor is None:
-        # The answer's first sentence already says who was killed.
-        departures = f"{found.old} was the leader.", f"{found.old}, the leader, "
-        told = tuple(each for each in told if not each.startswith(departures))
-        sentences = [*opener, _holders(run, found), *told][-SENTENCES_MAX:]
-        return Diagnosis(leadership.mechanism, story(*sentences))
+        # The answer's first sentence, "You killed A", has already told of that departure.
+        told = [each for each in told if (each.role, each.reason) != ("departure", "stopped")]
+        clauses = [*opener, *_holders(run, found), *told][-SENTENCES_MAX:]
+        return Diagnosis(leadership.mechanism, story(*clauses))
     kept = survival(run, found)
-    fate = kept.story.sentences[0] if kept else _holders(run, found)
+    fate = kept.story.clauses if kept else _holders(run, found)
     if leadership.mechanism not in USUAL_TAKEOVERS:
-        return Diagnosis(leadership.mechanism, story(*told[: SENTENCES_MAX - 1], fate))
-    mechanism, outlook = (kept or first or leadership).mechanism, leadership.story.outlook
-    how = "" if found.successor.how == "promoted" else told[0]
-    if leadership.mechanism is ELECTION and len(told) == SENTENCES_MAX:  # It had to wait for a repair.
-        return Diagnosis(mechanism, story(*told[:-1], fate))
-    return Diagnosis(mechanism, story(*opener, how, fate, outlook=outlook))
+        return Diagnosis(leadership.mechanism, story(*told[: SENTENCES_MAX - 1], *fate))
+    mechanism = (kept or first or leadership).mechanism
+    if delays := leadership.story.of("obstacle"):  # The election had to wait for a repair.
+        return Diagnosis(mechanism, story(told[0], *delays, *fate))
+    how = None if found.successor.how == "promoted" else told[0]
+    return Diagnosis(mechanism, story(*opener, how, *fate, *leadership.story.of("outlook")))
 
 
-def _holders(run: Context, found: Orphan) -> str:
-    """Say which running nodes have a write whose leader has gone, or why none does."""
+def _holders(run: Context, found: Orphan) -> list[Clause]:
+    """Say in at most one clause which running nodes have a write whose leader has gone, or why none does."""
     write, running = found.write, [each for each in run.account.running(run.shard) if each != found.old]
     if not write.is_acknowledged:
-        return outcome_in_doubt(run, write)
+        return [_holding(run, outcome_in_doubt(run, write), write, run.account.having(write))]
     if having := [each for each in keepers(run, write) if each != found.old]:
-        have = f"{listed(having)} {verb_for('have', having)}"
-        return f"{have} {write.noun} by now, so it no longer depends on {found.old}."
+        have = f"{listed(having)} {verb_for('have', having)} {write.noun} by now"
+        return [_holding(run, f"{have}, so it no longer depends on {found.old}.", write, having)]
     gaps = _gaps(run, Gap(tuple(running), write, found.old, NOW, run.now_us))
     if gaps and gaps[-1].mechanism is UNSENT_COPY and run.account.state(found.old) == "dead":
-        return f"{gaps[-1].story.sentences[0].removesuffix('.')}, so no follower has it."
-    return gaps[0].story.sentences[0] if gaps else ""
+        return [gaps[-1].story.clauses[0].continued(", so no follower has it")]
+    return [each.story.clauses[0] for each in gaps[:1]]
 
 
 def of_rivals(run: Context) -> Diagnosis | None:
@@ -312,10 +323,12 @@ def of_rivals(run: Context) -> Diagnosis | None:
                 f"The Sentinels had no answer from {old} for {run.time('down-after')}, and promoted {new}."
             ),
         }.get(started.how, how)
-    write, stray = own_write(run.account), ""
+    write, stray = own_write(run.account), None
     if write and write.confirmed_by == old and write.operation in run.account.judges.lost:
-        stray = f"{old} has already said OK to {write.noun}, which {new} doesn't have."
-    return _joined(how, RIVALS.ask(run, old), stray)
+        said = f"{old} has already said OK to {write.noun}, which {new} doesn't have."
+        stray = run.clause(UNAWARE, said, old, other=new, operation=write.operation)
+    replacement = run.clause(REPLACEMENT, how, new, other=old, reason=started.how if started else "")
+    return _joined(replacement, RIVALS.ask(run, old), stray)
 
 
 def of_action(run: Context, action: Sequence[Event]) -> Diagnosis | None:
@@ -326,13 +339,15 @@ def of_action(run: Context, action: Sequence[Event]) -> Diagnosis | None:
     write = own_write(run.account)
     if write and write.is_acknowledged and run.account.having(write) == [leader] and run.others(leader):
         alone = opening(f"{write.noun} has its OK, but only {leader} has it, so a failover would lose it.")
-        told = [each for each in found.story.sentences if each != next_write(run, leader)]
+        told = found.story.without("next write", "outlook")
         if (ok := of_ok(run, write)) and not ok.mechanism.is_ordinary:
-            told[1:] = ok.story.sentences
-        return Diagnosis(found.mechanism, story(*told[: SENTENCES_MAX - 1], alone))
+            told[1:] = ok.story.clauses
+        risk = _holding(run, alone, write, [leader])
+        return Diagnosis(found.mechanism, story(*told[: SENTENCES_MAX - 1], risk))
     if write and write.outcome == "unknown" and (write.confirmed_us or 0) > action[0].at_us:
-        late = f"Only then could {write.confirmed_by} say OK to {write.noun}, but the client had given up."
-        return Diagnosis(found.mechanism, story(*found.story.sentences[: SENTENCES_MAX - 1], late))
+        text = f"Only then could {write.confirmed_by} say OK to {write.noun}, but the client had given up."
+        late = run.clause(LATE_OK, text, operation=write.operation, sequence=action[0].sequence)
+        return Diagnosis(found.mechanism, story(*found.story.without("outlook")[: SENTENCES_MAX - 1], late))
     return found
 
 

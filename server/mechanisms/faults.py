@@ -11,6 +11,7 @@ from server.cluster.messages import Address, NodeId
 from server.cluster.phrases import capital, counted, duration
 from server.mechanisms import gaps, leaders
 from server.mechanisms.catalogue import Mechanism, Question, Story, story
+from server.mechanisms.clauses import Clause
 from server.mechanisms.context import Context
 from server.narration.operation_words import verb_for
 from server.narration.words import all_named, labels, listed
@@ -38,8 +39,10 @@ class Aftermath(NamedTuple):
         }
 
 
-AFTERMATH = Question[Aftermath]()
-RIVALS = Question[NodeId]()
+AFTERMATH = Question[Aftermath](
+    "aftermath", "effect", lambda run, now: Clause(other=now.leader, sequence=now.action[0].sequence)
+)
+RIVALS = Question[NodeId]("rivals", "obstacle", lambda run, old: Clause(nodes=(old,)))
 """Why does a replaced leader still act as one? The subject is that node."""
 
 FROZEN_LEADER = Mechanism("frozen-leader", "a frozen leader", "lessons/dead-or-quiet")
@@ -55,36 +58,44 @@ _WATCHED_BY = {"controller": "the controller", "agents": "the store", "sentinels
 def _not_told(run: Context, old: NodeId) -> Story | None:
     new = run.account.leadership.newest[run.shard][0]
     started = run.account.newest(events.LeaderStarted, new, run.shard)
-    olds = listed(run.account.rivals(run.shard))
+    rivals = run.account.rivals(run.shard)
     if started and run.timeline.last(events.NodeRestarted, started.sequence, node=old):
+        reason = "restarted"
         why = (
             f"{old} was down at the time, and restarted in its old role, because nothing told it about {new}."
         )
     elif run.timeline.last(events.DiskStalled, node=old) and not run.is_apart(old, new):
-        why = f"{old} is stuck waiting for its disk, and handles no message until that flush ends."
+        reason, why = (
+            "disk",
+            f"{old} is stuck waiting for its disk, and handles no message until that flush ends.",
+        )
     elif run.chooser == "manual" and not run.account.family.has_elections:
-        why = f"Nothing has told {olds} to step down, and nothing will by itself."
+        reason, why = "manual", f"Nothing has told {listed(rivals)} to step down, and nothing will by itself."
     elif run.chooser == "sentinels" and started and started.how == "promoted":
         yet = f"they can't reach {new} to undo it" if run.is_apart(new, "S1") else "will soon undo it"
-        watched = leaders.watched_master(run) or old
+        reason, watched = "unasked", leaders.watched_master(run) or old
         why = f"The Sentinels weren't asked, so they still take {watched} for the leader, and {yet}."
     elif run.is_apart(old, new):
+        reason = "cut off"
         why = f"The news can't reach {old}, because it's cut off from {_WATCHED_BY.get(run.chooser, new)}."
     elif run.chooser == "sentinels" and not run.is_apart(old, "S1"):
-        why = f"{old} can be reached, but it stays a leader until a Sentinel tells it to follow {new}."
+        reason, why = (
+            "",
+            f"{old} can be reached, but it stays a leader until a Sentinel tells it to follow {new}.",
+        )
     else:
-        why = f"The news hasn't reached {old} yet."
-    outlook = f"A client that still talks to {old} can get an OK for a write that {new} never sees."
-    if leaders.write_condition(run, old).needed and not run.account.rules.timeout_us(old, None):
+        reason, why = "", f"The news hasn't reached {old} yet."
+    is_waiting = leaders.write_condition(run, old).needed > 0
+    late = ", once its wait for a follower times out" if is_waiting else ""
+    outlook = f"A client that still talks to {old} can get an OK for a write that {new} never sees{late}."
+    if is_waiting and not run.account.rules.timeout_us(old, None):
         outlook = f"{old} still takes writes, but says OK to none that its followers haven't confirmed."
         if not leaders.reached_voters(run, old):
             outlook = f"{old} still takes writes, but can't say OK to any, because no follower confirms them."
-    elif leaders.write_condition(run, old).needed:
-        outlook = f"{outlook.removesuffix('.')}, once its wait for a follower times out."
-    if len(rivals := run.account.rivals(run.shard)) > 1 and olds not in why:
+    if len(rivals) > 1 and reason != "manual":
         others = [node for node in rivals if node != old]
         outlook = f"{listed(others)} led before {new} too, and {verb_for('have', others)} yet to step down."
-    return story(why, outlook=outlook)
+    return story(why, outlook=outlook, reason=reason)
 
 
 @AFTERMATH.answered_by(FROZEN_LEADER)
@@ -185,7 +196,7 @@ def _not_yet_replaced(run: Context, now: Aftermath) -> Story | None:
             f"{leader} can't reach the store, "
             f"but with {run.switch('agent-failsafe')} it leads on while every other agent answers it."
         )
-    outlook = leaders.next_write(run, leader)
+    outlook = leaders.next_write(run, leader).text
     if run.chooser == "agents" and not run.account.setting("agent-pause"):
         outlook = (
             f"{leader}'s agent demotes it once it has tried to reach the "

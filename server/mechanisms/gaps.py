@@ -16,6 +16,7 @@ from server.cluster.phrases import EXACT, duration
 from server.guarantees import Life
 from server.guarantees.observed import Copy
 from server.mechanisms.catalogue import Mechanism, Question, Story, story
+from server.mechanisms.clauses import Clause
 from server.mechanisms.context import Context, be
 from server.narration.operation_words import writes_of
 from server.narration.words import entry_text, listed, opening
@@ -82,7 +83,11 @@ def unsent_copies(account: Account, node: NodeId) -> str:
     return f"the unsent copies of {writes_of(writes)}" if writes else ""
 
 
-GAP = Question[Gap]()
+def _about(run: Context, gap: Gap) -> Clause:
+    return Clause(nodes=gap.nodes, other=gap.source, operation=gap.write.operation, sequence=gap.sequence)
+
+
+GAP = Question[Gap]("gap", "gap", _about)
 
 OVERDUE_TRIPS = 20
 """A copy that's late by this many trips over its link is no longer just on its way."""

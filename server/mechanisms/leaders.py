@@ -9,10 +9,13 @@ from server.cluster.acknowledge import Condition
 from server.cluster.actor_profiles import sentinel_votes_needed
 from server.cluster.messages import NodeId
 from server.cluster.phrases import EXACT, counted, duration
+from server.mechanisms.clauses import Clause, declare
 from server.mechanisms.context import Context
-from server.narration.words import all_named, listed
+from server.narration.words import all_named, listed, named
 
 _WATCHERS = {"controller": "controller", "agents": "store"}
+BACKING, DEPARTURE = declare("backing", "reason"), declare("departure", "reason")
+NEXT_WRITE = declare("next-write", "next write")
 
 
 def reached_voters(run: Context, node: NodeId) -> list[NodeId]:
@@ -38,6 +41,10 @@ def is_backed(run: Context, leader: NodeId) -> bool:
 
 def backing(run: Context, leader: NodeId) -> str:
     """Return a clause that says why nothing replaces a leader that `is_backed`."""
+    return run.cite(BACKING, _backing(run, leader), leader)
+
+
+def _backing(run: Context, leader: NodeId) -> str:
     if run.chooser == "election":
         size, reached = len(run.account.full_members(run.shard)), reached_voters(run, leader)
         if not reached:
@@ -105,6 +112,11 @@ def detection(run: Context, leader: NodeId) -> str:
 
 def departure(run: Context, node: NodeId, sequence: int = NOW) -> str:
     """Return a clause that says how a leader's time ended: `A, the leader, died 2 s ago`."""
+    reason, text = _departure(run, node, sequence)
+    return run.cite(DEPARTURE, text, node, sequence=sequence, reason=reason)
+
+
+def _departure(run: Context, node: NodeId, sequence: int) -> tuple[str, str]:
     started = run.timeline.last(events.LeaderStarted, before=sequence, node=node, shard=run.shard)
     since = started.sequence if started else -1
     stepped = run.timeline.first(
@@ -116,21 +128,22 @@ def departure(run: Context, node: NodeId, sequence: int = NOW) -> str:
         if plan is not None and stepped.reason == "hand-over":
             away = run.out_of_reach(node, [plan.successor], stepped.sequence)
             missed = f", but {away} and didn't get the order to take over" if away else ""
-            return f"{node} stepped down to hand over to {plan.successor}{missed}"
+            return stepped.reason, f"{node} stepped down to hand over to {plan.successor}{missed}"
         shutdown = run.account.newest(events.ShutdownStarted, node)
         if shutdown and since < shutdown.sequence < stepped.sequence:
-            return f"{node} stepped down during its shutdown"
+            return stepped.reason, f"{node} stepped down during its shutdown"
         if started and started.how == "promoted" and stepped.reason == "no majority":
-            return f"{node} had been promoted, but stepped down {_STEPPED[stepped.reason]}"
-        return f"{node} stepped down {_STEPPED.get(stepped.reason, 'because it had been replaced')}"
+            return stepped.reason, f"{node} had been promoted, but stepped down {_STEPPED[stepped.reason]}"
+        why = _STEPPED.get(stepped.reason, "because it had been replaced")
+        return stepped.reason, f"{node} stepped down {why}"
     if killed is None:
-        return f"{node} was the last leader"
+        return "", f"{node} was the last leader"
     if run.timeline.last(events.DiskFilled, since, killed.sequence, node=node):
-        return f"{node} was the leader until its disk filled up"
+        return "disk full", f"{node} was the leader until its disk filled up"
     how = {"shutdown": "was shut down", "wipe": "was wiped", "rebuild": "was rebuilt"}.get(
         killed.reason or "", "died"
     )
-    return f"{node}, the leader, {how} {run.since(killed)}"
+    return "stopped", f"{node}, the leader, {how} {run.since(killed)}"
 
 
 _STEPPED = {
@@ -166,42 +179,43 @@ def awaited(condition: Condition) -> str:
     if condition.needed == len(condition.nodes):
         return all_named(condition.nodes)
     if condition.needed == 1:
-        return all_named(condition.nodes).replace(" and ", " or ")
+        return listed([named(each) for each in condition.nodes], "or")
     return f"{condition.needed} of {all_named(condition.nodes)}"
 
 
-def next_write(run: Context, leader: NodeId) -> str:
+def next_write(run: Context, leader: NodeId) -> Clause:
     """Say what would become of a write now, given the followers that can't answer."""
+    reason, text = _next_write(run, leader)
+    return run.clause(NEXT_WRITE, text, leader, reason=reason)
+
+
+def _next_write(run: Context, leader: NodeId) -> tuple[str, str]:
     account, condition = run.account, write_condition(run, leader)
     if account.is_stopping(leader):
-        return f"{leader} is shutting down, though, and only waits to pass its log on."
+        return "refused", f"{leader} is shutting down, though, and only waits to pass its log on."
     good = account.newest(events.ReplicasCounted, leader)
     if good is not None and len(good.good) < account.setting("min-followers"):
-        return (
-            f"{leader} now has fewer followers than {run.switch('min-followers')} asks for, "
-            "so it refuses writes."
-        )
+        minimum = run.switch("min-followers")
+        return "refused", f"{leader} now has fewer followers than {minimum} asks for, so it refuses writes."
     view = account.in_sync.get((leader, run.shard))
     if view is not None and view.is_frozen and account.setting("wait-for") == "in-sync":
-        return (
-            f"The ISR is now smaller than {run.switch('min-in-sync')}, "
-            f"so {leader} refuses writes with acks=all."
-        )
+        minimum = run.switch("min-in-sync")
+        return "refused", f"The ISR is now smaller than {minimum}, so {leader} refuses writes with acks=all."
     if not condition.needed:
         is_alone = not any(_can_confirm(run, leader, node) for node in run.others(leader))
-        risk = f", but only {leader} has them" if is_alone else ""
+        goes_on = f"writes go on, but only {leader} has them" if is_alone else "writes go on"
         if is_unasked(run):
-            return f"With acks=0, clients wait for no answer, so writes go on{risk}."
+            return "unasked", f"With acks=0, clients wait for no answer, so {goes_on}."
         if view is not None and account.setting("wait-for") == "in-sync":
-            return f"{leader} is alone in the ISR, so even acks=all waits for nobody: writes go on{risk}."
-        return f"{leader} says OK without waiting for a follower, so writes go on{risk}."
+            return "ok", f"{leader} is alone in the ISR, so even acks=all waits for nobody: {goes_on}."
+        return "ok", f"{leader} says OK without waiting for a follower, so {goes_on}."
     able = [node for node in condition.nodes if _can_confirm(run, leader, node)]
     if len(able) >= condition.needed:
-        return f"Writes go on, because {all_named(able)} can still confirm them."
+        return "ok", f"Writes go on, because {all_named(able)} can still confirm them."
     if condition.needed == len(condition.nodes):
         silent = tuple(node for node in condition.nodes if node not in able)
         condition = Condition(len(silent), silent)
-    return _new_wait(run, leader, condition)
+    return "waits", _new_wait(run, leader, condition)
 
 
 def _can_confirm(run: Context, leader: NodeId, node: NodeId) -> bool:

@@ -17,6 +17,7 @@ from server.guarantees import Life
 from server.guarantees.losses import Loss
 from server.mechanisms.acknowledgements import ERRANT_WRITE, confirmed
 from server.mechanisms.catalogue import Mechanism, Question, Story, story
+from server.mechanisms.clauses import Clause
 from server.mechanisms.context import Context
 from server.mechanisms.gaps import SPLIT_BRAIN
 from server.mechanisms.leaders import watched_master
@@ -37,9 +38,10 @@ class Lost(NamedTuple):
             events.LeaderStarted, self.write.called_sequence, node=self.loss.leader, shard=run.shard
         )
 
-    def told_plainly(self) -> tuple[str, str]:
-        """Return the two sentences that any loss has: the OK, and what came after it."""
-        return briefly(self.loss, self.write.noun)
+    def told_plainly(self, region: str | None = None) -> tuple[Clause, Clause]:
+        """Return the two clauses that any loss has: the OK, and what came after it."""
+        ok, fate = briefly(self.loss, self.write.noun, region)
+        return Clause(ok, "ok"), Clause(fate, "fate")
 
 
 def in_hindsight(account: Account, write: Life) -> Loss | None:
@@ -130,9 +132,13 @@ def briefly(how: Loss, noun: str, region: str | None = None) -> tuple[str, str]:
     return f"{node} {ok} {when}.", f"{then} {result}."
 
 
-WHOLE_LOSS = Question[Lost]()
+def _about(run: Context, lost: Lost) -> Clause:
+    return Clause(nodes=(lost.loss.node,), other=lost.loss.leader, operation=lost.write.operation)
+
+
+WHOLE_LOSS = Question[Lost]("loss", "fate", _about)
 """Losses that are a story by themselves."""
-FAILOVER_LOSS = Question[Lost]()
+FAILOVER_LOSS = Question[Lost]("failover-loss", "fate", _about)
 """The last step of the other losses, in which a node takes over without the write."""
 
 
@@ -329,11 +335,10 @@ def _taken_over(run: Context, lost: Lost) -> Story | None:
 
 
 LAST_WRITE_WINS = Mechanism("last-write-wins", "last write wins", "lessons/one-many-none")
-CONFLICT = Question[Life]()
+CONFLICT = Question[Life]("conflict", "fate", lambda run, write: Clause(operation=write.operation))
 """Losses in a cluster that has no log."""
 
 
 @CONFLICT.answered_by(LAST_WRITE_WINS)
 def _overwritten(run: Context, write: Life) -> Story | None:
-    evidence = run.account.judges.lost[write.operation]
-    return story(evidence) if "timestamp" in evidence else None
+    return None if run.account.family.has_log else story(run.account.judges.lost[write.operation])

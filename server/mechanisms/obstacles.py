@@ -12,6 +12,7 @@ from server.guarantees import Life
 from server.mechanisms import leaders
 from server.mechanisms.acknowledgements import LEADERLESS, left_isr
 from server.mechanisms.catalogue import Mechanism, Question, Story, story
+from server.mechanisms.clauses import Clause, declare
 from server.mechanisms.context import Context
 from server.mechanisms.gaps import acts_as_leader
 from server.narration import reasons
@@ -41,10 +42,17 @@ class Unanswered(NamedTuple):
 
     def because(self) -> str:
         """Return the account's own reason, as a sentence."""
-        return reasons.sentence(reasons.obstacle(self.obstacle, self.operation))
+        return reasons.obstacle_sentence(self.obstacle, self.operation)
 
 
-UNANSWERED = Question[Unanswered]()
+def _about(run: Context, asked: Unanswered) -> Clause:
+    obstacle, number = asked.obstacle, asked.operation.operation
+    reason = obstacle.detail or obstacle.reason
+    return Clause(nodes=(obstacle.node,), operation=number, sequence=asked.sequence, reason=reason)
+
+
+UNANSWERED = Question[Unanswered]("unanswered", "obstacle", _about)
+DETOUR = declare("detour", "detour")
 UNKNOWN_OUTCOME = Mechanism("unknown-outcome", "an unknown outcome", "lessons/safe-retries", ("retries",))
 _ENDS = {
     "died": "died",
@@ -373,11 +381,11 @@ def _under_way(run: Context, asked: Unanswered) -> Story | None:
     return story(f"The request hasn't reached {node} yet, because {takes}.")
 
 
-def resent(run: Context, operation: Life, node: str) -> str:
-    """Say why an operation ended up at another node than the one that it first went to; or nothing."""
+def resent(run: Context, operation: Life, node: str) -> Clause | None:
+    """Say why an operation ended up at `node`, if it first went to another one."""
     first = run.timeline.last(events.OperationStarted, operation=operation.operation)
     if first is None or first.target == node:
-        return ""
+        return None
     why = run.condition(first.target, first.sequence)
     if not why and run.is_apart(operation.client, first.target, first.sequence):
         why = "out of its reach"
@@ -386,4 +394,5 @@ def resent(run: Context, operation: Life, node: str) -> str:
     is_turned_away = retry is not None and retry.reason in ("redirected", "no leader known")
     if not why and is_turned_away and not acts_as_leader(run, first.target, first.sequence):
         which = "wasn't the leader"
-    return f"Client {operation.client} first asked {first.target}, which {which}, and then tried {node}."
+    text = f"Client {operation.client} first asked {first.target}, which {which}, and then tried {node}."
+    return run.clause(DETOUR, text, first.target, other=node, operation=operation.operation)

@@ -7,11 +7,12 @@ from server.cluster.events import Event
 from server.cluster.phrases import counted
 from server.mechanisms.acknowledgements import LEADERLESS, MULTI_LEADER
 from server.mechanisms.catalogue import Question, Story, story
+from server.mechanisms.clauses import Clause
 from server.mechanisms.context import Context
 from server.mechanisms.vacancies import TOTAL_OUTAGE
 from server.narration.words import listed
 
-PEER_CHANGE = Question[Event]()
+PEER_CHANGE = Question[Event]("peers", "effect", lambda run, event: Clause(sequence=event.sequence))
 
 _CHANGES = (
     events.NodeKilled, events.NodeRestarted, events.NodePaused, events.NodeResumed, events.DiskErased,

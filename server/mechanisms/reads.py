@@ -9,11 +9,18 @@ from server.cluster.phrases import counted, duration, mention
 from server.guarantees import Life
 from server.mechanisms.acknowledgements import LEADERLESS
 from server.mechanisms.catalogue import Mechanism, Question, Story, story
+from server.mechanisms.clauses import Clause
 from server.mechanisms.context import Context
 from server.mechanisms.gaps import acts_as_leader
 from server.narration.words import listed, opening
 
-READ = Question[Life]()
+
+def _about(run: Context, read: Life) -> Clause:
+    node, sequence = read.answered_by or "", read.returned_sequence or NOW
+    return Clause(nodes=(node,), operation=read.operation, sequence=sequence)
+
+
+READ = Question[Life]("read", "answer", _about)
 
 
 def missed_write(run: Context, read: Life) -> Life | None:
@@ -151,11 +158,9 @@ def _old_leader(run: Context, read: Life) -> Story | None:
     check = "without checking that it still led"
     if run.account.setting("leader-reads") == "lease":
         check = "trusting a lease that had only run out by the others' clocks"
-    return story(
-        f"{missed.confirmed_by} had taken over and said OK to {missed.noun}, "
-        f"but {node} hadn't heard of either.",
-        f"{node} answered from its own copy, {check}.",
-    )
+    news = f"{missed.confirmed_by} had taken over and said OK to {missed.noun}"
+    unheard = Clause(f"{news}, but {node} hadn't heard of either.", "gap")
+    return story(unheard, f"{node} answered from its own copy, {check}.")
 
 
 @READ.answered_by(Mechanism("read-index", "a linearizable read", "lessons/fresh-reads"))

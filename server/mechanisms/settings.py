@@ -4,15 +4,16 @@ from __future__ import annotations
 
 from server.cluster import commands, events
 from server.cluster.events import Event
-from server.cluster.phrases import EXACT, capital, counted, duration
+from server.cluster.phrases import EXACT, capital, counted, duration, sentences_of
 from server.cluster.settings import SETTINGS
 from server.mechanisms import leaders
 from server.mechanisms.acknowledgements import WAIT_SETTINGS
 from server.mechanisms.catalogue import Mechanism, Question, Story, story
+from server.mechanisms.clauses import Clause
 from server.mechanisms.context import Context
 from server.narration.words import listed
 
-SETTING = Question[Event]()
+SETTING = Question[Event]("setting", "effect", lambda run, event: Clause(sequence=event.sequence))
 
 _OF_ELECTIONS = (
     "majority",
@@ -23,73 +24,42 @@ _OF_ELECTIONS = (
     "lease-step-down",
 )
 _EFFECTS: dict[tuple[str, object], str] = {
-    (
-        "unclean-election",
-        True,
-    ): "If no replica in the ISR is left, the controller may now elect one that lacks acknowledged writes.",
-    (
-        "unclean-election",
-        False,
-    ): "If no replica in the ISR is left, the controller now waits for one, and takes no writes meanwhile.",
-    (
-        "standby-writes",
-        "error",
-    ): (
-        "{followers} now refuse clients' writes, "
-        "so a stray client can't give them data that {leader} doesn't have."
-    ),
-    ("standby-writes", "accept"): "{followers} now accept a client's write, which {leader} would never get.",
-    (
-        "append-file",
-        True,
-    ): (
-        "Each node now appends every write to a file, "
-        "so a restart brings its data back instead of the last snapshot."
-    ),
-    ("append-file", False): "A node that restarts now only has its last snapshot.",
-    (
-        "leader-reads",
-        "plain",
-    ): (
-        "A node now answers reads from its own copy without checking with a majority, "
-        "so an answer can be stale."
-    ),
-    (
-        "leader-reads",
-        "read-index-everywhere",
-    ): "A node now checks with {leader} and a majority before it answers a read, so no answer is stale.",
-    (
-        "failover",
-        "manual",
-    ): "If {leader} fails, no follower calls an election, and writes stop until you promote one.",
+    ("unclean-election", True):
+        "If no replica in the ISR is left, the controller may {now} elect one that lacks acknowledged "
+        "writes.",
+    ("unclean-election", False):
+        "If no replica in the ISR is left, the controller {now} waits for one, and takes no writes "
+        "meanwhile.",
+    ("standby-writes", "error"):
+        "{followers} {now} refuse clients' writes, so a stray client can't give them data that {leader} "
+        "doesn't have.",
+    ("standby-writes", "accept"):
+        "{followers} {now} accept a client's write, which {leader} would never get.",
+    ("append-file", True):
+        "Each node {now} appends every write to a file, so a restart brings its data back instead of the "
+        "last snapshot.",
+    ("append-file", False): "A node that restarts {now} only has its last snapshot.",
+    ("leader-reads", "plain"):
+        "A node {now} answers reads from its own copy without checking with a majority, so an answer can be "
+        "stale.",
+    ("leader-reads", "read-index-everywhere"):
+        "A node {now} checks with {leader} and a majority before it answers a read, so no answer is stale.",
+    ("failover", "manual"):
+        "If {leader} fails, no follower calls an election, and writes stop until you promote one.",
     ("failover", "automatic"): "If {leader} falls silent, a follower calls an election by itself.",
-    (
-        "pre-vote",
-        True,
-    ): (
-        "A node now asks whether it could win before it raises its term, "
-        "so one that was cut off can't depose {leader} when it returns."
-    ),
-    (
-        "agent-sync",
-        True,
-    ): (
-        "{leader}'s agent now picks a follower that every commit waits for, "
-        "and only that follower may take over."
-    ),
-    (
-        "agent-sync",
-        False,
-    ): "Commits on {leader} don't wait for a follower, and any follower may take over.",
-    (
-        "agent-pause",
-        True,
-    ): "The agents now leave the nodes alone: if {leader} fails, no follower takes over by itself.",
-    (
-        "agent-failsafe",
-        True,
-    ): "If {leader} loses the store, it now goes on leading as long as every other agent answers it.",
-}
+    ("pre-vote", True):
+        "A node {now} asks whether it could win before it raises its term, so one that was cut off can't "
+        "depose {leader} when it returns.",
+    ("agent-sync", True):
+        "{leader}'s agent {now} picks a follower that every commit waits for, and only that follower may "
+        "take over.",
+    ("agent-sync", False): "Commits on {leader} don't wait for a follower, and any follower may take over.",
+    ("agent-pause", True):
+        "The agents {now} leave the nodes alone: if {leader} fails, no follower takes over by itself.",
+    ("agent-failsafe", True):
+        "If {leader} loses the store, it {now} goes on leading as long as every other agent answers it.",
+}  # fmt: skip
+"""The effect of a setting's value. `{now}` becomes `still` if the setting already had that value."""
 
 
 def _changed(event: Event) -> dict[str, object]:
@@ -100,15 +70,15 @@ def _changed(event: Event) -> dict[str, object]:
     return {event.setting: event.value} if isinstance(event, events.SettingChanged) else {}
 
 
-def _next_ok(run: Context, leader: str) -> str:
+def _next_ok(run: Context, leader: str, now: str) -> str:
     """Say when a write gets its OK under the present settings."""
     account, condition = run.account, leaders.write_condition(run, leader)
     if leaders.is_unasked(run):
-        return "A client now sends each write and waits for no answer, so it never learns of a failure."
+        return f"A client {now} sends each write and waits for no answer, so it never learns of a failure."
     if not condition.needed:
         disk = " or for its own disk" if account.setting("commit-level") == "memory" else ""
         return (
-            f"{leader} now says OK without waiting for a follower{disk}, "
+            f"{leader} {now} says OK without waiting for a follower{disk}, "
             "so a crash can lose an acknowledged write."
         )
     timeout_us = account.rules.timeout_us(leader, None)
@@ -117,13 +87,13 @@ def _next_ok(run: Context, leader: str) -> str:
     )
     if account.family.writes_choose_wait:
         return (
-            "After each OK, the client now waits for a confirmation from "
+            f"After each OK, the client {now} waits for a confirmation from "
             f"{leaders.awaited(condition)}{limit}."
         )
     level = account.rules.condition(leader, None, run.shard)[1]
     applied = ", which comes only once the write can be read there" if level == "applied" else ""
     return (
-        f"Each write on {leader} now waits for a confirmation from "
+        f"Each write on {leader} {now} waits for a confirmation from "
         f"{leaders.awaited(condition)}{applied}{limit}."
     )
 
@@ -135,11 +105,11 @@ def _unused_level(run: Context, changed: dict[str, object], leader: str) -> str:
     return f"That changes nothing yet, because {run.switch('semi-sync-nodes')} names no follower to wait for."
 
 
-def _later_ok(run: Context, changed: dict[str, object], last_leader: str) -> str:
+def _later_ok(run: Context, changed: dict[str, object], last_leader: str, now: str) -> str:
     """Say when a write will get its OK, in a cluster that has no leader at present."""
     condition = leaders.write_condition(run, last_leader)
     if leaders.is_unasked(run):
-        return _next_ok(run, last_leader)
+        return _next_ok(run, last_leader, now)
     if not condition.needed:
         unused = _unused_level(run, changed, last_leader)
         return unused or "Writes will get their OK without waiting for a follower."
@@ -147,13 +117,13 @@ def _later_ok(run: Context, changed: dict[str, object], last_leader: str) -> str
     return f"If {last_leader} leads again, each write will wait for a confirmation from {awaited}."
 
 
-def _effect(run: Context, name: str, value: object, leader: str) -> str:
+def _effect(run: Context, name: str, value: object, leader: str, now: str) -> str:
     account = run.account
     if name in _OF_ELECTIONS and not account.family.has_elections:
         return "That changes nothing here, because this cluster holds no elections."
     if name == "min-followers" and value == 1:
         return (
-            f"{leader} now refuses writes whenever no follower has reported "
+            f"{leader} {now} refuses writes whenever no follower has reported "
             f"to it for {run.time('follower-lag')}."
         )
     if name in ("min-in-sync", "min-followers") and value:
@@ -163,38 +133,36 @@ def _effect(run: Context, name: str, value: object, leader: str) -> str:
             else "followers have reported lately"
         )
         return (
-            f"{leader} now refuses writes whenever fewer than {value} {what}, "
+            f"{leader} {now} refuses writes whenever fewer than {value} {what}, "
             "rather than keep them on too few nodes."
         )
     if name == "retries" and isinstance(value, int) and value:
-        return f"A client that gets no answer now sends its write again, up to {counted(value, 'time')}."
+        return f"A client that gets no answer {now} sends its write again, up to {counted(value, 'time')}."
     if name == "agent-sync-strict" and value:
         if not account.setting("agent-sync"):
             return f"It does nothing yet, because it only applies once {run.switch('agent-sync')} is on."
-        return f"If {leader} has no synchronous follower left, commits now hang instead of going on alone."
+        return f"If {leader} has no synchronous follower left, commits {now} hang instead of going on alone."
     followers = listed(run.others(leader) or ["The followers"])
-    return _EFFECTS.get((name, value), "").format(leader=leader, followers=followers)
+    return _EFFECTS.get((name, value), "").format(leader=leader, followers=followers, now=now)
 
 
 @SETTING.answered_by(Mechanism("setting", "", ""))
 def _setting(run: Context, event: Event) -> Story | None:
     if not (changed := _changed(event)):
         return None
-    effect = _in_force(run, event, changed)
     if any(run.timeline.earlier_values.get(name, value) != value for name, value in changed.items()):
-        return effect
-    as_before = (each.replace(" now ", " still ", 1) for each in effect.sentences)
-    return story("It already had that value.", *as_before, outlook=effect.outlook)
+        return _in_force(run, event, changed, "now")
+    return story("It already had that value.", *_in_force(run, event, changed, "still").clauses)
 
 
-def _in_force(run: Context, event: Event, changed: dict[str, object]) -> Story:
+def _in_force(run: Context, event: Event, changed: dict[str, object], now: str) -> Story:
     """Tell what the values that an event has set do in this cluster."""
     account, leader = run.account, run.account.leader(run.shard)
     node = getattr(getattr(event, "command", event), "node", None)
     is_about_waits = node in (None, leader) and bool(WAIT_SETTINGS & changed.keys())
     if leader is None and is_about_waits and (last := account.leadership.newest.get(run.shard)):
         return story(
-            _later_ok(run, changed, last[0]),
+            _later_ok(run, changed, last[0], now),
             outlook=f"But nobody takes writes now: {leaders.departure(run, last[0])}.",
         )
     if leader is not None and is_about_waits:
@@ -202,20 +170,16 @@ def _in_force(run: Context, event: Event, changed: dict[str, object]) -> Story:
         if unused := _unused_level(run, changed, leader):
             return story(unused)
         away = run.out_of_reach(leader, condition.nodes) if condition.needed else ""
-        return story(_next_ok(run, leader), outlook=f"At present, {away}." if away else "")
+        return story(_next_ok(run, leader, now), outlook=f"At present, {away}." if away else "")
     for name, value in changed.items():
-        if effect := _effect(run, name, value, leader or "the leader"):
+        if effect := _effect(run, name, value, leader or "the leader", now):
             return story(capital(effect), outlook=_present_trouble(run, leader))
-    parameter = run.system.parameters.get(getattr(getattr(event, "command", None), "setting", ""))
-    says = parameter.says if parameter else SETTINGS[next(iter(changed))].says
-    first = says.split(". ")[0].removesuffix(".")
-    if account.family.has_log and first.startswith(
-        ("How ", "When ", "What ", "Which ", "Whether ", "Who ", "The ")
-    ):
-        return story(f"That sets {first[0].lower()}{first[1:]}.")
-    if first.startswith(("Makes ", "Lets ", "Refuses ", "Runs ", "Keeps ", "Resets ", "Stops ")):
-        return story(f"When it's on, it {first[0].lower()}{first[1:]}.")
-    return story(f"This is what the setting does: {first[0].lower()}{first[1:]}.")
+    name = getattr(getattr(event, "command", None), "setting", "")
+    if name in run.system.parameters:
+        says = run.system.parameters[name].says
+    else:
+        says = SETTINGS[name := next(iter(changed))].says
+    return story(f"From the help for {name}: {sentences_of(says)[0]}")
 
 
 def _present_trouble(run: Context, leader: str | None) -> str:

@@ -8,10 +8,13 @@ from server.cluster import events
 from server.cluster.phrases import duration
 from server.mechanisms.acknowledgements import ASYNCHRONOUS, QUORUM, SYNCHRONOUS
 from server.mechanisms.catalogue import Diagnosis, story
+from server.mechanisms.clauses import declare
 from server.mechanisms.context import Context
 from server.mechanisms.faults import CLEAN_SHUTDOWN
 from server.mechanisms.takeovers import HAND_OVER, RESTART
 from server.narration.words import opening
+
+SURVIVAL = declare("survival", "fate")
 
 
 def survival(run: Context, orphan: Orphan) -> Diagnosis | None:
@@ -26,35 +29,36 @@ def survival(run: Context, orphan: Orphan) -> Diagnosis | None:
     reason = run.account.takeovers[started.sequence].reason
     policy = write.replication or run.setting_at("replication", old, record.created_sequence)
     if new == old:
-        mechanism, says = RESTART, f"{noun} was still in {old}'s log, so it survived."
+        mechanism, how, says = RESTART, "restart", f"{noun} was still in {old}'s log, so it survived."
     elif reason == "handed over":
-        mechanism, says = HAND_OVER, f"The handover waited for {new} to catch up, so {noun} survived."
+        mechanism, how = HAND_OVER, "hand-over"
+        says = f"The handover waited for {new} to catch up, so {noun} survived."
     elif policy == "sync" and started.how == "elected" and {*confirmers} >= {*run.others(old)}:
-        mechanism, says = (
-            SYNCHRONOUS,
-            f"Every follower had {noun} at the OK, so it didn't matter which one won.",
-        )
+        mechanism, how = SYNCHRONOUS, "all"
+        says = f"Every follower had {noun} at the OK, so it didn't matter which one won."
     elif started.how == "elected" and _bars_other_winners(run, 1 + len(confirmers)):
-        mechanism = QUORUM if policy == "quorum" else SYNCHRONOUS
+        mechanism, how = QUORUM if policy == "quorum" else SYNCHRONOUS, "majority"
         says = f"A majority had {noun} and wouldn't vote for a log without it, so {new} needed it to win."
     elif new in confirmers and started.how == "appointed" and reason != "unclean":
-        mechanism, says = SYNCHRONOUS, f"The next leader had to come from the ISR, so {new} had {noun}."
+        mechanism, how = SYNCHRONOUS, "in sync"
+        says = f"The next leader had to come from the ISR, so {new} had {noun}."
     elif new in confirmers:
-        mechanism, says = SYNCHRONOUS, f"{new} already had {noun} at the OK, and took over with it."
+        mechanism, how = SYNCHRONOUS, "confirmed"
+        says = f"{new} already had {noun} at the OK, and took over with it."
     elif end is not None and end.reason == "shutdown":
-        mechanism = CLEAN_SHUTDOWN
+        mechanism, how = CLEAN_SHUTDOWN, "shutdown"
         says = f"{old} had passed {noun} on to {new} before it stopped, so it survived."
     elif (copy := record.copies.get(new)) is None:
         return None
     else:
-        mechanism, ahead_us = ASYNCHRONOUS, (end or started).at_us - copy.received_us
+        # With confirmers, the OK did wait, though for another follower than the new leader.
+        mechanism, how = SYNCHRONOUS if confirmers else ASYNCHRONOUS, "luck"
         then = f"{old} died" if end else f"{new} took over"
         says = f"{noun} was already on its way to {new} when {then}, so it survived."
-        if ahead_us > 0:
+        if (ahead_us := (end or started).at_us - copy.received_us) > 0:
             says = f"{noun} reached {new} {duration(ahead_us)} before {then}, so it survived."
-        if confirmers:  # The OK did wait, though for another follower.
-            mechanism = SYNCHRONOUS
-    return Diagnosis(mechanism, story(opening(says)))
+    fields = {"other": old, "operation": write.operation, "sequence": started.sequence, "reason": how}
+    return Diagnosis(mechanism, story(run.clause(SURVIVAL, opening(says), new, **fields)))
 
 
 def _bars_other_winners(run: Context, holder_count: int) -> bool:

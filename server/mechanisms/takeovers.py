@@ -12,6 +12,7 @@ from server.cluster.phrases import counted, duration
 from server.mechanisms import leaders
 from server.mechanisms.acknowledgements import ERRANT_WRITE
 from server.mechanisms.catalogue import Mechanism, Question, Story, story
+from server.mechanisms.clauses import Clause
 from server.mechanisms.context import Context
 from server.mechanisms.gaps import old_upstream
 from server.narration.operation_words import verb_for
@@ -35,7 +36,12 @@ class NewLeader(NamedTuple):
         return f"{self.how.node} won{round_} with {self.how.votes} of {counted(self.how.voters, 'vote')}"
 
 
-NEW_LEADER = Question[NewLeader]()
+def _about(run: Context, new: NewLeader) -> Clause:
+    how = new.how
+    return Clause(nodes=(how.node,), other=how.old or "", sequence=new.started.sequence, reason=how.reason)
+
+
+NEW_LEADER = Question[NewLeader]("takeover", "takeover", _about)
 
 UNCLEAN_ELECTION = Mechanism(
     "unclean-election", "an unclean election", "outages/kafka-2013", ("unclean-election", "min-in-sync")
@@ -265,7 +271,7 @@ def _elected(run: Context, new: NewLeader) -> Story | None:
         alone = "the safety switch majority is off" if new.how.voters > 1 else "it's the only voter"
         return story(_stood(run, new), f"{new.won()}: its own was enough, because {alone}.")
     votes = listed(["its own", *(f"{each}'s" for each in voters)])
-    return story(_stood(run, new), _held_up(run, new, voters), f"{new.won()}: {votes}.")
+    return story(_stood(run, new), Clause(_held_up(run, new, voters), "obstacle"), f"{new.won()}: {votes}.")
 
 
 def _held_up(run: Context, new: NewLeader, voters: list[str]) -> str:
@@ -361,7 +367,7 @@ def _appointed(run: Context, new: NewLeader) -> Story | None:
         ),
         "promoted": "The controller moves the lead as soon as it's asked to, without waiting for a timeout.",
     }.get(new.how.reason, "")
-    who = "It" if first.startswith("The controller") else "The controller"
+    who = "It" if new.how.reason in ("session", "returned", "promoted") else "The controller"
     return story(first, f"{who} elected {node}, which was in sync and so has every committed entry.")
 
 

@@ -2,19 +2,28 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from server.account.answers import Vacancy
 from server.account.timeline import NOW
 from server.cluster import events
 from server.cluster.phrases import counted
 from server.mechanisms import leaders, takeovers
 from server.mechanisms.catalogue import Mechanism, Question, Story, story
+from server.mechanisms.clauses import Clause, declare
 from server.mechanisms.context import Context
 from server.narration import reasons
 from server.narration.operation_words import verb_for
 from server.narration.words import listed, named
 
-VACANCY = Question[Vacancy]()
+
+def _about(run: Context, vacancy: Vacancy) -> Clause:
+    return Clause(nodes=vacancy.needs, other=_last_leader(run), reason=vacancy.reason)
+
+
+VACANCY = Question[Vacancy]("vacancy", "obstacle", _about)
 TOTAL_OUTAGE = Mechanism("total-outage", "a total outage", "lessons/one-writer")
+FORMER_LEADER = declare("former-leader", "departure")
 CUT_LINKS_TOLD_MAX = 3
 """Between more nodes than this, the cut links are too many to list."""
 
@@ -29,17 +38,19 @@ def _since(run: Context) -> int:
     return started.sequence if started else -1
 
 
-def _departure(run: Context) -> str:
+def _departure(run: Context) -> Clause:
+    """Say how the last leader's time ended. Its `reason` is `stopped` if a command took it down."""
     if not (last := _last_leader(run)):
-        return "The run started from given logs, without a leader."
-    return f"{leaders.departure(run, last)}."
+        return Clause("The run started from given logs, without a leader.", "departure")
+    text = leaders.departure(run, last)
+    return replace(run.cited[-1], text=f"{text}.", role="departure")
 
 
-def _former_leader(run: Context) -> str:
+def _former_leader(run: Context) -> Clause:
     """Like `_departure`, but without the time of a crash. That only matters while a timer runs."""
     last = _last_leader(run)
     if last and (last, run.shard) not in run.account.step_downs:
-        return f"{last} was the leader."
+        return run.clause(FORMER_LEADER, f"{last} was the leader.", last, reason="stopped")
     return _departure(run)
 
 
@@ -297,7 +308,7 @@ def _sentinels(run: Context, vacancy: Vacancy) -> Story | None:
     elif vacancy.reason == "sentinels apart" and (apart := run.out_of_reach(sentinels[0], sentinels)):
         why = f"{takes}, and they have to reach a follower, but {apart}."
     elif vacancy.reason == "sentinels apart":
-        away = run.out_of_reach(sentinels[0], nodes).replace(sentinels[0], "the Sentinels")
+        away = run.out_of_reach(sentinels[0], nodes, asker_name="the Sentinels")
         why = f"The Sentinels have no follower to promote, because {away}."
     elif vacancy.reason == "sentinels resting":
         why = (

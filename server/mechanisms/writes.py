@@ -6,11 +6,12 @@ from server.cluster import events
 from server.cluster.phrases import duration
 from server.guarantees import Life
 from server.mechanisms.catalogue import Mechanism, Question, Story, story
+from server.mechanisms.clauses import Clause
 from server.mechanisms.context import Context
 from server.mechanisms.gaps import APPLY_LAG, BLOCKED_APPLIER, blocked_applier
 from server.narration.words import entry_text, named
 
-WRITTEN = Question[Life]()
+WRITTEN = Question[Life]("written", "effect", lambda run, write: Clause(operation=write.operation))
 
 
 @WRITTEN.answered_by(

@@ -19,11 +19,6 @@ def _tensed(template: str, is_past: bool) -> str:
     return re.sub(r"\[(.*?)\|(.*?)\]", r"\2" if is_past else r"\1", template)
 
 
-def sentence(clause: str) -> str:
-    """Return a clause as a sentence. A key at its start keeps its spelling."""
-    return f"{clause if clause.endswith(('another value', 'another shard')) else capital(clause)}."
-
-
 # --- leaders ---
 
 _VACANCIES = {
@@ -50,6 +45,8 @@ _VACANCIES = {
     "too few sentinels": "{none}: a failover takes {needed} Sentinels, and fewer [are|were] running",
     "sentinels apart": "{none}: a failover takes {needed} Sentinels that reach each other and a follower",
 }
+_AWAITED = ("manual", "election", "by hand", "controller", "agents", "sentinels")
+"""The reasons whose words say what will bring a leader. The past tense leaves that out."""
 _BARS = {
     "lag": "[is|was] too far behind",
     "empty": "that could take over [has|had] lost its data",
@@ -59,22 +56,21 @@ _BARS = {
 
 def no_leader(vacancy: Vacancy, *, is_past: bool = False) -> str:
     """Return a clause that says why there's no leader, and what would bring one."""
-    template = _VACANCIES[vacancy.reason].replace(
-        "{bar}", _BARS.get(vacancy.bar, "[is|was] barred from leading")
-    )
+    template = _VACANCIES[vacancy.reason]
     if vacancy.reason == "manual" and vacancy.needs:
         template = "{none} until you restart {needs}"
     if vacancy.reason == "sentinels" and vacancy.needs:
         template = "{none} until the Sentinels settle on one"
     if (last := vacancy.stepped_down) is not None:
         template = f"{{none}}: {last} stepped down, and no node [can|could] get {{needed}} votes"
-    if is_past and template.startswith("{none} until"):
+    if is_past and vacancy.reason in _AWAITED:
         template = "there was no running leader"
     none, needs = (
         "there was no leader" if is_past else "there's no leader",
         listed(vacancy.needs or [""], "and" if vacancy.reason == "tie" else "or"),
     )
-    return _tensed(template, is_past).format(none=none, needs=needs, needed=vacancy.needed)
+    bar = _tensed(_BARS.get(vacancy.bar, "[is|was] barred from leading"), is_past)
+    return _tensed(template, is_past).format(none=none, needs=needs, needed=vacancy.needed, bar=bar)
 
 
 def tied(tie: Tie) -> str:
@@ -170,6 +166,14 @@ def obstacle(found: Obstacle | None, operation: Life) -> str:
         node=found.node, key=mention(operation.key), trouble=_TROUBLES.get(found.detail, found.detail),
         missing=missing(found.wait) or "a confirmation",
     )  # fmt: skip
+
+
+def obstacle_sentence(found: Obstacle | None, operation: Life) -> str:
+    """Return `obstacle` as a sentence, or an empty text. A key at its start keeps its spelling."""
+    if found is None:
+        return ""
+    clause = obstacle(found, operation)
+    return f"{clause if found.detail in ('key moved', 'failed') else capital(clause)}."
 
 
 def stuck(wait: AwaitedFollowers) -> str:

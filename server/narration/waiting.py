@@ -22,7 +22,9 @@ def missing(wait: AwaitedFollowers | None) -> str:
         return f"{counted(wait.needed, 'follower')} ({few} may count)"
     nodes, more = (wait.silent, wait.shortfall) if wait.shortfall else (list(wait.missing), wait.more)
     troubles = [f" ({wait.missing[node]})" if wait.missing[node] else "" for node in nodes]
-    shared = troubles[0].replace("(", "(all ") if len(nodes) > 2 and len(set(troubles)) == 1 else ""
+    shared = ""
+    if len(nodes) > 2 and len(set(troubles)) == 1 and troubles[0]:
+        shared = f" (all {wait.missing[nodes[0]]})"
     names = [named(node) + ("" if shared else own) for node, own in zip(nodes, troubles, strict=True)]
     if more in (1, len(names)):
         return listed(names, "or" if more == 1 else "and") + shared

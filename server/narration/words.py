@@ -8,7 +8,7 @@ from typing import NamedTuple
 from server.cluster.actor_profiles import ACTORS
 from server.cluster.commands import region_named
 from server.cluster.messages import Address, LogEntry
-from server.cluster.phrases import EXACT, capital, counted, duration, listed, mention
+from server.cluster.phrases import DATA, EXACT, capital, counted, duration, listed, mention
 from server.cluster.settings import SETTINGS
 
 __all__ = [
@@ -91,8 +91,8 @@ def entry_text(entry: LogEntry) -> str:
 
 
 def opening(text: str) -> str:
-    """Capitalise the start of a sentence, unless it's a key."""
-    return capital(text) if text.startswith(("an ", "the ", "entry ", "entries ")) else text
+    """Capitalise the start of a sentence, unless it's a write such as `x=1`."""
+    return text if DATA.match(text) else capital(text)
 
 
 def labels(entries: Sequence[LogEntry]) -> str:

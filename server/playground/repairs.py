@@ -6,12 +6,13 @@ import pickle
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 
-from server.cluster.commands import CommandRefused, SetSetting, Write
+from server.cluster.commands import CommandRefused, Promote, Restart, SetSetting, Write
 from server.cluster.phrases import capital
 from server.cluster.settings import SECOND
 from server.guarantees import Life
 from server.language import print_command
 from server.language.imperatives import in_full_words
+from server.language.lines import parse_saved
 from server.narration.operation_words import writes_of
 from server.playground.promises import OUTAGES, candidates
 from server.playground.results import Result
@@ -64,11 +65,11 @@ def _kept_writes(run: Run) -> list[Life]:
 
 
 def _only_restarts(lines: list[str]) -> bool:
-    return all(line.startswith("restart ") for line in lines)
+    return all(isinstance(parse_saved(line), Restart) for line in lines)
 
 
 def _label(lines: list[str], erased: list[str], system: str) -> str:
-    is_promotion = any(line.startswith("promote") for line in lines)  # Its other lines go without saying.
+    is_promotion = isinstance(parse_saved(lines[0]), Promote)  # Its other lines go without saying.
     deeds = in_full_words(lines[:1] if is_promotion else lines, system)
     if erased and _only_restarts(lines):
         return f"{capital(deeds)}, which erases {writes_of(erased)}"
@@ -130,8 +131,8 @@ def _repairs(run: Run, result: Result) -> Iterator[list[str]]:
     account, shard = run.account, result.operations[-1].shard if result.operations else 0
     verbs = {"dead": "restart", "paused": "resume"}
     states = {node: account.state(node) for node in (*account.placed[shard], *account.actors)}
-    starts = [f"{verbs[state]} {node}" for node, state in states.items() if state in verbs]
-    undoing = ["heal", *starts] if account.cuts else starts
+    starts = {node: f"{verbs[state]} {node}" for node, state in states.items() if state in verbs}
+    undoing = ["heal", *starts.values()] if account.cuts else [*starts.values()]
     if result.repair:
         yield list(result.repair)
     yield from _new_leaders(run, shard, undoing)
@@ -161,14 +162,14 @@ def _new_leaders(run: Run, shard: int, undoing: list[str]) -> Iterator[list[str]
             yield from ([*first, f"timeout {node}{where}"] for node in freshest)
 
 
-def _follower_repairs(run: Run, shard: int, starts: list[str]) -> Iterator[list[str]]:
+def _follower_repairs(run: Run, shard: int, starts: dict[str, str]) -> Iterator[list[str]]:
     """Yield the ways to make each follower copy the leader again, for running followers first."""
     account, running = run.account, run.account.running(shard)
     if (leader := account.leader(shard)) is None:
         return
     for node in sorted(account.placed[shard], key=lambda each: each not in running):
         if node != leader and account.rules.trouble(leader, node, shard):
-            start = [line for line in starts if line.endswith(f" {node}")]
+            start = [starts[node]] if node in starts else []
             yield [*start, f"rejoin {node}"]
             yield [f"rewind {node}", *start]
             yield [f"rebuild {node}"]

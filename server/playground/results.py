@@ -109,17 +109,18 @@ def diagnosed(run: Run, result: Result) -> Result:
     context = Context(run.account, run.system, run.now_us, operation.shard)
     if (found := diagnoses.of_operation(context, operation)) is None:
         return result
-    mechanism, told = found.mechanism, found.story.sentences
+    mechanism, told = found.mechanism, found.story
     result = replace(result, cured_by=mechanism.cured_by)
     if result.kind == "stale" and len(result.operations) > 1:
-        # The story's last sentence only says what the read returned.
-        says = sentences.stale(operation, result.operations[0], told[-2])
-        return replace(result, says=says, repair=found.story.repair)
+        reason = next((each.text for each in told.of("gap")), "")
+        says = sentences.stale(operation, result.operations[0], reason)
+        return replace(result, says=says, repair=told.repair)
     if result.kind == "lost" and mechanism is SPLIT_BRAIN and keepers(context, operation):
         return replace(result, title=AT_RISK)
     if result.kind == "lost" and mechanism.cured_by:  # A setting explains it, so the card names that.
+        clauses = [*told.of("grounds", "ok")[:1], *told.of("fate")]
         more = sentences.lost_with_it(result.others_lost)
-        return replace(result, says=" ".join(dict.fromkeys((told[0], told[-1]))) + more)
+        return replace(result, says=" ".join(each.text for each in clauses) + more)
     return result
 
 
@@ -389,7 +390,7 @@ class Results(PartOfRun):
         write, grounds = found.write, account.confirmations.get(found.write.operation)
         if (kept := survival(Context(account, self.run.system, event.at_us, event.shard), found)) is None:
             return None
-        result = self.make("survived", kept.story.sentences[0], event, write)
+        result = self.make("survived", kept.story.clauses[0].text, event, write)
         if grounds and grounds.followers:
             return replace(result, says=f"{confirmed(grounds, write.noun)} {result.says}")
         if kept.mechanism is not ASYNCHRONOUS:

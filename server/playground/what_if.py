@@ -12,7 +12,8 @@ from itertools import groupby
 from typing import NamedTuple
 
 from server.cluster import commands as c
-from server.language import Wait, print_command
+from server.language import Wait, parse, print_command
+from server.language.grammar import commands_with
 from server.language.imperatives import in_words
 from server.playground.play import PlaygroundRun
 from server.run.frames import LineFrame, MoveFrame, ScriptFrame
@@ -22,10 +23,7 @@ from server.run.script_player import ScriptPlayer
 MOVE_LINE = "what-if "
 """Followed by a move's number, it's the line that makes it. It's stored and replayed like a command."""
 
-FAULTS = (
-    c.Kill, c.ShutDown, c.Wipe, c.Pause, c.Cut, c.Partition, c.SetLoss, c.DropNext, c.DropMessage,
-    c.DelayMessage, c.DuplicateMessage,
-)  # fmt: skip
+FAULTS = commands_with("fault")
 _TRAFFIC = (*c.OPERATIONS, c.StartLoad, c.StopLoad)
 """The clients' own doing. It follows the move before it without a press."""
 
@@ -87,7 +85,7 @@ class WhatIfRun(PlaygroundRun):
         if not text.startswith(MOVE_LINE):
             super().command(text)
             self._is_exact = False
-            self._is_overruled |= text.startswith("promote ") and self._promotes_next
+            self._is_overruled |= isinstance(parse(text, self.system), c.Promote) and self._promotes_next
             return
         if text != f"{MOVE_LINE}{self._made + 1}" or self._made == len(self._moves):
             raise c.CommandRefused("That isn't what happens next on the slide.")

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-import re
-from collections.abc import Container, Sequence
+from collections.abc import Container, Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from itertools import groupby
@@ -11,9 +10,9 @@ from typing import TypedDict
 
 from server.cluster import commands, events
 from server.cluster.commands import CommandRefused
-from server.cluster.phrases import capital
+from server.cluster.phrases import capital, sentences_of
 from server.language import parse, print_command
-from server.language.imperatives import in_full_words
+from server.language.imperatives import in_full_words, is_one_deed
 from server.mechanisms.catalogue import Mechanism
 from server.mechanisms.diagnoses import SENTENCES_MAX
 from server.run.branches import TimedCommand
@@ -32,9 +31,6 @@ SETTLED_US = 20_000_000
 TOLD_MAX = 4
 """How many events an answer without proof tells."""
 FOLLOWED_EVENTS_MAX = 20_000
-
-_SAME_NODE = re.compile(r"^(\w+) ([A-I]) and (\w+) \2$")
-"""Matches `killed A and restarted A`."""
 
 OwnCommands = Container[tuple[int, str]] | None
 """The time and verb of each of the person's commands, or None if all are theirs."""
@@ -172,8 +168,7 @@ def _proven(replays: Replays, run: Rerun, outcome: AskedOutcome, own: OwnCommand
     else:
         told = _chain(run, outcome) or ["No fault was needed for that."]
     if groups:
-        deeds = (_deeds(replays, run, each, own) for each in _worth_naming(replays, groups))
-        told.insert(0, _cause(list(dict.fromkeys(deeds))))
+        told.insert(0, _cause(replays, run, _worth_naming(replays, groups), own))
     elif is_chance:
         told.insert(0, "No fault was needed: it came down to chance.")
     return Explanation(
@@ -194,9 +189,10 @@ def _worth_naming(replays: Replays, groups: list[list[int]]) -> list[list[int]]:
     return sorted(in_force or groups, key=len)
 
 
-def _cause(deeds: list[str]) -> str:
-    """Return the sentence that names the commands. Each of the deeds is enough by itself."""
-    if len(deeds) == 2 and not any(" and " in each for each in deeds):
+def _cause(replays: Replays, run: Rerun, groups: list[list[int]], own: OwnCommands) -> str:
+    """Return the sentence that names the commands. Each of the groups is enough by itself."""
+    deeds = list(dict.fromkeys(_deeds(replays, run, group, own) for group in groups))
+    if len(deeds) == 2 and all(is_one_deed(_texts(replays, run, group)) for group in groups):
         return f"{capital(deeds[0])}, and {deeds[1]}: either alone would have led to this."
     return f"{capital(deeds[0])}."  # Several lists of commands are too much for one sentence.
 
@@ -219,12 +215,14 @@ def _deeds(replays: Replays, run: Rerun, group: Sequence[int], own: OwnCommands)
         command = replays.given[at]
         return "you" if own is None or (command.at_us, command.text.split()[0]) in own else "the script"
 
-    clauses = []
-    for who, positions in groupby(group, doer):
-        texts = [with_names(run, replays.sequences[at], replays.given[at].text) for at in positions]
-        deeds = in_full_words(texts, run.scenario.system, is_past=True)
-        clauses.append(f"{who} " + _SAME_NODE.sub(r"\1 and \3 \2", deeds))
-    return ", and ".join(clauses)
+    return ", and ".join(
+        f"{who} {in_full_words(_texts(replays, run, positions), run.scenario.system, is_past=True)}"
+        for who, positions in groupby(group, doer)
+    )
+
+
+def _texts(replays: Replays, run: Rerun, positions: Iterable[int]) -> list[str]:
+    return [with_names(run, replays.sequences[at], replays.given[at].text) for at in positions]
 
 
 def with_names(run: Rerun, sequence: int, text: str) -> str:
@@ -267,8 +265,7 @@ def _chain(run: Run, outcome: AskedOutcome) -> list[str]:
 
 
 def _first_sentence(text: str) -> str:
-    """Return a text's first sentence. A full stop inside a quoted value doesn't end it."""
-    return re.split(r'(?<=\.) (?=(?:[^"]*"[^"]*")*[^"]*$)', text)[0]
+    return sentences_of(text)[0]
 
 
 def _summary(run: Run) -> str:

@@ -11,6 +11,7 @@ from server.account.subject import orphan
 from server.cluster import commands, events
 from server.cluster.events import Event
 from server.cluster.messages import entries_of
+from server.cluster.phrases import capital
 from server.guarantees import Life
 from server.language import compile_condition, parse
 from server.mechanisms import diagnoses
@@ -51,10 +52,7 @@ class AskedOutcome:
 
     def told(self, run: Run) -> list[str]:
         """Return the sentences of its mechanism, in the system's words."""
-        sentences = [self.reason]
-        if self.diagnosis is not None:
-            story = self.diagnosis.story
-            sentences = [each for each in (*story.sentences, story.outlook) if each]
+        sentences = [each.text for each in self.diagnosis.story.clauses] if self.diagnosis else [self.reason]
         return [run.system.wording.say(each) for each in sentences[: diagnoses.SENTENCES_MAX]]
 
 
@@ -202,7 +200,7 @@ def _of_vacancy(run: Run, shard: int) -> AskedOutcome:
         is_alike = found.reason == "manual" or vacancy.reason != "manual"
         return is_alike and other.account.leadership.newest.get(shard, ("",))[0] == last
 
-    reason = reasons.sentence(reasons.no_leader(vacancy))
+    reason = f"{capital(reasons.no_leader(vacancy))}."
     return AskedOutcome(diagnosis, happens, run.now_us, run.now_us, reason=reason)
 
 
@@ -253,7 +251,7 @@ def _of_takeover(run: Run, started: events.LeaderStarted) -> AskedOutcome:
 def of_operation(run: Run, operation: Life) -> AskedOutcome:
     """Return the outcome of a read or a write so far."""
     fate, lacking = _fate(run, operation), {}
-    if operation.is_acknowledged and operation.records and not fate.startswith("lost"):
+    if operation.is_acknowledged and operation.records and fate != "lost":
         lacking = _lacking(run, operation)
 
     def is_alike(node: str, theirs: dict[str, bool]) -> bool:
@@ -272,7 +270,7 @@ def of_operation(run: Run, operation: Life) -> AskedOutcome:
         happens,
         run.now_us,
         operation.called_us,
-        GRACE_US if fate.startswith(("lost", "no result")) else 0,
+        GRACE_US if fate == "lost" or (operation.outcome != "ok" and fate != "under way") else 0,
         operation=operation.operation,
         reason=_reason(run, operation),
     )
@@ -328,10 +326,9 @@ def _reason(run: Run, operation: Life) -> str:
     """Return what the account or a judge says about an operation that went wrong."""
     if operation.operation in run.judges.lost:
         return run.judges.lost[operation.operation]
-    because = (
-        reasons.obstacle(run.account.obstacle(operation), operation) if operation.outcome != "ok" else ""
-    )
-    return reasons.sentence(because) if because else ""
+    if operation.outcome == "ok":
+        return ""
+    return reasons.obstacle_sentence(run.account.obstacle(operation), operation)
 
 
 # --- single events ---

@@ -14,7 +14,8 @@ from server.cluster.phrases import counted, duration
 from server.guarantees import Life
 from server.guarantees.findings import value_text
 from server.language import parse
-from server.language.imperatives import gerund, in_full_words, third_person
+from server.language.grammar import commands_with
+from server.language.imperatives import gerund, in_full_words, is_one_deed, third_person
 from server.narration.words import listed
 from server.run.branches import TimedCommand
 from server.run.calm import FIRST_WRITE
@@ -37,11 +38,7 @@ IDLE_US = 6_000_000
 DEEDS_MAX = 3
 """Commands that one sentence names."""
 
-_FAULTS = (
-    c.Kill, c.ShutDown, c.RestartAll, c.Wipe, c.Pause, c.RemoveNode, c.RemoveRegion, c.Cut, c.Partition,
-    c.SetLatency, c.SetLoss, c.DropNext, c.DropMessage, c.DelayMessage, c.DuplicateMessage, c.Promote,
-    c.TimeOut, c.Switchover, c.ForceFailover, c.Fence,
-)  # fmt: skip
+_FAULTS = commands_with("fault", "disturbance")
 
 Leaders = list[str | None]
 """The leader of each shard."""
@@ -79,10 +76,11 @@ def of_link(shared: SharedRun) -> Work[Preview]:
     texts += yield from _give(run, given[deeds[0] :], EVENTS_MAX)
     yield from _play(run, shared.end_us, EVENTS_MAX)
     outcome, about = _outcome(run, leaders, first_us)
-    did = in_full_words([texts[at] for at in deeds[:DEEDS_MAX]], shared.system, inflect=third_person)
+    named = [texts[at] for at in deeds[:DEEDS_MAX]]
+    did = in_full_words(named, shared.system, inflect=third_person)
     if deeds[DEEDS_MAX:]:
         did += ", among other things"
-    joint = ". Then" if " and " in did else ", and"
+    joint = ", and" if is_one_deed(named) else ". Then"
     says = f"Someone {did}{joint} {run.system.wording.say(outcome)}." if outcome else f"Someone {did}."
     from_us = min([first_us, *(each.called_us for each in (*unsettled, *about))])
     return _preview(run, "A shared run", says, from_us)

@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from server.cluster import Simulation, commands
 from server.language import Expression, parse
+from server.language.grammar import commands_with
 from server.run.branches import TimedCommand
 from server.run.rerun import Rerun
 from server.run.scenario import Scenario
@@ -27,15 +28,9 @@ SEED_EVENTS = 15_000
 GRACE_CHECKS = 5
 """How often a replay looks for an outcome that may come late."""
 
-_REPAIRS = (
-    commands.Restart, commands.Resume, commands.Heal, commands.Rejoin, commands.Rewind, commands.StopLoad,
-)  # fmt: skip
+_REPAIRS = commands_with("repair")
 """Leaving one of these out would make a new fault, so they're only suspected along with their fault."""
-_LASTING = (
-    commands.SetSetting, commands.SetLatency, commands.SetLoss, commands.StartLoad, commands.AddNode,
-    commands.RemoveNode, commands.PlaceInRegion,
-)  # fmt: skip
-"""Changes that stay in force in a healthy cluster."""
+_LASTING = commands_with("lasting")
 
 
 class OverBudget(Exception):

@@ -23,6 +23,8 @@ from server.cluster.events import (
 from server.cluster.handlers.targets import find_nodes
 from server.cluster.protocols import leader
 from server.cluster.settings import SETTINGS
+from server.language import parse
+from server.language.grammar import ROWS
 from tests.support.driving import MS, SECOND, after, copy_of, happened, run_to, start, write
 
 # --- every command -------------------------------------------------------------------------------
@@ -80,6 +82,9 @@ EXAMPLES: dict[type[Command], tuple[Sequence[Command], Command, str]] = {
         (commands.StartLoad("write", 50 * MS),), commands.StopLoad(), "load.changed",
     ),
 }  # fmt: skip
+for row in ROWS:  # A command that needs no preparation can do with the example in its row.
+    if issubclass(row.make, Command):
+        EXAMPLES.setdefault(row.make, ((), parse(row.examples[0]), "command.accepted"))
 FAMILY_OF = {
     **{kind: {"streaming": True} for kind in (commands.SetUpstream, commands.CreateSlot, commands.DropSlot)},
     commands.ResetReplica: {"transaction_ids": "sets"},
@@ -112,7 +117,7 @@ def test_command_is_recorded_first_and_causes_what_follows(kind: type[Command]) 
     assert isinstance(accepted, CommandAccepted)
     assert (accepted.command, accepted.cause) == (command, None)
     assert name in [event.name for event in run.trace[since:]]
-    direct = [event for event in others if event.name == name]
+    direct = [event for event in others if event.name == name != accepted.name]
     assert all(event.cause == accepted.sequence for event in direct)
 
 

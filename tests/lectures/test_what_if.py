@@ -11,7 +11,7 @@ import pytest
 
 from server.cluster import commands
 from server.cluster.commands import CommandRefused
-from server.language import parse_saved
+from server.language.grammar import ROWS
 from server.language.imperatives import in_words
 from server.lectures.order_files import load_order
 from server.lectures.slides import Decks, Item
@@ -154,20 +154,14 @@ WORDS = {
     "cancel operation 1": "Cancel the request",
     "load writes 20/s on y by 2": "Send a stream of writes",
 }
-OTHERS = """cas x 1 2; delete x; restart B; shutdown B; rolling restart; wipe B; pause B; resume B; add D;
-remove D; place A,B in West; add region Far; remove region Far; partition A | B; drop next append A -> B;
-drop message 1; delay message 1 2s; duplicate message 1; deliver message 1; promote B; switchover B;
-move shard 1 to B; add shard; rebalance; rejoin A; rebuild B; reset replica B; set primary_conninfo B on C;
-create slot B; drop slot B; fence A; rewind A; load stop"""
 
 
 def test_every_command_has_plain_words() -> None:
     assert {lines: in_words(lines.split("; "), "textbook", {"2": "Ed"}) for lines in WORDS} == WORDS
     assert in_words(["kill leader"], "postgresql", {}) == "Kill the primary"
-    lines = [line.strip() for each in (*WORDS, OTHERS) for line in each.split(";")]
-    assert all(in_words([line], "textbook", {})[0].isupper() for line in lines)
-    kinds = {each.__name__ for each in commands.Command.__subclasses__()}
-    assert {type(parse_saved(line)).__name__ for line in lines} == kinds
+    for row in (each for each in ROWS if issubclass(each.make, commands.Command)):
+        assert row.plain.verb, f"Give the row of {row.words[0]} its plain words."
+        assert all(in_words([line], "textbook", {})[0].isupper() for line in row.examples)
 
 
 def test_the_speaker_and_the_phones_read_no_script_code() -> None:

@@ -368,6 +368,52 @@ def test_text_is_never_markup() -> None:
     assert faults == []
 
 
+EXPLAINERS = ("account", "captions", "guarantees", "mechanisms", "narration", "playground", "why")
+EDITS = {
+    "startswith",
+    "endswith",
+    "removeprefix",
+    "removesuffix",
+    "replace",
+    "split",
+    "partition",
+    "rpartition",
+}
+SCRIPT_EDIT = re.compile(
+    r"\b(?:says|sentence|caption|summary)\??\.(?:includes|\w+sWith|replace|replaceAll|split|match)\([\"`/]"
+)
+
+
+def word_edits(nodes: list[ast.AST]) -> Iterator[int]:
+    """Yield each line that looks for literal words in a text: `text.endswith(" led.")`, `" and " in text`."""
+    for item in nodes:
+        if isinstance(item, ast.Call) and getattr(item.func, "attr", "") in EDITS and item.args:
+            sought, words = item.args[0], r"\b[A-Za-z]{3}"  # Fewer letters are the ending of a verb.
+        elif isinstance(item, ast.Compare) and isinstance(item.ops[0], ast.In | ast.NotIn):
+            sought, words = item.left, "^ [a-z]|[a-z] $"  # Without a space at its edge, it may be a key.
+        else:
+            continue
+        texts = (each.value for each in ast.walk(sought) if isinstance(each, ast.Constant))
+        if any(isinstance(text, str) and re.search(words, text) for text in texts):
+            yield item.lineno
+
+
+def test_no_code_reads_the_words_of_our_sentences() -> None:
+    """Choose a clause by its role, or pass the word that differs. Histories are other people's text."""
+    paths = [path for path in server_files() if part(path) in EXPLAINERS and "histories" not in path.parts]
+    paths.append(SERVER / "language/imperatives.py")
+    faults = [f"{path.name}:{line}" for path in paths for line in word_edits(syntax(path))]
+    faults += [path.name for path in SCRIPTS.rglob("*.js") if SCRIPT_EDIT.search(path.read_text("utf-8"))]
+    assert faults == []
+
+
+@pytest.mark.parametrize(
+    "code", ['told.endswith(f"{node} led.")', '" and " in did', 'says.replace("now", "")']
+)
+def test_a_planted_reading_of_words_is_found(code: str) -> None:
+    assert list(word_edits(list(ast.walk(ast.parse(code))))) == [1]
+
+
 def test_one_script_knows_the_server() -> None:
     """Only connection.js uses the socket library and `fetch`. On a site, so do one script of the page, one of
     its worker, and one of the page that a course platform launches."""

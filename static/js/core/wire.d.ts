@@ -3089,6 +3089,8 @@ interface LogsPreview {
   /** Why it can't start, or else whether Raft can produce the logs. */
   says: string;
   is_impossible: boolean;
+  /** If the run can start: `says` in two parts, the verdict and the reasons for it. */
+  verdict?: string[];
 }
 
 /** The outcome of one node's election. */

@@ -216,8 +216,8 @@ function say(sentence, tone = "info") {
   toasts.append(toast);
   while (toasts.childElementCount > 3) toasts.firstElementChild?.remove();
   setTimeout(() => toast.remove(), TOAST_MS);
-  if (!sentence.includes("right now")) return;
-  // That's no longer true once the leaders have changed.
+  if (tone !== "bad" || !store.whole?.leaders.includes(null)) return;
+  // A refusal such as "There's no leader right now" is no longer true once the leaders have changed.
   const leaders = String(store.whole?.leaders);
   const watch = setInterval(() => {
     if (String(store.whole?.leaders) !== leaders) toast.remove();

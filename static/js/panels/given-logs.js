@@ -115,10 +115,9 @@ export class GivenCard {
   async #showHistory(logs, terms) {
     const run = this.#run;
     this.#history.remove();
-    const { read, says, is_impossible } = await preview({ logs, terms, choices: {} });
-    if (run !== this.#run || !read || says === "") return;
-    const [verdict, ...reasons] = says.split(/(?<=\.) /);
-    this.#history.replaceChildren(make("summary", verdict), make("p", reasons.join(" ")));
+    const { verdict: [verdict, reasons] = [], is_impossible } = await preview({ logs, terms, choices: {} });
+    if (run !== this.#run || !verdict) return;
+    this.#history.replaceChildren(make("summary", verdict), make("p", reasons));
     this.#history.classList.toggle("impossible", is_impossible);
     (is_impossible ? this.#names : this.#chances).after(this.#history);
   }

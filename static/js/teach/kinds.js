@@ -11,7 +11,7 @@ export const OFFERED = JSON.parse(byId("main").dataset.offered ?? "{}");
 const COMPARED = /^scenario=([\w-]+)&runs=([\w,-]+)$/;
 const FIRST_COMPARED = "scenario=ok-before-copies&runs=async,quorum,sync";
 
-/** Each kind's name and, if its value is typed, that field's label. @type {Record<string, [string, string?]>} */
+/** Each kind's name and, if its value is typed, that field's label and whether it may stay empty. @type {Record<string, [string, string?, boolean?]>} */
 export const KINDS = {
   lesson: ["Lesson"],
   question: ["Interview question"],
@@ -21,11 +21,11 @@ export const KINDS = {
   scenario: ["Scenario"],
   scenario_file: ["Scenario file", "The text of your file"],
   link: ["Shared run", "Its link, from Share in the playground"],
-  compare: ["Comparison", "What to compare (optional)"],
+  compare: ["Comparison", "What to compare (optional)", true],
   story: ["Real systems, side by side"],
-  playground: ["Live playground", "A link to start from (optional)"],
+  playground: ["Live playground", "A link to start from (optional)", true],
   join: [globalThis.site ? "Title slide" : "Join slide for phones"],
-  end: ["Closing sentence", "The sentence (optional)"],
+  end: ["Closing sentence", "The sentence (optional)", true],
   pdf: ["PDF"],
 };
 
@@ -84,7 +84,7 @@ export function pickerFor(fields, changed) {
   } else if (kind === "compare" && COMPARED.test(fields.compare ?? FIRST_COMPARED)) {
     host.append(...comparisonFor(fields, changed));
   } else if (label) {
-    const isRequired = !label.endsWith("(optional)");
+    const isRequired = !KINDS[kind][2];
     const input = make(kind === "scenario_file" ? "textarea" : "input", {
       value: fields[kind] ?? "",
       required: isRequired,

@@ -78,13 +78,12 @@ export function figureOf(model, story, state, look) {
     const shape = kind === "kill" || kind === "stop" ? "crash" : "mark";
     const same = items.find((each) => each.lane === lane && each.fromUs === at_us && each.isSign);
     if (same && kind === "truncate" && lost.length === 0) continue;
-    const isBack = story.signs.some(
-      (each) => each.kind === "restart" && each.lane === lane && each.at_us === at_us,
-    );
+    const kinds = story.signs.filter((it) => it.lane === lane && it.at_us === at_us).map((it) => it.kind);
+    const isBack = kinds.includes("restart");
     if (same && kind === "leader" && isBack && about.length === 0)
       same.text += ` as ${wordsOf(state).leader}`;
     else if (same) {
-      same.text += kind === "kill" && same.text.endsWith("fenced") ? ": switched off" : `, ${words.text}`;
+      same.text += kind === "kill" && kinds.includes("fence") ? ": switched off" : `, ${words.text}`;
       if (words.tone === "bad") same.tone = "bad";
       if (shape === "crash") same.shape = shape;
     } else

@@ -21,11 +21,7 @@ export class Lease {
 
   /** @param {ClusterState} state @param {Layout} layout */
   draw(state, layout) {
-    this.badges.update(
-      state.leader_key ? badgesOf(state, layout) : [],
-      ({ says }) => says.split(",")[0],
-      drawBadge,
-    );
+    this.badges.update(state.leader_key ? badgesOf(state, layout) : [], ({ id }) => id, drawBadge);
   }
 
   /** Draw both countdowns on one scale, so that it's plain which ends first. @param {ClusterState} state @param {Layout} layout @param {number} timeUs */
@@ -72,7 +68,7 @@ export function drawCountdown(figure, layout, row, name, left, wholeUs) {
   set(figure.left, { x, y: -height / 2, width: Math.round(width * share), height });
 }
 
-/** @typedef {{ icon: keyof ICONS, look: string, x: number, y: number, size: number, words: string, at: Point, says: string }} Badge */
+/** @typedef {{ id: string, icon: keyof ICONS, look: string, x: number, y: number, size: number, words: string, at: Point, says: string }} Badge */
 
 /** Return each node's agent where the store's link arrives, its watchdog below that, and the key at the store. @param {ClusterState} state @param {Layout} layout @returns {Badge[]} */
 function badgesOf(state, { nodes, others, radius, column, width, isNarrow, isCompact }) {
@@ -99,6 +95,7 @@ function badgesOf(state, { nodes, others, radius, column, width, isNarrow, isCom
       size,
       words,
       at,
+      id: node,
       says: `${node}’s agent, ${status}`,
     };
     // A phone has room for the word only above the next circle.
@@ -111,14 +108,14 @@ function badgesOf(state, { nodes, others, radius, column, width, isNarrow, isCom
     const look = watchdog.has_fired ? "fired" : "up";
     const says = `${node}’s watchdog, ${watchdog.has_fired ? "has reset it" : "counting down"}`;
     const dog = { ...agent, look, y: y + size + 3, words: fitting("watchdog"), at, says };
-    return [agent, { ...dog, icon: "dog" }];
+    return [agent, { ...dog, id: `${node} watchdog`, icon: "dog" }];
   });
   const store = others.store;
   if (store === undefined || store.y < 0) return badges;
   const holder = state.leader_key?.holder;
   const says = `The leader key, ${holder ? `held by ${holder}` : "free"}`;
   const place = { x: store.x - store.width / 2 - 6, y: store.y, size: 22, at: store };
-  return [...badges, { icon: "key", look: holder ? "taken" : "dead", ...place, words: "", says }];
+  return [...badges, { id: "key", icon: "key", look: holder ? "taken" : "dead", ...place, words: "", says }];
 }
 
 /** @param {Element} layer */

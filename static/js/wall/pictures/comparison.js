@@ -8,9 +8,7 @@ import { statesOf } from "./recordings.js";
 /** @typedef {ClusterState & { lanes: Record<string, ClusterState>, figures: Record<string, Figures> }} Comparison */
 
 /** There's room for these figures under a diagram. */
-const SHOWN = FIGURES.filter(([title]) =>
-  /^(Writes told OK|Told OK, then lost|Stale reads|Median write)$/.test(title),
-);
+const SHOWN = FIGURES.slice(0, 4);
 /** A run's name and its figures. Runs need the wall's width more than they need their diagrams. */
 const HEIGHT_MIN = 130;
 
