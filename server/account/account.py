@@ -55,6 +55,8 @@ class Account(History):
         """For each fault, by its event: the writes whose copies were still waiting."""
         self.missed_unsent: BoundedCache[int, UnsentWrite] = BoundedCache(KEPT_MAX)
         """For a read that a command started: the acknowledged write that it missed as unsent."""
+        self.resets: BoundedCache[int, NodeId] = BoundedCache(KEPT_MAX)
+        """The node whose relay log `reset replica` deleted, by the event of that truncation."""
         self._log_ends: BoundedCache[int, dict[tuple[NodeId, int], Record]] = BoundedCache(KEPT_MAX)
         """For each event that stopped a node or a leader: every log's last entry, by node and shard."""
         self._targets: dict[int, NodeId] = {}
@@ -325,6 +327,8 @@ class Account(History):
         if type(event) is events.LeaderStarted:
             takeover = self.rules.takeover(event, self.leadership.newest.get(event.shard, (None,))[0])
             self.takeovers.put(event.sequence, takeover._replace(was_vacant=self.leader(event.shard) is None))
+        elif type(event) is events.LogTruncated and self.caused_by_command(event, commands.ResetReplica):
+            self.resets.put(event.sequence, event.node)
         elif type(event) is events.WaitCancelled:
             self.confirmations.put(event.operation, Grounds(event.node, (), reason="cancelled"))
         elif type(event) is events.ErrantWritten and event.entry.operation is not None:

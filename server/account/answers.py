@@ -67,7 +67,10 @@ class Vacancy(NamedTuple):
     stepped_down: NodeId | None = None
     """The last leader, if it runs and gave up for want of a majority."""
     bar: str = ""
-    """Why the running nodes are `unfit`: an `empty` disk, their `rank`, or a reason in `KeyDeclined`."""
+    """Why the running nodes are `unfit`: an `empty` disk, their `rank`, or a reason in `KeyDeclined`. It's
+    empty if they have different reasons."""
+    declined: tuple[tuple[NodeId, str], ...] = ()
+    """Each running node with its own agent's reason, or with `no store` if that can't reach the store."""
 
     @property
     def is_stuck(self) -> bool:

@@ -245,8 +245,10 @@ class StreamingRules(UpstreamRules):
             return Vacancy("unfit", (last,), bar="empty")
         declined = [history.newest(events.KeyDeclined, node) for node in racing]
         if key and all(each and each.at_us >= key.at_us and each.reason in _UNFIT for each in declined):
-            bar = min((each.reason for each in declined if each), key=_UNFIT.index)
-            return Vacancy("unfit", (last,), bar=bar)
+            own = {each.node: each.reason for each in declined if each}
+            bars = {node: own.get(node, "no store") for node in history.running(shard)}
+            shared = own[racing[0]] if len({*bars.values()}) == 1 else ""
+            return Vacancy("unfit", (last,), bar=shared, declined=tuple(bars.items()))
         return Vacancy("agents")
 
     def takeover(self, event: events.LeaderStarted, old: NodeId | None) -> Takeover:

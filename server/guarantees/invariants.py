@@ -4,7 +4,8 @@
 - **Log matching**: two logs that share an entry (index and term) are identical up to it. Each entry remembers
   the term of the one before it, so comparing that at every append proves the rest by induction.
 - **Commits kept** (leader completeness): an entry is committed once a leader's `commit.advanced`
-  covers it. Every leader of a later term must have it from the start.
+  covers it. Every leader of a later term must have it from the start. The empty entry that only marks the
+  beginning of a term doesn't count: nobody wrote it, so nobody has lost it.
 - **State machine agreement**: no two nodes treat different entries at one index as committed. An entry may be
   applied before it's committed and truncated later: some policies let clients read it early. And an entry
   has the same result on every node, which a statement such as `uuid()` doesn't.
@@ -129,7 +130,7 @@ class Invariants:
         index = committed.last_index
         while index > 0 and not is_same(shard.entry_at(replica, index), record := committed.at(shard, index)):
             committed.records.pop(index, None)
-            if record is not None:
+            if record is not None and record.entry.kind != "noop":
                 missing.append(record)
             index -= 1
         committed.last_index = index  # From here on, the new leader's log is the authoritative one.
@@ -138,8 +139,7 @@ class Invariants:
             return []
         missing.reverse()
         entries = counted(len(missing), "committed entry")
-        kinds = {"noop": "an empty entry", "members": "a change of members"}
-        first = kinds.get(missing[0].entry.kind, missing[0].label)
+        first = "a change of members" if missing[0].entry.kind == "members" else missing[0].label
         says = (
             f"{replica.node} became leader of term {term} without {entries}, "
             f"starting with {first} at index {missing[0].index}."
@@ -188,7 +188,8 @@ class Invariants:
                 f"{replica.node}, a former leader, committed {record.label} at index {record.index}, "
                 f"but {authority.node}, the leader of term {shard.authority_term}, doesn't have it."
             )
-            findings.append(self.committed_never_lost.break_with(says, *_operations(record.entry)))
+            if record.entry.kind != "noop":
+                findings.append(self.committed_never_lost.break_with(says, *_operations(record.entry)))
             return findings
         committed.records[record.index] = record
         if record.is_forgotten:

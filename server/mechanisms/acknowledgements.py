@@ -5,18 +5,19 @@
 
 from __future__ import annotations
 
+from itertools import takewhile
 from typing import Any, NamedTuple
 
 from server.account.account import Account
 from server.account.answers import Grounds
 from server.account.history import majority_of
 from server.cluster import events
-from server.cluster.acknowledge import Condition
+from server.cluster.acknowledge import Condition, policy_and_level
 from server.cluster.actor_profiles import ACTORS
-from server.cluster.phrases import EXACT, counted, duration
+from server.cluster.phrases import EXACT, counted, duration, them
 from server.guarantees import Life
 from server.mechanisms.catalogue import Mechanism, Question, Story, story
-from server.mechanisms.clauses import Clause
+from server.mechanisms.clauses import Clause, declare
 from server.mechanisms.context import Context
 from server.mechanisms.leaders import awaited
 from server.narration.operation_words import some, verb_for
@@ -125,6 +126,8 @@ WAIT_SETTINGS = frozenset({
     "wait-for",
 })  # fmt: skip
 """The settings that say what a write waits for."""
+MODE, LEFT_ISR = declare("mode", "mode"), declare("left-isr", "reason")
+_MODES = {"async": "asynchronous", "semi-sync": "semi-synchronous", "quorum": "quorum", "sync": "synchronous"}
 
 ERRANT_WRITE = Mechanism("errant-write", "an errant transaction", "lessons/split-brain", ("standby-writes",))
 SHRUNKEN_ISR = Mechanism("shrunken-isr", "a shrunken in-sync set", "interview/acks-all", ("min-in-sync",))
@@ -210,20 +213,51 @@ def _fell_back(run: Context, ok: Acknowledged) -> Story | None:
 
 
 def left_isr(run: Context, leader: str, sequence: int, rejoining: tuple[str, ...] = ()) -> str:
-    """Return a clause that says which followers had left the ISR before an event, and why; or nothing."""
+    """Say which followers had left the ISR before an event, each with the controller's reason; or nothing.
+
+    For example: `B had left the ISR after lagging for 30 s, and C had left the ISR, because it was dead`."""
     changes = run.timeline.all(events.AssignmentChanged, before=sequence, shard=run.shard)
-    gone = [node for node in run.others(leader) if changes and node not in (*changes[-1].in_sync, *rejoining)]
-    if not gone:
-        return ""
-    reason = ""
-    for change in reversed(changes):
-        if gone[0] in change.in_sync:
-            break
-        reason = change.reason
-    if reason == "lagging":
-        return f"{listed(gone)} had left the ISR after lagging for {run.time('lag-timeout')}"
-    why = run.out_of_reach(leader, gone, sequence)
-    return f"{listed(gone)} had left the ISR, because {why}" if why else f"{listed(gone)} had left the ISR"
+    groups: dict[tuple[str, str], list[str]] = {}
+    for node in (each for each in run.others(leader) if each not in rejoining):
+        if absences := list(takewhile(lambda each: node not in each.in_sync, reversed(changes))):  # noqa: B023
+            reason, at = absences[-1].reason, absences[-1].sequence
+            groups.setdefault((reason, run.condition(node, at) if reason == "silent" else ""), []).append(
+                node
+            )
+    told = []
+    for (reason, condition), nodes in groups.items():
+        were, it = "it was" if len(nodes) == 1 else "they were", them(nodes)
+        why = {
+            "lagging": f" after lagging for {run.time('lag-timeout')}",
+            "silent": f", because the controller had no heartbeat from {it} and fenced {it}",
+            "shutdown": f", because {were} shut down",
+        }.get(reason, "")
+        text = f"{listed(nodes)} had left the ISR{f', because {were} {condition}' if condition else why}"
+        told.append(run.cite(LEFT_ISR, text, *nodes, sequence=sequence, reason=reason))
+    return ", and ".join(told)
+
+
+def mode_at_ok(run: Context, write: Life) -> Clause | None:
+    """Say under which mode a write got its OK, if the mode was ever changed while the run went on."""
+    names = WAIT_SETTINGS - {"semi-sync-timeout", "level"}
+    changes = [each for each in run.timeline.all(events.SettingChanged) if each.setting in names]
+    grounds, family = run.account.confirmations.get(write.operation), run.account.family
+    if not changes or not changes[-1].at_us or grounds is None or grounds.reason == "errant":
+        return None
+    ok = Acknowledged(write, grounds)
+    then = {name: ok.setting(run, name) for name in ("replication", "commit-level")}
+    policy = policy_and_level({**run.account.settings, **then}, write.replication)[0]
+    mode = f"under {_MODES.get(policy, 'synchronous')} replication"
+    if family.clients_choose_policy:
+        mode = "under acks=1" if policy == "async" else "under acks=all"
+    elif family.writes_choose_wait:
+        mode = "without WAIT" if policy == "async" else "with WAIT"
+    elif family.writes_choose_level and policy != "async":
+        mode = "under synchronous replication"  # PostgreSQL's word, however many standbys it waits for.
+    at = ok.sequence(run)
+    when = ", before the mode was changed" if changes[-1].sequence > at else ""
+    text = opening(f"{write.noun} got its OK {mode}{when}.")
+    return run.clause(MODE, text, ok.node, operation=write.operation, sequence=at, reason=policy)
 
 
 @ACKNOWLEDGED.answered_by(SHRUNKEN_ISR)
@@ -280,8 +314,8 @@ def _quorum(run: Context, ok: Acknowledged) -> Story | None:
     if ok.policy(run) != "quorum" or not ok.grounds.followers:
         return None
     size = len(run.account.full_members(run.shard))
-    once = f"{ok.node} {ok.said_ok} {ok.confirmed_by(majority_of(size) - 1)}"
-    return story(f"{once}: it needed a majority of the {size} nodes, counting itself.")
+    rule = f"A write needed a majority of the {size} nodes, counting the leader"
+    return story(f"{rule}, so {ok.node} {ok.said_ok} {ok.confirmed_by(majority_of(size) - 1)}.")
 
 
 @ACKNOWLEDGED.answered_by(
@@ -322,4 +356,5 @@ def _did_not_wait(run: Context, ok: Acknowledged) -> Story | None:
     if not run.others(ok.node):
         return story(f"{ok.node} has no follower, so it {ok.said_ok} by itself.")
     when = "without waiting for a follower" if ok.holders() else "before any follower had it"
-    return story(f"{rule}, so {ok.node} {ok.said_ok} {when}.")
+    short = f"{rule}, so the OK didn't wait for a copy."
+    return story(Clause(f"{rule}, so {ok.node} {ok.said_ok} {when}.", short=short))

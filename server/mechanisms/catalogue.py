@@ -34,6 +34,8 @@ class Story:
     """In the order in which they're told. An `outlook` comes last."""
     repair: tuple[str, ...] = ()
     """The commands that end it, if no setting can."""
+    longer: tuple[Clause, ...] = ()
+    """The same story with more of its background. *Why?* draws on it if the card has told the rest."""
 
     def of(self, *roles: Role) -> list[Clause]:
         """Return the clauses that have one of these roles."""
@@ -103,4 +105,4 @@ class Question(Generic[Subject]):
 
     def _filled(self, clause: Clause, about: Clause) -> Clause:
         role, reason = clause.role or self.role, clause.reason or about.reason
-        return replace(about, text=clause.text, role=role, reason=reason)
+        return replace(about, text=clause.text, role=role, reason=reason, short=clause.short)

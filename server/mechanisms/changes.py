@@ -11,6 +11,7 @@ from server.mechanisms.catalogue import Mechanism, Question, Story, story
 from server.mechanisms.clauses import Clause
 from server.mechanisms.context import Context
 from server.mechanisms.faults import OLD_LEADER_RETURNS, catching_up
+from server.mechanisms.losses import DELETED_RELAY_LOG, WATERMARK_TRUNCATION
 from server.mechanisms.obstacles import OVERLOAD
 from server.narration.operation_words import verb_for, writes_of
 from server.narration.words import entry_text, labels, listed, named
@@ -205,9 +206,34 @@ def _unfenced(run: Context, event: Event) -> Story | None:
     return None
 
 
+@EVENT.answered_by(DELETED_RELAY_LOG)
+def _relay_log_deleted(run: Context, event: Event) -> Story | None:
+    if not isinstance(event, events.LogTruncated) or event.reason != "unapplied":
+        return None
+    had = (
+        f"{event.node} had received {labels(event.entries)} into its relay log, but hadn't applied that yet."
+    )
+    return story(had, "Deleting a relay log discards whatever is still waiting in it.")
+
+
+@EVENT.answered_by(WATERMARK_TRUNCATION)
+def _cut_to_watermark(run: Context, event: Event) -> Story | None:
+    if not isinstance(event, events.LogTruncated) or event.reason != "watermark":
+        return None
+    unheard = f"{event.node} hadn't heard that {labels(event.entries)} had been committed."
+    return story(unheard, "Without leader epochs, a follower cuts its log back to its own high watermark.")
+
+
 @EVENT.answered_by(OLD_LEADER_RETURNS)
 def _truncated(run: Context, event: Event) -> Story | None:
-    if not isinstance(event, events.LogTruncated) or event.reason in ("crash", *events.ERASED):
+    if not isinstance(event, events.LogTruncated):
+        return None
+    if event.reason == "rollback":
+        return story(
+            f"{event.node} had logged {labels(event.entries)}, but crashed before it had committed that.",
+            "It's set to recover as a follower, so it rolled that back when it restarted.",
+        )
+    if event.reason not in ("conflict", "errant"):
         return None
     leader = run.account.leadership.newest[event.shard][0]
     if leader == event.node:

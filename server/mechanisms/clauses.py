@@ -55,10 +55,13 @@ class Clause:
     sequence: int = NOW
     """The clause is about the cluster just before this event."""
     reason: str = ""
-    """The simulator's word for the cause, if the kind has several: `lagging`, `tagged`."""
+    """The simulator's word for the cause, if the kind has several: `lagging`, `tagged`. Nodes that lack a
+    write share a clause only if this is the same for them, so it can also be a value, such as a delay."""
     shard: int = 0
     cited: tuple[Clause, ...] = ()
     """The reasons that were looked up for it, such as "C is dead"."""
+    short: str = ""
+    """Other words for the same claim, for a reader who has just read the card."""
 
     def continued(self, more: str) -> Clause:
         """Return the sentence with `more`, such as `, so no follower has it`, before its full stop."""

@@ -18,6 +18,7 @@ from server.narration.words import all_named, listed, named
 from server.systems import System
 
 _STATE_BEFORE: dict[type[events.Event], str] = {events.NodeRestarted: "dead", events.NodeResumed: "paused"}
+_STATE_AFTER: dict[type, str] = {events.NodeKilled: "dead", events.NodePaused: "paused"}
 _CONDITIONS = {
     "dead": "dead", "shut down": "shut down", "wiped": "down with an empty disk", "paused": "frozen",
     "removed": "no longer a member",
@@ -91,6 +92,9 @@ class Context:
         """Return whether a node was `up`, `paused`, `dead` or `removed`."""
         later = (self.timeline.first(kind, sequence - 1, node=node) for kind in OF_MACHINES)
         change = min(filter(None, later), key=lambda each: each.sequence, default=None)
+        if change is None and self.timeline.first(events.NodeRemoved, sequence - 1, node=node):
+            last = self.timeline.last_of(OF_MACHINES, sequence, node=node)
+            return _STATE_AFTER.get(type(last), "up")
         return _STATE_BEFORE.get(type(change), "up") if change else self.account.state(node)
 
     def newest_leader(self, sequence: int) -> NodeId | None:

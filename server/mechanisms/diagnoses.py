@@ -14,8 +14,8 @@ from server.cluster.phrases import duration
 from server.guarantees import Life
 from server.guarantees.findings import value_text
 from server.guarantees.losses import Loss
-from server.mechanisms.acknowledgements import ACKNOWLEDGED, Acknowledged
-from server.mechanisms.catalogue import Diagnosis, Mechanism, story
+from server.mechanisms.acknowledgements import ACKNOWLEDGED, Acknowledged, mode_at_ok
+from server.mechanisms.catalogue import Diagnosis, Mechanism, Story, story
 from server.mechanisms.changes import EVENT
 from server.mechanisms.clauses import Clause, declare
 from server.mechanisms.context import Context
@@ -47,7 +47,7 @@ ADDED_WAIT, PATH = declare("added-wait", "effect"), declare("path", "effect")
 UNAWARE, OWN_COPY = declare("unaware", "obstacle"), declare("own-copy", "answer")
 UNAPPLIED, NO_LEADER = declare("unapplied", "gap"), declare("no-leader", "obstacle")
 HOLDERS, REPLACEMENT = declare("holders", "fate"), declare("replacement", "takeover")
-LATE_OK = declare("late-ok", "fate")
+LATE_OK, MISSING = declare("late-ok", "fate"), declare("missing", "answer")
 
 
 def _joined(*parts: Diagnosis | Clause | None, named: Sequence[Diagnosis | None] = ()) -> Diagnosis | None:
@@ -73,10 +73,10 @@ def _holding(run: Context, text: str, write: Life, nodes: Sequence[str]) -> Clau
 
 def _gaps(run: Context, gap: Gap) -> list[Diagnosis]:
     """Return why each node lacks a write, lasting reasons first. Nodes with the same one share a sentence."""
-    groups: dict[Mechanism, list[str]] = {}
+    groups: dict[tuple[Mechanism, str], list[str]] = {}
     for node in gap.nodes:
         if found := GAP.ask(run, gap._replace(nodes=(node,))):
-            groups.setdefault(found.mechanism, []).append(node)
+            groups.setdefault((found.mechanism, found.story.clauses[0].reason), []).append(node)
     together = (GAP.ask(run, gap._replace(nodes=tuple(nodes))) for nodes in groups.values())
     return sorted(filter(None, together), key=lambda each: each.mechanism in (UNSENT_COPY, LAG))
 
@@ -125,6 +125,21 @@ def of_ok(run: Context, write: Life) -> Diagnosis | None:
 
 def of_loss(run: Context, write: Life, loss: Loss) -> Diagnosis | None:
     """Return how an acknowledged write was lost: its OK, the new leader's gap, and the takeover."""
+    if (found := _how_lost(run, write, loss)) is None:
+        return None
+    told, ok = found.story, of_ok(run, write)
+    started = Lost(write, loss).takeover(run) or run.timeline.last(events.LeaderStarted, node=loss.leader)
+    # If the leader once had the write, or it was never in the log, its takeover is beside the point.
+    is_cause = loss.reason in ("failover", "already replaced") and not loss.dropped
+    takeover = of_takeover(run, started) if started and (is_cause or started.how == "resumed") else None
+    grounds = ok.story.clauses[-1:] if ok and not told.of("grounds") and loss.reason != "errant" else ()
+    mode = [each for each in [mode_at_ok(run, write)] if each]
+    how = takeover.story.of("takeover")[:1] if takeover else []
+    longer = (*mode, *grounds, *told.without("outlook"), *how, *told.of("outlook"))
+    return Diagnosis(found.mechanism, Story((*mode, *told.clauses), told.repair, longer))
+
+
+def _how_lost(run: Context, write: Life, loss: Loss) -> Diagnosis | None:
     lost = Lost(write, loss)
     if (whole := WHOLE_LOSS.ask(run, lost)) is not None:
         grounds = run.account.confirmations.get(write.operation)
@@ -185,8 +200,11 @@ def _of_read(run: Context, read: Life) -> Diagnosis | None:
     judgement = run.account.judges.read(read.operation)
     if missed is None and (lost := lost_write(run.account, read)) and (loss := of_operation(run, lost)):
         *earlier, last = loss.story.without("outlook")
-        result = last.continued(f": that's why the read found {value_text(read.key, read.result)}")
-        return Diagnosis(loss.mechanism, story(*earlier, result))
+        result = f"read found {value_text(read.key, read.result)}"
+        missing = f"The {result}, because {node} doesn't have {lost.noun}."
+        longer = (run.clause(MISSING, missing, node, operation=lost.operation), *loss.story.longer)
+        clauses = (*earlier, last.continued(f": that's why the {result}"))
+        return Diagnosis(loss.mechanism, Story(clauses, longer=longer))
     if (found := READ.ask(run, read)) is not None or missed is None or judgement is None:
         return _joined(resent(run, read, node), found)
     at = read.returned_sequence or NOW
@@ -195,15 +213,22 @@ def _of_read(run: Context, read: Life) -> Diagnosis | None:
     )
     returned = f"the read returned {value_text(read.key, read.result)}, which is out of date."
     answered = f"{node} answered from its own copy without asking the leader, so {returned}"
+    short = ""
     if node == judgement.leader:
-        answered = f"So {returned}"
-    answer = run.clause(OWN_COPY, answered, node, operation=read.operation, sequence=at)
+        answered, short = (
+            f"So {returned}",
+            f"Until {node} can show {missed.noun}, reads return the older value.",
+        )
+    answer = run.clause(OWN_COPY, answered, node, operation=read.operation, sequence=at, short=short)
     if gap is None:
         text = opening(f"{missed.noun} hadn't been applied on {node} yet.")
         gap = Diagnosis(
             LAG, story(run.clause(UNAPPLIED, text, node, operation=missed.operation, sequence=at))
         )
-    return _joined(resent(run, read, node), gap, answer)
+    found = _joined(resent(run, read, node), gap, answer) or gap
+    ok = of_ok(run, missed)
+    longer = (*(ok.story.clauses[-1:] if ok else ()), *found.story.clauses)
+    return Diagnosis(found.mechanism, replace(found.story, longer=longer))
 
 
 def _of_obstacle(run: Context, operation: Life) -> Diagnosis | None:
@@ -287,7 +312,9 @@ def with_own_write(run: Context, leadership: Diagnosis) -> Diagnosis:
     if delays := leadership.story.of("obstacle"):  # The election had to wait for a repair.
         return Diagnosis(mechanism, story(told[0], *delays, *fate))
     how = None if found.successor.how == "promoted" else told[0]
-    return Diagnosis(mechanism, story(*opener, how, *fate, *leadership.story.of("outlook")))
+    outlook = leadership.story.of("outlook")
+    longer = (*opener, *leadership.story.of("takeover"), *fate, *outlook)
+    return Diagnosis(mechanism, replace(story(*opener, how, *fate, *outlook), longer=longer))
 
 
 def _holders(run: Context, found: Orphan) -> list[Clause]:

@@ -5,13 +5,14 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from server.account.timeline import NOW
 from server.cluster import commands, events
 from server.cluster.events import Event
 from server.cluster.messages import Address, NodeId
 from server.cluster.phrases import capital, counted, duration
 from server.mechanisms import gaps, leaders
 from server.mechanisms.catalogue import Mechanism, Question, Story, story
-from server.mechanisms.clauses import Clause
+from server.mechanisms.clauses import Clause, declare
 from server.mechanisms.context import Context
 from server.narration.operation_words import verb_for
 from server.narration.words import all_named, labels, listed
@@ -51,6 +52,7 @@ ABOUT_THE_LEADER = (FROZEN_LEADER, FAILURE_TIMEOUT, gaps.PARTITION)
 """The mechanisms that tell of the leader's present troubles, rather than of the last action."""
 CLEAN_SHUTDOWN = Mechanism("clean-shutdown", "a clean shutdown", "interview/walk-through-failover")
 OLD_LEADER_RETURNS = Mechanism("old-leader-returns", "the old leader's return", "lessons/old-leader-returns")
+DISCARD, PROGRESS = declare("discard", "effect"), declare("progress", "reason")
 _WATCHED_BY = {"controller": "the controller", "agents": "the store", "sentinels": "the Sentinels"}
 
 
@@ -240,8 +242,13 @@ def _old_leader_back(run: Context, now: Aftermath) -> Story | None:
     follows = run.account.newest(events.LeaderRecognised, old, run.shard)
     if follows is None or follows.leader != leader:
         return story(first, f"{old} has come back as a follower, and hasn't heard from {leader} yet.")
-    cut = run.timeline.last(events.LogTruncated, now.action[0].sequence, node=old, shard=run.shard)
-    dropped = f"It discarded {labels(cut.entries)}, which {leader} never had." if cut else ""
+    since, dropped = now.action[0].sequence, None
+    cut = run.timeline.last(events.LogTruncated, since, node=old, shard=run.shard)
+    if cut is not None and cut.reason in ("conflict", "errant"):
+        text = f"It discarded {labels(cut.entries)}, which {leader} doesn't have."
+        dropped = run.clause(DISCARD, text, old, other=leader, sequence=cut.sequence)
+    elif resync := _awaited_resync(run, old, leader, now.action[0].at_us):
+        dropped = Clause(resync)
     stepped = run.timeline.last(events.LeaderStepped, node=old, shard=run.shard, was="leader")
     led = run.account.newest(events.LeaderStarted, old, run.shard)
     if started.how != "kept" and stepped and led and led.sequence < stepped.sequence < now.action[0].sequence:
@@ -289,7 +296,9 @@ def _follower_back(run: Context, now: Aftermath) -> Story | None:
         first = f"{listed(nodes)} {failed} while cut off, so nothing has deposed {leader}."
         first = first if is_plain else f"With pre-vote, {first}"
     if _took_over_meanwhile(run, now, nodes[0]):
-        first = f"{leader} became the leader while {nodes[0]} was out of its reach."
+        began = run.account.newest(events.LeaderStarted, leader, run.shard)
+        away = run.condition(nodes[0], began.sequence if began else NOW) or "out of its reach"
+        first = f"{leader} became the leader while {nodes[0]} was {away}."
     for node in nodes if now.nodes(events.NodeRestarted) else ():
         stop = run.timeline.last(events.NodeKilled, node=node)
         begun = run.account.newest(events.ShutdownStarted, node)
@@ -320,15 +329,34 @@ def catching_up(run: Context, leader: NodeId, nodes: list[NodeId], back_us: int)
             - run.account.replica(node, run.shard).last_index
         )
         if count > 0:
-            return f"{node} is still {counted(count, 'entry')} behind, and will get the rest from {leader}."
-    late = []
-    for record in run.account.replica(nodes[0], run.shard).log.values():
-        copy = record.copies.get(nodes[0])
-        if copy and record.entry.key is not None and record.created_us < back_us <= copy.received_us:
-            late.append(record.entry)
-    if late:
-        return f"{nodes[0]} has since copied {labels(late)}, and is up to date."
-    return f"{listed(nodes)} had missed no write, and {verb_for('are', nodes)} up to date."
+            behind = f"{node} is still {counted(count, 'entry')} behind, and will get the rest from {leader}."
+            resync = _awaited_resync(run, node, leader, back_us)
+            return resync or run.cite(PROGRESS, behind, node, other=leader, reason="behind")
+    for node in nodes:
+        records = (each for each in run.account.replica(node, run.shard).log.values() if node in each.copies)
+        late = [each.entry for each in records if each.created_us < back_us <= each.copies[node].received_us]
+        if writes := [each for each in late if each.key is not None]:
+            copied = f"{node} has since copied {labels(writes)}, and is up to date."
+            return run.cite(PROGRESS, copied, node, other=leader)
+    copies = (run.timeline.last(events.SnapshotInstalled, node=node, shard=run.shard) for node in nodes)
+    if copy := next((each for each in copies if each and each.at_us >= back_us), None):
+        copied = f"{copy.node} has since taken a whole new copy of {copy.leader}'s data, and is up to date."
+        return run.cite(PROGRESS, copied, copy.node, other=leader)
+    unchanged = f"{listed(nodes)} had missed no write, and {verb_for('are', nodes)} up to date."
+    return run.cite(PROGRESS, unchanged, *nodes, other=leader)
+
+
+def _awaited_resync(run: Context, node: NodeId, leader: NodeId, back_us: int) -> str:
+    """Say that a follower is waiting for the full resync that its leader has granted; empty if it isn't."""
+    resync = run.timeline.last(events.ResyncStarted, node=leader, replica=node)
+    if resync is None or resync.reason == "backlog" or resync.at_us < back_us:
+        return ""
+    if run.timeline.last(events.SnapshotInstalled, resync.sequence, node=node):
+        return ""
+    is_empty = not run.account.replica(node, run.shard).last_index
+    back = "came back empty" if is_empty else f"can't continue from {leader}'s backlog"
+    text = f"{node} {back}, and is waiting for a full resync from {leader}."
+    return run.cite(PROGRESS, text, node, other=leader, reason="empty" if is_empty else "resync")
 
 
 @AFTERMATH.answered_by(
@@ -357,15 +385,20 @@ def _follower_down(run: Context, now: Aftermath) -> Story | None:
     nodes = now.nodes(*kinds) or [each for event in now.action for each in getattr(event, "nodes", ())]
     if not nodes or leader in nodes:
         return None
+    reason = "followers"
     first = f"{listed(nodes)} {'was only a follower' if len(nodes) == 1 else 'were only followers'}"
-    shutdown = run.account.newest(events.ShutdownStarted, nodes[0])
-    is_clean = getattr(now.action[-1], "reason", "") == "shutdown"
-    if run.state_at(nodes[0], now.action[0].sequence) == "dead":
-        first = f"{nodes[0]} was already down"
-    elif gaps.acts_as_leader(run, nodes[0], now.action[0].sequence):
-        first = f"{nodes[0]} still acted as a leader, but {leader} had already replaced it"
-    elif is_clean and shutdown and gaps.acts_as_leader(run, nodes[0], shutdown.sequence):
-        first = f"{nodes[0]} stepped down during its shutdown"
+    is_clean, at = getattr(now.action[-1], "reason", "") == "shutdown", now.action[0].sequence
+    for node in reversed(nodes):  # If several were more than followers, the first one is told.
+        shutdown = run.account.newest(events.ShutdownStarted, node)
+        if run.state_at(node, at) == "dead":
+            first = f"{node} was already down"
+        elif gaps.acts_as_leader(run, node, at):
+            first = f"{node} still acted as a leader, but {leader} had already replaced it"
+        elif is_clean and shutdown and gaps.acts_as_leader(run, node, shutdown.sequence):
+            first = f"{node} stepped down during its shutdown"
+        else:
+            continue
+        reason = node
     if run.chooser == "manual":
         first += f", so {leader} carries on as the leader."
     else:
@@ -373,7 +406,8 @@ def _follower_down(run: Context, now: Aftermath) -> Story | None:
     wiped = ""
     if now.nodes(events.DiskErased):
         wiped = f"{nodes[0]} has lost its data, and needs a new copy from {leader}."
-    return story(first, wiped or _still_apart(run, leader, nodes), leaders.next_write(run, leader))
+    more = wiped or _still_apart(run, leader, nodes)
+    return story(Clause(first, reason=reason), more, leaders.next_write(run, leader))
 
 
 def _still_apart(run: Context, leader: NodeId, told: Sequence[NodeId]) -> str:

@@ -15,6 +15,7 @@ from server.cluster.messages import NodeId
 from server.cluster.phrases import EXACT, duration
 from server.guarantees import Life
 from server.guarantees.observed import Copy
+from server.mechanisms.acknowledgements import left_isr
 from server.mechanisms.catalogue import Mechanism, Question, Story, story
 from server.mechanisms.clauses import Clause
 from server.mechanisms.context import Context, be
@@ -140,7 +141,9 @@ def _never_sent(run: Context, gap: Gap) -> Story | None:
     when = " when it went down" if isinstance(stop, events.NodeKilled) else " when it froze"
     if stop.sequence == gap.sequence:
         when = ""  # The story of the loss goes on with that.
-    return story(f"The copies of {gap.write.noun} were still waiting to leave {source}{when}.")
+    return story(
+        f"The copies of {gap.write.noun} were still waiting to leave {source}{when}.", reason="stopped"
+    )
 
 
 @GAP.answered_by(PARTITION)
@@ -151,17 +154,18 @@ def _cut_off(run: Context, gap: Gap) -> Story | None:
     logged = gap.write.records[-1].created_sequence if gap.write.records else gap.sequence
     cut = run.timeline.first(events.LinkCut, logged, gap.sequence, source=source, target=node)
     if cut is not None and (unsent := gap.unsent_at(run, cut)):
-        return story(opening(f"{not_left(unsent)} when {source} was cut off from {gap.names}."))
+        says = f"{not_left(unsent)} when {source} was cut off from {gap.names}."
+        return story(opening(says), reason="unsent")
     way_us = run.delay_us(source, node, logged) or run.account.setting("latency")
     due_us = run.setting_at("send-delay", source, logged) + 2 * way_us
     if cut is not None and cut.at_us - gap.write.records[-1].created_us <= due_us:
-        return story(opening(f"{gap.write.noun} was still on its way to {gap.names} when the link was cut."))
+        says = f"{gap.write.noun} was still on its way to {gap.names} when the link was cut."
+        return story(opening(says), reason="in flight")
     if run.is_cut_at(source, node, gap.sequence):
         links = f"link from {source} to {node}" if len(gap.nodes) == 1 else f"links from {source} to them"
-        return story(f"{gap.lack}, because the {links} {be(gap.nodes, gap.sequence)} cut.")
-    return story(
-        f"{gap.lack}, because nothing from {_them(gap)} {gap.tense('gets', 'got')} through to {source}."
-    )
+        return story(f"{gap.lack}, because the {links} {be(gap.nodes, gap.sequence)} cut.", reason="cut")
+    gets = gap.tense("gets", "got")
+    return story(f"{gap.lack}, because nothing from {_them(gap)} {gets} through to {source}.", reason="mute")
 
 
 def _has_replaced(run: Context, node: NodeId, gap: Gap) -> bool:
@@ -176,7 +180,8 @@ def _leads_too(run: Context, gap: Gap) -> Story | None:
     if gap.node == gap.source or not acts_as_leader(run, gap.node, gap.sequence):
         return None
     if _has_replaced(run, gap.node, gap):
-        return story(f"{gap.lack}, because {gap.names} took over and stopped copying {gap.source}.")
+        says = f"{gap.lack}, because {gap.names} took over and stopped copying {gap.source}."
+        return story(says, reason="newer")
     leads = gap.verb("still acts", "still act", "still acted")
     repair = () if run.account.family.has_elections else tuple(f"rejoin {node}" for node in gap.nodes)
     return story(
@@ -209,9 +214,10 @@ def _diverged(run: Context, gap: Gap) -> Story | None:
     if not isinstance(stopped := stoppage(run, gap.node, gap.sequence), events.StandbyDiverged):
         return None
     return story(
-        f"{gap.lack}: {gap.node} stopped copying {stopped.primary}, because their logs had diverged.",
-        outlook=f"It stays behind until you rewind or rebuild {gap.node}.",
-        repair=(f"rewind {gap.node}",),
+        f"{gap.lack}: {gap.names} stopped copying {stopped.primary}, because their logs had diverged.",
+        outlook=f"{_stays(gap)} behind until you rewind or rebuild {gap.names}.",
+        repair=tuple(f"rewind {node}" for node in gap.nodes),
+        reason=stopped.primary,
     )
 
 
@@ -221,9 +227,9 @@ def _recycled(run: Context, gap: Gap) -> Story | None:
     if not isinstance(stopped, events.ReplicationStopped) or stopped.reason != "purged":
         return None
     return story(
-        f"{gap.lack}: {gap.source} had already deleted the older entries that {gap.node} needed first.",
-        outlook=f"It stays behind until you rebuild {gap.node}.",
-        repair=(f"rebuild {gap.node}",),
+        f"{gap.lack}: {gap.source} had already deleted the older entries that {gap.names} needed first.",
+        outlook=f"{_stays(gap)} behind until you rebuild {gap.names}.",
+        repair=tuple(f"rebuild {node}" for node in gap.nodes),
     )
 
 
@@ -236,6 +242,7 @@ def _apply_error(run: Context, gap: Gap) -> Story | None:
         f"{gap.node} stopped replicating when {entry} conflicted with its own data ({stopped.reason}).",
         outlook=f"It applies nothing more until you rebuild {gap.node}.",
         repair=(f"rebuild {gap.node}",),
+        reason=gap.node,  # Each node's own data is another reason.
     )
 
 
@@ -271,18 +278,25 @@ def _left_behind(run: Context, gap: Gap) -> Story | None:
     if gap.copy or (old := old_upstream(run, gap.node, gap.source, gap.sequence)) is None:
         return None
     if _has_replaced(run, old, gap):
-        return story(f"{gap.lack}, because {gap.names} switched to {old}, the newer leader.")
+        return story(f"{gap.lack}, because {gap.names} switched to {old}, the newer leader.", reason=old)
     follows = gap.verb("still follows", "still follow", "still followed")
     says = f"{gap.names} {follows} {old}, the old leader, so {gap.write.noun} never reached {_them(gap)}."
     if run.chooser != "manual":
-        return story(says)  # An agent or a Sentinel points it at the new leader as soon as it can.
+        return story(
+            says, reason=old
+        )  # An agent or a Sentinel points it at the new leader as soon as it can.
     return story(
         says,
         outlook=(
             f"That isn't lag: waiting won't help until you point {gap.names} at {gap.source} with rejoin."
         ),
         repair=tuple(f"rejoin {node}" for node in gap.nodes),
+        reason=old,
     )
+
+
+def _stays(gap: Gap) -> str:
+    return "It stays" if len(gap.nodes) == 1 else "They stay"
 
 
 def _them(gap: Gap) -> str:
@@ -293,15 +307,21 @@ def _them(gap: Gap) -> str:
 def _above_watermark(run: Context, gap: Gap) -> Story | None:
     if not (run.account.family.followers_fetch and gap.copy):
         return None
-    record = gap.write.records[-1]
-    late = [node for node in run.others(gap.source) if gap._replace(nodes=(node,)).copy is None]
-    if record.committed_us is not None and record.committed_us <= gap.at_us:
-        why = f"{gap.node} hadn't yet heard that every replica in the ISR had it"
-    else:
-        why = f"{listed(late)} hadn't fetched it yet" if late else "too few replicas had confirmed it"
-    return story(
-        f"{gap.node} had {gap.write.noun}, but readers only see up to the high watermark, and {why}."
-    )
+    had = f"{gap.node} had {gap.write.noun}, but readers only see up to the high watermark"
+    committed_us = gap.write.records[-1].committed_us
+    if committed_us is not None and committed_us <= gap.at_us:
+        unheard = f"{gap.node} hadn't yet heard that every replica in the ISR had it"
+        return story(f"{had}, and {unheard}.", reason="unheard")
+    # The leader records whom its watermark waits for, and whether the ISR is too small to move it at all.
+    view = run.timeline.last(events.InSyncLearned, before=gap.sequence, node=gap.source, shard=run.shard)
+    if view is not None and view.is_frozen:
+        left = left_isr(run, gap.source, gap.sequence)
+        stops = f"{had}, which stops while the ISR is smaller than {run.switch('min-in-sync')}."
+        return story(stops, left and f"{left}.", reason="frozen")
+    late = [node for node in (view.awaited if view else ()) if gap._replace(nodes=(node,)).copy is None]
+    if late:
+        return story(f"{had}, and {listed(late)} hadn't fetched it yet.", reason="unfetched")
+    return story(f"{had}, which hadn't passed it yet.")
 
 
 BLOCKED_APPLIER = Mechanism(
@@ -336,10 +356,12 @@ def _unapplied(run: Context, gap: Gap) -> Story | None:
     if gap.copy is None or gap.node == gap.source:
         return None
     has = f"{gap.node} had received {gap.write.noun}, but hadn't applied it yet"
-    if run.account.setting("apply-delay", gap.node):
-        return story(f"{has}: it holds every write back for {run.time('apply-delay', gap.node)}.")
-    if run.account.setting("replication") == "quorum":
-        return story(f"{has}: it first has to hear from {gap.source} that the write is committed.")
+    if run.setting_at("apply-delay", gap.node, gap.sequence):
+        delay = run.time("apply-delay", gap.node)
+        return story(f"{has}: it holds every write back for {delay}.", reason="delay")
+    if run.setting_at("replication", gap.node, gap.sequence) == "quorum":
+        says = f"{has}: it first has to hear from {gap.source} that the write is committed."
+        return story(says, reason="commit")
     return story(f"{has}, and only applied writes can be read.")
 
 
@@ -360,18 +382,19 @@ def _catching_up(run: Context, gap: Gap) -> Story | None:
     if gap.copy:
         return None
     node, span = gap.node, (gap.write.called_sequence, gap.sequence)
+    healed = run.timeline.last(events.LinkHealed, *span, source=gap.source, target=node)
     returns: dict[str, events.Event | None] = {
         "been down": run.timeline.last(events.NodeRestarted, *span, node=node),
         "been frozen": run.timeline.last(events.NodeResumed, *span, node=node),
-        f"been cut off from {gap.source}": run.timeline.last(
-            events.LinkHealed, *span, source=gap.source, target=node
-        ),
+        f"been cut off from {gap.source}": healed,
         "only just joined": run.timeline.last(events.NodeAdded, *span, node=node),
     }
     for what, event in returns.items():
         if event is not None:
             has = gap.verb("has", "have", "had")
-            return story(f"{gap.lack}: {gap.names} {has} {what}, and {has}n't caught up yet.")
+            return story(
+                f"{gap.lack}: {gap.names} {has} {what}, and {has}n't caught up yet.", reason=event.name
+            )
     return None
 
 
@@ -381,7 +404,8 @@ def _lossy(run: Context, gap: Gap) -> Story | None:
     if gap.copy or link is None or not link.loss_percent:
         return None
     loses = gap.tense("loses", "was losing")
-    return story(f"{gap.lack}: the link from {gap.source} {loses} {link.loss_percent}% of its messages.")
+    says = f"{gap.lack}: the link from {gap.source} {loses} {link.loss_percent}% of its messages."
+    return story(says, reason=str(link.loss_percent))
 
 
 @GAP.answered_by(CATCH_UP)
@@ -396,7 +420,8 @@ def _reconnecting(run: Context, gap: Gap) -> Story | None:
     if has_resumed or gap.at_us <= gap.write.records[-1].created_us + due_us:
         return None
     has = gap.tense("has", "had")
-    return story(f"{gap.lack}, because replication {has}n't resumed since {restart.node}'s restart.")
+    says = f"{gap.lack}, because replication {has}n't resumed since {restart.node}'s restart."
+    return story(says, reason=restart.node)
 
 
 @GAP.answered_by(LAG)
@@ -406,9 +431,8 @@ def _in_flight(run: Context, gap: Gap) -> Story | None:
     write, is_ = gap.write, gap.tense("is", "was")
     way = opening(f"{write.noun} {is_} still on its way to {gap.names}")
     if delay_us := run.delay_us(gap.source, gap.node, write.records[-1].created_sequence):
-        return story(
-            f"{way}, because messages from {gap.source} took {duration(delay_us, EXACT)} to get there."
-        )
+        says = f"{way}, because messages from {gap.source} took {duration(delay_us, EXACT)} to get there."
+        return story(says, reason=str(delay_us))
     age_us = gap.at_us - write.records[-1].created_us
     age = f"{duration(age_us)} {gap.tense('ago', 'earlier')}" if age_us else "at that very moment"
     reached = opening(f"{write.noun} {gap.tense('has', 'had')}n't reached {listed(gap.nodes, 'or')} yet")

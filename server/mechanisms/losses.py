@@ -5,7 +5,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from typing import NamedTuple
 
 from server.account.account import Account
@@ -17,7 +18,7 @@ from server.guarantees import Life
 from server.guarantees.losses import Loss
 from server.mechanisms.acknowledgements import ERRANT_WRITE, confirmed
 from server.mechanisms.catalogue import Mechanism, Question, Story, story
-from server.mechanisms.clauses import Clause
+from server.mechanisms.clauses import Clause, declare
 from server.mechanisms.context import Context
 from server.mechanisms.gaps import SPLIT_BRAIN
 from server.mechanisms.leaders import watched_master
@@ -38,9 +39,9 @@ class Lost(NamedTuple):
             events.LeaderStarted, self.write.called_sequence, node=self.loss.leader, shard=run.shard
         )
 
-    def told_plainly(self, region: str | None = None) -> tuple[Clause, Clause]:
+    def told_plainly(self) -> tuple[Clause, Clause]:
         """Return the two clauses that any loss has: the OK, and what came after it."""
-        ok, fate = briefly(self.loss, self.write.noun, region)
+        ok, fate = briefly(self.loss, self.write.noun)
         return Clause(ok, "ok"), Clause(fate, "fate")
 
 
@@ -117,6 +118,8 @@ def briefly(how: Loss, noun: str, region: str | None = None) -> tuple[str, str]:
         gone = "discarded its copy"
         if how.dropped.gone_because == "crash":
             gone = "only had it in memory, lost it in a crash"
+        elif how.dropped.gone_because == "unapplied":
+            gone = "deleted it from its relay log before applying it"
         return f"{node} {ok}.", f"{leader} {gone}, and took over without it."
     when = (
         f"when {listed(how.earlier)} had it, but {leader} didn't"
@@ -147,6 +150,22 @@ def keepers(run: Context, write: Life) -> list[str]:
     return [node for node in run.account.having(write) if run.account.state(node) == "up"]
 
 
+GONE = declare("gone", "fate")
+OPERATIONS_SEARCHED_MAX = 200
+
+
+def gone_everywhere(run: Context, operations: Iterable[Life]) -> Clause | None:
+    """Name the acknowledged writes among some operations that no node has any more, even on disk."""
+    newest = list(operations)[-OPERATIONS_SEARCHED_MAX:]
+    writes = (each for each in newest if each.is_acknowledged and each.records and each.shard == run.shard)
+    if not (gone := [each for each in writes if not run.account.having(each)]):
+        return None
+    names = [each.noun for each in sorted(gone, key=lambda each: each.operation)]
+    text = opening(f"{writes_of(names)} {verb_for('are', names)} gone from every node.")
+    cited = (run.clause(GONE, "", operation=each.operation) for each in gone)
+    return replace(run.clause(GONE, text, operation=gone[0].operation), cited=tuple(cited))
+
+
 @WHOLE_LOSS.answered_by(ERRANT_WRITE)
 def _errant(run: Context, lost: Lost) -> Story | None:
     return story(*lost.told_plainly()) if lost.loss.reason == "errant" else None
@@ -159,7 +178,7 @@ def _old_leader_said_ok(run: Context, lost: Lost) -> Story | None:
         return None
     if not (having := keepers(run, lost.write)):
         return story(*lost.told_plainly())
-    has = f"{listed(having)} still {verb_for('have', having)} it"
+    has = f"{listed(having)} still {verb_for('have', having)} {lost.write.noun}"
     if run.account.state(leader) == "dead" and run.account.leader(run.shard) is None:
         outlook = (
             f"{has}, so it's only at risk: it's erased if {leader} comes back and the others follow {leader}."
@@ -202,7 +221,7 @@ def _came_back_empty(run: Context, lost: Lost) -> Story | None:
         f"{listed(followers)} had {write.noun} too, but {leader} had it {kept}, and came back without it "
         f"{when}, {before}.",
         f"{listed(erased)} then copied {leader}'s data in a full resync, which erased it." if erased else "",
-        outlook=f"The next full resync from {leader} will erase it on {listed(left)} too." if left else "",
+        outlook=f"The next full resync will erase {write.noun} on {listed(left)} too." if left else "",
     )
 
 
@@ -233,12 +252,16 @@ def _not_on_disk(run: Context, lost: Lost) -> Story | None:
     if dropped is None or dropped.gone_because != "crash":
         return None
     copies = lost.write.records[-1].copies
+    rule = "The OK didn't wait for every copy to reach a disk, and a crash erases whatever is only in memory."
     if len(copies) > 1 and all(
         each.gone_because == "crash" and not each.was_ignored for each in copies.values()
     ):
         had = f"{listed(sorted(copies))} had {lost.write.noun}, but only in memory."
-        return story(had, "Each of them crashed before it was on disk, so no copy is left.")
-    return story(*lost.told_plainly())
+        return story(
+            had, Clause("Each of them crashed before it was on disk, so no copy is left.", short=rule)
+        )
+    ok, fate = lost.told_plainly()
+    return story(ok, replace(fate, short="" if dropped.was_ignored else rule))
 
 
 WATERMARK_TRUNCATION = Mechanism(
@@ -258,17 +281,35 @@ def _truncated(run: Context, lost: Lost) -> Story | None:
     )
 
 
+DELETED_RELAY_LOG = Mechanism("deleted-relay-log", "a deleted relay log", "interview/semi-sync-loss")
+
+
+@WHOLE_LOSS.answered_by(DELETED_RELAY_LOG)
+def _never_applied(run: Context, lost: Lost) -> Story | None:
+    dropped, leader, noun = lost.loss.dropped, lost.loss.leader, lost.write.noun
+    if dropped is None or dropped.gone_because != "unapplied":
+        return None
+    cut = run.timeline.last(events.LogTruncated, node=leader, at_us=dropped.gone_us, reason="unapplied")
+    is_reset = cut is not None and cut.sequence in run.account.resets
+    deleted = "The reset deleted that relay log" if is_reset else f"{leader} then deleted that relay log"
+    return story(
+        f"{leader} had received {noun} into its relay log, but hadn't applied it yet.",
+        f"{deleted}, and {leader} took over without {noun}.",
+        reason="reset" if is_reset else "",
+    )
+
+
 @FAILOVER_LOSS.answered_by(UNCLEAN_ELECTION)
 def _unclean(run: Context, lost: Lost) -> Story | None:
     started = lost.takeover(run)
     how = run.account.takeovers.get(started.sequence) if started else None
-    if how is None or how.reason != "unclean":
+    if started is None or how is None or how.reason != "unclean":
         return None
-    return story(
-        "With no in-sync replica left, "
-        f"{run.switch('unclean-election')} let the controller elect {how.node}, "
-        f"which took over without {lost.write.noun}."
-    )
+    allowed = f"the controller fell back on {how.node}, the last known leader"
+    if is_unclean := run.setting_at("unclean-election", how.node, started.sequence):
+        allowed = f"{run.switch('unclean-election')} let the controller elect {how.node}"
+    says = f"With no in-sync replica left, {allowed}, which took over without {lost.write.noun}."
+    return story(says, reason="unclean" if is_unclean else "last leader")
 
 
 @FAILOVER_LOSS.answered_by(PRIORITY)

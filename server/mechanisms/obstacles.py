@@ -132,17 +132,21 @@ def _client_cut_off(run: Context, asked: Unanswered) -> Story | None:
 )
 def _silent_node(run: Context, asked: Unanswered) -> Story | None:
     node, operation, leader = asked.obstacle.node, asked.operation, run.account.leader(run.shard)
-    if asked.obstacle.detail in ("down", "shutting down") and run.state_at(node, asked.sequence) == "up":
+    is_refused = asked.obstacle.detail in ("down", "shutting down")
+    is_running = run.state_at(node, asked.sequence) == "up"
+    begun = run.account.newest(events.ShutdownStarted, node)
+    has_ended = begun and run.timeline.last(events.NodeKilled, begun.sequence, asked.sequence, node=node)
+    if is_refused and begun and not has_ended:
         silent = run.out_of_reach(node, run.others(node), asked.sequence)
         return story(
             f"{node} had begun to shut down, so it refused the connection.",
             f"It only stops once its followers have its whole log, and {silent}." if silent else "",
+            reason="shutting down",
         )
-    if asked.obstacle.detail == "down":
-        sent = (
-            f"{asked.client} sent {operation.noun} to {node}, which was down, so its connection was refused."
-        )
-        return story(sent, outlook=_real_leader(run, asked))
+    if is_refused:
+        state = "being rebuilt" if is_running and run.account.is_rebuilding(node, run.shard) else "down"
+        sent = f"{asked.client} sent {operation.noun} to {node}, which was {state}"
+        return story(f"{sent}, so its connection was refused.", outlook=_real_leader(run, asked))
     if asked.obstacle.reason != "unreachable":
         return None
     condition = {"paused": "frozen"}.get(asked.obstacle.detail, asked.obstacle.detail)
@@ -209,16 +213,14 @@ def _waiting_for_isr(run: Context, asked: Unanswered) -> Story | None:
     )
     if is_cut_off:
         can = asked.tense("can't", "couldn't")
-        return story(waits, f"{node} can only shrink the ISR through the controller, which it {can} reach.")
-    if run.is_apart(wait.silent[0], "controller", asked.sequence) or run.condition(
-        wait.silent[0], asked.sequence
-    ):
-        return story(
-            waits, f"The controller only drops a replica after {run.time('session-timeout')} of silence."
-        )
-    return story(
-        waits, f"{node} only drops a replica that has lagged for at least {run.time('lag-timeout')}."
-    )
+        rule = f"{node} can only shrink the ISR through the controller, which it {can} reach."
+        return story(waits, rule, reason="no controller")
+    unheard = [each for each in wait.silent if run.out_of_reach("controller", [each], asked.sequence)]
+    if unheard == wait.silent:
+        rule = f"The controller only drops a replica after {run.time('session-timeout')} of silence."
+        return story(waits, rule, reason="silent")
+    rule = f"{node} only drops a replica that has lagged for at least {run.time('lag-timeout')}."
+    return story(waits, rule, reason="lagging")
 
 
 BLOCKED_WRITE = Mechanism(

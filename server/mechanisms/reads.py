@@ -166,21 +166,31 @@ def _old_leader(run: Context, read: Life) -> Story | None:
 @READ.answered_by(Mechanism("read-index", "a linearizable read", "lessons/fresh-reads"))
 def _checked(run: Context, read: Life) -> Story | None:
     node = read.answered_by
-    waits = {
-        each.reason for each in run.timeline.all(events.ReadDeferred, operation=read.operation, node=node)
-    }
+    deferrals = run.timeline.all(events.ReadDeferred, operation=read.operation, node=node)
+    waits = {each.reason for each in deferrals}
     if missed_write(run, read) or not waits & {"proof", "leader"}:
         return None
-    if "leader" in waits:
+    had = _what_it_had(run, read)
+    if "leader" not in waits:
+        check = f"{node} first had a majority confirm that it still led, and only then answered"
+        return story(f"{check} from its own copy.", had, reason="proof")
+    span = deferrals[0].sequence, read.returned_sequence or NOW
+    if (started := run.timeline.last(events.LeaderStarted, *span, shard=run.shard)) is None:
         check = (
             f"{node} first asked the leader what was committed, and answered once it had applied that much."
         )
-    else:
-        check = (
-            f"{node} first had a majority confirm that it still led, "
-            "and only then answered from its own copy."
-        )
-    return story(check, _what_it_had(run, read))
+        return story(check, had, reason="leader")
+    waited = duration(started.at_us - deferrals[0].at_us)
+    held = (
+        f"Reads are linearizable here, so {node} held this one for {waited}, waiting to hear from a leader."
+    )
+    how = "won the election" if started.how == "elected" else "took over"
+    if started.node == node:
+        then = f"Then {node} itself {how}, and answered once a majority had confirmed that it led."
+        return story(held, then, had, reason="took over")
+    return story(
+        held, f"Then {started.node} {how}, and told {node} what was committed.", had, reason="new leader"
+    )
 
 
 @READ.answered_by(Mechanism("session-guarantee", "a session guarantee", "lessons/my-own-write"))

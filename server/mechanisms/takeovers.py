@@ -315,7 +315,7 @@ def _took_key(run: Context, new: NewLeader) -> Story | None:
     if old == node:
         return story(
             f"{leaders.departure(run, node, at)}, and no other node took the leader key meanwhile.",
-            "Once it was able to, its agent took the key again, and promoted it.",
+            "Once it was able to, its agent promoted it again.",
         )
     free = f"{old}'s agent released the leader key, so nobody had to wait for it to expire."
     if new.how.reason == "key expired":
@@ -336,10 +336,9 @@ def _unclean(run: Context, new: NewLeader) -> Story | None:
     if new.how.reason != "unclean":
         return None
     node = new.how.node
-    if run.account.setting("unclean-election"):
+    allowed = f"The controller fell back on {node}, the last known leader"
+    if run.setting_at("unclean-election", node, new.started.sequence):
         allowed = f"{run.switch('unclean-election')} let the controller elect {node}"
-    else:
-        allowed = f"The controller fell back on {node}, the last known leader"
     return story(
         "No replica in the ISR was left to take over.",
         f"{allowed}, although nothing proves that {node} has every committed entry.",
@@ -368,7 +367,14 @@ def _appointed(run: Context, new: NewLeader) -> Story | None:
         "promoted": "The controller moves the lead as soon as it's asked to, without waiting for a timeout.",
     }.get(new.how.reason, "")
     who = "It" if new.how.reason in ("session", "returned", "promoted") else "The controller"
-    return story(first, f"{who} elected {node}, which was in sync and so has every committed entry.")
+    changes = run.timeline.all(events.AssignmentChanged, before=new.started.sequence, shard=run.shard)
+    before = next((each for each in reversed(changes) if each.leader != node), None)
+    reason, why = "", ""
+    if before and node in before.in_sync:
+        reason, why = "in sync", ", which was in sync and so has every committed entry"
+    elif before and node in before.eligible:
+        reason, why = "eligible", ", which had left the ISR but was known to have every committed entry"
+    return story(first, Clause(f"{who} elected {node}{why}.", reason=reason))
 
 
 @NEW_LEADER.answered_by(SENTINELS)
@@ -434,7 +440,8 @@ def _promoted(run: Context, new: NewLeader) -> Story | None:
     if old is None or old == node:
         return story(result, outlook=outlook)
     if new.how.was_vacant:
-        return story(f"{leaders.departure(run, old, new.started.sequence)}.", result, outlook=outlook)
+        departure = Clause(f"{leaders.departure(run, old, new.started.sequence)}.", "departure")
+        return story(departure, result, outlook=outlook)
     stepped = run.timeline.first(events.LeaderStepped, new.started.sequence, node=old, shard=run.shard)
     learned = ""
     if stepped is not None and run.account.demotions.get((old, run.shard)) == stepped.sequence:

@@ -12,6 +12,7 @@ from server.mechanisms import leaders, takeovers
 from server.mechanisms.catalogue import Mechanism, Question, Story, story
 from server.mechanisms.clauses import Clause, declare
 from server.mechanisms.context import Context
+from server.mechanisms.losses import gone_everywhere
 from server.narration import reasons
 from server.narration.operation_words import verb_for
 from server.narration.words import listed, named
@@ -23,7 +24,7 @@ def _about(run: Context, vacancy: Vacancy) -> Clause:
 
 VACANCY = Question[Vacancy]("vacancy", "obstacle", _about)
 TOTAL_OUTAGE = Mechanism("total-outage", "a total outage", "lessons/one-writer")
-FORMER_LEADER = declare("former-leader", "departure")
+FORMER_LEADER, BAR = declare("former-leader", "departure"), declare("bar", "reason")
 CUT_LINKS_TOLD_MAX = 3
 """Between more nodes than this, the cut links are too many to list."""
 
@@ -77,7 +78,8 @@ def _disk_full(run: Context, vacancy: Vacancy) -> Story | None:
 def _nobody_runs(run: Context, vacancy: Vacancy) -> Story | None:
     if vacancy.reason != "nobody runs":
         return None
-    return story(f"{run.out_of_reach('', vacancy.needs)}, so no node is left to take over.")
+    down = f"{run.out_of_reach('', vacancy.needs)}, so no node is left to take over."
+    return story(down, gone_everywhere(run, run.account.operations.values()))
 
 
 @VACANCY.answered_by(takeovers.HIGHER_TERM)
@@ -234,9 +236,7 @@ def _controller(run: Context, vacancy: Vacancy) -> Story | None:
 def _too_far_behind(run: Context, vacancy: Vacancy) -> Story | None:
     if vacancy.reason != "unfit" or vacancy.bar != "lag":
         return None
-    declined = run.timeline.all(events.KeyDeclined, _since(run), reason="lag")
-    running = run.account.running(run.shard)
-    nodes = [node for node in running if any(each.node == node for each in declined)] or running
+    nodes = [node for node, _ in vacancy.declined]
     limit = run.with_name(f"{run.account.setting('promotion-lag'):,} bytes", "promotion-lag")
     return story(
         _departure(run),
@@ -247,7 +247,6 @@ def _too_far_behind(run: Context, vacancy: Vacancy) -> Story | None:
 
 @VACANCY.answered_by(Mechanism("no-candidate", "no eligible follower", "outages/stale-standby"))
 def _barred(run: Context, vacancy: Vacancy) -> Story | None:
-    running = listed(run.account.running(run.shard) or [""])
     if vacancy.reason == "not synchronous":
         return story(
             f"With {run.switch('agent-sync')}, only {listed(vacancy.needs, 'or')} may take the leader key, "
@@ -256,14 +255,30 @@ def _barred(run: Context, vacancy: Vacancy) -> Story | None:
         )
     if vacancy.reason != "unfit":
         return None
-    why = {
-        "tagged": f"{run.switch('agent-no-failover')} bars {running} from leading",
-        "rank": f"a {run.switch('promotion-rank')} of 0 bars {running} from leading",
-        "empty": _only_empty_nodes(run),
-        "unlisted": f"{run.switch('agent-failsafe')} only lets a node lead that the last leader knew of",
-        "async": f"{run.switch('agent-sync')} only lets the synchronous follower lead",
-    }.get(vacancy.bar, "each running node leaves the key to one that has more of the log")
-    return story(_departure(run), f"Nobody takes over, because {why}.")
+    if vacancy.bar == "empty":
+        return story(_departure(run), f"Nobody takes over, because {_only_empty_nodes(run)}.")
+    groups: dict[str, list[str]] = {}
+    for node, reason in vacancy.declined or [(each, vacancy.bar) for each in run.account.running(run.shard)]:
+        groups.setdefault(reason, []).append(node)
+    bars = (
+        run.cite(BAR, _bar(run, reason, nodes), *nodes, reason=reason) for reason, nodes in groups.items()
+    )
+    return story(_departure(run), f"Nobody takes over, because {', and '.join(bars)}.")
+
+
+def _bar(run: Context, reason: str, nodes: list[str]) -> str:
+    """Return a clause that says why some nodes may not lead. `reason` is one in `Vacancy.declined`."""
+    names, are = listed(nodes), verb_for("are", nodes)
+    return {
+        "tagged": f"{run.switch('agent-no-failover')} bars {names} from leading",
+        "rank": f"a {run.switch('promotion-rank')} of 0 bars {names} from leading",
+        "unlisted": f"{run.switch('agent-failsafe')} only lets a node lead that the last leader knew of, "
+        f"unlike {names}",
+        "async": f"{names} {are}n't the synchronous follower that {run.switch('agent-sync')} asks for",
+        "lag": f"{names} {are} more than {run.switch('promotion-lag')} behind",
+        "ahead": f"{names} {verb_for('leave', nodes)} the key to a node that has more of the log",
+        "no store": f"{names} can't reach the store",
+    }[reason]
 
 
 def _only_empty_nodes(run: Context) -> str:

@@ -69,7 +69,10 @@ def no_leader(vacancy: Vacancy, *, is_past: bool = False) -> str:
         "there was no leader" if is_past else "there's no leader",
         listed(vacancy.needs or [""], "and" if vacancy.reason == "tie" else "or"),
     )
-    bar = _tensed(_BARS.get(vacancy.bar, "[is|was] barred from leading"), is_past)
+    bar = _BARS.get(vacancy.bar, "[is|was] barred from leading")
+    if not vacancy.bar and any(reason in ("ahead", "no store") for _, reason in vacancy.declined):
+        bar = "[leaves|left] the leader key alone, each for its own reason"
+    bar = _tensed(bar, is_past)
     return _tensed(template, is_past).format(none=none, needs=needs, needed=vacancy.needed, bar=bar)
 
 

@@ -11,12 +11,14 @@ from server.cluster.functions import is_call
 from server.cluster.phrases import abbreviated, capital
 from server.guarantees import Finding, Life
 from server.mechanisms import diagnoses
-from server.mechanisms.acknowledgements import ASYNCHRONOUS, confirmed
+from server.mechanisms.acknowledgements import ASYNCHRONOUS, mode_at_ok
+from server.mechanisms.clauses import Clause
 from server.mechanisms.context import Context
 from server.mechanisms.gaps import SPLIT_BRAIN
-from server.mechanisms.losses import briefly, in_hindsight, keepers
+from server.mechanisms.losses import briefly, gone_everywhere, in_hindsight, keepers
 from server.mechanisms.survivals import survival
 from server.narration import reasons
+from server.narration.operation_words import writes_of
 from server.narration.words import listed, opening
 from server.playground import sentences
 from server.playground.promises import HEADLINES, LESSONS, OUTAGES, TITLES
@@ -42,6 +44,8 @@ _CHANGES = CHANGES_WAITS | {
     events.EntryAppended, events.WriteBlocked, events.RequestRefused, events.WriteAcknowledged,
     events.MessageDropped, events.OperationStarted,
 }  # fmt: skip
+_FAULTS = (events.NodeKilled, events.NodeRemoved, events.NodePaused, events.LinkCut)
+_ERASURES = (events.LogTruncated, events.SnapshotInstalled)
 WATCHED = _CHANGES | {events.OperationEnded}
 """The events that can change the result without a finding."""
 
@@ -72,6 +76,8 @@ class Result:
     """The simulator's settings that govern its mechanism."""
     repair: tuple[str, ...] = ()
     """The commands that end its mechanism, if no setting can."""
+    sentences: tuple[str, ...] = ()
+    """The parts of `says` that *Why?* could tell too."""
 
     @property
     def headline(self) -> str:
@@ -112,16 +118,30 @@ def diagnosed(run: Run, result: Result) -> Result:
     mechanism, told = found.mechanism, found.story
     result = replace(result, cured_by=mechanism.cured_by)
     if result.kind == "stale" and len(result.operations) > 1:
-        reason = next((each.text for each in told.of("gap")), "")
-        says = sentences.stale(operation, result.operations[0], reason)
-        return replace(result, says=says, repair=told.repair)
-    if result.kind == "lost" and mechanism is SPLIT_BRAIN and keepers(context, operation):
-        return replace(result, title=AT_RISK)
-    if result.kind == "lost" and mechanism.cured_by:  # A setting explains it, so the card names that.
-        clauses = [*told.of("grounds", "ok")[:1], *told.of("fate")]
-        more = sentences.lost_with_it(result.others_lost)
-        return replace(result, says=" ".join(each.text for each in clauses) + more)
-    return result
+        gap = [each.text for each in told.of("gap")[:1]]
+        says = sentences.stale(operation, result.operations[0], *gap)
+        return replace(result, says=says, repair=told.repair, sentences=tuple(gap))
+    if result.kind != "lost":
+        return result
+    parts = result.sentences
+    if mechanism.cured_by:  # A setting explains it, so the card names that.
+        parts = tuple(each.text for each in (*told.of("grounds", "ok")[:1], *told.of("fate")))
+    is_at_risk = mechanism is SPLIT_BRAIN and keepers(context, operation)
+    result = replace(result, sentences=parts, title=AT_RISK if is_at_risk else None)
+    return replace(result, says=_loss_says(context, result))
+
+
+def _loss_says(context: Context, result: Result) -> str:
+    """Join a loss's sentences: its story, the mode if that was changed, and the other lost writes."""
+    *earlier, write = result.operations
+    more = [mode_at_ok(context, write)]
+    if earlier and result.kind == "lost":
+        gone = gone_everywhere(context, result.operations)
+        if gone is None or len(gone.cited) < len(result.operations):
+            gone = Clause(opening(f"{writes_of([each.noun for each in earlier])} had been lost before that."))
+        more.append(gone)
+    texts = (*result.sentences, *(each.text for each in more if each))
+    return " ".join(texts) + sentences.lost_with_it(result.others_lost)
 
 
 def _is_own_result(event: events.Event, writes: list[Life]) -> bool:
@@ -182,6 +202,8 @@ class Results(PartOfRun):
             return  # The card's sentences and cures are all about one leader.
         if self.shown is not None and self._is_over(self.shown, event):
             self.shown = None
+        if self.shown is not None and self.shown.kind == "lost" and type(event) in _ERASURES:
+            self._retell(self.shown)
         found = self.breaches(event, findings) if findings else []
         mild = self._ended(event) if isinstance(event, events.OperationEnded) else None
         if type(event) in CHANGES_WAITS or (account.asked and type(event) in _CHANGES):
@@ -203,6 +225,11 @@ class Results(PartOfRun):
             result = replace(result, sequence=shown.sequence)  # The same write has stopped waiting.
         self.shown = self.kept.put(result.sequence, result)
 
+    def _retell(self, loss: Result) -> None:
+        """Bring a loss up to date after a node has dropped entries: its last copies may have gone."""
+        if (retold := diagnosed(self.run, loss)) != loss and retold.cured_by == loss.cured_by:
+            self.show(retold)
+
     def make(self, kind: str, says: str, event: events.Event, *operations: Life) -> Result:
         """Return a result that happens at an event."""
         from_us = min((each.called_us for each in operations), default=None)
@@ -221,13 +248,21 @@ class Results(PartOfRun):
         """Return whether a result has stopped being true."""
         if shown.kind in LOSSES:
             return shown.operations[-1].operation not in self.run.judges.lost
-        if shown.kind in ("fresh", "survived"):  # Their advice is for the cluster as it was.
-            return isinstance(event, events.NodeKilled | events.NodeRemoved | events.LeaderStarted)
+        if shown.kind in ("fresh", "survived") and isinstance(event, events.LeaderStarted):
+            return True  # Their advice is for the cluster as it was.
+        if shown.kind in ("fresh", "survived", "stale") and self._is_new_write(event):
+            return True
+        if not shown.is_broken and shown.kind not in _ONGOING:
+            return isinstance(event, _FAULTS)
         if shown.kind in OUTAGES and isinstance(event, events.OperationEnded):
             write, blocked = self.run.judges.life(event.operation), shown.operations[-1]
             is_later = write is not None and write.operation >= blocked.operation
             return write is not None and is_later and write.is_acknowledged and write.shard == blocked.shard
         return False
+
+    def _is_new_write(self, event: events.Event) -> bool:
+        """Return whether a command has just started a write, which is the next thing to watch."""
+        return isinstance(event, events.OperationStarted) and event.operation == self.run.account.last_write
 
     def _is_news(self, result: Result) -> bool:
         """Return whether a result should replace the one that's shown."""
@@ -242,6 +277,10 @@ class Results(PartOfRun):
             return True
         if result.kind in OUTAGES and result.operations == shown.operations:
             return True
+        if {result.kind, shown.kind} <= {"unanswered", "refused"}:  # The newest write is the one to watch.
+            return result.operations[-1].operation > shown.operations[-1].operation
+        if result.kind == "lost" and len(result.operations) > 1:
+            return True  # It tells of the shown loss too.
         if shown.kind in _ONGOING:
             return result.is_broken
         # Anything else has to come from a later action.
@@ -292,14 +331,23 @@ class Results(PartOfRun):
         assert loss is not None
         dark = (each for each in self.run.state.get("regions") or () if each["state"] == "dark")
         region = next((each["name"] for each in dark if loss.node in each["members"]), None)
-        says = " ".join(briefly(loss, write.noun, region)) + sentences.lost_with_it(len(writes) - 1)
+        parts: tuple[str, ...] = briefly(loss, write.noun, region)
+        shown = self.shown
         if loss.reason != "already replaced" or self.run.account.leader(write.shard) is None:
-            result = self.make("lost", says, event, write)
-            return replace(result, lesson=region and LESSONS["region"], others_lost=len(writes) - 1)
-        other = self._written
-        if other is None or (other.confirmed_by, other.shard) != (loss.leader, write.shard):
-            return self.make("two_leaders", says, event, write)
-        return self.make("two_leaders", f"{loss.leader} said OK to {other.noun}. {says}", event, other, write)
+            # An older write can be lost later, as when an empty leader returns. The card then has both.
+            is_older = shown and shown.kind == "lost" and write.operation < shown.operations[-1].operation
+            earlier = shown.operations if shown and is_older and self.is_asked_for(write) else ()
+            result = replace(
+                self.make("lost", "", event, *earlier, write), lesson=region and LESSONS["region"]
+            )
+        elif (other := self._written) and (other.confirmed_by, other.shard) == (loss.leader, write.shard):
+            result = self.make("two_leaders", "", event, other, write)
+            parts = (f"{loss.leader} said OK to {other.noun}.", *parts)
+        else:
+            result = self.make("two_leaders", "", event, write)
+        result = replace(result, sentences=parts, others_lost=len(writes) - 1)
+        context = Context(self.run.account, self.run.system, event.at_us, write.shard)
+        return replace(result, says=_loss_says(context, result))
 
     def _ended(self, event: events.OperationEnded) -> Result | None:
         """Return the result of a write that has ended without an OK, or of a read that was just fresh."""
@@ -388,15 +436,17 @@ class Results(PartOfRun):
         if found is None or found.successor is not event or account.state(found.old) != "dead":
             return None
         write, grounds = found.write, account.confirmations.get(found.write.operation)
-        if (kept := survival(Context(account, self.run.system, event.at_us, event.shard), found)) is None:
+        context = Context(account, self.run.system, event.at_us, event.shard)
+        if (kept := survival(context, found)) is None:
             return None
-        result = self.make("survived", kept.story.clauses[0].text, event, write)
-        if grounds and grounds.followers:
-            return replace(result, says=f"{confirmed(grounds, write.noun)} {result.says}")
-        if kept.mechanism is not ASYNCHRONOUS:
-            return result
-        says = f"{result.says} A copy that was still waiting at {found.old} would have died with it."
-        return replace(result, says=says, recipe="lose-a-write")
+        parts, recipe = [kept.story.clauses[0].text], None
+        if grounds and grounds.followers and (ok := diagnoses.of_ok(context, write)):
+            parts.insert(0, ok.story.clauses[-1].text)  # It leads with the rule, such as a majority.
+        elif kept.mechanism is ASYNCHRONOUS:
+            parts.append(f"A copy that was still waiting at {found.old} would have died with it.")
+            recipe = "lose-a-write"
+        result = self.make("survived", " ".join(parts), event, write)
+        return replace(result, sentences=tuple(parts), recipe=recipe)
 
     def _fresh(self, event: events.OperationEnded) -> Result | None:
         judges, write = self.run.judges, self._written

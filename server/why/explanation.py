@@ -15,6 +15,8 @@ from server.language import parse, print_command
 from server.language.imperatives import in_full_words, is_one_deed
 from server.mechanisms.catalogue import Mechanism
 from server.mechanisms.diagnoses import SENTENCES_MAX
+from server.playground.play import PlaygroundRun
+from server.playground.results import Result
 from server.run.branches import TimedCommand
 from server.run.rerun import Rerun
 from server.run.run import Run
@@ -45,6 +47,14 @@ class MechanismFrame(TypedDict):
     """The path of the page that teaches it."""
 
 
+class BesideCard(TypedDict):
+    """The answer for a page that shows the card too, without the sentences that the card has."""
+
+    result: int
+    """The `id` of the card's result."""
+    says: str
+
+
 class WhyFrame(TypedDict):
     """The answer to *Why?*."""
 
@@ -58,6 +68,7 @@ class WhyFrame(TypedDict):
     operation: int | None
     """The read or write that the answer is about."""
     mechanism: MechanismFrame | None
+    beside_card: BesideCard | None
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,6 +86,7 @@ class Explanation:
     operation: int | None = field(default=None, repr=False)
     mechanism: Mechanism | None = field(default=None, repr=False)
     """The known mechanism that `says` tells, with its `id`, its `name` and the path of its `lesson`."""
+    beside_card: BesideCard | None = field(default=None, repr=False)
 
     def __str__(self) -> str:
         return self.says
@@ -88,6 +100,7 @@ class Explanation:
             "says": self.says, "causes": self.causes, "is_proven": self.is_proven,
             "omitted": list(self.positions) if can_branch else [], "from_us": self.from_us,
             "until_us": self.until_us, "operation": self.operation, "mechanism": mechanism,
+            "beside_card": self.beside_card,
         }  # fmt: skip
 
 
@@ -110,6 +123,7 @@ def explain(run: Run, question: WhyQuestion, own: OwnCommands = None) -> Work[Ex
     is_followed = _is_about_summary(run, question) and run.event_count <= FOLLOWED_EVENTS_MAX
     until_us = max(seen_us, settled_us) if is_followed else settled_us
     given = [each for each in run.commands if each.at_us <= until_us]
+    card = run.card.shown if isinstance(run, PlaygroundRun) else None
     if run.feed is not None:
         return _unproven(run, question, given, until_us, "Real servers can't be played again")
     if count <= RUN_EVENTS_MAX and len(given) <= COMMANDS_MAX:
@@ -119,7 +133,7 @@ def explain(run: Run, question: WhyQuestion, own: OwnCommands = None) -> Work[Ex
             outcome = _outcome(original, question)
             tested_us = max([settled_us, *(each.at_us for each in given)])
             outcome = replace(outcome, until_us=min(outcome.until_us, tested_us))
-            return (yield from _proven(replays, original, outcome, own))
+            return (yield from _proven(replays, original, outcome, own, card))
     return _unproven(run, question, given, until_us, "This run is too long to play again without each fault")
 
 
@@ -158,7 +172,9 @@ def _outcome(run: Run, question: WhyQuestion) -> AskedOutcome:
     return outcomes.of_event(run, event)
 
 
-def _proven(replays: Replays, run: Rerun, outcome: AskedOutcome, own: OwnCommands) -> Work[Explanation]:
+def _proven(
+    replays: Replays, run: Rerun, outcome: AskedOutcome, own: OwnCommands, card: Result | None
+) -> Work[Explanation]:
     groups, is_chance = yield from replays.causes(outcome)
     omitted = yield from _fewest(replays, outcome, groups)
     if outcome.diagnosis is not None or outcome.reason:
@@ -167,12 +183,15 @@ def _proven(replays: Replays, run: Rerun, outcome: AskedOutcome, own: OwnCommand
         told = yield from _parting(replays, run, outcome, omitted)
     else:
         told = _chain(run, outcome) or ["No fault was needed for that."]
-    if groups:
-        told.insert(0, _cause(replays, run, _worth_naming(replays, groups), own))
-    elif is_chance:
-        told.insert(0, "No fault was needed: it came down to chance.")
+    cause = [_cause(replays, run, _worth_naming(replays, groups), own)] if groups else []
+    if is_chance and not groups:
+        cause = ["No fault was needed: it came down to chance."]
+    beside_card: BesideCard | None = None
+    if card and outcome.diagnosis and (rest := outcome.told(run, card.sentences)) != told:
+        beside_card = {"result": card.sequence, "says": " ".join(cause + rest)}
     return Explanation(
-        says=" ".join(told),
+        says=" ".join(cause + told),
+        beside_card=beside_card,
         causes=[replays.given[at].text for at in sorted({at for group in groups for at in group})],
         positions=tuple(omitted),
         from_us=replays.given[omitted[0]].at_us if omitted else 0,
@@ -183,10 +202,13 @@ def _proven(replays: Replays, run: Rerun, outcome: AskedOutcome, own: OwnCommand
 
 
 def _worth_naming(replays: Replays, groups: list[list[int]]) -> list[list[int]]:
-    """Return the groups of causes, smallest first. A replaced split only counts if there's no other cause."""
-    splits = [at for at in range(len(replays.given)) if isinstance(replays.actions[at], commands.Partition)]
-    in_force = [group for group in groups if not {*group} & {*splits[:-1]}]
-    return sorted(in_force or groups, key=len)
+    """Return the groups of causes, smallest first.
+
+    A split or a promotion that a later one has replaced only counts if there's no other cause."""
+    for kind in (commands.Partition, commands.Promote):
+        given = [at for at in range(len(replays.given)) if isinstance(replays.actions[at], kind)]
+        groups = [group for group in groups if {*group}.isdisjoint(given[:-1])] or groups
+    return sorted(groups, key=len)
 
 
 def _cause(replays: Replays, run: Rerun, groups: list[list[int]], own: OwnCommands) -> str:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from dataclasses import dataclass, replace
 
 from server.account.answers import Vacancy
@@ -16,6 +16,7 @@ from server.guarantees import Life
 from server.language import compile_condition, parse
 from server.mechanisms import diagnoses
 from server.mechanisms.catalogue import Diagnosis
+from server.mechanisms.clauses import Clause
 from server.mechanisms.context import Context
 from server.mechanisms.faults import ABOUT_THE_LEADER
 from server.mechanisms.leaders import is_backed
@@ -50,10 +51,22 @@ class AskedOutcome:
     reason: str = ""
     """The account's own sentence about it, for want of a mechanism."""
 
-    def told(self, run: Run) -> list[str]:
-        """Return the sentences of its mechanism, in the system's words."""
-        sentences = [each.text for each in self.diagnosis.story.clauses] if self.diagnosis else [self.reason]
-        return [run.system.wording.say(each) for each in sentences[: diagnoses.SENTENCES_MAX]]
+    def clauses(self, on_card: Collection[str] = ()) -> list[Clause]:
+        """Return the clauses to tell. If the card has any of them, return others from the longer story."""
+        if self.diagnosis is None:
+            return [Clause(self.reason)]
+        clauses = list(self.diagnosis.story.clauses)
+        longer = self.diagnosis.story.longer or clauses
+        if any(each.text in on_card for each in longer):
+            others = (replace(each, text=each.short or each.text) for each in longer)
+            clauses = [each for each in others if each.text not in on_card] or clauses
+        if any(each.role == "grounds" for each in clauses):  # These name the mode too.
+            clauses = [each for each in clauses if each.role != "mode"]
+        return clauses[: diagnoses.SENTENCES_MAX]
+
+    def told(self, run: Run, on_card: Collection[str] = ()) -> list[str]:
+        """Return the sentences of `clauses`, in the system's words."""
+        return [run.system.wording.say(each.text) for each in self.clauses(on_card)]
 
 
 def context(run: Run, shard: int = 0) -> Context:
@@ -175,13 +188,18 @@ def of_leadership(run: Run, shard: int) -> AskedOutcome:
     if account.vacancy(shard) is not None:
         return _of_vacancy(run, shard)
     leader, since_us = account.leadership.newest[shard]
-    if count := len(account.rivals(shard)):
-        diagnosis = diagnoses.of_rivals(context(run, shard))
-        return AskedOutcome(
-            diagnosis, lambda other: len(other.account.rivals(shard)) >= count, run.now_us, since_us
-        )
     started = account.newest(events.LeaderStarted, leader, shard)
     assert started is not None
+    if count := len(account.rivals(shard)):
+
+        def happens(other: Rerun) -> bool:
+            # Without C's promotion, an earlier one may leave two leaders too, but C isn't one of them.
+            is_same = (
+                started.how != "promoted" or other.account.leadership.newest.get(shard, ("",))[0] == leader
+            )
+            return is_same and len(other.account.rivals(shard)) >= count
+
+        return AskedOutcome(diagnoses.of_rivals(context(run, shard)), happens, run.now_us, since_us)
     return _of_takeover(run, started)
 
 
@@ -235,7 +253,8 @@ def _of_takeover(run: Run, started: events.LeaderStarted) -> AskedOutcome:
         if is_chosen:
             return (found.node, found.reason) == (takeover.node, takeover.reason)
         # A promotion in place of a dead leader is another outcome than a second leader.
-        if takeover.reason == "promoted" and found.was_vacant != takeover.was_vacant:
+        is_other = (found.node, found.was_vacant) != (takeover.node, takeover.was_vacant)
+        if takeover.reason == "promoted" and is_other:
             return False
         is_as_planned = (found.reason in _PLANNED) == (takeover.reason in _PLANNED)
         return is_as_planned and found.old == takeover.old

@@ -4,8 +4,10 @@ import pytest
 
 from server.cluster import events
 from server.rooms.catalogue import ours
+from server.why import outcomes
 from server.why.explanation import WhyQuestion, explain
 from server.work import finish
+from tests.support.clauses import false_clauses
 from tests.support.lesson_moments import after_act
 from tests.support.mechanism_examples import MOMENTS
 
@@ -17,6 +19,12 @@ def test_the_decisive_moment_gets_the_mechanism_that_is_taught(moment):
     if moment.about == "election":
         question = WhyQuestion(play.account.newest(events.LeaderStarted).sequence)
     assert finish(explain(play, question)).mechanism.id == moment.mechanism
+    outcome = (
+        outcomes.of_news(play)
+        if moment.about in ("", "election")
+        else outcomes.of_condition(play, moment.about)
+    )
+    assert false_clauses(play, outcome.clauses()) == []
 
 
 def test_every_lesson_outage_and_question_has_such_a_moment():

@@ -1,6 +1,19 @@
 """A run for each known mechanism: a script, or a moment of a shipped lesson."""
 
+import json
 from typing import NamedTuple
+
+from server.playground.play import PlaygroundRun
+from server.run.scenario_reader import read_scenario
+
+
+def scripted(system: str, script: str, settings: dict) -> PlaygroundRun:
+    """Return a run at the end of a script, whose lines are separated by `; `."""
+    document = {"system": system, "seed": 1, "settings": settings, "script": script.split("; ")}
+    run = PlaygroundRun(read_scenario(json.dumps(document), "example"))
+    while not run.script.is_done:
+        run.step()
+    return run
 
 
 class Example(NamedTuple):
@@ -28,6 +41,13 @@ OK = "wait until last_write.ok"
 SYNCHRONOUS = {"synchronous_standby_names": "FIRST 1 (b)"}
 
 EXAMPLES = [
+    Example(
+        "deleted-relay-log",
+        "mysql",
+        "wait 1s; set source_delay 60; write x 2; wait 3s; kill A; reset replica B; promote B; wait 3s; "
+        "read x; wait 3s",
+        "B had received x=2 into its relay log, but hadn't applied it yet. The reset deleted",
+    ),
     Example(
         "follower-left-behind",
         "postgresql",
@@ -83,7 +103,7 @@ EXAMPLES = [
         "split-brain",
         "postgresql",
         "wait 1s; promote B; kill B; write x 1; wait 2s",
-        "^(?!.*lost).*A and C still have it, so it's only at risk",
+        "^(?!.*lost).*A and C still have x=1, so it's only at risk",
     ),
     Example(
         "failover-called-off",

@@ -27,6 +27,7 @@ from server.playground.play import PlaygroundRun
 from server.why import outcomes
 from server.why.explanation import WhyQuestion, explain
 from server.work import finish
+from tests.support.clauses import false_explanations
 from tests.support.statements import NODES, Statement, falsehoods
 from tests.support.walks import new_run
 
@@ -43,8 +44,16 @@ SETUPS: dict[str, tuple[str, dict[str, str]]] = {
     "redis": ("redis", {}),
     "redis-waits": ("redis", {"numreplicas": "1"}),
     "etcd": ("etcd", {}),
+    "patroni": ("patroni", {}),
+    "patroni-waits": ("patroni", {"synchronous_mode": "true"}),
+    "patroni-strict": ("patroni", {"synchronous_mode": "true", "synchronous_mode_strict": "true"}),
+    "mysql-read-only": ("mysql", {"read_only": "ON"}),
+    "kafka-minimum": ("kafka", {"acks": "1", "min.insync.replicas": "2"}),
+    "kafka-unclean": ("kafka", {"unclean.leader.election.enable": "true"}),
+    "redis-durable": ("redis", {"appendonly": "yes", "min-replicas-to-write": "1"}),
+    "etcd-serializable": ("etcd", {"consistency": "s"}),
 }
-"""Each textbook mode, and each system with and without waiting for a follower. etcd always waits."""
+"""Each textbook mode, each system with and without waiting for a follower, and their other main settings."""
 
 PRESSES: dict[str, tuple[str, ...]] = {
     "write": ("logged", "sent", "ok"), "read": (), "read follower": (), "kill leader": ("soon",),
@@ -225,18 +234,21 @@ class Visit:
         outcome = outcomes.of_news(self.run)
         told = " ".join(outcome.told(self.run))
         self.check("why", told)
+        self.faults += [f"{each} ({self.name})" for each in false_explanations(self.run)]
         return told
 
     def why(self) -> str:
-        """Press *Why?* beside the summary."""
+        """Press *Why?* beside the summary, with the card in view."""
         summary = self.run.state["summary"]
         question = WhyQuestion(summary["sequence"], summary["operation"], self.run.now_us)
         answer = finish(explain(self.run, question))
         self.check("why", answer.says)
         name = answer.mechanism and answer.mechanism.name
-        return f"{answer.says} [{name}]" if name else answer.says
+        says = answer.beside_card["says"] if answer.beside_card else answer.says
+        return f"{says} [{name}]" if name else says
 
     def transcript(self) -> str:
+        self.mechanism()
         lines = [*self.lines, ("why", self.why())]
         return "".join([f"# {self.name}\n", *(f"{source:8}{text}\n" for source, text in lines)])
 

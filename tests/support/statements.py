@@ -1,4 +1,6 @@
-"""Holds what the page says against the simulator's own nodes, links and trace. It never asks the account."""
+"""Holds what the page says against the simulator's own nodes, links and trace. It never asks the account.
+
+These checks find their claims by patterns of words. The clauses of *Why?* have fields: see `clauses.py`."""
 
 from __future__ import annotations
 
@@ -11,10 +13,10 @@ from typing import NamedTuple
 from server.cluster import Simulation, events
 from server.cluster.candidacies import who_can_win
 from server.cluster.commands import SetSetting, Write
-from server.cluster.messages import entries_of
 from server.language import parse
 from server.run.run import Run
 from server.work import finish
+from tests.support.truth import holders
 
 SECOND = 1_000_000
 NODE, NODES, WRITE = r"\b([A-I])\b", r"\b([A-I](?:(?:, | and | or )[A-I])*)\b", r"([xy]=\d+)"
@@ -78,19 +80,7 @@ def _started(run: Run, label: str) -> events.OperationStarted:
 
 
 def _holders(run: Run, label: str) -> set[str]:
-    write = _started(run, label)
-    appended = [
-        each.entry for each in _past(run, events.EntryAppended) if each.entry.operation == write.operation
-    ]
-
-    def has(replica) -> bool:
-        log, errant = replica.log, getattr(replica, "errant", ())
-        if write.operation in (*errant, *(each.operation for each in log.entries)):
-            return True
-        first = log.entries[0].index if log.entries else log.last_index + 1  # A snapshot has the rest.
-        return any(each.index < first and log.term_at(each.index) == each.term for each in appended)
-
-    return {each.machine.name for each in run.simulation.replicas(write.shard) if has(each)}
+    return holders(run.simulation, _started(run, label))
 
 
 def _state(run: Run, node: str) -> str:
@@ -201,50 +191,7 @@ def still_lacks_it(run, node):
     return not any(each.node == node and each.at_us == run.now_us for each in _past(run, events.EntryApplied))
 
 
-# --- the mechanisms of Why? ---
-
-WHY = ("why",)
-_STATES = {"dead": "dead", "shut down": "dead", "down with an empty disk": "dead", "frozen": "paused"}
-
-
-@claim(rf"{NODES} (?:doesn't|don't) have {WRITE}", WHY)
-def all_lack(run, nodes, label):
-    return not _names(nodes) & _holders(run, label)
-
-
-@claim(rf"{NODES} (?:is|are|(?:doesn't|don't) have \S+ because (?:it's|they're)) ({'|'.join(_STATES)})", WHY)
-def is_down(run, nodes, word):
-    return all(_state(run, node) == _STATES[word] for node in _names(nodes))
-
-
-@claim(rf"{NODES} (?:is|are) cut off from {NODE}|link from {NODE} to {NODE} is cut", WHY)
-def is_apart(run, nodes, other, source, target):
-    return all(_is_cut(run, node, other or target) for node in _names(nodes or source))
-
-
-@claim(rf"{NODES} still follows? {NODE}, the old leader", WHY)
-def follows_the_old_leader(run, nodes, old):
-    return all(run.evaluate(f"node({node}).upstream") == old for node in _names(nodes))
-
-
-@claim(r"([Ww]rites go on)|Writes now hang", WHY)
-def a_new_write_fares_so(run, goes_on):
-    copy: Simulation = pickle.loads(pickle.dumps(run.simulation))
-    leader = run.state["leaders"][0]
-    for client in "12":
-        if run.simulation.settings.shards == 1 and not _is_cut(run, client, leader):
-            copy.execute(Write("probe", "0", client, leader))
-            number = copy.operation_count
-            copy.run_until(copy.now_us + 9 * SECOND)
-            is_told = any(
-                type(each) is events.WriteAcknowledged and each.operation == number for each in copy.trace
-            )
-            is_overtaken = any(type(each) is events.LeaderStepped for each in copy.trace)
-            return is_told == bool(goes_on) or is_overtaken or run.simulation.settings.wait_for == "nobody"
-    return True
-
-
-@claim(r"^(?:You [^.]*\. )?(.*)$", WHY)
+@claim(r"^(?:You [^.]*\. )?(.*)$", ("why",))
 def is_more_than_the_summary(run, answer):
     return answer not in run.state["summary"]["text"]
 
@@ -580,32 +527,6 @@ def is_there_to_do_it(run, *nodes):
 def has_or_lacks_it_without_an_ok(run, node, verb, label):
     has_ok = any(_oks(run, label, each) for each in run.simulation.nodes)
     return not has_ok and (node in _holders(run, label)) == (verb == "has")
-
-
-@claim(rf"{NODES} ha(?:s|ve) {WRITE} by now|{NODE} already had {WRITE} at the OK", WHY)
-def all_have(run, *groups):
-    nodes, label = filter(None, groups)
-    return _names(nodes) <= _holders(run, label)
-
-
-@claim(rf"copies of {WRITE} were still waiting to leave {NODE}[^.]*no follower has it", WHY)
-def no_follower_has(run, label, node):
-    return _holders(run, label) <= {node}
-
-
-@claim(rf"{WRITE} was still on its way to [^.]* when the link was cut", WHY)
-def had_left_before_the_cut(run, label):
-    write = _started(run, label)
-    cuts = [each.sequence for each in _past(run, events.LinkCut)]
-    sent = (each for each in _past(run, events.MessageSent) if write.sequence < each.sequence < cuts[-1])
-    return any(entry.operation == write.operation for each in sent for entry in entries_of(each.message))
-
-
-@claim(rf"shut {NODE} down\. \1 was only a follower", WHY)
-def did_not_lead_at_its_shutdown(run, node):
-    began = [each for each in _past(run, events.ShutdownStarted) if each.node == node][-1]
-    later = (each for each in _past(run, events.LeaderStepped) if each.sequence > began.sequence)
-    return not any((each.node, each.was) == (node, "leader") for each in later)
 
 
 # --- the past, and its order ---

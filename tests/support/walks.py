@@ -27,6 +27,7 @@ from server.run.start import CALM, Start
 from server.systems import SYSTEMS
 from server.why.explanation import WhyQuestion, explain
 from server.work import finish
+from tests.support.clauses import false_explanations
 from tests.support.given_logs import random_logs
 from tests.support.jargon import Reader
 from tests.support.statements import SENTENCE, Statement, falsehoods
@@ -219,6 +220,7 @@ def statements(run: PlaygroundRun, cluster: str, draw: Random, is_harsh: bool = 
         _press(run, cluster, draw, number, is_harsh)
         yield from watch(run, draw.choice(_WAITS_US))
         yield from (each._replace(has_settled=True) for each in _shown(run))
+        yield from (Statement("false clause", each) for each in false_explanations(run))
         if number == asks_at:
             yield from _answers(run)
 
@@ -258,7 +260,8 @@ def walk(
     for statement in statements(run, cluster, draw, is_harsh):
         if heard is not None:
             heard.add((statement.source, statement.text))
-        if found := falsehoods(run, statement) or reader.unexplained(run, statement):
+        found = ["clause"] if statement.source == "false clause" else falsehoods(run, statement)
+        if found := found or reader.unexplained(run, statement):
             given = "; ".join(f"{each.at_us / 1e6:.1f} {each.text}" for each in run.commands)
             where = f"{cluster} {seed}, {run.scenario.settings['nodes']} nodes, at {run.now_us / 1e6:.3f}"
             return [f"{found[0]}: {statement.source}: {statement.text} ({where}: {given})"]

@@ -14,8 +14,12 @@ from server.captions.fetch import FetchMoments
 from server.mechanisms.gaps import Gap
 from tests.support.presses import SETUPS, visit
 
+COMMON_SETUPS = (
+    "async", "semi-sync", "quorum", "sync", "postgresql", "postgresql-waits", "kafka", "kafka-waits", "redis",
+    "redis-waits", "etcd",
+)  # fmt: skip
 STORIES = [
-    *(f"{setup}: write @ok, kill leader" for setup in SETUPS if not setup.startswith(("my", "maria"))),
+    *(f"{setup}: write @ok, kill leader" for setup in SETUPS if setup in COMMON_SETUPS),
     "async: write, read follower",
     "async: write @ok, read follower",
     "async: write, kill leader",
@@ -64,7 +68,7 @@ def test_a_common_story_is_told_as_recorded(name, pytestconfig):
     ("owner", "lies", "name", "claim"),
     [
         (status, {"_progress": ""}, "sync: write", "has_not_gone_back"),
-        (Gap, {"unsent_at": None}, "async: write @ok, split", "had_left_before_the_cut"),
+        (Gap, {"unsent_at": None}, "async: write @ok, split", "gap/partition"),
         (
             FetchMoments,
             {"_can_confirm": True, "_reaches": True},

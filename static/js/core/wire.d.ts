@@ -3042,6 +3042,13 @@ interface MechanismFrame {
   lesson: string;
 }
 
+/** The answer for a page that shows the card too, without the sentences that the card has. */
+interface BesideCard {
+  /** The `id` of the card's result. */
+  result: number;
+  says: string;
+}
+
 /** The answer to *Why?*. */
 interface Cause {
   says: string;
@@ -3054,6 +3061,7 @@ interface Cause {
   /** The read or write that the answer is about. */
   operation: number | null;
   mechanism: MechanismFrame | null;
+  beside_card: BesideCard | null;
 }
 
 /** The settings for some rows that a person has typed. */

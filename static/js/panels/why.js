@@ -104,7 +104,7 @@ export async function explanation(page, close, sequence, operation) {
       says.textContent = [end?.answer, why].filter(Boolean).join(" ") || "These events led to it.";
       details.open = true;
     } else {
-      says.replaceChildren(...marked(cause.says));
+      says.replaceChildren(...marked(besideCard(page, cause) ?? cause.says));
       if (cause.mechanism) says.after(mechanismLine(cause.mechanism));
       if (cause.omitted.length > 0 && document.body.dataset.page === "play")
         actions.append(withoutButton(page, cause));
@@ -118,6 +118,12 @@ export async function explanation(page, close, sequence, operation) {
     }
     if (says.isConnected) announce(says.textContent ?? "");
   }
+}
+
+/** Return the answer without the card's sentences, if that card is in view. @param {Page} page @param {Cause} cause */
+function besideCard(page, { beside_card }) {
+  const isShown = beside_card?.result === page.store.whole?.result?.id;
+  return isShown && document.getElementById("result-says")?.checkVisibility() ? beside_card?.says : undefined;
 }
 
 /** The kind of page that teaches a mechanism, by its folder. @type {Record<string, string>} */
