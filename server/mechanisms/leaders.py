@@ -193,6 +193,11 @@ def _next_write(run: Context, leader: NodeId) -> tuple[str, str]:
     account, condition = run.account, write_condition(run, leader)
     if account.is_stopping(leader):
         return "refused", f"{leader} is shutting down, though, and only waits to pass its log on."
+    started = account.newest(events.LeaderStarted, leader, run.shard)
+    is_own = "standby-writes" in account.cluster.own_settings.get(leader, {})
+    is_meant = account.family.followers_judge_writes and (is_own or (started and started.how == "resumed"))
+    if is_meant and account.setting("standby-writes", leader) == "error":
+        return "refused", f"{run.switch('standby-writes')} applies to {leader} too, so it refuses writes."
     good = account.newest(events.ReplicasCounted, leader)
     if good is not None and len(good.good) < account.setting("min-followers"):
         minimum = run.switch("min-followers")

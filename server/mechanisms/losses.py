@@ -55,7 +55,12 @@ def in_hindsight(account: Account, write: Life) -> Loss | None:
     ok = account.timeline.last(events.WriteAcknowledged, operation=write.operation)
     since = ok.sequence if ok else write.called_sequence
     started = account.timeline.first(events.LeaderStarted, since, shard=write.shard)
-    if loss.reason == "already replaced" and ok and started and started.at_us == ok.at_us:
+    if (
+        loss.reason == "already replaced"
+        and ok
+        and started
+        and (started.node, started.at_us) == (loss.leader, ok.at_us)
+    ):
         return loss._replace(reason="failover")  # In the same instant, the OK came first.
     if loss.reason == "failover" and started and loss.dropped is None:
         end = account.timeline.first(events.NodeKilled, since, started.sequence, node=loss.node)

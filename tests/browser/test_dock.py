@@ -191,11 +191,11 @@ def test_why_of_a_loss_begins_with_the_write(lost: Visitor) -> None:
     places = [told.find(piece) for piece in pieces]
     assert -1 not in places
     assert places == sorted(places), told
-    expect(drawer.locator(".why-answer")).to_contain_text("took over without it")
+    expect(drawer.locator(".why-answer")).to_contain_text("Replication was asynchronous")
     expect(drawer.locator(".why-answer")).to_be_in_viewport(ratio=WHOLE)
     page.keyboard.press("Escape")
     lost.events("asks A to write x=3").get_by_role("button", name=re.compile("^Why")).click()
-    expect(drawer.locator(".why-answer")).to_contain_text("took over without it")
+    expect(drawer.locator(".why-answer")).to_contain_text("Replication was asynchronous")
 
 
 TEXTS = "() => [...document.querySelectorAll('.event-text')].map((text) => text.innerText)"

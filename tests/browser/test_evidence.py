@@ -51,7 +51,7 @@ def test_why_is_offered_where_a_loss_is_met(visitor: Visitor) -> None:
     for tab in ("Promises", "Ledger"):
         opener = visitor.dock(tab).get_by_role("button", name="Why? What became of x=3")
         opener.click()
-        expect(drawer.locator(".why-answer")).to_contain_text("took over without it")
+        expect(drawer.locator(".why-answer")).to_contain_text("Replication was asynchronous")
         expect(drawer.locator("li").filter(has_text="from A to B doesn't arrive")).to_have_count(1)
         page.keyboard.press("Escape")
         expect(drawer).to_have_count(0)
@@ -66,7 +66,7 @@ def test_why_is_offered_where_a_loss_is_met(visitor: Visitor) -> None:
         page.set_viewport_size({"width": width, "height": height})
         expect(why).to_be_in_viewport(ratio=WHOLE)
     why.click()
-    expect(drawer.locator(".why-answer")).to_contain_text("took over without it")
+    expect(drawer.locator(".why-answer")).to_contain_text("Replication was asynchronous")
 
 
 def test_a_counterexample_can_be_followed(visitor: Visitor) -> None:
@@ -187,3 +187,16 @@ def test_everybody_can_read_it(visitor: Visitor, axe: str, scene: str, scheme: s
         opener.click()
         expect(visitor.page.locator(content).first).to_be_visible()
         assert visitor.page.evaluate(VIOLATIONS) == []
+
+
+def test_why_leaves_out_what_the_card_says_until_that_is_closed(visitor: Visitor) -> None:
+    page, fate = visitor.page, "took over without it"
+    visitor.begin_at_end_of(LOSS)
+    expect(page.locator("#result-says")).to_contain_text(fate)
+    page.locator("#narration-why").click()
+    expect(page.locator(".why-answer")).to_contain_text("called an election")
+    expect(page.locator(".why-answer")).not_to_contain_text(fate)
+    page.keyboard.press("Escape")
+    page.locator("#result").get_by_role("button", name=re.compile("Close|Dismiss")).click()
+    page.locator("#narration-why").click()
+    expect(page.locator(".why-answer")).to_contain_text(fate)

@@ -116,6 +116,8 @@ def test_the_checks_catch_a_wrong_sentence(monkeypatch, owner, lies, name, claim
         ("kafka-waits: split, write", "in A's copy of it"),
         ("mariadb: kill leader, promote, shut down, read", "B led last, and is shut down"),
         ("redis-waits: split, heal", "until a Sentinel tells it"),
+        ("redis: split, kill leader, write @logged, restart", "A didn't know that C had taken over"),
+        ("mysql-read-only: shut down, restart, kill follower", "read_only applies to A too"),
         ("redis: shut down, promote, restart", "led before C too"),
         ("mariadb-waits: kill follower, promote, kill leader, write", "B and C were dead"),
     ],
