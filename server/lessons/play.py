@@ -57,6 +57,8 @@ class LessonPlay(LessonPosition, SampledRun):
         """Results of all `expect` lines played in this run."""
         self._resting: Act | None = None
         """The act whose premise has been played, and that can go on from there."""
+        self.premise_start: tuple[int, int] | None = None
+        """How many commands had been given when the step's premise began, and the time then."""
         self._ended = ended_act(lesson, step, start.place)
         self._place = self._ended.place if self._ended else start.place
         self.opening: Opening = open_place(library.scenes, lesson, step, self._place, start.seed)
@@ -194,14 +196,15 @@ class LessonPlay(LessonPosition, SampledRun):
             self.session.watch(self.sentence, self.facts())
             yield from self.performing(Act("setup", self.sentence.id, self.sentence.before), 1)
         plan = self.session.plan
-        act = plan.premise if self._place is None else plan.act(self._place)
-        if act is not None and act.premise_lines:
-            yield from self._play_premise(act)
+        asked = plan.premise if self._place is None else plan.act(self._place)
+        if asked is not None and asked.premise_lines:
+            yield from self._play_premise(asked)
         if self._ended is not None:
             yield from self._play_again(self._ended)
 
     def _play_premise(self, act: Act) -> Iterator[None]:
         """Play an act up to its question. It's measured from its first line, as if played in one go."""
+        self.premise_start = (len(self.commands), self.now_us)
         self.session.measure(act, self.facts())
         self._load(act)
         self.script.end_line = act.premise_lines
