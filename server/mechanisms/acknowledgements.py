@@ -216,7 +216,10 @@ def left_isr(run: Context, leader: str, sequence: int, rejoining: tuple[str, ...
     """Say which followers had left the ISR before an event, each with the controller's reason; or nothing.
 
     For example: `B had left the ISR after lagging for 30 s, and C had left the ISR, because it was dead`."""
+    # A replaced leader still goes by the ISR of its own time.
     changes = run.timeline.all(events.AssignmentChanged, before=sequence, shard=run.shard)
+    while changes and changes[-1].leader != leader:
+        changes.pop()
     groups: dict[tuple[str, str], list[str]] = {}
     for node in (each for each in run.others(leader) if each not in rejoining):
         if absences := list(takewhile(lambda each: node not in each.in_sync, reversed(changes))):  # noqa: B023
@@ -233,7 +236,7 @@ def left_isr(run: Context, leader: str, sequence: int, rejoining: tuple[str, ...
             "shutdown": f", because {were} shut down",
         }.get(reason, "")
         text = f"{listed(nodes)} had left the ISR{f', because {were} {condition}' if condition else why}"
-        told.append(run.cite(LEFT_ISR, text, *nodes, sequence=sequence, reason=reason))
+        told.append(run.cite(LEFT_ISR, text, *nodes, other=leader, sequence=sequence, reason=reason))
     return ", and ".join(told)
 
 

@@ -224,7 +224,9 @@ def _old_leader_back(run: Context, now: Aftermath) -> Story | None:
     how = run.account.takeovers.get(started.sequence) if started else None
     if started is None or how is None or (old := how.old or "") not in _returned(run, now):
         return None
-    if not run.out_of_reach(leader, [old], started.sequence):
+    # A node that the controller had chosen may never have heard of that.
+    led = run.account.newest(events.LeaderStarted, old, run.shard)
+    if led is None or not run.out_of_reach(leader, [old], started.sequence):
         return None
     chosen = {"elected": "elected", "appointed": "elected by the controller"}.get(started.how, "promoted")
     first = f"{leader} was {chosen} while {old} was away."
@@ -250,8 +252,7 @@ def _old_leader_back(run: Context, now: Aftermath) -> Story | None:
     elif resync := _awaited_resync(run, old, leader, now.action[0].at_us):
         dropped = Clause(resync)
     stepped = run.timeline.last(events.LeaderStepped, node=old, shard=run.shard, was="leader")
-    led = run.account.newest(events.LeaderStarted, old, run.shard)
-    if started.how != "kept" and stepped and led and led.sequence < stepped.sequence < now.action[0].sequence:
+    if started.how != "kept" and stepped and led.sequence < stepped.sequence < now.action[0].sequence:
         first = f"{leaders.departure(run, old)}, and {leader} was {chosen} in its place."
         return story(first, f"So {old} has come back as a follower, and now copies {leader}.", dropped)
     return story(first, f"{learned}, so it became a follower instead of leading again.", dropped)

@@ -197,6 +197,6 @@ def test_why_leaves_out_what_the_card_says_until_that_is_closed(visitor: Visitor
     expect(page.locator(".why-answer")).to_contain_text("the OK didn't wait for a copy")
     expect(page.locator(".why-answer")).not_to_contain_text(fate)
     page.keyboard.press("Escape")
-    page.locator("#result").get_by_role("button", name=re.compile("Close|Dismiss")).click()
+    page.locator("#close-card").click()
     page.locator("#narration-why").click()
     expect(page.locator(".why-answer")).to_contain_text(fate)

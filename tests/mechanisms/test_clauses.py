@@ -10,11 +10,13 @@ from server.mechanisms import gaps, leaders
 from server.mechanisms.clauses import KINDS
 from server.mechanisms.context import Context
 from server.playground.cures import find_cure
+from server.why import outcomes
 from server.why.explanation import WhyQuestion, explain
 from server.work import finish
 from tests.support.clauses import CHECKS, false_explanations
 from tests.support.mechanism_examples import EXAMPLES, scripted
 from tests.support.presses import visit
+from tests.support.walks import played
 
 RUNS = {
     "timeline marker": (
@@ -104,6 +106,15 @@ def test_a_run_gets_its_own_reason(name, why, card):
     run = play(name)
     assert why in finish(explain(run, WhyQuestion())).says
     assert card in run.state["result"]["says"] if card else run.state.get("result") is None
+    assert false_explanations(run) == []
+
+
+def test_a_replaced_leader_goes_by_the_isr_of_its_own_time():
+    script = "kill B,C; 12; set unclean.leader.election.enable true; partition A client 1; restart B,C; 40"
+    run = played("kafka", f"{script}; write x 2; 1")
+    assert "so acks=all meant A alone" in " ".join(
+        each.text for each in outcomes.of_news(run).diagnosis.story.longer
+    )
     assert false_explanations(run) == []
 
 

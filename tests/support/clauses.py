@@ -83,7 +83,7 @@ def _departure(it):
 
 @check("left-isr")
 def _left_isr(it):
-    changes = it.all(e.AssignmentChanged)
+    changes = it.all(e.AssignmentChanged, at=it.field("sequence", e.AssignmentChanged, leader=it.other) + 1)
 
     def has_left_so(node):
         last_in = max(at for at, each in enumerate(changes) if node in each.in_sync)
@@ -236,7 +236,9 @@ CHECKS |= {
             and it.policy(it.other) == "semi-sync"
         )
     ),
-    "ok/shrunken-isr": _ok(lambda it: {*it.field("in_sync", e.AssignmentChanged)} < {*it.members}),
+    "ok/shrunken-isr": _ok(
+        lambda it: {*it.field("in_sync", e.AssignmentChanged, leader=it.other)} < {*it.members}
+    ),
     "ok/no-synchronous-standby": _ok(lambda it: it.setting("agent-sync") and it.policy(it.other) == "async"),
     "ok/released-wait": _ok(lambda it: it.last(e.SettingChanged, after=it.own(e.OperationStarted).sequence)),
     "ok/quorum-commit": _ok(
