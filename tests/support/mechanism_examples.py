@@ -363,7 +363,7 @@ new-replica run:add new-replica
 new-replica run:slow log-recycled
 new-replica run:fill slot-fills-disk leader == none
 new-replica run:oops apply-lag
-scaling-reads run:sale overload
+scaling-reads run:checkout overload
 sharding run:modulo resharding
 fresh-reads run:plain deposed-leader-read
 whole-region run:dark no-majority

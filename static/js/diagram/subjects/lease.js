@@ -68,9 +68,9 @@ export function drawCountdown(figure, layout, row, name, left, wholeUs) {
   set(figure.left, { x, y: -height / 2, width: Math.round(width * share), height });
 }
 
-/** @typedef {{ id: string, icon: keyof ICONS, look: string, x: number, y: number, size: number, words: string, at: Point, says: string }} Badge */
+/** @typedef {{ icon: keyof ICONS, look: string, x: number, y: number, size: number, words: string, at: Point, says: string }} Badge */
 
-/** Return each node's agent where the store's link arrives, its watchdog below that, and the key at the store. @param {ClusterState} state @param {Layout} layout @returns {Badge[]} */
+/** Return each node's agent where the store's link arrives, its watchdog below that, and the key at the store. @param {ClusterState} state @param {Layout} layout @returns {(Badge & { id: string })[]} */
 function badgesOf(state, { nodes, others, radius, column, width, isNarrow, isCompact }) {
   const size = clamp(20, Math.round(radius * 0.56), 32);
   const reach = radius + 7;
