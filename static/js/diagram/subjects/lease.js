@@ -76,7 +76,7 @@ function badgesOf(state, { nodes, others, radius, column, width, isNarrow, isCom
   const reach = radius + 7;
   const port = Math.min(reach * 0.85, column / 2 - 2);
   const [aside, rise] = [Math.min(port + size / 4, column / 2), Math.sqrt(reach ** 2 - port ** 2) - size / 2];
-  /** @type {Badge[]} */
+  /** @type {(Badge & { id: string })[]} */
   const badges = Object.entries(state.nodes).flatMap(([node, { state: condition, watchdog }]) => {
     const [x, y] = [nodes[node].x + aside, nodes[node].y - rise];
     const end = Math.min(width - 2, nodes[node].x + column - radius - 4);
@@ -86,7 +86,7 @@ function badgesOf(state, { nodes, others, radius, column, width, isNarrow, isCom
     const at = { x: size / 2 + 4, y: 4 };
     const status = { up: "running", paused: "frozen", dead: "off" }[condition];
     const words = condition === "dead" ? "" : fitting(condition === "up" ? "agent" : "frozen");
-    /** @type {Badge} */
+    /** @type {Badge & { id: string }} */
     const agent = {
       icon: "agent",
       look: condition,
