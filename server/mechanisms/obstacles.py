@@ -326,7 +326,7 @@ def _not_the_leader(run: Context, asked: Unanswered) -> Story | None:
 )
 def _unproven_read(run: Context, asked: Unanswered) -> Story | None:
     node = asked.obstacle.node
-    if asked.obstacle.reason != "deferred" or asked.obstacle.detail not in ("proof", "leader"):
+    if asked.obstacle.reason != "deferred" or asked.obstacle.detail not in ("proof", "leader", "startup"):
         return None
     away = run.out_of_reach(node, run.others(node), asked.sequence)
     check = (
@@ -334,8 +334,11 @@ def _unproven_read(run: Context, asked: Unanswered) -> Story | None:
         if asked.obstacle.detail == "proof"
         else "a leader tells it what's committed"
     )
+    rule = f"Reads are linearizable here, so {node} only answers once {check}."
+    if asked.obstacle.detail == "startup":
+        rule = f"After a restart, {node} only answers reads once it has caught up with a leader."
     return story(
-        f"Reads are linearizable here, so {node} only answers once {check}.",
+        rule,
         f"That {asked.tense('has', 'had')}n't happened, because {away}." if away else "",
     )
 

@@ -118,6 +118,7 @@ def test_the_checks_catch_a_wrong_sentence(monkeypatch, owner, lies, name, claim
         ("redis-waits: split, heal", "until a Sentinel tells it"),
         ("redis: split, kill leader, write @logged, restart", "A didn't know that C had taken over"),
         ("mysql-read-only: shut down, restart, kill follower", "read_only applies to A too"),
+        ("etcd: write, kill leader @soon, split, restart, read follower", "After a restart, A only answers"),
         ("redis: shut down, promote, restart", "led before C too"),
         ("mariadb-waits: kill follower, promote, kill leader, write", "B and C were dead"),
     ],
