@@ -216,11 +216,11 @@ function say(sentence, tone = "info") {
   toasts.append(toast);
   while (toasts.childElementCount > 3) toasts.firstElementChild?.remove();
   setTimeout(() => toast.remove(), TOAST_MS);
-  if (tone !== "bad" || !store.whole?.leaders.includes(null)) return;
-  // A refusal such as "There's no leader right now" is no longer true once the leaders have changed.
-  const leaders = String(store.whole?.leaders);
+  // A refusal such as "There's no leader right now" is no longer true once there is one.
+  const hasLeaders = () => store.whole?.leaders.every(Boolean) ?? true;
+  if (hasLeaders()) return;
   const watch = setInterval(() => {
-    if (String(store.whole?.leaders) !== leaders) toast.remove();
+    if (hasLeaders()) toast.remove();
     if (!toast.isConnected) clearInterval(watch);
   }, TOAST_CHECK_MS);
 }
