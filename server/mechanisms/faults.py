@@ -5,12 +5,14 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from server.account.timeline import NOW
 from server.cluster import commands, events
 from server.cluster.events import Event
 from server.cluster.messages import Address, NodeId
 from server.cluster.phrases import capital, counted, duration
 from server.mechanisms import gaps, leaders
 from server.mechanisms.catalogue import Mechanism, Question, Story, story
+from server.mechanisms.clauses import Clause, declare
 from server.mechanisms.context import Context
 from server.narration.operation_words import verb_for
 from server.narration.words import all_named, labels, listed
@@ -38,8 +40,10 @@ class Aftermath(NamedTuple):
         }
 
 
-AFTERMATH = Question[Aftermath]()
-RIVALS = Question[NodeId]()
+AFTERMATH = Question[Aftermath](
+    "aftermath", "effect", lambda run, now: Clause(other=now.leader, sequence=now.action[0].sequence)
+)
+RIVALS = Question[NodeId]("rivals", "obstacle", lambda run, old: Clause(nodes=(old,)))
 """Why does a replaced leader still act as one? The subject is that node."""
 
 FROZEN_LEADER = Mechanism("frozen-leader", "a frozen leader", "lessons/dead-or-quiet")
@@ -48,6 +52,7 @@ ABOUT_THE_LEADER = (FROZEN_LEADER, FAILURE_TIMEOUT, gaps.PARTITION)
 """The mechanisms that tell of the leader's present troubles, rather than of the last action."""
 CLEAN_SHUTDOWN = Mechanism("clean-shutdown", "a clean shutdown", "interview/walk-through-failover")
 OLD_LEADER_RETURNS = Mechanism("old-leader-returns", "the old leader's return", "lessons/old-leader-returns")
+DISCARD, PROGRESS = declare("discard", "effect"), declare("progress", "reason")
 _WATCHED_BY = {"controller": "the controller", "agents": "the store", "sentinels": "the Sentinels"}
 
 
@@ -55,36 +60,44 @@ _WATCHED_BY = {"controller": "the controller", "agents": "the store", "sentinels
 def _not_told(run: Context, old: NodeId) -> Story | None:
     new = run.account.leadership.newest[run.shard][0]
     started = run.account.newest(events.LeaderStarted, new, run.shard)
-    olds = listed(run.account.rivals(run.shard))
+    rivals = run.account.rivals(run.shard)
     if started and run.timeline.last(events.NodeRestarted, started.sequence, node=old):
+        reason = "restarted"
         why = (
             f"{old} was down at the time, and restarted in its old role, because nothing told it about {new}."
         )
     elif run.timeline.last(events.DiskStalled, node=old) and not run.is_apart(old, new):
-        why = f"{old} is stuck waiting for its disk, and handles no message until that flush ends."
+        reason, why = (
+            "disk",
+            f"{old} is stuck waiting for its disk, and handles no message until that flush ends.",
+        )
     elif run.chooser == "manual" and not run.account.family.has_elections:
-        why = f"Nothing has told {olds} to step down, and nothing will by itself."
+        reason, why = "manual", f"Nothing has told {listed(rivals)} to step down, and nothing will by itself."
     elif run.chooser == "sentinels" and started and started.how == "promoted":
         yet = f"they can't reach {new} to undo it" if run.is_apart(new, "S1") else "will soon undo it"
-        watched = leaders.watched_master(run) or old
+        reason, watched = "unasked", leaders.watched_master(run) or old
         why = f"The Sentinels weren't asked, so they still take {watched} for the leader, and {yet}."
     elif run.is_apart(old, new):
+        reason = "cut off"
         why = f"The news can't reach {old}, because it's cut off from {_WATCHED_BY.get(run.chooser, new)}."
     elif run.chooser == "sentinels" and not run.is_apart(old, "S1"):
-        why = f"{old} can be reached, but it stays a leader until a Sentinel tells it to follow {new}."
+        reason, why = (
+            "",
+            f"{old} can be reached, but it stays a leader until a Sentinel tells it to follow {new}.",
+        )
     else:
-        why = f"The news hasn't reached {old} yet."
-    outlook = f"A client that still talks to {old} can get an OK for a write that {new} never sees."
-    if leaders.write_condition(run, old).needed and not run.account.rules.timeout_us(old, None):
+        reason, why = "", f"The news hasn't reached {old} yet."
+    is_waiting = leaders.write_condition(run, old).needed > 0
+    late = ", once its wait for a follower times out" if is_waiting else ""
+    outlook = f"A client that still talks to {old} can get an OK for a write that {new} never sees{late}."
+    if is_waiting and not run.account.rules.timeout_us(old, None):
         outlook = f"{old} still takes writes, but says OK to none that its followers haven't confirmed."
         if not leaders.reached_voters(run, old):
             outlook = f"{old} still takes writes, but can't say OK to any, because no follower confirms them."
-    elif leaders.write_condition(run, old).needed:
-        outlook = f"{outlook.removesuffix('.')}, once its wait for a follower times out."
-    if len(rivals := run.account.rivals(run.shard)) > 1 and olds not in why:
+    if len(rivals) > 1 and reason != "manual":
         others = [node for node in rivals if node != old]
         outlook = f"{listed(others)} led before {new} too, and {verb_for('have', others)} yet to step down."
-    return story(why, outlook=outlook)
+    return story(why, outlook=outlook, reason=reason)
 
 
 @AFTERMATH.answered_by(FROZEN_LEADER)
@@ -185,7 +198,7 @@ def _not_yet_replaced(run: Context, now: Aftermath) -> Story | None:
             f"{leader} can't reach the store, "
             f"but with {run.switch('agent-failsafe')} it leads on while every other agent answers it."
         )
-    outlook = leaders.next_write(run, leader)
+    outlook = leaders.next_write(run, leader).text
     if run.chooser == "agents" and not run.account.setting("agent-pause"):
         outlook = (
             f"{leader}'s agent demotes it once it has tried to reach the "
@@ -211,7 +224,9 @@ def _old_leader_back(run: Context, now: Aftermath) -> Story | None:
     how = run.account.takeovers.get(started.sequence) if started else None
     if started is None or how is None or (old := how.old or "") not in _returned(run, now):
         return None
-    if not run.out_of_reach(leader, [old], started.sequence):
+    # A node that the controller had chosen may never have heard of that.
+    led = run.account.newest(events.LeaderStarted, old, run.shard)
+    if led is None or not run.out_of_reach(leader, [old], started.sequence):
         return None
     chosen = {"elected": "elected", "appointed": "elected by the controller"}.get(started.how, "promoted")
     first = f"{leader} was {chosen} while {old} was away."
@@ -229,11 +244,15 @@ def _old_leader_back(run: Context, now: Aftermath) -> Story | None:
     follows = run.account.newest(events.LeaderRecognised, old, run.shard)
     if follows is None or follows.leader != leader:
         return story(first, f"{old} has come back as a follower, and hasn't heard from {leader} yet.")
-    cut = run.timeline.last(events.LogTruncated, now.action[0].sequence, node=old, shard=run.shard)
-    dropped = f"It discarded {labels(cut.entries)}, which {leader} never had." if cut else ""
+    since, dropped = now.action[0].sequence, None
+    cut = run.timeline.last(events.LogTruncated, since, node=old, shard=run.shard)
+    if cut is not None and cut.reason in ("conflict", "errant"):
+        text = f"It discarded {labels(cut.entries)}, which {leader} doesn't have."
+        dropped = run.clause(DISCARD, text, old, other=leader, sequence=cut.sequence)
+    elif resync := _awaited_resync(run, old, leader, now.action[0].at_us):
+        dropped = Clause(resync)
     stepped = run.timeline.last(events.LeaderStepped, node=old, shard=run.shard, was="leader")
-    led = run.account.newest(events.LeaderStarted, old, run.shard)
-    if started.how != "kept" and stepped and led and led.sequence < stepped.sequence < now.action[0].sequence:
+    if started.how != "kept" and stepped and led.sequence < stepped.sequence < now.action[0].sequence:
         first = f"{leaders.departure(run, old)}, and {leader} was {chosen} in its place."
         return story(first, f"So {old} has come back as a follower, and now copies {leader}.", dropped)
     return story(first, f"{learned}, so it became a follower instead of leading again.", dropped)
@@ -278,7 +297,9 @@ def _follower_back(run: Context, now: Aftermath) -> Story | None:
         first = f"{listed(nodes)} {failed} while cut off, so nothing has deposed {leader}."
         first = first if is_plain else f"With pre-vote, {first}"
     if _took_over_meanwhile(run, now, nodes[0]):
-        first = f"{leader} became the leader while {nodes[0]} was out of its reach."
+        began = run.account.newest(events.LeaderStarted, leader, run.shard)
+        away = run.condition(nodes[0], began.sequence if began else NOW) or "out of its reach"
+        first = f"{leader} became the leader while {nodes[0]} was {away}."
     for node in nodes if now.nodes(events.NodeRestarted) else ():
         stop = run.timeline.last(events.NodeKilled, node=node)
         begun = run.account.newest(events.ShutdownStarted, node)
@@ -309,15 +330,34 @@ def catching_up(run: Context, leader: NodeId, nodes: list[NodeId], back_us: int)
             - run.account.replica(node, run.shard).last_index
         )
         if count > 0:
-            return f"{node} is still {counted(count, 'entry')} behind, and will get the rest from {leader}."
-    late = []
-    for record in run.account.replica(nodes[0], run.shard).log.values():
-        copy = record.copies.get(nodes[0])
-        if copy and record.entry.key is not None and record.created_us < back_us <= copy.received_us:
-            late.append(record.entry)
-    if late:
-        return f"{nodes[0]} has since copied {labels(late)}, and is up to date."
-    return f"{listed(nodes)} had missed no write, and {verb_for('are', nodes)} up to date."
+            behind = f"{node} is still {counted(count, 'entry')} behind, and will get the rest from {leader}."
+            resync = _awaited_resync(run, node, leader, back_us)
+            return resync or run.cite(PROGRESS, behind, node, other=leader, reason="behind")
+    for node in nodes:
+        records = (each for each in run.account.replica(node, run.shard).log.values() if node in each.copies)
+        late = [each.entry for each in records if each.created_us < back_us <= each.copies[node].received_us]
+        if writes := [each for each in late if each.key is not None]:
+            copied = f"{node} has since copied {labels(writes)}, and is up to date."
+            return run.cite(PROGRESS, copied, node, other=leader)
+    copies = (run.timeline.last(events.SnapshotInstalled, node=node, shard=run.shard) for node in nodes)
+    if copy := next((each for each in copies if each and each.at_us >= back_us), None):
+        copied = f"{copy.node} has since taken a whole new copy of {copy.leader}'s data, and is up to date."
+        return run.cite(PROGRESS, copied, copy.node, other=leader)
+    unchanged = f"{listed(nodes)} had missed no write, and {verb_for('are', nodes)} up to date."
+    return run.cite(PROGRESS, unchanged, *nodes, other=leader)
+
+
+def _awaited_resync(run: Context, node: NodeId, leader: NodeId, back_us: int) -> str:
+    """Say that a follower is waiting for the full resync that its leader has granted; empty if it isn't."""
+    resync = run.timeline.last(events.ResyncStarted, node=leader, replica=node)
+    if resync is None or resync.reason == "backlog" or resync.at_us < back_us:
+        return ""
+    if run.timeline.last(events.SnapshotInstalled, resync.sequence, node=node):
+        return ""
+    is_empty = not run.account.replica(node, run.shard).last_index
+    back = "came back empty" if is_empty else f"can't continue from {leader}'s backlog"
+    text = f"{node} {back}, and is waiting for a full resync from {leader}."
+    return run.cite(PROGRESS, text, node, other=leader, reason="empty" if is_empty else "resync")
 
 
 @AFTERMATH.answered_by(
@@ -346,15 +386,20 @@ def _follower_down(run: Context, now: Aftermath) -> Story | None:
     nodes = now.nodes(*kinds) or [each for event in now.action for each in getattr(event, "nodes", ())]
     if not nodes or leader in nodes:
         return None
+    reason = "followers"
     first = f"{listed(nodes)} {'was only a follower' if len(nodes) == 1 else 'were only followers'}"
-    shutdown = run.account.newest(events.ShutdownStarted, nodes[0])
-    is_clean = getattr(now.action[-1], "reason", "") == "shutdown"
-    if run.state_at(nodes[0], now.action[0].sequence) == "dead":
-        first = f"{nodes[0]} was already down"
-    elif gaps.acts_as_leader(run, nodes[0], now.action[0].sequence):
-        first = f"{nodes[0]} still acted as a leader, but {leader} had already replaced it"
-    elif is_clean and shutdown and gaps.acts_as_leader(run, nodes[0], shutdown.sequence):
-        first = f"{nodes[0]} stepped down during its shutdown"
+    is_clean, at = getattr(now.action[-1], "reason", "") == "shutdown", now.action[0].sequence
+    for node in reversed(nodes):  # If several were more than followers, the first one is told.
+        shutdown = run.account.newest(events.ShutdownStarted, node)
+        if run.state_at(node, at) == "dead":
+            first = f"{node} was already down"
+        elif gaps.acts_as_leader(run, node, at):
+            first = f"{node} still acted as a leader, but {leader} had already replaced it"
+        elif is_clean and shutdown and gaps.acts_as_leader(run, node, shutdown.sequence):
+            first = f"{node} stepped down during its shutdown"
+        else:
+            continue
+        reason = node
     if run.chooser == "manual":
         first += f", so {leader} carries on as the leader."
     else:
@@ -362,7 +407,8 @@ def _follower_down(run: Context, now: Aftermath) -> Story | None:
     wiped = ""
     if now.nodes(events.DiskErased):
         wiped = f"{nodes[0]} has lost its data, and needs a new copy from {leader}."
-    return story(first, wiped or _still_apart(run, leader, nodes), leaders.next_write(run, leader))
+    more = wiped or _still_apart(run, leader, nodes)
+    return story(Clause(first, reason=reason), more, leaders.next_write(run, leader))
 
 
 def _still_apart(run: Context, leader: NodeId, told: Sequence[NodeId]) -> str:

@@ -14,8 +14,12 @@ from server.captions.fetch import FetchMoments
 from server.mechanisms.gaps import Gap
 from tests.support.presses import SETUPS, visit
 
+COMMON_SETUPS = (
+    "async", "semi-sync", "quorum", "sync", "postgresql", "postgresql-waits", "kafka", "kafka-waits", "redis",
+    "redis-waits", "etcd",
+)  # fmt: skip
 STORIES = [
-    *(f"{setup}: write @ok, kill leader" for setup in SETUPS if not setup.startswith(("my", "maria"))),
+    *(f"{setup}: write @ok, kill leader" for setup in SETUPS if setup in COMMON_SETUPS),
     "async: write, read follower",
     "async: write @ok, read follower",
     "async: write, kill leader",
@@ -64,7 +68,7 @@ def test_a_common_story_is_told_as_recorded(name, pytestconfig):
     ("owner", "lies", "name", "claim"),
     [
         (status, {"_progress": ""}, "sync: write", "has_not_gone_back"),
-        (Gap, {"unsent_at": None}, "async: write @ok, split", "had_left_before_the_cut"),
+        (Gap, {"unsent_at": None}, "async: write @ok, split", "gap/partition"),
         (
             FetchMoments,
             {"_can_confirm": True, "_reaches": True},
@@ -112,6 +116,9 @@ def test_the_checks_catch_a_wrong_sentence(monkeypatch, owner, lies, name, claim
         ("kafka-waits: split, write", "in A's copy of it"),
         ("mariadb: kill leader, promote, shut down, read", "B led last, and is shut down"),
         ("redis-waits: split, heal", "until a Sentinel tells it"),
+        ("redis: split, kill leader, write @logged, restart", "A didn't know that C had taken over"),
+        ("mysql-read-only: shut down, restart, kill follower", "read_only applies to A too"),
+        ("etcd: write, kill leader @soon, split, restart, read follower", "After a restart, A only answers"),
         ("redis: shut down, promote, restart", "led before C too"),
         ("mariadb-waits: kill follower, promote, kill leader, write", "B and C were dead"),
     ],
