@@ -313,24 +313,21 @@ def port_number(text: str) -> int:
     return int(text)
 
 
-def delegate(flags: argparse.Namespace) -> int:
-    """Run a subcommand in its own module and return its exit code."""
-    if flags.subcommand == "serve" and flags.dev:
+def _serve(flags: argparse.Namespace) -> int:
+    if flags.dev:
         from server.web.process import reloader
 
         return reloader.serve_while_editing(flags)
-    if flags.subcommand == "serve":
-        from server.web import serve
+    from server.web import serve
 
-        return serve.serve(
-            flags.host,
-            flags.port,
-            flags.data,
-            flags.lessons,
-            allows_real=flags.real,
-            database=flags.database,
-            opens_browser=flags.open,
-        )
+    given = flags.host, flags.port, flags.data, flags.lessons
+    return serve.serve(*given, allows_real=flags.real, database=flags.database, opens_browser=flags.open)
+
+
+def delegate(flags: argparse.Namespace) -> int:
+    """Run a subcommand in its own module and return its exit code."""
+    if flags.subcommand == "serve":
+        return _serve(flags)
     if flags.subcommand == "build":
         from server.web.site import command as building
 

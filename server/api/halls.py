@@ -27,6 +27,7 @@ from server.lectures.slides import Item, Summary
 from server.lectures.storage import LectureStorage
 from server.lectures.table import HallTable
 from server.lectures.votes import TooLate
+from server.lessons.fields import LessonError
 from server.lessons.lookup import BrokenFile, NoSuchPage
 from server.rooms.leases import Interrupted
 from server.rooms.slices import Pause
@@ -125,7 +126,7 @@ def open_order(service: Service, call: Call) -> Work[Reply]:
         check_sent(len(call.body))
         written = order.parse_order(decode(call.body, order.CALLED), bytes_max=order.OPENED_BYTES_MAX)
     except CommandRefused as problem:
-        return refusal(str(problem))
+        return order_refusal(problem)
     images = service.library.images
     return data_reply((yield from described(service, partial(editing.opened, written, images=images))))
 
@@ -136,8 +137,16 @@ def preview(service: Service, call: Call) -> Work[Reply]:
         written = order.parse_order(decode(call.body, order.CALLED))
         slides = yield from service.host.in_slices(editing.previewed(written, service.decks))
     except CommandRefused as problem:
-        return refusal(str(problem))
+        return order_refusal(problem)
     return data_reply({"ok": True, "slides": slides})
+
+
+def order_refusal(problem: CommandRefused) -> Reply:
+    """Return the refusal of a running order, worded for its file and for its editor."""
+    error = {"says": str(problem)}
+    if isinstance(problem, LessonError | UnreadableFile) and problem.reason:
+        error["without_place"] = problem.reason[0].upper() + problem.reason[1:]
+    return data_reply({"ok": False, "error": error})
 
 
 def check_sent(size_bytes: int) -> None:

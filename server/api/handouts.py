@@ -6,7 +6,7 @@ from functools import partial
 from typing import Any
 
 from server.api.calls import Call, Reply, data_reply
-from server.api.halls import described
+from server.api.halls import described, order_refusal
 from server.api.service import Service
 from server.lectures.handout import answer_picture, handout
 from server.lectures.order import Entry, RunningOrder, read_order
@@ -14,6 +14,7 @@ from server.lectures.slides import Item
 from server.lessons import documents, lookup
 from server.lessons.answers import details_of
 from server.lessons.blocks.focus import SPACE_TIME
+from server.lessons.fields import LessonError
 from server.lessons.records import Lesson
 from server.work import Work
 
@@ -74,5 +75,8 @@ def own_sheet(service: Service, text: str, has_answers: bool) -> Work[dict[str, 
 def own_part(service: Service, call: Call) -> Work[Reply]:
     """Return `own_sheet` as HTML, without a page around it."""
     render = yield from service.host.renderer()
-    values = yield from own_sheet(service, call.body.decode(errors="replace"), "answers" in call.query)
+    try:
+        values = yield from own_sheet(service, call.body.decode(errors="replace"), "answers" in call.query)
+    except LessonError as problem:
+        return order_refusal(problem)
     return data_reply({"ok": True, "html": render("teach/sheet.html", **values)})

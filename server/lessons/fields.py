@@ -44,6 +44,9 @@ check_condition, check_expression = lru_cache(256)(compile_condition), lru_cache
 class LessonError(CommandRefused):
     """A mistake in a lesson's file; the message names the file, line and field."""
 
+    reason = ""
+    """The message without the place."""
+
 
 class Place:
     """A line of a file, for error messages."""
@@ -55,7 +58,9 @@ class Place:
     def error(self, says: str, field: str | None = None) -> LessonError:
         """Return an error about this line."""
         where = f"{self.file}, line {self.line}"
-        return LessonError(f"{where}: {says}" if field is None else f"{where}, {field}: {says}")
+        error = LessonError(f"{where}: {says}" if field is None else f"{where}, {field}: {says}")
+        error.reason = says
+        return error
 
 
 class Fields:

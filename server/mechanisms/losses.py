@@ -62,6 +62,11 @@ def in_hindsight(account: Account, write: Life) -> Loss | None:
         and (started.node, started.at_us) == (loss.leader, ok.at_us)
     ):
         return loss._replace(reason="failover")  # In the same instant, the OK came first.
+    if loss.reason == "failover" and started and (started.node, started.how) == (loss.leader, "resumed"):
+        # The leader only came back from a restart. It may have taken over long before the OK.
+        starts = account.timeline.all(events.LeaderStarted, before=since, shard=write.shard)
+        if [each.node for each in starts if each.how != "resumed"][-1:] == [loss.leader]:
+            return loss._replace(reason="already replaced")
     if loss.reason == "failover" and started and loss.dropped is None:
         end = account.timeline.first(events.NodeKilled, since, started.sequence, node=loss.node)
         if end is not None and loss.fate in ("", "dead"):  # It may have restarted since.

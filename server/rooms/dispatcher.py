@@ -39,6 +39,8 @@ class Refusal(TypedDict):
     fits: NotRequired[list[str]]
     line: NotRequired[int | None]
     """In a file."""
+    without_place: NotRequired[str]
+    """The sentence without the file and line, for a visitor who has only filled in a form."""
 
 
 class Answer(TypedDict):

@@ -38,13 +38,9 @@ def serve(
     opens_browser: bool = False,
 ) -> int:
     """Run the web server until it's interrupted, then exit the process. Return 2 if it can't start."""
-    missing = paths.missing()
-    if missing is not None:
-        print(
-            f"{missing} is missing. The installation downloads files that the pages need. "
-            f"Install and start with: {INSTALL}",
-            file=sys.stderr,
-        )
+    if (missing := paths.missing()) is not None:
+        why = "The installation downloads files that the pages need."
+        print(f"{missing} is missing. {why} Install and start with: {INSTALL}", file=sys.stderr)
         return console.BAD_USE
     gc.disable()  # Nearly all that the imports make stays. `Collector` enables it.
     silence_eventlet()
@@ -71,8 +67,8 @@ def serve(
         "--lessons": lessons,
         "--database": database and "URL",
     }
-    flags = [str(word) for flag in given.items() if flag[1] for word in flag] + ["--real"] * allows_real
-    flags += ["--open"] * opens_browser
+    flags = [str(word) for flag in given.items() if flag[1] for word in flag]
+    flags += ["--real"] * allows_real + ["--open"] * opens_browser
     database = opening.database_url(data, database)
     try:
         with watchdog.starting():

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 import re
 from collections.abc import Callable
 
@@ -55,7 +56,7 @@ def test_a_live_run_follows_the_clicker_on_an_old_projector_and_is_kept(page: Pa
     assert page.locator(".wall").bounding_box() == pytest.approx(
         dict(x=0, y=0, width=1024, height=768), abs=1
     )
-    assert page.evaluate(LABEL_PX_MIN) >= 20
+    assert 20 <= page.evaluate(LABEL_PX_MIN) < math.inf  # The minimum of no labels is infinite.
     assert page.evaluate(FAULTS) == []
     for key, part, count in (
         ("PageDown", candidate, 1), ("PageUp", candidate, 0), ("PageUp", dead, 0), ("PageDown", dead, 1),

@@ -129,5 +129,6 @@ def test_an_article_plays_without_the_engine(page: Page) -> None:
     expect(page.get_by_role("button", name="Play again")).to_be_visible(timeout=LONG_MS)
     page.goto("interview/sheet.html")
     expect(page.locator(".sheet-picture:not([data-drawn])")).to_have_count(0, timeout=LONG_MS)
+    assert page.locator(".sheet-picture[data-drawn]").count() >= 8
     expect(page.locator("#sync-or-async .space-time")).to_contain_text("A waits for")
     assert not [each for each in asked if "pyodide" in each]

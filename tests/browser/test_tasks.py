@@ -15,6 +15,7 @@ LAPTOP = {"width": 1366, "height": 768}
 PHONE = {"width": 390, "height": 844}
 CLICKS_MAX = 3
 CONTROLS_MAX = 42
+"""The first screen has this many, with *Present* and the switch of pictures. A new one must replace another."""
 
 
 class Newcomer(Visitor):

@@ -91,6 +91,9 @@ def test_the_editor_keeps_an_item_that_this_server_lacks(tmp_path: Path) -> None
     assert parse_order(found["file"]).entries[1].notes == "Only for me."
     refused = browser.post("/teach/order.json", data=b"%PDF-\xff\x00").get_json()
     assert "isn't a text file" in refused["error"]["says"]
+    error = browser.post("/teach/order.json", data="order: []").get_json()["error"]
+    assert error["says"].startswith("This running order, line 1")
+    assert error["says"].endswith(": " + error["without_place"][0].lower() + error["without_place"][1:])
 
 
 def test_only_the_key_has_answers_and_no_handout_has_code_or_notes(tmp_path: Path) -> None:

@@ -57,6 +57,10 @@ RUNS = {
         "textbook",
         "set failover manual; partition A; write x 2; wait 1s; set replication sync; kill A; promote B",
     ),
+    "heir restarts": (
+        "redis",
+        "kill A; wait 33s; restart A; kill B; write x 2; wait until last_write.ok; restart B; wait 1s",
+    ),
     "old leader": ("postgresql", "promote B; wait 1s; set synchronous_commit local; write x 2 to A; wait 1s"),
 }
 
@@ -99,6 +103,7 @@ def test_the_clauses_of_each_example_are_true(example):
             None,
         ),
         ("sync too late", "Replication was asynchronous", "under asynchronous replication, before the mode"),
+        ("heir restarts", "A didn't know that B had taken over", "A didn't know that B had taken over"),
         ("old leader", "x=2 got its OK under asynchronous replication.", "under asynchronous replication."),
     ],
 )

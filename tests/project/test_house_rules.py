@@ -78,6 +78,7 @@ ONLY_IN: dict[str, set[str]] = {
     "psycopg": {"real", "web/stores/postgresql.py"},
     "subprocess": {
         "lab/command.py",
+        "web/process/browser.py",
         "web/process/reloader.py",
         "web/packing.py",
         "web/site/npm_packages.py",

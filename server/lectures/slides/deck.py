@@ -243,7 +243,8 @@ class Deck:
         _, run, names = (clip.spans[-1] if "is_moment" in shot.look else span).last[side]
         given, from_us = _before_fault(shot, clip, side)
         file = write_scenario(scenario_of(run, self.title))
-        what_if = [given, from_us, min(from_us, shot.begins_us or clip.spans[0].first[side].run.end_us)]
+        opening_us = clip.premise_start[1] if clip.premise_start else clip.spans[0].first[side].run.end_us
+        what_if = [given, from_us, min(from_us, shot.begins_us or opening_us)]
         return Start(scenario=OWN, file=file, client_names=dict(names), what_if=what_if), from_us
 
     def _coming(self, draft: Draft) -> Iterator[Draft]:

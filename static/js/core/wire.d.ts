@@ -2062,6 +2062,8 @@ interface Refusal {
   fits?: string[];
   /** In a file. */
   line?: number | null;
+  /** The sentence without the file and line, for a visitor who has only filled in a form. */
+  without_place?: string;
 }
 
 /** The acknowledgement of every request. */

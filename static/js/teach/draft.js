@@ -62,15 +62,15 @@ export async function post(path, body) {
   })
     .then((/** @type {Response} */ response) => response.json())
     .catch(() => ({ error: { says: "The server isn’t responding. Nothing has changed, so try again." } }));
-  if (!answer.ok) throw new Error(answer.error.says);
+  if (!answer.ok) throw new Error(answer.error.says, { cause: answer.error.without_place });
   return answer;
 }
 
 /** Return an error's sentence without its place: the visitor has written no file. @param {unknown} problem */
-export const reasonOf = (problem) =>
-  /** @type {Error} */ (problem).message.replace(/^This running order, line \d+(, \w+)?: (.)/, (...found) =>
-    found[2].toUpperCase(),
-  );
+export function reasonOf(problem) {
+  const { cause, message } = /** @type {Error} */ (problem);
+  return typeof cause === "string" ? cause : message;
+}
 
 /**
  * Have the server read a running order. Throws an error whose message is for the visitor.
