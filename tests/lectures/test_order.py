@@ -91,7 +91,7 @@ def test_the_editor_keeps_an_item_that_this_server_lacks(tmp_path: Path) -> None
     assert parse_order(found["file"]).entries[1].notes == "Only for me."
     refused = browser.post("/teach/order.json", data=b"%PDF-\xff\x00").get_json()
     assert "isn't a text file" in refused["error"]["says"]
-    error = browser.post("/teach/order.json", data="order: []").get_json()["error"]
+    error = browser.post("/teach/order.json", data="minutes: soon").get_json()["error"]
     assert error["says"].startswith("This running order, line 1")
     assert error["says"].endswith(": " + error["without_place"][0].lower() + error["without_place"][1:])
 
