@@ -180,9 +180,6 @@ def _preset(system: System) -> str:
 
 # --- the README's figures ------------------------------------------------------------------------
 
-HEADLINES = ("First load of", "From a click", "Response time with 100", "1,000 phones")
-"""How the rows of docs/performance.md begin that the README repeats."""
-
 
 def benchmark_rows() -> list[dict[str, str]]:
     """Return the figures of docs/performance.md, each with its cells by heading."""
@@ -194,15 +191,16 @@ def benchmark_rows() -> list[dict[str, str]]:
 
 
 def headlines() -> str:
-    """Return the README's figures, taken from docs/performance.md and the presets."""
-    rows = []
-    for start in HEADLINES:
-        (row,) = [row for row in benchmark_rows() if row["what"].startswith(start)]
-        miss = " (✗ misses [its target](docs/performance.md))" if "missed" in row["target"] else ""
-        rows.append((row["what"], row["measured"] + miss, row["peer"]))
+    """Return the README's figures, counted in the library and the presets."""
+    library = ours().library
+    questions = len(library.of_kind("interview"))
     cases = sum(int(system.compared["cases"]) for system in PRESETS if system.compared)
-    rows.append(("Scenarios that end the same on real servers", str(cases), f"{len(PRESETS)} systems"))
-    return table(("what", "measured", "compared with"), rows)
+    return "\n".join([
+        f"- **{len(library.lessons)} lessons** and **{questions} interview questions**."
+        " The tests play each one and check its answers.",
+        f"- **{cases} scenarios** ended the same in the simulator and on real servers, across"
+        f" [{len(PRESETS)} systems](docs/systems.md).",
+    ])  # fmt: skip
 
 
 def scenes() -> str:
