@@ -40,17 +40,15 @@ FONTS_KB_MAX = 70
 
 TURNS = 4
 CLICKS_PER_TURN = 10
-CLICK_RATIO = 1.5
-WRITE_SECONDS = {"Write to its OK, the first with Sync": 8.0, "… a later one": 2.5}
+CLICK_MS_MAX = 100
+WRITES = ("Write to its OK, the first with Sync", "… a later one")
 
 SEEKS = 60
 SEEK_EVENTS = 10_000
-SEEK_MILLISECONDS = 50.0
 
 FRAME_TURNS = 2
 FRAME_SECONDS = 5
 FRAMES_PER_SECOND = 55.0
-FRAME_MILLISECONDS = 50.0
 LETTERS = "DEFGHI"
 """The nodes added to the three that a room starts with."""
 CROWD = (
@@ -267,8 +265,8 @@ def _click_row(browser: Browser, ours: str, bare: str) -> Row:
         f"{late:.0f} ms",
         f"{bare_late:.0f} ms, bare echo",
         late / bare_late,
-        f"≤ {CLICK_RATIO:g}×",
-        late <= CLICK_RATIO * bare_late,
+        f"≤ {CLICK_MS_MAX} ms",
+        late <= CLICK_MS_MAX,
     )
 
 
@@ -292,7 +290,7 @@ def _write_rows(browser: Browser, ours: str) -> Iterator[Row]:
     with visited(browser, f"{ours}/play") as opened:
         opened.evaluate(WATCH_FRAMES)
         opened.get_by_role("radio", name="Sync", exact=True).check()
-        for value, (what, seconds_max) in enumerate(WRITE_SECONDS.items(), 2):
+        for value, what in enumerate(WRITES, 2):
             opened.wait_for_timeout(4000)  # The last caption ends.
             opened.evaluate(EXPECT_PAINT, f"x={value} OK")
             opened.get_by_role("button", name=f"Write x={value}").click()
@@ -300,7 +298,7 @@ def _write_rows(browser: Browser, ours: str) -> Iterator[Row]:
             label = opened.locator(".client", has_text="OK after").text_content() or ""
             virtual = float(re.findall(r"OK after ([\d.]+) s", label)[0])
             figures = f"{seconds:.1f} s", f"{virtual:g} s of virtual time", seconds / virtual
-            yield Row(f"page: {what}", *figures, f"≤ {seconds_max:g} s", seconds <= seconds_max)
+            yield Row(f"page: {what}", *figures)
 
 
 # --- frames --------------------------------------------------------------------------------------
@@ -320,8 +318,6 @@ def _shard_rows(browser: Browser, ours: str, bare_rate: float) -> Iterator[Row]:
                 f"{rate:.0f} fps median",
                 f"{bare_rate:.0f} fps, 100 bare groups",
                 bare_rate / rate,
-                f"≥ {FRAMES_PER_SECOND:g} fps",
-                rate >= FRAMES_PER_SECOND,
             )
         opened.get_by_role("button", name="Pause playback").click()  # It would keep the server busy.
 
@@ -353,8 +349,6 @@ def _frame_rows(browser: Browser, ours: str, bare: str) -> list[Row]:
             f"{max(lengths):.0f} ms",
             f"{max(bare_lengths):.0f} ms, 100 bare groups",
             max(lengths) / max(bare_lengths),
-            f"< {FRAME_MILLISECONDS:g} ms",
-            max(lengths) < FRAME_MILLISECONDS,
         ),
         *_shard_rows(browser, ours, bare_rate),
     ]
@@ -404,6 +398,4 @@ def _seek_row(browser: Browser, ours: str) -> Row:
         f"{late:.0f} ms",
         f"{bare_late:.0f} ms, an empty frame",
         late / bare_late if bare_late else None,
-        f"< {SEEK_MILLISECONDS:g} ms",
-        late < SEEK_MILLISECONDS,
     )

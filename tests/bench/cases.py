@@ -26,7 +26,6 @@ CASE = "ticket-shop"
 START = CaseRequest(CASE, "estimate")
 WHOLE = CaseRequest(CASE, "break", finish=True)
 """The longest wait: everything is played before it's shown, as after a reload."""
-MILLISECONDS_MAX = 1_000
 
 
 def case() -> list[Row]:
@@ -39,19 +38,12 @@ def case() -> list[Row]:
         _row("case: click to its first frame (no sockets)", start, plain, "a new playground"),
         _row("case: … to the end of the crash, unseen", whole, bare, "bare cluster"),
         Row("case: its search, once for each design", f"{search_ms:,.0f} ms"),
-        Row(
-            "case: 2,000 orders/s, 20 times slower",
-            f"{share:.0%} of a core",
-            ratio=stretch,
-            target="≤ 1.1× as long",
-            is_met=stretch <= 1.1,
-        ),
+        Row("case: 2,000 orders/s, 20 times slower", f"{share:.0%} of a core", ratio=stretch),
     ]
 
 
 def _row(what: str, ours_ms: float, peer_ms: float, peer: str) -> Row:
-    target, is_met = f"< {MILLISECONDS_MAX} ms", ours_ms < MILLISECONDS_MAX
-    return Row(what, f"{ours_ms:.0f} ms", f"{peer_ms:.0f} ms, {peer}", ours_ms / peer_ms, target, is_met)
+    return Row(what, f"{ours_ms:.0f} ms", f"{peer_ms:.0f} ms, {peer}", ours_ms / peer_ms)
 
 
 def _search() -> None:

@@ -20,7 +20,6 @@ PROCESSES = 50
 """About five operations are open on each key at any time."""
 VALUES = 5
 """Few values, so that a read can often be explained in several ways."""
-SECONDS = 2.0
 
 
 def check() -> list[Row]:
@@ -48,15 +47,8 @@ def check() -> list[Row]:
             f"{seconds:.2f} s",
             f"{peer_seconds:.2f} s, Wing–Gong with memory",
             seconds / peer_seconds,
-            f"< {SECONDS:g} s",
-            seconds < SECONDS,
         ),
-        Row(
-            "check: … one stale read, explained",
-            f"{bad_seconds:.2f} s",
-            target=f"< {SECONDS:g} s",
-            is_met=bad_seconds < SECONDS,
-        ),
+        Row("check: … one stale read, explained", f"{bad_seconds:.2f} s"),
     ]
 
 

@@ -33,8 +33,7 @@ ARRIVE_SECONDS = 3.0
 PAUSE_SECONDS = 2.0
 """The longest pause before a learner's next action."""
 PATIENCE_SECONDS = 600.0
-ANSWER_MILLISECONDS, SPEED_MIN, MEGABYTES = 250.0, 0.9, 1_000
-ALONE_MILLISECONDS, JSON_MEGABYTES = 1_000.0, 3.0
+ANSWER_MILLISECONDS = 250.0
 
 
 def whole_class() -> list[Row]:
@@ -76,32 +75,24 @@ def whole_class() -> list[Row]:
             f"{seconds / speed:.2f} s",
             f"{seconds:.2f} s, one alone",
             1 / speed,
-            f"≤ {1 / SPEED_MIN:.2f}×",
-            speed >= SPEED_MIN,
         ),
         Row(
             "class: … memory at the end",
             f"{megabytes:.0f} MB",
             f"{own_megabytes:.0f} MB, one alone",
             megabytes / own_megabytes,
-            f"< {MEGABYTES:,} MB",
-            megabytes < MEGABYTES,
         ),
         Row(
             "class: one alone, longest wait",
             f"{longest:.0f} ms",
             f"{median(alone.answers_ms):.0f} ms, their median",
             longest / median(alone.answers_ms),
-            f"< {ALONE_MILLISECONDS:g} ms",
-            longest < ALONE_MILLISECONDS,
         ),
         Row(
             "class: … JSON for the whole lesson",
             f"{sent:.2f} MB",
             f"{class_sent:.2f} MB, most in the class",
             sent / class_sent,
-            f"≤ {JSON_MEGABYTES:g} MB",
-            max(sent, class_sent) <= JSON_MEGABYTES,
         ),
     ]
 

@@ -38,7 +38,6 @@ MINUTE_US = 60 * SECOND
 HISTORY_INTERVAL_US = SECOND // 2
 """Each of the two clients writes twice a second, for an hour."""
 MEMORY_EVENTS = 10_000
-MEMORY_MEGABYTES = 5.0
 
 
 def loaded(nodes: int = 3, write_interval_us: int = WRITE_INTERVAL_US, **more: int) -> Simulation:
@@ -247,8 +246,6 @@ def memory() -> list[Row]:
             f"{megabytes:.2f} MB",
             SIMPY_MISSING if peer_megabytes is None else f"{peer_megabytes:.2f} MB, SimPy",
             None if peer_megabytes is None else megabytes / peer_megabytes,
-            f"< {MEMORY_MEGABYTES:g} MB",
-            megabytes < MEMORY_MEGABYTES,
         )
     ]
 

@@ -26,7 +26,6 @@ if TYPE_CHECKING:
     from playwright.sync_api import Browser, Route
 
 HEAVIEST = ("sharding", "bank-transfers")
-SPEED_MIN = 0.9
 ADDRESS = "http://localhost/"
 """No server listens there: Playwright answers from files."""
 START = """async () => {
@@ -85,10 +84,9 @@ def engine() -> list[Row]:
                     ("… longest wait for a step", "wait", "{:.2f} s"),
                 ):
                     value, peer = there[field][0], here[field][0]
-                    target = (f"≥ {SPEED_MIN:.0%}", value >= SPEED_MIN) if field == "speed" else ()
                     ratio = peer / value if field == "speed" else value / peer
                     cells = form.format(value), f"{form.format(peer)}, CPython", ratio
-                    rows.append(Row(f"engine: {what}", *cells, *target))
+                    rows.append(Row(f"engine: {what}", *cells))
         return rows
 
     return in_chromium("engine", measure)

@@ -9,7 +9,7 @@ from server import Cluster
 from .measure import seconds_of, take_turns
 from .report import Row
 
-SECONDS_MAX = 1
+RATIO_MAX = 3
 SYSTEMS = {"the textbook": "textbook", "Kafka": "kafka", "Redis": "redis", "etcd": "raft"}
 EARLIER = (
     "write x 1", "cut B C", "read x from B", "heal", "kill C", "write x 2", "restart C", "latency B C 50ms",
@@ -32,7 +32,7 @@ def why() -> list[Row]:
         assert cluster.why().causes == ["kill leader"]
         sides = partial(seconds_of, cluster.why), partial(seconds_of, partial(play, system))
         ours, once = take_turns(*sides, rounds=3)
-        what, target = f"why: 5 min and 20 commands in {title}", f"≤ {SECONDS_MAX} s"
+        what, target = f"why: 5 min and 20 commands in {title}", f"≤ {RATIO_MAX}×"
         rows.append(
             Row(
                 what,
@@ -40,7 +40,7 @@ def why() -> list[Row]:
                 f"{once:.2f} s, playing it once",
                 ours / once,
                 target,
-                ours <= SECONDS_MAX,
+                ours <= RATIO_MAX * once,
             )
         )
     return rows

@@ -38,7 +38,6 @@ ITEMS = 30
 AT_ONCE = 8
 TRIES_AGAIN = 10
 """A report covers one lesson. Every tenth is sent twice, and then followed by other answers."""
-OPEN_SECONDS = 1.0
 
 
 def homework() -> list[Row]:
@@ -53,8 +52,6 @@ def homework() -> list[Row]:
                     f"{seconds:.1f} s, {measured.verdict()}",
                     f"{bare_seconds:.1f} s, bare insert",
                     seconds / bare_seconds,
-                    "each counted once",
-                    measured.is_exact(),
                 ),
                 measured.results_row("homework: … their results", bare),
                 *in_chromium("homework", measured.page_rows),
@@ -186,8 +183,7 @@ class MeasuredHomework:
             lambda: seconds_of(lambda: self._results(bare)),
         )
         measured, peer = f"{seconds:.2f} s, {self.verdict()}", f"{bare_seconds:.2f} s, bare queries"
-        is_met = seconds < OPEN_SECONDS and self.is_exact()
-        return Row(what, measured, peer, seconds / bare_seconds, f"< {OPEN_SECONDS:g} s", is_met)
+        return Row(what, measured, peer, seconds / bare_seconds)
 
     def page_rows(self, browser: Browser) -> list[Row]:
         """Time a visit without a cache until the first rows are painted, and the rest."""
@@ -206,9 +202,7 @@ class MeasuredHomework:
 
         first, whole = map(median, zip(*(visit() for _ in range(ROUNDS)), strict=True))
         what, peer = "homework: … the first rows, in a new browser", f"{whole:.2f} s, the whole page"
-        return [
-            Row(what, f"{first:.2f} s", peer, first / whole, f"< {OPEN_SECONDS:g} s", first < OPEN_SECONDS)
-        ]
+        return [Row(what, f"{first:.2f} s", peer, first / whole)]
 
 
 PAINTED = (

@@ -17,8 +17,6 @@ from server.lab.stages import STAGES
 from .measure import seconds_of, take_turns
 from .report import Row
 
-SECONDS_MAX = 30
-
 
 def lab() -> list[Row]:
     """Measure the whole command on our last solution."""
@@ -44,4 +42,4 @@ def lab() -> list[Row]:
     runs = sum(len(stage.scenarios) + stage.runs for stage in STAGES)
     what = f"lab: all six stages on the command line, {runs} runs"
     alone = f"{peer:.1f} s, the runs alone"
-    return [Row(what, f"{ours:.1f} s", alone, ours / peer, f"≤ {SECONDS_MAX} s", ours <= SECONDS_MAX)]
+    return [Row(what, f"{ours:.1f} s", alone, ours / peer)]

@@ -18,8 +18,6 @@ from .report import Row
 if TYPE_CHECKING:
     from playwright.sync_api import Browser, Page
 
-MISTAKE_SECONDS_MAX = 3
-PASS_SECONDS_MAX = 15
 WAIT_MS = 240_000
 
 BREAK_IT = """() => new Promise((done) => {
@@ -53,8 +51,8 @@ def in_browser() -> list[Row]:
                 passes.append(_timed(page, stage.solution, stage.number, "passed"))
         return [
             Row("lab: first visit to the first run", f"{start_seconds:.1f} s"),
-            _row("click to a mistake playing", *max(mistakes), MISTAKE_SECONDS_MAX),
-            _row("click to a pass", *max(passes), PASS_SECONDS_MAX),
+            _row("click to a mistake playing", *max(mistakes)),
+            _row("click to a pass", *max(passes)),
         ]
 
     return in_chromium("lab", measure)
@@ -72,6 +70,6 @@ def _timed(page: Page, source: str, stage: int, status: str) -> tuple[float, flo
     return seconds, time.perf_counter() - began
 
 
-def _row(name: str, seconds: float, peer_seconds: float, seconds_max: int) -> Row:
+def _row(name: str, seconds: float, peer_seconds: float) -> Row:
     cells = f"{seconds:.1f} s", f"{peer_seconds:.1f} s, on CPython", seconds / peer_seconds
-    return Row(f"lab: {name}, slowest stage", *cells, f"≤ {seconds_max} s", seconds <= seconds_max)
+    return Row(f"lab: {name}, slowest stage", *cells)

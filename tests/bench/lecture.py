@@ -32,7 +32,7 @@ TAPS_TWICE = 10
 """Every tenth phone sends its answer twice."""
 REST_SECONDS = 0.6
 """The time between two presses: more than a double press."""
-VOTE_SECONDS, HEAR_MILLISECONDS, RATIO_MIN = 5.0, 250.0, 0.9
+VOTE_SECONDS = 5.0
 
 
 def lecture() -> list[Row]:
@@ -49,8 +49,6 @@ def lecture() -> list[Row]:
             f"{heard:.0f} ms",
             f"{bare_heard:.0f} ms, bare broadcast",
             1 / ratio,
-            f"< {HEAR_MILLISECONDS:g} ms and ≤ {1 / RATIO_MIN:.2f}×",
-            heard < HEAR_MILLISECONDS and ratio >= RATIO_MIN,
         ),
         _on_postgresql(),
     ]

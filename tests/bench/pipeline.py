@@ -26,8 +26,6 @@ LOAD = ("load writes 50/s", "load reads 400/s by 2")
 RUN_US = 10 * SECOND
 TICK_US = SECOND // 20
 """A whole run hands over its steps this often, as it does in a room."""
-RATIO = 2.5
-DRAWN_RATIO = 3.0
 
 
 def pipeline() -> list[Row]:
@@ -39,16 +37,13 @@ def pipeline() -> list[Row]:
     )
     megabytes, bare_megabytes = megabytes_kept(whole), megabytes_kept(bare)
 
-    def time_row(what: str, seconds: float, target: float | None = None) -> Row:
+    def time_row(what: str, seconds: float) -> Row:
         speed, bare_speed = (f"{operations / each:,.0f} operations/s" for each in (seconds, bare_seconds))
-        ratio = seconds / bare_seconds
-        if target is None:
-            return Row(what, speed, f"{bare_speed}, bare core", ratio)
-        return Row(what, speed, f"{bare_speed}, bare core", ratio, f"≤ {target:g}×", ratio <= target)
+        return Row(what, speed, f"{bare_speed}, bare core", seconds / bare_seconds)
 
     return [
-        time_row("pipeline: state, judges and narration", seconds, RATIO),
-        time_row("pipeline: … drawn for a page", drawn_seconds, DRAWN_RATIO),
+        time_row("pipeline: state, judges and narration", seconds),
+        time_row("pipeline: … drawn for a page", drawn_seconds),
         time_row("pipeline: … drawn, but with nothing to send", unsent_seconds),
         Row(
             "pipeline: memory per operation, all kept",

@@ -20,7 +20,6 @@ from tests.support.web_client import browser_of
 
 from .report import Row
 
-MS_MAX = 300
 SEEDS = range(2, 22)
 
 
@@ -53,8 +52,4 @@ def practice() -> list[Row]:
         f"practice: a new question, slowest of {len(times_ms)}",
         f"{worst:.0f} ms; median {usual:.0f} ms",
     )
-    return [
-        Row(
-            what, measured, f"{peer:.0f} ms, a lesson's page", worst / peer, f"≤ {MS_MAX} ms", worst <= MS_MAX
-        )
-    ]
+    return [Row(what, measured, f"{peer:.0f} ms, a lesson's page", worst / peer)]

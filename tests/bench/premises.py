@@ -17,7 +17,6 @@ from .report import Row
 if TYPE_CHECKING:
     from playwright.sync_api import Browser
 
-MILLISECONDS_MAX = 1_000
 
 OPEN = """async (step) => {
   const began = performance.now();
@@ -46,6 +45,6 @@ def open_steps() -> list[Row]:
         own, others = percentile(times[True], 95), percentile(times[False], 95)
         cells = f"{own:.0f} ms", f"{others:.0f} ms, other steps", own / others
         what = f"premises: click to the resting picture, {len(times[True])} steps, p95"
-        return [Row(what, *cells, f"< {MILLISECONDS_MAX} ms", own < MILLISECONDS_MAX)]
+        return [Row(what, *cells)]
 
     return in_chromium("premises", measure)

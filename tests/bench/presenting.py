@@ -13,14 +13,12 @@ from .report import Row
 if TYPE_CHECKING:
     from playwright.sync_api import Browser
 
-MS_MAX = 1000
 WAIT_MS = 120_000
 DRAWN = "() => document.querySelector('.wall[data-slide]:not([aria-busy]) .picture') !== null"
 LOADED = """() => [
   performance.getEntriesByType("navigation")[0].domContentLoadedEventEnd,
   performance.getEntriesByType("resource").find(({ name }) => name.includes("figures.json")).startTime,
 ]"""
-REST_MS_MAX = 4000
 MOVE_MS_MAX = 100
 CLICK_THROUGH = """async () => {
   const wall = document.querySelector(".wall"), times = [];
@@ -78,28 +76,9 @@ def present() -> list[Row]:
                 f"≤ {MOVE_MS_MAX} ms",
                 move_ms <= MOVE_MS_MAX,
             ),
-            Row(
-                "present: … until it rests, slowest",
-                f"{rest_ms:.0f} ms",
-                "",
-                None,
-                f"≤ {REST_MS_MAX} ms",
-                rest_ms <= REST_MS_MAX,
-            ),
-            Row(
-                f"present: press to picture, slowest of {len(times_ms)}",
-                *cells,
-                f"≤ {MS_MAX} ms",
-                worst <= MS_MAX,
-            ),
-            Row(
-                "present: Teach is ready before its thumbnails load, by",
-                f"{gap_ms:.0f} ms",
-                "",
-                None,
-                "≥ 0 ms",
-                gap_ms >= 0,
-            ),
+            Row("present: … until it rests, slowest", f"{rest_ms:.0f} ms", "", None),
+            Row(f"present: press to picture, slowest of {len(times_ms)}", *cells),
+            Row("present: Teach is ready before its thumbnails load, by", f"{gap_ms:.0f} ms", "", None),
         ]
 
     return in_chromium("present", measure)

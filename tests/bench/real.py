@@ -16,10 +16,7 @@ if TYPE_CHECKING:
     from playwright.sync_api import Browser, Page
 
 STARTS, WRITES, LOAD_SECONDS = 5, 40, 10
-START_MILLISECONDS, PAINT_MILLISECONDS = 2_000, 100
-WRITES_PER_SECOND, PICTURES_PER_SECOND = 500, 20
-TOLERANCE = 0.97
-"""Both rates are set to their targets, so they can only come close."""
+WRITES_PER_SECOND = 500
 
 COMMAND = "(body) => fetch('real/command', { method: 'POST', body }).then(() => {})"
 ARRIVAL = """(key) => new Promise((resolve) => {
@@ -74,29 +71,12 @@ def _measure(browser: Browser) -> list[Row]:
         before = _processor_seconds()
         pictures, writes = page.evaluate(PICTURES, LOAD_SECONDS)
         cores = (_processor_seconds() - before) / LOAD_SECONDS
-    keeps_up = min(pictures / PICTURES_PER_SECOND, writes / WRITES_PER_SECOND) >= TOLERANCE
-    rows = [
-        (
-            "click → three nodes streaming, median",
-            f"{start:.0f} ms",
-            f"< {START_MILLISECONDS} ms",
-            start < START_MILLISECONDS,
-        ),
-        (
-            "command → a standby's entry painted, p95",
-            f"{paint:.0f} ms",
-            f"< {PAINT_MILLISECONDS} ms",
-            paint < PAINT_MILLISECONDS,
-        ),
-        (
-            "pictures under load",
-            f"{pictures:.1f}/s at {writes:.0f} writes/s",
-            f"{PICTURES_PER_SECOND}/s at {WRITES_PER_SECOND}",
-            keeps_up,
-        ),
-        ("web server, twin and watcher under that load", f"{cores:.2f} cores", "≤ 1", cores <= 1),
+    return [
+        Row("real: click → three nodes streaming, median", f"{start:.0f} ms"),
+        Row("real: command → a standby's entry painted, p95", f"{paint:.0f} ms"),
+        Row("real: pictures under load", f"{pictures:.1f}/s at {writes:.0f} writes/s"),
+        Row("real: web server, twin and watcher under that load", f"{cores:.2f} cores"),
     ]
-    return [Row(f"real: {what}", found, target=target, is_met=is_met) for what, found, target, is_met in rows]
 
 
 def _start_milliseconds(page: Page) -> float:

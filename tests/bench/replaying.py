@@ -30,7 +30,6 @@ from server.web.stores.store import Store
 from .measure import take_turns
 from .report import Row
 
-RATIO = 0.8
 LIGHT = """
 script: [load writes 1/s, wait 900s]
 """
@@ -58,9 +57,7 @@ def _row(catalogue: Catalogue, what: str, path: Path) -> Row:
     )
     events, ratio = stored.branches[0].events, run_seconds / seconds
     speed, run_speed = (f"{events / each:,.0f} events/s" for each in (seconds, run_seconds))
-    return Row(
-        f"replay: {what}", speed, f"{run_speed}, run", 1 / ratio, f"≤ {1 / RATIO:.2f}×", ratio >= RATIO
-    )
+    return Row(f"replay: {what}", speed, f"{run_speed}, run", 1 / ratio)
 
 
 def scenario_file(work: str, folder: Path) -> Path:

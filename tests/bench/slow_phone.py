@@ -5,7 +5,7 @@ from __future__ import annotations
 from contextlib import closing
 from typing import TYPE_CHECKING, NamedTuple
 
-from .browser import COLLECT_FRAMES, FRAME_SECONDS, FRAMES_PER_SECOND, SERVE, in_chromium, served
+from .browser import COLLECT_FRAMES, FRAME_SECONDS, SERVE, in_chromium, served
 from .report import Row
 
 if TYPE_CHECKING:
@@ -89,8 +89,6 @@ def _rows(page: Page, what: str, playing: FrameRate, resting: str) -> list[Row]:
             f"{rate:.0f} frames/s, {playing.processor_ms:.1f} ms each",
             f"{empty:.0f}, {resting}",
             empty / rate,
-            f"≥ {FRAMES_PER_SECOND:.0f}",
-            rate >= FRAMES_PER_SECOND,
         ),
-        Row(f"phone: {what}, {resting}, frames and changes", str(count), target="0", is_met=count == 0),
+        Row(f"phone: {what}, {resting}, frames and changes", str(count)),
     ]

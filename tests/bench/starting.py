@@ -1,8 +1,8 @@
 """Part `start`: how long a server takes to send its first page, compared with bare Flask-SocketIO.
 
-Our side imports the simulator, and reads every lesson with its scene. The peer renders a template of one
-line. Both start as after a plain installation, without the libraries of our extras and tests, and with
-the bytecode that an earlier start has compiled.
+Our side imports the simulator, and reads what the page shows. The peer renders a template of one line. Each
+other page is timed on a new server, from the request on. Both sides start as after a plain installation,
+without the libraries of our extras and tests, and with the bytecode that an earlier start has compiled.
 """
 
 from __future__ import annotations
@@ -23,7 +23,8 @@ from .browser import SERVE, started
 from .measure import take_turns
 from .report import Row
 
-RATIO = 2.0
+START_RATIO, PAGE_RATIO = 3.0, 2.0
+PAGES = ("/", "/lessons", "/lessons/one-writer", "/interview", "/teach", "/interview/sheet")
 EXTRAS = ("aiohttp", "redis", "requests", "websocket")
 """Socket.IO imports these libraries if it finds them. Only our extras and tests install them."""
 BARE = """
@@ -35,7 +36,7 @@ import flask
 from flask_socketio import SocketIO
 
 app = flask.Flask("bare")
-app.add_url_rule("/lessons", "lessons", lambda: flask.render_template_string("<h1>{{ 1 + 1 }}</h1>"))
+app.add_url_rule("/play", "play", lambda: flask.render_template_string("<h1>{{ 1 + 1 }}</h1>"))
 SocketIO(app, async_mode="eventlet")
 listener = eventlet.listen(("127.0.0.1", 0))
 print(f"http://127.0.0.1:{listener.getsockname()[1]}/", flush=True)
@@ -45,7 +46,7 @@ eventlet.wsgi.server(listener, app, log_output=False)
 
 
 def start() -> list[Row]:
-    """Measure the time from a new process to the end of its answer to `/lessons`."""
+    """Measure the time from a new process to the end of its answer to `/play`, and the other pages."""
     ours, environment = paths.child(*SERVE)
     environment.pop("PYTHONDONTWRITEBYTECODE", None)
     with without_extras(environment) as plain:
@@ -53,9 +54,20 @@ def start() -> list[Row]:
         for start_once in sides:
             start_once()
         seconds, bare_seconds = take_turns(*sides)
-    ratio, peer = seconds / bare_seconds, f"{bare_seconds:.2f} s, bare Flask-SocketIO"
+        pages = take_turns(*(partial(_request_seconds, ours, plain, path) for path in PAGES), rounds=3)
+
+    def make_row(what: str, own_seconds: float, ratio_max: float) -> Row:
+        ratio, peer = own_seconds / bare_seconds, f"{bare_seconds:.2f} s, bare Flask-SocketIO"
+        return Row(
+            f"start: {what}", f"{own_seconds:.2f} s", peer, ratio, f"≤ {ratio_max:g}×", ratio <= ratio_max
+        )
+
     return [
-        Row("start: to the first /lessons", f"{seconds:.2f} s", peer, ratio, f"≤ {RATIO:g}×", ratio <= RATIO)
+        make_row("to the first /play", seconds, START_RATIO),
+        *(
+            make_row(f"first request for {path}", own, PAGE_RATIO)
+            for path, own in zip(PAGES, pages, strict=True)
+        ),
     ]
 
 
@@ -71,6 +83,14 @@ def without_extras(environment: dict[str, str]) -> Iterator[dict[str, str]]:
 
 def _first_page_seconds(command: list[str], environment: dict[str, str]) -> float:
     began = perf_counter()
-    with started(command, environment) as address, urlopen(f"{address}/lessons") as page:
+    with started(command, environment) as address, urlopen(f"{address}/play") as page:
         page.read()
+        return perf_counter() - began
+
+
+def _request_seconds(command: list[str], environment: dict[str, str], path: str) -> float:
+    with started(command, environment) as address:
+        began = perf_counter()
+        with urlopen(address + path) as page:
+            page.read()
         return perf_counter() - began

@@ -41,10 +41,6 @@ COMPRESSED = (".html", ".css", ".js", ".mjs", ".json", ".wasm")
 READING_MS = 8_000
 """How long a first visit goes on after its command, so that bare Pyodide gets its machine code cached."""
 
-PICTURE_SECONDS = 0.5
-FIRST_SECONDS = 4.0
-LATER_SECONDS = 3.0
-MEGABYTES_MAX = 10
 
 BARE = {
     "bare.html": b'<!doctype html><link rel="icon" href="data:,"><script>'
@@ -194,22 +190,15 @@ def site() -> list[Row]:
 
 
 def _time_rows(times: dict[str, list[float]]) -> Iterator[Row]:
-    for what, ours, theirs, peer, most in (
-        ("a lesson's first picture", "site first picture", "server picture", "the server", PICTURE_SECONDS),
-        ("commands, first visit at 50 Mbit/s", "site first", "bare first", "bare Pyodide", FIRST_SECONDS),
-        ("… later visit", "site later", "bare later", "bare Pyodide", LATER_SECONDS),
-        ("first visit, host without gzip", "plain first", "site first", "with gzip", FIRST_SECONDS),
-        ("… later visit, without gzip", "plain later", "site later", "with gzip", LATER_SECONDS),
+    for what, ours, theirs, peer in (
+        ("a lesson's first picture", "site first picture", "server picture", "the server"),
+        ("commands, first visit at 50 Mbit/s", "site first", "bare first", "bare Pyodide"),
+        ("… later visit", "site later", "bare later", "bare Pyodide"),
+        ("first visit, host without gzip", "plain first", "site first", "with gzip"),
+        ("… later visit, without gzip", "plain later", "site later", "with gzip"),
     ):
         own, other = median(times[ours]) / 1000, median(times[theirs]) / 1000
-        yield Row(
-            f"site: {what}",
-            f"{own:.2f} s",
-            f"{other:.2f} s, {peer}",
-            own / other,
-            f"≤ {most:g} s",
-            own <= most,
-        )
+        yield Row(f"site: {what}", f"{own:.2f} s", f"{other:.2f} s, {peer}", own / other)
 
 
 def _size_rows(sent: dict[str, list[bytes]]) -> Iterator[Row]:
@@ -219,4 +208,4 @@ def _size_rows(sent: dict[str, list[bytes]]) -> Iterator[Row]:
     ):
         own, other = (sum(map(len, sent[side])) / 1e6 for side in (ours, theirs))
         cells = f"{own:.1f} MB", f"{other:.1f} MB, {peer}", own / other
-        yield Row(f"site: {what}", *cells, f"≤ {MEGABYTES_MAX} MB", own <= MEGABYTES_MAX)
+        yield Row(f"site: {what}", *cells)

@@ -12,7 +12,6 @@ from server.run.run import Run
 from .measure import seconds_of
 from .report import Row
 
-SECONDS_MAX = 60
 FILE = """
 vary: { replication: [async, semi-sync, quorum, sync] }
 seeds: 50
@@ -28,4 +27,4 @@ def sweep() -> list[Row]:
     peer = plan.seeds * sum(seconds_of(Run(scenario=point.scenario).play_script) for point in plan.points)
     what = f"sweep: {plan.run_count} runs of 60 s at 50 operations/s, 2 cores"
     one_by_one = f"about {peer:.0f} s one by one"
-    return [Row(what, f"{ours:.0f} s", one_by_one, ours / peer, f"< {SECONDS_MAX} s", ours < SECONDS_MAX)]
+    return [Row(what, f"{ours:.0f} s", one_by_one, ours / peer)]

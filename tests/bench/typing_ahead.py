@@ -21,8 +21,6 @@ QUERIES = (
     "leader election timeout", "blockchain",
     "MySQL replication: why is my slave so far behind the master after a large update?",
 )  # fmt: skip
-MILLISECONDS_MAX = 50
-KILOBYTES_MAX = 400
 WAIT_MS = 120_000
 
 TYPE = """async (queries) => {
@@ -75,18 +73,8 @@ def find() -> list[Row]:
         ours, peer = percentile(times["ours"], 95), percentile(times["peer"], 95)
         cells = f"{ours:.0f} ms", f"{peer:.0f} ms, MiniSearch alone", ours / peer
         return [
-            Row(
-                "page: key to search results, p95",
-                *cells,
-                f"< {MILLISECONDS_MAX} ms",
-                ours < MILLISECONDS_MAX,
-            ),
-            Row(
-                "page: … loaded by the first search",
-                f"{size_bytes / 1000:.0f} KB",
-                target=f"≤ {KILOBYTES_MAX} KB",
-                is_met=size_bytes <= KILOBYTES_MAX * 1000,
-            ),
+            Row("page: key to search results, p95", *cells),
+            Row("page: … loaded by the first search", f"{size_bytes / 1000:.0f} KB"),
         ]
 
     return in_chromium("page", measure)

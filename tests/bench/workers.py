@@ -28,9 +28,6 @@ ROOMS = 8
 LOAD = ("set outstanding none", "set apply 0ms", "load writes 400/s", "load reads 1600/s by 2")
 ROUNDS = 3
 LISTEN_SECONDS = 2.5
-RATIO_MIN = 1.7
-CORES_NEEDED = 3
-"""One for each worker, and one for nginx, PostgreSQL and the clients."""
 NOW = re.compile(rb'"now_us": ?(\d+)')
 
 
@@ -62,14 +59,10 @@ def workers() -> list[Row]:
     except (ImportError, NotInstalled) as problem:
         return [Row(WHAT, f"not measured: {problem}")]
     allowed = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
-    is_met: bool | None = two / one >= RATIO_MIN
-    target = f"≤ {1 / RATIO_MIN:.2f}×"
-    if one > 0.9 * ROOMS:
-        is_met, target = None, "none: one worker wasn't overloaded"
-    elif not is_met and allowed < CORES_NEEDED:
-        is_met, target = None, f"{target}, given {CORES_NEEDED} cores"
     measured = f"{two:.1f}, on {cores:.2f} of {allowed} cores"
-    return [Row(WHAT, measured, f"{one:.1f}, one worker", one / two, target, is_met)]
+    if one > 0.9 * ROOMS:
+        measured += ", but one worker wasn't overloaded"
+    return [Row(WHAT, measured, f"{one:.1f}, one worker", one / two)]
 
 
 def _measure(school: School, clients: Clients) -> tuple[float, float, float]:

@@ -22,7 +22,6 @@ from server.run.scenario import ScriptLine
 from server.run.start import Start
 from server.view.document import apply_patches
 from server.work import finish
-from tests.bench.classroom import JSON_MEGABYTES
 from tests.bench.walk import Walk
 from tests.support import small_lesson, tiers
 from tests.support.classroom import LEARNERS, Classroom
@@ -185,4 +184,4 @@ def test_a_history_ends_with_the_sample_that_ended_the_experiment(tmp_path: Path
 def test_a_heavy_lesson_sends_at_most_3_mb(lesson: str) -> None:
     walk = Walk(ours(), lambda: 0.0)
     walk.through(lesson)
-    assert 1e6 < walk.json_bytes <= JSON_MEGABYTES * 1e6
+    assert 1e6 < walk.json_bytes <= 3e6
