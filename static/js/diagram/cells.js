@@ -20,13 +20,6 @@ const NAMED_FROM = 50;
 /** From this width, a label stays clear of the term in the corner. */
 const ROOMY_FROM = 110;
 
-/** Return ` under async` if writes got their OK before the mode was changed, or else nothing. @param {ClusterState} state @param {Operation[]} writes */
-export function earlierMode({ run, settings }, writes) {
-  const [mode, ...others] = new Set(writes.map(({ ok_under }) => ok_under));
-  if (mode === undefined || others.length > 0 || mode === settings.replication) return "";
-  return run.words ? " under the earlier settings" : ` under ${mode}`;
-}
-
 /** @param {Element} layer @returns {AnswerFigure} */
 export function makeAnswer(layer) {
   const root = shape("g", { "aria-hidden": "true" }, layer);
