@@ -12,6 +12,7 @@ from server.guarantees import Life
 from server.mechanisms import leaders
 from server.mechanisms.acknowledgements import LEADERLESS, left_isr
 from server.mechanisms.catalogue import Mechanism, Question, Story, story
+from server.mechanisms.clauses import Clause, declare
 from server.mechanisms.context import Context
 from server.mechanisms.gaps import acts_as_leader
 from server.narration import reasons
@@ -41,10 +42,17 @@ class Unanswered(NamedTuple):
 
     def because(self) -> str:
         """Return the account's own reason, as a sentence."""
-        return reasons.sentence(reasons.obstacle(self.obstacle, self.operation))
+        return reasons.obstacle_sentence(self.obstacle, self.operation)
 
 
-UNANSWERED = Question[Unanswered]()
+def _about(run: Context, asked: Unanswered) -> Clause:
+    obstacle, number = asked.obstacle, asked.operation.operation
+    reason = obstacle.detail or obstacle.reason
+    return Clause(nodes=(obstacle.node,), operation=number, sequence=asked.sequence, reason=reason)
+
+
+UNANSWERED = Question[Unanswered]("unanswered", "obstacle", _about)
+DETOUR = declare("detour", "detour")
 UNKNOWN_OUTCOME = Mechanism("unknown-outcome", "an unknown outcome", "lessons/safe-retries", ("retries",))
 _ENDS = {
     "died": "died",
@@ -124,17 +132,21 @@ def _client_cut_off(run: Context, asked: Unanswered) -> Story | None:
 )
 def _silent_node(run: Context, asked: Unanswered) -> Story | None:
     node, operation, leader = asked.obstacle.node, asked.operation, run.account.leader(run.shard)
-    if asked.obstacle.detail in ("down", "shutting down") and run.state_at(node, asked.sequence) == "up":
+    is_refused = asked.obstacle.detail in ("down", "shutting down")
+    is_running = run.state_at(node, asked.sequence) == "up"
+    begun = run.account.newest(events.ShutdownStarted, node)
+    has_ended = begun and run.timeline.last(events.NodeKilled, begun.sequence, asked.sequence, node=node)
+    if is_refused and begun and not has_ended:
         silent = run.out_of_reach(node, run.others(node), asked.sequence)
         return story(
             f"{node} had begun to shut down, so it refused the connection.",
             f"It only stops once its followers have its whole log, and {silent}." if silent else "",
+            reason="shutting down",
         )
-    if asked.obstacle.detail == "down":
-        sent = (
-            f"{asked.client} sent {operation.noun} to {node}, which was down, so its connection was refused."
-        )
-        return story(sent, outlook=_real_leader(run, asked))
+    if is_refused:
+        state = "being rebuilt" if is_running and run.account.is_rebuilding(node, run.shard) else "down"
+        sent = f"{asked.client} sent {operation.noun} to {node}, which was {state}"
+        return story(f"{sent}, so its connection was refused.", outlook=_real_leader(run, asked))
     if asked.obstacle.reason != "unreachable":
         return None
     condition = {"paused": "frozen"}.get(asked.obstacle.detail, asked.obstacle.detail)
@@ -201,16 +213,14 @@ def _waiting_for_isr(run: Context, asked: Unanswered) -> Story | None:
     )
     if is_cut_off:
         can = asked.tense("can't", "couldn't")
-        return story(waits, f"{node} can only shrink the ISR through the controller, which it {can} reach.")
-    if run.is_apart(wait.silent[0], "controller", asked.sequence) or run.condition(
-        wait.silent[0], asked.sequence
-    ):
-        return story(
-            waits, f"The controller only drops a replica after {run.time('session-timeout')} of silence."
-        )
-    return story(
-        waits, f"{node} only drops a replica that has lagged for at least {run.time('lag-timeout')}."
-    )
+        rule = f"{node} can only shrink the ISR through the controller, which it {can} reach."
+        return story(waits, rule, reason="no controller")
+    unheard = [each for each in wait.silent if run.out_of_reach("controller", [each], asked.sequence)]
+    if unheard == wait.silent:
+        rule = f"The controller only drops a replica after {run.time('session-timeout')} of silence."
+        return story(waits, rule, reason="silent")
+    rule = f"{node} only drops a replica that has lagged for at least {run.time('lag-timeout')}."
+    return story(waits, rule, reason="lagging")
 
 
 BLOCKED_WRITE = Mechanism(
@@ -316,7 +326,7 @@ def _not_the_leader(run: Context, asked: Unanswered) -> Story | None:
 )
 def _unproven_read(run: Context, asked: Unanswered) -> Story | None:
     node = asked.obstacle.node
-    if asked.obstacle.reason != "deferred" or asked.obstacle.detail not in ("proof", "leader"):
+    if asked.obstacle.reason != "deferred" or asked.obstacle.detail not in ("proof", "leader", "startup"):
         return None
     away = run.out_of_reach(node, run.others(node), asked.sequence)
     check = (
@@ -324,8 +334,11 @@ def _unproven_read(run: Context, asked: Unanswered) -> Story | None:
         if asked.obstacle.detail == "proof"
         else "a leader tells it what's committed"
     )
+    rule = f"Reads are linearizable here, so {node} only answers once {check}."
+    if asked.obstacle.detail == "startup":
+        rule = f"After a restart, {node} only answers reads once it has caught up with a leader."
     return story(
-        f"Reads are linearizable here, so {node} only answers once {check}.",
+        rule,
         f"That {asked.tense('has', 'had')}n't happened, because {away}." if away else "",
     )
 
@@ -373,11 +386,11 @@ def _under_way(run: Context, asked: Unanswered) -> Story | None:
     return story(f"The request hasn't reached {node} yet, because {takes}.")
 
 
-def resent(run: Context, operation: Life, node: str) -> str:
-    """Say why an operation ended up at another node than the one that it first went to; or nothing."""
+def resent(run: Context, operation: Life, node: str) -> Clause | None:
+    """Say why an operation ended up at `node`, if it first went to another one."""
     first = run.timeline.last(events.OperationStarted, operation=operation.operation)
     if first is None or first.target == node:
-        return ""
+        return None
     why = run.condition(first.target, first.sequence)
     if not why and run.is_apart(operation.client, first.target, first.sequence):
         why = "out of its reach"
@@ -386,4 +399,5 @@ def resent(run: Context, operation: Life, node: str) -> str:
     is_turned_away = retry is not None and retry.reason in ("redirected", "no leader known")
     if not why and is_turned_away and not acts_as_leader(run, first.target, first.sequence):
         which = "wasn't the leader"
-    return f"Client {operation.client} first asked {first.target}, which {which}, and then tried {node}."
+    text = f"Client {operation.client} first asked {first.target}, which {which}, and then tried {node}."
+    return run.clause(DETOUR, text, first.target, other=node, operation=operation.operation)

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-import re
-from collections.abc import Container, Sequence
+from collections.abc import Container, Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from itertools import groupby
@@ -11,11 +10,13 @@ from typing import TypedDict
 
 from server.cluster import commands, events
 from server.cluster.commands import CommandRefused
-from server.cluster.phrases import capital
+from server.cluster.phrases import capital, sentences_of
 from server.language import parse, print_command
-from server.language.imperatives import in_full_words
+from server.language.imperatives import in_full_words, is_one_deed
 from server.mechanisms.catalogue import Mechanism
 from server.mechanisms.diagnoses import SENTENCES_MAX
+from server.playground.play import PlaygroundRun
+from server.playground.results import Result
 from server.run.branches import TimedCommand
 from server.run.rerun import Rerun
 from server.run.run import Run
@@ -33,9 +34,6 @@ TOLD_MAX = 4
 """How many events an answer without proof tells."""
 FOLLOWED_EVENTS_MAX = 20_000
 
-_SAME_NODE = re.compile(r"^(\w+) ([A-I]) and (\w+) \2$")
-"""Matches `killed A and restarted A`."""
-
 OwnCommands = Container[tuple[int, str]] | None
 """The time and verb of each of the person's commands, or None if all are theirs."""
 
@@ -47,6 +45,14 @@ class MechanismFrame(TypedDict):
     name: str
     lesson: str
     """The path of the page that teaches it."""
+
+
+class BesideCard(TypedDict):
+    """The answer for a page that shows the card too, without the sentences that the card has."""
+
+    result: int
+    """The `id` of the card's result."""
+    says: str
 
 
 class WhyFrame(TypedDict):
@@ -62,6 +68,7 @@ class WhyFrame(TypedDict):
     operation: int | None
     """The read or write that the answer is about."""
     mechanism: MechanismFrame | None
+    beside_card: BesideCard | None
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,6 +86,7 @@ class Explanation:
     operation: int | None = field(default=None, repr=False)
     mechanism: Mechanism | None = field(default=None, repr=False)
     """The known mechanism that `says` tells, with its `id`, its `name` and the path of its `lesson`."""
+    beside_card: BesideCard | None = field(default=None, repr=False)
 
     def __str__(self) -> str:
         return self.says
@@ -92,6 +100,7 @@ class Explanation:
             "says": self.says, "causes": self.causes, "is_proven": self.is_proven,
             "omitted": list(self.positions) if can_branch else [], "from_us": self.from_us,
             "until_us": self.until_us, "operation": self.operation, "mechanism": mechanism,
+            "beside_card": self.beside_card,
         }  # fmt: skip
 
 
@@ -114,6 +123,7 @@ def explain(run: Run, question: WhyQuestion, own: OwnCommands = None) -> Work[Ex
     is_followed = _is_about_summary(run, question) and run.event_count <= FOLLOWED_EVENTS_MAX
     until_us = max(seen_us, settled_us) if is_followed else settled_us
     given = [each for each in run.commands if each.at_us <= until_us]
+    card = run.card.shown if isinstance(run, PlaygroundRun) else None
     if run.feed is not None:
         return _unproven(run, question, given, until_us, "Real servers can't be played again")
     if count <= RUN_EVENTS_MAX and len(given) <= COMMANDS_MAX:
@@ -123,7 +133,7 @@ def explain(run: Run, question: WhyQuestion, own: OwnCommands = None) -> Work[Ex
             outcome = _outcome(original, question)
             tested_us = max([settled_us, *(each.at_us for each in given)])
             outcome = replace(outcome, until_us=min(outcome.until_us, tested_us))
-            return (yield from _proven(replays, original, outcome, own))
+            return (yield from _proven(replays, original, outcome, own, card))
     return _unproven(run, question, given, until_us, "This run is too long to play again without each fault")
 
 
@@ -162,7 +172,9 @@ def _outcome(run: Run, question: WhyQuestion) -> AskedOutcome:
     return outcomes.of_event(run, event)
 
 
-def _proven(replays: Replays, run: Rerun, outcome: AskedOutcome, own: OwnCommands) -> Work[Explanation]:
+def _proven(
+    replays: Replays, run: Rerun, outcome: AskedOutcome, own: OwnCommands, card: Result | None
+) -> Work[Explanation]:
     groups, is_chance = yield from replays.causes(outcome)
     omitted = yield from _fewest(replays, outcome, groups)
     if outcome.diagnosis is not None or outcome.reason:
@@ -171,13 +183,15 @@ def _proven(replays: Replays, run: Rerun, outcome: AskedOutcome, own: OwnCommand
         told = yield from _parting(replays, run, outcome, omitted)
     else:
         told = _chain(run, outcome) or ["No fault was needed for that."]
-    if groups:
-        deeds = (_deeds(replays, run, each, own) for each in _worth_naming(replays, groups))
-        told.insert(0, _cause(list(dict.fromkeys(deeds))))
-    elif is_chance:
-        told.insert(0, "No fault was needed: it came down to chance.")
+    cause = [_cause(replays, run, _worth_naming(replays, groups), own)] if groups else []
+    if is_chance and not groups:
+        cause = ["No fault was needed: it came down to chance."]
+    beside_card: BesideCard | None = None
+    if card and outcome.diagnosis and (rest := outcome.told(run, card.sentences)) != told:
+        beside_card = {"result": card.sequence, "says": " ".join(cause + rest)}
     return Explanation(
-        says=" ".join(told),
+        says=" ".join(cause + told),
+        beside_card=beside_card,
         causes=[replays.given[at].text for at in sorted({at for group in groups for at in group})],
         positions=tuple(omitted),
         from_us=replays.given[omitted[0]].at_us if omitted else 0,
@@ -188,15 +202,19 @@ def _proven(replays: Replays, run: Rerun, outcome: AskedOutcome, own: OwnCommand
 
 
 def _worth_naming(replays: Replays, groups: list[list[int]]) -> list[list[int]]:
-    """Return the groups of causes, smallest first. A replaced split only counts if there's no other cause."""
-    splits = [at for at in range(len(replays.given)) if isinstance(replays.actions[at], commands.Partition)]
-    in_force = [group for group in groups if not {*group} & {*splits[:-1]}]
-    return sorted(in_force or groups, key=len)
+    """Return the groups of causes, smallest first.
+
+    A split or a promotion that a later one has replaced only counts if there's no other cause."""
+    for kind in (commands.Partition, commands.Promote):
+        given = [at for at in range(len(replays.given)) if isinstance(replays.actions[at], kind)]
+        groups = [group for group in groups if {*group}.isdisjoint(given[:-1])] or groups
+    return sorted(groups, key=len)
 
 
-def _cause(deeds: list[str]) -> str:
-    """Return the sentence that names the commands. Each of the deeds is enough by itself."""
-    if len(deeds) == 2 and not any(" and " in each for each in deeds):
+def _cause(replays: Replays, run: Rerun, groups: list[list[int]], own: OwnCommands) -> str:
+    """Return the sentence that names the commands. Each of the groups is enough by itself."""
+    deeds = list(dict.fromkeys(_deeds(replays, run, group, own) for group in groups))
+    if len(deeds) == 2 and all(is_one_deed(_texts(replays, run, group)) for group in groups):
         return f"{capital(deeds[0])}, and {deeds[1]}: either alone would have led to this."
     return f"{capital(deeds[0])}."  # Several lists of commands are too much for one sentence.
 
@@ -219,12 +237,14 @@ def _deeds(replays: Replays, run: Rerun, group: Sequence[int], own: OwnCommands)
         command = replays.given[at]
         return "you" if own is None or (command.at_us, command.text.split()[0]) in own else "the script"
 
-    clauses = []
-    for who, positions in groupby(group, doer):
-        texts = [with_names(run, replays.sequences[at], replays.given[at].text) for at in positions]
-        deeds = in_full_words(texts, run.scenario.system, is_past=True)
-        clauses.append(f"{who} " + _SAME_NODE.sub(r"\1 and \3 \2", deeds))
-    return ", and ".join(clauses)
+    return ", and ".join(
+        f"{who} {in_full_words(_texts(replays, run, positions), run.scenario.system, is_past=True)}"
+        for who, positions in groupby(group, doer)
+    )
+
+
+def _texts(replays: Replays, run: Rerun, positions: Iterable[int]) -> list[str]:
+    return [with_names(run, replays.sequences[at], replays.given[at].text) for at in positions]
 
 
 def with_names(run: Rerun, sequence: int, text: str) -> str:
@@ -267,8 +287,7 @@ def _chain(run: Run, outcome: AskedOutcome) -> list[str]:
 
 
 def _first_sentence(text: str) -> str:
-    """Return a text's first sentence. A full stop inside a quoted value doesn't end it."""
-    return re.split(r'(?<=\.) (?=(?:[^"]*"[^"]*")*[^"]*$)', text)[0]
+    return sentences_of(text)[0]
 
 
 def _summary(run: Run) -> str:

@@ -3050,6 +3050,13 @@ interface MechanismFrame {
   lesson: string;
 }
 
+/** The answer for a page that shows the card too, without the sentences that the card has. */
+interface BesideCard {
+  /** The `id` of the card's result. */
+  result: number;
+  says: string;
+}
+
 /** The answer to *Why?*. */
 interface Cause {
   says: string;
@@ -3062,6 +3069,7 @@ interface Cause {
   /** The read or write that the answer is about. */
   operation: number | null;
   mechanism: MechanismFrame | null;
+  beside_card: BesideCard | null;
 }
 
 /** The settings for some rows that a person has typed. */
@@ -3097,6 +3105,8 @@ interface LogsPreview {
   /** Why it can't start, or else whether Raft can produce the logs. */
   says: string;
   is_impossible: boolean;
+  /** If the run can start: `says` in two parts, the verdict and the reasons for it. */
+  verdict?: string[];
 }
 
 /** The outcome of one node's election. */
