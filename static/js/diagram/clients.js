@@ -86,8 +86,7 @@ export function linkOf(state, layout, client) {
     !isWrong || layout.look.isPlain ? "" : `${layout.isNarrow ? "" : "still "}pointed at ${node}`;
   // A request passes the label's place, so good news waits until the client has its answer.
   const address = isWrong || !isPending ? addressWords(state, layout.look, client) : "";
-  const isNamed = layout.look.shows.includes("requests") && operation?.target === node;
-  const verb = isNamed ? (operation.kind === "read" ? "read" : "write") : "";
+  const verb = layout.look.shows.includes("requests") && operation?.kind;
   return {
     client,
     node,

@@ -33,7 +33,7 @@ export async function openAddress(page) {
     const picture = page.stage.look.isSpaceTime ? "?picture=space-time" : "";
     if (isDone) history.replaceState(null, "", location.pathname + picture + location.hash);
   }
-  requestAnimationFrame(() => (style.opacity = ""));
+  requestAnimationFrame(() => (style.opacity = "1"));
 }
 
 /** Return the address's query as it was written, without the field that `wall/leaving.js` adds. */

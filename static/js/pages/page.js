@@ -373,8 +373,6 @@ document
 document
   .getElementById("present-run")
   ?.addEventListener("click", () => need(import("../links/presenting.js"), (module) => module.present(page)));
-// Back from the projector, the room's old picture would show until `opening.js` has brought it up to date.
-if (location.search.includes("from=projector") && !globalThis.site) byId("main").style.opacity = "0";
 if (location.search !== "" && isPlayground)
   need(import("../links/opening.js"), (module) => module.openAddress(page));
 
