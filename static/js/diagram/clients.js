@@ -86,13 +86,12 @@ export function linkOf(state, layout, client) {
     !isWrong || layout.look.isPlain ? "" : `${layout.isNarrow ? "" : "still "}pointed at ${node}`;
   // A request passes the label's place, so good news waits until the client has its answer.
   const address = isWrong || !isPending ? addressWords(state, layout.look, client) : "";
-  const verb = layout.look.shows.includes("requests") && operation?.kind;
   return {
     client,
     node,
     look: isPending ? (operation.kind === "read" ? "reading" : "writing") : "idle",
     isCut,
-    tag: [verb, tag, address || belief].filter(Boolean).join(", "),
+    tag: [tag, address || belief].filter(Boolean).join(", "),
   };
 }
 
@@ -135,8 +134,7 @@ function drawLink(figure, { client, node, look, isCut, tag }, layout, taken) {
       ? path.slice(1)
       : path.slice(path.length > 3 ? 2 : 0);
   drawCut(figure, isCut, (from.x + to.x) / 2, (from.y + to.y) / 2);
-  const { x: usualX, y, width, words } = tagAt(layout, client, tag);
-  const x = layout.look.shows.includes("requests") ? end.x + 8 + width / 2 : usualX; // Beside the way down.
+  const { x, y, width, words } = tagAt(layout, client, tag);
   // In a low picture, the lane's labels are just as high up, and a fault between nodes matters more.
   const isTaken =
     width > 0 &&

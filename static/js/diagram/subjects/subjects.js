@@ -15,6 +15,7 @@ import { Lease, leaseMeters } from "./lease.js";
 import { People } from "./people.js";
 import { quorumMeters, Quorums } from "./quorums.js";
 import { Recycled } from "./recycled.js";
+import { Requests } from "./requests.js";
 import { indexMeters, SearchIndex } from "./search-index.js";
 import { Slowness } from "./slowness.js";
 import { Stopped } from "./stopped.js";
@@ -39,6 +40,7 @@ export class Subjects {
     this.lease = new Lease(onNodes, above);
     this.figures = [
       new People(onClients),
+      new Requests(onClients),
       new Quorums(onNodes),
       new Cards(onNodes),
       new Recycled(onLogs),
