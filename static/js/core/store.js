@@ -116,7 +116,7 @@ export class Store {
   /** The branch that is shown. */
   branch = 1;
   /** The action that *Undo* would take back. @type {UndoFrame} */
-  undo = { what: "", why_not: "There’s nothing to undo yet.", is_touched: false };
+  undo = /** @type {UndoFrame} */ ({ what: "", why_not: "Nothing to undo yet." });
   /** True if playback skips stretches in which nothing is narrated. */
   skipsIdle = false;
   /** True if `steps` starts with the run's first event. */
