@@ -1,10 +1,12 @@
-"""Plays the home page's story of a lost write, and saves it as a GIF. Then records the tutorials."""
+"""Loses a write in the playground, drags the crash, keeps a write with Sync, and saves that as a GIF.
+
+Then records the tutorials."""
 
 from __future__ import annotations
 
 import io
 import sys
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from typing import NamedTuple
 
 from PIL import Image
@@ -13,29 +15,15 @@ from playwright.sync_api import FloatRect, ViewportSize
 from tests.picture import PICTURE, PICTURE_BYTES_MAX, tutorials
 from tests.picture.stepped import SteppedApp, stepped_app
 
-WINDOW: ViewportSize = {"width": 1040, "height": 630}
-CROP: FloatRect = {"x": 0, "y": 54, "width": 1040, "height": 534}
-"""Leaves out the header and the footer."""
-SCALE = 1.6
-"""Gives two pixels for each one of a README's column."""
-FRAME_MS = 50
+WINDOW: ViewportSize = {"width": 1160, "height": 640}
+CROP: FloatRect = {"x": 0, "y": 52, "width": 1160, "height": 588}
+"""Leaves out the header."""
+SCALE = 1.2
+FRAME_MS = 70
 ARRIVAL_MS = 1_500
 """How long the page runs before the first frame."""
-ENDING_MS = 3_200
 FRAMES_PER_PRESS_MAX = 200
-
-
-class Press(NamedTuple):
-    """One press of the story's button."""
-
-    label: str
-    reading_ms: int
-    """How long the picture stands still before it."""
-    speed: float
-    """How much faster than in the app its consequences play."""
-
-
-PRESSES = (Press("Write x=2", 1_000, 1.6), Press("Cut A’s power", 1_700, 2.2), Press("Ask B for x", 900, 4))
+DRAG_STEPS, DRAG_STEP_PX = 12, 15
 
 
 class Frame(NamedTuple):
@@ -52,20 +40,55 @@ def record(app: SteppedApp) -> Iterator[Frame]:
     def frame(duration_ms: int) -> Frame:
         return Frame(Image.open(io.BytesIO(page.screenshot(clip=CROP))), duration_ms)
 
-    app.advance(ARRIVAL_MS)
-    for press in PRESSES:
-        app.advance(FRAME_MS)
-        yield frame(press.reading_ms)
-        page.get_by_role("button", name=press.label).click()
+    def press(label: str, until: str, speed: float, rest_ms: int) -> Iterator[Frame]:
+        """Press a button, film what follows `speed` times faster until the page has some words, and rest."""
+        page.get_by_role("button", name=label).first.click()
         page.mouse.move(0, 0)
         for _ in range(FRAMES_PER_PRESS_MAX):
-            app.advance(round(FRAME_MS * press.speed))
-            if page.get_attribute("#next", "aria-disabled") == "false":
-                break
+            app.advance(round(FRAME_MS * speed))
+            if page.get_by_text(until).filter(visible=True).count():
+                app.advance(900)
+                yield frame(rest_ms)
+                return
             yield frame(FRAME_MS)
-    app.advance(FRAME_MS)
-    page.locator("#says [data-means=lost]").wait_for()
-    yield frame(ENDING_MS)
+        raise TimeoutError(f"The page never showed {until!r}.")
+
+    app.advance(ARRIVAL_MS)
+    yield frame(900)
+    yield from press("Write x=2", "x=2 OK", 1.6, 1_000)
+    yield from press("Kill leader", "but B doesn't have it", 6, 2_200)
+    yield from drag_crash(app, frame)
+    page.get_by_role("button", name="Start over").click()
+    page.locator("[data-half=cluster]").click()
+    app.advance(ARRIVAL_MS)
+    page.get_by_role("radio", name="Sync", exact=True).check()
+    app.advance(ARRIVAL_MS)
+    yield frame(1_000)
+    yield from press("Write x=2", "x=2 OK", 3.5, 800)
+    yield from press("Kill leader", "and it has x=2", 6, 2_400)
+
+
+def drag_crash(app: SteppedApp, frame: Callable[[int], Frame]) -> Iterator[Frame]:
+    """Drag the crash to the right, until the write survives."""
+    page = app.page
+    page.locator("#result").get_by_role("button", name="Drag the crash").click()
+    app.advance_until(page.locator(".space-time[data-dragged]"))
+    app.advance(600)
+    yield frame(1_100)
+    box = page.locator("[data-stroke=handle]").bounding_box()
+    assert box is not None
+    x, y = box["x"] + box["width"] / 2, box["y"] + box["height"] / 2
+    page.mouse.move(x, y)
+    page.mouse.down()
+    for step in range(1, DRAG_STEPS + 1):
+        page.mouse.move(x + step * DRAG_STEP_PX, y)
+        app.advance(FRAME_MS)
+        app.advance(FRAME_MS)
+        yield frame(2 * FRAME_MS)
+    app.advance_until(page.locator(".space-time text", has_text="survived"))
+    yield frame(1_500)
+    page.mouse.up()
+    app.advance(ARRIVAL_MS)
 
 
 def save(frames: Sequence[Frame]) -> None:
@@ -85,7 +108,7 @@ def save(frames: Sequence[Frame]) -> None:
 
 def main() -> int:
     """Record the pictures. Return 1 if the GIF is too large."""
-    with stepped_app("/", WINDOW, SCALE) as app:
+    with stepped_app("/play", WINDOW, SCALE) as app:
         frames = list(record(app))
     save(frames)
     size, seconds = PICTURE.stat().st_size, sum(frame.duration_ms for frame in frames) / 1000

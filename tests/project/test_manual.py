@@ -288,4 +288,4 @@ def test_the_readme_has_a_small_moving_picture() -> None:
     assert PICTURE.stat().st_size < PICTURE_BYTES_MAX
     with Image.open(PICTURE) as picture:
         assert picture.info["loop"] == 0
-        assert 12_000 < sum(frame.info["duration"] for frame in ImageSequence.Iterator(picture)) < 20_000
+        assert 12_000 < sum(frame.info["duration"] for frame in ImageSequence.Iterator(picture)) < 25_000
