@@ -137,6 +137,7 @@ def test_start_asks_whether_to_resume(page: Page, start: str) -> None:
     seen = []
     for answer in ("", "Resume", "Begin anew"):
         listed(page)
+        page.locator(".folded-materials > summary").first.click()  # The lessons.
         page.locator(start).first.click()
         if answer:
             press(page, answer)

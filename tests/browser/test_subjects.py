@@ -60,8 +60,8 @@ def test_a_step_opens_on_its_subject(page: Page, name: str) -> None:
     for each in names:
         expect(figure(page, each)).to_be_visible()
     expect(page.locator(".person:visible")).to_have_count(page.locator(".client:visible").count())
-    if name == "recycled":  # The text says that it keeps four.
-        expect(page.locator(".column .cell .label:visible")).to_have_count(4 * 4)
+    if name == "recycled":  # The text says that A keeps four. So do B and C, and D shows its last one.
+        expect(page.locator(".column .cell .label:visible")).to_have_count(3 * 4 + 1)
 
 
 @pytest.mark.parametrize("name", RESULTS)
@@ -104,7 +104,8 @@ def test_the_complaint_in_one_writer_shows_two_that_come_to_disagree(page: Page)
     expect(page.locator(".wall .node .role")).to_have_text(["Writer"] * 2)
     expect(figure(page, "B has no gate")).to_be_visible()
     projector.press()
-    expect(figure(page, "B has gate 9, unlike A")).to_be_visible(timeout=LONG_MS)
+    projector.press()  # Skips the film.
+    expect(figure(page, "B has gate 9, unlike A")).to_be_visible()
 
 
 WRITES = ";".join(f"{200 * number}:write+x+{number}" for number in range(1, 6))
