@@ -258,7 +258,8 @@ def test_a_lesson_is_read_in_another_language(page: Page, axe: str) -> None:
     expect_said(page.locator("#lesson-title"), GERMAN.title)
     expect_said(step.locator("h2"), GERMAN.steps[0].title)
     page.locator(".steps [data-to=meet]").click()
-    expect_said(step.locator(".run-it span:not([aria-hidden])"), GERMAN.steps[2].experiments[0].text or "")
+    button = step.locator(".run-it span:not([aria-hidden])").first
+    expect_said(button, GERMAN.steps[2].experiments[0].text or "")
     page.evaluate(axe)
     assert page.evaluate(VIOLATIONS) == []
 
