@@ -263,8 +263,9 @@ def test_a_lesson_is_read_in_another_language(page: Page, axe: str) -> None:
     page.evaluate(axe)
     assert page.evaluate(VIOLATIONS) == []
 
-    step.locator(".run-it").press("Enter")
-    hurry(page)
+    for experiment in GERMAN.steps[2].experiments:
+        step.get_by_role("button", name=str(experiment.text)).click(timeout=LONG_MS)
+        hurry(page)
     expect(page.locator("#go-on")).to_be_visible(timeout=LONG_MS)
     expect_said(page.locator("#go-on"), "Next →")
     page.locator("#go-on").press("Enter")
