@@ -8,13 +8,14 @@ from typing import Any
 from server.api.calls import Call, Reply, data_reply
 from server.api.halls import described, order_refusal
 from server.api.service import Service
-from server.lectures.handout import answer_picture, handout
+from server.lectures.handout import answer_picture, handout, pictured_sentence
 from server.lectures.order import Entry, RunningOrder, read_order
 from server.lectures.slides import Item
 from server.lessons import documents, lookup
 from server.lessons.answers import details_of
 from server.lessons.blocks.focus import SPACE_TIME
 from server.lessons.fields import LessonError
+from server.lessons.library import Library
 from server.lessons.records import Lesson
 from server.work import Work
 
@@ -32,22 +33,31 @@ def sheet(service: Service, lecture: RunningOrder, has_answers: bool) -> Work[di
     return {"lecture": lecture, "chapters": chapters, "has_answers": has_answers}
 
 
-def answer_sheet(service: Service, language: str | None) -> Work[dict[str, Any]]:
-    """Return the values for `interview_sheet.html`. Essentials and answers about order get a picture."""
-    library, pictures = service.library, {}
-    for question in list(library.of_kind("interview").values()):
-        if any(question.is_first or each.picture == SPACE_TIME for each in question.short_answer):
-            work = answer_picture(service.decks, library.translated(question, language))
-            pictures[question.id] = yield from service.host.in_slices(work)
+def answer_sheet(library: Library, language: str | None) -> dict[str, Any]:
+    """Return the values for `interview_sheet.html`. The page then fetches `answer_pictures`."""
+    questions = [library.translated(each, language) for each in library.interview.values()]
     return {
         "questions": documents.index(library, "interview", language),
-        "details": {
-            name: details_of(library.translated(question, language))
-            for name, question in library.of_kind("interview").items()
-        },
-        "pictures": pictures,
-        "is_article": True,
+        "details": {each.id: details_of(each) for each in questions},
+        "pictured": {each.id: pictured_sentence(each).id for each in questions if _has_picture(each)},
     }
+
+
+def answer_pictures(service: Service, language: str | None) -> Work[dict[str, dict[str, Any]]]:
+    """Return the sheet's pictures by question, each with its run and what that measured."""
+    library, pictures = service.library, {}
+    for question in list(filter(_has_picture, library.interview.values())):
+        work = answer_picture(service.decks, library.translated(question, language))
+        part = yield from service.host.in_slices(work)
+        words = {"number": part.slide["number"], "html": part.slide["html"]}
+        pictures[question.id] = {"picture": part.picture, "run": part.film, **words}
+    return pictures
+
+
+def _has_picture(question: Lesson) -> bool:
+    """Return True for the essentials, and for answers about the order of events."""
+    answer = question.short_answer
+    return bool(answer) and (question.is_first or any(each.picture == SPACE_TIME for each in answer))
 
 
 def practice_sheet(

@@ -83,7 +83,7 @@ WRITTEN = {
     "interview", "interview_index_data", "interview_page", "interview_data", "interview_print",
     "challenges", "challenges_index_data", "challenge_page", "challenge_data", "challenge_print",
     "outages", "outages_index_data", "outage_page", "outage_data", "outage_print",
-    "interview_drill", "interview_sheet", "cases_index_data", "case_page", "case_data",
+    "interview_drill", "interview_sheet", "sheet_pictures_data", "cases_index_data", "case_page", "case_data",
     "practice", "practice_page",
     "teach", "lecture_page", "lecture_print", "lecture_editor", "hall_wall", "hall_console", "homework",
     "manual", "manual_page", "manual_picture", "manual_source", "image", "search_data", "figures_data",

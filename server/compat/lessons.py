@@ -1,4 +1,4 @@
-"""Functions and methods that walked or translated a lesson in 0.2.0."""
+"""Functions and methods that walked, listed or translated a lesson in earlier releases."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING, Any, TypedDict
 
 from server.lessons.blocks.block import Block, Translate, translated_fields
+from server.lessons.documents import NAMES, index
 from server.lessons.opening import Scenes, show_of
 from server.lessons.translation import translated
 
@@ -15,6 +16,7 @@ if TYPE_CHECKING:
     from server.lessons.blocks.run import Experiment
     from server.lessons.blocks.sentences import Sentence
     from server.lessons.check.rules import BrokenRule
+    from server.lessons.library import Library
     from server.lessons.play import LessonPlay
     from server.lessons.records import Lesson, Step
     from server.lessons.session import Session
@@ -93,3 +95,8 @@ def finish_instant(play: LessonPlay) -> Iterator[None]:
     while play.session.act is not None and play.next_at_us() == play.now_us:
         play.step()
         yield
+
+
+def indexes(library: Library, language: str | None) -> dict[str, Any]:
+    """Return the index of every kind, under its name in `NAMES`."""
+    return {name: index(library, kind, language) for kind, name in NAMES.items()}

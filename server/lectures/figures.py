@@ -15,7 +15,7 @@ from server.work import Work
 def standard_figures(library: Library) -> dict[str, StandardFigure]:
     """Return the figures by their scenarios' ids. A broken one is left out; presenting it says why."""
     found = {}
-    for name, scenario in library.scenarios.items():
+    for name, scenario in library.scenes_with("figure").items():
         with suppress(CommandRefused):
             if figure := figure_of(scenario):
                 found[name] = figure

@@ -14,6 +14,7 @@ from server.lectures.slides import Deck, Decks, Item, Slide
 from server.lectures.slides.schema import SlidePicture
 from server.lessons.blocks.focus import SPACE_TIME
 from server.lessons.blocks.reflection import ASK
+from server.lessons.blocks.sentences import Sentence
 from server.lessons.records import Lesson
 from server.work import Work
 
@@ -193,10 +194,15 @@ def _section(deck: Deck, title: str, slides: list[Slide], answers: dict[str, Sli
     return section
 
 
-def answer_picture(decks: Decks, question: Lesson) -> Work[Printed]:
-    """Return the run of an answer's sentence that has a space-time figure, or else of its first one."""
+def pictured_sentence(question: Lesson) -> Sentence:
+    """Return the sentence of an answer that has a space-time figure, or else its first one."""
     sentences = question.short_answer
-    sentence = next((each for each in sentences if each.picture == SPACE_TIME), sentences[0])
+    return next((each for each in sentences if each.picture == SPACE_TIME), sentences[0])
+
+
+def answer_picture(decks: Decks, question: Lesson) -> Work[Printed]:
+    """Return the run of an answer's `pictured_sentence`."""
+    sentence = pictured_sentence(question)
     deck = yield from decks.deck(Item("question", question.id, language=question.language))
     name = next(each for each in deck.path if each.endswith(f"/say/{sentence.id}"))
     end, run = (yield from deck.slide(name)), (yield from deck.slide(f"{name}/run"))

@@ -7,6 +7,7 @@ from typing import Any
 
 from server.lessons.answers import terms_of
 from server.lessons.library import Library
+from server.lessons.outline import Outline
 from server.lessons.plan import StepPlan
 from server.lessons.practice.kinds import kinds_taught_by, set_of
 from server.lessons.records import Lesson, Step
@@ -63,7 +64,7 @@ def document(
 ) -> dict[str, Any]:
     """Return a whole lesson for its page, translated as far as there are translations."""
     lesson = library.translated(lesson, language)
-    scene = library.scenarios[lesson.scene]
+    scene = library.scene(lesson.scene) or library.scenes.find(lesson.scene)
     siblings = _as_listed(library, lesson.kind)
     place = next((number for number, each in enumerate(siblings) if each.id == lesson.id), 0)
     shown = {
@@ -190,9 +191,14 @@ def index_page(library: Library, kind: str, language: str | None) -> dict[str, A
     }
 
 
-def indexes(library: Library, language: str | None) -> dict[str, Any]:
-    """Return the index of every kind, under its name in `NAMES`."""
-    return {name: index(library, kind, language) for kind, name in NAMES.items()}
+def outline_index(library: Library, kind: str, language: str | None) -> list[Lesson | Outline]:
+    """Return one kind in the order of `index`, for a list that has only titles and minutes."""
+    courses: dict[str | None, list[Lesson | Outline]] = {None: []}
+    for outline in library.outlines(kind):
+        is_translated = language is not None and language in library.overlays.get(outline.id, {})
+        entry = library.find(outline.id, language) if is_translated else outline
+        courses.setdefault(library.course_of(outline), []).append(entry)
+    return [entry for members in courses.values() for entry in members]
 
 
 def index(library: Library, kind: str, language: str | None = None) -> list[dict[str, Any]]:
@@ -249,7 +255,7 @@ def _misconception(library: Library, name: str) -> dict[str, Any]:
         return {"id": name, "belief": "", "tempting": "", "kind": None, "lesson": None, "step": None}
     moved = library.successor(f"{row.lesson}/{row.step}")
     lesson, step = moved or (row.lesson, row.step)
-    kinds = (kind for kind in ("lesson", "interview") if lesson in library.of_kind(kind))
+    kinds = (kind for kind in ("lesson", "interview") if lesson and library.named(kind, lesson))
     return {
         "id": name,
         "belief": row.belief,

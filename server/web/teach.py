@@ -10,7 +10,7 @@ import flask
 from werkzeug.exceptions import BadRequest
 
 from server.api.halls import check_sent
-from server.api.handouts import answer_sheet, order_of, own_sheet, practice_sheet, sheet
+from server.api.handouts import answer_pictures, answer_sheet, order_of, own_sheet, practice_sheet, sheet
 from server.api.routes import SENT_ORDER_BYTES_MAX
 from server.api.service import Service
 from server.cluster.commands import CommandRefused
@@ -32,10 +32,13 @@ def add_routes(app: flask.Flask, service: Service, visitors: Visitors) -> None:
 
     def teach_page() -> flask.Response:
         lectures, broken = all_orders(library, decks.describe)
-        indexes = documents.indexes(library, asked_language(library))
-        indexes["folders"] = documents.FOLDERS
-        indexes["figures"] = standard_figures(library)
-        return page(visitors, "teach/index.html", lectures=lectures, broken=broken, **indexes)
+        language = asked_language(library)
+        values: dict[str, Any] = {
+            documents.NAMES[kind]: documents.outline_index(library, kind, language)
+            for kind in ("lesson", "outage", "interview")
+        }
+        values |= {"folders": documents.FOLDERS, "figures": standard_figures(library)}
+        return page(visitors, "teach/index.html", lectures=lectures, broken=broken, **values)
 
     def figures_data() -> flask.Response:
         return flask.jsonify(finish(service.host.in_slices(figure_pictures(decks))))
@@ -110,10 +113,17 @@ def _add_sheets(app: flask.Flask, service: Service, visitors: Visitors) -> None:
         library.refresh()
         if "sheet" in library.of_kind("interview"):  # An author's question with this id keeps its address.
             return app.view_functions["interview_page"]("sheet")
-        return printed(lambda _: answer_sheet(service, asked_language(library)), "interview_sheet.html")
+        routing.come_by(routing.key_of(flask.request.path))  # Only this worker will know the recordings.
+        values = answer_sheet(library, asked_language(library))
+        root = f"{flask.request.script_root}/"
+        return page(visitors, "interview_sheet.html", is_long=True, root=root, **values)
+
+    def sheet_pictures() -> flask.Response:
+        return flask.jsonify(finish(answer_pictures(service, asked_language(library))))
 
     app.add_url_rule("/lessons/<name>/read", "lesson_read", lesson_read)
     app.add_url_rule("/interview/sheet", "interview_sheet", interview_sheet)
+    app.add_url_rule("/interview/sheet/pictures.json", "sheet_pictures_data", sheet_pictures)
     app.add_url_rule(f"/teach/{EDITOR}/print", "lecture_own_print", own_print, methods=["GET", "POST"])
     app.add_url_rule("/teach/<name>/print", "lecture_print", lecture_print)
     app.add_url_rule("/practice/<name>/print", "practice_print", practice_print)

@@ -1,14 +1,17 @@
-"""A lazy library reads only the tables that are used, and ends up like one that reads everything at once."""
+"""A lazy library reads only the files that are used, and ends up like one that reads everything at once."""
 
 from __future__ import annotations
 
 import subprocess
 import sys
+from operator import attrgetter, itemgetter
 from pathlib import Path
 
 import pytest
 
+from server.lessons import documents
 from server.lessons.library import Library, watch
+from server.rooms.catalogue import ours
 from server.work import finish
 from tests.support.serving import ROOT
 from tests.support.small_lesson import SMALL, folder
@@ -40,6 +43,7 @@ def test_the_list_of_lessons_reads_only_their_scenes(tmp_path: Path) -> None:
     browser = browser_of(Library([tmp_path], is_lazy=True))
     assert "spare.yaml" not in browser.get("/lessons").text
     assert browser.get("/lessons/small").status_code == 200
+    assert browser.get("/embed/spare").status_code == 404
     assert "spare.yaml" in browser.get("/lessons").text
 
 
@@ -48,6 +52,36 @@ def test_the_first_list_names_the_broken_scene_of_a_lesson(tmp_path: Path) -> No
     page = browser_of(Library([tmp_path], is_lazy=True)).get("/lessons").text
     assert "be read. plain.yaml, line 1" in page
     assert 'data-entry="small"' not in page
+
+
+def test_one_lesson_is_found_without_reading_the_others(lazy: Library) -> None:
+    lesson = lazy.find("small")
+    assert not lazy.known_broken
+    assert lesson is lazy.lessons["small"]
+    assert [each.file for each in lazy.known_broken] == ["02-other.md"]
+
+
+def test_a_single_lesson_needs_its_scene_too(tmp_path: Path) -> None:
+    (folder(tmp_path) / "scenes/plain.yaml").write_text("[")
+    assert Library([tmp_path], is_lazy=True).named("lesson", "small") is None
+
+
+def test_an_outline_goes_once_its_steps_are_known_to_be_broken(tmp_path: Path) -> None:
+    library = Library(
+        [folder(tmp_path, **{"02_other": SMALL.replace("id: small", "id: other") + "\n# No"})], is_lazy=True
+    )
+    assert [each.id for each in library.outlines("lesson")] == ["small", "other"]
+    library.read_all()
+    assert [each.id for each in library.outlines("lesson")] == ["small"]
+
+
+@pytest.mark.parametrize("language", [None, "de"])
+@pytest.mark.parametrize("kind", ["lesson", "interview", "outage"])
+def test_outlines_say_what_the_whole_files_say(kind: str, language: str | None) -> None:
+    library, names = ours().library, ("id", "title", "question", "minutes")
+    assert list(map(attrgetter(*names), documents.outline_index(library, kind, language))) == list(
+        map(itemgetter(*names), documents.index(library, kind, language))
+    )
 
 
 @pytest.mark.slow

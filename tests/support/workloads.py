@@ -53,6 +53,9 @@ def open_first_page():
     client = create_app(open_rooms(Store(None), ours()), ours()).test_client()
     with counting("the first /play of a new server"):
         assert client.get("/play").status_code == 200
+    for path in ("/teach", "/interview/sheet"):
+        with counting(f"then its first {path}"):
+            assert client.get(path).status_code == 200
 
 
 def use_playground():
@@ -84,6 +87,7 @@ def ask_why():
 def take_lesson(learners, name):
     school = School(learners)
     ours().library.find("lag")
+    assert ours().library.scenarios
     with counting(name):
         for each in school.learners:
             school.do(each, "lesson", action="open", lesson="lag", step="bet", still=True)

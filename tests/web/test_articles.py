@@ -157,4 +157,13 @@ def test_pages_describe_themselves(client: FlaskClient) -> None:
     paths = ["/", "/lessons/lag", "/lessons/failover", *re.findall(r'href="([^"]+)"', menu)]
     pages = {path: client.get(path, follow_redirects=True).text for path in paths}
     assert len({tag(html, "description") for html in pages.values()}) == len(paths) > 20
-    assert pages["/interview/sheet"].count("data-run=") == 8 + 3  # The essentials, and those about order.
+
+
+def test_each_place_on_the_answer_sheet_gets_its_picture(client: FlaskClient) -> None:
+    places = re.findall(r'data-question="([^"]+)"', client.get("/interview/sheet").text)
+    pictures = client.get("/interview/sheet/pictures.json").get_json()
+    assert sorted(places) == sorted(pictures)
+    assert len(places) == 8 + 3  # The essentials, and those about order.
+    for each in pictures.values():
+        assert client.get(f"/recordings/{each['picture']['recording']}.json").status_code == 200
+        assert each["run"]["recording"] != each["picture"]["recording"]

@@ -164,8 +164,8 @@ class Decks:
         return [replace(each, id=each.id.replace("/", "/then/", 1)) for each in drafts]
 
     def _named(self, name: str) -> Scenario:
-        if name in self.library.playable:
-            return self.library.playable[name]
+        if scenario := self.library.scene(name) or self.library.playable.get(name):
+            return scenario
         fault = next((each.says for each in self.library.broken if each.is_scene(name)), None)
         known = ", ".join(self.library.scenarios)
         raise CommandRefused(fault or f"There's no scenario called {name[:60]}. Scenarios: {known}.")

@@ -37,7 +37,7 @@ HANDLED = [re.sub(r"<\w+>", "[^/?]+", re.escape(each.rule[1:])) for each in rout
 """Patterns of the paths that pages ask the engine for."""
 PROGRAM = re.compile(rf'<script type="module" src="{PREFIX}/([^"]+)"></script>')
 SERVERS_OWN = re.compile(r'\s*<link [^>]*socket\.io[^>]*>|(?<=data-room=")[^"]+')
-RECORDING = re.compile(r'"(?:recording|history(?=[^{}]*"is_space_time"))": "([^"]+)"')
+RECORDING = re.compile(r'"(?:recording|history(?=[^{}]*"is_space_time"))": ?"([^"]+)"')
 DRAG_RUNS = re.compile(r'data-runs="(drags/[^"]+)"')
 SEARCH_INDEX = "search.json"
 CHARSET = '<meta charset="utf-8">'
@@ -99,6 +99,9 @@ class Pages:
                 runs |= {
                     f"recordings/{each[part]}.json" for each in pictures for part in ("recording", "history")
                 }
+            if address.path == "interview/sheet":
+                text = self._get(address._replace(path="interview/sheet/pictures.json")).text
+                runs |= {f"recordings/{key}.json" for key in RECORDING.findall(text)}
             for path in (each for each in runs if each + ZIPPED not in self._files):
                 self._files[path + ZIPPED] = compressed(self._get(Address(path)).data)
             for each in found:

@@ -1,6 +1,11 @@
-/** The answer sheet: shows a plan's questions, and opens its folded parts for paper or for a search. */
+/** The answer sheet: shows a plan's questions, fetches its pictures, and opens its folded parts for paper or for a search. */
+import { request } from "../core/connection.js";
 import { byId, make } from "../core/dom.js";
-import "../lessons/article.js";
+import { markAll } from "../core/word-marks.js";
+import { addPictures } from "../lessons/article.js";
+import { writeProse } from "../wall/prose.js";
+
+/** @typedef {{ picture: SlidePicture | null, run: SlidePicture | null, number: string, html: string }} AnswerPicture */
 
 const unfold = /** @type {HTMLInputElement} */ (byId("unfold"));
 
@@ -31,6 +36,35 @@ function keepWanted() {
   document.querySelector(".lead")?.after(make("p.no-print", "These are your plan’s questions. ", all));
 }
 
+/** Return the answers' figures, ready to draw. The server has to play their runs, so the text doesn't wait for them. */
+async function fetchPictures() {
+  const boxes = [.../** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll("[data-question]"))];
+  const language = new URLSearchParams(location.search).get("language");
+  try {
+    const query = language ? `?${new URLSearchParams({ language })}` : "";
+    const pictures = await (await request(`interview/sheet/pictures.json${query}`)).json();
+    return boxes.flatMap((box) => fillPicture(box, pictures[box.dataset.question ?? ""]));
+  } catch {
+    const says = "Couldn’t load the pictures. Reload the page to try again.";
+    document.querySelector(".lead")?.after(make("p.hint.no-print", { role: "status" }, says));
+    return [];
+  }
+}
+
+/** Return the box's figure, unless its run has no picture. @param {HTMLElement} box @param {AnswerPicture} answer */
+function fillPicture(box, { picture, run, number, html }) {
+  const [figure, words] = [/** @type {HTMLElement} */ (box.firstElementChild), make("div.prose")];
+  writeProse(words, html);
+  if (number) words.prepend(make("b", number), " ");
+  words.classList.toggle("measured-words", Boolean(number));
+  markAll(words);
+  box.append(words);
+  if (!picture) return [];
+  figure.dataset.picture = JSON.stringify(picture);
+  if (run) figure.dataset.run = JSON.stringify(run);
+  return [figure];
+}
+
 function applyUnfold() {
   for (const each of document.querySelectorAll(".paragraph details"))
     each.toggleAttribute("open", unfold.checked);
@@ -45,3 +79,4 @@ addEventListener("hashchange", () => {
 });
 keepWanted();
 showTarget();
+addPictures(fetchPictures());

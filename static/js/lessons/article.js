@@ -85,7 +85,7 @@ class Player {
 
 const main = /** @type {HTMLElement} */ (document.querySelector("main"));
 markAll(main);
-const players = [...main.querySelectorAll(".sheet-picture")].map(
+const players = [...main.querySelectorAll(".sheet-picture[data-picture]")].map(
   (root) => new Player(/** @type {HTMLElement} */ (root)),
 );
 
@@ -93,6 +93,16 @@ let drawing = Promise.resolve();
 /** Draw one picture at a time, because the server may have to play their runs. */
 function update() {
   for (const player of players) drawing = drawing.then(() => player.update()).then(keepTarget);
+}
+
+/** Draw pictures that arrive after the page. Printing waits for them too. @param {Promise<HTMLElement[]>} arriving */
+export function addPictures(arriving) {
+  drawing = drawing.then(async () => {
+    const added = (await arriving).map((root) => new Player(root));
+    players.push(...added);
+    keepTarget();
+    for (const player of added) await player.update().then(keepTarget);
+  });
 }
 
 const [arrival] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));

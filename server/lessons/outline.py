@@ -1,0 +1,39 @@
+"""Reads only a lesson's front matter, for pages that list lessons and show none."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+from pathlib import Path
+
+from server.lessons.loader import read_text
+from server.lessons.markdown import front_matter
+
+
+@dataclass(frozen=True, slots=True)
+class Outline:
+    """The fields of a `Lesson` that a short list needs. The steps in its file may still be broken."""
+
+    kind: str
+    id: str
+    number: int
+    path: Path
+    title: str
+    question: str | None
+    minutes: int
+    course: str | None
+
+
+def load_outline(path: Path, kind: str) -> Outline:
+    """Load the outline of a file of any kind. Raises `LessonError`."""
+    front, numbered = front_matter(read_text(path), path.name)[0], re.match(r"(\d+)-", path.name)
+    return Outline(
+        kind=kind,
+        id=front.identifier(),
+        number=int(numbered[1]) if numbered else 0,
+        path=path,
+        title=front.text("title"),
+        question=front.text("question") if kind == "interview" else None,
+        minutes=front.whole("minutes", 1, 180),
+        course=front.optional_text("course") if kind == "lesson" else None,
+    )
