@@ -11,6 +11,7 @@ from server.api.service import Service
 from server.lectures.handout import answer_picture, handout, pictured_sentence
 from server.lectures.order import Entry, RunningOrder, read_order
 from server.lectures.slides import Item
+from server.lectures.slides.schema import AnswerPicture
 from server.lessons import documents, lookup
 from server.lessons.answers import details_of
 from server.lessons.blocks.focus import SPACE_TIME
@@ -43,14 +44,15 @@ def answer_sheet(library: Library, language: str | None) -> dict[str, Any]:
     }
 
 
-def answer_pictures(service: Service, language: str | None) -> Work[dict[str, dict[str, Any]]]:
-    """Return the sheet's pictures by question, each with its run and what that measured."""
+def answer_pictures(service: Service, language: str | None) -> Work[dict[str, AnswerPicture]]:
+    """Return the sheet's pictures by question."""
     library, pictures = service.library, {}
     for question in list(filter(_has_picture, library.interview.values())):
         work = answer_picture(service.decks, library.translated(question, language))
         part = yield from service.host.in_slices(work)
-        words = {"number": part.slide["number"], "html": part.slide["html"]}
-        pictures[question.id] = {"picture": part.picture, "run": part.film, **words}
+        pictures[question.id] = AnswerPicture(
+            picture=part.picture, run=part.film, number=part.slide["number"], html=part.slide["html"]
+        )
     return pictures
 
 

@@ -11,7 +11,7 @@ from server.configurations.schema import FaultRow, Setup, SetupAdvice
 from server.explore.sweeps.results import Spread
 from server.language.typed_logs import LogsPreview, TypedLogs
 from server.lectures.schema import HallOutline
-from server.lectures.slides.schema import DragTrack, Slide, SlideRecording
+from server.lectures.slides.schema import AnswerPicture, DragTrack, Slide, SlideRecording
 from server.lessons.schema import PagePlan
 from server.lessons.stories.film import Film
 from server.playground.cures import CureFrame
@@ -360,6 +360,7 @@ ANSWERS: dict[str, object] = {
     "language.json": LanguageTables,
     "search.json": SearchEntries,
     "quizzes.json*": Quizzes,
+    "interview/sheet/pictures.json*": dict[str, AnswerPicture],
     "interview/*.json*": DrilledQuestion,
     "drags/*": DragRuns | Refused,
     "recordings/*": Annotated[SlideRecording | Film, "SlideRecording & Film"],

@@ -41,6 +41,7 @@ def test_every_answer_has_its_declared_type():
     lesson, step = next(each for each in steps if any(isinstance(block, Drag) for block in each[1].blocks))
     ask(f"drags/{lesson.id}/en/{step.id}.json")
     ask("interview/explain-leader-follower.json")
+    ask("interview/sheet/pictures.json")
     ask("practice/ok-wait/steps.json?n=2")
     ask("embed/slides.json?vote")
     ask("experiments/timeout/results.json?runs=1")

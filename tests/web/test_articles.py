@@ -160,7 +160,7 @@ def test_pages_describe_themselves(client: FlaskClient) -> None:
 
 
 def test_each_place_on_the_answer_sheet_gets_its_picture(client: FlaskClient) -> None:
-    places = re.findall(r'data-question="([^"]+)"', client.get("/interview/sheet").text)
+    places = re.findall(r'data-answer-of="([^"]+)"', client.get("/interview/sheet").text)
     pictures = client.get("/interview/sheet/pictures.json").get_json()
     assert sorted(places) == sorted(pictures)
     assert len(places) == 8 + 3  # The essentials, and those about order.

@@ -254,3 +254,12 @@ class Slide(TypedDict):
     """The page that fills a `pdf` slide."""
     speaker: NotRequired[SlideSpeaker]
     """Missing in what the wall and the phones get."""
+
+
+class AnswerPicture(TypedDict):
+    """A picture on the answer sheet, the run that leads to it, and the words for what that run measured."""
+
+    picture: SlidePicture | None
+    run: SlidePicture | None
+    number: str
+    html: str

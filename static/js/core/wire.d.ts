@@ -7,6 +7,7 @@ type AnswerTo<T extends string> =
   T extends `language.json` ? LanguageTables :
   T extends `search.json` ? SearchEntries :
   T extends `quizzes.json${string}` ? Quizzes :
+  T extends `interview/sheet/pictures.json${string}` ? Record<string, AnswerPicture> :
   T extends `interview/${string}.json${string}` ? DrilledQuestion :
   T extends `drags/${string}` ? DragRuns | Refused :
   T extends `recordings/${string}` ? SlideRecording & Film :
@@ -2563,6 +2564,14 @@ interface Slide {
   pdf?: PdfPage;
   /** Missing in what the wall and the phones get. */
   speaker?: SlideSpeaker;
+}
+
+/** A picture on the answer sheet, the run that leads to it, and the words for what that run measured. */
+interface AnswerPicture {
+  picture: SlidePicture | null;
+  run: SlidePicture | null;
+  number: string;
+  html: string;
 }
 
 /** A vote, as the whole hall may see it. */

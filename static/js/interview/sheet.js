@@ -5,8 +5,6 @@ import { markAll } from "../core/word-marks.js";
 import { addPictures } from "../lessons/article.js";
 import { writeProse } from "../wall/prose.js";
 
-/** @typedef {{ picture: SlidePicture | null, run: SlidePicture | null, number: string, html: string }} AnswerPicture */
-
 const unfold = /** @type {HTMLInputElement} */ (byId("unfold"));
 
 function showTarget() {
@@ -38,12 +36,12 @@ function keepWanted() {
 
 /** Return the answers' figures, ready to draw. The server has to play their runs, so the text doesn't wait for them. */
 async function fetchPictures() {
-  const boxes = [.../** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll("[data-question]"))];
+  const boxes = [.../** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll("[data-answer-of]"))];
   const language = new URLSearchParams(location.search).get("language");
   try {
     const query = language ? `?${new URLSearchParams({ language })}` : "";
     const pictures = await (await request(`interview/sheet/pictures.json${query}`)).json();
-    return boxes.flatMap((box) => fillPicture(box, pictures[box.dataset.question ?? ""]));
+    return boxes.flatMap((box) => fillPicture(box, pictures[box.dataset.answerOf ?? ""]));
   } catch {
     const says = "Couldn’t load the pictures. Reload the page to try again.";
     document.querySelector(".lead")?.after(make("p.hint.no-print", { role: "status" }, says));
