@@ -36,7 +36,7 @@ class StepPlan:
         scene = step.setup or Setup()
         scene = scene if self.premise is None else replace(scene, is_still=True)
         self.scene: Setup = scene
-        """Its scene block, or one that changes nothing. Time stands still on a premise."""
+        """Its scene block, or one that changes nothing. The run is paused on a premise."""
         self.earlier: tuple[StepPlan, ...] = (
             () if previous is None or scene.is_fresh else (*previous.earlier, previous)
         )
