@@ -47,7 +47,9 @@ const ENTRIES = [
 ];
 /** Modules that are loaded on demand, but never by replay.html. */
 const NOT_RECORDED =
-  /^js\/(lessons\/|links\/|search\/|interview\/|diagram\/(gauges\/|(focus|samples)\.js)|pages\/(real\/|(preload|home)\.js)|panels\/(controls|sharding|share|track)\.js|systems\/configuration\.js)/;
+  /^js\/(lessons\/|links\/|search\/|interview\/|diagram\/(gauges\/|(focus|samples)\.js)|pages\/(real\/|(preload|home)\.js)|panels\/\w+\/(controls|sharding|share|track)\.js|systems\/configuration\.js)/;
+/** The controls that a page loads at once. They share a file, because each request costs about 700 bytes. */
+const FIRST_CONTROLS = /^js\/panels\/controls\/(controls|details|fields|node-count|operations|verbs)\.js/;
 const OWN_ADDRESS = /new URL\("([^"]+)", import\.meta\.url\)/g;
 const AWAITS_STYLES = /^await(?= (Promise\.all\(\[\s*)?loadStyles\()/gm;
 /** An `import()` in code. One in a type is followed by the type's name. */
@@ -87,6 +89,7 @@ const stylesAtImport = {
 
 /** Put all that the cluster's page imports into three files: other pages need only the first, or the first two. */
 function sharedFile(file, context) {
+  if (FIRST_CONTROLS.test(nameOf(file))) return "first-controls";
   const [, ...importers] = reached(file, (each) => context.getModuleInfo(each)?.importers ?? []);
   const [isForPage, ...others] = ENTRIES.map((entry) => importers.includes(fileOf(entry)));
   if (!isForPage) return null;
@@ -162,7 +165,7 @@ async function replayPage() {
     },
   };
   const { output } = await scripts([ENTRIES[0]], [offline, inlined], { codeSplitting: false });
-  const names = new Set(["css/page.css", "css/embed.css", ...[...sheets].sort()]);
+  const names = new Set(["css/core/page.css", "css/links/embed.css", ...[...sheets].sort()]);
   const contents = [...names].map((name) => `@import "./${name}";`).join("");
   const [sheet] = await styles({
     stdin: { contents, loader: "css", resolveDir: STATIC },

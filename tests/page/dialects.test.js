@@ -5,7 +5,7 @@ import test from "node:test";
 
 import { withArticle } from "../../static/js/core/phrases.js";
 import * as vocabulary from "../../static/js/core/vocabulary.js";
-import { nodeActions } from "../../static/js/panels/node-actions.js";
+import { nodeActions } from "../../static/js/panels/menus/node-actions.js";
 import * as dialects from "../../static/js/diagram/dialects/index.js";
 import { actorName } from "../../static/js/diagram/skin/actors.js";
 import { flightWords } from "../../static/js/diagram/spacetime/words.js";

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { speedWords } from "../../static/js/panels/transport.js";
+import { speedWords } from "../../static/js/panels/playback/transport.js";
 
 test("a speed is never a fraction", () => {
   const words = [0, 0.00011, 0.097, 0.4, 0.99, 5].map(speedWords);

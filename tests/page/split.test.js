@@ -2,7 +2,11 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { isolationCommands, nodeActions, partitionCommands } from "../../static/js/panels/node-actions.js";
+import {
+  isolationCommands,
+  nodeActions,
+  partitionCommands,
+} from "../../static/js/panels/menus/node-actions.js";
 
 const CUT = { cut: true, latency_us: null, loss_percent: 0 };
 

@@ -63,7 +63,7 @@ def test_an_edit_shows_on_reload(browser: FlaskClient, static: Path) -> None:
     """A reload brings an edited script and sheet, the map leads to the new line, and old scripts are gone."""
     before = address(browser, "page.js")
     number = append(static / "js/pages/page.js", 'console.log("just edited");')
-    append(static / "css/base.css", ".just-edited { color: red; }")
+    append(static / "css/core/base.css", ".just-edited { color: red; }")
     after = address(browser, "page.js")
     assert ".just-edited{color:red}" in browser.get(address(browser, "page.css")).text
     assert browser.get(after).cache_control.immutable

@@ -39,7 +39,7 @@ def test_every_class_and_id_is_produced() -> None:
 
 def test_every_size_of_type_is_a_token() -> None:
     """A size is a token, a listed multiple of the size around it, or a share of the window."""
-    tokens = set(re.findall(r"(--type-[\w-]+):", code(ROOT / "static/css/tokens.css")))
+    tokens = set(re.findall(r"(--type-[\w-]+):", code(ROOT / "static/css/core/tokens.css")))
     allowed = tokens | {"--text", "--sans", "--mono", "0"}
     allowed |= {form.format(factor) for factor in FACTORS for form in ("{}em", "{}rem", "* {}")}
     used: set[str] = set()
@@ -51,7 +51,7 @@ def test_every_size_of_type_is_a_token() -> None:
             used |= parts
             if any(part not in allowed and not part.endswith(("vw", "vh")) for part in parts):
                 strays.append(f"{path.relative_to(ROOT)}: {name}: {value}")
-    assert not strays, "Use a size from static/css/tokens.css:\n" + "\n".join(strays)
+    assert not strays, "Use a size from static/css/core/tokens.css:\n" + "\n".join(strays)
     assert tokens <= used
 
 

@@ -48,7 +48,7 @@ def test_300_phones_vote_on_a_server_like_windows() -> None:
     with Server(program=("-m", "tests.support.like_windows")) as server:
         assert crowd.vote_together(server, 300, 600) == [150, 150]
         for path, kind in [
-            ("static/css/page.css", "text/css"),
+            ("static/css/core/page.css", "text/css"),
             ("static/js/core/dom.js", "text/javascript"),
             ("manual/pictures/write-lost.png", "image/png"),
         ]:

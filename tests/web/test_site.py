@@ -79,7 +79,7 @@ def test_links_lead_to_files_from_any_depth() -> None:
     links = {
         f"{PREFIX}/": "../../index.html",
         f"{PREFIX}/play#switches": "../../play.html#switches",
-        f"{PREFIX}/static/v-1/css/page.css": "../../static/v-1/css/page.css",
+        f"{PREFIX}/static/v-1/css/core/page.css": "../../static/v-1/css/core/page.css",
         "/systems?present": "../../systems.html?present",
         "/embed/lag/bet?theme=dark": "../../embed/lag.html?step=bet&amp;theme=dark",
         "//example.org/play": "//example.org/play",

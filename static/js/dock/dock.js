@@ -5,7 +5,7 @@
 import { byId, isShortcut, loadStyles, make } from "../core/dom.js";
 import { programOf } from "../core/state.js";
 import { skinOf } from "../core/vocabulary.js";
-import { explanation } from "../panels/why.js";
+import { explanation } from "../panels/explanations/why.js";
 import { ChartsTab } from "./charts.js";
 import { EventsTab } from "./events.js";
 import { PromisesTab } from "./evidence.js";
@@ -34,8 +34,8 @@ const NOT_FOR_PROGRAMS = ["logs", "load"];
 const FIRST_COUNT = 3;
 
 await Promise.all([
-  loadStyles(new URL("../../css/dock.css", import.meta.url)),
-  loadStyles(new URL("../../css/reports.css", import.meta.url)),
+  loadStyles(new URL("../../css/dock/dock.css", import.meta.url)),
+  loadStyles(new URL("../../css/dock/reports.css", import.meta.url)),
 ]);
 
 export class Dock {

@@ -4,8 +4,8 @@
  */
 import { announce } from "../core/announcer.js";
 import { make, makeButton, setText } from "../core/dom.js";
-import { provenance } from "../panels/provenance.js";
-import { marked } from "../panels/narrator.js";
+import { provenance } from "../panels/explanations/provenance.js";
+import { marked } from "../panels/playback/narrator.js";
 import { counted } from "../core/phrases.js";
 import { firstAfter } from "../core/store.js";
 import { seconds } from "../core/vocabulary.js";

@@ -6,7 +6,7 @@ import { make, makeButton, replaceKeepingFocus, setText } from "../core/dom.js";
 import { light } from "../diagram/spotlight.js";
 import { counted, spelled } from "../core/phrases.js";
 import { operationWords, seconds } from "../core/vocabulary.js";
-import { whyWrite } from "../panels/why.js";
+import { whyWrite } from "../panels/explanations/why.js";
 import { whenChanged } from "./report.js";
 
 export class PromisesTab {

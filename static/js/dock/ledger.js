@@ -7,7 +7,7 @@ import { light } from "../diagram/spotlight.js";
 import { counted } from "../core/phrases.js";
 import { programOf } from "../core/state.js";
 import { flushedWords, positionWords, seconds, termWords, wordsOf } from "../core/vocabulary.js";
-import { trackWrite, whyWrite } from "../panels/why.js";
+import { trackWrite, whyWrite } from "../panels/explanations/why.js";
 import { whenChanged } from "./report.js";
 
 export class LedgerTab {

@@ -27,7 +27,7 @@ const SHADES = 8;
 const FONT_SIZE = 12;
 const MARGIN = { left: 52, right: 10, top: 16, bottom: 18 };
 
-await loadStyles(new URL("../../css/load.css", import.meta.url));
+await loadStyles(new URL("../../css/panels/load.css", import.meta.url));
 
 /** The drawing of one chart. */
 class Plot {

@@ -5,7 +5,7 @@
 import { isShortcut, make, setText } from "../core/dom.js";
 import { hasTicks } from "../diagram/entries.js";
 import { apartWords } from "../diagram/lag.js";
-import { trackWrite } from "../panels/why.js";
+import { trackWrite } from "../panels/explanations/why.js";
 import { lastIndex, replicaOf } from "../core/state.js";
 import {
   flushedWords,

@@ -1,7 +1,7 @@
 /** The operations tab: client operations and their outcomes, newest first. */
 import { make, setText } from "../core/dom.js";
 import { duration, EXACT, number } from "../core/phrases.js";
-import { provenance } from "../panels/provenance.js";
+import { provenance } from "../panels/explanations/provenance.js";
 import { operationWords, seconds } from "../core/vocabulary.js";
 import { Rows } from "./rows.js";
 import { operationAt, problemOf } from "../diagram/spacetime/model.js";

@@ -7,7 +7,7 @@ const STEP = 24;
 /** The width that the column leaves to the picture. */
 const PICTURE_WIDTH_MIN = 500;
 const isNarrow = upTo("narrow");
-/** Matches where `css/short.css` lays the page out. */
+/** Matches where `css/core/short.css` lays the page out. */
 const isShort = matchMedia("(max-height: 520px)");
 
 const BELOW = {

@@ -6,7 +6,7 @@
 
 import { isShortcut, loadStyles, make, makeButton, showDialog } from "../core/dom.js";
 
-await loadStyles(new URL("../../css/palette.css", import.meta.url));
+await loadStyles(new URL("../../css/header/palette.css", import.meta.url));
 
 const ASK_AFTER_MS = 60;
 /** A command that's pasted and sent within this time doesn't load the index. */

@@ -21,7 +21,7 @@ export class Limits {
   /** The limits in force, to tell when they change. */
   #applied = "[null,null]";
 
-  /** @param {Page} page @param {import("../panels/controls.js").Controls} controls */
+  /** @param {Page} page @param {import("../panels/controls/controls.js").Controls} controls */
   constructor(page, controls) {
     this.page = page;
     this.controls = controls;

@@ -1,7 +1,7 @@
 /** The slider of a `drag` block. The runs of all its values are fetched ahead, so moving it asks for nothing. */
 import { request } from "../core/connection.js";
 import { makeButton } from "../core/dom.js";
-import { makeTrack } from "../panels/drag-track.js";
+import { makeTrack } from "../panels/pictures/drag-track.js";
 import { reveal } from "./reveal.js";
 import { words } from "../core/word-marks.js";
 

@@ -5,7 +5,7 @@
 import { address } from "../core/connection.js";
 import { byId, isConfirmed } from "../core/dom.js";
 import { keptInTab } from "../core/kept.js";
-import { Controls } from "../panels/controls.js";
+import { Controls } from "../panels/controls/controls.js";
 import { Limits } from "./controls.js";
 import { EarlierVisits } from "./earlier-visits.js";
 import { drawExperiments, drawPlayed } from "./experiments.js";

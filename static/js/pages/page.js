@@ -9,12 +9,12 @@ import { keepFocus } from "../core/lost-focus.js";
 import { connect } from "../core/connection.js";
 import { Stage, stillness } from "../diagram/stage.js";
 import { Inspect } from "../dock/inspect.js";
-import { Narrator } from "../panels/narrator.js";
-import { offerPictures } from "../panels/picture-switch.js";
-import { Promises } from "../panels/promises.js";
-import { Transport } from "../panels/transport.js";
-import { Undo } from "../panels/undo.js";
-import { actionsOf } from "../panels/node-actions.js";
+import { Narrator } from "../panels/playback/narrator.js";
+import { offerPictures } from "../panels/pictures/picture-switch.js";
+import { Promises } from "../panels/playback/promises.js";
+import { Transport } from "../panels/playback/transport.js";
+import { Undo } from "../panels/controls/undo.js";
+import { actionsOf } from "../panels/menus/node-actions.js";
 import { offerPalette, openPalette } from "../header/palette-key.js";
 import { keysOf, pressKey } from "./keys.js";
 import { keysAreOn } from "../core/kept.js";
@@ -50,7 +50,7 @@ const stage = new Stage(
     choose(target, at, element) {
       if (target.kind === "shard") return store.showShard(target.id);
       if (target.kind === "node") page.select(target.id);
-      need(import("../panels/menus.js"), (module) => module.openTargetMenu(page, target, at, element));
+      need(import("../panels/menus/menus.js"), (module) => module.openTargetMenu(page, target, at, element));
     },
   },
 );
@@ -145,7 +145,7 @@ const page = {
   },
   why: (sequence, operation) => inspect.use((dock) => dock.explain(sequence, operation)),
   track(operation) {
-    need(import("../panels/track.js"), (module) => module.openTrack(page, operation));
+    need(import("../panels/explanations/track.js"), (module) => module.openTrack(page, operation));
   },
   playback(action, speed) {
     void page.connection.playback(action, speed).then(report);
@@ -174,8 +174,8 @@ const page = {
   open(what) {
     if (what === "palette") void openPalette();
     else if (what === "help")
-      need(import("../panels/help.js"), (module) => module.openHelp(page, keysOf(page), keysAreOn));
-    else need(import("../panels/table.js"), (module) => module.toggleTable(page));
+      need(import("../panels/menus/help.js"), (module) => module.openHelp(page, keysOf(page), keysAreOn));
+    else need(import("../panels/pictures/table.js"), (module) => module.toggleTable(page));
   },
   toggleInspect(tab) {
     if (byId("inspect").checkVisibility()) inspect.use((dock) => dock.toggle(tab));
@@ -184,7 +184,7 @@ const page = {
   judge: (promise) => inspect.use((dock) => dock.open("promises", promise)),
   nodeActions: (node) => actionsOf(store, node),
   menu(title, actions, at) {
-    need(import("../panels/menus.js"), (module) => module.openMenu(page, title, actions, at));
+    need(import("../panels/menus/menus.js"), (module) => module.openMenu(page, title, actions, at));
   },
 };
 
@@ -192,7 +192,9 @@ const playback = new Playback(store, clock, page.connection, report);
 /** @type {Promise<unknown> | undefined} */
 let timeline;
 const loadTimeline = () =>
-  (timeline ??= import("../panels/timeline.js").then((module) => panels.push(new module.Timeline(page))));
+  (timeline ??= import("../panels/playback/timeline.js").then((module) =>
+    panels.push(new module.Timeline(page)),
+  ));
 const inspect = new Inspect(page, { loadTools: loadTimeline });
 const transport = new Transport(page);
 const narrator = new Narrator(page);
@@ -270,7 +272,7 @@ store.subscribe(() => {
   }
   if (store.showsAll && !hasShards) {
     hasShards = true;
-    need(import("../panels/shard-view.js"), ({ Shards }) => {
+    need(import("../panels/pictures/shard-view.js"), ({ Shards }) => {
       panels.push(new Shards(page));
       refresh();
     });
@@ -369,7 +371,9 @@ offerPalette({
 });
 document
   .getElementById("open-share")
-  ?.addEventListener("click", () => need(import("../panels/share.js"), (module) => module.openShare(page)));
+  ?.addEventListener("click", () =>
+    need(import("../panels/sharing/share.js"), (module) => module.openShare(page)),
+  );
 document
   .getElementById("present-run")
   ?.addEventListener("click", () => need(import("../links/presenting.js"), (module) => module.present(page)));
@@ -387,7 +391,7 @@ setTimeout(() => {
 for (const kind of ["pointerover", "focusin"]) {
   document.addEventListener(
     kind,
-    () => need(import("../panels/provenance.js"), (module) => module.explain(page)),
+    () => need(import("../panels/explanations/provenance.js"), (module) => module.explain(page)),
     { once: true },
   );
 }
@@ -403,13 +407,13 @@ const PANELS = {
       : "practice" in document.body.dataset
         ? (await import("../lessons/practice.js")).practicePanel()
         : (await import("../lessons/lesson.js")).LessonPanel,
-  play: async () => (await import("../panels/controls.js")).Controls,
+  play: async () => (await import("../panels/controls/controls.js")).Controls,
   real: async () => (await import("./real/real.js")).RealPanel,
   configuration: async () => (await import("../systems/configuration.js")).ConfigurationPanel,
   embed: async () => (await import("../links/embed.js")).EmbedPanel,
   replay: async () => (await import("./replay.js")).ReplayPanel,
 };
-const card = isPlayground ? import("../panels/card.js") : null;
+const card = isPlayground ? import("../panels/card/card.js") : null;
 const Panel = await (PANELS[document.body.dataset.page ?? ""] ?? PANELS.play)();
 panels.push(new Panel(page));
 if (document.body.dataset.page === "lesson")

@@ -8,7 +8,7 @@ import { onPdfChange, storePdf, storedPdfs } from "./stored.js";
 /** @import { CheckedPdf } from "./reader.js" */
 /** @typedef {(wanted: PdfFile, other: CheckedPdf) => Promise<unknown>} UseOtherPdf */
 
-await loadStyles(new URL("../../css/pdf.css", import.meta.url));
+await loadStyles(new URL("../../css/pdf/pdf.css", import.meta.url));
 
 const bar = make("section.pdf-missing.no-print", { "aria-label": "Missing PDF", hidden: true });
 /** @type {PdfFile[]} */

@@ -46,7 +46,10 @@ export function drawThumbnails(cards) {
 
 /** Download a card's figure as a PNG. @param {Element} card */
 export async function savePicture(card) {
-  const [{ standalone, rasterize }] = await Promise.all([import("../panels/snapshot.js"), drawOnce(card)]);
+  const [{ standalone, rasterize }] = await Promise.all([
+    import("../panels/sharing/snapshot.js"),
+    drawOnce(card),
+  ]);
   const kind = card.querySelector("svg.space-time") ? ".space-time" : ":not(.overview)";
   const layers = /** @type {SVGSVGElement[]} */ ([...card.querySelectorAll(`.diagram > svg${kind}`)]);
   const title = card.querySelector("h3")?.textContent ?? "";

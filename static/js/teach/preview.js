@@ -4,7 +4,7 @@ import { counted } from "../core/phrases.js";
 import { SlideView } from "../wall/slide.js";
 import { post, textOf } from "./draft.js";
 
-await loadStyles(new URL("../../css/wall.css", import.meta.url));
+await loadStyles(new URL("../../css/wall/wall.css", import.meta.url));
 
 /** The views in each preview, and the text that it has asked for last. @type {WeakMap<HTMLElement, {views: SlideView[], asked: string}>} */
 const previews = new WeakMap();

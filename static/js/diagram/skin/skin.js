@@ -6,6 +6,6 @@ import { findSkin } from "./skins.js";
 export { Actors } from "./actors.js";
 export { Positions } from "./positions.js";
 
-await loadStyles(new URL("../../../css/skin.css", import.meta.url));
+await loadStyles(new URL("../../../css/panels/skin.css", import.meta.url));
 
 offerSkins(findSkin);

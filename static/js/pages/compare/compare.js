@@ -15,12 +15,12 @@ import { Painter } from "../../diagram/painter.js";
 import { Stage } from "../../diagram/stage.js";
 import { sentenceOf } from "../../diagram/wording.js";
 import "../../header/header.js";
-import { field } from "../../panels/fields.js";
+import { field } from "../../panels/controls/fields.js";
 import { Inspect } from "../../dock/inspect.js";
-import { Timeline } from "../../panels/timeline.js";
-import { showTransport, Transport } from "../../panels/transport.js";
-import { Undo } from "../../panels/undo.js";
-import { narrow, showFigures } from "../../panels/compared-figures.js";
+import { Timeline } from "../../panels/playback/timeline.js";
+import { showTransport, Transport } from "../../panels/playback/transport.js";
+import { Undo } from "../../panels/controls/undo.js";
+import { narrow, showFigures } from "../../panels/explanations/compared-figures.js";
 import { buttonOf, isDead, Verbs } from "./verbs.js";
 
 /** @typedef {{ lanes: Record<string, ClusterState>, figures: Record<string, Figures>, verdict: ComparisonVerdict, story: string, difference: { at_us: number, says: Record<string, string> } | null }} Comparison */

@@ -1,8 +1,8 @@
 /** The verbs of the comparison page. Each acts on every run that it can work in. */
 import { block, byId, makeButton, replaceKeepingFocus, setText } from "../../core/dom.js";
 import { quoted, spelled } from "../../core/phrases.js";
-import { field } from "../../panels/fields.js";
-import { promotions } from "../../panels/verbs.js";
+import { field } from "../../panels/controls/fields.js";
+import { promotions } from "../../panels/controls/verbs.js";
 
 const SLOW_US = 1_500_000;
 const NO_LEADER = "There’s no leader right now.";

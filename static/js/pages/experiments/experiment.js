@@ -195,7 +195,7 @@ async function saveTable() {
 }
 
 async function savePicture() {
-  const { rasterize, standalone } = await import("../../panels/snapshot.js");
+  const { rasterize, standalone } = await import("../../panels/sharing/snapshot.js");
   const origin = `Follow the Leader · ${title} · ${report.runs} of ${runs} runs`;
   const picture = standalone([plot.svg], title, [`${metric.title}. ${metric.says}`, origin]);
   saveFile(`${name}.png`, await rasterize(picture));

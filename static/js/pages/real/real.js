@@ -2,7 +2,7 @@
 import { request } from "../../core/connection.js";
 import { byId, make, setText } from "../../core/dom.js";
 import { skinOf } from "../../core/vocabulary.js";
-import { Controls } from "../../panels/controls.js";
+import { Controls } from "../../panels/controls/controls.js";
 import { Twin } from "./twin.js";
 
 /** Commands that menus don't offer here, because only the simulator has them. */
@@ -30,7 +30,7 @@ export class RealPanel {
     void this.controls.showSettings(true); // The servers are started there.
     this.twin = new Twin(page);
     const save = async (/** @type {string} */ name, /** @type {string} */ room) =>
-      (await import("../../panels/share.js"))
+      (await import("../../panels/sharing/share.js"))
         .download(name, room)
         .catch(({ message }) => page.say(message, "bad"));
     const actions = {

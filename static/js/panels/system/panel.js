@@ -2,7 +2,7 @@
 import { byId, make } from "../../core/dom.js";
 import { capital } from "../../core/phrases.js";
 import { skinOf } from "../../core/vocabulary.js";
-import { restartWith } from "../restart.js";
+import { restartWith } from "../controls/restart.js";
 import { drawStatusView } from "../../diagram/status-view.js";
 import { loadPresets, makeEvidence, toolsOf } from "./menu.js";
 import { Parameters } from "./parameters.js";

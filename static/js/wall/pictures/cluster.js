@@ -26,7 +26,7 @@ export class ClusterScene {
     document.addEventListener("wall:picture", scene.#switch);
     if (recording.figure) scene.trackHeight = TRACK_HEIGHT * (recording.figure.sides.length - 1);
     else if (picture.track) {
-      const { makeTrack } = await import("../../panels/drag-track.js");
+      const { makeTrack } = await import("../../panels/pictures/drag-track.js");
       sheet.append(makeTrack(picture.track, picture.track.found.length - 1));
       scene.trackHeight = TRACK_HEIGHT;
     }

@@ -1,6 +1,6 @@
 /** The runs of a comparison, side by side: each with its name, its diagram, and what it has cost and lost. */
 import { make, setText } from "../../core/dom.js";
-import { FIGURES } from "../../panels/compared-figures.js";
+import { FIGURES } from "../../panels/explanations/compared-figures.js";
 import { captionOf } from "./cluster.js";
 import { Fitter, plainLook } from "./fitter.js";
 import { statesOf } from "./recordings.js";

@@ -6,7 +6,7 @@ import { Store } from "../../core/store.js";
 import { speakersOf } from "../../diagram/lanes.js";
 import { needsOf } from "../../diagram/needs.js";
 import { sentenceOf } from "../../diagram/wording.js";
-import { offerDrag } from "../../panels/own-drag.js";
+import { offerDrag } from "../../panels/pictures/own-drag.js";
 import { choice } from "./choice.js";
 import { addNeeded, captionOf, lookOf } from "./cluster.js";
 import { Fitter } from "./fitter.js";

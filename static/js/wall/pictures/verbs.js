@@ -1,9 +1,9 @@
 /** The few verbs of a live cluster on the wall. */
 import { programOf } from "../../core/state.js";
 import { skinOf, wordsOf } from "../../core/vocabulary.js";
-import { actionsOf, isolationCommands } from "../../panels/node-actions.js";
-import { foldRareActions, readActions } from "../../panels/node-menu.js";
-import { actingLeadersOf, isCut, leadersOf, neededRepairs, promotions } from "../../panels/verbs.js";
+import { actionsOf, isolationCommands } from "../../panels/menus/node-actions.js";
+import { foldRareActions, readActions } from "../../panels/menus/node-menu.js";
+import { actingLeadersOf, isCut, leadersOf, neededRepairs, promotions } from "../../panels/controls/verbs.js";
 
 /** @import { Store } from "../../core/store.js" */
 
@@ -112,7 +112,7 @@ export async function menuOf(store, target) {
   }
   if (target.kind === "actor") return { label: "", more: skinOf(state)?.actorActions?.(state, target.id) };
   if (target.kind !== "link") return null;
-  const { linkActions } = await import("../../panels/menus.js");
+  const { linkActions } = await import("../../panels/menus/menus.js");
   return { label: `${target.source}–${target.target}`, more: linkActions(target, state) };
 }
 

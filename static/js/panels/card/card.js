@@ -1,0 +1,203 @@
+/** The card beside the diagram: what to try, the step that's next, and then what happened. */
+import { byId, setText } from "../../core/dom.js";
+import { kept } from "../../core/kept.js";
+import { programOf } from "../../core/state.js";
+
+const CLOSED = "card-closed";
+
+/** Return what tells a result from others, also after an undo. @param {ResultState | null | undefined} result */
+const keyOf = (result) => (result ? `${result.id}@${result.at_us}` : "");
+
+export class Card {
+  #items = /** @type {HTMLElement[]} */ ([
+    ...document.querySelectorAll("#tries [data-recipe], #overload, #own-logs"),
+  ]);
+  /** The parts that load on first use; null while they do. @type {Record<string, { root: HTMLElement, change(): void } | null>} */
+  #parts = {};
+  /** The newest result; null until the run has arrived. @type {string | null} */
+  #newest = null;
+  #dismissed = "";
+  /** The run whose preview was last shown. */
+  #previewed = 0;
+  #isPreviewDismissed = false;
+  #system = "";
+  #aim = { run: 0, options: "" };
+  /** @type {Element | null} */
+  #pointed = null;
+
+  /** @param {Page} page */
+  constructor(page) {
+    this.page = page;
+    const press = (/** @type {string} */ id, /** @type {() => unknown} */ action) =>
+      byId(id).addEventListener("click", action);
+    const edit = () => page.need(import("../controls/logs-dialog.js"), ({ editLogs }) => editLogs(page));
+    for (const item of this.#items)
+      item.addEventListener("click", item.id === "own-logs" ? edit : () => this.#start(item.dataset.recipe));
+    press("repeat-recipe", () => this.#start(page.store.whole?.recipe?.id));
+    for (const id of ["end-recipe", "end-script"]) press(id, () => page.startOver());
+    press("dismiss-result", () => this.#dismiss());
+    const unlisted = this.#items.filter(({ hidden }) => hidden);
+    for (const id of ["scenarios", "other-scenarios"]) press(id, () => this.#showMenu(unlisted, byId(id)));
+    press("more-tries", () => this.#showMenu(this.#items.slice(2), byId("more-tries")));
+    press("close-card", () => this.#setOpen(false, byId("open-card")));
+    press("open-card", () => this.#setOpen(true, byId("close-card")));
+    this.#setOpen(kept.get(CLOSED) !== "yes");
+  }
+
+  #dismiss() {
+    const { store } = this.page;
+    this.#dismissed = keyOf(store.whole?.result);
+    this.#isPreviewDismissed = true;
+    this.change();
+  }
+
+  /** @param {boolean} isOpen @param {HTMLElement} [focused] */
+  #setOpen(isOpen, focused) {
+    [byId("card").hidden, byId("open-card").hidden] = [!isOpen, isOpen];
+    kept.set(CLOSED, isOpen ? "" : "yes");
+    focused?.focus();
+  }
+
+  /** Set up a recipe, or the overload if there's none. @param {string | undefined} recipe */
+  async #start(recipe) {
+    const { page } = this;
+    if (recipe === undefined)
+      return page.need(import("./overload.js"), ({ startOverload }) => startOverload(page));
+    const systems = systemsOf(this.#items.find(({ dataset }) => dataset.recipe === recipe));
+    const system = systems.includes(this.#system) ? this.#system : systems[0];
+    await page.restart({ scenario: `try-${recipe}-${system}` });
+  }
+
+  /** @param {HTMLElement[]} items @param {HTMLElement} button */
+  #showMenu(items, button) {
+    this.page.need(import("../controls/scenarios.js"), ({ chooseScenario }) =>
+      chooseScenario(this.page, items, button),
+    );
+  }
+
+  change() {
+    const { whole, newest, script, preview, run } = this.page.store;
+    if (whole === null || newest === null) return;
+    const key = keyOf(newest.result);
+    if (this.#newest !== null && key !== this.#newest) {
+      this.#dismissed = "";
+      if (newest.result?.is_broken) this.#setOpen(true);
+    }
+    this.#newest = key;
+    if (preview !== null && run !== this.#previewed) {
+      [this.#previewed, this.#isPreviewDismissed] = [run, false];
+      this.#setOpen(true);
+    }
+    const hasPreview = preview !== null && !this.#isPreviewDismissed;
+    const hadFocus = byId("card").contains(document.activeElement);
+    const recipe = whole.recipe ?? null;
+    const isOld = hasPreview && (whole.result?.at_us ?? 0) < preview.from_us;
+    const hasResult = recipe === null && !isOld && !["", this.#dismissed].includes(keyOf(whole.result));
+    const hasLoad = recipe === null && Boolean(whole.traffic?.demand);
+    // A script without expectations only gives commands, so it has nothing left to tell once they're given.
+    const isTelling = script?.lines.some(({ text, done }) => !done || text.startsWith("expect ")) ?? false;
+    this.#show("result", hasResult, async () => {
+      const { Result } = await import("./result.js");
+      return new Result(this.page, (id) => this.#start(id));
+    });
+    // A link's result says more than its preview. Only a preview compares two runs.
+    this.#show("preview", hasPreview && (!hasResult || "label" in preview), async () => {
+      const { PreviewCard } = await import("./preview.js");
+      return new PreviewCard(this.page, () => this.#dismiss());
+    });
+    this.#show("load", hasLoad, async () => new (await import("./overload.js")).LoadCard(this.page));
+    this.#show(
+      "given",
+      "given" in whole,
+      async () => new (await import("./given-logs.js")).GivenCard(this.page),
+    );
+    this.#show(
+      "script",
+      isTelling && !hasPreview,
+      async () => new (await import("../controls/scenarios.js")).Progress(this.page),
+      script !== null,
+    );
+    this.#drawRecipe(recipe);
+    this.#takeAim(newest.recipe?.aim ?? null);
+    const isBusy = recipe !== null || Object.values(this.#parts).some((part) => part && !part.root.hidden);
+    setHidden(byId("tries"), isBusy);
+    this.#drawItems(programOf(whole) || whole.run.system);
+    // The button that had the focus may have gone with its section.
+    if (hadFocus && !document.activeElement?.checkVisibility())
+      /** @type {HTMLElement | null} */ (byId("card").querySelector("section:not([hidden]) h2"))?.focus();
+  }
+
+  /** Show or hide a part, and load it when it's first needed. @param {string} name @param {boolean} isShown @param {() => Promise<{ root: HTMLElement, change(): void }>} load @param {boolean} [isNeeded] */
+  #show(name, isShown, load, isNeeded = isShown) {
+    const part = this.#parts[name];
+    if (part) {
+      setHidden(part.root, !isShown);
+      if (isNeeded) part.change();
+    } else if (isNeeded && part === undefined) {
+      this.#parts[name] = null;
+      this.page.need(load(), (loaded) => {
+        this.#parts[name] = loaded;
+        if (!loaded.root.isConnected) byId("script").before(loaded.root);
+        this.change();
+      });
+    }
+  }
+
+  /** @param {string} system */
+  #drawItems(system) {
+    if (system === this.#system) return;
+    this.#system = system;
+    for (const item of this.#items) {
+      for (const line of /** @type {HTMLCollectionOf<HTMLElement>} */ (item.children)) {
+        if (line.className === "switches") line.hidden = systemsOf(item).includes(system);
+        else setText(line, wordedFor(line, system));
+      }
+    }
+  }
+
+  /** @param {RecipeState | null} recipe */
+  #drawRecipe(recipe) {
+    setHidden(byId("recipe"), recipe === null);
+    const button = recipe?.press ? document.querySelector(`[data-verb=${recipe.press}]`) : null;
+    if (button !== this.#pointed) {
+      this.#pointed?.removeAttribute("data-pointed");
+      (this.#pointed = button)?.setAttribute("data-pointed", "");
+    }
+    if (recipe === null) return;
+    const isHeld = recipe.holds && !this.page.isPlaying && this.page.store.viewUs === null;
+    setText(byId("recipe-title"), recipe.title);
+    setText(byId("recipe-says"), recipe.says);
+    setText(byId("recipe-press"), button ? `Press ${button.textContent?.trim()}.` : "");
+    setText(
+      byId("recipe-count"),
+      `Step ${recipe.step} of ${recipe.steps}${isHeld ? " · time waits for you" : ""}`,
+    );
+    setHidden(byId("recipe-count"), recipe.is_missed);
+    setHidden(byId("repeat-recipe"), !recipe.is_missed);
+  }
+
+  /** Choose the client and the node of the next press. @param {Record<string, string> | null} aim */
+  #takeAim(aim) {
+    const [before, { run }] = [this.#aim, this.page.store];
+    this.#aim = { run, options: JSON.stringify(aim) };
+    if (before.run === run && before.options === this.#aim.options) return;
+    // Later writes mustn't go to an old leader. Reading from the same node again shows it catching up.
+    const detail =
+      aim ?? (before.options.includes('"write"') ? { verb: "write", client: "1", node: "" } : null);
+    if (detail) document.dispatchEvent(new CustomEvent("verbs:aim", { detail }));
+  }
+}
+
+/** @param {HTMLElement | undefined} item */
+const systemsOf = (item) => item?.dataset.systems?.split(" ") ?? [];
+
+/** Hide or show an element, but only if that's a change: this runs for every frame. @param {HTMLElement} element @param {boolean} isHidden */
+function setHidden(element, isHidden) {
+  if (element.hidden !== isHidden) element.hidden = isHidden;
+}
+
+/** Return a line of the card as the server has worded it for a system. @param {HTMLElement} line @param {string} system */
+function wordedFor({ dataset, textContent }, system) {
+  dataset.textbook ??= textContent ?? "";
+  return JSON.parse(dataset.bySystem ?? "{}")[system] ?? dataset.textbook;
+}

@@ -1,0 +1,56 @@
+/** The choice of background load: off, gentle, busy or too much. */
+import { byId, setText } from "../../core/dom.js";
+import { capital, withArticle } from "../../core/phrases.js";
+import { wordsOf } from "../../core/vocabulary.js";
+import { KINDS, MANY_KEYS, OVERLOAD } from "../../core/traffic.js";
+
+/** The key of light traffic in one shard, so that the visitor's own keys stay untouched. */
+export const LOAD_KEY = "y";
+/** Writes and reads a second, each. */
+const RATES = { gentle: 0.5, busy: 8 };
+/** The capacity at which busy traffic takes most of a leader's time. */
+const BUSY_CAPACITY = 20;
+
+/** Return the commands that set the load to a level. @param {ClusterState} state @param {string} level */
+export function loadCommands({ clients, settings }, level) {
+  if (level === "off") return ["load stop"];
+  // A lesson's text relies on its own settings.
+  const ifFree = (/** @type {string[]} */ lines) => (document.body.dataset.page === "play" ? lines : []);
+  // Background traffic uses the last client, and leaves the others to the visitor.
+  const client = Object.keys(clients).at(-1);
+  if (level === "overload")
+    return [...ifFree(OVERLOAD.settings), "load stop", `load writes ${OVERLOAD.rate}/s by ${client}`];
+  const isBusy = level === "busy";
+  const isSpread = isBusy || settings.shards !== 1;
+  // Without a capacity, no machine would ever look busy.
+  const wanted = [
+    ...(isSpread && Number(settings.keys) < MANY_KEYS ? [`set keys ${MANY_KEYS}`] : []),
+    ...(isBusy && !settings.capacity ? [`set capacity ${BUSY_CAPACITY}/s`, "set outstanding none"] : []),
+  ];
+  const traffic = `${RATES[isBusy ? "busy" : "gentle"]}/s${isSpread ? "" : ` on ${LOAD_KEY}`} by ${client}`;
+  return [...ifFree(wanted), ...KINDS.map((kind) => `load ${kind}s ${traffic}`)];
+}
+
+/** Show the run's level of load. @param {ClusterState} state */
+export function showLoadLevel(state) {
+  const intervals = Object.values(state.clients).flatMap(({ load }) => KINDS.map((kind) => load[kind]));
+  const rate = Math.max(...intervals.map((us) => 1e6 / (us ?? Infinity)));
+  const level = rate === 0 ? "off" : rate <= 2 ? "gentle" : rate <= BUSY_CAPACITY ? "busy" : "overload";
+  for (const radio of byId("load").querySelectorAll("input")) radio.checked = radio.value === level;
+  const { capacity } = state.settings;
+  const limit = capacity
+    ? ` ${capital(withArticle(wordsOf(state).node))} can handle ${capacity} requests a second.`
+    : "";
+  setText(byId("load-hint"), loadHint(state) + limit);
+}
+
+/** Describe the background traffic, and who sends it. @param {ClusterState} state */
+function loadHint({ clients }) {
+  const busy = Object.keys(clients).filter(
+    (client) => clients[client].load.write !== null || clients[client].load.read !== null,
+  );
+  if (busy.length === 0) return "No background traffic.";
+  const who = busy.length === 1 ? `Client ${busy[0]} sends` : `Clients ${busy.join(", ")} send`;
+  const isEveryone = busy.length === Object.keys(clients).length;
+  return `${who} this traffic. ${isEveryone ? "You can still use them" : "The other clients are free for you"}.`;
+}

@@ -1,0 +1,160 @@
+/** *Write* and *Read*, and the options behind their arrows: key, value, client and node. */
+import { byId, placeBeside, setText } from "../../core/dom.js";
+import { quoted, spelled } from "../../core/phrases.js";
+import { programOf } from "../../core/state.js";
+import { wordsOf } from "../../core/vocabulary.js";
+import { numberedLabel } from "../../diagram/wording.js";
+import { field, fill, list, offer, readRoutes } from "./fields.js";
+
+/** A value that *Write* can count on from. */
+const NUMBER = /^\d{1,8}$/;
+
+/** @param {string} verb */
+const buttonOf = (verb) => /** @type {HTMLElement} */ (document.querySelector(`[data-verb=${verb}]`));
+/** @param {string} id */
+const typed = (id) => field(id).value.trim();
+
+export class Operations {
+  /** True once the person has typed a value. Until then, it's the next unused number. */
+  #hasOwnValue = false;
+  /** The highest number written to each key. Heavy traffic pushes old operations out of the state. @type {Map<string, number>} */
+  #highest = new Map();
+  #run = -1;
+
+  /** @param {Page} page */
+  constructor(page) {
+    this.page = page;
+    const form = byId("operations");
+    for (const verb of ["write", "read"]) {
+      buttonOf(verb).addEventListener("click", () => this.#send(verb));
+      byId(`${verb}-options`).addEventListener("click", () => this.#showOptionsOf(verb));
+    }
+    form.addEventListener("toggle", () => {
+      if (form.matches(":popover-open")) placeBeside(form, buttonOf(form.dataset.shows ?? "write"));
+    });
+    form.addEventListener("submit", (event) => {
+      event.preventDefault();
+      void this.#send(form.dataset.shows ?? "write");
+    });
+    form.addEventListener("input", ({ target }) => {
+      if (target === field("value")) this.#hasOwnValue = true;
+      this.draw();
+    });
+    byId("delete").addEventListener("click", () => this.#send("delete"));
+    document.addEventListener("verbs:aim", (event) => this.#aim(/** @type {CustomEvent} */ (event).detail));
+    document.addEventListener("lesson:step", () => this.#reset());
+  }
+
+  /** @param {string} verb */
+  #showOptionsOf(verb) {
+    byId("operations").dataset.shows = verb;
+    this.draw();
+  }
+
+  /** Choose options for the person. @param {{ verb: string, key?: string, client?: string, node?: string }} options */
+  #aim({ verb, key, client, node }) {
+    this.draw(); // A new run resets the options, so let it do that first.
+    if (key !== undefined) field("key").value = key;
+    if (client !== undefined) list("clients").value = client;
+    if (node !== undefined) list(verb === "read" ? "reads" : "write-to").value = node;
+    this.draw();
+  }
+
+  #reset() {
+    this.#hasOwnValue = false;
+    this.#highest.clear();
+    field("key").value = ofTask("key") ?? field("key").defaultValue;
+    field("expected").value = list("reads").value = list("write-to").value = list("function").value = "";
+    list("clients").selectedIndex = Number(ofTask("client") ?? 1) - 1;
+    this.draw();
+  }
+
+  /** Return the command for `write`, `read` or `delete`, with the chosen options. @param {string} verb */
+  #command(verb) {
+    const [key, value, expected] = ["key", "value", "expected"].map(typed);
+    const node = list(verb === "read" ? "reads" : "write-to").value;
+    const route = `by ${list("clients").value}${node && ` ${verb === "read" ? "from" : "to"} ${node}`}`;
+    if (verb !== "write") return `${verb} ${quoted(key)} ${route}`;
+    if (list("function").value) return `compute ${quoted(key)} ${list("function").value} ${route}`;
+    if (expected === "") return `write ${quoted(key)} ${quoted(value)} ${route}`;
+    return `cas ${quoted(key)} ${/^none$/i.test(expected) ? "none" : quoted(expected)} ${quoted(value)} ${route}`;
+  }
+
+  /** @param {string} verb */
+  async #send(verb) {
+    const value = typed("value");
+    if (!(await this.page.send(this.#command(verb)))) return;
+    byId("operations").hidePopover();
+    if (verb !== "write") return;
+    field("expected").value = "";
+    if (this.#hasOwnValue && NUMBER.test(value)) field("value").value = String(Number(value) + 1);
+    this.draw();
+  }
+
+  draw() {
+    const { page } = this;
+    const { whole: state, run } = page.store;
+    if (state === null) return;
+    if (run !== this.#run) {
+      this.#run = run;
+      return this.#reset();
+    }
+    fillRoutes(state, this.page.stage.look);
+    for (const { key, value, background } of Object.values(state.operations))
+      if (!background && NUMBER.test(value ?? ""))
+        this.#highest.set(key, Math.max(Number(value), this.#highest.get(key) ?? 0));
+    if (!this.#hasOwnValue)
+      field("value").value = ofTask("value") ?? String((this.#highest.get(typed("key")) ?? 0) + 1);
+    byId("function-form").hidden = !page.offers("compute x uuid()");
+    const call = list("function").value;
+    field("value").disabled = field("expected").disabled = call !== "";
+    const [key, ...own] = ["key", "value", "expected"].map((id) => typed(id) && spelled(typed(id)));
+    const [value, expected] = call ? [call, ""] : own;
+    const [clients, to, from] = [list("clients"), list("write-to").value, list("reads").value];
+    const by = clients.selectedIndex > 0 ? ` as client ${clients.value}` : "";
+    setText(
+      buttonOf("write"),
+      `Write ${key}=${value}${expected && ` if ${expected}`}${to && ` to ${to}`}${by}`,
+    );
+    setText(
+      buttonOf("read"),
+      `Read ${key}${from && ` from ${readRoutes(wordsOf(this.page.store.newest))[from] ?? from}`}${by}`,
+    );
+    const shown = byId("operations").dataset.shows ?? "write";
+    setText(byId("send-operation"), shown === "read" ? "Read" : "Write");
+    setText(byId("delete"), `Delete ${key}`);
+    for (const [verb, button] of /** @type {const} */ ([
+      ["write", buttonOf("write")],
+      ["read", buttonOf("read")],
+      ["delete", byId("delete")],
+      [shown, byId("send-operation")],
+    ])) {
+      const missing = key === "" ? "key" : verb === "write" && value === "" ? "value" : "";
+      offer(page, button, this.#command(verb), missing && `Type a ${missing} first.`);
+    }
+    byId("cas-form").hidden = !page.offers("cas x 1 2");
+  }
+}
+
+/** Return the `key`, `client` or `value` that *Write* has in a lesson's task. @param {string} part */
+const ofTask = (part) => document.querySelector(".step:not([hidden]) .task")?.getAttribute(`data-${part}`);
+
+/** Offer the run's clients and nodes. A choice that's gone gives way to the first one. @param {ClusterState} state @param {Page["stage"]["look"]} look */
+function fillRoutes(state, look) {
+  const { clients, nodes, settings } = state;
+  const names = Object.keys(nodes).map((node) => [node, node]);
+  const usual = String(settings.reads);
+  const others = ["leader", "any"].filter((route) => route !== usual);
+  const words = wordsOf(state);
+  const routes = readRoutes(words);
+  if (programOf(state)) routes.leader = "its usual node";
+  const options = {
+    clients: Object.keys(clients).map((client) => [client, numberedLabel(state, look, client)]),
+    "write-to": [["", programOf(state) ? routes.leader : `the ${words.leader} it knows`], ...names],
+    reads: [["", routes[usual] ?? usual], ...others.map((route) => [route, routes[route]]), ...names],
+  };
+  for (const [id, all] of Object.entries(options)) {
+    const chosen = list(id).value;
+    fill(list(id), all, all.some(([value]) => value === chosen) ? chosen : all[0][0]);
+  }
+}

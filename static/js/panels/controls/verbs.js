@@ -1,0 +1,228 @@
+/** The verbs that break a cluster, and those that repair it. */
+import { byId, makeButton, replaceKeepingFocus, setText } from "../../core/dom.js";
+import { isManaged, lastIndex, ofShard, programOf, replicaOf } from "../../core/state.js";
+import { dialectOf, skinOf, wordsOf } from "../../core/vocabulary.js";
+import { offer } from "./fields.js";
+import { isolationCommands } from "../menus/node-actions.js";
+import { isFixed } from "./node-count.js";
+
+/** The kinds of node actions that become verbs when a node needs them, with their `data-verb`. */
+const REPAIRS = {
+  restart: "restart",
+  resume: "resume",
+  "rewind-and-restart": "rewind",
+  rewind: "rewind",
+  rejoin: "rejoin",
+  rebuild: "rebuild",
+};
+
+/** @typedef {Action & { verb: string }} Repair */
+/** @typedef {Pick<Page, "store" | "nodeActions">} Acting */
+
+export class Verbs {
+  #kill = /** @type {HTMLElement} */ (document.querySelector("[data-verb=kill]"));
+  /** @type {Repair[]} */
+  #repairs = [];
+  /** Loaded for the first run that has regions. @type {typeof import("../menus/regions.js") | undefined} */
+  #regions;
+
+  /** @param {Page} page */
+  constructor(page) {
+    this.page = page;
+    this.#kill.addEventListener("click", () => {
+      const { nodes, noun } = victimsOf(page);
+      if (nodes.length === 0) return void page.send("kill leader"); // The first frame isn't here yet.
+      const kills = nodes.map((node) => ({ label: `Kill ${node}`, commands: [`kill ${node}`] }));
+      this.#act(kills.length > 1 ? { label: `Kill which ${noun}?`, more: kills } : kills[0], this.#kill);
+    });
+    // These buttons change with the first click of a double click, so the second would press another.
+    for (const id of ["split", "repairs"])
+      byId(id).addEventListener(
+        "click",
+        (event) => event.detail === 2 && event.stopImmediatePropagation(),
+        true,
+      );
+    const split = byId("split");
+    split.addEventListener("click", () => {
+      if (split.dataset.verb === "heal") return void page.send("heal");
+      const { whole, shard } = page.store;
+      if (whole === null) return;
+      void page.send(...isolationCommands(whole, [whole.leaders[shard] ?? Object.keys(whole.nodes)[0]]));
+    });
+    byId("split-options").addEventListener("click", () =>
+      page.need(import("./split.js"), ({ chooseSides }) => chooseSides(page, byId("split-options"))),
+    );
+  }
+
+  /** @param {Action} action @param {HTMLElement} button */
+  #act({ label, commands = [], more }, button) {
+    if (more) this.page.menu(label, more, button);
+    else void this.page.send(...commands);
+  }
+
+  /** @param {ClusterState} state */
+  draw(state) {
+    const { page } = this;
+    const { nodes, noun } = victimsOf(page);
+    setText(this.#kill, `Kill ${noun}`);
+    offer(page, this.#kill, `kill ${nodes[0] ?? "leader"}`, nodes[0] ? "" : `There’s no ${noun} right now.`);
+    const heals = isCut(state);
+    const split = byId("split");
+    split.dataset.verb = heals ? "heal" : "split";
+    setText(split, heals ? "Heal" : "Split network");
+    const isAlone = !heals && Object.keys((page.store.whole ?? state).nodes).length < 2;
+    offer(page, split, heals ? "heal" : "partition A | B", isAlone ? "A split needs two nodes." : "");
+    offer(page, byId("split-options"), "partition A | B");
+    this.#drawRepairs(state);
+  }
+
+  /** @param {ClusterState} state */
+  #drawRepairs(state) {
+    const { page } = this;
+    const host = byId("repairs");
+    if (state.regions && !this.#regions)
+      page.need(import("../menus/regions.js"), (module) => {
+        this.#regions = module;
+        this.#drawRepairs(page.store.state ?? state);
+      });
+    const ofRegions = this.#regions?.regionVerbs(state, leadersOf(page)[0]) ?? [];
+    this.#repairs = [...ofRegions, ...firstCopy(state), ...destruction(page), ...neededRepairs(page, state)];
+    const hadFocus = host.contains(document.activeElement);
+    const labels = this.#repairs.map(({ label }) => label).join();
+    if (host.dataset.for !== labels) {
+      host.dataset.for = labels;
+      const buttons = this.#repairs.map(({ label, verb, about = "" }, place) => {
+        // Look the action up when it's pressed: its commands depend on the cluster's current state.
+        const act = () => this.#act(this.#repairs[place], button);
+        const button = makeButton(label, act, { "data-verb": verb, title: about });
+        return button;
+      });
+      replaceKeepingFocus(host, buttons);
+    }
+    this.#repairs.forEach(({ commands, more }, place) => {
+      const [command] = commands ?? more?.[0].commands ?? [];
+      offer(page, /** @type {HTMLElement} */ (host.children[place]), command);
+    });
+    if (hadFocus && !host.querySelector(":scope > :not([data-kept])"))
+      byId(byId("split").hasAttribute("data-kept") ? "play" : "split").focus();
+  }
+}
+
+/** @param {ClusterState} state */
+export const isCut = ({ links }) => Object.values(links).some(({ cut }) => cut);
+
+/** Return the nodes that lead what the picture shows: one shard, or all. @param {Acting} page */
+export function leadersOf({ store }) {
+  const leaders = (store.showsAll ? store.whole : store.state)?.leaders ?? [];
+  return [...new Set(leaders.filter((node) => node !== null))].sort();
+}
+
+/** Return those nodes, and each replaced leader that hasn't found out yet. @param {Acting} page */
+export function actingLeadersOf(page) {
+  const { showsAll, whole, state } = page.store;
+  const acting = Object.entries((showsAll ? whole : state)?.nodes ?? {})
+    .filter(([, node]) => node.state !== "dead" && node.replicas.some((each) => each?.role === "leader"))
+    .map(([name]) => name);
+  return [...new Set([...leadersOf(page), ...acting])].sort();
+}
+
+/** Return the nodes that *Kill* chooses from, and what they're called. Under a program, they're all alike. @param {Acting} page */
+function victimsOf(page) {
+  const { state } = page.store;
+  const noun = programOf(state) === "quorums" ? "replica" : wordsOf(state).leader;
+  if (!state || !programOf(state)) return { nodes: actingLeadersOf(page), noun };
+  return { nodes: Object.keys(state.nodes).filter((node) => state.nodes[node].state !== "dead"), noun };
+}
+
+/** Return the verb that gives a single node its first follower. @param {ClusterState} state @returns {Repair[]} */
+function firstCopy(state) {
+  const { nodes, leaders, next_node: next } = state;
+  const isAlone = Object.keys(nodes).length === 1 && leaders[0] !== null && state.settings.shards === 1;
+  return isAlone && !isFixed(state) ? [{ verb: "add", label: "Add a copy", commands: [`add ${next}`] }] : [];
+}
+
+/** Return the verb that takes the place of *Kill* in a step that only offers to wipe the leader. @param {Page} page @returns {Repair[]} */
+const destruction = (page) =>
+  actingLeadersOf(page)
+    .filter((node) => page.offers(`wipe ${node}`) && !page.offers(`kill ${node}`))
+    .map((node) => ({ verb: "wipe", label: `Destroy ${node}`, commands: [`wipe ${node}`] }));
+
+/** Return what a broken cluster needs next. @param {Acting} page @param {ClusterState} state */
+export const neededRepairs = (page, state) => [
+  ...timeouts(page, state),
+  ...repairs(page, state),
+  ...firstPromotion(page, state), // Last, so that *Restart* stays where it is after a promotion.
+];
+
+/** Return the verb that starts an election, if those wait for a person. @param {Acting} page @param {ClusterState} state @returns {Repair[]} */
+function timeouts(page, { settings, nodes }) {
+  const more = Object.keys(settings.elections === "by-hand" ? nodes : {}).flatMap((node) =>
+    page
+      .nodeActions(node)
+      .flatMap(({ kind, commands }) => (kind === "timeout" ? { label: node, commands } : [])),
+  );
+  return more.length > 0 ? [{ verb: "timeout", label: "Time out…", more }] : [];
+}
+
+/** Return a promotion if only a person can give the cluster a working leader. @param {Acting} page @param {ClusterState} state one shard @param {number} shard @returns {Repair[]} */
+export function promotions(page, state, shard = page.store.shard) {
+  if (state.settings.failover !== "manual" || isManaged(state) || dialectOf(state).hasEquals) return [];
+  const [leader] = state.leaders;
+  const sideOf = (/** @type {string} */ node) => state.groups?.findIndex((group) => group.includes(node));
+  const isLeaderless = (/** @type {string} */ node) =>
+    leader === null || state.nodes[leader].state !== "up" || sideOf(node) !== sideOf(leader);
+  const [best, ...others] = Object.keys(state.nodes)
+    .filter((node) => state.nodes[node].state === "up" && replicaOf(state, node).role !== "leader")
+    .filter(isLeaderless)
+    .sort((a, b) => lastIndex(replicaOf(state, b)) - lastIndex(replicaOf(state, a)));
+  // A leader that still has most of the nodes needs no replacement.
+  const isKept = leader !== null && state.nodes[leader].state === "up";
+  if (best === undefined || (isKept && 2 * (others.length + 1) < Object.keys(state.nodes).length)) return [];
+  // A real system's replicas don't find the new leader by themselves.
+  const followers = state.run.words ? others.filter((node) => sideOf(node) === sideOf(best)) : [];
+  return [
+    {
+      verb: "promote",
+      label: `Promote ${best}`,
+      about: `No candidate has a longer log.${followers.length > 0 ? ` Also points ${followers.join(", ")} at it.` : ""}`,
+      commands: [
+        `promote ${best}${shard ? ` for ${shard}` : ""}`,
+        ...followers.map((node) => `rejoin ${node}`),
+      ],
+    },
+  ];
+}
+
+/** Return the promotion for the shard that's shown, or in the overview for the first that needs one. @param {Acting} page @param {ClusterState} state */
+function firstPromotion(page, state) {
+  const { whole, showsAll } = page.store;
+  if (!showsAll || whole === null) return promotions(page, state);
+  return whole.shards.flatMap((_, shard) => promotions(page, ofShard(whole, shard), shard)).slice(0, 1);
+}
+
+/** Return one verb for each kind of repair. If several nodes need it, it opens a menu. @param {Acting} page @param {ClusterState} state @returns {Repair[]} */
+function repairs(page, state) {
+  const actions = Object.keys(page.store.whole?.nodes ?? {})
+    // A dark region has one verb for all its nodes.
+    .filter((node) => !state.regions?.some((each) => each.state === "dark" && each.members.includes(node)))
+    .flatMap((node) => page.nodeActions(node).map((action) => ({ node, action })));
+  const needed = Object.entries(REPAIRS).flatMap(([kind, verb]) => {
+    // A textbook leader that was replaced finds out by itself.
+    if (kind === "rejoin" && !state.run.words) return [];
+    const found = actions.filter(({ action }) => action.kind === kind);
+    const each = found.map(({ node, action }) => ({ ...action, verb, label: `${action.label} ${node}` }));
+    if (each.length < 2) return each;
+    const { label } = found[0].action;
+    const all = { label: `${label} all`, commands: each.flatMap(({ commands = [] }) => commands) };
+    return [{ verb, label: `${label}…`, more: [...each, all] }];
+  });
+  // In a healthy cluster, a write waits too briefly for a button.
+  const isBroken = needed.length > 0 || isCut(state);
+  const cancels = isBroken ? (skinOf(state)?.cancelActions(state) ?? []) : [];
+  const ofActors = dialectOf(state).actorRepairs?.(state) ?? [];
+  return [
+    ...needed,
+    ...ofActors.map((action) => ({ ...action, verb: "reindex" })),
+    ...cancels.map((action) => ({ ...action, verb: "cancel" })),
+  ];
+}

@@ -1,0 +1,71 @@
+/** Switches between the overview of all shards and the usual diagram of one. Loaded for the first run with shards. */
+import { byId, loadStyles, make, makeButton, setText } from "../../core/dom.js";
+import { capital } from "../../core/phrases.js";
+import { wordsOf } from "../../core/vocabulary.js";
+import "../../diagram/shards/overview.js"; // So that it arrives together with its controls.
+import { rolesOf } from "../../diagram/shards/words.js";
+
+await loadStyles(new URL("../../../css/panels/shards.css", import.meta.url));
+
+export class Shards {
+  /** The newest operation that somebody asked for. */
+  #asked = 0;
+  #run = -1;
+
+  /** @param {Page} page */
+  constructor(page) {
+    this.page = page;
+    this.back = makeButton("", () => this.#close());
+    this.choice = make("select", { "aria-label": "Shard" });
+    this.choice.addEventListener("change", () => page.store.showShard(this.choice.selectedIndex));
+    this.roles = make("span");
+    this.bar = make("div.shard-bar", this.back, this.choice, this.roles);
+    byId("diagram").before(this.bar);
+    this.note = make("p.shard-note");
+    document.getElementById("dock")?.before(this.note);
+    document.getElementById("sharding")?.toggleAttribute("open", true);
+  }
+
+  #close() {
+    const { store, stage } = this.page;
+    const row = `[data-kind="shard"][data-id="${store.shard}"]`;
+    store.showShard(null);
+    requestAnimationFrame(() =>
+      /** @type {SVGElement | null} */ (stage.host.querySelector(row))?.focus({ preventScroll: true }),
+    );
+  }
+
+  change() {
+    const { store } = this.page;
+    const { whole, shard, showsAll } = store;
+    if (whole === null || this.#follow(whole)) return;
+    const hadFocus = document.activeElement?.closest("svg.overview");
+    document.body.toggleAttribute("data-overview", showsAll);
+    this.bar.hidden = showsAll || whole.shards.length < 2;
+    setText(this.note, `This panel shows shard ${shard}. To see another one, select it in the picture.`);
+    if (this.bar.hidden) return;
+    setText(this.back, `← All ${wordsOf(whole).shards}`);
+    if (hadFocus) this.back.focus({ preventScroll: true });
+    if (this.choice.length !== whole.shards.length)
+      this.choice.replaceChildren(
+        ...whole.shards.map((_, each) => new Option(`${capital(wordsOf(whole).shard)} ${each}`)),
+      );
+    if (this.choice.selectedIndex !== shard) this.choice.selectedIndex = shard;
+    setText(this.roles, rolesOf(whole, shard));
+  }
+
+  /** Go where a new operation goes, and to the overview in a new run. Return whether the view has changed. @param {ClusterState} whole */
+  #follow(whole) {
+    const { store } = this.page;
+    const asked = Object.values(whole.operations)
+      .filter(({ background }) => !background)
+      .at(-1);
+    const isNewRun = store.run !== this.#run && store.branches.length < 2;
+    const isElsewhere = asked !== undefined && asked.id > this.#asked && asked.shard !== store.shard;
+    [this.#run, this.#asked] = [store.run, asked?.id ?? 0];
+    if (isNewRun) store.showShard(null);
+    else if (isElsewhere && !store.showsAll) store.showShard(asked.shard);
+    else return false;
+    return true;
+  }
+}
