@@ -20,6 +20,7 @@ import { keysOf, pressKey } from "./keys.js";
 import { keysAreOn } from "../core/kept.js";
 import { Clock, Playback } from "../core/playback.js";
 import { cueAt, ofShard, paceOf } from "../core/state.js";
+import { needsSkins } from "../core/vocabulary.js";
 import { Store } from "../core/store.js";
 
 const TOAST_MS = 7000;
@@ -266,7 +267,7 @@ let run = store.run;
 let hasShards = false;
 let hasSkins = false;
 store.subscribe(() => {
-  if (store.newest?.run?.words && !hasSkins) {
+  if (store.newest?.run && !hasSkins && needsSkins(store.newest)) {
     hasSkins = true;
     need(import("../diagram/skin/skin.js"), refresh);
   }

@@ -4,6 +4,7 @@
  */
 import { byId } from "../../core/dom.js";
 import { programOf } from "../../core/state.js";
+import { dialectOf } from "../../core/vocabulary.js";
 import { Details } from "./details.js";
 import { offer } from "./fields.js";
 import { NodeCount } from "./node-count.js";
@@ -115,7 +116,8 @@ export class Controls {
     this.#system?.change();
     const { settings, nodes, clients, links, groups, leaders, operations, verdicts } = state;
     const shown = [settings, nodes, clients, links, groups, leaders, operations, verdicts, state.regions];
-    const parts = [...shown, run, showsAll, page.selected];
+    // The repairs of a search index come with the skins, which may load after the run has been paused.
+    const parts = [...shown, run, showsAll, page.selected, dialectOf(state).actorRepairs];
     if (parts.every((part, place) => part === this.#drawn[place])) return;
     this.#drawn = parts;
     drawChoices(page, state);
