@@ -54,6 +54,15 @@ def digests_of(scenes: Scenes, lesson: Lesson) -> dict[str, str]:
     }
 
 
+def cached_digests(library: Library, lesson: Lesson) -> dict[str, str]:
+    """Return `digests_of`. It takes milliseconds, and every learner needs it again for every run."""
+    key = (lesson.id, lesson.language)
+    known = library.known_digests.get(key)
+    if known is None or known[0] is not lesson:
+        known = library.known_digests.put(key, (lesson, digests_of(library.scenes, lesson)))
+    return dict(known[1])
+
+
 def carried_over(
     library: Library, lesson: Lesson, stored: Mapping[str, Any], digests: dict[str, str] | None = None
 ) -> LearnerRecord:
@@ -61,7 +70,7 @@ def carried_over(
 
     Pass the lesson's `digests` if they're at hand."""
     old, new = LearnerRecord(stored), LearnerRecord()
-    unchanged = _unchanged(digests_of(library.scenes, lesson) if digests is None else digests, lesson, stored)
+    unchanged = _unchanged(cached_digests(library, lesson) if digests is None else digests, lesson, stored)
     unmeasured = set()
     for question in lesson.questions():
         if question.id in old.answers and _is_valid(question, old.answers[question.id]):

@@ -64,7 +64,7 @@ def document(
 ) -> dict[str, Any]:
     """Return a whole lesson for its page, translated as far as there are translations."""
     lesson = library.translated(lesson, language)
-    scene = library.scene(lesson.scene) or library.scenes.find(lesson.scene)
+    scene = library.scenes.find(lesson.scene)
     siblings = _as_listed(library, lesson.kind)
     place = next((number for number, each in enumerate(siblings) if each.id == lesson.id), 0)
     shown = {

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from server.cluster.commands import CommandRefused
 from server.lessons.blocks.declarations import Act
-from server.lessons.carry_over import digests_of, finished_steps
+from server.lessons.carry_over import cached_digests, finished_steps
 from server.lessons.library import Library
 from server.lessons.opening import refutation
 from server.lessons.records import Lesson, Step
@@ -36,7 +36,7 @@ class LessonPosition:
         """True if the learner has given a command since the step began."""
         self.entered_us = 0
         """When the step began."""
-        self._digests = digests_of(library.scenes, lesson)
+        self._digests = cached_digests(library, lesson)
 
     if TYPE_CHECKING:
 

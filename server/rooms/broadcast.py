@@ -80,6 +80,7 @@ class Broadcaster:
     """The narrated events for the next keyframe."""
     _kinds: list[str] = field(default_factory=list)
     """How each of their sentences begins."""
+    _kind_counts: Counter[str] = field(default_factory=Counter)
 
     def flush(
         self, room: Room, wall: float, backlog: Callable[[str], int], *, is_urgent: bool
@@ -144,6 +145,7 @@ class Broadcaster:
         """Forget the room's earlier run. Every tab gets a keyframe of its new one."""
         self.recent.clear()
         self._kinds.clear()
+        self._kind_counts.clear()
         self._take_steps(room)
         room.resync_tabs()
 
@@ -162,14 +164,18 @@ class Broadcaster:
                     }
                 )
                 self._kinds.append(step["text"].lstrip("0123456789 ")[:ALIKE_CHARACTERS])
+                self._kind_counts[self._kinds[-1]] += 1
                 if len(self.recent) > room.limits.recent_max:
                     self._drop_one()
         return fresh
 
     def _drop_one(self) -> None:
         """Drop the oldest sentence of the most common kind, so that rare ones, such as lost writes, stay."""
-        counts = Counter(self._kinds)
-        position = self._kinds.index(max(counts, key=counts.__getitem__))
+        counts, most = self._kind_counts, max(self._kind_counts.values())
+        position, kind = next(each for each in enumerate(self._kinds) if counts[each[1]] == most)
+        counts[kind] -= 1
+        if not counts[kind]:
+            del counts[kind]
         del self.recent[position], self._kinds[position]
 
     def _keyframe(self, room: Room, tab: Tab, wall: float) -> Delivery:

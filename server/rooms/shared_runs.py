@@ -76,8 +76,8 @@ class SharedRuns:
     # --- sections ---
 
     def _scene(self, start: Start, *, is_needed: bool = False) -> RunSection:
-        if self._scenes is not self._catalogue.library.scenarios:  # A file has changed.
-            self._scenes = self._catalogue.library.scenarios
+        if self._scenes is not self._catalogue.library.scenes:  # A file has changed.
+            self._scenes = self._catalogue.library.scenes
             for kept in (self._sections, self._key_of, self._jobs):
                 kept.clear()
         key = (start.lesson, start.language, start.step, start.place, start.seed)

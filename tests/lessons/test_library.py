@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from server.lessons import documents
+from server.lessons.carry_over import cached_digests, digests_of
 from server.lessons.library import Library, watch
 from server.rooms.catalogue import ours
 from server.work import finish
@@ -82,6 +83,15 @@ def test_outlines_say_what_the_whole_files_say(kind: str, language: str | None) 
     assert list(map(attrgetter(*names), documents.outline_index(library, kind, language))) == list(
         map(itemgetter(*names), documents.index(library, kind, language))
     )
+
+
+def test_digests_are_made_once_until_a_scene_changes(lazy: Library, tmp_path: Path) -> None:
+    before, known = cached_digests(lazy, lazy.find("small")), lazy.known_digests["small", None]
+    cached_digests(lazy, lazy.find("small"))
+    assert lazy.known_digests["small", None] is known
+    (tmp_path / "scenes/plain.yaml").write_text("settings: { nodes: 5 }")
+    lazy.refresh()
+    assert cached_digests(lazy, lazy.find("small")) == digests_of(lazy.scenes, lazy.find("small")) != before
 
 
 @pytest.mark.slow

@@ -87,7 +87,6 @@ def ask_why():
 def take_lesson(learners, name):
     school = School(learners)
     ours().library.find("lag")
-    assert ours().library.scenarios
     with counting(name):
         for each in school.learners:
             school.do(each, "lesson", action="open", lesson="lag", step="bet", still=True)

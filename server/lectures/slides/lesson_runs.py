@@ -27,7 +27,7 @@ class LessonRuns:
     def __init__(self, library: Library, lesson: Lesson) -> None:
         self._library = library
         self._lesson = lesson
-        scenes = map(library.scenarios.get, sorted(scenes_of(lesson)))
+        scenes = map(library.scene, sorted(scenes_of(lesson)))
         self._name = (lesson.id, lesson.language, lesson.revision, fingerprint(*scenes))
 
     def recipe(self, name: str, make: Callable[[], Work[Clip]]) -> ClipRecipe:
