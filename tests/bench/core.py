@@ -121,8 +121,8 @@ def _by_nodes() -> list[Row]:
         lambda: _cost_us(loaded(3)), lambda: _cost_us(loaded(5)), lambda: _cost_us(loaded(9))
     )
     return [
-        _flat_row("flat: cost per event, 5 nodes", five, three, "3 nodes"),
-        _flat_row("flat: cost per event, 9 nodes", nine, three, "3 nodes"),
+        _cost_row("flat: cost per event, 5 nodes", five, three, "3 nodes"),
+        _cost_row("flat: cost per event, 9 nodes", nine, three, "3 nodes"),
     ]
 
 
@@ -130,7 +130,7 @@ def _by_shards() -> Row:
     one, twelve = take_turns(
         lambda: _cost_us(loaded(keys=1000)), lambda: _cost_us(loaded(keys=1000, shards=12))
     )
-    return _flat_row("flat: cost per event, 12 shards", twelve, one, "1 shard")
+    return _cost_row("flat: cost per event, 12 shards", twelve, one, "1 shard")
 
 
 def _by_family() -> Row:
@@ -143,7 +143,7 @@ def _by_family() -> Row:
         return _cost_us(simulation)
 
     redis, *others = take_turns(*(partial(cost_us, name) for name in ("redis", *OTHER_FAMILIES)))
-    return _flat_row("flat: cost per event, Redis", redis, mean(others), "other families")
+    return _cost_row("flat: cost per event, Redis", redis, mean(others), "other families")
 
 
 def _cost_us(simulation: Simulation) -> float:
@@ -219,6 +219,10 @@ def _next_run_cost_us(run: Run) -> float:
     run.take_steps()
     before, until_us = run.event_count, run.now_us + MINUTE_US
     return seconds_of(lambda: run.advance(until_us)) / (run.event_count - before) * 1e6
+
+
+def _cost_row(what: str, cost_us: float, peer_us: float, peer: str) -> Row:
+    return Row(what, f"{cost_us:.2f} µs", f"{peer_us:.2f} µs, {peer}", cost_us / peer_us)
 
 
 def _flat_row(what: str, cost_us: float, peer_us: float, peer: str) -> Row:

@@ -99,6 +99,15 @@ def take_lesson(learners, name):
     assert all(school.run(each).lesson["questions"]["bet"]["result"] for each in school.learners)
 
 
+def open_shared_step():
+    school, request = School(3), {"action": "open", "lesson": "sharding", "step": "even", "still": True}
+    *others, last = school.learners
+    for each in others:
+        school.do(each, "lesson", **request)
+    with counting("opening a step that others have opened"):
+        school.do(last, "lesson", **request)
+
+
 def play_run(seconds, name):
     cluster = Cluster()
     cluster.do("load writes 5/s")
@@ -112,6 +121,7 @@ if __name__ == "__main__":
     ask_why()
     take_lesson(1, "a lesson's step")
     take_lesson(20, "that step for twenty learners")
+    open_shared_step()
     play_run(6, "a run")
     play_run(60, "a run of ten times the length")
     print(json.dumps(COUNTS, indent=2))
