@@ -24,7 +24,7 @@ KINDS: dict[str, Any] = {
 SIMPLE = [
     None, True, 0, 1, -1, 2**53, 10**400, 0.5, 1.0, 1e9, float("nan"), float("inf"),
     "", "a", "A b", "a\n", "a" * 16, "a" * 16 + "\n", "a" * 61, "a" * 9_000, "\ud800",
-    "play", "open", "next", "design", "wall", "run",
+    "play", "open", "next", "design", "wall", "run", "crash",
 ]  # fmt: skip
 VALUES = [
     *SIMPLE, [], {}, ["a"] * 21, [{}] * 4, {str(number): "a" for number in range(41)}, {"": "a"},
