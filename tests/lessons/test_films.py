@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Iterator
 from itertools import groupby
 
@@ -72,14 +73,16 @@ def test_every_caption_can_be_read(lesson: Lesson) -> None:
         if speed > 1:
             continue  # A time-lapse doesn't slow down for captions.
         for act, place in films(step):
-            played = stretches(player.open(step, lesson.seeds[0], place), act, speed)
+            play = player.open(step, lesson.seeds[0], place)
+            resting = cue_at(play.moment, play.now_us) if act.premise_lines else None
+            # A premise's last caption stays until the learner has answered.
+            played = [*([(resting["text"], math.inf)] if resting else []), *stretches(play, act, speed)]
             shown = [(text, sum(ms for _, ms in group)) for text, group in groupby(played, sentence)]
             for text, ms in shown:
                 is_fine = ms >= READ_SHARE_MIN * reading_ms(text) if text else ms <= SILENCE_MS_MAX
                 assert is_fine, f"{act.name}: {text or 'a silence'!r} lasts {ms:.0f} ms"
-            assert {sentence((line.caption, 0)) for line in act.lines if line.caption} <= dict(
-                shown
-            ).keys(), act.name
+            authored = [line.caption for line in act.lines[act.premise_lines :] if line.caption]
+            assert {sentence((text, 0)) for text in authored} <= dict(shown).keys(), act.name
 
 
 def test_a_brief_guess_only_tells_what_sets_it_apart() -> None:
