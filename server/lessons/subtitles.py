@@ -48,6 +48,8 @@ class Subtitles:
         """The last wait that had a caption."""
         self._authored = ""
         """Its caption, until the run has something new to tell."""
+        self._authored_from_us = 0
+        """Since when that caption has been shown without a break."""
 
     def follow(self, event: Event, told: Cue | None, wait: ScriptLine | None) -> Cue | None:
         """Return the captions after an event: the same object unless they've changed.
@@ -63,15 +65,14 @@ class Subtitles:
             self._at_us, self._before = event.at_us, remaining(self._shown, event.at_us)
         cues = [_within(cue, wait) for cue in remaining(told, event.at_us)]
         if line is not None and line is not self._line:
-            self._authored = line.caption
-        elif cues and any(
-            old["text"] == self._authored and event.at_us - old["from_us"] > GAP_US_MAX
-            for old in self._before
-        ):
+            self._authored, self._authored_from_us = line.caption, event.at_us
+        elif cues and event.at_us - self._authored_from_us > GAP_US_MAX:
             self._authored = ""
         self._told, self._line = told, line
         if self._authored:
             from_us = cues[-1]["until_us"] if cues else event.at_us
+            if cues:
+                self._authored_from_us = from_us
             own = make_cue(event.sequence, 0, self._authored, (), from_us, END_US, "info", is_quiet=False)
             cues.append({**own, "rate": WAITING_RATE if self._is_real_time else 1.0})
         self._shown = chained(self._after_unread(cues))

@@ -23,7 +23,7 @@ from server.web.process.signals import FINISH_SECONDS, SAVED, catch_signals, ext
 
 REQUEST_SECONDS = 75.0
 """How long a connection can be idle before it's closed. Must be longer than a proxy's own timeout."""
-INSTALL = "python3 -m venv .venv && .venv/bin/pip install -q -e . && .venv/bin/follow-the-leader --open"
+INSTALL = "python3 -m venv .venv && .venv/bin/pip install -q -e . && .venv/bin/follow-the-leader serve --open"
 """The command that installs and starts a clone. The README has the same line."""
 
 
