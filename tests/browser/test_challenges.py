@@ -174,13 +174,13 @@ def test_the_better_score_is_kept_when_progress_is_taken_along(learner: Learner,
     assert {name: row["best"] for name, row in saved.items()} == {"two-leaders@1": 2, "backwards@1": 4}
 
 
-def test_they_are_found_from_the_lessons_and_the_header(learner: Learner) -> None:
-    """The lessons page and the header link to the challenges, and the page still fits on a phone."""
+def test_they_are_found_from_the_lessons(learner: Learner) -> None:
+    """The header of the lessons page links to the challenges, and the page still fits on a phone."""
     page = learner.page
     page.goto("/lessons")
-    page.get_by_role("complementary").get_by_role("link", name="Challenges").click()
-    expect(page.get_by_role("heading", level=1)).to_have_text("Challenges")
     link = page.get_by_role("navigation", name="Learn").get_by_role("link", name="Challenges")
+    link.click()
+    expect(page.get_by_role("heading", level=1)).to_have_text("Challenges")
     expect(link).to_have_attribute("aria-current", "page")
     page.set_viewport_size({"width": 360, "height": 844})
     assert sideways(page) <= 0

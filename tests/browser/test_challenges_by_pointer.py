@@ -77,8 +77,7 @@ def backwards(player: Player) -> None:
 
 def nobody_said_ok(player: Player) -> None:
     player.do("write")
-    while player.cell("B", "x=1").count() == 0:
-        player.tool("Step")
+    player.step_until(player.cell("B", "x=1").count)
     player.do("kill")
 
 

@@ -125,6 +125,10 @@ def test_stages_on_one_page_keep_their_own_looks_and_systems(visitor: Visitor) -
     states = []
     for settings in ({"system": "postgresql"}, {}):
         visitor.request("restart", scenario="calm-start", settings=settings, look_us=3_000_000)
+        system = settings.get("system", "textbook")
+        until(
+            visitor.page, lambda system=system: visitor.wire.keyframes[-1]["state"]["run"]["system"] == system
+        )
         visitor.settle()
         states.append(visitor.wire.keyframes[-1]["state"])
     postgresql, textbook = states

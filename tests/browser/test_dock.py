@@ -41,6 +41,7 @@ def test_a_press_on_an_arrow_goes_to_that_moment(lost: Visitor) -> None:
     page = lost.page
     page.set_viewport_size({"width": 1440, "height": 1000})
     page.locator("[data-half=space-time]").click()
+    page.locator(".space-time [data-shape=failover]").first.click()  # Its votes are folded.
     page.locator(".space-time [data-shape=arrow][data-ink=candidate] .hit").first.click()
     expect(page.locator("body")).to_have_class(re.compile(r"\bpast\b"))
     expect(page.locator(".space-time [data-coming]", has_text="becomes")).to_be_attached()

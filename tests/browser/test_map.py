@@ -113,5 +113,5 @@ def test_a_newcomer_starts_on_the_shortest_path_and_can_leave_it(chromium: Brows
 
 def test_a_phone_asks_beside_the_nodes_if_the_logs_tell_nothing(page: Page) -> None:
     page.set_viewport_size({"width": 390, "height": 664})
-    page.goto("/lessons/the-log?step=pause")
+    page.goto("/lessons/split-brain?step=promote")
     expect(page.locator("#diagram svg[data-part]").first).to_have_attribute("data-part", "nodes")

@@ -58,7 +58,9 @@ def make_lecture(page: Page, pdf: bytes) -> None:
         box.set_checked(box.get_attribute("value") in ("orders", "bet"))
     add(page)
     page.get_by_role("radio", name="Page 4").check()
-    add(page, "slide").get_by_label("The slide").fill("# Pick one\n\n- `async` is fast\n- `quorum` is safe")
+    add(page, "slide").get_by_label("The slide, in Markdown").fill(
+        "# Pick one\n\n- `async` is fast\n- `quorum` is safe"
+    )
     page.get_by_role("button", name="Put it at the end").click()
     add(page, "end")
     titles = page.locator("#entries h2")

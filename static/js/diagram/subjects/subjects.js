@@ -4,7 +4,7 @@
  */
 import { loadStyles } from "../../core/dom.js";
 import { dialectOf } from "../../core/vocabulary.js";
-import { set, shape } from "../svg.js";
+import { set, shape, show } from "../svg.js";
 import { Disks, disksOf } from "./disk.js";
 import { Firewalls } from "./firewall.js";
 import { makeIcon, placeIcon } from "./icons.js";
@@ -33,6 +33,9 @@ export class Subjects {
 
   /** @param {Element} below a layer over the nodes and logs @param {Element} above one that's repainted in every frame */
   constructor(below, above) {
+    // Figures have no names for a screen reader until they're drawn.
+    this.layers = [below, above];
+    for (const layer of this.layers) show(layer, false);
     // An excerpt leaves out the layers of the parts that it doesn't show.
     const [onClients, onNodes, onLogs] = ["clients", "nodes", "logs"].map((part) =>
       shape("g", { class: `on-${part}` }, below),
@@ -77,6 +80,7 @@ export class Subjects {
   /** @param {ClusterState} state @param {Layout} layout @param {import("../diagram.js").LogDrawer} logs */
   draw(state, layout, logs) {
     this.#drawn = { state, layout };
+    for (const layer of this.layers) show(layer, true);
     for (const figures of this.figures) figures.draw(state, layout, logs);
   }
 
