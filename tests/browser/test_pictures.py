@@ -107,11 +107,11 @@ def test_runs_side_by_side_fit(page: Page, address: str) -> None:
 
 
 def test_a_question_about_kafka_shows_who_is_in_sync(page: Page) -> None:
-    """The list changes with the run, and the picture keeps its place."""
+    """The question rests on B having left the list, and the picture keeps its place."""
     projector = Projector(page, "/lessons/real-systems?present&step=kafka")
     in_sync, leader = page.locator(".actor .member.marked:visible"), page.locator(".node[data-id=A] .body")
     press_until(projector, "ask")
-    expect(in_sync).to_have_text(["A", "B"])
+    expect(in_sync).to_have_text(["A"])
     place = leader.bounding_box()
     press_until(projector, "result")
     expect(in_sync).to_have_text(["A"])
