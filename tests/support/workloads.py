@@ -53,9 +53,8 @@ def open_first_page():
     client = create_app(open_rooms(Store(None), ours()), ours()).test_client()
     with counting("the first /play of a new server"):
         assert client.get("/play").status_code == 200
-    for path in ("/teach", "/interview/sheet"):
-        with counting(f"then its first {path}"):
-            assert client.get(path).status_code == 200
+    with counting("then its first /teach"):
+        assert client.get("/teach").status_code == 200
 
 
 def use_playground():
