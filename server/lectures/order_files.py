@@ -7,7 +7,8 @@ from pathlib import Path
 from server.cluster.commands import CommandRefused
 from server.lectures.order import Describe, RunningOrder, read_order
 from server.lessons.fields import IDENTIFIER
-from server.lessons.library import Broken, Library, scene_id
+from server.lessons.folders import scene_id
+from server.lessons.library import Broken, Library
 from server.lessons.loader import read_text
 from server.lessons.lookup import NoSuchPage, left_out
 

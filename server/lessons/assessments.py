@@ -13,7 +13,8 @@ from typing import NamedTuple, TypedDict
 from server import paths
 from server.cluster.commands import CommandRefused
 from server.lessons.blocks.questions import Question
-from server.lessons.library import Library, is_assessment, scene_id
+from server.lessons.folders import is_assessment, scene_id
+from server.lessons.library import Library
 from server.lessons.loader import read_lesson
 from server.lessons.premises import text_above
 from server.lessons.records import Lesson, Step

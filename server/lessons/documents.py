@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import Any
+from typing import Any, TypeVar
 
 from server.lessons.answers import terms_of
 from server.lessons.library import Library
@@ -26,6 +26,7 @@ FOLDERS = {
 """The address of each kind."""
 NAMES = {"lesson": "lessons", "interview": "questions", "challenge": "challenges", "outage": "outages"}
 """The name that templates and JSON data use for the list of each kind."""
+Entry = TypeVar("Entry", bound=Lesson | Outline)
 
 
 def summary(lesson: Lesson) -> dict[str, Any]:
@@ -104,30 +105,45 @@ def lesson_page(library: Library, lesson: Lesson, step: str, language: str | Non
     }
 
 
-def _as_listed(library: Library, kind: str) -> list[Lesson]:
+def _as_listed(library: Library, kind: str) -> list[Lesson | Outline]:
     """Return everything of one kind in the order of its page, which groups them by course or by topic."""
     if kind == "practice":
         return []
     if kind == "lesson":
-        courses: dict[str | None, list[Lesson]] = {None: []}
-        for lesson in library.lessons.values():
-            courses.setdefault(library.course_of(lesson), []).append(lesson)
-        return [lesson for members in courses.values() for lesson in members]
-    groups = grouped(library.of_kind(kind).values(), lambda each: each.topic or OTHER_TOPIC)
-    return [lesson for members in groups.values() for lesson in members]
+        return _by_course(library, library.outlines(kind))
+    groups = grouped(library.outlines(kind), lambda each: each.topic or OTHER_TOPIC)
+    return [entry for members in groups.values() for entry in members]
+
+
+def _by_course(library: Library, entries: Iterable[Entry]) -> list[Entry]:
+    """Return our lessons, and then those of each author's course."""
+    courses: dict[str | None, list[Entry]] = {None: []}
+    for entry in entries:
+        courses.setdefault(library.course_of(entry), []).append(entry)
+    return [entry for members in courses.values() for entry in members]
+
+
+def _translated(library: Library, entry: Lesson | Outline, language: str | None) -> Lesson | Outline:
+    """Return an entry of a list in a language. Only a translated one needs its whole file."""
+    is_translated = language is not None and language in library.overlays.get(entry.id, {})
+    return library.find(entry.id, language) if is_translated else entry
 
 
 def _places_on_paths(library: Library, lesson: Lesson, language: str | None) -> dict[str, dict[str, Any]]:
     """Return the lesson's place and its next lesson on each path that has it."""
-    places = {}
-    for name, path in (library.learning_paths if lesson.kind == "lesson" else {}).items():
-        if lesson.id in path.lessons:
-            place, lessons = (
-                path.lessons.index(lesson.id) + 1,
-                [library.lessons[each] for each in path.lessons],
-            )
-            following = _neighbour(library, lessons, place, language)
-            places[name] = {"title": path.title, "place": place, "count": len(lessons), "next": following}
+    if lesson.kind != "lesson":
+        return {}
+    places, listed = {}, {each.id: each for each in library.outlines("lesson")}
+    for name, path in library.all_paths.items():
+        if lesson.id in path.lessons and all(each in listed for each in path.lessons):
+            place = path.lessons.index(lesson.id) + 1
+            following = _neighbour(library, [listed[each] for each in path.lessons], place, language)
+            places[name] = {
+                "title": path.title,
+                "place": place,
+                "count": len(path.lessons),
+                "next": following,
+            }
     return places
 
 
@@ -193,12 +209,7 @@ def index_page(library: Library, kind: str, language: str | None) -> dict[str, A
 
 def outline_index(library: Library, kind: str, language: str | None) -> list[Lesson | Outline]:
     """Return one kind in the order of `index`, for a list that has only titles and minutes."""
-    courses: dict[str | None, list[Lesson | Outline]] = {None: []}
-    for outline in library.outlines(kind):
-        is_translated = language is not None and language in library.overlays.get(outline.id, {})
-        entry = library.find(outline.id, language) if is_translated else outline
-        courses.setdefault(library.course_of(outline), []).append(entry)
-    return [entry for members in courses.values() for entry in members]
+    return [_translated(library, each, language) for each in _by_course(library, library.outlines(kind))]
 
 
 def index(library: Library, kind: str, language: str | None = None) -> list[dict[str, Any]]:
@@ -209,7 +220,7 @@ def index(library: Library, kind: str, language: str | None = None) -> list[dict
             "formerly": library.former_steps(lesson),
             "course": library.course_of(lesson),
         }
-        for lesson in (_as_listed(library, kind) if kind == "lesson" else library.of_kind(kind).values())
+        for lesson in _by_course(library, library.of_kind(kind).values())
     ]
 
 
@@ -297,11 +308,11 @@ def _outage_fields(lesson: Lesson) -> dict[str, Any]:
 
 
 def _neighbour(
-    library: Library, siblings: list[Lesson], place: int, language: str | None
+    library: Library, siblings: list[Lesson | Outline], place: int, language: str | None
 ) -> dict[str, str] | None:
     if not 0 <= place < len(siblings):
         return None
-    return {"id": siblings[place].id, "title": library.translated(siblings[place], language).title}
+    return {"id": siblings[place].id, "title": _translated(library, siblings[place], language).title}
 
 
 def step_document(step: Step, with_notes: bool = False) -> dict[str, Any]:

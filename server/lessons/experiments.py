@@ -15,7 +15,7 @@ from server.explore.sweeps import results
 from server.explore.sweeps.metrics import METRICS, MeasuredRun, Sample
 from server.explore.sweeps.sweep import Sweep, read_sweep
 from server.files.text import load_text
-from server.lessons.library import scene_id
+from server.lessons.folders import scene_id
 from server.lessons.lookup import BrokenFile, NoSuchPage
 from server.sharing.links import shared_run, write_link
 from server.work import Work

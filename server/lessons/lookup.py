@@ -7,7 +7,8 @@ from typing import Any
 from server.cluster.commands import CommandRefused
 from server.lessons import documents
 from server.lessons.cases.records import DesignCase
-from server.lessons.library import Broken, Library, scene_id
+from server.lessons.folders import scene_id
+from server.lessons.library import Broken, Library
 from server.lessons.practice.kinds import PracticeSet, read_set
 from server.lessons.records import Lesson
 from server.lessons.stories.story import SystemsStory

@@ -1,4 +1,4 @@
-"""Reads only a lesson's front matter, for pages that list lessons and show none."""
+"""Reads only a lesson's front matter, for pages that only name it."""
 
 from __future__ import annotations
 
@@ -21,7 +21,9 @@ class Outline:
     title: str
     question: str | None
     minutes: int
+    level: int
     course: str | None
+    topic: str | None
 
 
 def load_outline(path: Path, kind: str) -> Outline:
@@ -35,5 +37,7 @@ def load_outline(path: Path, kind: str) -> Outline:
         title=front.text("title"),
         question=front.text("question") if kind == "interview" else None,
         minutes=front.whole("minutes", 1, 180),
+        level=front.whole("level", 1, 4),
         course=front.optional_text("course") if kind == "lesson" else None,
+        topic=front.optional_text("topic") if kind == "interview" else None,
     )

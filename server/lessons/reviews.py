@@ -9,7 +9,8 @@ from typing import Any
 
 from server.lessons.blocks.questions import Question
 from server.lessons.documents import FOLDERS
-from server.lessons.library import KINDS, Library, scene_id
+from server.lessons.folders import scene_id
+from server.lessons.library import Library
 from server.lessons.records import Lesson
 from server.lessons.translation import plain_texts
 
@@ -17,7 +18,6 @@ from server.lessons.translation import plain_texts
 def describe_quizzes(library: Library, language: str | None = None) -> dict[str, Any]:
     """Return the quiz questions as `lesson#question`, what replaced former ones, and unreadable lessons."""
     lessons = [library.translated(lesson, language) for lesson in library.everything()]
-    broken = [scene_id(fault.path) for fault in library.broken]
     return {
         "quizzes": {
             f"{lesson.id}#{question.id}": _quiz(lesson, question)
@@ -31,7 +31,7 @@ def describe_quizzes(library: Library, language: str | None = None) -> dict[str,
             for former, step in library.former_steps(lesson).items()
             if "#" in former
         },
-        "unreadable": [name for name in broken if any(library.fault(kind, name) for kind in KINDS)],
+        "unreadable": [scene_id(fault.path) for fault in library.known_broken if fault.path.suffix == ".md"],
     }
 
 

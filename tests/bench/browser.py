@@ -11,12 +11,12 @@ import re
 import shutil
 import subprocess
 from collections.abc import Callable, Iterator
-from contextlib import closing, contextmanager
+from contextlib import closing, contextmanager, suppress
 from pathlib import Path
 from statistics import median
 from time import sleep
 from typing import TYPE_CHECKING
-from urllib.error import URLError
+from urllib.error import HTTPError, URLError
 from urllib.request import urlopen
 
 from server import paths
@@ -177,7 +177,8 @@ def served(*module: str) -> Iterator[str]:
     with started(*paths.child(*module)) as address:
         wait_for(f"{address}/healthz")
         if module[0] == "server":
-            urlopen(f"{address}/quizzes.json").close()
+            with suppress(HTTPError):  # Before it says that a lesson is missing, a server reads every file.
+                urlopen(f"{address}/lessons/missing").close()
         yield address
 
 

@@ -62,6 +62,23 @@ def test_one_lesson_is_found_without_reading_the_others(lazy: Library) -> None:
     assert [each.file for each in lazy.known_broken] == ["02-other.md"]
 
 
+@pytest.mark.parametrize("path", ["/lessons/sharding", "/lessons/the-log.json", "/interview/acks-all"])
+def test_one_page_reads_few_files_and_says_the_same(path: str) -> None:
+    """Its neighbours, its place and its paths come from the front matter of the others."""
+    whole = ours().library
+    whole.read_all()
+    lazy = Library(whole.folders, is_lazy=True)
+    assert browser_of(lazy).get(path).text == browser_of(whole).get(path).text
+    assert not [each.name for each in lazy.records if each.suffix == ".md"]
+
+
+def test_reviews_read_no_spare_scene(tmp_path: Path) -> None:
+    (folder(tmp_path) / "scenes/spare.yaml").write_text("[")
+    library = Library([tmp_path], is_lazy=True)
+    assert "small#later" in browser_of(library).get("/quizzes.json").text
+    assert not library.known_broken
+
+
 def test_a_single_lesson_needs_its_scene_too(tmp_path: Path) -> None:
     (folder(tmp_path) / "scenes/plain.yaml").write_text("[")
     assert Library([tmp_path], is_lazy=True).named("lesson", "small") is None
@@ -77,10 +94,11 @@ def test_an_outline_goes_once_its_steps_are_known_to_be_broken(tmp_path: Path) -
 
 
 @pytest.mark.parametrize("language", [None, "de"])
-@pytest.mark.parametrize("kind", ["lesson", "interview", "outage"])
+@pytest.mark.parametrize("kind", ["lesson", "interview", "challenge", "outage"])
 def test_outlines_say_what_the_whole_files_say(kind: str, language: str | None) -> None:
     library, names = ours().library, ("id", "title", "question", "minutes")
-    assert list(map(attrgetter(*names), documents.outline_index(library, kind, language))) == list(
+    lazy = Library(library.folders, is_lazy=True)
+    assert list(map(attrgetter(*names), documents.outline_index(lazy, kind, language))) == list(
         map(itemgetter(*names), documents.index(library, kind, language))
     )
 

@@ -19,7 +19,8 @@ from server.lessons import documents
 from server.lessons.blocks.block import TranslatedText
 from server.lessons.check import command as checking
 from server.lessons.check.player import Player
-from server.lessons.library import OWN_FOLDERS, Library
+from server.lessons.folders import OWN_FOLDERS
+from server.lessons.library import Library
 from server.lessons.loader import load_lesson
 from server.lessons.translation import digest, gaps, load_overlay, plain_texts, skeleton, texts_of, translated
 from server.rooms.catalogue import ours

@@ -34,8 +34,9 @@ from server.lessons.check.translating import (
     translate,
 )
 from server.lessons.fields import IDENTIFIER
+from server.lessons.folders import folder_of, is_assessment, is_case, is_lecture
 from server.lessons.legacy import LEGACY_WRITTEN
-from server.lessons.library import Library, folder_of, is_assessment, is_case, is_lecture, scenes_of
+from server.lessons.library import Library, scenes_of
 from server.lessons.loader import load_lesson
 from server.lessons.records import Lesson
 from server.systems.versions import VERSION

@@ -11,8 +11,9 @@ from server.lessons.blocks.questions import Question
 from server.lessons.blocks.task import Task
 from server.lessons.blocks.texts import Explain, Prose
 from server.lessons.blocks.tries import Tries
+from server.lessons.folders import folder_of
 from server.lessons.legacy import LEGACY_NAMES
-from server.lessons.library import Library, folder_of, scenes_of
+from server.lessons.library import Library, scenes_of
 from server.lessons.moved import MOVED
 from server.lessons.records import Lesson
 

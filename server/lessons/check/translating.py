@@ -17,7 +17,8 @@ from server.files.saving import save_text
 from server.lessons.check.player import Player
 from server.lessons.check.rules import check_text
 from server.lessons.check.shown import unshown_parts
-from server.lessons.library import OWN_FOLDERS, Library
+from server.lessons.folders import OWN_FOLDERS
+from server.lessons.library import Library
 from server.lessons.loader import load_lesson
 from server.lessons.records import Lesson
 from server.lessons.translation import (
