@@ -395,7 +395,8 @@ class Session:
             return False  # It asks what the learner saw, and nothing has happened yet.
         if self.lesson.kind == "practice" and question.id in self.memory.answers:  # It's marked.
             return self.act is None and question.id not in self.memory.measured
-        return results.result(question, self.memory.answers, self.memory.measured) is None
+        is_answered = question.id in self.memory.answers
+        return not (is_answered and results.is_measured(question, self.memory.measured))
 
     # --- the page ---
 

@@ -172,7 +172,8 @@ class Broadcaster:
     def _drop_one(self) -> None:
         """Drop the oldest sentence of the most common kind, so that rare ones, such as lost writes, stay."""
         counts, most = self._kind_counts, max(self._kind_counts.values())
-        position, kind = next(each for each in enumerate(self._kinds) if counts[each[1]] == most)
+        position = min(self._kinds.index(kind) for kind, count in counts.items() if count == most)
+        kind = self._kinds[position]
         counts[kind] -= 1
         if not counts[kind]:
             del counts[kind]

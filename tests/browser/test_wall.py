@@ -220,3 +220,11 @@ def test_lost_messages_dont_pile_up_without_motion(make_context: MakeContext) ->
     expect(page.locator(".wall .message.dropped").nth(1)).to_be_attached(timeout=LONG_MS)
     places = lost.evaluate_all("(all) => all.map((each) => each.getAttribute('transform'))")
     assert 0 < len(places) == len(set(places))
+
+
+def test_a_zoomed_window_is_mostly_slide(page: Page) -> None:
+    """At 400% on a laptop, the buttons would otherwise take all the room."""
+    page.set_viewport_size({"width": 342, "height": 164})
+    Projector(page, QUESTION)
+    assert page.locator(".wall-frame").bounding_box()["height"] > 164 / 2
+    expect(page.get_by_role("button", name="Next")).to_be_in_viewport(ratio=1)

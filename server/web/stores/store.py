@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import secrets
 from collections.abc import Callable, Sequence
-from dataclasses import asdict
+from dataclasses import fields
 from pathlib import Path
 
 from server.rooms.storage import Change, Displaced, StoredRoom
@@ -81,7 +81,8 @@ class Store:
     # --- rooms ---
 
     def whole_change(self, room: StoredRoom) -> Change:
-        start = json.dumps(asdict(room.start))
+        # `asdict` would copy the learner's whole record at each press.
+        start = json.dumps({each.name: getattr(room.start, each.name) for each in fields(Start)})
         commands = [
             (room.key, number, position, command.at_us, command.text)
             for number, own in room.commands.items()
