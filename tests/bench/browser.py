@@ -11,12 +11,12 @@ import re
 import shutil
 import subprocess
 from collections.abc import Callable, Iterator
-from contextlib import closing, contextmanager, suppress
+from contextlib import closing, contextmanager
 from pathlib import Path
 from statistics import median
 from time import sleep
 from typing import TYPE_CHECKING
-from urllib.error import HTTPError, URLError
+from urllib.error import URLError
 from urllib.request import urlopen
 
 from server import paths
@@ -173,12 +173,11 @@ def chromium_path(own: str) -> str | None:
 
 @contextmanager
 def served(*module: str) -> Iterator[str]:
-    """Run `python -m module` in its own process, and yield its address once it has read all its lessons."""
+    """Run `python -m module` in its own process, and yield its address once it has built its search index."""
     with started(*paths.child(*module)) as address:
         wait_for(f"{address}/healthz")
         if module[0] == "server":
-            with suppress(HTTPError):  # Before it says that a lesson is missing, a server reads every file.
-                urlopen(f"{address}/lessons/missing").close()
+            urlopen(f"{address}/search.json").close()
         yield address
 
 
