@@ -447,7 +447,7 @@ def give_marks(teacher: Page) -> None:
         _, *rows = csv.reader(Path(download.value.path()).read_text("utf-8").splitlines())
         return [(row[0], row[-1]) for row in rows]
 
-    expect(teacher.locator("#sum")).to_have_text("2 students joined, and 1 finished all that’s due so far.")
+    expect(teacher.locator("#sum")).to_have_text("1 student joined, and 1 finished all that’s due so far.")
     assert marks() == [("s1234567", "100")]
     teacher.get_by_label("Which work").select_option(index=2)
     assert marks() == [("s1234567", "0")]
@@ -461,6 +461,7 @@ def give_marks(teacher: Page) -> None:
     teacher.get_by_label("Their name or id").fill("s7654321")
     teacher.keyboard.press("Enter")
     expect(teacher.locator("#namesakes-part")).to_be_hidden()
+    expect(teacher.locator("#sum")).to_contain_text("2 students joined")
     assert marks() == [("s1234567", "33"), ("s7654321", "0")]
 
 

@@ -100,8 +100,11 @@ class Pages:
                     f"recordings/{each[part]}.json" for each in pictures for part in ("recording", "history")
                 }
             if address.path == "interview/sheet":
-                text = self._get(address._replace(path="interview/sheet/pictures.json")).text
-                runs |= {f"recordings/{key}.json" for key in RECORDING.findall(text)}
+                answers = self._get(address._replace(path="interview/sheet/pictures.json")).json.values()
+                for picture in filter(None, (each[part] for each in answers for part in ("picture", "run"))):
+                    runs.add(f"recordings/{picture['recording']}.json")
+                    if picture.get("is_space_time"):
+                        runs.add(f"recordings/{picture['history']}.json")
             for path in (each for each in runs if each + ZIPPED not in self._files):
                 self._files[path + ZIPPED] = compressed(self._get(Address(path)).data)
             for each in found:
