@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from playwright.sync_api import Page, expect
+from playwright.sync_api import Page, WebSocketRoute, expect
 
 from tests.browser.conftest import MakeContext
 from tests.support.browser import journeys
@@ -313,6 +313,29 @@ def test_the_picture_of_all_shards_shows_a_sentences_lag_or_load(page: Page) -> 
     result_of(page, "Both take writes.")
     expect(page.locator(".load-gauge figcaption").first).to_contain_text("/s offered")
     expect(lags).to_have_count(0)
+
+
+@pytest.mark.parametrize("first_held", ["40{", '"lesson":{'])
+def test_a_stage_can_be_chosen_while_the_question_opens(page: Page, first_held: str) -> None:
+    held, is_free = [], False
+
+    def connect(socket: WebSocketRoute) -> None:
+        def pass_on(message: str) -> None:
+            if not is_free and (held or first_held in message):
+                held.append(lambda: socket.send(message))
+            else:
+                socket.send(message)
+
+        socket.connect_to_server().on_message(pass_on)
+
+    page.route_web_socket(re.compile("socket.io"), connect)
+    page.goto("/interview/acks-all")
+    until(page, lambda: held)
+    page.locator(".stage-bar [data-stage]").last.click()
+    is_free = True
+    for send in held:
+        send()
+    expect(page.locator("body")).to_have_attribute("data-screen", "quiz")
 
 
 def test_a_wrong_quiz_answer_leaves_the_way_on_free_on_a_phone(make_context: MakeContext) -> None:

@@ -120,6 +120,6 @@ def test_any_slide_of_a_run_has_a_figure(page):
     page.goto("/lessons/my-own-write?present&step=sticky")
     expect(page.locator(".wall .node").first).to_be_visible(timeout=LONG_MS)
     page.keyboard.press("s")
-    expect(page.locator(".wall .space-time")).to_contain_text("write posts=7")
+    expect(page.locator(".wall .space-time")).to_contain_text("write posts=8")
     page.keyboard.press("s")
     expect(page.locator(".wall .node").first).to_be_visible()

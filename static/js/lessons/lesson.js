@@ -47,6 +47,9 @@ export class LessonPanel {
   /** @type {LessonState | null} */
   #drawn = null;
   #isAsked = false;
+  #endArrival = () => {};
+  /** Resolves once the first step is shown or refused. That step would replace one that's opened earlier. @type {Promise<void>} */
+  arrival = new Promise((resolve) => (this.#endArrival = resolve));
   /** The learner's consent to replacing the room's run. @type {"unknown" | "asking" | "yes"} */
   #consent = isFramed ? "yes" : "unknown";
   /** Set if this page asked for the next step, so that the focus moves with it. */
@@ -171,6 +174,7 @@ export class LessonPanel {
 
   /** @param {string} step */
   async open(step) {
+    await this.arrival;
     if (step === this.#step && this.page.store.lesson?.id === this.id) return;
     [this.#follows, this.#returnsTo] = [true, undefined];
     await this.act(this.#opening(step));
@@ -314,6 +318,7 @@ export class LessonPanel {
     const before = this.#drawn;
     const isOpening = state.step !== this.#step;
     this.#drawn = state;
+    this.#endArrival();
     const done = this.doneSteps(state);
     const lesson = { ...state, done: done.filter((step) => !this.#awaitsDrag(step)) };
     Object.assign(locale, { language: lesson.language ?? "", english: lesson.english });
@@ -350,8 +355,10 @@ export class LessonPanel {
       this.#leftStep = undefined;
       if (isOpen) return;
       // The request may have been lost with the connection, so it's sent again once that's back.
-      if (isConnected()) drawAbsence();
-      else this.#isAsked = false;
+      if (isConnected()) {
+        drawAbsence();
+        this.#endArrival();
+      } else this.#isAsked = false;
     });
   }
 

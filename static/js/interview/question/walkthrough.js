@@ -166,6 +166,7 @@ export class Walkthrough {
 
   /** @param {Screen} screen */
   async #open(screen) {
+    await this.panel.arrival;
     // A step that's on its way would replace this screen when it arrives.
     while (this.#opening) await this.#opening;
     if (screen.step !== this.#screen?.step) {
