@@ -38,7 +38,7 @@ def answer_sheet(library: Library, language: str | None) -> dict[str, Any]:
     """Return the values for `interview_sheet.html`. The page then fetches `answer_pictures`."""
     questions = [library.translated(each, language) for each in library.interview.values()]
     return {
-        "questions": documents.index(library, "interview", language),
+        "questions": [documents.summary(each) for each in questions],
         "details": {each.id: details_of(each) for each in questions},
         "pictured": {each.id: pictured_sentence(each).id for each in questions if _has_picture(each)},
     }
