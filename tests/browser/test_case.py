@@ -84,12 +84,12 @@ def test_the_obvious_design_of_the_ticket_shop_is_run_broken_and_debriefed(make_
     candidate = Candidate(page)
     facts = candidate.case["facts"]
     candidate.answer(WORDS, "Go on")
-    expect(page.locator("#picture")).to_have_attribute("data-reveals", "nothing")
+    expect(page.locator("#board-picture")).to_have_attribute("data-reveals", "nothing")
     places = next(fact for fact in facts if fact["id"] == candidate.case["choices"][0]["needs"])
     candidate.press(places["ask"])
     expect(candidate.says).to_have_text(places["say"])
     expect(page.locator(".known li")).to_have_text([f"{places['big']} {places['small']}"])
-    expect(page.locator("#picture")).to_have_attribute("data-reveals", "regions")
+    expect(page.locator("#board-picture")).to_have_attribute("data-reveals", "regions")
     candidate.press("I know enough")
     expect(candidate.says).to_be_focused()
 
@@ -105,7 +105,7 @@ def test_the_obvious_design_of_the_ticket_shop_is_run_broken_and_debriefed(make_
 
     candidate.answer(WORDS, "Show me")
     candidate.page_through_crash()
-    expect(page.locator("#picture")).to_have_accessible_name(
+    expect(page.locator("#board-picture")).to_have_accessible_name(
         re.compile(r"West, dark: A, .*has .*East: C, leader\.")
     )
     lost = page.locator(".result-dots i").count()
@@ -249,7 +249,7 @@ def test_a_choice_made_without_the_server_is_shown_once_it_is_back(make_context:
     page.route_web_socket(re.compile("socket.io"), relay)
     candidate = Candidate(page)
     candidate.skip(1)
-    expect(page.locator("#picture")).to_have_attribute("data-reveals", "regions")
+    expect(page.locator("#board-picture")).to_have_attribute("data-reveals", "regions")
     is_reachable = False
     lines[0].close()
     expect(page.locator("#banner")).to_be_visible()

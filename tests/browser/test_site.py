@@ -259,7 +259,7 @@ def test_a_design_case_opens_on_its_recording(page: Page, server: FileHost) -> N
     visitor = Visitor(page)
     page.goto("/interview/cases/comments")
     page.get_by_role("button", name="Skip ahead").click()
-    expect(page.locator("#picture")).not_to_have_attribute("data-reveals", "nothing")
+    expect(page.locator("#board-picture")).not_to_have_attribute("data-reveals", "nothing")
     page.get_by_role("radio").last.check()
     expect(page.locator("#engine")).to_contain_text("Your click is next")
     server.gives_engine.set()
@@ -273,10 +273,10 @@ def test_without_an_engine_a_design_case_shows_no_other_design(page: Page) -> No
     page.add_init_script("delete globalThis.WebAssembly")
     page.goto("/interview/cases/comments")
     page.get_by_role("button", name="Skip ahead").click()
-    expect(page.locator("#picture")).not_to_have_attribute("data-reveals", "nothing")
+    expect(page.locator("#board-picture")).not_to_have_attribute("data-reveals", "nothing")
     default = json.loads(page.locator("#main").get_attribute("data-case") or "")["choices"][0]["default"]
     page.locator(f'[type="radio"]:not([value="{default}"])').first.check()
-    expect(page.locator("#picture")).to_have_attribute("data-reveals", "nothing")
+    expect(page.locator("#board-picture")).to_have_attribute("data-reveals", "nothing")
     expect(page.locator(".banner:visible")).to_have_count(1)
 
 

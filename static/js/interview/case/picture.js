@@ -54,7 +54,7 @@ export class Picture {
     const { holders } = this.#view;
     const hasNothing = !this.store.case || (this.#view.reveals === "regions" && !state?.regions);
     const reveals = hasNothing ? "nothing" : this.#view.reveals;
-    const frame = byId("picture");
+    const frame = byId("board-picture");
     set(frame, { "data-reveals": reveals, "data-playing": String(this.store.case?.is_playing) });
     this.stage.set({ hides: UNEARNED[reveals], holders });
     if (state === null || !this.store.case) return;
