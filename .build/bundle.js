@@ -47,7 +47,7 @@ const ENTRIES = [
 ];
 /** Modules that are loaded on demand, but never by replay.html. */
 const NOT_RECORDED =
-  /^js\/(lessons\/|links\/|search\/|interview\/|diagram\/(gauges\/|(focus|samples)\.js)|pages\/(real\/|(preload|home)\.js)|panels\/\w+\/(controls|sharding|share|track)\.js|systems\/configuration\.js)/;
+  /^js\/(lessons\/|links\/|search\/|interview\/|diagram\/legend\/samples\.js|pages\/(real\/|(preload|home)\.js)|panels\/\w+\/(controls|sharding|share|track)\.js|systems\/configuration\.js)/;
 /** The controls that a page loads at once. They share a file, because each request costs about 700 bytes. */
 const FIRST_CONTROLS = /^js\/panels\/controls\/(controls|details|fields|node-count|operations|verbs)\.js/;
 const OWN_ADDRESS = /new URL\("([^"]+)", import\.meta\.url\)/g;

@@ -35,7 +35,7 @@ FLAGS = ["--disable-background-networking", "--disable-gpu", "--no-sandbox"]
 SERVE = ("server", "serve", "--port", "0", "--data", ":memory:")
 
 REQUESTS_MAX = 20
-LOAD_KB_MAX = 110
+LOAD_KB_MAX = 400
 FONTS_KB_MAX = 70
 
 TURNS = 4

@@ -63,7 +63,6 @@ ALONE = """async ([state, style, spot]) => {
   const host = document.querySelector('#diagram').cloneNode(false);
   document.querySelector('#diagram').replaceWith(host);
   const stage = new Stage(host, { logs: style, spot }, { choose() {} });
-  await stage.load();
   stage.draw({ state, timeUs: 0 });
   const drawn = () => new Promise((done) => host.addEventListener('drawn', done, { once: true }));
   while (stage.anchor(spot) === null) await drawn();
@@ -109,7 +108,6 @@ TOGETHER = """async (pictures) => {
     stage.resize({ width: 900, height: 600 });
     return stage;
   });
-  await Promise.all(stages.map((stage) => stage.load()));
   stages.forEach((stage, place) => stage.draw({ state: pictures[place][0], timeUs: 0 }));
   return stages.map(({ host }) => ({
     roles: [...host.querySelectorAll('.node .role')].map((text) => text.textContent),

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { apartWords } from "../../static/js/diagram/lag.js";
+import { apartWords } from "../../static/js/diagram/logs/lag.js";
 
 /** Return a node whose log has these entries: `x1` is a write in term 1, and `-2` the empty entry of term 2. */
 function node(...entries) {

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { linkOf } from "../../static/js/diagram/clients.js";
+import { linkOf } from "../../static/js/diagram/cluster/clients.js";
 import { DEFAULT_LOOK } from "../../static/js/diagram/look.js";
 
 /** Return the link of a client that last heard from A, after a write to `target` that got no answer. B leads. */

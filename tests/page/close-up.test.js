@@ -2,13 +2,13 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { survivorOf } from "../../static/js/diagram/entries.js";
-import { layOut } from "../../static/js/diagram/layout.js";
+import { survivorOf } from "../../static/js/diagram/logs/entries.js";
+import { layOut } from "../../static/js/diagram/layout/layout.js";
 import { DEFAULT_LOOK } from "../../static/js/diagram/look.js";
-import { needsOf } from "../../static/js/diagram/needs.js";
-import { readValueOf } from "../../static/js/diagram/read-values.js";
-import { alignLogs } from "../../static/js/diagram/aligned.js";
-import { detailsEnd, gridOf } from "../../static/js/diagram/rows.js";
+import { needsOf } from "../../static/js/diagram/legend/needs.js";
+import { readValueOf } from "../../static/js/diagram/cluster/read-values.js";
+import { alignLogs } from "../../static/js/diagram/logs/aligned.js";
+import { detailsEnd, gridOf } from "../../static/js/diagram/logs/rows.js";
 
 const look = {
   ...DEFAULT_LOOK,

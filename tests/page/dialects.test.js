@@ -9,14 +9,12 @@ import { nodeActions } from "../../static/js/panels/menus/node-actions.js";
 import * as dialects from "../../static/js/diagram/dialects/index.js";
 import { actorName } from "../../static/js/diagram/skin/actors.js";
 import { flightWords } from "../../static/js/diagram/spacetime/words.js";
-import { findSkin } from "../../static/js/diagram/skin/skins.js";
+import "../../static/js/diagram/skin/skins.js";
 
 /** The states of a run of each preset, the names of the bare presets, and a pattern for products' words. */
 const { runs, bare, product_words } = JSON.parse(readFileSync(process.env.PRESETS, "utf8"));
 const PRODUCT_WORDS = new RegExp(product_words);
 const shipped = Object.keys(runs).filter((name) => !bare.includes(name));
-
-vocabulary.offerSkins(findSkin);
 
 /** Return all that a skin says about some states, as one text. */
 function everythingShown(states) {
@@ -98,7 +96,6 @@ test("each label of a preset is shown, so a misspelled key can’t hide", () => 
 
 test("the textbook has its family’s capabilities, but no skin", () => {
   const textbook = (dialect) => ({ run: { dialect } });
-  assert.deepEqual(["votes", "primary"].map(textbook).map(vocabulary.needsSkins), [false, true]);
   assert.equal(vocabulary.skinOf(textbook("fetch")), undefined);
   assert.equal(vocabulary.dialectOf(textbook("fetch")).fetches, true);
   assert.equal(vocabulary.dialectOf(textbook("primary")).needsMajority, undefined);

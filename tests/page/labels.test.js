@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { troubleBetween } from "../../static/js/diagram/lanes.js";
+import { troubleBetween } from "../../static/js/diagram/cluster/lanes.js";
 import { DEFAULT_LOOK } from "../../static/js/diagram/look.js";
 import {
   clientLabel,

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { sharedCutX, speakersOf, tallyOf, troubleBetween } from "../../static/js/diagram/lanes.js";
+import { sharedCutX, speakersOf, tallyOf, troubleBetween } from "../../static/js/diagram/cluster/lanes.js";
 
 const ENTRY = { index: 1, term: 1, kind: "write", label: "x=1", operation: 1 };
 

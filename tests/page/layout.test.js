@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { tagPlace } from "../../static/js/diagram/lanes.js";
+import { tagPlace } from "../../static/js/diagram/cluster/lanes.js";
 import {
   clientPath,
   fittingCast,
@@ -13,8 +13,8 @@ import {
   laneY,
   layOut,
   leastHeight,
-} from "../../static/js/diagram/layout.js";
-import { pointOn } from "../../static/js/diagram/paths.js";
+} from "../../static/js/diagram/layout/layout.js";
+import { pointOn } from "../../static/js/diagram/layout/paths.js";
 import { SCALE_MIN } from "../../static/js/diagram/svg.js";
 
 const ROOMS = [
@@ -26,7 +26,7 @@ const ROOMS = [
   { width: 390, height: 400 },
 ];
 
-/** @type {[number, import("../../static/js/diagram/layout.js").LogStyle][]} */
+/** @type {[number, import("../../static/js/diagram/layout/layout.js").LogStyle][]} */
 const LANES_AND_LOGS = [
   [1, "columns"],
   [2, "columns"],

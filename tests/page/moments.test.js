@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import test from "node:test";
 
-import { place, wrap } from "../../static/js/diagram/caption.js";
-import { speakersOf } from "../../static/js/diagram/lanes.js";
-import { hubAt, hubWidth, laneY, layOut, measuresOf } from "../../static/js/diagram/layout.js";
+import { place, wrap } from "../../static/js/diagram/emphasis/caption.js";
+import { speakersOf } from "../../static/js/diagram/cluster/lanes.js";
+import { hubAt, hubWidth, laneY, layOut, measuresOf } from "../../static/js/diagram/layout/layout.js";
 import { chainAt, Clock, Playback } from "../../static/js/core/playback.js";
 import { Store } from "../../static/js/core/store.js";
 

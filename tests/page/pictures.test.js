@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { layOut, leastHeight } from "../../static/js/diagram/layout.js";
+import { layOut, leastHeight } from "../../static/js/diagram/layout/layout.js";
 import { statesOf } from "../../static/js/wall/pictures/recordings.js";
 
 test("a recording gives the state at any time, in any order, and stays as it was", () => {

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { layOut } from "../../static/js/diagram/layout.js";
-import { rowOf, standInRegions } from "../../static/js/diagram/region-row.js";
+import { layOut } from "../../static/js/diagram/layout/layout.js";
+import { rowOf, standInRegions } from "../../static/js/diagram/layout/region-row.js";
 import { layoutCommands, LAYOUTS } from "../../static/js/panels/menus/regions.js";
 
 /** Return a state with regions such as `AB1`, each 16 ms from the next. @param {string} nodes @param {string[]} members @returns {any} */

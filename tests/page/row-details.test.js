@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import test from "node:test";
 
 import { logsOf } from "../../static/js/diagram/diagram.js";
-import { layOut, leastHeight } from "../../static/js/diagram/layout.js";
+import { layOut, leastHeight } from "../../static/js/diagram/layout/layout.js";
 import { DEFAULT_LOOK } from "../../static/js/diagram/look.js";
-import { detailsOf } from "../../static/js/diagram/row-details.js";
-import { detailsEnd } from "../../static/js/diagram/rows.js";
+import { detailsOf } from "../../static/js/diagram/logs/row-details.js";
+import { detailsEnd } from "../../static/js/diagram/logs/rows.js";
 import { SCALE_MIN } from "../../static/js/diagram/svg.js";
 
 // Without a canvas, each letter is 7 pixels wide.

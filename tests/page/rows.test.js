@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import test from "node:test";
 
 import { endWords } from "../../static/js/diagram/subjects/recycled.js";
-import { COLUMNS, layOut } from "../../static/js/diagram/layout.js";
-import { alignLogs } from "../../static/js/diagram/aligned.js";
-import { edgesOf, gridOf, lossesOf, lossWords } from "../../static/js/diagram/rows.js";
+import { COLUMNS, layOut } from "../../static/js/diagram/layout/layout.js";
+import { alignLogs } from "../../static/js/diagram/logs/aligned.js";
+import { edgesOf, gridOf, lossesOf, lossWords } from "../../static/js/diagram/logs/rows.js";
 
 /** Entries with these values, the first one at index 1. */
 const log = (term, ...values) =>

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { hubAt, layOut } from "../../static/js/diagram/layout.js";
-import { boxOf } from "../../static/js/diagram/spots.js";
+import { hubAt, layOut } from "../../static/js/diagram/layout/layout.js";
+import { boxOf } from "../../static/js/diagram/emphasis/spots.js";
 
 const node = (lane) => ({ replicas: [{ lane }] });
 /** A leads, C is a candidate, and the logs are drawn elsewhere. */

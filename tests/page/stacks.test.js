@@ -4,13 +4,13 @@ import { readFileSync } from "node:fs";
 import test from "node:test";
 
 import { replicaOf } from "../../static/js/core/state.js";
-import { throughStacks, waitingPlace } from "../../static/js/diagram/chips.js";
+import { throughStacks, waitingPlace } from "../../static/js/diagram/messages/chips.js";
 import { logsOf } from "../../static/js/diagram/diagram.js";
-import { layOut } from "../../static/js/diagram/layout.js";
+import { layOut } from "../../static/js/diagram/layout/layout.js";
 import { DEFAULT_LOOK } from "../../static/js/diagram/look.js";
-import { pointOn } from "../../static/js/diagram/paths.js";
-import { routeOf } from "../../static/js/diagram/routes.js";
-import { boxIn, confirmationPlace, shownIn } from "../../static/js/diagram/stack-rows.js";
+import { pointOn } from "../../static/js/diagram/layout/paths.js";
+import { routeOf } from "../../static/js/diagram/messages/routes.js";
+import { boxIn, confirmationPlace, shownIn } from "../../static/js/diagram/logs/stack-rows.js";
 
 /** Each run's states, one after each event. */
 const RUNS = JSON.parse(readFileSync(process.env.WRITES, "utf-8"));

@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { layOut } from "../../static/js/diagram/layout.js";
+import { layOut } from "../../static/js/diagram/layout/layout.js";
 import { DEFAULT_LOOK } from "../../static/js/diagram/look.js";
-import { gridOf } from "../../static/js/diagram/rows.js";
+import { gridOf } from "../../static/js/diagram/logs/rows.js";
 import { indexCell } from "../../static/js/diagram/subjects/index-row.js";
 import { hasKeys, keyOf } from "../../static/js/diagram/subjects/keys.js";
 import { iconOf } from "../../static/js/diagram/subjects/people.js";

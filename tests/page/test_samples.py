@@ -1,4 +1,4 @@
-"""`diagram/samples.json` has the states from which Help draws each mark. `--rewrite` plays the runs again."""
+"""`diagram/legend/samples.json` has the states from which Help draws each mark. `--rewrite` plays the runs again."""
 
 from __future__ import annotations
 
@@ -66,7 +66,7 @@ def sample(scenario: str, look: dict[str, Any]) -> str:
 
 
 def test_the_samples_are_what_their_runs_give(pytestconfig: pytest.Config) -> None:
-    path = ROOT / "static/js/diagram/samples.json"
+    path = ROOT / "static/js/diagram/legend/samples.json"
     text = "[\n" + ",\n".join(sample(*each) for each in RUNS) + "\n]\n"
     if pytestconfig.getoption("--rewrite"):
         path.write_text(text, "utf-8")

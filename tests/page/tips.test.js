@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { DECIDING, isDeciding } from "../../static/js/diagram/deciding.js";
-import { freePlace, touches } from "../../static/js/diagram/free-place.js";
-import { MARKS } from "../../static/js/diagram/marks.js";
+import { DECIDING, isDeciding } from "../../static/js/diagram/legend/deciding.js";
+import { freePlace, touches } from "../../static/js/diagram/legend/free-place.js";
+import { MARKS } from "../../static/js/diagram/legend/marks.js";
 
 const X = { index: 1, key: "x", operation: 1 };
 

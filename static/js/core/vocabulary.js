@@ -5,18 +5,14 @@ import { programOf, replicaOf } from "./state.js";
 /** @type {((state: ClusterState) => Skin) | undefined} */
 let findSkin;
 
-/** Let `dialectOf` and `skinOf` find skins, now that they have loaded. @param {typeof findSkin} find */
+/** Let `dialectOf` and `skinOf` find skins. They belong to the diagram, which this folder can't import. @param {typeof findSkin} find */
 export const offerSkins = (find) => void (findSkin = find);
 
-/** All that the first load knows of dialects: enough for the textbook with its default settings. */
-const FIRST_DIALECT = { name: "votes", needsMajority: true };
-
-/** Return whether a run can't be drawn until `diagram/skin/skin.js` has loaded. @param {ClusterState} state */
-export const needsSkins = ({ run, others }) =>
-  Boolean(run.words) || others?.length > 0 || run.dialect !== FIRST_DIALECT.name;
+/** The textbook's capabilities, for a page without a diagram. */
+const DEFAULT_DIALECT = { needsMajority: true };
 
 /** Return how a run's family is drawn, under a preset or in the textbook. @param {ClusterState} state @returns {Capabilities} */
-export const dialectOf = (state) => findSkin?.(state) ?? FIRST_DIALECT;
+export const dialectOf = (state) => findSkin?.(state) ?? DEFAULT_DIALECT;
 
 /** Return the skin of a run that imitates a real system. @param {ClusterState | null} state */
 export const skinOf = (state) => (state?.run?.words ? findSkin?.(state) : undefined);

@@ -3,26 +3,39 @@
  * state; the upper one holds everything that moves with time (messages, election rings), so that a frame repaints
  * only that. It knows nothing about the socket, the panels or the rules of replication. Only `Stage` makes one.
  */
-import { loadStyles } from "../core/dom.js";
 import { lastIndex, replicaOf, withoutLosses } from "../core/state.js";
-import { dialectOf, needsSkins, skinOf } from "../core/vocabulary.js";
-import { filledIndexes } from "./aligned.js";
-import { Clients } from "./clients.js";
-import { isWalled, Lanes, speakersOf } from "./lanes.js";
-import { COLUMNS, COLUMNS_MIN, fittingCast, layOut, leastHeight, leastWidth } from "./layout.js";
+import { dialectOf, skinOf } from "../core/vocabulary.js";
+import { filledIndexes } from "./logs/aligned.js";
+import { Clients } from "./cluster/clients.js";
+import { isWalled, Lanes, speakersOf } from "./cluster/lanes.js";
+import { COLUMNS, COLUMNS_MIN, fittingCast, layOut, leastHeight, leastWidth } from "./layout/layout.js";
 import { hiddenBy } from "./look.js";
-import { Messages } from "./messages.js";
-import { hasWriters, isLimited, Nodes } from "./nodes.js";
-import { Parts } from "./parts.js";
-import { ReadValues } from "./read-values.js";
-import { Stacks } from "./stacks.js";
+import { Messages } from "./messages/messages.js";
+import { hasWriters, isLimited, Nodes } from "./cluster/nodes.js";
+import { ReadValues } from "./cluster/read-values.js";
+import { Stacks } from "./logs/stacks.js";
 import { askForHeight, keepLegible, Keyed, set, shape } from "./svg.js";
 import { clientsShown } from "./wording.js";
+import { ByRoads } from "./cluster/by-roads.js";
+import { Regions } from "./cluster/regions.js";
+import { Sides } from "./cluster/sides.js";
+import { Caption } from "./emphasis/caption.js";
+import { Pointer } from "./emphasis/spots.js";
+import { Rows } from "./logs/rows.js";
+import { castOfWhole } from "./logs/whole-logs.js";
+import { throughStacks } from "./messages/chips.js";
+import { Unsent } from "./messages/unsent.js";
+import { Actors } from "./skin/actors.js";
+import { Positions } from "./skin/positions.js";
+import { Subjects } from "./subjects/subjects.js";
+import { Flows } from "./traffic/flows.js";
+import { Work } from "./traffic/work.js";
+import { rowOf, standInRegions } from "./layout/region-row.js";
 
-/** @import { Layout, LogStyle } from "./layout.js" */
+/** @import { Layout, LogStyle } from "./layout/layout.js" */
 /** @import { Look } from "./look.js" */
 /** @import { Setup, View } from "./stage.js" */
-/** @typedef {{ draw(state: ClusterState, layout: Layout, spot: Spot | null): void, boxOf(spot: Spot): import("./spots.js").Box | null, indexes?: number[], besideOf?: Stacks["besideOf"] }} LogDrawer only rows have `indexes`, and only stacks `besideOf` */
+/** @typedef {{ draw(state: ClusterState, layout: Layout, spot: Spot | null): void, boxOf(spot: Spot): import("./emphasis/spots.js").Box | null, indexes?: number[], besideOf?: Stacks["besideOf"] }} LogDrawer only rows have `indexes`, and only stacks `besideOf` */
 /** @typedef {{ root: SVGElement, ring: SVGElement, node: string, replica: Replica | null, left: string }} RingFigure */
 
 /** With more messages in flight, the logs are drawn a frame after them: together they'd make one long frame. */
@@ -48,13 +61,13 @@ export class Diagram {
   #cast = "";
   #areLogsDue = false;
   #areRingsResting = false;
-  /** @type {import("./region-row.js").Frame | undefined} */
+  /** @type {import("./layout/region-row.js").Frame | undefined} */
   #regionFrame;
   /** The inputs that `logs` was made for. */
   #logKind = "";
 
-  /** @param {HTMLElement} host @param {() => void} refresh asks for a new setup @param {() => void} redraw asks for another frame */
-  constructor(host, refresh, redraw) {
+  /** @param {HTMLElement} host @param {() => void} redraw asks for another frame */
+  constructor(host, redraw) {
     this.host = host;
     this.redraw = redraw;
     const below = (this.below = shape(
@@ -86,49 +99,22 @@ export class Diagram {
     );
     this.clients = new Clients(links, clients);
     this.lanes = new Lanes(links, layer(above, "hubs"));
-    const queues = layer(above, "send-queues");
-    this.parts = new Parts(
-      {
-        rows: () => import("./rows.js"),
-        async faults() {
-          const [{ Sides }, { ByRoads }] = await Promise.all([import("./sides.js"), import("./by-roads.js")]);
-          return [new Sides(sides), new ByRoads(links)];
-        },
-        chips: () => import("./chips.js"),
-        wholeLogs: () => import("./whole-logs.js"),
-        caption: async () => new (await import("./caption.js")).Caption(above),
-        pointer: async () => new (await import("./spots.js")).Pointer(glow),
-        async unsent() {
-          const styles = loadStyles(new URL("../../css/diagram/unsent.css", import.meta.url));
-          const [{ Unsent }] = await Promise.all([import("./unsent.js"), styles]);
-          return new Unsent(queues);
-        },
-        flows: async () => new (await import("./flows.js")).Flows(flows),
-        work: async () => new (await import("./work.js")).Work(work, circles),
-        subjects: async () => new (await import("./subjects/subjects.js")).Subjects(subjects, meters),
-        async regions() {
-          const module = await import("./regions.js");
-          return { ...module, figures: new module.Regions(regions) };
-        },
-        async skins() {
-          const { Actors, Positions } = await import("./skin/skin.js");
-          return { actors: new Actors(links, actors), positions: new Positions(positions) };
-        },
-      },
-      refresh,
-    );
-  }
-
-  /** Start to load what a look needs. @param {Look} look */
-  prepare({ logs, spot, shows, values }) {
-    if (shows.length + values.length > 0) this.parts.need("subjects");
-    if (logs === "rows") this.parts.need("rows");
-    if (spot !== null) this.parts.need("pointer");
+    this.unsent = new Unsent(layer(above, "send-queues"));
+    this.sides = new Sides(sides);
+    this.byRoads = new ByRoads(links);
+    this.caption = new Caption(above);
+    this.pointer = new Pointer(glow);
+    this.flows = new Flows(flows);
+    this.work = new Work(work, circles);
+    this.subjects = new Subjects(subjects, meters);
+    this.regions = new Regions(regions);
+    this.actors = new Actors(links, actors);
+    this.positions = new Positions(positions);
   }
 
   /** Return where a spot is in the window, or null. @param {Spot} spot */
   anchor(spot) {
-    const box = this.parts.need("pointer")?.boxOf(spot);
+    const box = this.pointer.boxOf(spot);
     if (!box || this.layout === null) return null;
     const { left, top } = this.below.getBoundingClientRect();
     const { scale } = this.layout;
@@ -138,17 +124,6 @@ export class Diagram {
   /** Return whether a new picture is finished. @param {View} view @param {Setup} setup @param {boolean} isCalm true if animations are off */
   draw(view, setup, isCalm) {
     const { state, timeUs, selected, cue = null, isPlaying = false } = view;
-    const { parts } = this;
-    // The first picture waits for its subjects, because they move everything else.
-    const isEarly = hasSubjects(state, setup.look) && !parts.need("subjects") && this.layout === null;
-    const isWaiting =
-      (logsIn(state, setup) === "rows" && !parts.need("rows")) ||
-      (!!state.given && !parts.need("wholeLogs")) ||
-      (needsSkins(state) && !parts.need("skins")) ||
-      (!!state.regions && !parts.need("regions")) ||
-      isEarly;
-    this.host.classList.toggle("outdated", isWaiting && this.layout !== null);
-    if (isWaiting) return false;
     keepLegible(this.host, this.layout?.scale ?? 1);
     // Large print has no room for the numbers that stand for motion. It shows stills instead.
     const isNumbered = isCalm && cue === null && !setup.look.isLargePrint;
@@ -163,27 +138,25 @@ export class Diagram {
       hasRoom && (isOther || selected !== before.selected) && !canWait
         ? this.#drawState((this.#drawn = { ...view, setup, isStill }), isStale)
         : this.#areLogsDue && this.#drawLogs();
-    if (cue !== null) parts.need("caption");
-    if (this.layout && (isOther || cue !== this.#cue)) parts.made.caption?.draw(state, this.layout, cue);
+    if (this.layout && (isOther || cue !== this.#cue)) this.caption.draw(state, this.layout, cue);
     this.#cue = cue;
     this.#stacks?.move(timeUs, isStill);
     this.messages.move(timeUs, isPlaying);
-    if (!isStill) parts.made.flows?.move(timeUs);
-    parts.made.subjects?.move(timeUs);
-    parts.made.unsent?.move(timeUs, isCalm, view.hold);
+    if (!isStill) this.flows.move(timeUs);
+    this.subjects.move(timeUs);
+    this.unsent.move(timeUs, isCalm, view.hold);
     this.#turnRings(view, isCalm);
     return isFinished;
   }
 
   /** @param {View & { setup: Setup, isStill: boolean }} view @param {boolean} isStale */
   #drawState({ state: given, selected = null, setup, isStill }, isStale) {
-    const { parts, layout: before } = this;
+    const { layout: before } = this;
     const state = shownOf(given, setup.look);
     this.#chooseLogs(logsIn(state, setup), state.given !== undefined);
     const layout = this.#layoutFor(state, setup, isStale);
-    parts.made.regions?.figures.draw(state, this.#regionFrame, setup.look);
-    const faults = Object.keys(state.links).length > 0 ? parts.need("faults") : parts.made.faults;
-    for (const figures of [...(faults ?? []), this.clients, this.lanes]) figures.draw(state, layout);
+    this.regions.draw(state, this.#regionFrame, setup.look);
+    for (const figures of [this.sides, this.byRoads, this.clients, this.lanes]) figures.draw(state, layout);
     this.nodes.draw(state, layout, selected);
     this.readValues.draw(state, layout);
     // For a page that can spare more height: five nodes have five rows, and two candidates have two lanes.
@@ -193,7 +166,7 @@ export class Diagram {
       roles.length > 4 || roles.filter((role) => role === "candidate").length > 1,
     );
     this.host.classList.toggle("skinned", skinOf(state) !== undefined);
-    parts.made.skins?.actors.draw(state, layout);
+    this.actors.draw(state, layout);
     this.rings.update(
       Object.keys(state.nodes).filter((node) => hasRing(state, node)),
       String,
@@ -207,19 +180,12 @@ export class Diagram {
         set(figure.ring, { r: layout.radius + 5.5 });
       },
     );
-    for (const name of /** @type {const} */ (["work", "flows"]))
-      (state.traffic || layout.tray > 0 ? parts.need(name) : parts.made[name])?.draw(state, layout);
-    const unsent = hasUnsent(state) ? parts.need("unsent") : parts.made.unsent;
-    unsent?.draw(state, layout);
-    const covers = [...this.lanes.hubsShown(layout), ...(unsent?.boxes ?? [])];
+    for (const figures of [this.work, this.flows, this.unsent]) figures.draw(state, layout);
+    const covers = [...this.lanes.hubsShown(layout), ...this.unsent.boxes];
     const stacks = layout.isStacked ? this.#stacks : undefined;
     if (stacks) this.#drawLogs(); // Chips travel into their rows.
-    const hasNews = Object.values(state.messages).some(
-      ({ count, operation }) => count > 0 || operation !== null,
-    );
-    const chips = stacks && hasNews ? parts.need("chips") : undefined;
-    const throughStacks = chips && stacks?.shown ? chips.throughStacks.bind(null, stacks.shown) : undefined;
-    this.messages.draw(state, layout, isStill, covers, parts.made.subjects, throughStacks);
+    const intoStacks = stacks?.shown ? throughStacks.bind(null, stacks.shown) : undefined;
+    this.messages.draw(state, layout, isStill, covers, this.subjects, intoStacks);
     if (stacks) return true;
     const isCrowded = layout === before && Object.keys(state.messages).length >= CROWDED_FROM;
     if (!isCrowded || this.#areLogsDue) return this.#drawLogs();
@@ -237,23 +203,22 @@ export class Diagram {
     const kind = `${logs} ${areGiven}`;
     if (kind === this.#logKind) return;
     this.#logKind = kind;
-    const { rows, wholeLogs } = this.parts.made;
     this.logLayer.replaceChildren();
-    if (logs === "rows" && rows) this.logs = new rows.Rows(this.logLayer, areGiven ? wholeLogs : undefined);
+    if (logs === "rows") this.logs = new Rows(this.logLayer, areGiven);
     else if (logs === "columns") this.logs = new Stacks(this.logLayer);
     else this.logs = NO_LOGS;
   }
 
   /** Finish the picture with the logs and what points at them. */
   #drawLogs() {
-    const { layout, parts } = this;
+    const { layout } = this;
     if (this.#drawn === null || layout === null) return false;
     const state = shownOf(this.#drawn.state, layout.look);
     this.#areLogsDue = false;
     this.logs.draw(state, layout, layout.look.spot);
-    parts.made.skins?.positions.draw(state, layout, this.logs);
-    parts.made.subjects?.draw(state, layout, this.logs);
-    parts.made.pointer?.draw(state, layout, this, layout.look.spot);
+    this.positions.draw(state, layout, this.logs);
+    this.subjects.draw(state, layout, this.logs);
+    this.pointer.draw(state, layout, this, layout.look.spot);
     return true;
   }
 
@@ -270,15 +235,14 @@ export class Diagram {
 
   /** @param {ClusterState} state @param {Look} look @param {number} width */
   #castOf(state, look, width, isExcerpt = false) {
-    const { regions, skins, subjects } = this.parts.made;
     const clients = clientsShown(state, look);
-    const row = state.regions && regions?.rowOf(state, clients);
+    const row = state.regions && rowOf(state, clients);
     return {
       nodes: Object.keys(row?.centres ?? state.nodes),
       row,
       clients,
-      others: skins?.actors.castOf(state, width),
-      subjects: subjects?.castOf(state, look, isExcerpt),
+      others: this.actors.castOf(state, width),
+      subjects: this.subjects.castOf(state, look, isExcerpt),
       hasLongLabels: (look.hasRowDetails || look.logs === "columns") && hasLongLabels(state),
       positions: hiddenBy(look).includes("positions") ? 0 : skinOf(state)?.positionCount,
       lanes: Math.max(0, ...speakersOf(state).map(({ lane }) => lane)) + 1,
@@ -303,7 +267,7 @@ export class Diagram {
     // Stacks belong to their nodes, so their excerpt leaves out only the clients.
     const isStacked = logs === "columns" && look.part === null && !state.computed;
     const part = look.part ?? (!isExcerpt || isStacked ? "all" : hasRows && !isAboutNodes ? "rows" : "nodes");
-    const given = state.given && logs === "rows" && this.parts.made.wholeLogs?.castOfWhole(state, size.width);
+    const given = state.given && logs === "rows" && castOfWhole(state, size.width);
     const cast = { ...this.#castOf(state, look, size.width, isExcerpt), part, logs, columns, ...given };
     cast.lacksClients ||= isExcerpt && isStacked;
     const key = JSON.stringify(cast);
@@ -323,7 +287,7 @@ export class Diagram {
     );
     this.host.classList.toggle("without-clients", fitting !== whole || cast.lacksClients);
     this.host.toggleAttribute("data-stacked", layout.isStacked);
-    this.#regionFrame = cast.row && this.parts.made.regions?.standInRegions(layout, cast.row);
+    this.#regionFrame = cast.row && standInRegions(layout, cast.row);
     for (const svg of [this.below, this.above])
       set(svg, { viewBox: `0 0 ${layout.width} ${layout.height}`, "data-part": layout.part });
     return (this.layout = layout);
@@ -401,12 +365,6 @@ function columnsNeeded(state, look) {
   return Math.min(COLUMNS, Math.ceil(filled / COLUMNS_MIN) * COLUMNS_MIN);
 }
 
-/** Return whether copies wait at a leader, or soon will. @param {ClusterState} state */
-const hasUnsent = (state) =>
-  Object.keys(state.nodes).some((node) => replicaOf(state, node).unsent) ||
-  (Number(state.settings["send-delay"]) > 0 &&
-    Object.values(state.messages).some(({ kind }) => kind === "write"));
-
 /** Return whether one of the newest entries has a label that needs a wide cell. @param {ClusterState} state */
 const hasLongLabels = (state) =>
   Object.keys(state.nodes).some((node) =>
@@ -414,12 +372,6 @@ const hasLongLabels = (state) =>
       .log.slice(-COLUMNS)
       .some(({ label }) => label.length > SHORT_LABEL_MAX),
   );
-
-/** Return whether a log may end before the rows' first column, so that its row needs words. @param {ClusterState} state */
-function hasEarlyEnd(state) {
-  const ends = Object.keys(state.nodes).map((node) => lastIndex(replicaOf(state, node)));
-  return Math.max(...ends) - Math.min(...ends) >= COLUMNS_MIN;
-}
 
 /** Return a state without the losses that a look holds back. @param {ClusterState} state @param {Look} look */
 function shownOf(state, look) {
@@ -441,15 +393,6 @@ function asEquals(state) {
   });
   return { ...state, nodes: Object.fromEntries(nodes), operations: {}, messages: {} };
 }
-
-/** Return whether there may be anything for `subjects/` to draw. @param {ClusterState} state @param {Look} look */
-const hasSubjects = (state, { shows, values, hasRowDetails }) =>
-  needsSkins(state) ||
-  (hasRowDetails && hasEarlyEnd(state)) ||
-  state.computed !== undefined ||
-  shows.length + values.length + Number(state.settings.retries) > 0 ||
-  Object.values(state.run.names ?? {}).some((name) => name !== "you") ||
-  Object.values(state.nodes).some(({ replicas }) => replicas[0]?.recycled_index);
 
 /** Add the stripes of a paused node and of an entry that can't be read yet. @param {Element} svg */
 function addDefinitions(svg) {

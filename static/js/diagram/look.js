@@ -6,7 +6,7 @@
 /** @typedef {typeof DEFAULT_LOOK} Look */
 
 export const DEFAULT_LOOK = {
-  /** With `auto`, the run decides: see `logsOf`. @type {import("./layout.js").LogStyle | "auto"} */
+  /** With `auto`, the run decides: see `logsOf`. @type {import("./layout/layout.js").LogStyle | "auto"} */
   logs: "columns",
   /** Entries shown of each log. A stack may have room for fewer. @type {number | undefined} */
   entries: undefined,
@@ -16,7 +16,7 @@ export const DEFAULT_LOOK = {
   hasTightRows: false,
   /** True where the nodes are the controls: they're large and show their values, and the rows have few empty columns. */
   isCloseUp: false,
-  /** The part to fit into the box. With null, it's all, unless the box has `--excerpt`. @type {import("./layout.js").Part | null} */
+  /** The part to fit into the box. With null, it's all, unless the box has `--excerpt`. @type {import("./layout/layout.js").Part | null} */
   part: null,
   /** True while a question is asked about a run that hasn't begun. */
   isAsking: false,

@@ -16,9 +16,13 @@
  * makes each message restyle much of the page.
  */
 import { Diagram } from "./diagram.js";
+import { Focus } from "./emphasis/focus.js";
+import { makeGauge } from "./gauges/gauges.js";
 import { attributesOf, DEFAULT_LOOK } from "./look.js";
 import { Painter } from "./painter.js";
-import { Parts } from "./parts.js";
+import { Overview } from "./shards/overview.js";
+import "./skin/skins.js";
+import { SpaceTimePicture } from "./spacetime/spacetime.js";
 import { inPrint } from "./svg.js";
 
 /** @import { Look } from "./look.js" */
@@ -56,9 +60,9 @@ export class Stage {
   #size = { width: 0, height: 0 };
   /** @type {Setup | null} */
   #setup = null;
-  /** @type {import("./shards/overview.js").Overview | null} */
+  /** @type {Overview | null} */
   #overview = null;
-  /** @type {import("./spacetime/spacetime.js").SpaceTimePicture | null} */
+  /** @type {SpaceTimePicture | null} */
   #spaceTime = null;
   #seek;
   /** @type {{ name: string } & import("./gauges/gauges.js").Gauge} */
@@ -67,15 +71,7 @@ export class Stage {
     this.#setup = null;
     this.redraw();
   };
-  #parts = new Parts(
-    {
-      overview: () => import("./shards/overview.js"),
-      spaceTime: () => import("./spacetime/spacetime.js"),
-      gauges: () => import("./gauges/gauges.js"),
-      focus: async () => new (await import("./focus.js")).Focus(this.host, this.#diagram.above),
-    },
-    this.#refresh,
-  );
+  #focus;
   #sizes = new ResizeObserver(([entry]) => this.resize(entry.contentRect));
 
   /** @param {HTMLElement} host an empty `.diagram`, which dispatches `drawn` and `chosen` @param {Partial<Look>} [look] @param {Listener} [listener] */
@@ -83,7 +79,8 @@ export class Stage {
     this.#seek = seek;
     this.host = host;
     this.painter = new Painter(paint ?? (() => this.view && this.draw(this.view)));
-    this.#diagram = new Diagram(host, this.#refresh, () => this.redraw());
+    this.#diagram = new Diagram(host, () => this.redraw());
+    this.#focus = new Focus(host, this.#diagram.above);
     this.#take({ ...DEFAULT_LOOK, ...look });
     this.#sizes.observe(host);
     stillness.addEventListener("change", this.#refresh);
@@ -106,8 +103,6 @@ export class Stage {
     for (const [name, value] of Object.entries(attributesOf(look)))
       if (value === null) this.host.removeAttribute(name);
       else this.host.setAttribute(name, String(value));
-    // Both would otherwise wait for the first drawing.
-    this.#diagram.prepare(look);
     this.#placeGauge();
   }
 
@@ -120,12 +115,6 @@ export class Stage {
   resize({ width, height }) {
     this.#size = { width: Math.floor(width), height: Math.floor(height) };
     this.#refresh();
-  }
-
-  /** Load all parts that are otherwise loaded on demand, so that the first drawing is complete. */
-  async load() {
-    await Promise.all([this.#parts.loadAll(), this.#diagram.parts.loadAll()]);
-    this.#placeGauge();
   }
 
   close() {
@@ -154,9 +143,10 @@ export class Stage {
       this.#spaceTime = null;
     }
     const isNew = inPrint(look.isLargePrint, () => {
-      if (look.isSpaceTime) return this.#drawSpaceTime(view, setup);
+      if (look.isSpaceTime)
+        return (this.#spaceTime ??= new SpaceTimePicture(host, this.#seek)).draw(view, setup);
       const isDrawn = look.isOverview
-        ? this.#drawOverview(view, setup)
+        ? (this.#overview ??= new Overview(host)).draw(view.state, setup)
         : this.#diagram.draw(view, setup, stillness.matches);
       this.drawGauge(view);
       return isDrawn;
@@ -164,39 +154,21 @@ export class Stage {
     if (view.isPlaying) this.redraw();
     this.onDraw();
     if (!isNew) return;
-    if (look.targets.length + look.holders.length > 0 || look.pointed !== null) this.#parts.need("focus");
-    this.#parts.made.focus?.draw(look, this.layout);
+    this.#focus.draw(look, this.layout);
     for (const each of host.matches(".passive") ? host.querySelectorAll('[tabindex="0"]') : [])
       each.setAttribute("tabindex", "-1");
     host.dispatchEvent(new Event("drawn"));
   }
 
-  /** Return whether anything new was drawn. @param {View} view @param {Setup} setup */
-  #drawOverview({ state }, setup) {
-    const module = this.#parts.need("overview");
-    return module !== undefined && (this.#overview ??= new module.Overview(this.host)).draw(state, setup);
-  }
-
-  /** @param {View} view @param {Setup} setup */
-  #drawSpaceTime(view, setup) {
-    const module = this.#parts.need("spaceTime");
-    return (
-      module && (this.#spaceTime ??= new module.SpaceTimePicture(this.host, this.#seek)).draw(view, setup)
-    );
-  }
-
   #placeGauge() {
     const name = this.look.isSpaceTime ? "" : this.look.gauge;
     if (name === this.#gauge.name) return;
-    const module = this.#parts.need("gauges");
-    if (module === undefined) return;
     this.#gauge.root?.remove();
-    this.#gauge = { name, ...module.makeGauge(name, this.host, this.#diagram.above) };
+    this.#gauge = { name, ...makeGauge(name, this.host, this.#diagram.above) };
   }
 
   /** Draw only the gauge, which may take room from the picture. @param {View} view */
   drawGauge({ state, timeUs }) {
-    this.#placeGauge();
     const { draw, drawOn, drawShards } = this.#gauge;
     if (this.look.isOverview) return drawShards?.(state, timeUs);
     draw?.(state, timeUs);

@@ -3,7 +3,7 @@
  * violation in a sentence, with its operations in order, highlighted on the diagram.
  */
 import { make, makeButton, replaceKeepingFocus, setText } from "../core/dom.js";
-import { light } from "../diagram/spotlight.js";
+import { light } from "../diagram/emphasis/spotlight.js";
 import { counted, spelled } from "../core/phrases.js";
 import { operationWords, seconds } from "../core/vocabulary.js";
 import { whyWrite } from "../panels/explanations/why.js";

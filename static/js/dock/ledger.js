@@ -3,7 +3,7 @@
  * separate from the client's answer, because they are different facts.
  */
 import { make, makeButton, setText } from "../core/dom.js";
-import { light } from "../diagram/spotlight.js";
+import { light } from "../diagram/emphasis/spotlight.js";
 import { counted } from "../core/phrases.js";
 import { programOf } from "../core/state.js";
 import { flushedWords, positionWords, seconds, termWords, wordsOf } from "../core/vocabulary.js";

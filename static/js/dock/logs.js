@@ -3,8 +3,8 @@
  * created.
  */
 import { isShortcut, make, setText } from "../core/dom.js";
-import { hasTicks } from "../diagram/entries.js";
-import { apartWords } from "../diagram/lag.js";
+import { hasTicks } from "../diagram/logs/entries.js";
+import { apartWords } from "../diagram/logs/lag.js";
 import { trackWrite } from "../panels/explanations/why.js";
 import { lastIndex, replicaOf } from "../core/state.js";
 import {

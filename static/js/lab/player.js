@@ -4,7 +4,7 @@ import { byId, make, setText, upTo } from "../core/dom.js";
 import { timestamp } from "../core/phrases.js";
 import { moveSlider } from "../core/slider.js";
 import { applySteps, firstAfter } from "../core/store.js";
-import { neededIn } from "../diagram/needs.js";
+import { neededIn } from "../diagram/legend/needs.js";
 import { Stage, stillness } from "../diagram/stage.js";
 import { sentenceOf } from "../diagram/wording.js";
 import { convert, STEP_MS_MAX } from "../systems/film.js";
@@ -41,7 +41,6 @@ export class RunPlayer {
       { isPlain: true, isGradual: true, hidesIdleClients: true },
       { paint: (atMs) => this.#paint(atMs) },
     );
-    void this.stage.load(); // Without its pointer, it couldn't say where an entry is.
     byId("lab-play").addEventListener("click", () => this.play(!this.isPlaying));
     byId("lab-back").addEventListener("click", () => this.#step(-1));
     byId("lab-next").addEventListener("click", () => this.#step(1));

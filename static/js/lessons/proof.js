@@ -2,7 +2,7 @@
  * Ties a lesson's words to the diagram: a ring around the place that proves a verdict, and a replay of the
  * part of the run that refutes an answer.
  */
-import { spotOf } from "../diagram/spots.js";
+import { spotOf } from "../diagram/emphasis/spots.js";
 import { clamp } from "../diagram/svg.js";
 import { cueAt } from "../core/state.js";
 

@@ -20,7 +20,6 @@ import { keysOf, pressKey } from "./keys.js";
 import { keysAreOn } from "../core/kept.js";
 import { Clock, Playback } from "../core/playback.js";
 import { cueAt, ofShard, paceOf } from "../core/state.js";
-import { needsSkins } from "../core/vocabulary.js";
 import { Store } from "../core/store.js";
 
 const TOAST_MS = 7000;
@@ -133,7 +132,7 @@ const page = {
       store.steps.find((step) => step.sequence === what?.sequence)?.patches.map(([, path]) => path) ?? [];
     const named = (/** @type {string} */ kind) =>
       changed.filter((path) => path[0] === kind && path.length > 1).map((path) => String(path[1]));
-    need(import("../diagram/spotlight.js"), ({ light }) =>
+    need(import("../diagram/emphasis/spotlight.js"), ({ light }) =>
       light(
         store.state,
         what?.operation === undefined ? [] : [what.operation],
@@ -265,12 +264,7 @@ function showBanner() {
 
 let run = store.run;
 let hasShards = false;
-let hasSkins = false;
 store.subscribe(() => {
-  if (store.newest?.run && !hasSkins && needsSkins(store.newest)) {
-    hasSkins = true;
-    need(import("../diagram/skin/skin.js"), refresh);
-  }
   if (store.showsAll && !hasShards) {
     hasShards = true;
     need(import("../panels/pictures/shard-view.js"), ({ Shards }) => {
@@ -385,7 +379,8 @@ if (location.search !== "" && isPlayground)
 setTimeout(() => {
   need(loadTimeline(), () => {});
   const legend = /** @type {HTMLElement | null} */ (document.querySelector(".legend"));
-  if (legend !== null) need(import("../diagram/legend.js"), ({ explainMarks }) => explainMarks(legend, page));
+  if (legend !== null)
+    need(import("../diagram/legend/legend.js"), ({ explainMarks }) => explainMarks(legend, page));
 }, TIMELINE_AFTER_MS);
 
 // Load the explanations of operations on the first hover, touch or focus.

@@ -3,17 +3,8 @@
  * work if the connection drops. Importing them has no visible effect.
  */
 export default await Promise.all([
-  import("../diagram/legend.js"),
-  import("../diagram/regions.js"),
-  import("../diagram/rows.js"),
-  import("../diagram/sides.js"),
-  import("../diagram/by-roads.js"),
-  import("../diagram/whole-logs.js"),
-  import("../diagram/caption.js"),
-  import("../diagram/spacetime/spacetime.js"),
-  import("../diagram/spotlight.js"),
-  import("../diagram/spots.js"),
-  import("../diagram/unsent.js"),
+  import("../diagram/legend/legend.js"),
+  import("../diagram/emphasis/spotlight.js"),
   import("../dock/dock.js"),
   import("../panels/menus/help.js"),
   import("../panels/menus/menus.js"),

@@ -1,5 +1,5 @@
 /** A diagram that's small enough to stand beside three others. It shares the large diagram's styles. */
-import { cross, CROWN } from "../diagram/nodes.js";
+import { cross, CROWN } from "../diagram/cluster/nodes.js";
 import { clamp, Keyed, scaleToFit, MONO, print, SANS, set, shape, textWidth, write } from "../diagram/svg.js";
 import { frameAt, reducedMotion } from "./film.js";
 

@@ -1,22 +1,20 @@
 /** Draws a step's gauge: the leaders' leases, the parts of an outage, the load, a system's status, a stopwatch, or the hash ring. */
 import { duration, timestamp } from "../../core/phrases.js";
 import { clamp, Keyed, set, shape } from "../svg.js";
-import { loadStyles, make, setText } from "../../core/dom.js";
+import { make, setText } from "../../core/dom.js";
 import { skinOf } from "../../core/vocabulary.js";
-import { drawStatusView } from "../status-view.js";
+import { drawStatusView } from "../skin/status-view.js";
 import { loadCharts } from "./load.js";
 import { hashRing } from "./ring.js";
 
 /** From this radius, a lease's time fits below its node's letter. */
 const LEASE_INSIDE_FROM = 31;
 
-await loadStyles(new URL("../../../css/diagram/gauges.css", import.meta.url));
-
 /**
  * @typedef {object} Gauge
  * @property {Element} [root]
  * @property {(state: ClusterState, timeUs: number) => void} [draw] draws it below the diagram
- * @property {(state: ClusterState, layout: import("../layout.js").Layout, timeUs: number) => void} [drawOn] draws it on the diagram
+ * @property {(state: ClusterState, layout: import("../layout/layout.js").Layout, timeUs: number) => void} [drawOn] draws it on the diagram
  * @property {(state: ClusterState, timeUs: number) => void} [drawShards] draws it with the overview
  */
 /** @typedef {(host: HTMLElement, layer: Element) => Gauge} MakeGauge */

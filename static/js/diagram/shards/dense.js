@@ -1,5 +1,5 @@
 /** The overview's grid for large print, when the usual one doesn't fit. It leaves out words, and then rows, but never shrinks. */
-import { NAME_HEIGHT, rowOf } from "../region-row.js";
+import { NAME_HEIGHT, rowOf } from "../layout/region-row.js";
 import { clamp } from "../svg.js";
 import { holdersOf, isStopped } from "./words.js";
 

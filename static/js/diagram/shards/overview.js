@@ -2,9 +2,10 @@
  * All shards in one picture: the clients, a column for each machine, and a row for each shard. Every row is a
  * leader and its followers seen from afar, and the crown is the only thing that moves.
  */
-import { drawClient, makeClient } from "../clients.js";
-import { CROWN, cross, isLimited } from "../nodes.js";
-import { Regions, rowOf } from "../regions.js";
+import { drawClient, makeClient } from "../cluster/clients.js";
+import { CROWN, cross, isLimited } from "../cluster/nodes.js";
+import { Regions } from "../cluster/regions.js";
+import { rowOf } from "../layout/region-row.js";
 import {
   askForHeight,
   clamp,
@@ -24,8 +25,7 @@ import {
   write,
 } from "../svg.js";
 import { clientsShown } from "../wording.js";
-import { drawLevel } from "../work.js";
-import { loadStyles } from "../../core/dom.js";
+import { drawLevel } from "../traffic/work.js";
 import { assignment, capital, counted, isolated } from "../../core/phrases.js";
 import { difference, writesAmong } from "../../core/state.js";
 import { countedAs, operationWords, wordsOf } from "../../core/vocabulary.js";
@@ -42,8 +42,6 @@ import {
   restWords,
   rolesOf,
 } from "./words.js";
-
-await loadStyles(new URL("../../../css/diagram/overview.css", import.meta.url));
 
 /** @import { Setup } from "../stage.js" */
 /** @typedef {ReturnType<typeof gridOf>} Grid */

@@ -1,7 +1,7 @@
 /** Draws the actors besides nodes and clients, as the state describes them, and the person who promotes. */
-import { drawCut, makeLink, troubleBetween } from "../lanes.js";
-import { laneY } from "../layout.js";
-import { pathOf } from "../paths.js";
+import { drawCut, makeLink, troubleBetween } from "../cluster/lanes.js";
+import { laneY } from "../layout/layout.js";
+import { pathOf } from "../layout/paths.js";
 import { fit, Keyed, makeGrip, SANS, set, shape, textWidth, write } from "../svg.js";
 import { clientName } from "../wording.js";
 import { withArticle } from "../../core/phrases.js";
@@ -11,7 +11,7 @@ import { label } from "../dialects/neutral.js";
 import { CARDS } from "./cards.js";
 import { railPath, sharedTrouble } from "./groups.js";
 
-/** @import { Layout } from "../layout.js" */
+/** @import { Layout } from "../layout/layout.js" */
 
 /** The most nodes that get a chip each in an actor's box. */
 const CHIPS_MAX = 3;
@@ -110,7 +110,7 @@ export function actorPath(state, layout, actor, node) {
 }
 
 /**
- * @param {import("../lanes.js").LinkFigure} figure @param {string} node @param {string} actor
+ * @param {import("../cluster/lanes.js").LinkFigure} figure @param {string} node @param {string} actor
  * @param {ClusterState} state @param {Layout} layout
  */
 function drawLink(figure, node, actor, state, layout) {

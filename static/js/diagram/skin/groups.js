@@ -1,7 +1,7 @@
 /** A group of actors shares one link to each node, from a line that joins their boxes. */
-import { troubleBetween } from "../lanes.js";
+import { troubleBetween } from "../cluster/lanes.js";
 
-/** @import { Layout } from "../layout.js" */
+/** @import { Layout } from "../layout/layout.js" */
 
 /** From the boxes down to the line that joins them. */
 const RAIL_DROP = 5;

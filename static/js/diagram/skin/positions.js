@@ -1,13 +1,13 @@
 /** A system's own marks on the logs: its positions, the high watermark, and errant transactions. */
 import { hiddenBy } from "../look.js";
-import { detailsEnd } from "../rows.js";
+import { detailsEnd } from "../logs/rows.js";
 import { clamp, fit, Keyed, MONO, SANS, set, shape, show, textWidth, write } from "../svg.js";
 import { lastIndex, replicaOf } from "../../core/state.js";
 import { skinOf } from "../../core/vocabulary.js";
 import { drawCascade, makeCascade } from "./streams.js";
 
-/** @import { Layout } from "../layout.js" */
-/** @typedef {import("../spots.js").Box & { index: number }} Slot a cell that's drawn, filled or empty */
+/** @import { Layout } from "../layout/layout.js" */
+/** @typedef {import("../emphasis/spots.js").Box & { index: number }} Slot a cell that's drawn, filled or empty */
 /** @typedef {{ index: number, positions: LogPosition[] }} Pointer */
 
 /** More cells than any log shows. */
@@ -105,7 +105,7 @@ function makeBeside(layer) {
 /**
  * Write a log's name and its positions beside its row of the table.
  * @param {ReturnType<typeof makeBeside>} figure @param {Dialect} skin @param {ClusterState} state @param {string} node
- * @param {Layout} layout @param {import("../spots.js").Box} row
+ * @param {Layout} layout @param {import("../emphasis/spots.js").Box} row
  */
 function drawBeside(figure, skin, state, node, layout, { y, height }) {
   const x = detailsEnd(layout) + POSITION_GAP;

@@ -1,4 +1,5 @@
 /** A skin for each dialect: the dialect itself, and the actions and paths that all real systems share. */
+import { offerSkins } from "../../core/vocabulary.js";
 import * as dialects from "../dialects/index.js";
 import { neutral } from "../dialects/neutral.js";
 import { actorActions, cancelActions, nodeActions } from "./actions.js";
@@ -19,4 +20,6 @@ const SKINS = new Map(Object.entries(dialects).map(([name, dialect]) => [name, m
 const NEUTRAL_SKIN = makeSkin(neutral);
 
 /** Return the skin for a run's dialect. An unknown one gets neutral labels. @param {ClusterState} state */
-export const findSkin = ({ run }) => SKINS.get(run.dialect) ?? NEUTRAL_SKIN;
+const findSkin = ({ run }) => SKINS.get(run.dialect) ?? NEUTRAL_SKIN;
+
+offerSkins(findSkin);

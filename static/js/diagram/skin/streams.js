@@ -1,7 +1,7 @@
 /** The arrow to a follower from another follower, which it copies. */
 import { set, shape, show } from "../svg.js";
 
-/** @import { Layout } from "../layout.js" */
+/** @import { Layout } from "../layout/layout.js" */
 
 /** @param {Element} layer */
 export function makeCascade(layer) {

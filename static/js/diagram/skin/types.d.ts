@@ -50,7 +50,7 @@ interface Capabilities {
   /** Return the path from an actor that's neither node nor client to one that is; null if that isn't drawn. */
   actorPath?(
     state: ClusterState,
-    layout: import("../layout.js").Layout,
+    layout: import("../layout/layout.js").Layout,
     actor: string,
     end: string,
   ): Point[] | null;

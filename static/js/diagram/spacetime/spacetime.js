@@ -2,7 +2,7 @@
  * The stage's space-time picture. `model.js` reads a run's steps, `story.js` chooses what to tell, `figure.js` words
  * it, and `layout.js` places it. It's laid out only when there's news. In between, a veil moves over what's to come.
  */
-import { loadStyles, make } from "../../core/dom.js";
+import { make } from "../../core/dom.js";
 import { firstAfter } from "../../core/store.js";
 import { seconds } from "../../core/vocabulary.js";
 import { askForHeight, clamp, SANS, scaleToFit, set, shape, show, textWidth } from "../svg.js";
@@ -16,8 +16,6 @@ import { storiesOf } from "./story.js";
 
 /** @import { Setup, View } from "../stage.js" */
 /** @import { Panel } from "./panel.js" */
-
-await loadStyles(new URL("../../../css/diagram/spacetime.css", import.meta.url));
 
 const ROOMY = { width: 940, height: 340 };
 const LEAST_HEIGHT = 170;

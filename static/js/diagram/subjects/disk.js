@@ -5,7 +5,7 @@ import { Keyed, set, shape, write } from "../svg.js";
 import { leaseMeters } from "./lease.js";
 import { barOf, drawMeter, makeMeter } from "./meter.js";
 
-/** @import { Layout } from "../layout.js" */
+/** @import { Layout } from "../layout/layout.js" */
 /** @typedef {DiskUse & { node: string, held: number, holder: string }} Disk `holder`'s slot keeps the newest `held` entries */
 
 const DISKS_MAX = 2;

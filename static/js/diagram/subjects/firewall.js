@@ -1,9 +1,9 @@
 /** A cut link as a brick wall, for a lesson in which a firewall has cut it. */
-import { speakersOf } from "../lanes.js";
-import { landingY, laneY, portOf, rowCount } from "../layout.js";
+import { speakersOf } from "../cluster/lanes.js";
+import { landingY, laneY, portOf, rowCount } from "../layout/layout.js";
 import { clamp, Keyed, SANS, set, shape, textWidth, write } from "../svg.js";
 
-/** @import { Layout } from "../layout.js" */
+/** @import { Layout } from "../layout/layout.js" */
 
 /** Create a wall of 48 by 24 units around its origin. @param {Element} parent */
 export function makeWall(parent) {

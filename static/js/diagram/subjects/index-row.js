@@ -37,7 +37,7 @@ export class IndexRow {
     });
   }
 
-  /** @param {ClusterState} state @param {import("../layout.js").Layout} layout @param {import("../diagram.js").LogDrawer} logs */
+  /** @param {ClusterState} state @param {import("../layout/layout.js").Layout} layout @param {import("../diagram.js").LogDrawer} logs */
   draw(state, { rowPitch, isNarrow }, logs) {
     const node = Object.keys(state.nodes).at(-1) ?? "";
     const copied = state.search_index?.snapshot_index ?? 0;

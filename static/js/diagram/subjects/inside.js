@@ -4,7 +4,7 @@ import { replicaOf } from "../../core/state.js";
 import { wordsOf } from "../../core/vocabulary.js";
 import { fitLabel, MONO, SANS, set, shape, show, textWidth, write } from "../svg.js";
 
-/** @import { Layout } from "../layout.js" */
+/** @import { Layout } from "../layout/layout.js" */
 /** @import { LogDrawer } from "../diagram.js" */
 
 const WIDTH_MAX = 440;

@@ -3,7 +3,7 @@ import { replicaOf } from "../../core/state.js";
 import { Keyed, set, shape, write } from "../svg.js";
 import { makeIcon, placeIcon } from "./icons.js";
 
-/** @import { Layout } from "../layout.js" */
+/** @import { Layout } from "../layout/layout.js" */
 /** @import { LogDrawer } from "../diagram.js" */
 
 export const TAG_WIDTH = 44;

@@ -4,7 +4,7 @@ import { clamp, Keyed, SANS, set, shape, show, textWidth, write } from "../svg.j
 import { ICONS, makeIcon, placeIcon } from "./icons.js";
 import { barOf, drawMeter, makeMeter } from "./meter.js";
 
-/** @import { Layout } from "../layout.js" */
+/** @import { Layout } from "../layout/layout.js" */
 /** @import { MeterPlace } from "./meter.js" */
 
 /** Return how many meters a run needs for its leader key and its watchdogs. @param {ClusterState} state */

@@ -2,7 +2,7 @@
 import { fit, SANS, set, shape, write } from "../svg.js";
 import { makeIcon, placeIcon } from "./icons.js";
 
-/** @import { Layout } from "../layout.js" */
+/** @import { Layout } from "../layout/layout.js" */
 /** @typedef {Pick<Layout, "width" | "metersY" | "meterPitch">} MeterPlace */
 
 const WIDTH_MAX = 640;

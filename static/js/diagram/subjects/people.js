@@ -1,10 +1,10 @@
 /** A face for each client that's a person, and an icon for one that's a thing. */
-import { FACE_FROM } from "../layout.js";
+import { FACE_FROM } from "../layout/layout.js";
 import { Keyed, SANS, set, shape, show, textWidth } from "../svg.js";
 import { clientLabel, clientName } from "../wording.js";
 import { ICONS, makeIcon, placeIcon } from "./icons.js";
 
-/** @import { Layout } from "../layout.js" */
+/** @import { Layout } from "../layout/layout.js" */
 
 /** The words in a name that choose each icon. @type {[keyof ICONS, RegExp][]} */
 const THINGS = [

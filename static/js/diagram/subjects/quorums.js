@@ -1,7 +1,7 @@
 /** The replicas that confirmed a write, and those that a read heard from, as two frames around their cards. */
 import { Keyed, SANS, set, shape, textWidth, write } from "../svg.js";
 
-/** @import { Layout } from "../layout.js" */
+/** @import { Layout } from "../layout/layout.js" */
 /** @typedef {{ kind: "write" | "read", nodes: string[], quorum: QuorumState }} Frame */
 
 const WORDS = { write: ["W", "confirmed the write"], read: ["R", "answered the read"] };

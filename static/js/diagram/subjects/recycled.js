@@ -1,6 +1,6 @@
 /** The old end of a log's row, where entries were recycled or came as a snapshot. Only the data has them now. */
 import { lastIndex, replicaOf } from "../../core/state.js";
-import { snapshotEnd } from "../entries.js";
+import { snapshotEnd } from "../logs/entries.js";
 import { Keyed } from "../svg.js";
 import { makeIcon } from "./icons.js";
 import { drawStretch, makeStretch, stretchOf } from "./stretch.js";

@@ -1,5 +1,5 @@
 /** The word "write" or "read" beside each client's arrow. */
-import { clientPath } from "../layout.js";
+import { clientPath } from "../layout/layout.js";
 import { Keyed, set, shape, write } from "../svg.js";
 
 export class Requests {
@@ -8,7 +8,7 @@ export class Requests {
     this.figures = new Keyed(() => ({ root: shape("text", { class: "request-kind" }, layer) }));
   }
 
-  /** @param {ClusterState} state @param {import("../layout.js").Layout} layout */
+  /** @param {ClusterState} state @param {import("../layout/layout.js").Layout} layout */
   draw({ clients, operations }, layout) {
     const named = layout.look.shows.includes("requests") ? Object.keys(layout.clients) : [];
     const requests = named.flatMap((client) => operations[clients[client]?.last ?? ""] ?? []);

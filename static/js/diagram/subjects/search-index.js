@@ -6,7 +6,7 @@ import { clamp, fitLabel, Keyed, makeGrip, MONO, set, shape, textWidth, write } 
 import { makeIcon, placeIcon } from "./icons.js";
 import { drawBadge, makeBadge } from "./lease.js";
 
-/** @import { Layout } from "../layout.js" */
+/** @import { Layout } from "../layout/layout.js" */
 /** @import { LogDrawer } from "../diagram.js" */
 /** @typedef {import("./lease.js").Badge & { node: string }} SlotBadge */
 

@@ -2,7 +2,7 @@
 import { duration } from "../../core/phrases.js";
 import { Keyed, SANS, set, shape, textWidth, write } from "../svg.js";
 
-/** @import { Layout } from "../layout.js" */
+/** @import { Layout } from "../layout/layout.js" */
 
 const FONT_PX = 13;
 const HEIGHT = 20;

@@ -1,12 +1,12 @@
 /** Replication that has stopped for good: a stop sign on the node, and a barrier in its log's row. */
 import { counted } from "../../core/phrases.js";
 import { lastIndex, replicaOf } from "../../core/state.js";
-import { stoppedAt } from "../aligned.js";
+import { stoppedAt } from "../logs/aligned.js";
 import { clamp, Keyed, SANS, set, shape, textWidth, write } from "../svg.js";
 import { placeIcon } from "./icons.js";
 import { drawStretch, makeStretch, stretchOf } from "./stretch.js";
 
-/** @import { Layout } from "../layout.js" */
+/** @import { Layout } from "../layout/layout.js" */
 
 /** Say where and why a replica has stopped, the longest version first. @param {Replica} replica */
 export function stoppedWords(replica) {

@@ -2,7 +2,6 @@
  * The things that a text may be about, besides nodes, links and entries. Each has a module of its own, and is
  * drawn only in a run that has it.
  */
-import { loadStyles } from "../../core/dom.js";
 import { dialectOf } from "../../core/vocabulary.js";
 import { set, shape, show } from "../svg.js";
 import { Disks, disksOf } from "./disk.js";
@@ -21,9 +20,7 @@ import { Slowness } from "./slowness.js";
 import { Stopped } from "./stopped.js";
 import { Cards, keysOf } from "./values.js";
 
-await loadStyles(new URL("../../../css/diagram/subjects.css", import.meta.url));
-
-/** @import { Layout, SubjectCast } from "../layout.js" */
+/** @import { Layout, SubjectCast } from "../layout/layout.js" */
 
 const SNAPSHOT_ICON = 26;
 
@@ -89,7 +86,7 @@ export class Subjects {
     if (this.#drawn) this.lease.move(this.#drawn.state, this.#drawn.layout, timeUs);
   }
 
-  /** Put a request's key, or the data of a snapshot, before the words on its message. @param {import("../messages.js").Token} token */
+  /** Put a request's key, or the data of a snapshot, before the words on its message. @param {import("../messages/messages.js").Token} token */
   load(token) {
     const { message, layout } = token;
     if (message === null || token.words === "") return;

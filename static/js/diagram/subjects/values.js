@@ -1,11 +1,11 @@
 /** The values that each node has for a step's keys, on a card below it. */
 import { spelled, timestamp } from "../../core/phrases.js";
 import { replicaOf } from "../../core/state.js";
-import { STAMP_HEIGHT } from "../layout.js";
+import { STAMP_HEIGHT } from "../layout/layout.js";
 import { fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, write } from "../svg.js";
 import { makeIcon, placeIcon } from "./icons.js";
 
-/** @import { Layout } from "../layout.js" */
+/** @import { Layout } from "../layout/layout.js" */
 /** @typedef {[key: string, value: string | null][]} Values */
 
 const STAMP_SIZE = 13;

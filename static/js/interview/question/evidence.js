@@ -6,7 +6,7 @@ import { announce, watch } from "../../core/announcer.js";
 import { byId, make } from "../../core/dom.js";
 import { lookOf, point } from "../../lessons/focus.js";
 import { withLanguage, told } from "../../lessons/questions.js";
-import { logStyleOf, promiseLines, sentenceLook } from "../../diagram/sentence-marks.js";
+import { logStyleOf, promiseLines, sentenceLook } from "../../diagram/emphasis/sentence-marks.js";
 
 export class Evidence {
   #caption = make("p.sentence-caption");

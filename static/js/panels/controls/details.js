@@ -1,6 +1,6 @@
 /** Starts a run with a plain picture, and adds each mark when it first matters, unless the person wants them all. */
 import { kept } from "../../core/kept.js";
-import { needsOf } from "../../diagram/needs.js";
+import { needsOf } from "../../diagram/legend/needs.js";
 import { field } from "./fields.js";
 
 const STORED_AS = "all-marks";

@@ -6,7 +6,7 @@
 import { loadStyles, make } from "../../core/dom.js";
 import { duration, EXACT, spelled } from "../../core/phrases.js";
 import { awaitedWords, operationWords, positionWords, seconds, wordsOf } from "../../core/vocabulary.js";
-import { meaningsOf } from "../../diagram/marks.js";
+import { meaningsOf } from "../../diagram/legend/marks.js";
 import { numberedLabel } from "../../diagram/wording.js";
 
 await loadStyles(new URL("../../../css/panels/provenance.css", import.meta.url));

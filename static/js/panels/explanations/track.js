@@ -4,7 +4,7 @@
  * that policy.
  */
 import { isShortcut, loadStyles, make, makeButton, setText, showDialog } from "../../core/dom.js";
-import { light } from "../../diagram/spotlight.js";
+import { light } from "../../diagram/emphasis/spotlight.js";
 import { Stage, stillness } from "../../diagram/stage.js";
 import { capital } from "../../core/phrases.js";
 import { ofShard } from "../../core/state.js";

@@ -1,7 +1,7 @@
 /** Help: keys, diagram symbols, and the command language as the server describes it. */
 import { address, request } from "../../core/connection.js";
 import { loadStyles, make, makeButton, showDialog } from "../../core/dom.js";
-import { MARKS, PLAIN_MARKS } from "../../diagram/marks.js";
+import { MARKS, PLAIN_MARKS } from "../../diagram/legend/marks.js";
 
 await loadStyles(new URL("../../../css/panels/windows.css", import.meta.url));
 
@@ -56,7 +56,7 @@ const diagramSection = () =>
 function markSection() {
   const marks = [...PLAIN_MARKS, ...MARKS];
   const rows = new Map(marks.map(([selector, words]) => [selector, make("li", make("p", words))]));
-  import("../../diagram/samples.js")
+  import("../../diagram/legend/samples.js")
     .then(({ drawSamples }) => drawSamples([...rows.keys()]))
     .then((pictures) => {
       pictures.forEach((picture, selector) => rows.get(selector)?.prepend(make("span", picture)));

@@ -2,7 +2,7 @@
 import { duration, EXACT } from "../../core/phrases.js";
 import { isManaged, slowed } from "../../core/state.js";
 import { dialectOf, skinOf, wordsOf } from "../../core/vocabulary.js";
-import { isWalled } from "../../diagram/lanes.js";
+import { isWalled } from "../../diagram/cluster/lanes.js";
 
 /** Return an action that sends one command. @param {string} kind @param {string} label @param {string} command @param {string} [about] @returns {Action} */
 const sends = (kind, label, command, about) => ({ kind, label, commands: [command], about });

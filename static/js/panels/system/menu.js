@@ -1,13 +1,11 @@
 /** The menu of systems, each with the evidence that the simulator behaves like it. */
 import { address, request } from "../../core/connection.js";
-import { loadStyles, make } from "../../core/dom.js";
+import { make } from "../../core/dom.js";
 import { openMenu } from "../menus/menus.js";
 import { startFromLogs } from "../controls/restart.js";
 import { capital } from "../../core/phrases.js";
 import { programOf } from "../../core/state.js";
 import { CALM } from "../../core/store.js";
-
-await loadStyles(new URL("../../../css/panels/skin.css", import.meta.url));
 
 /** @type {Preset[]} */
 let presets = [];

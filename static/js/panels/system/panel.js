@@ -3,10 +3,9 @@ import { byId, make } from "../../core/dom.js";
 import { capital } from "../../core/phrases.js";
 import { skinOf } from "../../core/vocabulary.js";
 import { restartWith } from "../controls/restart.js";
-import { drawStatusView } from "../../diagram/status-view.js";
+import { drawStatusView } from "../../diagram/skin/status-view.js";
 import { loadPresets, makeEvidence, toolsOf } from "./menu.js";
 import { Parameters } from "./parameters.js";
-import "../../diagram/skin/skin.js";
 
 /** Return the panel once the systems have loaded. @param {Page} page */
 export const loadPanel = async (page) => new SystemPanel(page, await loadPresets(page));

@@ -1,9 +1,9 @@
 /** The picture of one recorded run, drawn as its lesson or sentence asks. */
 import { cueAt } from "../../core/state.js";
-import { neededIn } from "../../diagram/needs.js";
-import { spotOf } from "../../diagram/spots.js";
+import { neededIn } from "../../diagram/legend/needs.js";
+import { spotOf } from "../../diagram/emphasis/spots.js";
 import { sentenceOf } from "../../diagram/wording.js";
-import { sentenceLook } from "../../diagram/sentence-marks.js";
+import { sentenceLook } from "../../diagram/emphasis/sentence-marks.js";
 import { choice } from "./choice.js";
 import { Fitter, plainLook } from "./fitter.js";
 import { recordingOf, statesOf } from "./recordings.js";
@@ -22,7 +22,7 @@ export class ClusterScene {
   /** @param {HTMLElement} sheet @param {SlideRecording} recording @param {SlidePicture} picture @param {Showing} showing */
   static async of(sheet, recording, picture, showing) {
     const scene = new ClusterScene(sheet, recording, picture, showing);
-    await Promise.all([scene.fitter.stage.load(), scene.#choose()]);
+    await scene.#choose();
     document.addEventListener("wall:picture", scene.#switch);
     if (recording.figure) scene.trackHeight = TRACK_HEIGHT * (recording.figure.sides.length - 1);
     else if (picture.track) {

@@ -14,10 +14,8 @@ const HEIGHT_MIN = 130;
 
 export class ComparisonScene {
   /** @param {HTMLElement} sheet @param {SlideRecording} recording @param {SlidePicture} _picture @param {import("./picture.js").Showing} showing */
-  static async of(sheet, recording, _picture, showing) {
-    const scene = new ComparisonScene(sheet, recording, showing);
-    await Promise.all(scene.lanes.map(({ fitter }) => fitter.stage.load()));
-    return scene;
+  static of(sheet, recording, _picture, showing) {
+    return new ComparisonScene(sheet, recording, showing);
   }
 
   /** @param {HTMLElement} sheet @param {SlideRecording} recording @param {import("./picture.js").Showing} showing */

@@ -2,17 +2,17 @@
 import { make, setText } from "../../core/dom.js";
 import { cueAt, lastIndex, ofShard } from "../../core/state.js";
 import { logsOf } from "../../diagram/diagram.js";
-import { COLUMNS } from "../../diagram/layout.js";
+import { COLUMNS } from "../../diagram/layout/layout.js";
 import { denseHeight } from "../../diagram/shards/dense.js";
 import { overviewHeight } from "../../diagram/shards/overview.js";
 import { Stage } from "../../diagram/stage.js";
-import { promiseLines, ROWS_MAX } from "../../diagram/sentence-marks.js";
+import { promiseLines, ROWS_MAX } from "../../diagram/emphasis/sentence-marks.js";
 import { actorName, reportWords } from "../../diagram/skin/actors.js";
 import { chartOf } from "./charts.js";
 import { sizeOf } from "./print.js";
 
 /** @import { Look } from "../../diagram/look.js" */
-/** @typedef {{ logs: Look["logs"], hasTightRows?: boolean, lacksClients?: boolean, part: import("../../diagram/layout.js").Part }} Form */
+/** @typedef {{ logs: Look["logs"], hasTightRows?: boolean, lacksClients?: boolean, part: import("../../diagram/layout/layout.js").Part }} Form */
 
 /** The heights that gauges and lines of text need. */
 const HEIGHTS = { ring: 260, outage: 44, chart: 180, line: 20, lane: 42, figure: 90 };

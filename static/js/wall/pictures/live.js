@@ -3,8 +3,8 @@ import { connect } from "../../core/connection.js";
 import { make, makeButton, replaceKeepingFocus, setText } from "../../core/dom.js";
 import { Clock, Playback } from "../../core/playback.js";
 import { Store } from "../../core/store.js";
-import { speakersOf } from "../../diagram/lanes.js";
-import { needsOf } from "../../diagram/needs.js";
+import { speakersOf } from "../../diagram/cluster/lanes.js";
+import { needsOf } from "../../diagram/legend/needs.js";
 import { sentenceOf } from "../../diagram/wording.js";
 import { offerDrag } from "../../panels/pictures/own-drag.js";
 import { choice } from "./choice.js";
@@ -35,7 +35,6 @@ export class LiveScene {
   #slowedAtMs = performance.now();
   /** The shape of the cluster that the stage was laid out for. */
   #laidOut = "";
-  #isLoaded = false;
   /** The newest operation that somebody asked for. */
   #asked = 0;
   #redraw = () => this.stage.redraw();
@@ -93,11 +92,7 @@ export class LiveScene {
       this.#clock.follow(store, performance.now());
       this.stage.redraw();
     });
-    void this.stage.load().then(() => {
-      offerDrag(this);
-      this.#isLoaded = true;
-      this.stage.redraw();
-    });
+    offerDrag(this);
   }
 
   /** From inside one shard, go to the shard that a new operation goes to. */
@@ -117,7 +112,7 @@ export class LiveScene {
     const [{ isPlaying }, { nowUs }] = [this.playback, this.store];
     const { whole } = this.store.paintedAt(timeUs);
     this.#drawCaption(whole, Math.min(timeUs, nowUs), atMs);
-    if (whole === null || !this.#isLoaded) return;
+    if (whole === null) return;
     this.#drawRow();
     const { nodes, shards, others, regions, traffic } = whole;
     // As on a lesson's slides, clients that have names are there before they act.

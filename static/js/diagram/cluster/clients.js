@@ -1,0 +1,300 @@
+/** The clients: a box each, with the latest request and its outcome, and a link to the node it talks to. */
+import { duration, number, spelled, timestamp } from "../../core/phrases.js";
+import { isFlow } from "../../core/state.js";
+import { awaitedWords, isMistaken, operationWords, seconds } from "../../core/vocabulary.js";
+import { drawCut, isWalled, makeLink, tagBoxes, troubleBetween } from "./lanes.js";
+import { clientPath, FACE_FROM } from "../layout/layout.js";
+import { pathOf } from "../layout/paths.js";
+import { hiddenBy } from "../look.js";
+import { fit, Keyed, makeGrip, SANS, set, shape, textWidth, write } from "../svg.js";
+import { clientLabel, clientsShown, drawsEachRequest, numberedLabel } from "../wording.js";
+
+/** @import { Layout } from "../layout/layout.js" */
+/** @typedef {{ root: SVGElement, box: SVGElement, name: SVGElement, last: SVGElement, grip: SVGElement }} ClientFigure */
+/** @import { LinkFigure } from "./lanes.js" */
+/** @typedef {{ client: string, node: string, look: string, isCut: boolean, tag: string }} ClientLink */
+
+/** Between a client's line and the label beside it: messages pass there. */
+const TAG_ASIDE = 30;
+
+export class Clients {
+  /** @param {Element} links @param {Element} boxes a layer above all links */
+  constructor(links, boxes) {
+    /** @type {Keyed<LinkFigure>} */
+    this.links = new Keyed(() => makeLink(links));
+    /** @type {Keyed<ClientFigure>} */
+    this.boxes = new Keyed(() => makeClient(boxes));
+  }
+
+  /** @param {ClusterState} state @param {Layout} layout */
+  draw(state, layout) {
+    const taken = tagBoxes(state, layout);
+    this.links.update(
+      clientsShown(state, layout.look).flatMap((client) => linksOf(state, layout, client)),
+      ({ client, node }) => `${client}-${node}`,
+      (figure, link) => drawLink(figure, link, layout, taken),
+    );
+    this.boxes.update(clientsShown(state, layout.look), String, (figure, id) =>
+      drawClient(figure, id, state, layout),
+    );
+  }
+}
+
+/** @param {ClusterState} state @param {Layout["look"]} look @param {number} us */
+const timeWords = (state, look, us) => (look.hasExactTimes ? timestamp(us, 4) : seconds(state, us));
+
+/** Return a wait. From a tenth of a second, it's in seconds, so that `0.64 s` is easy to compare with `1.8 s`. @param {number} us */
+const waitWords = (us) => (us >= 1e5 && us < 1e6 ? `${number(us / 1e6, 2)} s` : duration(us));
+
+// --- links ---------------------------------------------------------------------------------------
+
+/** Return the link that a client uses, and those that are cut. For a partition, it's enough that the client stands on its side, or else one link. @param {ClusterState} state @param {Layout} layout @param {string} client @returns {ClientLink[]} */
+function linksOf(state, layout, client) {
+  const used = linkOf(state, layout, client);
+  const cut = Object.keys(layout.nodes).filter(
+    (node) =>
+      node !== used?.node &&
+      troubleBetween(state, layout.look, client, node).isCut &&
+      (!isWalled(state, client, node) ||
+        (used === null && !layout.sidesY && node === state.clients[client].knows[0])),
+  );
+  return [
+    ...cut.map((node) => ({ client, node, look: "idle", isCut: true, tag: "" })),
+    ...(used ? [used] : []),
+  ];
+}
+
+/** Return a client's link to the node it's asking or has just read from, or else to the one it believes to lead. @param {ClusterState} state @param {Layout} layout @param {string} client @returns {ClientLink | null} */
+export function linkOf(state, layout, client) {
+  const {
+    knows: [knows],
+    last,
+  } = state.clients[client];
+  if (last === null) return null; // A client without operations has no link yet.
+  const operation = state.operations[last];
+  const hasFlow = trafficWords(state, client, operation) !== null && !drawsEachRequest(state, layout.look);
+  if (hasFlow && !troubleBetween(state, layout.look, client, knows ?? "").isCut) return null;
+  const isPending = operation?.outcome === "pending";
+  const hasRead = operation?.kind === "read" && operation.outcome === "ok" && !operation.background;
+  // After a timeout, a line to the client's next guess would put the blame on the wrong link.
+  const hasGivenUp = operation?.outcome === "unknown" && !operation.background && Boolean(state.groups);
+  const node = isPending || hasRead || hasGivenUp || hasMovedOn(state, client) ? operation.target : knows;
+  if (node === null || node === undefined || !layout.nodes[node]) return null;
+  const { isCut, tag } = troubleBetween(state, layout.look, client, node);
+  const isWrong = knows === node && isMistaken(state, knows);
+  const belief =
+    !isWrong || layout.look.isPlain ? "" : `${layout.isNarrow ? "" : "still "}pointed at ${node}`;
+  // A request passes the label's place, so good news waits until the client has its answer.
+  const address = isWrong || !isPending ? addressWords(state, layout.look, client) : "";
+  return {
+    client,
+    node,
+    look: isPending ? (operation.kind === "read" ? "reading" : "writing") : "idle",
+    isCut,
+    tag: [tag, address || belief].filter(Boolean).join(", "),
+  };
+}
+
+/** Say where a client's cached name or proxy points, and how long it took to find a new leader. @param {ClusterState} state @param {Layout["look"]} look @param {string} client */
+function addressWords(state, look, client) {
+  const { settings, clients, leaders } = state;
+  const { discovery } = settings;
+  if (discovery !== "names" && discovery !== "proxy") return "";
+  const { knows, noticed_us, cached_until_us } = clients[client];
+  const isRight = knows[0] === leaders[0];
+  const isProxy = discovery === "proxy";
+  if (isRight && !isProxy && hiddenBy(look).includes("address")) return "";
+  if (look.isPlain && !isProxy) return isRight && noticed_us[0] ? "" : `remembers ${knows[0]}’s address`;
+  if (isRight && noticed_us[0])
+    return `${isProxy ? "proxy" : "lookup"} found ${knows[0]} after ${duration(noticed_us[0])}`;
+  if (isProxy) return `proxy ${isRight ? "" : "still "}points to ${knows[0]}`;
+  return `${knows[0]} cached until ${timeWords(state, look, cached_until_us[0] ?? 0)}`;
+}
+
+/** @param {LinkFigure} figure @param {ClientLink} link @param {Layout} layout @param {import("./lanes.js").TagBox[]} taken the labels so far; this adds its own */
+function drawLink(figure, { client, node, look, isCut, tag }, layout, taken) {
+  const path = clientPath(layout, client, node);
+  const d = pathOf(path);
+  const [before, end] = path.slice(-2);
+  set(figure.root, {
+    class: `link ${look}${isCut ? " broken" : ""}`,
+    "data-id": `${client}-${node}`,
+    "aria-label": `Link client ${client} and ${node}${tag ? `, ${tag}` : isCut ? ", cut" : ""}`,
+  });
+  set(figure.line, { d });
+  set(figure.hit, { d });
+  const turn = -Math.atan2(end.x - before.x, end.y - before.y) * (180 / Math.PI);
+  set(figure.head, {
+    d: "M-5,-9h10l-5,9z",
+    transform: `translate(${end.x.toFixed(1)},${end.y.toFixed(1)}) rotate(${turn.toFixed(0)})`,
+  });
+  // Clients' links run side by side near a node, so the mark stands on the way across, if there is one.
+  const [from, to] =
+    path.length > 3 && Math.abs(path[2].x - path[1].x) > 2 * TAG_ASIDE
+      ? path.slice(1)
+      : path.slice(path.length > 3 ? 2 : 0);
+  drawCut(figure, isCut, (from.x + to.x) / 2, (from.y + to.y) / 2);
+  const { x, y, width, words } = tagAt(layout, client, tag);
+  // In a low picture, the lane's labels are just as high up, and a fault between nodes matters more.
+  const isTaken =
+    width > 0 &&
+    taken.some(
+      (box) => box.left < x + width / 2 && box.right > x - width / 2 && box.top < y + 1 && box.bottom > y - 7,
+    );
+  if (width > 0 && !isTaken)
+    taken.push({ left: x - width / 2 - 4, right: x + width / 2 + 4, top: y - 10, bottom: y + 2 });
+  write(figure.tag, isTaken ? "" : words);
+  set(figure.tag, { x, y });
+}
+
+/** Return where a link's label stands: just below the client, beside the messages, and within the picture. @param {Layout} layout @param {string} client @param {string} tag */
+export function tagAt(layout, client, tag) {
+  const font = `600 11px ${SANS}`;
+  const words = fit(tag, layout.width - 20, font);
+  const width = textWidth(words, font);
+  const { x, y, height } = layout.clients[client];
+  const end = Math.min(x + TAG_ASIDE + width, layout.width - 6);
+  return { x: end - width / 2, y: y + height / 2 + 14, width, words };
+}
+
+// --- boxes ---------------------------------------------------------------------------------------
+
+/** @param {Element} layer @returns {ClientFigure} */
+export function makeClient(layer) {
+  const root = shape("g", {}, layer);
+  return {
+    root,
+    box: shape("rect", { class: "box", rx: 9 }, root),
+    name: shape("text", { class: "name" }, root),
+    last: shape("text", { class: "last" }, root),
+    grip: makeGrip("rect", root, "client"),
+  };
+}
+
+/** @param {ClientFigure} figure @param {string} id @param {ClusterState} state @param {Pick<Layout, "clients" | "isNarrow" | "look" | "subjects">} layout */
+export function drawClient(figure, id, state, layout) {
+  const { look } = layout;
+  const { x, y, width, height } = layout.clients[id];
+  const { last, load } = state.clients[id];
+  const operation = last === null ? undefined : state.operations[last];
+  const words = trafficWords(state, id, operation) ?? lastWords(operation, state, look, last !== null);
+  const font = `500 11px ${SANS}`;
+  const face = layout.subjects?.hasFaces && width >= FACE_FROM ? height - 6 : 0;
+  const room = width - 10 - face;
+  const text =
+    words.texts.find((candidate) => textWidth(candidate, font) <= room) ??
+    fit(words.texts[words.texts.length - 1], room, font);
+  const isLoaded = load.write !== null || load.read !== null;
+  set(figure.root, {
+    class: `client ${words.class}${isLoaded ? " loaded" : ""}`,
+    transform: `translate(${x},${Math.round(y)})`,
+  });
+  const size = { x: -width / 2, y: -height / 2, width, height };
+  set(figure.box, size);
+  set(figure.grip, {
+    rx: 9,
+    ...size,
+    "data-id": id,
+    "data-operation": last ?? "",
+    "aria-label": `${clientLabel(state, look, id)}${isLoaded ? ", background load" : ""}, ${words.texts[0]}${belief(state, id)}`,
+  });
+  const numbered = numberedLabel(state, look, id);
+  const hasNumber = look.hasNumbers && textWidth(numbered, `600 13px ${SANS}`) <= room;
+  const name = hasNumber ? numbered : clientLabel(state, look, id);
+  const isTight = layout.isNarrow && width < 62 && textWidth(name, `600 13px ${SANS}`) > width - 10;
+  write(figure.name, isTight ? `Cl. ${id}` : name);
+  set(figure.name, { x: face / 2, y: -height * 0.06, "font-size": 13 });
+  write(figure.last, text);
+  set(figure.last, { x: face / 2, y: height * 0.31, "font-size": 11 });
+}
+
+/** Return whether a client has passed over its dead leader. `knows` only changes once another node has answered. @param {ClusterState} state @param {string} id */
+function hasMovedOn({ clients, nodes, operations, settings }, id) {
+  const { knows, last } = clients[id];
+  const target = operations[last ?? ""]?.target ?? knows[0];
+  return (
+    settings.discovery === "connections" && nodes[knows[0] ?? ""]?.state === "dead" && target !== knows[0]
+  );
+}
+
+/** Describe a client's outdated belief about who leads. @param {ClusterState} state @param {string} id */
+function belief(state, id) {
+  const {
+    knows: [knows],
+    last,
+  } = state.clients[id];
+  const { outcome, target } = state.operations[last ?? ""] ?? {};
+  if ((outcome === "pending" && target !== knows) || hasMovedOn(state, id)) return "";
+  return last === null || !isMistaken(state, knows) ? "" : `, still pointed at ${knows}`;
+}
+
+/** Describe a client's traffic if it's too fast to name each request; otherwise, return null. @param {ClusterState} state @param {string} id @param {Operation | undefined} operation */
+function trafficWords(state, id, operation) {
+  if (operation?.background === false) return null;
+  const kinds = /** @type {const} */ (["write", "read"]).filter((kind) => isFlow(state, id, kind));
+  if (kinds.length === 0) return null;
+  const rates = kinds.map((kind) => {
+    const rate = 1e6 / Number(state.clients[id].load[kind]);
+    return { kind, rate: number(Number(rate.toPrecision(3)), 3) };
+  });
+  // A client that waits for answers may not reach the rate it's set to.
+  const limit = Number(state.settings.outstanding) > 0 ? "up to " : "";
+  return {
+    texts: [
+      limit + rates.map(({ kind, rate }) => `${rate} ${kind}s/s`).join(", "),
+      rates.map(({ kind, rate }) => `${rate} ${kind[0]}/s`).join(", "),
+    ],
+    class: kinds.includes("write") ? "writing" : "reading",
+  };
+}
+
+/** Describe the last operation, longest version first; the first that fits is shown. @param {Operation | undefined} operation @param {ClusterState} state @param {Layout["look"]} look @param {boolean} hasAsked @returns {{ texts: string[], class: string }} */
+function lastWords(operation, state, look, hasAsked) {
+  // Under load, the state soon lets go of an old operation.
+  if (operation === undefined)
+    return { texts: hasAsked ? ["idle"] : ["no requests yet", "idle"], class: "idle" };
+  const what = look.isSketch ? operation.kind : operationWords(operation);
+  if (operation.outcome === "pending") {
+    const missing = awaitedWords(state, operation);
+    const trouble =
+      state.nodes[operation.target]?.state === "dead"
+        ? [`${what} … ${look.isPlain ? "no answer yet" : `${operation.target} is dead`}`] // In a plain lesson, the client can't know why.
+        : missing
+          ? [
+              `${what} … waits for ${missing}`,
+              `${what} … needs ${missing}`,
+              `${what} … needs ${awaitedWords(state, operation, true)}`,
+            ]
+          : [];
+    return { texts: [...trouble, `${what} …`], class: operation.kind === "read" ? "reading" : "writing" };
+  }
+  if (operation.lost) return { texts: [`${what} OK, then lost`, `${what} lost`, "lost"], class: "bad" };
+  const tookUs = (operation.returned_us ?? 0) - operation.called_us;
+  // A scene's first data may take no time at all.
+  const after = tookUs <= 0 || look.isPlain ? "" : ` after ${waitWords(tookUs)}`;
+  if (operation.outcome === "unknown") return { texts: [`${what}: no answer`, `${what} ?`], class: "doubt" };
+  if (operation.outcome === "failed")
+    return { texts: [`${what} failed${after}`, `${what} failed`, "failed"], class: "bad" };
+  if (operation.kind !== "read" || (look.isSketch && !operation.stale))
+    return { texts: [`${what} OK${after}`, `${what} OK`, "OK"], class: "good" };
+  if (look.isSketch) return { texts: ["stale read"], class: "doubt" };
+  const series = look.shows.includes("reads") ? readWords(state, operation) : [];
+  if (series.length > 0) return { texts: series, class: operation.stale ? "doubt" : "good" };
+  const key = spelled(operation.key);
+  const found = operation.result === null ? `${key}: nothing` : `${key} is ${spelled(operation.result)}`;
+  return operation.stale === true
+    ? { texts: [`${found}, stale`, "stale"], class: "doubt" }
+    : { texts: [found], class: "good" };
+}
+
+/** List a client's last three answers for one key, longest version first; nothing if it has only one. @param {ClusterState} state @param {Operation} read */
+function readWords({ operations }, { client, key }) {
+  const answers = Object.values(operations)
+    .filter(
+      (each) => each.kind === "read" && each.outcome === "ok" && each.client === client && each.key === key,
+    )
+    .slice(-3)
+    .map(({ result }) => (result === null ? "nothing" : spelled(result)));
+  const series = answers.join(", then ");
+  return answers.length < 2 ? [] : [`${spelled(key)} is ${series}`, series, answers.join(", ")];
+}

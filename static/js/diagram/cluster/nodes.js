@@ -1,0 +1,211 @@
+/** The nodes: a circle each, with letter, role and term. */
+import { counted } from "../../core/phrases.js";
+import { hasMixedElections, lastIndex, majority, replicaOf } from "../../core/state.js";
+import { dialectOf, roleLabels, skinOf } from "../../core/vocabulary.js";
+import { apartWords } from "../logs/lag.js";
+import { hiddenBy } from "../look.js";
+import { hasReadValues, readValueOf } from "./read-values.js";
+import { clamp, Keyed, makeGrip, SANS, set, shape, show, textWidth, write } from "../svg.js";
+
+/** @import { Layout } from "../layout/layout.js" */
+/** @typedef {Record<"root" | "grip" | "halo" | "chosen" | "body" | "readLevel" | "writeLevel" | "stripes" | "cross" | "bars" | "crown" | "letter" | "role" | "term", SVGElement>} NodeFigure */
+
+export const CROWN = "M-15,0l3,-13l7,7l5,-10l5,10l7,-7l3,13z";
+
+/** Return whether a lesson shows nodes that all take writes, as equals. @param {ClusterState} state @param {Layout["look"]} look */
+export const hasWriters = (state, { shows }) =>
+  shows.includes("writers") &&
+  Object.keys(state.nodes).every((node) => replicaOf(state, node).role === "leader");
+
+export class Nodes {
+  /** @param {Element} layer */
+  constructor(layer) {
+    /** @type {Keyed<NodeFigure>} */
+    this.figures = new Keyed(() => makeNode(layer));
+  }
+
+  /** @param {ClusterState} state @param {Layout} layout @param {string | null} selected */
+  draw(state, layout, selected) {
+    const { isPlain, isGradual, topics } = layout.look;
+    const labels = roleLabels(state, !isPlain);
+    // In a lesson about several leaders, none of them has replaced another.
+    const isMultiLeader = (isGradual && topics.includes("multi-leader")) || dialectOf(state).hasEquals;
+    const areWriters = hasWriters(state, layout.look);
+    const common = layout.look.shows.includes("machines") ? "Node" : areWriters ? "Writer" : null;
+    const [leader] = state.leaders;
+    this.figures.update(Object.keys(state.nodes), String, (figure, node) => {
+      const isRival =
+        node !== leader && state.nodes[node].state !== "dead" && replicaOf(state, node).role === "leader";
+      const label = common ?? labels[isRival && isMultiLeader ? (leader ?? node) : node];
+      drawNode(figure, node, state, label, layout, selected, isRival && !isMultiLeader && !areWriters);
+    });
+  }
+
+  /** Return the boxes of a node's labels that reach out of its circle, from its centre. @param {string} node @param {number} radius */
+  labelsOutside(node, radius) {
+    const figure = this.figures.used.get(node);
+    return (figure ? [figure.role, figure.term] : [])
+      .filter((label) => getComputedStyle(label).display !== "none")
+      .map((label) => /** @type {SVGTextElement} */ (label).getBBox())
+      .filter(({ y, width, height }) => width > 0 && y + height > radius + 4);
+  }
+
+  /** Return a node's focusable element. @param {string} node */
+  element(node) {
+    return this.figures.used.get(node)?.grip ?? null;
+  }
+}
+
+/** @param {Element} layer @returns {NodeFigure} */
+function makeNode(layer) {
+  const root = shape("g", {}, layer);
+  return {
+    root,
+    chosen: shape("circle", { class: "chosen" }, root),
+    halo: shape("circle", { class: "halo" }, root),
+    body: shape("circle", { class: "body" }, root),
+    readLevel: shape("path", { class: "level reads", display: "none" }, root), // Drawn by work.js.
+    writeLevel: shape("path", { class: "level writes", display: "none" }, root),
+    stripes: shape("circle", { class: "stripes" }, root),
+    cross: shape("path", { class: "cross" }, root),
+    bars: shape("path", { class: "bars" }, root),
+    crown: shape("path", { class: "crown", d: CROWN }, root),
+    letter: shape("text", { class: "letter" }, root),
+    role: shape("text", { class: "role" }, root),
+    term: shape("text", { class: "term" }, root),
+    grip: makeGrip("circle", root, "node"),
+  };
+}
+
+/** @param {NodeFigure} figure @param {string} node @param {ClusterState} state @param {string} label @param {Layout} layout @param {string | null} selected @param {boolean} isOld */
+function drawNode(figure, node, state, label, layout, selected, isOld) {
+  const { state: condition, strained } = state.nodes[node];
+  const replica = replicaOf(state, node);
+  const { radius, hasLabelsInside } = layout;
+  const isDead = condition === "dead";
+  const isLeading = !isDead && replica.role === "leader";
+  const isInside = hasLabelsInside && !isDead; // A dead node's cross would cover a label inside the circle.
+  const work = isDead || !isLimited(state, node) ? "" : strained ? " limited busy" : " limited";
+  const isFollowing = !isDead && replica.role === "follower";
+  // A lesson hides the status that would explain it.
+  const isLoose = isFollowing && !layout.look.isGradual && skinOf(state)?.isAwaited(state, node) === false;
+  const { x, y } = layout.nodes[node];
+  set(figure.root, {
+    "data-kind": "node",
+    "data-id": node, // So that the label outside the circle is clickable too.
+    class: `node ${isDead ? "dead" : replica.role} ${condition}${work}${isOld ? " old" : ""}${isLoose ? " loose" : ""}${node === selected ? " selected" : ""}`,
+    transform: `translate(${x},${y})`,
+  });
+  set(figure.grip, { r: radius, "data-id": node, "aria-label": nodeName(state, node, label, layout) });
+  set(figure.body, { r: radius });
+  set(figure.halo, { r: radius + 9 });
+  set(figure.chosen, { r: radius + 14 });
+  show(figure.halo, isLeading);
+  show(figure.chosen, node === selected);
+  show(figure.stripes, condition === "paused");
+  set(figure.stripes, { r: radius - 2 });
+  show(figure.cross, isDead);
+  set(figure.cross, { d: cross(radius * 0.78), "stroke-width": Math.max(5, radius * 0.12) });
+  show(figure.bars, condition === "paused");
+  set(figure.bars, { d: "M-5,-7V7M5,-7V7", transform: `translate(${radius * 0.74},${-radius * 0.74})` });
+  show(figure.crown, isLeading);
+  const scale = radius / 64; // Scale of everything inside the circle.
+  set(figure.crown, {
+    transform: `translate(0,${isInside ? -radius * 0.63 : -radius * 0.36}) scale(${isInside ? Math.min(1.15, scale).toFixed(2) : 0.72})`,
+  });
+
+  // A second lane takes the labels' place below the circles, just when the terms matter most.
+  const isTermInside = !layout.hasLabels && !isDead && !isLeading && radius >= 28 && !skinOf(state);
+  const letterSize = isInside ? Math.round(26 * scale) : Math.round(clamp(18, radius * 0.6, 30));
+  write(figure.letter, node);
+  set(figure.letter, {
+    y: Math.round(
+      isInside ? (isLeading ? 5 : -1) * scale : letterSize * (isLeading ? 0.52 : isTermInside ? 0 : 0.36),
+    ),
+    "font-size": letterSize,
+  });
+  show(figure.role, layout.hasLabels || layout.roleHeight > 0);
+  show(figure.term, (layout.hasLabels && !isDead) || isTermInside);
+  write(figure.role, isDead ? (state.nodes[node].condition ?? "dead") : label);
+  const roleSize = isInside ? clamp(11, Math.round(13 * scale), 15) : 12;
+  if (isTermInside) {
+    set(figure.role, { x: 0, y: radius + 18, "font-size": roleSize });
+    set(figure.term, { y: 15, "font-size": 11 });
+    write(figure.term, statusOf(state, node));
+  } else if (isDead && hasLabelsInside && layout.isStacked)
+    set(figure.role, { x: 0, y: radius + 4, "font-size": roleSize }); // In the place of its value.
+  else if (isDead && hasLabelsInside)
+    set(figure.role, { x: radius * 0.68 + 1.3 * roleSize, y: radius + 6, "font-size": roleSize }); // Beside the cross.
+  else {
+    const roleY = isInside ? Math.round((isLeading ? 25 : 20) * scale) : radius + (isLeading ? 22 : 18);
+    set(figure.role, { x: 0, y: roleY, "font-size": roleSize });
+    const words = termLine(state, node, layout);
+    const y = isInside ? Math.round((isLeading ? 41 : 36) * scale) : roleY + 13;
+    const size = isInside ? clamp(11, Math.round(11 * scale), 13) : 11;
+    // A status that would cross the outline stands below the circle.
+    const isTooWide =
+      isInside &&
+      isLoose &&
+      layout.tray === 0 &&
+      Math.hypot(textWidth(words, `${size}px ${SANS}`) / 2, y) > radius - 2;
+    set(figure.term, { y: isTooWide ? radius + (layout.look.isCloseUp ? 23 : 14) : y, "font-size": size });
+    const isCrowded = layout.look.dropsDetails && textWidth(words, `${size}px ${SANS}`) > layout.column - 4;
+    write(figure.term, isCrowded ? "" : words);
+  }
+  figure.term.classList.toggle("fenced", Boolean(state.nodes[node].fenced));
+  figure.term.classList.toggle("usual", figure.term.textContent === `term ${replica.term}`);
+}
+
+/** @param {ClusterState} state @param {string} node */
+export const isLimited = (state, node) =>
+  Number(state.nodes[node].settings.capacity ?? state.settings.capacity) > 0;
+
+/** Return a node's term, or what its system says about it instead. @param {ClusterState} state @param {string} node */
+export const statusOf = (state, node) =>
+  dialectOf(state).hasEquals
+    ? ""
+    : (skinOf(state)?.status(state, node) ?? `term ${replicaOf(state, node).term}`);
+
+/** @param {number} arm */
+export const cross = (arm) => `M${-arm},${-arm}L${arm},${arm}M${arm},${-arm}L${-arm},${arm}`;
+
+/** @param {ClusterState} state @param {string} node @param {Layout} layout */
+function termLine(state, node, layout) {
+  const replica = replicaOf(state, node);
+  if (state.nodes[node].fenced) return "⊘ fenced";
+  if (replica.handing_over_to)
+    return `to ${replica.handing_over_to}${skinOf(state) ? "" : `, term ${replica.term}`}`;
+  if (replica.role !== "candidate" && isLimited(state, node)) {
+    const { busy_percent: busy, strained } = state.nodes[node];
+    const isTight = layout.hasLabelsInside ? layout.radius < 52 : layout.isNarrow;
+    return `${strained ? "▲ " : ""}${busy}%${isTight ? "" : " busy"}`;
+  }
+  if (replica.role !== "candidate") return statusOf(state, node);
+  const { needed, voters } = majority(state);
+  // Beside a leader, a candidate with only its own vote matters for its rising term.
+  const isAlone = replica.votes.length === 1 && state.leaders[0] !== null;
+  if (isAlone || hasMixedElections(state)) return statusOf(state, node);
+  // The hub or the lane's votes have the count, and a small circle has no room for both.
+  const isCounted = layout.above.hub > 0 || layout.isStacked;
+  if (layout.hasLabelsInside && layout.radius < 48 && isCounted) return `${needed} to win`;
+  const isShort = layout.hasLabelsInside || layout.column < 150;
+  return `${isShort ? "" : `term ${replica.term}: `}${replica.votes.length} of ${voters} votes`;
+}
+
+/** Return a node's accessible name. @param {ClusterState} state @param {string} node @param {string} label @param {Layout} layout */
+function nodeName(state, node, label, layout) {
+  const { look } = layout;
+  const replica = replicaOf(state, node);
+  const condition = state.nodes[node].state;
+  const late = apartWords(state, node);
+  const { busy_percent: busy, requests_waiting: queue } = state.nodes[node];
+  const work = isLimited(state, node) && condition !== "dead" ? `, ${busy}% busy, ${queue} waiting` : "";
+  const votes = replica.role === "candidate" ? `, ${counted(replica.votes.length, "vote")}` : "";
+  // A lesson leaves out what it hasn't introduced, and its logs speak for themselves.
+  const { hasEquals } = dialectOf(state);
+  const status =
+    hasEquals || (look.isGradual && hiddenBy(look).includes("term")) ? "" : `, ${statusOf(state, node)}`;
+  const length = hasEquals || look.isGradual ? "" : `, ${counted(lastIndex(replica), "entry")}`;
+  const value = look.isCloseUp || hasReadValues(layout) ? readValueOf(state, node) : "";
+  return `Node ${node}, ${label}${condition === "paused" ? ", paused" : ""}${state.nodes[node].fenced ? ", fenced" : ""}${status}${votes}${length}${late === "" ? "" : `, ${late}`}${work}${value && `, readers see ${value}`}`;
+}

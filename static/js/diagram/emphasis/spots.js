@@ -1,0 +1,127 @@
+/** Places on the diagram that a text can point at, and the ring around the one it speaks of. */
+import { replicaOf } from "../../core/state.js";
+import { hubAt, laneY, measuresOf, portOf, sideOf } from "../layout/layout.js";
+import { SANS, set, shape, show, textWidth } from "../svg.js";
+
+/** @import { Layout } from "../layout/layout.js" */
+/** @typedef {{ x: number, y: number, width: number, height: number }} Box from its top left corner */
+
+/** From a spot to the ring around it: enough to clear a leader's halo. */
+const SPREAD = { node: 15, other: 4 };
+/** From a circle to the end of its halo. */
+const HALO = 9;
+
+/**
+ * Return the box around a spot, in the diagram's units; null if it isn't in the picture.
+ * @param {Spot} spot @param {ClusterState} state @param {Layout} layout
+ * @param {{ boxOf(spot: Spot): Box | null }} logs find their own entries
+ * @returns {Box | null}
+ */
+export function boxOf(spot, state, layout, logs) {
+  if ("lane" in spot) return laneBox(spot, state, layout);
+  if ("client" in spot) {
+    const box = layout.clients[spot.client] ?? layout.others[spot.client];
+    return box ? around(box) : null;
+  }
+  if ("shard" in spot) return null;
+  if ("lost" in spot) return logs.boxOf(spot);
+  if (layout.nodes[spot.node] === undefined) return null;
+  if (spot.index !== undefined) {
+    const [first, last] = [spot.index, spot.last ?? spot.index].map((index) =>
+      logs.boxOf({ node: spot.node, index }),
+    );
+    if (!first || !last) return first;
+    return { ...first, width: last.x + last.width - first.x, height: last.y + last.height - first.y };
+  }
+  if (layout.part === "rows") return logs.boxOf(spot); // Its circle is cut off, so its row stands for it.
+  if (layout.tray > 0 && layout.sharesY !== null) {
+    // A machine at work is about what it spends its time on.
+    const width = Math.min(textWidth("100% on writes", `700 14px ${SANS}`) + 10, layout.column - 12);
+    return { x: layout.nodes[spot.node].x - width / 2, y: layout.sharesY - 1, width, height: 34 };
+  }
+  return around({ ...layout.nodes[spot.node], width: 2 * layout.radius, height: 2 * layout.radius });
+}
+
+/** @param {Box} centred a box whose `x` and `y` are its centre @returns {Box} */
+const around = ({ x, y, width, height }) => ({ x: x - width / 2, y: y - height / 2, width, height });
+
+/** Return the box around a circle, its halo and its labels. @param {Box} circle @param {Box[]} labels from its centre @returns {Box} */
+function withLabels(circle, labels) {
+  const radius = circle.width / 2;
+  const half = Math.max(radius + HALO, ...labels.map(({ x, width }) => x + width + 2));
+  const bottom = Math.max(...labels.map(({ y, height }) => y + height)) - 1;
+  return { x: circle.x + radius - half, y: circle.y - HALO, width: 2 * half, height: HALO + radius + bottom };
+}
+
+/** @param {{ lane: string, to?: string }} spot @param {ClusterState} state @param {Layout} layout @returns {Box | null} */
+function laneBox({ lane: speaker, to }, state, layout) {
+  const lane = state.nodes[speaker] ? replicaOf(state, speaker).lane : null;
+  const xs = (to === undefined ? Object.keys(layout.nodes) : [to]).flatMap(
+    (node) => layout.nodes[node]?.x ?? [],
+  );
+  if (lane === null || xs.length === 0) return null;
+  const [left, right] = [Math.min(...xs), Math.max(...xs)];
+  const { hub } = measuresOf(layout, lane);
+  // The count belongs inside the ring, which would otherwise run through it.
+  const outward =
+    to === undefined && hub > 0
+      ? Math.abs(hubAt(layout, speaker, lane).y - laneY(layout, lane)) + (hub - layout.box) / 2
+      : 0;
+  return around({
+    x: (left + right) / 2 + portOf(layout, lane),
+    y: laneY(layout, lane) + (sideOf(layout, lane) * outward) / 2,
+    width: right - left + layout.box,
+    height: layout.box + outward,
+  });
+}
+
+/** Finds spots in the picture as it was last drawn, and draws the ring around one of them. */
+export class Pointer {
+  /** @type {(spot: Spot) => Box | null} */
+  boxOf = () => null;
+
+  /** @param {Element} layer one below all others, so that the ring never covers a text */
+  constructor(layer) {
+    // The ring has the colour of ink, so that it's seen on any background and without colours.
+    this.lines = [
+      shape("rect", { class: "emphasis glow" }, layer),
+      shape("rect", { class: "emphasis edge" }, layer),
+      shape("rect", { class: "emphasis" }, layer),
+    ];
+  }
+
+  /** @param {ClusterState} state @param {Layout} layout @param {Pick<import("../diagram.js").Diagram, "logs" | "nodes">} drawn @param {Spot | null} emphasised */
+  draw(state, layout, { logs, nodes }, emphasised) {
+    this.boxOf = (spot) => boxOf(spot, state, layout, logs);
+    let box = emphasised && this.boxOf(emphasised);
+    const isCircle =
+      emphasised !== null &&
+      "node" in emphasised &&
+      emphasised.index === undefined &&
+      box?.width === box?.height;
+    for (const line of this.lines) show(line, box !== null);
+    if (box === null) return;
+    // A round ring would run through the labels below a circle.
+    const labels = isCircle ? nodes.labelsOutside(emphasised.node, layout.radius) : [];
+    const isRound = isCircle && labels.length === 0;
+    if (labels.length > 0) box = withLabels(box, labels);
+    const spread = isRound ? SPREAD.node : SPREAD.other;
+    const [width, height] = [box.width + 2 * spread, box.height + 2 * spread];
+    for (const line of this.lines)
+      set(line, { x: box.x - spread, y: box.y - spread, width, height, rx: isRound ? width / 2 : 8 });
+  }
+}
+
+/** Return the place that a lesson's file names, such as `log:B:6`. @param {string} place @returns {Spot | { chart: true }} */
+export function spotOf(place) {
+  const [kind, name, index] = place.split(":");
+  if (kind === "chart") return { chart: true };
+  if (kind === "lost") return { lost: true };
+  if (kind === "index") return { client: kind };
+  if (kind === "shard") return { shard: Number(name) };
+  if (kind === "log") {
+    const [first, last = first] = index.split("-").map(Number);
+    return { node: name, index: first, last };
+  }
+  return kind === "client" ? { client: name } : kind === "lane" ? { lane: name } : { node: name };
+}

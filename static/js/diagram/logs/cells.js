@@ -1,0 +1,124 @@
+/**
+ * A log's cells, and the clients' answers beside them. The stacks and the table both draw these.
+ *
+ * A cell doesn't rely on colour. A dashed outline means that the entry is only in memory, and a solid one that it's
+ * flushed. A bar means applied, and a tick committed. A write that was lost has its OK struck out.
+ */
+import { isBookkeeping } from "./aligned.js";
+import { makeTick, termColour } from "./entries.js";
+import { COLUMNS } from "../layout/layout.js";
+import { hiddenBy } from "../look.js";
+import { fitLabel, MONO, offerWhole, SANS, set, shape, show, textWidth, write } from "../svg.js";
+
+/** @import { Cell, Write } from "./aligned.js" */
+/** @import { Layout } from "../layout/layout.js" */
+/** @typedef {Record<"root" | "pill" | "words" | "strike", SVGElement>} AnswerFigure */
+/** @typedef {Record<"root" | "box" | "label" | "term" | "gone" | "applied" | "tick", SVGElement>} CellFigure */
+
+/** From this width, a cell has room for a word such as “missing”. */
+const NAMED_FROM = 50;
+/** From this width, a label stays clear of the term in the corner. */
+const ROOMY_FROM = 110;
+
+/** @param {Element} layer @returns {AnswerFigure} */
+export function makeAnswer(layer) {
+  const root = shape("g", { "aria-hidden": "true" }, layer);
+  const figure = {
+    root,
+    pill: shape("rect", { class: "pill" }, root),
+    words: shape("text", {}, root),
+    strike: shape("path", { class: "strike" }, root),
+  };
+  write(figure.words, "OK");
+  return figure;
+}
+
+/** @param {AnswerFigure} figure @param {Write} write @param {Point} at its centre @param {number} size of its type @param {number} width */
+export function drawAnswer({ root, pill, words, strike }, { isLost, operation }, { x, y }, size, width) {
+  set(root, {
+    class: isLost ? "answer lost" : "answer",
+    transform: `translate(${x},${y})`,
+    "data-operation": operation,
+  });
+  set(pill, { x: -width / 2, y: -size * 0.75, width, height: size * 1.5, rx: size * 0.75 });
+  set(words, { y: (size * 0.36).toFixed(1), "font-size": size });
+  show(strike, isLost);
+  set(strike, { d: `M${-size * 0.85},0h${size * 1.7}` });
+}
+
+/** @param {Element} layer @returns {CellFigure} */
+export function makeCell(layer) {
+  const root = shape("g", { "aria-hidden": "true" }, layer);
+  return {
+    root,
+    box: shape("rect", { class: "box" }, root),
+    label: shape("text", { class: "label" }, root),
+    term: shape("text", { class: "of-term", x: 4 }, root),
+    gone: shape("text", { class: "gone" }, root),
+    applied: shape("rect", { class: "applied", height: 3, rx: 1.5 }, root),
+    tick: makeTick(root),
+  };
+}
+
+/**
+ * @param {CellFigure} figure @param {Cell} cell @param {import("../svg.js").Extent} extent @param {Layout} layout
+ * @param {boolean} isInLoss whether a write is lost that some node had here @param {boolean} areMixed whether to name the term
+ * @param {{ isSubject?: boolean, isDue?: boolean }} [subject] whether it holds the write that the picture follows, or waits for it
+ */
+export function drawCell(figure, cell, { width, height }, layout, isInLoss, areMixed, subject = {}) {
+  const { entry, gone, isLost, isFlushed, isApplied, isCommitted } = cell;
+  const leads = layout.look.isBare ? "" : cell.leads;
+  const leadsSize = width >= 72 ? 12 : 11;
+  const isNamed =
+    entry?.kind === "noop" && leads !== "" && textWidth(leads, `${leadsSize}px ${SANS}`) <= width - 6;
+  // Among many entries, a new leader's empty one would hide the hole that a lost write has left.
+  const isInTheWay =
+    !isNamed ||
+    layout.isStacked ||
+    layout.columns === COLUMNS ||
+    layout.detailsWidth > 0 ||
+    (gone !== null && height < 28);
+  const isHidden = entry !== null && isBookkeeping(entry) && hiddenBy(layout.look).includes("bookkeeping");
+  const isEmpty = entry === null || isHidden || (isInLoss && entry.kind === "noop" && isInTheWay);
+  const look = isEmpty
+    ? `cell ${gone === null ? "empty" : "dropped"}${isInLoss ? " lost" : ""}`
+    : `cell ${entry.kind} term-${termColour(entry.term)} ${isFlushed ? "flushed" : "received"}${isLost ? " lost" : ""}${isApplied ? "" : " unreadable"}${cell.isRecycled ? " recycled" : ""}`;
+  set(figure.root, {
+    class: `${look}${cell.isStalled ? " stalled" : ""}${subject.isSubject ? " subject" : ""}${subject.isDue ? " due" : ""}`,
+    "data-operation": entry?.operation ?? "",
+  });
+  set(figure.box, { width, height, rx: 6 });
+  const isLow = height < 28;
+  const size = layout.isStacked ? layout.chip.size : layout.isNarrow || isLow ? 12 : 14;
+  const hasTerm = !isEmpty && areMixed && !(layout.isNarrow && (isLow || gone !== null));
+  show(figure.term, hasTerm);
+  write(figure.term, hasTerm ? `t${entry.term}` : "");
+  set(figure.term, { y: isLow ? height / 2 + 3 : 10 });
+  const { keyWidth = 0 } = layout.subjects ?? {};
+  const key = entry?.operation && width >= 2 * keyWidth ? keyWidth : 0; // Its tag stands at the cell's end.
+  const centred = width - key - (isLow ? (hasTerm ? 34 : layout.isStacked ? 6 : 14) : 8);
+  // A label that's too long for the middle of a low cell moves away from its term.
+  const label = isNamed ? leads : (entry?.label ?? "");
+  const shift = isLow && hasTerm && textWidth(label, `${size}px ${isNamed ? SANS : MONO}`) > centred ? 7 : 0;
+  const room = centred + 2 * shift;
+  const fitted = (/** @type {string} */ label) => fitLabel(label, room, `${size}px ${MONO}`);
+  // A replaced entry stands above the one that replaced it.
+  const isReplaced = !isEmpty && gone !== null && !isLow;
+  const [long, short] = isInLoss ? ["missing", "–"] : subject.isDue ? ["not yet", "…"] : ["", ""];
+  if (!isEmpty) write(figure.label, isNamed ? leads : fitted(entry.label));
+  else write(figure.label, gone === null ? (width >= NAMED_FROM ? long : short) : fitted(gone));
+  const whole = isEmpty ? (gone ?? "") : isNamed ? "" : entry.label;
+  offerWhole(figure.root, fitted(whole), whole);
+  set(figure.label, {
+    x: (width - key) / 2 + shift,
+    y: height / 2 + size * 0.36 + (isReplaced || (hasTerm && !isLow && width < ROOMY_FROM) ? 4 : 0),
+    "font-size": (isNamed && !isEmpty) || (isEmpty && gone === null && width < 72) ? leadsSize : size,
+  });
+  show(figure.gone, isReplaced);
+  write(figure.gone, isReplaced ? fitLabel(gone, width - (layout.isNarrow ? 10 : 34), `11px ${MONO}`) : "");
+  set(figure.gone, { x: width / 2, y: 10 });
+  show(figure.applied, !isEmpty && isApplied);
+  set(figure.applied, { x: 5, y: height - 2, width: width - 10 });
+  show(figure.tick, !isEmpty && isCommitted);
+  set(figure.tick, { transform: `translate(${width - 5},3) scale(0.8)` });
+}

@@ -1,0 +1,134 @@
+/** The rows that the stacks show of a state, and where their cells, OKs and confirmations stand. */
+import { lastIndex, replicaOf } from "../../core/state.js";
+import { skinOf } from "../../core/vocabulary.js";
+import { alignLogs, hasLoss, isLossPast } from "./aligned.js";
+import { tallyOf } from "../cluster/lanes.js";
+import { clamp } from "../svg.js";
+
+/** @import { Aligned } from "./aligned.js" */
+/** @import { Layout } from "../layout/layout.js" */
+/** @import { Box } from "../emphasis/spots.js" */
+/**
+ * @typedef {object} Shown what the stacks show of a state
+ * @property {ClusterState} state
+ * @property {Layout} layout
+ * @property {Aligned[]} rows
+ * @property {Operation | undefined} subject
+ * @property {number | undefined} index the subject's, or the one that it's about to get
+ * @property {MessageState | undefined} request the subject on its way to a leader, if the rows have moved up for it
+ * @property {{ leader: string, marks: [string, boolean][] } | null} confirmations each follower that counts towards the subject's OK, and whether it has confirmed
+ */
+
+export const WRITES = ["write", "cas", "delete"];
+export const ANSWER_WIDTH = { wide: 34, narrow: 24 };
+/** From one confirmation to the next: with a tick, and with only a letter. */
+export const CONFIRMATION_PITCH = { wide: 36, narrow: 17 };
+
+/** Return the write that a text points at, or else the newest that somebody asked for. @param {ClusterState} state @param {Spot | null} spot */
+function subjectOf(state, spot) {
+  const writes = Object.values(state.operations).filter(({ kind }) => kind !== "read");
+  if (spot && "index" in spot) return writes.findLast(({ index }) => index === (spot.last ?? spot.index));
+  return writes.findLast(({ background, lost }) => (spot && "lost" in spot ? lost : !background));
+}
+
+/** Return whether a message is a write that a leader will put into its log. @param {ClusterState} state @param {MessageState} message */
+export const isForLog = (state, { kind, target }) =>
+  WRITES.includes(kind) && target in state.nodes && replicaOf(state, target).role === "leader";
+
+/** @param {ClusterState} state @param {Operation | undefined} subject @param {Layout["look"]} look @returns {Shown["confirmations"]} */
+function confirmationsOf(state, subject, { isGradual, topics }) {
+  const replication = subject?.replication ?? state.settings.replication;
+  if (!subject || replication === "async" || replication === "nobody") return null;
+  // Until a lesson has explained them, they only show what the OK is waiting for.
+  if (isGradual && !topics.includes("majority") && subject.outcome !== "pending") return null;
+  for (const leader in state.nodes) {
+    const tally = state.nodes[leader].state === "dead" ? null : tallyOf(state, leader);
+    if (tally?.operation !== subject.id) continue;
+    const counting = replicaOf(state, leader).semi_sync?.nodes;
+    const counts = (/** @type {string} */ node) =>
+      counting?.includes(node) ?? skinOf(state)?.isAwaited(state, node) ?? true;
+    const followers = Object.keys(tally.marks).filter((node) => node !== leader && counts(node));
+    return { leader, marks: followers.map((node) => [node, tally.marks[node] === "counted"]) };
+  }
+  return null;
+}
+
+/** Choose the rows: the newest entries, with room for a write on its way. @param {ClusterState} state @param {Layout} layout @param {Spot | null} spot @returns {Shown} */
+export function shownIn(state, layout, spot) {
+  const { columns: count, look } = layout;
+  const subject = subjectOf(state, spot);
+  const coming = Object.values(state.messages).find(
+    (each) => each.operation === subject?.id && isForLog(state, each) && subject.index === null,
+  );
+  const isArriving = coming?.dropped_us === null && state.nodes[coming.target].state === "up";
+  const index = isArriving ? lastIndex(replicaOf(state, coming.target)) + 1 : (subject?.index ?? undefined);
+  // Without a spot, the first lost write stays in view. Under traffic, an old subject would only take a row away.
+  const hasNews = Object.values(state.operations).some(({ lost }) => lost) && !isLossPast(state, look);
+  const hasTraffic = Object.values(state.clients).some(({ load }) => load.write !== null);
+  const kept =
+    (spot && "index" in spot) || hasNews || hasTraffic ? spot : { node: "", index: index ?? Infinity };
+  const rows = alignLogs(state, count, kept, look, isArriving ? index : 0);
+  const isFull = isArriving && index === rows[count - 1].index;
+  const hasMoved = isFull && alignLogs(state, count, kept, look)[count - 1].index !== index;
+  const confirmations = confirmationsOf(state, subject, look);
+  return { state, layout, rows, subject, index, request: hasMoved ? coming : undefined, confirmations };
+}
+
+/** Return the box of an entry's cell, filled or empty, or of the lost writes; null if it isn't drawn. @param {Shown} shown @param {Spot} spot @returns {Box | null} */
+export function boxIn({ layout, rows }, spot) {
+  const { width, height, pitch } = layout.chip;
+  if ("lost" in spot) {
+    const [first, last] = [rows.findIndex(hasLoss), rows.findLastIndex(hasLoss)];
+    const y = layout.logY + first * pitch;
+    return first < 0 ? null : { ...bandOf(layout), y, height: (last - first) * pitch + height };
+  }
+  if (!("node" in spot) || !layout.nodes[spot.node]) return null;
+  const place = rows.findIndex(({ index }) => index === spot.index);
+  const x = layout.nodes[spot.node].x - width / 2;
+  return place < 0 ? null : { x, y: layout.logY + place * pitch, width, height };
+}
+
+/** Return the place of a follower's confirmation: beside the leader's entry, or else on its lower edge. @param {Shown} shown @param {string} node */
+export function confirmationPlace(shown, node) {
+  const { confirmations, index = 0, layout } = shown;
+  const cell = confirmations && boxIn(shown, { node: confirmations.leader, index });
+  const place = confirmations?.marks.findIndex(([each]) => each === node) ?? -1;
+  if (!cell || place < 0) return null;
+  const { length } = confirmations.marks;
+  const room = roomBeside(layout, confirmations.leader);
+  const pitch = CONFIRMATION_PITCH[length * CONFIRMATION_PITCH.wide <= room ? "wide" : "narrow"];
+  const width = pitch === CONFIRMATION_PITCH.wide ? pitch - 4 : pitch - 1;
+  if (length * pitch <= room)
+    return { x: cell.x + cell.width + 3 + (place + 0.5) * pitch, y: cell.y + cell.height / 2, width };
+  const half = (length * pitch) / 2;
+  return {
+    x: clamp(half, cell.x + cell.width / 2, layout.width - half) + (place - (length - 1) / 2) * pitch,
+    y: Math.min(cell.y + cell.height + 5, layout.height - 9),
+    width,
+  };
+}
+
+/** Return the width between a node's stack and the next one, or the picture's edge. @param {Layout} layout @param {string} node */
+export function roomBeside({ nodes, chip, width }, node) {
+  const { x } = nodes[node];
+  const others = Object.values(nodes).flatMap((other) => (other.x > x ? other.x - chip.width / 2 - 6 : []));
+  return Math.min(width - 2, ...others) - x - chip.width / 2;
+}
+
+/** Return the place of a node's OKs: on the left of its stack or, without room, on its edge. @param {Layout} layout @param {string} node */
+export function answerPlace({ nodes, chip, column }, node) {
+  const gap = column - chip.width;
+  const width = ANSWER_WIDTH[gap > 70 ? "wide" : "narrow"];
+  const left = nodes[node].x - chip.width / 2;
+  return {
+    x: Math.max(width / 2 + 1, left - Math.min(gap - 1, width + (gap > 70 ? 12 : 3)) + width / 2),
+    width,
+  };
+}
+
+/** Return the left edge and the width of a row. @param {Layout} layout */
+export function bandOf({ nodes, column, width }) {
+  const xs = Object.values(nodes).map(({ x }) => x);
+  const x = Math.max(1, Math.min(...xs) - column / 2 - 8);
+  return { x, width: Math.min(width - 1, Math.max(...xs) + column / 2 + 8) - x };
+}

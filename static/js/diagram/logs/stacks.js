@@ -1,0 +1,264 @@
+/**
+ * The logs as stacks, each directly below its node. Equal indexes share a row, so one row shows who has a write, and
+ * whether it was lost or has survived. Only the subject, the write that the picture follows, is in full colour.
+ */
+import { counted } from "../../core/phrases.js";
+import { lastIndex, replicaOf } from "../../core/state.js";
+import { skinOf } from "../../core/vocabulary.js";
+import { alignedName, hasLoss, isBookkeeping, isLossPast, namesTerms } from "./aligned.js";
+import { drawAnswer, drawCell, makeAnswer, makeCell } from "./cells.js";
+import { snapshotEnd } from "./entries.js";
+import { lagsOf, lagWords } from "./lag.js";
+import { hiddenBy } from "../look.js";
+import {
+  ANSWER_WIDTH,
+  answerPlace,
+  bandOf,
+  boxIn,
+  CONFIRMATION_PITCH,
+  confirmationPlace,
+  roomBeside,
+  shownIn,
+} from "./stack-rows.js";
+import { clamp, fitLabel, Keyed, SANS, set, shape, show, textWidth, write } from "../svg.js";
+
+/** @import { Aligned } from "./aligned.js" */
+/** @import { Layout } from "../layout/layout.js" */
+/** @import { Shown } from "./stack-rows.js" */
+
+/** The rows have made room once a write has come this part of its way. */
+const SLIDE_PART = 0.4;
+const INDEX_WIDTH = 22;
+const WORDS_FONT = `600 11px ${SANS}`;
+
+export class Stacks {
+  /** @type {Shown | null} */
+  shown = null;
+  /** How far the marks on the right of a cell reach, by node and index. @type {Map<string, number>} */
+  #taken = new Map();
+
+  /** @param {Element} layer */
+  constructor(layer) {
+    this.root = shape("g", { class: "stacks" }, layer);
+    const trays = shape("g", {}, this.root);
+    this.logs = new Keyed(() => makeLog(trays));
+    this.moving = shape("g", {}, this.root);
+    this.rows = new Keyed(() => makeRow(this.moving));
+    this.apart = shape("path", { class: "apart" }, this.root);
+    const marks = shape("g", {}, this.root);
+    this.confirmations = new Keyed(() => {
+      const root = shape("g", { role: "img" }, marks);
+      return {
+        root,
+        pill: shape("rect", { rx: 8 }, root),
+        words: shape("text", { y: 4, "font-size": 11 }, root),
+      };
+    });
+  }
+
+  /** @param {ClusterState} state @param {Layout} layout @param {Spot | null} spot what a text speaks of */
+  draw(state, layout, spot) {
+    const shown = (this.shown = shownIn(state, layout, spot));
+    const { rows } = shown;
+    const areMixed = namesTerms(state, rows, layout.look);
+    this.#taken.clear();
+    this.root.toggleAttribute("data-loss-is-past", isLossPast(state, layout.look));
+    this.root.toggleAttribute("data-partial", rows[1].index > 2);
+    this.logs.update(Object.keys(state.nodes), String, (figure, node) => drawLog(figure, node, shown));
+    this.#drawConfirmations(shown);
+    this.rows.update(
+      rows,
+      ({ index }) => String(index),
+      (figure, row) => this.#drawRow(figure, row, shown, areMixed),
+    );
+    const { x, width } = bandOf(layout);
+    show(this.apart, rows[0].isApart);
+    set(this.apart, { d: `M${x},${layout.logY + (layout.chip.pitch + layout.chip.height) / 2}h${width}` });
+  }
+
+  /** Slide the rows up while a write needs a new one. @param {number} timeUs @param {boolean} isStill */
+  move(timeUs, isStill) {
+    const { request, layout } = this.shown ?? {};
+    let y = 0;
+    if (request && layout && !isStill) {
+      const part = (timeUs - request.sent_us) / Math.max(1, request.arrives_us - request.sent_us);
+      y = Math.round(layout.chip.pitch * clamp(0, 1 - part / SLIDE_PART, 1));
+    }
+    set(this.moving, { transform: `translate(0,${y})` });
+  }
+
+  /** @param {ReturnType<typeof makeRow>} figure @param {Aligned} row @param {Shown} shown @param {boolean} areMixed */
+  #drawRow(figure, row, { state, layout, rows, subject }, areMixed) {
+    const { chip, nodes } = layout;
+    const { index, writes, cells } = row;
+    const y = layout.logY + rows.indexOf(row) * chip.pitch;
+    const isBlank = writes.length === 0 && Object.values(cells).every(({ entry, gone }) => !entry && !gone);
+    const fate = hasLoss(row) ? "lost" : writes.some(({ hasSurvived }) => hasSurvived) ? "survived" : "";
+    set(figure.root, {
+      class: `stack-row ${isBlank ? "blank" : fate}`,
+      transform: `translate(0,${y})`,
+      "data-operation": writes[0]?.operation ?? "",
+      "aria-hidden": String(isBlank),
+      "aria-label": isBlank ? "" : alignedName(row, areMixed, layout.look),
+      tabindex: isBlank ? -1 : 0,
+    });
+    figure.root.toggleAttribute("data-terms", areMixed);
+    const band = bandOf(layout);
+    set(figure.band, { ...band, y: (chip.height - chip.pitch) / 2, height: chip.pitch });
+    const { x: answerX, width: answerWidth } = answerPlace(layout, Object.keys(nodes)[0]);
+    const hasIndex = !isBlank && answerX - answerWidth / 2 > band.x + INDEX_WIDTH;
+    write(figure.index, hasIndex ? String(skinOf(state)?.fetches ? index - 1 : index) : ""); // Offsets count from 0.
+    set(figure.index, { x: band.x + INDEX_WIDTH / 2, y: chip.height / 2 + 4 });
+    const [leader] = state.leaders;
+    const holds = (/** @type {string} */ node) => subject && cells[node]?.entry?.operation === subject.id;
+    const isDue = leader !== null && state.nodes[leader].state !== "dead" && holds(leader) && !hasLoss(row);
+    const isReached = (/** @type {string} */ node) =>
+      state.nodes[node].state !== "dead" && !state.links[`${leader}>${node}`]?.cut;
+    figure.cells.update(Object.keys(cells), String, (cell, node) => {
+      set(cell.root, {
+        transform: `translate(${nodes[node].x - chip.width / 2},0)`,
+        "data-log": node,
+      });
+      const follows = {
+        isSubject: holds(node),
+        isDue: isDue && !cells[node].entry && !cells[node].isStalled && isReached(node),
+      };
+      drawCell(cell, cells[node], chip, layout, hasLoss(row), areMixed, follows);
+      cell.root.toggleAttribute("data-in-snapshot", index <= snapshotEnd(replicaOf(state, node)));
+    });
+    // An OK stands beside the node that gave it. One node gives only one for an index.
+    const nodeOf = (/** @type {number} */ id) => state.operations[id].node ?? "";
+    figure.answers.update(
+      writes.filter(({ operation }) => nodeOf(operation) in nodes),
+      ({ operation }) => nodeOf(operation),
+      (answer, each) => {
+        const { x, width } = answerPlace(layout, nodeOf(each.operation));
+        drawAnswer(answer, each, { x, y: chip.height / 2 }, width < ANSWER_WIDTH.wide ? 11 : 12, width);
+      },
+    );
+    this.#drawNote(figure.note, row, fate, state, layout);
+  }
+
+  /** Name a write's fate beside the node that decided it, if there's room. @param {SVGElement} note @param {Aligned} row @param {string} fate @param {ClusterState} state @param {Layout} layout */
+  #drawNote(note, { index, writes }, fate, state, { chip }) {
+    const told = writes.find(({ isLost, hasSurvived }) => isLost || hasSurvived);
+    const { node = null, survived_on = null } = told ? state.operations[told.operation] : {};
+    const beside = fate === "lost" ? node : survived_on;
+    const place = beside ? this.besideOf(beside, index) : null;
+    const room = place?.room ?? 0;
+    const versions =
+      fate === "lost" ? [`${fitLabel(told?.label ?? "", 70, WORDS_FONT)} is lost`, "lost"] : [fate, "✓"];
+    const words = versions.find((each) => textWidth(each, WORDS_FONT) <= room) ?? "";
+    write(note, words);
+    if (!place || words === "") return;
+    set(note, { x: place.x, y: chip.height / 2 + 4 });
+    this.#taken.set(`${beside} ${index}`, place.x + textWidth(words, WORDS_FONT));
+  }
+
+  /** @param {Shown} shown */
+  #drawConfirmations(shown) {
+    const { confirmations, index, subject } = shown;
+    const isShown = confirmations && this.boxOf({ node: confirmations.leader, index: Number(index) });
+    this.confirmations.update(
+      // After the OK, nobody waits for the rest.
+      isShown
+        ? confirmations.marks.filter(([, isCounted]) => isCounted || subject?.acknowledged_us === null)
+        : [],
+      ([node]) => node,
+      ({ root, pill, words }, [node, isCounted]) => {
+        const { x, y, width } = /** @type {Point & { width: number }} */ (confirmationPlace(shown, node));
+        set(root, {
+          class: isCounted ? "confirmation counted" : "confirmation",
+          transform: `translate(${x},${y})`,
+          "data-operation": subject?.id ?? "",
+          "aria-label": `${node} ${isCounted ? "has confirmed" : "hasn’t confirmed yet"}`,
+        });
+        set(pill, { x: -width / 2, y: -8, width, height: 16 });
+        write(words, width > CONFIRMATION_PITCH.narrow ? `${node} ${isCounted ? "✓" : "?"}` : node);
+        this.#taken.set(`${confirmations?.leader} ${index}`, x + width / 2);
+      },
+    );
+  }
+
+  /** Return where words can begin on the right of an entry, and their room; null if it isn't drawn. @param {string} node @param {number} index */
+  besideOf(node, index) {
+    const cell = this.boxOf({ node, index });
+    if (cell === null || this.shown === null) return null;
+    const edge = cell.x + cell.width;
+    const x = Math.max(edge, this.#taken.get(`${node} ${index}`) ?? 0) + 12;
+    return { x, y: cell.y + cell.height / 2, room: edge + roomBeside(this.shown.layout, node) - x };
+  }
+
+  /** @param {Spot} spot */
+  boxOf(spot) {
+    return this.shown && boxIn(this.shown, spot);
+  }
+}
+
+/** @param {Element} layer */
+function makeRow(layer) {
+  const root = shape("g", { role: "img" }, layer);
+  const band = shape("rect", { class: "band", rx: 8 }, root);
+  const [cells, answers] = [shape("g", {}, root), shape("g", {}, root)];
+  const text = (/** @type {string} */ name) => shape("text", { class: name, "aria-hidden": "true" }, root);
+  return {
+    root,
+    band,
+    index: text("index"),
+    note: text("note"),
+    cells: new Keyed(() => makeCell(cells)),
+    answers: new Keyed(() => makeAnswer(answers)),
+  };
+}
+
+/** @param {Element} layer */
+function makeLog(layer) {
+  const root = shape("g", { role: "img" }, layer);
+  const [back, head] = [
+    shape("rect", { class: "back", rx: 12 }, root),
+    shape("text", { "font-size": 11 }, root),
+  ];
+  return {
+    root,
+    back,
+    head,
+    title: shape("tspan", { class: "title" }, head),
+    lag: shape("tspan", { class: "lag" }, head),
+  };
+}
+
+/** Draw the back of a stack, and count what its rows don't show. @param {ReturnType<typeof makeLog>} figure @param {string} node @param {Shown} shown */
+function drawLog(figure, node, { state, layout, rows }) {
+  const { chip, look, logY, column } = layout;
+  const { x, y } = layout.nodes[node];
+  const replica = replicaOf(state, node);
+  const width = Math.min(chip.width + 14, column - 2);
+  set(figure.back, { x: x - width / 2, y, width, height: logY + rows.length * chip.pitch + 2 - y });
+  const end = lastIndex(replica);
+  const drawn = rows.filter(({ index }) => index <= end).map(({ index }) => index);
+  const skipped = hiddenBy(look).includes("bookkeeping") ? replica.log.filter(isBookkeeping) : [];
+  const count = end - drawn.length - skipped.filter(({ index }) => !drawn.includes(index)).length;
+  const earlier = count > 0 ? `${count} ${rows[0].isApart ? "more" : "earlier"}` : "";
+  // The rows show a small lag by themselves.
+  const lags = look.isBare ? [] : lagsOf(state, node, look.isPlain);
+  const lag = lagWords(lags.filter(({ count, what }) => count >= rows.length || what === "not applied"));
+  const fits = (/** @type {string[]} */ words) => textWidth(words.join(""), WORDS_FONT) <= column - 4;
+  const heads = [
+    [earlier && lag ? `${earlier}, ` : earlier, lag],
+    ["", lag],
+    [earlier, ""],
+    [count > 0 ? `+${count}` : "", ""],
+  ];
+  const [title, late] = heads.find(fits) ?? ["", ""];
+  write(figure.title, title);
+  write(figure.lag, late);
+  set(figure.head, { x, y: logY - 5 });
+  const name = `${node}’s ${skinOf(state)?.logName(state, node) ?? "log"}`;
+  set(figure.root, {
+    class: `log ${state.nodes[node].state === "dead" ? "dead" : replica.role}`,
+    "data-log": node,
+    "aria-label": [`${name}: ${counted(count + drawn.length, "entry")}`, lagWords(lags)]
+      .filter(Boolean)
+      .join(", "),
+  });
+}

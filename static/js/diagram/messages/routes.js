@@ -1,0 +1,55 @@
+/** The paths that messages take from circle to circle. */
+import { replicaOf } from "../../core/state.js";
+import { dialectOf } from "../../core/vocabulary.js";
+import { sharedCutX } from "../cluster/lanes.js";
+import { clientPath, hubWidth, isClient, lanePath, measuresOf, portOf } from "../layout/layout.js";
+
+/** @import { Layout } from "../layout/layout.js" */
+/** @import { Route } from "./messages.js" */
+
+const ANSWERS = new Set(["reply", "vote", "fetch", "connect"]);
+/** From a hub to the words of a message that leaves it. */
+const GAP = 3;
+
+/** @param {MessageState} message */
+export const isAnswer = ({ kind }) => ANSWERS.has(kind);
+
+/**
+ * Return the lane of a message between nodes. A speaker that has moved takes its messages along. One that has
+ * fallen silent leaves them where they were.
+ * @param {ClusterState} state @param {MessageState} message
+ */
+export function laneOf(state, message) {
+  const speaker = isAnswer(message) ? message.target : message.source;
+  return (state.nodes[speaker] && replicaOf(state, speaker).lane) ?? message.lane ?? 0;
+}
+
+/** Return the path between a node and a client or actor, or null if either end has left. @param {ClusterState} state @param {Layout} layout @param {MessageState} message */
+function outsidePath(state, layout, { source, target }) {
+  const [actor, node] = source in layout.others ? [source, target] : [target, source];
+  if (actor in layout.others) {
+    const path = dialectOf(state).actorPath?.(state, layout, actor, node) ?? null;
+    return actor === source ? path : (path?.reverse() ?? null);
+  }
+  if (isClient(source)) return layout.nodes[target] ? clientPath(layout, source, target) : null;
+  if (isClient(target)) return layout.nodes[source] ? clientPath(layout, target, source).reverse() : null;
+  return null;
+}
+
+/** Return where a message travels. @param {ClusterState} state @param {Layout} layout @param {MessageState} message @param {number} lane @param {boolean} isOnLine true if it doesn't ride beside its lane @returns {Route} */
+export function routeOf(state, layout, message, lane, isOnLine) {
+  const { source, target } = message;
+  if (!layout.nodes[source] || !layout.nodes[target])
+    return { path: outsidePath(state, layout, message), isCut: false, exit: null };
+  const isInbound = isAnswer(message) || ("routine" in message && target === state.leaders[0]);
+  const [speaker, listener] = isInbound ? [target, source] : [source, target];
+  const path = lanePath(layout, lane, speaker, listener, isInbound, isOnLine);
+  const way = Math.sign(layout.nodes[listener].x - layout.nodes[speaker].x);
+  const x = layout.nodes[speaker].x + portOf(layout, lane) + way * (hubWidth(layout, lane) / 2 + GAP);
+  const exit = isInbound || measuresOf(layout, lane).hub === 0 ? null : { x, y: path[0].y };
+  if (!state.links[`${source}>${target}`]?.cut) return { path, isCut: false, exit };
+  // It's lost at the mark of the cut: on the lane, or at the listener's drop.
+  const cutX = sharedCutX(state, layout, speaker, listener);
+  const cut = cutX === null ? path[1] : { x: cutX, y: path[1].y };
+  return { path: [...path.slice(0, isInbound && cutX !== null ? 2 : 1), cut], isCut: true, exit };
+}

@@ -1,0 +1,177 @@
+/**
+ * The copies that a leader hasn't sent yet: a chip that waits on its lane, where their way to the followers begins.
+ * Words and a shrinking bar say how long they still wait. If the leader dies, they're struck out.
+ * While playback holds for a person to act, the words say so, and the bar shows the hold running out.
+ */
+import { counted, duration } from "../../core/phrases.js";
+import { replicaOf } from "../../core/state.js";
+import { waitingPlace } from "./chips.js";
+import { rowCount } from "../layout/layout.js";
+import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, write } from "../svg.js";
+
+/** @import { Layout } from "../layout/layout.js" */
+/** @import { Box } from "../emphasis/spots.js" */
+/**
+ * @typedef {object} Queue
+ * @property {string} node
+ * @property {UnsentState} unsent
+ * @property {string} label the one write, or how many there are
+ * @property {boolean} isPaused
+ * @property {boolean} [isHeld] true during a hold
+ */
+
+const WORDS_FONT = `600 11px ${SANS}`;
+const LABEL_WIDTH_MAX = 84;
+/** From the chip to its words, past the cross that it gets if it's never sent. */
+const WORDS_GAP = 14;
+const SECOND_US = 1_000_000;
+
+/** Return the copies that wait at each node. @param {ClusterState} state @param {boolean} [isSketch] true if keys and values mean nothing @returns {Queue[]} */
+export function queuesOf(state, isSketch = false) {
+  return Object.keys(state.nodes).flatMap((node) => {
+    const { unsent, log } = replicaOf(state, node);
+    if (!unsent) return [];
+    const count = unsent.last_index - unsent.first_index + 1;
+    const only = count === 1 && !isSketch && log.find(({ index }) => index === unsent.first_index);
+    const label = only ? only.label : counted(count, "write");
+    return { node, unsent, label, isPaused: state.nodes[node].state === "paused" };
+  });
+}
+
+/** Say when the oldest copy leaves. A long wait counts whole seconds, so that it can be read. @param {Queue} queue @param {number} timeUs */
+export function waitWords({ unsent, isPaused, isHeld }, timeUs) {
+  const { first_index, last_index, since_us, leaves_us, dropped_us } = unsent;
+  if (dropped_us !== null) return "never sent";
+  if (isPaused) return "frozen";
+  const stepUs = leaves_us - since_us > SECOND_US ? SECOND_US : Math.ceil((leaves_us - since_us) / 5);
+  const leftUs = isHeld ? leaves_us - timeUs : Math.max(1, Math.ceil((leaves_us - timeUs) / stepUs)) * stepUs;
+  return `${last_index > first_index ? "next" : "leaves"} in ${duration(leftUs)}`;
+}
+
+/** Return the second line of words, or an empty string. @param {Queue} queue */
+export function noteOf({ unsent, isPaused, isHeld }) {
+  if (unsent.dropped_us !== null || isPaused) return "";
+  if (isHeld) return "time is stopped";
+  return unsent.is_long ? "we added this wait" : "";
+}
+
+/** Return where a node's chip waits, and the side of its words. @param {ClusterState} state @param {Layout} layout @param {string} node @param {number} lane @param {number} width @returns {Box & { way: number }} */
+export function placeOf(state, layout, node, lane, width) {
+  const { height } = layout.chip;
+  if (layout.part === "rows") {
+    const bottom = layout.logY + layout.rowsHead + rowCount(layout) * layout.rowPitch;
+    return { x: layout.width / 2 - width - WORDS_GAP, y: bottom + 2, width, height, way: 1 };
+  }
+  const { x, y, way } = waitingPlace(state, layout, node, lane, width);
+  return { x: x - width / 2, y: y - height / 2, width, height, way };
+}
+
+export class Unsent {
+  /** The drawn queues, kept for the frames until the next state. @type {{ figure: ReturnType<typeof makeQueue>, queue: Queue, place: Box }[]} */
+  #drawn = [];
+  /** @type {[ClusterState, Layout] | null} */
+  #given = null;
+  /** The virtual time of the hold that's drawn. @type {number | null} */
+  #heldUs = null;
+
+  /** @param {Element} layer one that's repainted in every frame */
+  constructor(layer) {
+    this.figures = new Keyed(() => makeQueue(layer));
+  }
+
+  /** The chips, by their centres. Messages pass behind them. */
+  get boxes() {
+    return this.#drawn.map(({ place: { x, y, width, height } }) => {
+      return { at: { x: x + width / 2, y: y + height / 2 }, width, height, size: 1 };
+    });
+  }
+
+  /** @param {ClusterState} state @param {Layout} layout */
+  draw(state, layout) {
+    this.#drawn = [];
+    this.#given = [state, layout];
+    this.figures.update(
+      queuesOf(state, layout.look.isSketch),
+      ({ node }) => node,
+      (figure, queue) => {
+        queue.isHeld = this.#heldUs !== null && queue.unsent.dropped_us === null;
+        const place = drawQueue(figure, queue, state, layout);
+        this.#drawn.push({ figure, queue, place });
+      },
+    );
+  }
+
+  /** @param {number} timeUs @param {boolean} isCalm true if animations are off, so that only the words change @param {HoldFrame | null} [hold] */
+  move(timeUs, isCalm, hold) {
+    const heldUs = hold ? timeUs : null;
+    if (heldUs !== this.#heldUs && this.#given) {
+      this.#heldUs = heldUs;
+      this.draw(...this.#given);
+    }
+    for (const { figure, queue, place } of this.#drawn) {
+      const { since_us, leaves_us, dropped_us } = queue.unsent;
+      write(figure.wait, waitWords(queue, timeUs));
+      show(figure.bar, dropped_us === null && !queue.isPaused && (!isCalm || Boolean(hold)));
+      const left = hold ? partLeft(hold, isCalm) : clamp(0, (leaves_us - timeUs) / (leaves_us - since_us), 1);
+      set(figure.bar, { width: Math.round(left * (place.width - 10)) });
+    }
+  }
+}
+
+/** Return the fraction of a hold that's left. Without animations, it drops once a second. @param {HoldFrame} hold @param {boolean} isCalm */
+const partLeft = ({ left_ms, length_ms }, isCalm) =>
+  (isCalm ? Math.ceil(left_ms / 1000) * 1000 : left_ms) / length_ms;
+
+/** @param {Element} layer */
+function makeQueue(layer) {
+  const root = shape("g", { role: "img" }, layer);
+  return {
+    root,
+    behind: shape("rect", { class: "box", x: 4, y: -4, rx: 6 }, root),
+    box: shape("rect", { class: "box", rx: 6 }, root),
+    bar: shape("rect", { class: "left", x: 5, height: 2.5, rx: 1 }, root),
+    label: shape("text", { class: "label" }, root),
+    cross: shape("path", { class: "cross", d: "M-6,-6L6,6M6,-6L-6,6" }, root),
+    wait: shape("text", { class: "unsent-words", "font-size": 11 }, root),
+    note: shape("text", { class: "unsent-words unsent-note", "font-size": 11 }, root),
+  };
+}
+
+/** @param {ReturnType<typeof makeQueue>} figure @param {Queue} queue @param {ClusterState} state @param {Layout} layout */
+function drawQueue(figure, queue, state, layout) {
+  const { node, unsent } = queue;
+  const { chip } = layout;
+  const isDropped = unsent.dropped_us !== null;
+  const font = `600 ${chip.size}px ${MONO}`;
+  const label = fitLabel(queue.label, Math.max(LABEL_WIDTH_MAX, chip.width - 8), font);
+  const lane = Math.min(replicaOf(state, node).lane ?? 0, layout.lanes - 1);
+  const place = placeOf(state, layout, node, lane, Math.max(chip.width, textWidth(label, font) + 12));
+  const { width, height } = place;
+  set(figure.root, {
+    class: isDropped ? "unsent dropped" : queue.isHeld ? "unsent held" : "unsent",
+    transform: `translate(${place.x.toFixed(1)},${place.y.toFixed(1)})`,
+    "aria-label": isDropped
+      ? `${queue.label}, never sent: ${node} died first`
+      : `${queue.label}, still at ${node}, waiting to be sent`,
+  });
+  for (const each of [figure.behind, figure.box]) set(each, { width, height });
+  show(figure.behind, Object.keys(state.nodes).length > 2); // There's a copy for each follower.
+  write(figure.label, label);
+  set(figure.label, { x: width / 2, y: height / 2 + chip.size * 0.34, "font-size": chip.size });
+  set(figure.bar, { y: height - 4 });
+  show(figure.cross, isDropped);
+  set(figure.cross, { transform: `translate(${width + 2},0)` });
+  // The words stand above the lane, on the side that has room for them.
+  const note = layout.part === "rows" ? "" : noteOf(queue);
+  const wide = Math.max(
+    ...[note, waitWords(queue, unsent.since_us)].map((each) => textWidth(each, WORDS_FONT)),
+  );
+  const isRight = place.way > 0 && place.x + width + WORDS_GAP + wide <= layout.width;
+  const x = isRight ? width + WORDS_GAP : -WORDS_GAP / 2;
+  const y = layout.part === "rows" ? height / 2 + 4 : height / 2 - (isDropped ? 14 : 7); // Clear of the votes that follow a crash.
+  figure.root.toggleAttribute("data-flipped", !isRight);
+  write(figure.note, note);
+  set(figure.note, { x, y: y - 13 });
+  set(figure.wait, { x, y });
+  return place;
+}

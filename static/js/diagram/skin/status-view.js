@@ -1,0 +1,26 @@
+/** A real system's own view of its cluster, as a table. */
+import { make, replaceKeepingFocus } from "../../core/dom.js";
+
+/** Replace an element's children if the view has changed. @param {HTMLElement} host @param {StatusView} view */
+export function drawStatusView(host, view) {
+  const drawn = JSON.stringify(view);
+  if (host.dataset.for !== drawn) replaceKeepingFocus(host, makeView(view));
+  host.dataset.for = drawn;
+}
+
+/** @param {StatusView} view */
+function makeView({ title, heads, rows, note = "" }) {
+  const table = make(
+    "table",
+    { "aria-label": title },
+    make("tr", ...heads.map((head) => make("th", { scope: "col" }, head))),
+    ...rows.map(([name, ...cells]) =>
+      make(
+        "tr",
+        make("th", { scope: "row" }, String(name)),
+        ...cells.map((cell) => make("td", String(cell))),
+      ),
+    ),
+  );
+  return [make("h2", title), make("div", { tabIndex: 0, hidden: rows.length === 0 }, table), make("p", note)];
+}
