@@ -14,6 +14,6 @@ jobs:
         with: { python-version: "3.11" }
       - run: pip install -e '.[site]'
       - run: follow-the-leader build _site
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with: { path: _site }
-      - uses: actions/deploy-pages@v4
+      - uses: actions/deploy-pages@v5

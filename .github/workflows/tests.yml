@@ -17,7 +17,10 @@ jobs:
     name: ${{ matrix.command }}
     runs-on: ubuntu-latest
     # As root on Debian, the tests install the programs that they need.
-    container: { image: "python:3.11-bookworm", options: --init --shm-size=1g }
+    container:
+      # On Python 3.15, the wheels of orjson need a newer glibc than Debian 12 has.
+      image: python:3.11-${{ matrix.command == 'pythons' && 'trixie' || 'bookworm' }}
+      options: --init --shm-size=1g
     timeout-minutes: 180
     steps:
       - uses: actions/checkout@v6
