@@ -12,9 +12,11 @@ from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, closing
 from pathlib import Path
+from urllib.parse import quote, urlencode
 
 import pytest
 import requests
+from psycopg.conninfo import conninfo_to_dict
 
 from server import paths
 from server.__main__ import main
@@ -319,3 +321,23 @@ def test_a_chore_that_outlasts_the_store_logs_no_error(
     with pytest.raises(Interrupted):
         leases.attempt(leases.store.check)
     assert not caplog.records
+
+
+@pytest.mark.slow
+def test_a_worker_starts_although_its_first_host_is_silent(database_url: str) -> None:
+    given = conninfo_to_dict(database_url)
+    with socket.create_server(("127.0.0.1", 0)) as silent:
+        given["host"] = f"127.0.0.1,{given['host']}"
+        given["port"] = f"{silent.getsockname()[1]},{given.get('port', 5432)}"
+        with closing(driver.Postgresql(f"postgresql://?{urlencode(given, quote_via=quote)}")) as database:
+            assert database.read(("SELECT 1", ())) == [[(1,)]]
+
+
+def test_one_silent_connection_has_all_replaced(database_url: str) -> None:
+    with closing(driver.Postgresql(database_url)) as database:
+        with database._pool.connection() as first, database._pool.connection() as second:
+            first.silence_seconds = second.silence_seconds = 0.3
+        with pytest.raises(StoreUnusable, match="doesn't answer"):
+            database.read(("SELECT pg_sleep(2)", ()))
+        assert (first.closed, second.closed) == (True, True)
+        assert database.read(("SELECT 1", ())) == [[(1,)]]

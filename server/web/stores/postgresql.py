@@ -36,7 +36,9 @@ from server.web.stores.database import ROWS_PER_INSERT, Owner, Row
 CONNECTIONS_MAX = 10
 """Connections of one worker."""
 CONNECT_SECONDS = 2
-"""How long a transaction waits for a connection."""
+"""How long a transaction waits for a connection, and a connection for each host."""
+FIRST_CONNECTION_SECONDS = 60
+"""How long a worker that starts waits for its pool, which may have to get past silent hosts."""
 STATEMENT_SECONDS = 3.0
 """How long PostgreSQL lets a statement run, or wait for a lock."""
 SILENCE_SECONDS = 5.0
@@ -126,6 +128,8 @@ class Postgresql:
             connection_class=self._pooled_class(), kwargs=self._options, min_size=1, max_size=CONNECTIONS_MAX,
             timeout=CONNECT_SECONDS, reconnect_timeout=1, open=True,
         )  # fmt: skip
+        with self._guarded():
+            self._pool.wait(FIRST_CONNECTION_SECONDS)
 
     # --- connections ---
 
@@ -229,6 +233,7 @@ class Postgresql:
             if connection.info.transaction_status != psycopg.pq.TransactionStatus.IDLE:
                 problem.is_uncertain = True  # PostgreSQL may have committed, or may yet.
                 connection.close()
+                self._pool.drain()  # The others may be dead too, and each would take as long to show it.
             raise
         finally:
             self._pool.putconn(connection)
