@@ -3,7 +3,7 @@
 A run is a pure function of its start and its commands, so a link contains only those. It's a query string,
 such as `/play?v=1&seed=7&set=nodes:5,replication:quorum&do=1000:write+x+1;2500:kill+A&end=4000`:
 
-    v=1       The version of the defaults, as `server/cluster/versions.py` describes it. Required.
+    v=1       The version of the defaults, as `server/cluster/versions.py` describes it. Default: 1.
     system    The system that the cluster imitates. Default: `textbook`.
     seed      A whole number. Default: 1.
     set       Comma-separated settings that differ from the defaults, as name:value. The values are the same
@@ -238,9 +238,9 @@ def _fields(query: str) -> dict[str, str]:
 
 def _version(values: Mapping[str, str]) -> int:
     """Return the version. It's checked before anything else, because other versions may have other fields."""
-    version = values.get("v")
-    if version is None:
-        raise _refusal(f"its version is missing. It should contain v={VERSION}.")
+    if not values:
+        raise _refusal("it's empty. Copy it again.")
+    version = values.get("v", str(FIRST_VERSION))
     if not re.fullmatch(r"\d{1,9}", version, re.ASCII):
         raise _fault(
             "v", f"{_shown(version)} isn't a version. Versions are whole numbers, such as {VERSION}."

@@ -41,7 +41,7 @@ def test_an_item_has_its_own_title_and_minutes_unless_the_file_says_otherwise(tm
         ("- end:", "  end:", "line 9, end: this item already has `lesson`. Begin a new item with a dash."),
         ("6.5", "soon", "line 7, minutes: this must be a number from 0.5 to 600."),
         ("notes:", "note:", "line 8, note: there is no such field here."),
-        ("show: join", "link: /play?seed=3", "line 5: Can't open this link"),
+        ("show: join", "link: /play?seed=x", "line 5: Can't open this link"),
         ("Goodbye.", "long " * 40, "line 9, end: this is too long."),
         (
             "  - show: join\n",

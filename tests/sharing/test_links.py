@@ -147,8 +147,8 @@ def test_a_link_carries_switched_off_rules(switch: str) -> None:
 
 
 REFUSED = {
-    "": "its version is missing",
-    "seed=7": "its version is missing",
+    "": "it's empty",
+    "sead=7": "there's no field 'sead'",
     "v=2&nonsense": "a newer version of this page (v=2)",
     "v=0&seed=7": "an older version of this page (v=0)",
     "v=one": "v: 'one' isn't a version",
@@ -381,3 +381,7 @@ def test_the_limits_are_what_the_documentation_says() -> None:
     assert parse(print_command(parse("write x 1"))) == parse("write x 1")
     assert print_value("flush", 50_000) == "50ms"
     assert LIMITS.time_us_max == 24 * 3600 * 1_000_000
+
+
+def test_a_link_without_a_version_has_the_first() -> None:
+    assert read_link("system=kafka&seed=7") == read_link("v=1&system=kafka&seed=7")

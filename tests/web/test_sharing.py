@@ -204,7 +204,7 @@ def test_a_moment_that_is_looked_at_survives_the_server(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("link", "words"),
     [
-        ("", "its version is missing"),
+        ("", "it's empty"),
         ("v=2&seed=7", "a newer version"),
         (LINK[:-9], "Was the link cut off?"),
         ("v=1&do=0:explode&end=0", "There is no command 'explode'"),

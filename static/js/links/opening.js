@@ -3,6 +3,10 @@ import { byId } from "../core/dom.js";
 
 /** @typedef {Pick<Page, "store" | "connection" | "report">} Opener */
 
+const LINK_FIELDS = ["v", "system", "seed", "set", "do", "end", "look", "digest"];
+/** Fields that the page reads itself, or that trackers add. */
+const OTHER_FIELD = /^(scenario|look|picture|from|route|utm_\w+|fbclid|gclid)$/;
+
 /** Resolve once the first document has arrived. @param {Opener} page @returns {Promise<void>} */
 export function whenReady({ store }) {
   return new Promise((resolve) => {
@@ -22,10 +26,11 @@ export async function openAddress(page) {
   const query = new URLSearchParams(location.search);
   const isBack = query.get("from") === "projector";
   const { style } = byId("main");
-  if (
-    query.has("scenario") ||
-    ["v", "system", "seed", "set", "do", "end"].some((field) => query.has(field))
-  ) {
+  const isLink = !query.has("scenario") && LINK_FIELDS.some((field) => query.has(field));
+  // In a link, it's the server that refuses an unknown field.
+  const ignored = isLink ? [] : [...query.keys()].filter((field) => !OTHER_FIELD.test(field));
+  if (ignored.length > 0) page.say(`Part of this address was ignored: ${ignored.join(", ").slice(0, 80)}.`);
+  if (isLink || query.has("scenario")) {
     await whenReady(page);
     if (isBack) style.opacity = "0";
     const isDone = (isBack && (await takeBack(page, query))) || (await replaceRun(page, query, isBack));

@@ -20,6 +20,7 @@ const NO_SHARED_WORKER =
   "This browser can’t connect two windows to one lecture. The projector view and its clicker work without the console.";
 /** The fields of a query that ask for a run of their own. */
 const RUN_FIELD = /^(scenario|v|system|seed|set|do|end|look)$/;
+const asksForRun = [...new URLSearchParams(location.search).keys()].some((field) => RUN_FIELD.test(field));
 
 const { dataset } = document.body;
 
@@ -34,7 +35,7 @@ async function download() {
   const query = new URLSearchParams(location.search);
   const isSentence =
     document.querySelector(`[data-sentence="${CSS.escape(query.get("at") ?? "")}"]`) !== null;
-  const isAnother = isSentence || [...query.keys()].some((field) => RUN_FIELD.test(field));
+  const isAnother = isSentence || asksForRun;
   // All lessons share one room, and a recording would replace the work in it without asking.
   if (isFromOutside && !isEmbed && visited.get(`work in ${dataset.page}`) !== null) return null;
   const file = new Map(Object.entries(here.preludes)).get(namedStep ?? "");
@@ -87,7 +88,7 @@ function open(auth, first) {
   const socket = new EngineSocket("/", auth, first);
   const host = document.querySelector(auth.page === "twin" ? "#twin" : ".stage #diagram, .large-frame");
   if (first?.parts || engine.isReady || host === null) return socket;
-  const isLink = auth.page === dataset.page && new URLSearchParams(location.search).has("v");
+  const isLink = auth.page === dataset.page && asksForRun;
   return socket.on("keyframe", standIn(host, isLink, engine.ready));
 }
 
