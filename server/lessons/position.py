@@ -18,7 +18,7 @@ from server.run.start import Start
 
 LESSON_LINE = "lesson "
 """The prefix of lines that are meant for the lesson, not the cluster."""
-OWN_LINES = ("answer", "hint")
+OWN_LINES = ("answer", "hint", "drag")
 """The lines that only change the learner's record, and leave the run alone."""
 
 
@@ -95,6 +95,8 @@ class LessonPosition:
             return False
         if action == "hint":
             self.session.hint()
+        elif action == "drag":
+            self.session.note_drag(rest)
         else:
             question, _, answer = rest.partition(" ")
             self.session.answer(question, _read_json(answer))

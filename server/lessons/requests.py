@@ -39,6 +39,7 @@ class LessonRequest:
         "answer",
         "run",
         "hint",
+        "drag",
         "show",
         "refute",
         "sentence",
@@ -62,7 +63,7 @@ class LessonRequest:
     @property
     def is_play(self) -> bool:
         """True if this starts the clock again if it was stopped."""
-        return self.action not in ("answer", "hint", "explore", "leave")
+        return self.action not in ("answer", "hint", "drag", "explore", "leave")
 
 
 LINE_CHARACTERS_MAX = 2_000
@@ -98,6 +99,8 @@ def plan(library: Library, request: LessonRequest, run: object, kept: Mapping[st
             return Plan(line=_answer(run, _needed(request.question, "question"), request.answer))
         case "hint":
             return Plan(line=f"{LESSON_LINE}hint")
+        case "drag":
+            return Plan(line=f"{LESSON_LINE}drag {_needed(request.step, 'step')}")
         case "explore":
             return Plan(line=f"{LESSON_LINE}explore")
         case "restore":

@@ -17,6 +17,7 @@ from server.language import Expression, compile_expression
 from server.language.facts import Facts
 from server.lessons import results
 from server.lessons.blocks.declarations import Act
+from server.lessons.blocks.drag import Drag
 from server.lessons.blocks.questions import Question
 from server.lessons.blocks.run import Experiment
 from server.lessons.blocks.sentences import Sentence
@@ -63,7 +64,7 @@ class LearnerRecord:
         self.values: dict[str, list[str]] = dict(stored.get("values", {}))
         """Measured values by sentence, formatted for a person."""
         self.finished: list[str] = list(stored.get("finished", []))
-        """Steps that were finished before this run. They stay finished, however they've been edited since."""
+        """Steps finished before this run, or by a drag. They stay finished, however they're edited."""
 
     @classmethod
     def that_allows_all(cls, lesson: Lesson) -> LearnerRecord:
@@ -319,6 +320,15 @@ class Session:
         if task is None or given >= len(task.hints):
             raise CommandRefused("There are no more hints in this step.")
         self.memory.hints[self.step.id] = given + 1
+        self._document = None
+
+    def note_drag(self, step: str) -> None:
+        """Finish a step whose slider was moved. Raises `CommandRefused` if it has none."""
+        plan = self.lesson.plan.get(step)
+        if plan is None or not any(isinstance(block, Drag) for block in plan.step.blocks):
+            raise CommandRefused(f"This lesson has no step {step} with a slider.")
+        if step not in self.memory.finished:
+            self.memory.finished.append(step)
         self._document = None
 
     def check_may_run(self, name: str) -> None:

@@ -117,3 +117,30 @@ def test_a_lesson_that_asks_nothing_is_scored_at_its_end(tmp_path: Path) -> None
     page = launch(Catalogue(Library([tmp_path])))
     assert page.last("attempt")["score"] is None
     assert do(page, "next")["score"] == 100
+
+
+def test_a_slider_counts_once_it_has_moved_and_in_later_launches(tmp_path: Path) -> None:
+    slider = """
+## look: Drag it
+
+```scene
+use: plain
+```
+
+```drag
+ask: How long does a write take?
+label: After {x} ms
+why: It has to travel.
+do: [write x 1, "wait {x}ms"]
+outcomes:
+  - { at: [1], text: Waiting, measured: It's on its way., expect: not op(1).ok }
+  - { at: [900], text: Done, measured: It has arrived., expect: op(1).ok }
+```
+"""
+    catalogue = Catalogue(small_lesson.library(tmp_path, small_lesson.FRONT + slider))
+    page = launch(catalogue)
+    assert "with a slider" in page.send("lesson", action="drag", step="other")["error"]["says"]
+    assert not page.last("attempt")["is_complete"]
+    report = do(page, "drag", step="look")
+    assert (report["score"], report["is_complete"]) == (100, True)
+    assert launch(catalogue, report["saved"]).last("attempt")["is_complete"]

@@ -136,8 +136,8 @@ class Drag(Answers):
         return [ScreenPart("activity", "Try it", ["drag"])]
 
     def is_done(self, played: Mapping[str, bool]) -> bool:
-        """Let the learner go on at any time: dragging happens in the page alone."""
-        return True
+        """Return False, whatever was played: the step is finished when the page reports a drag."""
+        return False
 
     def translated(self, translate: Translate, key: str) -> Self:
         """Replace each text once, however many values it's used for."""

@@ -3333,7 +3333,7 @@ interface LabVerdict {
 
 /** Something a learner wants to do in a lesson. */
 interface LessonRequest {
-  action: "open" | "next" | "answer" | "run" | "hint" | "show" | "refute" | "sentence" | "restore" | "explore" | "again" | "leave";
+  action: "open" | "next" | "answer" | "run" | "hint" | "drag" | "show" | "refute" | "sentence" | "restore" | "explore" | "again" | "leave";
   lesson?: string | null;
   step?: string | null;
   question?: string | null;

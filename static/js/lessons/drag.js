@@ -14,6 +14,7 @@ class Slider {
   /** @type {DragRuns | null} */
   #runs = null;
   #isAsked = false;
+  #isReported = false;
   /** The first and the last of the values that the learner has been through. */
   #explored = [Infinity, 0];
   /** The still that this slider has put on the stage. @type {Page["still"]} */
@@ -49,7 +50,16 @@ class Slider {
       (each) => each?.getAttribute("data-step") === now,
     );
     if (isNear && !this.#isAsked) void this.#load();
+    void this.#report();
     this.#stage();
+  }
+
+  /** Tell the lesson that the slider has moved, which finishes its step. If that fails, the next change tries again. */
+  async #report() {
+    if (this.#isReported || this.root.dataset.dragged === undefined) return;
+    this.#isReported = true;
+    const step = this.root.closest(".step")?.getAttribute("data-step");
+    this.#isReported = (await this.page.connection.lesson({ action: "drag", step })).ok;
   }
 
   async #load() {
@@ -76,7 +86,7 @@ class Slider {
     const { label } = this.values[place];
     if (this.input.value !== this.input.defaultValue && this.root.dataset.dragged === undefined) {
       this.root.dataset.dragged = "";
-      this.root.dispatchEvent(new CustomEvent("lesson:dragged", { bubbles: true }));
+      void this.#report();
     }
     this.#explored = [Math.min(this.#explored[0], place), Math.max(this.#explored[1], place)];
     this.#part(".drag-value").replaceChildren(...words(label));

@@ -14,7 +14,6 @@ export class EarlierVisits {
   #summary;
   /** The steps that are done, in this visit or an earlier one. */
   #done;
-  #doneBefore;
   #note = make("p.whats-new");
 
   /** @param {LessonPanel} panel */
@@ -26,19 +25,12 @@ export class EarlierVisits {
     const lesson = { id, rev, steps, optional, formerly: JSON.parse(formerly), added: JSON.parse(added) };
     this.#panel = panel;
     this.#isUsed = "resumes" in root.dataset;
-    const saved = summaryOf(load(), lesson);
-    this.#summary = this.#isUsed ? saved : summaryOf(nothing(), lesson);
-    this.#doneBefore = saved.done;
+    this.#summary = summaryOf(this.#isUsed ? load() : nothing(), lesson);
     this.#done = new Set(this.#summary.done);
     /** The step to open if the address names none. */
     this.step = stepToResume(this.#summary, steps);
     // In plain files, the first step's recording only answers a request that names no step.
     if (globalThis.site && this.step === steps[0]) this.step = undefined;
-  }
-
-  /** Return whether a step was done when the page opened. @param {string} step */
-  hasDone(step) {
-    return this.#doneBefore.includes(step);
   }
 
   /** Add the steps that are done now. Returns all that get a tick, and whether the lesson is finished. @param {LessonState} lesson */

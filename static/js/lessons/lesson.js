@@ -54,6 +54,8 @@ export class LessonPanel {
   #consent = isFramed ? "yes" : "unknown";
   /** Set if this page asked for the next step, so that the focus moves with it. */
   #follows = false;
+  /** Set from the start of a solution until its step is done or left. */
+  #showsSolution = false;
   /** @type {Map<string, Question>} */
   questions = new Map();
   #step = "";
@@ -139,7 +141,6 @@ export class LessonPanel {
       const play = () => void this.act(run === null ? { action: "sentence", item } : { action: "run", run });
       each.querySelector("button")?.addEventListener("click", play);
     }
-    this.root.addEventListener("lesson:dragged", () => this.redraw());
     for (const each of this.root.querySelectorAll(".take-hint"))
       each.addEventListener("click", () => void this.act({ action: "hint" }));
   }
@@ -319,25 +320,14 @@ export class LessonPanel {
     const isOpening = state.step !== this.#step;
     this.#drawn = state;
     this.#endArrival();
-    const done = this.doneSteps(state);
-    const lesson = { ...state, done: done.filter((step) => !this.#awaitsDrag(step)) };
+    const lesson = { ...state, done: this.doneSteps(state) };
     Object.assign(locale, { language: lesson.language ?? "", english: lesson.english });
     this.#draw(lesson, before);
     if (this.remembersSteps) remember(this.id, this.rev, lesson, before, this.questions);
-    document.dispatchEvent(new CustomEvent("lesson:changed", { detail: { ...state, done } }));
+    document.dispatchEvent(new CustomEvent("lesson:changed", { detail: lesson }));
     choosePicture(this.page, this.current.element, lesson);
     // In a step that's already done, each block has just asked to be in view. Only its verdict may scroll it.
     if (isOpening && !isInterview) requestAnimationFrame(scrollToTop);
-  }
-
-  /**
-   * Return whether a step has a slider that the learner has never moved. Dragging happens in the page alone, so
-   * the server counts such a step as done, and so does the score of a homework or a course.
-   * @param {string} step
-   */
-  #awaitsDrag(step) {
-    const slider = this.root.querySelector(`.step[data-step="${step}"] .drag:not([data-dragged])`);
-    return slider !== null && !this.earlier.hasDone(step);
   }
 
   /** @param {LessonState | null} lesson */
@@ -393,6 +383,7 @@ export class LessonPanel {
     if (current.has_task) drawTask(element, lesson);
     drawPlayed(element, isInterview ? null : lesson.playing);
     drawFoot(this, lesson, ticks, isOpening);
+    this.#focusAfterSolution(lesson, isOpening);
     this.drawMore(lesson);
     drawTools(element, lesson);
     void this.#drawProof(element, lesson);
@@ -401,6 +392,18 @@ export class LessonPanel {
     if (!isOpening && news) reveal(news);
     if (before !== null && before.playing !== null && lesson.playing === null)
       document.dispatchEvent(new CustomEvent("lesson:played", { detail: fresh }));
+  }
+
+  /**
+   * Focus *Next* when a solution has finished its step, unless the learner has moved the focus meanwhile.
+   * @param {LessonState} lesson
+   * @param {boolean} isOpening
+   */
+  #focusAfterSolution({ playing, done, step }, isOpening) {
+    if (playing !== null || isOpening) this.#showsSolution = playing?.kind === "show";
+    if (!this.#showsSolution || playing !== null || !done.includes(step)) return;
+    this.#showsSolution = false;
+    if (document.querySelector("#play:focus, #show-me:focus")) byId("go-on").focus({ preventScroll: true });
   }
 
   /** Ties the words to the diagram; loaded for the first verdict that has a place there. @type {import("./proof.js").Proof | null} */
