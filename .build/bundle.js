@@ -141,6 +141,7 @@ async function pages() {
       ...output.map((each) => [`built/${each.fileName}`, each.code ?? each.source]),
       ...sheets.map((each) => [nameOf(each.path), each.text]),
       ...Object.entries(await labWorker()),
+      ["built/pdf-worker.js", PDF_WORKER],
     ]),
     modules: Object.fromEntries(
       [...chunks.values()].flatMap((chunk) =>
@@ -173,6 +174,12 @@ async function replayPage() {
   });
   return { replay_script: output[0].code, replay_styles: sheet.text };
 }
+
+/** pdf.js loads an image decoder on first use, and remembers a failure. This worker starts with both. */
+const PDF_WORKER = `import "../vendor/pdf/decoders/jbig2_nowasm_fallback.js";
+import "../vendor/pdf/decoders/openjpeg_nowasm_fallback.js";
+export * from "../vendor/pdf/worker.js";
+`;
 
 /** The lab's worker can't load anything, so its script is in one piece. */
 async function labWorker() {

@@ -5,6 +5,7 @@ from __future__ import annotations
 import hashlib
 import io
 import json
+import re
 from pathlib import Path
 
 import pytest
@@ -32,8 +33,10 @@ JAPANESE = """/Subtype /Type0 /BaseFont /HeiseiMin-W3 /Encoding /90ms-RKSJ-H /De
   /Type /Font /Subtype /CIDFontType0 /BaseFont /HeiseiMin-W3
   /CIDSystemInfo << /Registry (Adobe) /Ordering (Japan1) /Supplement 2 >>
   /FontDescriptor << /Type /FontDescriptor /FontName /HeiseiMin-W3 /Flags 6 >> >>]"""
-DARK_SHARE = """(canvas) => {
-  const { data } = canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height);
+DARK_SHARE = """(picture) => {
+  const copy = new OffscreenCanvas(640, 360).getContext('2d');
+  copy.drawImage(picture, 0, 0, 640, 360);
+  const { data } = copy.getImageData(0, 0, 640, 360);
   return data.filter((value, at) => at % 4 === 0 && value < 100).length / (data.length / 4);
 }"""
 
@@ -241,6 +244,28 @@ def test_missing_fonts_and_rare_pictures_are_drawn(
     press(page, "Start")
     expect(page.locator(".wall-pdf p")).to_have_text(words, timeout=LONG_MS)
     assert dark_share_min <= page.locator(".wall canvas").evaluate(DARK_SHARE) < 0.55
+
+
+@pytest.mark.parametrize("mode", ["RGBA", "1"])
+def test_rare_pictures_need_no_download_once_the_reader_is_there(page: Page, mode: str) -> None:
+    page.goto("/teach/new")
+    open_pdf(page, numbered(1))
+    page.context.route("**/decoders/*", lambda route: route.fulfill(content_type="text/javascript"))
+    open_pdf(page, scanned(mode), "scan.pdf")
+    picture = page.locator("#entries > li").last.locator("img")
+    expect(picture).to_have_attribute("src", re.compile("^data:"), timeout=LONG_MS)
+    picture.evaluate("(image) => image.decode()")
+    assert 0.45 < picture.evaluate(DARK_SHARE) < 0.55
+
+
+def test_a_page_is_drawn_again_when_its_missing_encoding_arrives(page: Page) -> None:
+    page.context.route("**/cmaps/*", lambda route: route.fulfill(body="Blocked", content_type="text/html"))
+    page.goto("/teach/new")
+    open_pdf(page, one_line("<93FA967B>", JAPANESE))
+    press(page, "Start")
+    expect(page.locator(".wall-pdf p")).to_have_text("This page has no text.", timeout=LONG_MS)
+    page.context.unroute("**/cmaps/*")
+    expect(page.locator(".wall-pdf p")).to_have_text("日本", timeout=LONG_MS)
 
 
 def test_a_zoomed_window_has_room_for_the_bar_and_the_pages(page: Page) -> None:

@@ -416,9 +416,9 @@ def test_a_planted_reading_of_words_is_found(code: str) -> None:
 
 
 def test_one_script_knows_the_server() -> None:
-    """Only connection.js uses the socket library and `fetch`. On a site, so do one script of the page, one of
+    """Only connection.js opens sockets and calls `fetch`. On a site, so do one script of the page, one of
     its worker, and one of the page that a course platform launches."""
-    knows = re.compile(r"socket\.io|(?<![.\w])fetch\(")
+    knows = re.compile(r"[/\"]socket\.io|(?<![.\w])(?<!async )fetch\(")
     found = [path.name for path in sources(".js") if knows.search(path.read_text("utf-8"))]
     assert sorted(found) == ["connection.js", "course-network.js", "download.js", "requests.js"]
 

@@ -1,6 +1,7 @@
 /** Reads PDFs with pdf.js, which loads on first use. Every error's message is a sentence for the lecturer. */
 import { make } from "../core/dom.js";
-import { contentOf, onPdfChange } from "./stored.js";
+import { downloadOptional } from "../site/download.js";
+import { contentOf, notifyPdfChange, onPdfChange } from "./stored.js";
 
 /** @typedef {{ about: import("./stored.js").StoredPdf, content: ArrayBuffer }} CheckedPdf */
 
@@ -11,6 +12,7 @@ const NAME_CHARACTERS_MAX = 120;
 const DIGEST_DIGITS = 16;
 
 const FOLDER = `${new URL("../../vendor/pdf", import.meta.url)}/`;
+const FONT_RETRY_MS = 3000;
 const NO_READER = "Couldn’t load the PDF reader. Check your connection, and reload the page.";
 
 /** @type {Promise<{ pdfjs: any, worker: any }> | undefined} */
@@ -19,7 +21,7 @@ let loading;
 async function load() {
   try {
     const pdfjs = await import(`${FOLDER}pdf.js`);
-    pdfjs.GlobalWorkerOptions.workerSrc = `${FOLDER}worker.js`;
+    pdfjs.GlobalWorkerOptions.workerSrc = new URL("../../built/pdf-worker.js", FOLDER).href;
     const worker = new pdfjs.PDFWorker({ verbosity: 0 });
     await worker.promise;
     return { pdfjs, worker };
@@ -29,6 +31,23 @@ async function load() {
   }
 }
 
+/** Gives pdf.js the fonts and encodings that a PDF doesn't embed. */
+class FontLoader {
+  /** @param {{ kind: string, filename: string }} wanted */
+  async fetch({ kind, filename }) {
+    const url = `${FOLDER}${kind === "cMapUrl" ? "cmaps" : "fonts"}/${filename}`;
+    const font = await downloadOptional(url).catch(() => reopenOnArrival(url));
+    if (!font) throw new Error(`Couldn’t load ${filename}.`);
+    return font;
+  }
+}
+
+/** Open the documents afresh once a font can be had, because they remember that it failed. @param {string} url */
+function reopenOnArrival(url) {
+  const reopen = () => [...opened.keys()].forEach(notifyPdfChange);
+  setTimeout(() => downloadOptional(url).then(reopen, () => reopenOnArrival(url)), FONT_RETRY_MS);
+}
+
 /** Return a document of pdf.js, which takes `data` for itself. @param {ArrayBuffer} data @param {string} name */
 async function open(data, name) {
   const { pdfjs, worker } = await (loading ??= load());
@@ -36,8 +55,7 @@ async function open(data, name) {
     data,
     worker,
     verbosity: 0,
-    cMapUrl: `${FOLDER}cmaps/`,
-    standardFontDataUrl: `${FOLDER}fonts/`,
+    BinaryDataFactory: FontLoader,
     // Our Content-Security-Policy allows no WebAssembly, so the image decoders there are plain scripts.
     wasmUrl: `${FOLDER}decoders/`,
     useWasm: false,

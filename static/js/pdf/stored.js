@@ -14,8 +14,8 @@ others.onmessage = (/** @type {MessageEvent} */ { data }) => listeners.forEach((
 /** Call a function whenever any window has stored or removed a file. @param {(digest: string) => void} listener */
 export const onPdfChange = (listener) => void listeners.push(listener);
 
-/** @param {string} digest */
-function changed(digest) {
+/** Have every window open a file afresh. @param {string} digest */
+export function notifyPdfChange(digest) {
   listeners.forEach((listener) => listener(digest));
   others.postMessage(digest);
 }
@@ -66,7 +66,7 @@ export async function storePdf(about, content) {
   });
   if (key === undefined) unstored.set(digest, [about, new Blob([content])]);
   else unstored.delete(digest);
-  changed(digest);
+  notifyPdfChange(digest);
   return key !== undefined;
 }
 
@@ -74,5 +74,5 @@ export async function storePdf(about, content) {
 export async function removePdf(digest) {
   unstored.delete(digest);
   await transact("readwrite", (files, contents) => (files.delete(digest), contents.delete(digest)));
-  changed(digest);
+  notifyPdfChange(digest);
 }

@@ -1,32 +1,49 @@
-/** Downloads the engine's files. It runs in the worker, and in the lab's page. */
+/** Downloads the engine's files and the PDF reader's fonts. It runs in workers and in pages. */
 
 /** @typedef {Record<string, { url: string, bytes: number }>} Files */
 
 export class DownloadError extends Error {}
 
-/** A file's name changes with its content, so the browser's copy is right, unless it's of an error. @param {string} url */
-async function fetchKept(url) {
-  const kept = await fetch(url, { cache: "force-cache" });
-  return kept.ok ? kept : fetch(url, { cache: "reload" });
-}
+/** Return whether a web filter has answered with a page of its own. @param {Response} response */
+const isPage = (response) => response.headers.get("Content-Type")?.includes("html");
 
-/** Return a file's content as it arrives, unzipped. @param {Files[string]} file @param {(bytes: number) => void} [count] */
+/** Return a file's content, unzipped. @param {Files[string]} file @param {(bytes: number) => void} [count] */
 export const download = async (file, count) =>
   (await downloadAsItIs(file, count)).pipeThrough(new DecompressionStream("gzip"));
 
-/** @param {Files[string]} file @param {(bytes: number) => void} [count] */
-export async function downloadAsItIs({ url }, count = () => {}) {
-  const response = await fetchKept(url).catch(() => null);
-  if (!response?.ok || response.body === null) throw new DownloadError(url);
-  const reader = response.body.getReader();
-  return new ReadableStream({
-    async pull(stream) {
-      const { value } = await reader.read().catch(() => Promise.reject(new DownloadError(url)));
-      if (value === undefined) return stream.close();
-      count(value.length);
-      stream.enqueue(value);
-    },
-  });
+/**
+ * Return a file's content. Its name changes with its content, so the browser's copy will do, unless that's an
+ * error or a web filter's page.
+ * @param {Files[string]} file
+ * @param {(bytes: number) => void} [count] hears of each part, and of a negative size when parts are discarded
+ */
+export async function downloadAsItIs({ url, bytes }, count = () => {}) {
+  for (const cache of /** @type {const} */ (["force-cache", "reload"])) {
+    const response = await fetch(url, { cache }).catch(() => null);
+    if (!response?.ok || response.body === null) continue;
+    let arrived = 0;
+    const counter = new TransformStream({
+      transform(part, stream) {
+        arrived += part.length;
+        count(part.length);
+        stream.enqueue(part);
+      },
+    });
+    const content = await bytesOf(response.body.pipeThrough(counter)).catch(() => null);
+    // A host may minify a script or change its line endings, so its size proves nothing.
+    const isRight = url.endsWith(".js") ? !isPage(response) : arrived === bytes;
+    if (content && isRight) return /** @type {ReadableStream} */ (new Response(content).body);
+    count(-arrived);
+  }
+  throw new DownloadError(url);
+}
+
+/** Return a file, or null if we don't ship it. Rejects if the download fails. @param {string} url */
+export async function downloadOptional(url) {
+  const response = await fetch(url);
+  if (response.status === 404) return null;
+  if (!response.ok || isPage(response)) throw new DownloadError(url);
+  return new Uint8Array(await response.arrayBuffer());
 }
 
 /** @param {ReadableStream} stream */
