@@ -14,8 +14,9 @@ from server.api.service import Service
 from server.cluster.commands import CommandRefused
 from server.lectures.halls import NO_ROOM, group
 from server.lectures.requests import REQUESTS, JoinRequest
+from server.rooms.dispatcher import refused
 from server.rooms.leases import Interrupted
-from server.web import reach
+from server.web import reach, reconnecting
 from server.web.process.scheduler import Busy
 from server.web.sockets import Sockets, current_connection
 from server.web.visitors import COOKIE
@@ -42,6 +43,7 @@ class HallSockets:
     def connect(self, auth: object = None) -> None:
         """Let a screen follow its hall, or tell it why it can't."""
         connection, server = current_connection(), self._socketio.server
+        reconnecting.greet(self._socketio, NAMESPACE)
         try:
             request = read_message({"join": JoinRequest}, "join", auth)
             if request.role == "phone":
@@ -79,6 +81,8 @@ class HallSockets:
 
     def request(self, name: object, *payloads: object) -> dict[str, Any]:
         """Carry out a message and return its acknowledgement, or a refusal that says why."""
+        if reconnecting.is_replaced():
+            return dict(refused(CommandRefused(reconnecting.REPLACED)))
         payload = payloads[0] if len(payloads) == 1 else None
         return finish(answer_screen(self._service, current_connection(), name, payload))
 

@@ -27,7 +27,7 @@ from server.rooms.requests import REQUESTS
 from server.rooms.shares import visitor_of
 from server.rooms.table import INTERRUPTED
 from server.rooms.ticker import TICK_SECONDS, rest_seconds
-from server.web import routing
+from server.web import reconnecting, routing
 from server.web.encoding import encode_payload
 from server.web.middleware import is_from_here
 from server.web.process.metrics import Metrics
@@ -40,7 +40,7 @@ PACKETS_PER_POST_MAX = 128
 """How many messages a browser without WebSocket can send in one request."""
 PING_SECONDS = 10
 """A proxy must wait longer than this for a silent worker, but turn to another one before a browser gives up
-on a new connection, which is after 20 s."""
+on a new connection, which is after 20 s at most."""
 LOOK_TICKS = 20
 """How many ticks pass between checks for changed lesson files."""
 SOCKETS_SHARE_MAX = 7 / 8
@@ -139,6 +139,7 @@ class Sockets:
         said = auth if isinstance(auth, dict) else {}
         token, page = said.get("room"), said.get("page")
         connection = current_connection()
+        reconnecting.greet(self.socketio, "/")
         try:
             cookie = token if isinstance(token, str) else flask.request.cookies.get(COOKIE)
             key = self.visitors.key(cookie, page)
@@ -170,6 +171,8 @@ class Sockets:
         try:
             if self._is_stopping:
                 raise CommandRefused(STOPPING)
+            if reconnecting.is_replaced():
+                raise CommandRefused(reconnecting.REPLACED)
             if len(payloads) > 1:
                 raise CommandRefused("A message takes a single JSON object.")
             request = read_request(name, payloads[0] if payloads else {})

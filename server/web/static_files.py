@@ -71,11 +71,15 @@ class StaticFiles:
             self.bundle, self._seen, self._version = built, seen, f"v-{digest.hexdigest()[:16]}"
         return self._version
 
+    def is_current(self, version: str) -> bool:
+        """Return whether a version is the one that's served. The folder is checked only if it seems not."""
+        return version == self._version or version == self.version()
+
     def response(self, filename: str) -> flask.Response:
         """Return one file. Browsers can cache it for a year if its address has the current version."""
         version, _, rest = filename.partition("/")
         name = rest if version.startswith("v-") and rest else filename
-        is_current = version == self._version or version == self.version()
+        is_current = self.is_current(version)
         content: str | bytes | None = self.bundle.files.get(name)
         # Built scripts know each other by short names, so a page must not get one from another build.
         if name.startswith("built/") and not is_current:

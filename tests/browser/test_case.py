@@ -247,6 +247,7 @@ def test_a_choice_made_without_the_server_is_shown_once_it_is_back(make_context:
             line.connect_to_server()
 
     page.route_web_socket(re.compile("socket.io"), relay)
+    page.route(re.compile("transport=polling"), lambda route: None)  # Or the page would get through that way.
     candidate = Candidate(page)
     candidate.skip(1)
     expect(page.locator("#board-picture")).to_have_attribute("data-reveals", "regions")

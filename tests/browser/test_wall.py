@@ -146,6 +146,7 @@ def test_the_clicker_goes_on_without_the_server(page: Page) -> None:
             socket.connect_to_server().on_message(pass_on)
 
     page.route_web_socket(re.compile("socket.io"), connect)
+    page.route(re.compile("transport=polling"), lambda route: None)  # Or the page would get through that way.
     projector = Projector(page, QUESTION)
     until(page, lambda: has_following)
     page.wait_for_function("() => performance.getEntries().filter(({ name }) => /recordings/.test(name))[2]")

@@ -28,11 +28,11 @@ RIGHT, WRONG = 1, 2
 class Screen:
     """A wall, console or phone."""
 
-    def __init__(self, lecture: Lecture, browser: Any = None, **auth: Any) -> None:
+    def __init__(self, lecture: Lecture, browser: Any = None, query: str = "", **auth: Any) -> None:
         self.lecture = lecture
         self._heard: list[tuple[str, Any]] = []
         self.socket = lecture.app.extensions["socketio"].test_client(
-            lecture.app, "/hall", auth={"code": lecture.code} | auth, flask_test_client=browser
+            lecture.app, "/hall", query, auth={"code": lecture.code} | auth, flask_test_client=browser
         )
 
     @property

@@ -3,9 +3,13 @@
  * requests into promises of an `Answer`. A request that times out resolves to a refusal; it never throws.
  * On a built site, `site/main.js` stands in for the server's addresses, requests and sockets.
  */
+import { askOnce, keepConnected } from "./reconnecting.js";
+import { explainReload, followUpgrade } from "./upgrade.js";
 
 /** The server's base URL, under any path prefix: this file is in its `static` folder. */
 const ROOT = import.meta.url.replace(/static\/.*$/, "");
+/** The version of this page's scripts, which is the folder that they came from. */
+const VERSION = /static\/(v-\w+)\//.exec(import.meta.url)?.[1] ?? "";
 
 /** Return the URL of one of the server's pages, files or data. @param {string} path without a slash in front */
 export const address = (path) => globalThis.site?.address(path) ?? new URL(path, ROOT).href;
@@ -84,26 +88,44 @@ let press = Math.floor(Math.random() * 2 ** 48);
 
 /**
  * Open a socket that reconnects by itself. Rejects if the socket library can't be loaded.
- * @param {string} namespace @param {object} auth @returns {Promise<ClientSocket>}
+ * @param {string} namespace
+ * @param {object} auth
+ * @param {() => void} onUnreachable
+ * @returns {Promise<ClientSocket>}
  */
-export async function openSocket(namespace, auth) {
+export async function openSocket(namespace, auth, onUnreachable) {
   if (globalThis.site) return globalThis.site.openSocket(namespace, auth);
   // Import by URL, so that the type checker uses `ClientSocket` instead of the client's minified code.
   const client = await import(new URL("../../vendor/socket.io.esm.min.js", import.meta.url).href);
   /** @type {ClientSocket} */
   const socket = client.io(namespace, {
     auth,
-    query: routing(),
+    query: { ...routing(), version: VERSION },
     path: new URL(address("socket.io/")).pathname,
-    // WebSocket first: it saves the round trips of polling on first load. Polling is the fallback.
-    transports: ["websocket", "polling"],
-    tryAllTransports: true,
+    autoConnect: false,
     reconnectionDelay: 500,
     reconnectionDelayMax: 4000,
     forceNew: true,
   });
+  socket.on("outdated", followUpgrade);
+  explainReload();
+  keepConnected(socket, onUnreachable, closeDeadConnections);
   sockets.push(socket);
   return socket;
+}
+
+/** How many HTTP connections a browser keeps open to one host. */
+const KEPT_CONNECTIONS = 6;
+const PROBE_MS = 500;
+
+/**
+ * Make the browser close its idle connections if they were dropped with the socket: each would cost polling a
+ * try. One request goes to each, and a request that's aborted takes its connection with it.
+ */
+function closeDeadConnections() {
+  const signal = AbortSignal.timeout(PROBE_MS);
+  for (let count = 0; count < KEPT_CONNECTIONS; count++)
+    fetch(import.meta.url, { method: "HEAD", cache: "no-store", signal }).catch(() => {});
 }
 
 /** @param {ConnectionListener} listener @param {string} [page] whose room to open @returns {Connection} */
@@ -122,9 +144,10 @@ export function connect(listener, page = document.body.dataset.page) {
   const tell = (next, says) => listener.status((status = next), says);
   // Undo takes back everything that one press has sent.
   for (const kind of ["click", "keydown", "change"]) addEventListener(kind, () => press++, true);
-  openSocket("/", auth).then(
+  const tellOutage = () => tell("lost", outageWords());
+  openSocket("/", auth, tellOutage).then(
     (opened) => (isClosed ? opened.disconnect() : listen((socket = opened))),
-    () => tell("lost", outageWords()),
+    () => tell("closed", "This page didn’t load completely."),
   );
 
   /** @param {ClientSocket} socket */
@@ -137,9 +160,8 @@ export function connect(listener, page = document.body.dataset.page) {
     });
     socket.on("route", ({ key }) => {
       routeBy(key);
-      socket.io.opts.query = routing();
+      Object.assign(socket.io.opts.query, routing());
     });
-    socket.on("connect_error", () => tell("lost", outageWords()));
     socket.on("room.interrupted", ({ says }) => (interruption = says));
     socket.on("room.loading", ({ says }) => {
       interruption = "";
@@ -166,11 +188,8 @@ export function connect(listener, page = document.body.dataset.page) {
         ok: false,
         error: { says: "You’re not connected to the server, so nothing was sent." },
       };
-    try {
-      return /** @type {Answer} */ (await socket.timeout(ANSWER_WITHIN_MS).emitWithAck(event, payload));
-    } catch {
-      return { ok: false, error: NO_ANSWER };
-    }
+    const answer = /** @type {Answer | null} */ (await askOnce(socket, event, payload, ANSWER_WITHIN_MS));
+    return answer ?? { ok: false, error: NO_ANSWER };
   }
 
   /**

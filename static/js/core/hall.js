@@ -1,13 +1,15 @@
 /** Connects a wall, a console or a phone to its hall. A request resolves to a refusal; it never throws. */
 
 import { address, openSocket, routeBy } from "./connection.js";
+import { askOnce } from "./reconnecting.js";
 
 /**
  * @typedef {{wall: WallDocument, console: ConsoleDocument, phone: PhoneDocument}} Documents
  * @typedef {{ok: boolean, ignored?: boolean, error?: {says: string, kind?: "late" | "lost"}}} HallAnswer
  */
 
-const ANSWER_WITHIN_MS = 8000;
+/** A speaker's press may have to wait for a run. A vote is quick, and can't wait long. */
+const TIMEOUTS_MS = { act: 8000, answer: 5000 };
 const LOST = "The server isn’t responding. Trying again…";
 
 /**
@@ -34,7 +36,8 @@ export function joinHall(role, listener, options = {}) {
   let interruption = "";
 
   routeBy(code ?? "");
-  openSocket("/hall", { code, role, room: token, phone, test: isTest }).then(listen, () =>
+  const tellOutage = () => listener.status("lost", LOST);
+  openSocket("/hall", { code, role, room: token, phone, test: isTest }, tellOutage).then(listen, () =>
     listener.status("closed", "This page didn’t load completely. Reload it."),
   );
 
@@ -63,13 +66,6 @@ export function joinHall(role, listener, options = {}) {
       listener.status("closed", says);
     });
     opened.on("interrupted", ({ says }) => (interruption = says));
-    let hasConnected = false;
-    opened.on("connect", () => (hasConnected = true));
-    opened.on("connect_error", () => {
-      // Some proxies let a WebSocket hang instead of refusing it, and then the library never tries polling.
-      if (!hasConnected) opened.io.opts.transports = ["polling", "websocket"];
-      listener.status("lost", LOST);
-    });
     opened.on("disconnect", (reason) => {
       isJoining = true;
       if (isClosed) return;
@@ -84,13 +80,14 @@ export function joinHall(role, listener, options = {}) {
     socket?.disconnect();
   }
 
-  /** @param {string} event @param {object} payload @returns {Promise<HallAnswer>} */
+  /** @param {"act" | "answer"} event @param {object} payload @returns {Promise<HallAnswer>} */
   async function ask(event, payload) {
     /** @type {HallAnswer} */
     const lost = { ok: false, error: { says: LOST, kind: "lost" } };
     if (!socket?.connected || (isJoining && event === "act")) return lost;
-    const answer = socket.timeout(ANSWER_WITHIN_MS).emitWithAck(event, payload);
-    return /** @type {Promise<HallAnswer>} */ (answer).catch(() => lost);
+    return (
+      /** @type {HallAnswer | null} */ (await askOnce(socket, event, payload, TIMEOUTS_MS[event])) ?? lost
+    );
   }
 
   return {

@@ -233,10 +233,18 @@ interface KeyHelp {
 interface ClientSocket {
   /** True while it is connected, or reconnecting by itself. */
   active: boolean;
-  io: { opts: { transports: string[]; query: { route?: string } } };
+  id?: string;
+  io: {
+    opts: { transports: string[]; tryAllTransports: boolean; query: { route?: string; replaces?: string } };
+    engine: { transport: { name: string } };
+    timeout(ms: number): void;
+    on(event: "open" | "ping" | "packet" | "close", listener: () => void): ClientSocket["io"];
+  };
   once(event: "keyframe" | "document", listener: (payload: any) => void): this;
   on(event: "route", listener: (correction: { key: string }) => void): this;
-  on(event: "connect" | "connect_error", listener: () => void): this;
+  on(event: "connect", listener: () => void): this;
+  on(event: "connect_error", listener: (problem: Error) => void): this;
+  on(event: "outdated", listener: (server: { version: string }) => void): this;
   on(event: "disconnect", listener: (reason: string) => void): this;
   on(event: "keyframe", listener: (keyframe: RunKeyframe) => void): this;
   on(event: "frame", listener: (frame: Frame) => void): this;

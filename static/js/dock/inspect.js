@@ -36,11 +36,7 @@ export class Inspect {
   use(act) {
     void Promise.all([import("./dock.js"), this.loadTools()]).then(
       ([{ Dock }]) => act((this.#dock ??= new Dock(this.page, remember))),
-      () =>
-        this.page.say(
-          "Couldn’t load Inspect: the server isn’t responding. Reload the page when it’s back.",
-          "bad",
-        ),
+      () => this.page.say("Couldn’t load Inspect. Check your connection, then reload the page.", "bad"),
     );
   }
 

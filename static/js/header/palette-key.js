@@ -1,7 +1,7 @@
 /** The header's search button and Ctrl+K. They open the palette, which loads on first use. */
 import { byId, isShortcut, make } from "../core/dom.js";
 
-const MISSING = "Couldn’t load the search: the server isn’t responding. Reload the page when it’s back.";
+const MISSING = "Couldn’t load the search. Check your connection, then reload the page.";
 const MISSING_MS = 7000;
 
 /** The cluster that takes commands, if the page has one. @type {CommandTarget | undefined} */

@@ -229,8 +229,7 @@ function say(sentence, tone = "info") {
 
 /** Use a part of the page once it has loaded. @template Part @param {Promise<Part>} part @param {(part: Part) => unknown} use */
 function need(part, use) {
-  const missing = () =>
-    say("Couldn’t load this panel: the server isn’t responding. Reload the page when it’s back.", "bad");
+  const missing = () => say("Couldn’t load this panel. Check your connection, then reload the page.", "bad");
   void part.then(use, missing);
 }
 

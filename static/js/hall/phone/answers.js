@@ -63,7 +63,7 @@ export class Answers {
       const option = Number(reply.unsent);
       const { ok, error } = await this.send({ vote: reply.vote, round: reply.round, option });
       if (error?.kind === "lost") {
-        // The connection may have stalled without breaking, and then nothing else would send it.
+        // A new connection's first document sends it sooner, unless that has already come.
         clearTimeout(this.#retry);
         this.#retry = setTimeout(() => this.flush(), RETRY_MS);
         break;

@@ -81,7 +81,7 @@ export class Controls {
       this.#settings = null;
       const module = await import("./settings.js").catch(() => undefined);
       this.#settings = module && new module.Settings(this.page, (...texts) => void this.#set(...texts));
-      if (!module) return this.page.say("Couldn’t load the settings: the server isn’t responding.", "bad");
+      if (!module) return this.page.say("Couldn’t load the settings. Try reloading the page.", "bad");
     }
     byId("settings").hidden = !isOpen;
     byId("more-settings").ariaExpanded = String(isOpen);

@@ -1,0 +1,74 @@
+/**
+ * Gets a socket past the faults that Socket.IO doesn't notice, or only after half a minute: a proxy that leaves a
+ * WebSocket unanswered or closes it at once, and a connection that's dropped without a word.
+ */
+
+const QUICK_TRIES = 4;
+const QUICK_TRY_MS = 3000;
+/** Later tries allow for a slow network, and for a proxy that has to give up on a frozen worker. */
+const PATIENT_TRY_MS = 20_000;
+/** The server pings every 10 s. */
+const SILENCE_MS_MAX = 15_000;
+
+/**
+ * Connect a socket. When a try times out, the next one begins with the other transport.
+ * @param {ClientSocket} socket
+ * @param {() => void} onUnreachable called for each failed try, once both transports have had one
+ * @param {() => void} closeDeadConnections called before polling follows a lost connection
+ */
+export function keepConnected(socket, onUnreachable, closeDeadConnections) {
+  const manager = socket.io;
+  let timeouts = 0;
+  let wasPolling = false;
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  let silence;
+
+  function prepareTry() {
+    // A WebSocket saves the round trips of polling. A socket that polls still upgrades if it can.
+    const polls = wasPolling || timeouts % 2 === 1;
+    manager.opts.transports = polls ? ["polling", "websocket"] : ["websocket", "polling"];
+    manager.timeout(timeouts < QUICK_TRIES ? QUICK_TRY_MS : PATIENT_TRY_MS);
+    manager.opts.tryAllTransports = !polls;
+  }
+
+  function restartSilence() {
+    clearTimeout(silence);
+    silence = setTimeout(() => socket.active && socket.disconnect().connect(), SILENCE_MS_MAX);
+  }
+
+  manager.on("open", restartSilence).on("ping", restartSilence).on("packet", restartSilence);
+  manager.on("close", () => {
+    clearTimeout(silence);
+    timeouts = 0;
+    wasPolling = manager.engine.transport.name === "polling";
+    if (wasPolling) closeDeadConnections();
+    prepareTry();
+  });
+  // The server then refuses whatever still arrives on this connection, once the next one is open.
+  socket.on("connect", () => (manager.opts.query.replaces = socket.id));
+  socket.on("connect_error", ({ message }) => {
+    if (message === "timeout") timeouts++;
+    if (message !== "timeout" || timeouts > 1) onUnreachable();
+    else if (manager.opts.query.replaces) closeDeadConnections();
+    prepareTry();
+  });
+  prepareTry();
+  socket.connect();
+}
+
+/**
+ * Send a request once, and return its acknowledgement or null. If that's overdue, open a new connection.
+ * @param {ClientSocket} socket
+ * @param {string} event
+ * @param {object} payload
+ * @param {number} timeoutMs
+ */
+export async function askOnce(socket, event, payload, timeoutMs) {
+  const { id } = socket;
+  try {
+    return await socket.timeout(timeoutMs).emitWithAck(event, payload);
+  } catch {
+    if (socket.connected && socket.id === id) socket.disconnect().connect();
+    return null;
+  }
+}
