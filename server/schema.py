@@ -205,6 +205,8 @@ class ReplicaState(TypedDict):
     read_sources: NotRequired[list[str]]
     """The nodes whose stores decide what a read here finds; empty if it may be refused or left waiting.
     Without this field, the node answers from its own store while it's up."""
+    is_stranded: NotRequired[bool]
+    """True if the leader's writes won't reach it until something is repaired."""
     discarded: list[DiscardedEntry]
     recycled_index: NotRequired[int]
     """The entries up to here have left its log, although `log` may still list them. Its store has their
@@ -540,6 +542,8 @@ class MessageState(TypedDict):
     routine: NotRequired[bool]
     """For a message that only one protocol knows: true if an idle cluster sends it, too."""
     success: bool | None
+    is_sent_into_cut: NotRequired[bool]
+    """True if its link was already cut. It's then lost after half of its time."""
     dropped_us: int | None
     reason: Literal["loss", "cut", "dead", "fenced", "asked", "dark"] | None
 

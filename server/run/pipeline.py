@@ -89,8 +89,8 @@ class Pipeline:
         self.is_drawn = is_drawn
         """False if no page shows this run. That saves a lot of time: its steps are only those with a caption,
         and have no patches. Its state lacks what only pages read: clients' messages, the new entries that a
-        message counts, `read_sources`, traffic, verdicts, key moments and the summary. Facts, judges and
-        narration are the same."""
+        message counts, `read_sources`, `is_stranded`, traffic, verdicts, key moments and the summary. Facts,
+        judges and narration are the same."""
         self.scenario = scenario
         self.scenario_id = scenario_id
         """The scenario's name in the catalogue, if it has one."""
@@ -209,7 +209,9 @@ class Pipeline:
         self._seen += len(fresh)
         for event in fresh:
             self._watch_event(event)
-        patches = self._reads.observe(fresh) if self._reads and fresh else None
+        patches = (
+            self._reads.observe(fresh, self.account.rules.has_upstreams) if self._reads and fresh else None
+        )
         if patches and not self._is_fast_forwarding:
             self._steps[-1]["patches"] += patches
         if self._watched:

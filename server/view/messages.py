@@ -96,6 +96,9 @@ class MessageFold(Fold):
                 shown["value"] = message.value
             elif not shown["success"]:
                 shown["refusal"] = message.outcome
+        links = self.state["links"]
+        if links and (link := links.get(f"{event.source}>{event.target}")) and link["cut"]:
+            shown["is_sent_into_cut"] = True
         self.document.add("messages", str(event.message_id), shown)
 
     def _describe_between_nodes(self, event: events.MessageSent, shown: Document) -> None:

@@ -1,6 +1,6 @@
-"""Finds where a read at each node would get its answer.
+"""Finds where a read at each node would get its answer, and whether writes still reach that node.
 
-No event says that, so this asks the replicas, which know their own rules. Asking changes nothing in them.
+No event says where a read goes, so this asks the replicas, which know their own rules. Asking changes nothing in them.
 """
 
 from __future__ import annotations
@@ -9,6 +9,7 @@ from collections.abc import Sequence
 
 from server.cluster import Simulation, events
 from server.cluster.event_log import ROUTINE
+from server.view.copying import is_stranded
 from server.view.document import Patch
 from server.view.state import StateProjection
 
@@ -17,13 +18,13 @@ _FREQUENT = ROUTINE | {events.CopiesQueued, events.CopiesReleased, events.NodeMe
 
 
 class ReadSurvey:
-    """Keeps each replica's `read_sources` up to date."""
+    """Keeps each replica's `read_sources` and `is_stranded` up to date."""
 
     def __init__(self, projection: StateProjection, simulation: Simulation) -> None:
         self._projection, self._simulation = projection, simulation
         self._is_catching_up = False
 
-    def observe(self, fresh: Sequence[events.Event]) -> list[Patch]:
+    def observe(self, fresh: Sequence[events.Event], has_upstreams: bool = False) -> list[Patch]:
         """Take in the newest events, after the projection has. Return the changes."""
         if not self._is_catching_up and _FREQUENT.issuperset(map(type, fresh)):
             return []
@@ -36,4 +37,8 @@ class ReadSurvey:
                 if shown is not None and new != shown.get("read_sources", [name]):
                     path = ["nodes", name, "replicas", shard, "read_sources"]
                     patches.append(self._projection.amend(path, new))
+                is_behind = is_stranded(self._projection.state, name, shard, has_upstreams)
+                if shown is not None and is_behind != shown.get("is_stranded", False):
+                    path = ["nodes", name, "replicas", shard, "is_stranded"]
+                    patches.append(self._projection.amend(path, is_behind))
         return patches

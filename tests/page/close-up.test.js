@@ -38,7 +38,7 @@ const DEAD = node("leader", [write(1, 1)], "dead");
 test("three nodes are large on a small laptop, and keep their size through writes and elections", () => {
   for (const change of [{}, { lanes: 2 }, { columns: 6 }]) {
     const { radius, scale, rowPitch } = layOut({ width: 1010, height: 369 }, { ...cast, ...change });
-    assert.deepEqual([radius, scale, rowPitch], [48, 1, 24]);
+    assert.deepEqual([radius, scale, rowPitch], [46, 1, 24]);
   }
 });
 

@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { sharedCutX, speakersOf, tallyOf, troubleBetween } from "../../static/js/diagram/cluster/lanes.js";
+import { sharedCutX, troubleBetween } from "../../static/js/diagram/cluster/lanes.js";
+import { speakersOf, tallyOf } from "../../static/js/diagram/cluster/speakers.js";
 
 const ENTRY = { index: 1, term: 1, kind: "write", label: "x=1", operation: 1 };
 

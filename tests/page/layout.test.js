@@ -2,19 +2,8 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { tagPlace } from "../../static/js/diagram/cluster/lanes.js";
-import {
-  clientPath,
-  fittingCast,
-  hubAt,
-  hubWidth,
-  landingY,
-  lanePath,
-  laneY,
-  layOut,
-  leastHeight,
-} from "../../static/js/diagram/layout/layout.js";
-import { pointOn } from "../../static/js/diagram/layout/paths.js";
+import { fittingCast, layOut, leastHeight } from "../../static/js/diagram/layout/layout.js";
+import { busY, clientPath, lanePath, laneY } from "../../static/js/diagram/layout/wires.js";
 import { SCALE_MIN } from "../../static/js/diagram/svg.js";
 
 const ROOMS = [
@@ -70,7 +59,7 @@ test("everything stands inside the picture, and nothing on anything else", () =>
       if (position > 0) assert.ok(x - boxes[position - 1].x > width, name);
     }
     assert.ok(layout.logY > layout.y + layout.radius, name);
-    assert.ok(layout.bottom <= layout.height, name);
+    assert.ok(layout.tops.regionNames <= layout.height, name);
   }
 });
 
@@ -79,7 +68,7 @@ test("every picture fills its box exactly, and nothing reaches beyond it", () =>
     {},
     { nodes: ["A"] },
     { lanes: 4 },
-    { hasTrays: true },
+    { logs: "work" },
     { logs: "rows" },
     { positions: 4, others: ["store"] },
   ];
@@ -95,6 +84,7 @@ test("every picture fills its box exactly, and nothing reaches beyond it", () =>
       const log = {
         columns: layout.columns * layout.chip.pitch,
         rows: 40 + nodes.length * layout.rowPitch + 26,
+        work: layout.heights.columns,
         none: 0,
       }[logs];
       assert.ok(layout.logY + log <= layout.height, about);
@@ -102,14 +92,6 @@ test("every picture fills its box exactly, and nothing reaches beyond it", () =>
       const lowest = lanes > 1 ? laneY(layout, lanes - 1) : layout.y + layout.radius;
       assert.ok(lowest < layout.logY, about);
     }
-});
-
-test("a second lane and a partition change neither the scale nor the circles", () => {
-  for (const { name, room, cast } of pictures()) {
-    const calm = layOut(room, { ...cast, lanes: 1 });
-    const split = layOut(room, { ...cast, lanes: 2, sides: [["A"], cast.nodes.slice(1)] });
-    assert.deepEqual([split.scale, split.radius], [calm.scale, calm.radius], name);
-  }
 });
 
 test("the picture is large on a laptop and on the wall, and still legible in a low box", () => {
@@ -125,26 +107,13 @@ test("an excerpt fills the box with the nodes, or with the logs as rows", () => 
   const room = { width: 390, height: 196 };
   const cast = { nodes: ["A", "B", "C"], clients: ["1"], lanes: 1, logs: "rows" };
   const nodes = layOut(room, { ...cast, part: "nodes" });
-  assert.ok(nodes.scale === 1 && hubAt(nodes, "A", 0).y > 11 && nodes.y + nodes.radius < nodes.height);
+  assert.ok(nodes.scale === 1 && laneY(nodes, 0) > 11 && nodes.y + nodes.radius < nodes.height);
   const rows = layOut(room, { ...cast, part: "rows" });
   assert.ok(rows.scale === 1 && rows.logY >= 0 && rows.logY + 66 + 3 * rows.rowPitch <= rows.height);
 });
 
-test("two lanes never cross, and each has room between the clients and the logs", () => {
+test("every lane has its own height between the clients and the circles", () => {
   for (const { name, cast, layout } of pictures()) {
-    if (layout.isStacked) continue;
-    const [above, below] = [laneY(layout, 0), laneY(layout, 1)];
-    assert.ok(above < landingY(layout, 0) && landingY(layout, 0) < layout.y, name);
-    assert.ok(layout.y < landingY(layout, 1) && landingY(layout, 1) < below, name);
-    const client = Object.values(layout.clients)[0];
-    assert.ok(hubAt(layout, "A", 0).y > client.y + client.height / 2, name);
-    if (cast.lanes > 1) assert.ok(below < layout.logY, name);
-  }
-});
-
-test("above stacks, every lane has its own height between the clients and the circles", () => {
-  for (const { name, cast, layout } of pictures()) {
-    if (!layout.isStacked) continue;
     const ys = Array.from({ length: cast.lanes }, (_, lane) => laneY(layout, lane));
     assert.ok(ys[0] + layout.chip.height / 2 < layout.y - layout.radius, name);
     assert.ok(
@@ -153,59 +122,25 @@ test("above stacks, every lane has its own height between the clients and the ci
     );
     const { y, height } = layout.clients[1];
     assert.ok(ys.at(-1) > y + height / 2, name);
-    assert.equal(lanePath(layout, 0, "A", "B", true)[1].y, ys[0], name);
+    assert.equal(lanePath(layout, 0, "A", "B")[1].y, ys[0], name);
   }
 });
 
-test("a second lane and a partition move no circle and no entry of a stack", () => {
+test("a second lane and a partition move no circle and no entry", () => {
   for (const { name, room, cast, layout } of pictures()) {
-    if (!layout.isStacked) continue;
     const split = layOut(room, { ...cast, lanes: 3, sides: [["A"], cast.nodes.slice(1)] });
-    for (const part of ["nodes", "logY", "chip", "columns"])
+    for (const part of ["scale", "radius", "nodes", "logY", "chip", "columns"])
       assert.deepEqual(split[part], layout[part], name);
   }
 });
 
-test("the words of a lower lane's messages and labels end above the logs' titles", () => {
-  for (const { name, cast, layout } of pictures()) {
-    if (cast.lanes === 1) continue;
-    const titleTop = layout.logY + 2;
-    assert.ok(lanePath(layout, 1, "A", "B", false)[0].y + 8.5 <= titleTop, name);
-    assert.ok(tagPlace(layout, { node: "A", lane: 1 }, "B").y <= titleTop + 1, name);
-  }
-});
-
-test("a question travels on the outer side of its lane, its answer on the inner side", () => {
-  for (const { name, layout } of pictures())
-    for (const lane of layout.isStacked ? [] : [0, 1]) {
-      const side = lane === 0 ? -1 : 1;
-      const question = pointOn(lanePath(layout, lane, "A", "B", false), 0.1);
-      const answer = pointOn(lanePath(layout, lane, "A", "B", true), 0.9);
-      assert.ok((question.y - laneY(layout, lane)) * side > 0, name);
-      assert.ok((answer.y - laneY(layout, lane)) * side < 0, name);
-    }
-});
-
-test("a client's link passes the leader's hub on its left", () => {
+test("a client's link ends outside the circle", () => {
   for (const { name, layout } of pictures())
     for (const client in layout.clients) {
       const path = clientPath(layout, client, "B");
       const end = path[path.length - 1];
       assert.ok(Math.hypot(end.x - layout.nodes.B.x, end.y - layout.y) >= layout.radius, name);
-      const atHub = path[path.length - 2];
-      if (layout.column >= 100 && !layout.isStacked)
-        assert.ok(atHub.x < layout.nodes.B.x - hubWidth(layout, 0) / 2, name);
     }
-});
-
-test("a tray stands between lane and circle, and the clients' links end in it", () => {
-  for (const { name, room, cast } of pictures()) {
-    const layout = layOut(room, { ...cast, hasTrays: true });
-    const top = landingY(layout, 0);
-    assert.ok(laneY(layout, 0) + 12 < top && top + 35 < layout.y - layout.radius, name);
-    assert.ok((layout.sharesY ?? 0) + 30 <= layout.logY && layout.logY <= layout.height, name);
-    for (const client in layout.clients) assert.equal(clientPath(layout, client, "B").at(-1)?.y, top, name);
-  }
 });
 
 test("a person, a controller, watchers, a store and a proxy have a place beside any clients", () => {
@@ -216,7 +151,7 @@ test("a person, a controller, watchers, a store and a proxy have a place beside 
       assert.equal(boxes.length, cast.clients.length + others.length);
       for (const [position, { x, y, width, height }] of boxes.entries()) {
         assert.ok(width >= 60 && x >= width / 2 && x + width / 2 <= layout.width, name);
-        assert.ok(y >= height / 2 && y + height / 2 < layout.busY, name);
+        assert.ok(y >= height / 2 && y + height / 2 < busY(layout, 0), name);
         for (const other of boxes.slice(position + 1))
           assert.ok(
             Math.abs(other.x - x) > (width + other.width) / 2 || Math.abs(other.y - y) > height,
@@ -252,11 +187,7 @@ test("a low box drops the clients before the stacks, and never the roles", () =>
         const layout = layOut({ width, height }, fitting);
         const about = `${width}×${height}, ${lanes} lanes`;
         assert.ok(layout.scale >= SCALE_MIN - 1e-9 && layout.radius >= 22, about);
-        assert.ok(layout.hasLabels || layout.roleHeight > 0, about);
-        assert.ok(
-          layout.hasLabels || layout.isStacked || landingY(layout, 1) >= layout.y + layout.radius + 26,
-          about,
-        );
+        assert.ok(layout.hasRole, about);
         assert.ok(laneY(layout, 0) > 0, about);
         if (layout.part === "all") assert.ok(layout.logY + 2 * layout.chip.pitch <= layout.height, about);
         if (layout.part === "nodes") forms.add("no logs");

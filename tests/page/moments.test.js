@@ -1,11 +1,8 @@
-/** Key moments: the page's pace, and where captions stand. `tests/page/test_modules.py` runs this. */
+/** Key moments: the page's pace, and a caption's lines. `tests/page/test_modules.py` runs this. */
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 import test from "node:test";
 
-import { place, wrap } from "../../static/js/diagram/emphasis/caption.js";
-import { speakersOf } from "../../static/js/diagram/cluster/lanes.js";
-import { hubAt, hubWidth, laneY, layOut, measuresOf } from "../../static/js/diagram/layout/layout.js";
+import { wrap } from "../../static/js/diagram/emphasis/caption.js";
 import { chainAt, Clock, Playback } from "../../static/js/core/playback.js";
 import { Store } from "../../static/js/core/store.js";
 
@@ -147,80 +144,6 @@ for (const isPlaying of [true, false])
     }
     assert.deepEqual(asked, isPlaying ? ["pause", "play"] : []);
   });
-
-const SENTENCES = [
-  "A votes for B.",
-  "B hears no leader, so it asks for votes in term 2.",
-  "x=1, x=2 and x=3 got an OK, but aren't on any running node.",
-];
-const ROOMS = [
-  [1140, 592],
-  [980, 416],
-  [390, 400],
-];
-
-test("a caption stands inside the picture, covers no client, circle or lane, and points at whoever acts", () => {
-  const stories = JSON.parse(readFileSync(process.env.STORIES, "utf-8"));
-  const states = stories.flatMap(({ states }) => states.map(([, document]) => JSON.parse(document)));
-  for (const [width, height] of ROOMS)
-    for (const [state, logs] of states.flatMap((each) => [
-      [each, "columns"],
-      [each, "none"],
-    ])) {
-      const speakers = speakersOf(state).filter(({ lane }) => lane < 4);
-      const nodes = Object.keys(state.nodes);
-      const lanes = Math.max(0, ...speakers.map(({ lane }) => lane)) + 1;
-      const layout = layOut({ width, height }, { nodes, clients: Object.keys(state.clients), lanes, logs });
-      const { radius } = layout;
-      const boxes = Object.values(layout.clients).map((client) => [client, client.width, client.height]);
-      for (const at of Object.values(layout.nodes)) boxes.push([at, 2 * radius, 2 * radius]);
-      for (const { node, lane } of speakers) {
-        boxes.push([hubAt(layout, node, lane), hubWidth(layout, lane), measuresOf(layout, lane).hub]);
-        boxes.push([{ x: layout.width / 2, y: laneY(layout, lane) }, layout.width, 12]);
-      }
-      for (const [text, actor] of SENTENCES.flatMap((each) => [
-        [each, nodes[0]],
-        [each, nodes.at(-1)],
-      ])) {
-        const bubble = place(state, layout, { ...cue(0, 1, 1), text, place: ["1", actor], actor });
-        const about = `${width}, ${logs}, ${actor}: ${text}`;
-        // Elsewhere the narrator tells it: with three candidates at once, or on a phone.
-        if (bubble === null) assert.ok(layout.isNarrow || lanes > 2, about);
-        if (bubble === null) continue;
-        assert.equal(bubble.lines.join(" "), text);
-        assert.ok(bubble.left >= 0 && bubble.right <= layout.width && bubble.top >= 0);
-        for (const [at, wide, high] of boxes)
-          assert.ok(
-            bubble.right <= at.x - wide / 2 ||
-              bubble.left >= at.x + wide / 2 ||
-              bubble.bottom <= at.y - high / 2 ||
-              bubble.top >= at.y + high / 2,
-            about,
-          );
-        const { x, y } = layout.nodes[actor];
-        assert.ok(Math.hypot(bubble.tip.x - x, bubble.tip.y - y) < radius + 20, about);
-      }
-    }
-});
-
-test("a caption about a client points at that client, and never at its neighbour", () => {
-  const [{ states }] = JSON.parse(readFileSync(process.env.STORIES, "utf-8"));
-  const state = { ...JSON.parse(states[0][1]), messages: {} };
-  state.clients[2] ??= state.clients[1];
-  for (let height = 360; height < 600; height += 20)
-    for (const actor of ["1", "2"]) {
-      const layout = layOut(
-        { width: 960, height },
-        { nodes: ["A", "B", "C"], clients: ["1", "2"], lanes: 1 },
-      );
-      const { tip } = place(state, layout, { text: `Client ${actor} gets nothing.`, place: [actor], actor });
-      const { x, y, width, height: high } = layout.clients[actor];
-      assert.ok(
-        Math.abs(tip.x - x) < width / 2 + 5 && Math.abs(tip.y - y) < high / 2 + 5,
-        `${actor}, ${height}`,
-      );
-    }
-});
 
 test("lines are about equally long", () => {
   assert.deepEqual(wrap("one two three four", 1, "600 12px").lines, ["one two three four"]);

@@ -60,17 +60,18 @@ test("clipping keeps emoji whole, and right-to-left text isolated", () => {
     }
 });
 
-test("a shortened entry keeps its value whole if it can", () => {
+test("a shortened entry keeps its =, and shortens one key in one way", () => {
   const within = (letters, label) => fitLabel(label, letters * 7, "");
   assert.deepEqual(
     [
       within(5, "hat=20"),
       within(4, "hat=20"),
-      within(3, "hat=20"),
+      within(15, "order_status=shipped"),
+      within(15, "order_status=cancelled"),
       within(4, "cart=book"),
       within(5, "no value"),
     ],
-    ["ha…20", "h…20", "…20", "ca…k", "no…ue"],
+    ["h…=20", "…=20", "ord…us=shipped", "ord…us=canc…led", "…=b…", "no…ue"],
   );
 });
 

@@ -3,9 +3,10 @@ import assert from "node:assert/strict";
 import test from "node:test";
 
 import { endWords } from "../../static/js/diagram/subjects/recycled.js";
-import { COLUMNS, layOut } from "../../static/js/diagram/layout/layout.js";
+import { layOut } from "../../static/js/diagram/layout/layout.js";
 import { alignLogs } from "../../static/js/diagram/logs/aligned.js";
 import { edgesOf, gridOf, lossesOf, lossWords } from "../../static/js/diagram/logs/rows.js";
+import { COLUMNS } from "../../static/js/diagram/layout/row-sizes.js";
 
 /** Entries with these values, the first one at index 1. */
 const log = (term, ...values) =>
@@ -128,7 +129,7 @@ test("rows fit below the picture, and columns beside each other, for every numbe
           assert.ok(x + grid.width <= layout.width, name);
         });
         assert.ok(grid.height >= 18 && grid.height < layout.rowPitch, name);
-        assert.ok(layout.bottom <= layout.logY + 2, name);
+        assert.ok(layout.tops.regionNames <= layout.logY + 2, name);
         assert.ok(layout.logY + count * layout.rowPitch + 60 <= layout.height, `${name}: too low`);
       }
 });

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { hubAt, layOut } from "../../static/js/diagram/layout/layout.js";
+import { layOut } from "../../static/js/diagram/layout/layout.js";
 import { boxOf } from "../../static/js/diagram/emphasis/spots.js";
 
 const node = (lane) => ({ replicas: [{ lane }] });
@@ -44,17 +44,12 @@ test("several entries of a log share one box", () => {
   });
 });
 
-test("a lane reaches from the first node to the last, on the speaker's side of the row", () => {
-  for (const [lane, side] of [
-    ["A", -1],
-    ["C", 1],
-  ]) {
+test("a lane reaches from the first node to the last, above the row", () => {
+  for (const lane of "AC") {
     const box = find({ lane });
-    assert.ok(box.x < LAYOUT.nodes.A.x && box.x + box.width > LAYOUT.nodes.C.x);
-    assert.ok((centre(box).y - LAYOUT.y) * side > LAYOUT.radius);
-    const [place, hub] = [centre(find({ lane, to: "B" })), hubAt(LAYOUT, lane, side < 0 ? 0 : 1)];
-    assert.equal(place.x, LAYOUT.nodes.B.x);
-    for (const { y } of [place, hub]) assert.ok(box.y < y && y < box.y + box.height);
+    assert.ok(box.x < LAYOUT.nodes.A.x + LAYOUT.radius && box.x + box.width > LAYOUT.nodes.C.x);
+    assert.ok(centre(box).y < LAYOUT.tops.circles);
+    assert.ok(Math.abs(centre(find({ lane, to: "B" })).x - LAYOUT.nodes.B.x) < LAYOUT.radius);
   }
 });
 

@@ -110,12 +110,12 @@ test("one row shows a loss, and a chip for a dead node stays out of its log", ()
   assert.deepEqual([...new Set(ends)], [true]);
 });
 
-test("free play has stacks for up to five nodes, and the table for more or for traffic", () => {
+test("free play has stacks for up to five nodes, the table for more, and the nodes' work under traffic", () => {
   const [state] = RUNS["five nodes"];
   const logs = (changes, rowsMax) => logsOf({ ...state, ...changes }, { logs: "auto" }, rowsMax);
   const six = { nodes: { ...state.nodes, F: state.nodes.E } };
   assert.deepEqual(
-    [logs({}), logs(six), logs({ traffic: {} }), logs(six, 5)],
-    ["columns", "rows", "rows", "columns"],
+    [logs({}), logs(six), logs({ clients: { 1: { load: { write: 10_000 } } } }), logs(six, 5)],
+    ["columns", "rows", "work", "columns"],
   );
 });

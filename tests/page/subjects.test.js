@@ -72,10 +72,16 @@ test("cards and meters stand inside every part of the picture, clear of the node
         for (const lanes of [1, 2]) {
           const at = layOut(room, { nodes: [..."ABC"], clients: ["1", "2"], lanes, logs, part, subjects });
           const name = `${room.width}×${room.height}, ${logs}, ${part}, ${lanes} lanes`;
-          const [cardsEnd, metersEnd] = [at.cardsY + at.cardHeight, at.metersY + 2 * at.meterPitch];
-          assert.ok(at.cardsY >= at.y + at.radius && cardsEnd <= Math.min(at.logY, at.metersY), name);
-          assert.ok(at.metersY >= 0 && metersEnd <= at.height + 1, name);
-          assert.ok(logs === "columns" && part === "all" ? at.metersY > at.logY : metersEnd <= at.logY, name);
+          const [cardsEnd, metersEnd] = [
+            at.tops.cards + at.heights.cards,
+            at.tops.meters + 2 * at.meterPitch,
+          ];
+          assert.ok(at.tops.cards >= at.y + at.radius && cardsEnd <= Math.min(at.logY, at.tops.meters), name);
+          assert.ok(at.tops.meters >= 0 && metersEnd <= at.height + 1, name);
+          assert.ok(
+            logs === "columns" && part === "all" ? at.tops.meters > at.logY : metersEnd <= at.logY,
+            name,
+          );
         }
 });
 

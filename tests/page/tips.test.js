@@ -3,8 +3,9 @@ import assert from "node:assert/strict";
 import test from "node:test";
 
 import { DECIDING, isDeciding } from "../../static/js/diagram/legend/deciding.js";
-import { freePlace, touches } from "../../static/js/diagram/legend/free-place.js";
+import { freePlace } from "../../static/js/diagram/legend/free-place.js";
 import { MARKS } from "../../static/js/diagram/legend/marks.js";
+import { overlaps } from "../../static/js/diagram/layout/box.js";
 
 const X = { index: 1, key: "x", operation: 1 };
 
@@ -63,13 +64,13 @@ test("not being waited for decides once a follower lacks a write with an OK", ()
   assert.ok(!isDeciding(".node.loose", cluster({ A: { unsent: {} }, C: { log: [] } }, [write])));
 });
 
-const box = (left, top, width, height) => ({ left, top, right: left + width, bottom: top + height });
+const box = (x, y, width, height) => ({ x, y, width, height });
 
 test("a tip takes the nearest place that covers nothing, or none", () => {
   const [frame, mark, size] = [box(0, 0, 390, 300), box(280, 120, 60, 60), { width: 180, height: 40 }];
   const taken = [box(10, 0, 150, 40), box(0, 60, 390, 130), box(0, 200, 390, 100)];
   const place = freePlace(size, mark, frame, taken);
-  assert.ok(!taken.some((each) => touches(place, each)));
-  assert.ok(place.left >= 160 && place.right <= 390 && place.bottom <= 60 && place.bottom > 48);
+  assert.ok(!taken.some((each) => overlaps(place, each)));
+  assert.ok(place.x >= 160 && place.x <= 210 && place.y <= 20 && place.y > 8);
   assert.equal(freePlace(size, mark, frame, [...taken, box(250, 0, 40, 40)]), null);
 });

@@ -2,9 +2,10 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { laneY, layOut } from "../../static/js/diagram/layout/layout.js";
+import { layOut } from "../../static/js/diagram/layout/layout.js";
 import { DEFAULT_LOOK } from "../../static/js/diagram/look.js";
 import { noteOf, placeOf, queuesOf, waitWords } from "../../static/js/diagram/messages/unsent.js";
+import { laneY } from "../../static/js/diagram/layout/wires.js";
 
 const log = [1, 2, 3].map((index) => ({ index, label: `x=${index}` }));
 /** Return the queue of a leader whose entries from 2 wait from 1 s to 4 s. */

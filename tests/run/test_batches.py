@@ -77,7 +77,8 @@ def test_a_run_that_no_page_shows_has_the_same_story(one_by_one: dict[str, Any])
     assert undrawn["expectations"] == one_by_one["expectations"]
     nodes = copy.deepcopy(one_by_one["state"]["nodes"])
     for replica in (each for node in nodes.values() for each in node["replicas"] if each):
-        replica.pop("read_sources", None)  # Only a page needs it.
+        for name in ("read_sources", "is_stranded"):  # Only a page needs them.
+            replica.pop(name, None)
     assert undrawn["state"]["nodes"] == nodes
     for name, operation in one_by_one["state"]["operations"].items():
         assert undrawn["state"]["operations"][name] == operation | {"staleness": None}

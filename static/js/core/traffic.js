@@ -50,9 +50,3 @@ export function stalenessWords({ read, stale, staleness_us }) {
   if (stale === 0) return "none";
   return `${Math.ceil((100 * stale) / read.answered)}%, by up to ${roughly(staleness_us)}`;
 }
-
-/** Return how many places a tray has, and how many requests each stands for. @param {number} limit 0 for none @param {number} longest the longest queue in the picture */
-export function trayScale(limit, longest) {
-  const each = limit > 0 ? Math.ceil(limit / 50) : ([1, 10].find((size) => longest <= 50 * size) ?? 200);
-  return { each, places: limit > 0 ? Math.ceil(limit / each) : 50 };
-}

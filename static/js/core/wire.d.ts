@@ -739,6 +739,8 @@ interface Replica {
   has_more_keys?: boolean;
   /** The nodes whose stores decide what a read here finds; empty if it may be refused or left waiting. Without this field, the node answers from its own store while it's up. */
   read_sources?: string[];
+  /** True if the leader's writes won't reach it until something is repaired. */
+  is_stranded?: boolean;
   discarded: DiscardedEntry[];
   /** The entries up to here have left its log, although `log` may still list them. Its store has their effect. */
   recycled_index?: number;
@@ -1026,6 +1028,8 @@ interface MessageState {
   /** For a message that only one protocol knows: true if an idle cluster sends it, too. */
   routine?: boolean;
   success: boolean | null;
+  /** True if its link was already cut. It's then lost after half of its time. */
+  is_sent_into_cut?: boolean;
   dropped_us: number | null;
   reason: "loss" | "cut" | "dead" | "fenced" | "asked" | "dark" | null;
 }

@@ -5,48 +5,51 @@
  */
 import { lastIndex, replicaOf, withoutLosses } from "../core/state.js";
 import { dialectOf, skinOf } from "../core/vocabulary.js";
-import { filledIndexes } from "./logs/aligned.js";
-import { Clients } from "./cluster/clients.js";
-import { isWalled, Lanes, speakersOf } from "./cluster/lanes.js";
-import { COLUMNS, COLUMNS_MIN, fittingCast, layOut, leastHeight, leastWidth } from "./layout/layout.js";
-import { hiddenBy } from "./look.js";
-import { Messages } from "./messages/messages.js";
-import { hasWriters, isLimited, Nodes } from "./cluster/nodes.js";
-import { ReadValues } from "./cluster/read-values.js";
-import { Stacks } from "./logs/stacks.js";
-import { askForHeight, keepLegible, Keyed, set, shape } from "./svg.js";
-import { clientsShown } from "./wording.js";
 import { ByRoads } from "./cluster/by-roads.js";
+import { Clients } from "./cluster/clients.js";
+import { isWalled, Lanes } from "./cluster/lanes.js";
+import { hasWriters, Nodes } from "./cluster/nodes.js";
+import { ReadValues } from "./cluster/read-values.js";
 import { Regions } from "./cluster/regions.js";
+import { Rings } from "./cluster/rings.js";
 import { Sides } from "./cluster/sides.js";
+import { speakersOf } from "./cluster/speakers.js";
 import { Caption } from "./emphasis/caption.js";
 import { Pointer } from "./emphasis/spots.js";
+import { fittingCast, layOut, leastHeight, leastWidth } from "./layout/layout.js";
+import { rowOf, standInRegions } from "./layout/region-row.js";
+import { COLUMNS_MIN } from "./layout/row-sizes.js";
+import { Space } from "./layout/space.js";
 import { Rows } from "./logs/rows.js";
+import { Stacks } from "./logs/stacks.js";
 import { castOfWhole } from "./logs/whole-logs.js";
+import { hiddenBy } from "./look.js";
 import { throughStacks } from "./messages/chips.js";
+import { Messages } from "./messages/messages.js";
 import { Unsent } from "./messages/unsent.js";
 import { Actors } from "./skin/actors.js";
 import { Positions } from "./skin/positions.js";
 import { Subjects } from "./subjects/subjects.js";
+import { askForHeight, keepLegible, set, shape } from "./svg.js";
 import { Flows } from "./traffic/flows.js";
+import { Piles } from "./traffic/piles.js";
+import { showsWork } from "./traffic/rates.js";
 import { Work } from "./traffic/work.js";
-import { rowOf, standInRegions } from "./layout/region-row.js";
+import { clientsShown } from "./wording.js";
 
+/** @import { Box } from "./layout/box.js" */
 /** @import { Layout, LogStyle } from "./layout/layout.js" */
+/** @import { Gauge } from "./gauges/gauges.js" */
 /** @import { Look } from "./look.js" */
 /** @import { Setup, View } from "./stage.js" */
-/** @typedef {{ draw(state: ClusterState, layout: Layout, spot: Spot | null): void, boxOf(spot: Spot): import("./emphasis/spots.js").Box | null, indexes?: number[], besideOf?: Stacks["besideOf"] }} LogDrawer only rows have `indexes`, and only stacks `besideOf` */
-/** @typedef {{ root: SVGElement, ring: SVGElement, node: string, replica: Replica | null, left: string }} RingFigure */
+/** @typedef {{ draw(state: ClusterState, layout: Layout, spot: Spot | null, space: Space): void, boxOf(spot: Spot): Box | null, indexes?: number[], besideOf?: Stacks["besideOf"] }} LogDrawer only rows have `indexes`, and only stacks `besideOf` */
 
-/** With more messages in flight, the logs are drawn a frame after them: together they'd make one long frame. */
+/** With more messages in flight, a playing picture takes a new state only in every other frame. */
 const CROWDED_FROM = 40;
 
 /** The most nodes whose logs are stacks, unless a lesson asks for them or rows don't fit. */
 const STACKS_MAX = 5;
 const EXCERPT_ENTRIES_MAX = 3;
-
-/** The most letters that fit into a narrow cell of a row. */
-const SHORT_LABEL_MAX = 6;
 
 /** Stands in for the logs where they aren't drawn. */
 const NO_LOGS = { draw() {}, boxOf: () => null };
@@ -54,22 +57,22 @@ const NO_LOGS = { draw() {}, boxOf: () => null };
 export class Diagram {
   /** The layout that was drawn last. @type {Layout | null} */
   layout = null;
+  /** Its marks and labels. @type {Space | null} */
+  space = null;
   /** The view whose state is drawn, and how. @type {View & { setup: Setup, isStill: boolean } | null} */
   #drawn = null;
   /** @type {MomentState | null} */
   #cue = null;
   #cast = "";
-  #areLogsDue = false;
-  #areRingsResting = false;
+  #isResting = false;
   /** @type {import("./layout/region-row.js").Frame | undefined} */
   #regionFrame;
   /** The inputs that `logs` was made for. */
   #logKind = "";
 
-  /** @param {HTMLElement} host @param {() => void} redraw asks for another frame */
-  constructor(host, redraw) {
+  /** @param {HTMLElement} host */
+  constructor(host) {
     this.host = host;
-    this.redraw = redraw;
     const below = (this.below = shape(
       "svg",
       { class: "still", role: "group", "aria-label": "Clients, nodes and logs" },
@@ -82,8 +85,8 @@ export class Diagram {
     ));
     addDefinitions(below);
     const layer = (/** @type {SVGElement} */ svg, name = "") => shape("g", name ? { class: name } : {}, svg);
-    const [glow, regions, sides, links, flows, clients, logs, nodes, work, actors, positions] = [
-      ..."glow regions network-sides links flows clients logs nodes".split(" "),
+    const [glow, regions, sides, links, clients, logs, nodes, piles, actors, positions] = [
+      ..."glow regions network-sides links clients logs nodes".split(" "),
       ...["", "", ""],
     ].map((name) => layer(below, name));
     const [subjects, meters] = [below, above].map((svg) => layer(svg, "subjects"));
@@ -91,8 +94,8 @@ export class Diagram {
     /** @type {LogDrawer} */
     this.logs = NO_LOGS;
     const circles = (this.nodes = new Nodes(nodes));
-    /** @type {Keyed<RingFigure>} */
-    this.rings = new Keyed(makeRing(layer(above, "rings")));
+    this.flows = new Flows(layer(above, "flows"));
+    this.rings = new Rings(layer(above, "rings"));
     this.readValues = new ReadValues(layer(above, "read-values"));
     this.messages = new Messages(layer(above, "messages"), (node) =>
       circles.element(node)?.focus({ preventScroll: true }),
@@ -104,8 +107,7 @@ export class Diagram {
     this.byRoads = new ByRoads(links);
     this.caption = new Caption(above);
     this.pointer = new Pointer(glow);
-    this.flows = new Flows(flows);
-    this.work = new Work(work, circles);
+    this.piles = new Piles(piles);
     this.subjects = new Subjects(subjects, meters);
     this.regions = new Regions(regions);
     this.actors = new Actors(links, actors);
@@ -121,77 +123,66 @@ export class Diagram {
     return new DOMRect(left + box.x * scale, top + box.y * scale, box.width * scale, box.height * scale);
   }
 
-  /** Return whether a new picture is finished. @param {View} view @param {Setup} setup @param {boolean} isCalm true if animations are off */
-  draw(view, setup, isCalm) {
-    const { state, timeUs, selected, cue = null, isPlaying = false } = view;
+  /** Return whether a new picture is finished. @param {View} view @param {Setup} setup @param {boolean} isCalm true if animations are off @param {Gauge} [gauge] */
+  draw(view, setup, isCalm, gauge) {
+    const { state, timeUs, selected, cue = null, isPlaying = false, isMoving = isPlaying } = view;
     keepLegible(this.host, this.layout?.scale ?? 1);
     // Large print has no room for the numbers that stand for motion. It shows stills instead.
     const isNumbered = isCalm && cue === null && !setup.look.isLargePrint;
     const isStill = isNumbered || state.settings.delivery === "by-hand";
     const before = this.#drawn;
     const isStale = setup !== before?.setup || isStill !== before.isStill;
-    const isOther = isStale || state !== before.state;
-    // While states keep coming, they take turns with the logs. Otherwise one late frame would make the next longer.
-    const canWait = this.#areLogsDue && isPlaying && !isStale;
-    const hasRoom = setup.size.width > 0 && setup.size.height > 0;
-    const isFinished =
-      hasRoom && (isOther || selected !== before.selected) && !canWait
-        ? this.#drawState((this.#drawn = { ...view, setup, isStill }), isStale)
-        : this.#areLogsDue && this.#drawLogs();
-    if (this.layout && (isOther || cue !== this.#cue)) this.caption.draw(state, this.layout, cue);
+    const isOther = isStale || state !== before.state || Boolean(view.hold) !== Boolean(before.hold);
+    const isNew = setup.size.width > 0 && setup.size.height > 0 && (isOther || selected !== before.selected);
+    // Drawing every new state of a crowd would make each frame late. So the frame after one only moves the messages.
+    const isDue = isNew && !(this.#isResting && isPlaying && !isStale);
+    if (isDue) this.#drawState((this.#drawn = { ...view, setup, isStill }), isStale, gauge);
+    this.#isResting = isDue && Object.keys(state.messages).length >= CROWDED_FROM;
+    if (this.space && this.layout && (isDue || cue !== this.#cue))
+      this.caption.draw(this.space, this.layout, cue);
     this.#cue = cue;
     this.#stacks?.move(timeUs, isStill);
-    this.messages.move(timeUs, isPlaying);
+    this.messages.move(timeUs, isPlaying, isMoving);
     if (!isStill) this.flows.move(timeUs);
     this.subjects.move(timeUs);
     this.unsent.move(timeUs, isCalm, view.hold);
-    this.#turnRings(view, isCalm);
-    return isFinished;
+    this.rings.move(view, isCalm);
+    return isDue;
   }
 
-  /** @param {View & { setup: Setup, isStill: boolean }} view @param {boolean} isStale */
-  #drawState({ state: given, selected = null, setup, isStill }, isStale) {
-    const { layout: before } = this;
-    const state = shownOf(given, setup.look);
-    this.#chooseLogs(logsIn(state, setup), state.given !== undefined);
+  /** @param {View & { setup: Setup, isStill: boolean }} view @param {boolean} isStale @param {Gauge} [gauge] */
+  #drawState({ state: given, selected = null, setup, isStill, hold }, isStale, gauge) {
+    const { look } = setup;
+    const state = shownOf(given, look);
     const layout = this.#layoutFor(state, setup, isStale);
-    this.regions.draw(state, this.#regionFrame, setup.look);
-    for (const figures of [this.sides, this.byRoads, this.clients, this.lanes]) figures.draw(state, layout);
-    this.nodes.draw(state, layout, selected);
-    this.readValues.draw(state, layout);
-    // For a page that can spare more height: five nodes have five rows, and two candidates have two lanes.
-    const roles = Object.values(state.nodes).map((node) => node.state !== "dead" && node.replicas[0]?.role);
-    this.host.classList.toggle(
-      "tall",
-      roles.length > 4 || roles.filter((role) => role === "candidate").length > 1,
-    );
+    const space = (this.space = new Space(layout));
+    this.#chooseLogs(layout.logs, state.given !== undefined);
+    this.host.classList.toggle("tall", Object.keys(state.nodes).length > 4); // For a page that can spare more height.
     this.host.classList.toggle("skinned", skinOf(state) !== undefined);
-    this.actors.draw(state, layout);
-    this.rings.update(
-      Object.keys(state.nodes).filter((node) => hasRing(state, node)),
-      String,
-      (figure, node) => {
-        figure.replica = replicaOf(state, node);
-        figure.left = "";
-        set(figure.root, {
-          "data-ring": node,
-          transform: `translate(${layout.nodes[node].x},${layout.nodes[node].y})`,
-        });
-        set(figure.ring, { r: layout.radius + 5.5 });
-      },
+    this.regions.draw(state, this.#regionFrame, look);
+    this.nodes.draw(state, layout, selected, space);
+    const { sides, byRoads, clients, lanes, readValues, actors, rings, flows, piles, logs } = this;
+    for (const figures of [sides, byRoads, clients, lanes, readValues, actors, rings, flows, piles])
+      figures.draw(state, layout, space);
+    this.unsent.draw(state, layout, space, Boolean(hold));
+    logs.draw(state, layout, look.spot, space);
+    for (const figures of [this.positions, this.subjects]) figures.draw(state, layout, logs, space);
+    gauge?.reserve?.(layout, space);
+    // The bands below the nodes arrange their own words.
+    const y = layout.tops.regionNames + 2;
+    if (layout.part !== "rows")
+      space.register("foot", { x: 0, y, width: layout.width, height: layout.height - y });
+    space.placeLabels();
+    this.pointer.draw(state, layout, this, look.spot);
+    const shown = layout.isStacked && this.#stacks?.shown;
+    this.messages.draw(
+      state,
+      layout,
+      isStill,
+      space,
+      this.subjects,
+      shown ? throughStacks.bind(null, shown) : undefined,
     );
-    for (const figures of [this.work, this.flows, this.unsent]) figures.draw(state, layout);
-    const covers = [...this.lanes.hubsShown(layout), ...this.unsent.boxes];
-    const stacks = layout.isStacked ? this.#stacks : undefined;
-    if (stacks) this.#drawLogs(); // Chips travel into their rows.
-    const intoStacks = stacks?.shown ? throughStacks.bind(null, stacks.shown) : undefined;
-    this.messages.draw(state, layout, isStill, covers, this.subjects, intoStacks);
-    if (stacks) return true;
-    const isCrowded = layout === before && Object.keys(state.messages).length >= CROWDED_FROM;
-    if (!isCrowded || this.#areLogsDue) return this.#drawLogs();
-    this.#areLogsDue = true;
-    this.redraw();
-    return false;
   }
 
   get #stacks() {
@@ -206,20 +197,8 @@ export class Diagram {
     this.logLayer.replaceChildren();
     if (logs === "rows") this.logs = new Rows(this.logLayer, areGiven);
     else if (logs === "columns") this.logs = new Stacks(this.logLayer);
+    else if (logs === "work") this.logs = new Work(this.logLayer);
     else this.logs = NO_LOGS;
-  }
-
-  /** Finish the picture with the logs and what points at them. */
-  #drawLogs() {
-    const { layout } = this;
-    if (this.#drawn === null || layout === null) return false;
-    const state = shownOf(this.#drawn.state, layout.look);
-    this.#areLogsDue = false;
-    this.logs.draw(state, layout, layout.look.spot);
-    this.positions.draw(state, layout, this.logs);
-    this.subjects.draw(state, layout, this.logs);
-    this.pointer.draw(state, layout, this, layout.look.spot);
-    return true;
   }
 
   /** @param {ClusterState} state @param {Look} look @param {number} width @param {number} boxWidth the actors that get a box depend on it */
@@ -243,10 +222,8 @@ export class Diagram {
       clients,
       others: this.actors.castOf(state, width),
       subjects: this.subjects.castOf(state, look, isExcerpt),
-      hasLongLabels: (look.hasRowDetails || look.logs === "columns") && hasLongLabels(state),
       positions: hiddenBy(look).includes("positions") ? 0 : skinOf(state)?.positionCount,
       lanes: Math.max(0, ...speakersOf(state).map(({ lane }) => lane)) + 1,
-      hasTrays: Object.keys(state.nodes).some((node) => isLimited(state, node)),
       sides: state.groups,
       hasOwnLanes: hasOwnLanes(state),
       lacksClients: look.lacksClients,
@@ -257,7 +234,7 @@ export class Diagram {
   #layoutFor(state, setup, isStale) {
     const { look, size, isExcerpt } = setup;
     const logs = logsIn(state, setup);
-    const columns = look.isCloseUp && logs === "rows" ? columnsNeeded(state, look) : look.entries;
+    const columns = logs === "work" ? undefined : look.entries;
     const replicas = Object.keys(state.nodes).map((id) => replicaOf(state, id));
     const hasRows = logs === "rows" && replicas.some((each) => lastIndex(each) + each.discarded.length > 0);
     // Equal rows would hide what a function is about: the nodes' values.
@@ -265,7 +242,7 @@ export class Diagram {
       look.shows.includes("slowness") || (!state.search_index && areShortAndLevel(replicas));
     const isAboutNodes = state.computed || (look.isAsking && areLogsIdle);
     // Stacks belong to their nodes, so their excerpt leaves out only the clients.
-    const isStacked = logs === "columns" && look.part === null && !state.computed;
+    const isStacked = ["columns", "work"].includes(logs) && look.part === null && !state.computed;
     const part = look.part ?? (!isExcerpt || isStacked ? "all" : hasRows && !isAboutNodes ? "rows" : "nodes");
     const given = state.given && logs === "rows" && castOfWhole(state, size.width);
     const cast = { ...this.#castOf(state, look, size.width, isExcerpt), part, logs, columns, ...given };
@@ -292,25 +269,6 @@ export class Diagram {
       set(svg, { viewBox: `0 0 ${layout.width} ${layout.height}`, "data-part": layout.part });
     return (this.layout = layout);
   }
-
-  /** @param {View} view @param {boolean} isCalm */
-  #turnRings({ timeUs, isPlaying = false }, isCalm) {
-    // Rings span the picture, so they cost more to paint than all else. They're slow enough for every other frame.
-    this.#areRingsResting = isPlaying && !this.#areRingsResting;
-    for (const figure of this.rings.used.values()) {
-      if (this.#areRingsResting && figure.left !== "") continue;
-      const replica = figure.replica;
-      if (replica?.election_at_us == null || replica.election_set_us == null) continue;
-      const part =
-        (replica.election_at_us - timeUs) / Math.max(1, replica.election_at_us - replica.election_set_us);
-      // Half a percent is about two pixels. Finer steps would repaint with no visible change.
-      const left = (Math.round(Math.max(0, Math.min(1, part)) * 200) / 2).toFixed(isCalm ? 0 : 1);
-      if (left === figure.left) continue;
-      figure.left = left;
-      figure.ring.setAttribute("stroke-dasharray", `${left} 200`);
-      set(figure.ring, { class: Number(left) < 25 ? "ring soon" : "ring" });
-    }
-  }
 }
 
 /** Such logs decide no question, so the roles and links matter more. @param {ReturnType<typeof replicaOf>[]} replicas */
@@ -325,17 +283,17 @@ const areShortAndLevel = (replicas) =>
 
 /**
  * Return how to draw the logs, if the nodes have any. With `auto`, stacks give way to the table once they
- * couldn't show enough: with many nodes, under traffic, and beside a search index.
+ * couldn't show enough: with many nodes, and beside a search index. A node with a capacity shows its work instead.
  * @param {ClusterState} state @param {Look} look @param {number} [rowsMax] the most that fit as rows @returns {LogStyle}
  */
 export function logsOf(state, { logs }, rowsMax = Infinity) {
+  if (showsWork(state, logs)) return "work";
   if (logs === "none" || dialectOf(state).hasEquals) return "none";
   if (state.given) return "rows";
   const nodes = Object.keys(state.nodes);
   if (nodes.length > rowsMax) return "columns";
   if (logs !== "auto") return logs;
-  const isBusy = state.traffic || nodes.some((node) => isLimited(state, node));
-  return nodes.length > STACKS_MAX || isBusy || state.search_index ? "rows" : "columns";
+  return nodes.length > STACKS_MAX || state.search_index ? "rows" : "columns";
 }
 
 /** Return how to draw the logs in a box. An excerpt is too low for a step that needs many entries in a stack. @param {ClusterState} state @param {Setup} setup */
@@ -358,20 +316,6 @@ function hasOwnLanes(state) {
     speakers.every((a) => speakers.every((b) => a === b || isWalled(state, a.node, b.node)))
   );
 }
-
-/** Return how many columns the rows need. They grow by several at a time, so that they seldom move. @param {ClusterState} state @param {Look} look */
-function columnsNeeded(state, look) {
-  const filled = Math.max(1, filledIndexes(state, COLUMNS, look).length);
-  return Math.min(COLUMNS, Math.ceil(filled / COLUMNS_MIN) * COLUMNS_MIN);
-}
-
-/** Return whether one of the newest entries has a label that needs a wide cell. @param {ClusterState} state */
-const hasLongLabels = (state) =>
-  Object.keys(state.nodes).some((node) =>
-    replicaOf(state, node)
-      .log.slice(-COLUMNS)
-      .some(({ label }) => label.length > SHORT_LABEL_MAX),
-  );
 
 /** Return a state without the losses that a look holds back. @param {ClusterState} state @param {Look} look */
 function shownOf(state, look) {
@@ -406,29 +350,4 @@ function addDefinitions(svg) {
   const filled = /** @type {SVGElement} */ (definitions.appendChild(stripes.cloneNode(true)));
   filled.id = "subject-stripes";
   filled.prepend(shape("rect", { width: 8, height: 8, class: "subject-fill" }));
-}
-
-// --- rings ---------------------------------------------------------------------------------------
-
-/** @param {Element} layer @returns {() => RingFigure} */
-const makeRing = (layer) => () => {
-  const root = shape("g", {}, layer);
-  // With a path length of 100, the dash is the percentage left. It starts at twelve o'clock.
-  return {
-    root,
-    ring: shape("circle", { class: "ring", pathLength: 100, transform: "rotate(-90)" }, root),
-    node: "",
-    replica: null,
-    left: "",
-  };
-};
-
-/** @param {ClusterState} state @param {string} node */
-function hasRing(state, node) {
-  // A candidate's timer starts again at once. A full ring would deny that it has just run out.
-  const isAsking = (/** @type {MessageState} */ { kind, source, dropped_us }) =>
-    kind === "vote-request" && source === node && dropped_us === null;
-  const { election_at_us, role } = replicaOf(state, node);
-  if (role === "candidate" && Object.values(state.messages).some(isAsking)) return false;
-  return state.nodes[node].state === "up" && election_at_us !== null;
 }

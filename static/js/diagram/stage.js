@@ -38,6 +38,7 @@ import { inPrint } from "./svg.js";
  * @property {number} [untilUs] the end of that figure, if it's after the moment
  * @property {import("./spacetime/dragged.js").Dragging} [dragging] the figures of a slider, instead
  * @property {boolean} [isPlaying] true to paint the next frame too, so that moving parts can be drawn in cheaper ways
+ * @property {boolean} [isMoving] true if time passes, for a host that paints each frame itself
  */
 /**
  * @typedef {object} Listener
@@ -79,7 +80,7 @@ export class Stage {
     this.#seek = seek;
     this.host = host;
     this.painter = new Painter(paint ?? (() => this.view && this.draw(this.view)));
-    this.#diagram = new Diagram(host, () => this.redraw());
+    this.#diagram = new Diagram(host);
     this.#focus = new Focus(host, this.#diagram.above);
     this.#take({ ...DEFAULT_LOOK, ...look });
     this.#sizes.observe(host);
@@ -147,7 +148,7 @@ export class Stage {
         return (this.#spaceTime ??= new SpaceTimePicture(host, this.#seek)).draw(view, setup);
       const isDrawn = look.isOverview
         ? (this.#overview ??= new Overview(host)).draw(view.state, setup)
-        : this.#diagram.draw(view, setup, stillness.matches);
+        : this.#diagram.draw(view, setup, stillness.matches, this.#gauge);
       this.drawGauge(view);
       return isDrawn;
     });
@@ -178,6 +179,11 @@ export class Stage {
   /** The layout that was drawn last. */
   get layout() {
     return this.#diagram.layout;
+  }
+
+  /** The marks and labels that were drawn last. */
+  get space() {
+    return this.#diagram.space;
   }
 
   /** The space-time picture, while it's shown. */

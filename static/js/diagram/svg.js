@@ -13,6 +13,8 @@ export const clamp = (low, value, high) => Math.max(low, Math.min(high, value));
 export const PRINT_SIZE = 12;
 /** The least size of a text on a screen, in CSS pixels. */
 const TEXT_MIN = 11;
+/** The part of a shortened label that its key may take. */
+const KEY_SHARE = 0.42;
 /** A picture can be reduced this far while its small texts keep their size. Beyond it, their lines would touch. */
 export const SCALE_MIN = 0.85;
 /** The least size of a text in the picture that's being drawn: as it's set, and as the style sheet enlarges it. */
@@ -161,19 +163,36 @@ const shortened = (letters, from, to) =>
     ...letters.slice(from).filter((letter, place) => from + place >= to || /[\u2068\u2069]/.test(letter)),
   ].join("");
 
-/** Shorten an entry's label, such as `cart=book`, in the middle: labels differ most at their ends. @param {string} label @param {number} room @param {string} font */
+/** Return the size at which an entry's label fits, or else the least that's legible. @param {string} label @param {number} room @param {number} sizeMax */
+export const fitSize = (label, room, sizeMax) =>
+  clamp(
+    TEXT_MIN,
+    Math.floor((sizeMax * room) / Math.max(1, textWidth(label, `${sizeMax}px ${MONO}`))),
+    sizeMax,
+  );
+
+/** Shorten a text in the middle: keys and values differ most at their ends. @param {string} text @param {number} room @param {string} font */
+function fitMiddle(text, room, font) {
+  const letters = lettersOf(text);
+  let short = text;
+  // The dots take the room of a letter, so at least two have to go.
+  for (let left = letters.length - 2; left > 0 && textWidth(short, font) > room + 0.01; left--)
+    short = shortened(letters, Math.ceil(left / 2), letters.length - Math.floor(left / 2));
+  return short;
+}
+
+/**
+ * Shorten an entry's label, such as `cart=book`. It keeps its `=`. The key's share of the room doesn't depend on the
+ * value, so that one key is always shortened in the same way.
+ * @param {string} label @param {number} room @param {string} font
+ */
 export function fitLabel(label, room, font) {
   if (textWidth(label, font) <= room) return label;
-  const letters = lettersOf(label);
-  const valueLength = letters.length - 1 - letters.lastIndexOf("=");
-  let short = label;
-  // The dots take the room of a letter, so at least two have to go.
-  for (let left = letters.length - 2; left > 1 && textWidth(short, font) > room; left--) {
-    // A value stays whole if it can, or `hat=20` and `hat=30` would look the same.
-    const tail = Math.max(Math.floor(left / 2), valueLength <= left ? valueLength : 0);
-    short = shortened(letters, left - tail, letters.length - tail);
-  }
-  return short;
+  const [, key, value] = label.match(/^("(?:[^"\\]|\\.)*"|[^=]+)=(.*)$/su) ?? [];
+  if (key === undefined) return fitMiddle(label, room, font);
+  const short = fitMiddle(key, room * KEY_SHARE, font);
+  const start = short !== key && textWidth(short, font) > room * KEY_SHARE ? "…=" : `${short}=`;
+  return start + fitMiddle(value, Math.max(room - textWidth(start, font), textWidth("00", font)), font);
 }
 
 /** Give a figure a tooltip with its whole text while it shows only a part. @param {Element} figure @param {string} shown @param {string} whole */

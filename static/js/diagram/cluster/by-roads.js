@@ -1,8 +1,11 @@
 /** Links between two listeners. They carry nothing, so they're shown only if something is wrong with them. */
-import { drawCut, isWalled, makeLink, speakersOf, TAG_FONT, troubleBetween } from "./lanes.js";
 import { pathOf } from "../layout/paths.js";
-import { Keyed, set, textWidth, write } from "../svg.js";
+import { nextTo } from "../layout/placer.js";
+import { Keyed, set } from "../svg.js";
+import { drawCut, isWalled, makeLink, troubleBetween } from "./lanes.js";
+import { speakersOf } from "./speakers.js";
 
+/** @import { Space } from "../layout/space.js" */
 /** @import { LinkFigure } from "./lanes.js" */
 /** @import { Layout } from "../layout/layout.js" */
 
@@ -13,17 +16,16 @@ export class ByRoads {
     this.figures = new Keyed(() => makeLink(layer));
   }
 
-  /** @param {ClusterState} state @param {Layout} layout */
-  draw(state, layout) {
+  /** @param {ClusterState} state @param {Layout} layout @param {Space} space */
+  draw(state, layout, space) {
     const nodes = Object.keys(layout.nodes);
     const speakers = new Set(speakersOf(state).map(({ node }) => node));
     const listeners = nodes.filter((node) => !speakers.has(node));
     const pairs = listeners.flatMap((a, position) => listeners.slice(position + 1).map((b) => [a, b]));
-    // Left of each node there's space for one label, which may already say that its neighbour is dead.
-    const taken = new Set(nodes.filter((_, position) => state.nodes[nodes[position - 1]]?.state === "dead"));
     this.figures.update(
       pairs.filter(
         (pair) =>
+          !layout.look.isGradual &&
           !isWalled(state, pair[0], pair[1]) &&
           troubleBetween(state, layout.look, pair[0], pair[1]).tag !== "",
       ),
@@ -53,13 +55,12 @@ export class ByRoads {
         set(figure.hit, { d });
         const x = to - layout.column / 2;
         const lift = isCut && !layout.hasLabelsInside ? 3 : 0; // Clear of the labels below the circles.
-        drawCut(figure, isCut, x, y - lift);
-        // The slashes say enough, so a cut's words must also clear the rings on both sides.
-        const ring = Math.sqrt((layout.radius + 9) ** 2 - (layout.radius + sag - lift - 20) ** 2);
-        const fits = textWidth(words, TAG_FONT) <= (isCut ? layout.column - 2 * ring : room);
-        write(figure.tag, fits && !taken.has(b) ? words : "");
-        taken.add(b);
-        set(figure.tag, { x, y: y - lift - 11 });
+        drawCut(figure, isCut, x, y - lift, space);
+        space.offer(figure.tag, {
+          kind: "fault",
+          wordings: [words],
+          anchors: nextTo({ x, y: y - lift }, ["above", "below"], 9),
+        });
       },
     );
   }

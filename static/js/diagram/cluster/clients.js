@@ -2,20 +2,24 @@
 import { duration, number, spelled, timestamp } from "../../core/phrases.js";
 import { isFlow } from "../../core/state.js";
 import { awaitedWords, isMistaken, operationWords, seconds } from "../../core/vocabulary.js";
-import { drawCut, isWalled, makeLink, tagBoxes, troubleBetween } from "./lanes.js";
-import { clientPath, FACE_FROM } from "../layout/layout.js";
+import { centred } from "../layout/box.js";
+import { FACE_FROM } from "../layout/client-row.js";
 import { pathOf } from "../layout/paths.js";
+import { nextTo } from "../layout/placer.js";
+import { clientPath } from "../layout/wires.js";
 import { hiddenBy } from "../look.js";
 import { fit, Keyed, makeGrip, SANS, set, shape, textWidth, write } from "../svg.js";
 import { clientLabel, clientsShown, drawsEachRequest, numberedLabel } from "../wording.js";
+import { drawCut, isWalled, makeLink, troubleBetween } from "./lanes.js";
 
+/** @import { Space } from "../layout/space.js" */
 /** @import { Layout } from "../layout/layout.js" */
 /** @typedef {{ root: SVGElement, box: SVGElement, name: SVGElement, last: SVGElement, grip: SVGElement }} ClientFigure */
 /** @import { LinkFigure } from "./lanes.js" */
 /** @typedef {{ client: string, node: string, look: string, isCut: boolean, tag: string }} ClientLink */
 
-/** Between a client's line and the label beside it: messages pass there. */
-const TAG_ASIDE = 30;
+/** The way across needs this length for the mark of a cut. */
+const CUT_ACROSS_FROM = 60;
 
 export class Clients {
   /** @param {Element} links @param {Element} boxes a layer above all links */
@@ -26,13 +30,14 @@ export class Clients {
     this.boxes = new Keyed(() => makeClient(boxes));
   }
 
-  /** @param {ClusterState} state @param {Layout} layout */
-  draw(state, layout) {
-    const taken = tagBoxes(state, layout);
+  /** @param {ClusterState} state @param {Layout} layout @param {Space} space */
+  draw(state, layout, space) {
+    for (const box of Object.values({ ...layout.clients, ...layout.others }))
+      space.register("box", centred(box, box.width + 12, box.height));
     this.links.update(
       clientsShown(state, layout.look).flatMap((client) => linksOf(state, layout, client)),
       ({ client, node }) => `${client}-${node}`,
-      (figure, link) => drawLink(figure, link, layout, taken),
+      (figure, link) => drawLink(figure, link, layout, space),
     );
     this.boxes.update(clientsShown(state, layout.look), String, (figure, id) =>
       drawClient(figure, id, state, layout),
@@ -111,8 +116,8 @@ function addressWords(state, look, client) {
   return `${knows[0]} cached until ${timeWords(state, look, cached_until_us[0] ?? 0)}`;
 }
 
-/** @param {LinkFigure} figure @param {ClientLink} link @param {Layout} layout @param {import("./lanes.js").TagBox[]} taken the labels so far; this adds its own */
-function drawLink(figure, { client, node, look, isCut, tag }, layout, taken) {
+/** @param {LinkFigure} figure @param {ClientLink} link @param {Layout} layout @param {Space} space */
+function drawLink(figure, { client, node, look, isCut, tag }, layout, space) {
   const path = clientPath(layout, client, node);
   const d = pathOf(path);
   const [before, end] = path.slice(-2);
@@ -130,31 +135,22 @@ function drawLink(figure, { client, node, look, isCut, tag }, layout, taken) {
   });
   // Clients' links run side by side near a node, so the mark stands on the way across, if there is one.
   const [from, to] =
-    path.length > 3 && Math.abs(path[2].x - path[1].x) > 2 * TAG_ASIDE
+    path.length > 3 && Math.abs(path[2].x - path[1].x) > CUT_ACROSS_FROM
       ? path.slice(1)
       : path.slice(path.length > 3 ? 2 : 0);
-  drawCut(figure, isCut, (from.x + to.x) / 2, (from.y + to.y) / 2);
-  const { x, y, width, words } = tagAt(layout, client, tag);
-  // In a low picture, the lane's labels are just as high up, and a fault between nodes matters more.
-  const isTaken =
-    width > 0 &&
-    taken.some(
-      (box) => box.left < x + width / 2 && box.right > x - width / 2 && box.top < y + 1 && box.bottom > y - 7,
-    );
-  if (width > 0 && !isTaken)
-    taken.push({ left: x - width / 2 - 4, right: x + width / 2 + 4, top: y - 10, bottom: y + 2 });
-  write(figure.tag, isTaken ? "" : words);
-  set(figure.tag, { x, y });
-}
-
-/** Return where a link's label stands: just below the client, beside the messages, and within the picture. @param {Layout} layout @param {string} client @param {string} tag */
-export function tagAt(layout, client, tag) {
-  const font = `600 11px ${SANS}`;
-  const words = fit(tag, layout.width - 20, font);
-  const width = textWidth(words, font);
-  const { x, y, height } = layout.clients[client];
-  const end = Math.min(x + TAG_ASIDE + width, layout.width - 6);
-  return { x: end - width / 2, y: y + height / 2 + 14, width, words };
+  drawCut(figure, isCut, (from.x + to.x) / 2, (from.y + to.y) / 2, space);
+  if (path[0].y <= 3) return write(figure.tag, ""); // The clients lie outside the box.
+  space.reserve(path, look !== "idle");
+  const start = { x: path[0].x, y: path[0].y + 6 };
+  space.offer(figure.tag, {
+    kind: "address",
+    wordings: hiddenBy(layout.look).includes("tags") ? [] : [tag],
+    anchors: [0, 14].flatMap((down) =>
+      [8, layout.chip.width / 2 + 2].flatMap((gap) =>
+        nextTo({ x: start.x, y: start.y + down }, ["right", "left"], gap, (gap + 4 * down) / 100),
+      ),
+    ),
+  });
 }
 
 // --- boxes ---------------------------------------------------------------------------------------
@@ -171,7 +167,7 @@ export function makeClient(layer) {
   };
 }
 
-/** @param {ClientFigure} figure @param {string} id @param {ClusterState} state @param {Pick<Layout, "clients" | "isNarrow" | "look" | "subjects">} layout */
+/** @param {ClientFigure} figure @param {string} id @param {ClusterState} state @param {Pick<Layout, "clients" | "isNarrow" | "look"> & Partial<Layout>} layout */
 export function drawClient(figure, id, state, layout) {
   const { look } = layout;
   const { x, y, width, height } = layout.clients[id];

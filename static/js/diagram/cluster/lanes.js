@@ -4,22 +4,29 @@
  * box.
  */
 import { counted, duration, EXACT } from "../../core/phrases.js";
-import { hasMixedElections, lastIndex, majority, replicaOf } from "../../core/state.js";
+import { hasMixedElections, replicaOf } from "../../core/state.js";
 import { dialectOf, skinOf } from "../../core/vocabulary.js";
-import { hubAt, hubWidth, isClient, landingY, laneY, measuresOf, portOf, sideOf } from "../layout/layout.js";
+import { centred, padded } from "../layout/box.js";
+import { circleOf } from "../layout/layout.js";
+import { nextTo } from "../layout/placer.js";
+import { isClient, landingY, laneY, portOf } from "../layout/wires.js";
 import { hiddenBy } from "../look.js";
-import { fit, Keyed, SANS, set, shape, show, textWidth, write } from "../svg.js";
+import { fit, Keyed, SANS, set, shape, show, write } from "../svg.js";
+import { isSilent, overtaken, rivalsOf, roleOf, speakersOf, tallyOf } from "./speakers.js";
 
+/** @import { Space } from "../layout/space.js" */
 /** @import { Layout } from "../layout/layout.js" */
+/** @import { Mark, Tally } from "./speakers.js" */
 /** @typedef {{ node: string, lane: number, role: string, tally: Tally | null }} Speaker */
 /** @typedef {{ key: string, speaker: Speaker, node: string, trouble: Trouble, mark: Mark | null, name: string }} Drop */
 /** @typedef {Record<"root" | "hit" | "line" | "head" | "gap" | "slashes" | "tag", SVGElement>} LinkFigure */
 /** @typedef {Record<"root" | "stretch" | "trace" | "ends" | "box" | "sign" | "name", SVGElement> & { link: LinkFigure }} DropFigure */
 /** @typedef {Record<"root" | "line" | "beyond", SVGElement> & { cuts: Keyed<{ root: SVGElement }> }} LaneFigure */
-/** @typedef {Record<"root" | "box" | "sum" | "small", SVGElement>} HubFigure */
+/** @typedef {Record<"root" | "box" | "sum", SVGElement>} HubFigure */
 /** @typedef {{ isCut: boolean, namesEnds?: boolean, tag: string }} Trouble */
 
 const SLASHES = "M-7,6L-1,-6M1,6L7,-6";
+const CUT_SIZE = 16;
 const DOT = "M0,0H0.01";
 const TICK = "M-5,0.5L-1.5,4L5.5,-4";
 const CROSS = "M-4,-4L4,4M4,-4L-4,4";
@@ -28,20 +35,11 @@ const SIGNS = { open: "", given: DOT, counted: TICK, refused: CROSS, gone: "M-4,
 /** The space a latency needs to name its direction, and to say that it's the same in both. */
 const DIRECTION_WIDTH = 80;
 const EACH_WAY_WIDTH = 120;
-/** Without clients above it, a label could reach beyond the picture's top. */
-const TAG_Y_MIN = 14;
-export const TAG_FONT = `600 11px ${SANS}`;
 /** The least size of a target for a finger, in CSS pixels. The style sheet makes each `.hit` this wide. */
 const TARGET_PX = 24;
 
 export class Lanes {
-  /** @type {(import("../messages/messages.js").Words & { root: SVGElement })[]} */
-  #hubs = [];
-  #areHubsShown = true;
-  /** @type {Layout | null} */
-  #askedFor = null;
-
-  /** @param {Element} layer @param {Element} above a layer over the messages, which come out from behind the hubs */
+  /** @param {Element} layer @param {Element} above a layer over the messages */
   constructor(layer, above) {
     const below = shape("g", {}, layer); // A later lane mustn't cross out the ticks.
     /** @type {Keyed<LaneFigure>} */
@@ -52,8 +50,8 @@ export class Lanes {
     this.hubs = new Keyed(() => makeHub(above));
   }
 
-  /** @param {ClusterState} state @param {Layout} layout */
-  draw(state, layout) {
+  /** @param {ClusterState} state @param {Layout} layout @param {Space} space */
+  draw(state, layout, space) {
     const speakers = speakersOf(state)
       .filter(({ lane }) => lane < 4)
       .map((each) =>
@@ -67,53 +65,46 @@ export class Lanes {
       (figure, speaker) => {
         const former = speaker.node === state.leaders[0] || dialectOf(state).hasEquals ? "" : " former";
         set(figure.root, { class: `speaker ${speaker.role}${former}${overtaken(state, speaker.node)}` });
-        drawLane(figure, speaker, layout, state);
+        drawLane(figure, speaker, layout, state, space);
       },
     );
     this.drops.update(
       speakers.flatMap((speaker) => dropsOf(state, layout, speaker)),
       ({ key }) => key,
-      (figure, drop) => drawDrop(figure, drop, layout, state),
+      (figure, drop) => drawDrop(figure, drop, layout, state, space),
     );
-    this.#hubs = [];
     this.hubs.update(
-      speakers.filter(({ tally, lane }) => tally !== null && measuresOf(layout, lane).hub > 0),
+      speakers.filter(
+        ({ tally }) => tally !== null && !layout.isStacked && !hiddenBy(layout.look).includes("counts"),
+      ),
       ({ node }) => node,
-      (figure, speaker) => {
-        drawHub(figure, speaker, layout, state);
-        const { node, lane } = speaker;
-        const [width, height] = [hubWidth(layout, lane), measuresOf(layout, lane).hub];
-        this.#hubs.push({ root: figure.root, at: hubAt(layout, node, lane), width, height, size: 1 });
-      },
+      (figure, speaker) => drawHub(figure, speaker, layout, state, space),
     );
-  }
-
-  /** Return the hubs that the page's style sheet doesn't hide. @param {Layout} layout */
-  hubsShown(layout) {
-    // Asking costs a restyle, and the answer only changes with the page, which then lays the picture out anew.
-    if (this.#hubs.length > 0 && layout !== this.#askedFor) {
-      this.#areHubsShown = getComputedStyle(this.#hubs[0].root).display !== "none";
-      this.#askedFor = layout;
-    }
-    return this.#areHubsShown ? this.#hubs : [];
   }
 }
 
 /** Return what a speaker counts on its lane. Stacks show copies and their confirmations themselves. @param {ClusterState} state @param {Layout} layout @param {string} node */
-function tallyOnLane(state, { isStacked, look }, node) {
+function tallyOnLane(state, { isStacked, lanes, look }, node) {
   const tally = tallyOf(state, node);
-  if (!isStacked || tally === null) return tally;
+  if (look.isGradual && !look.topics.includes("majority") && tally?.kind !== "quorum") return null;
+  if (tally === null) return null;
+  const only = (/** @type {Mark[]} */ ...kinds) => ({
+    ...tally,
+    marks: Object.fromEntries(Object.entries(tally.marks).filter(([, mark]) => kinds.includes(mark))),
+  });
+  // Many lanes lie too close together for the votes that haven't been cast.
+  if (lanes > 2 && tally.kind === "votes" && !tally.isMet) return only("given", "counted");
+  if (!isStacked) return tally;
   if (tally.kind === "copies") return null;
   // Once an election is won, only the votes that won it are worth a mark. A plain picture soon drops those too.
   const { commit_index, log, term } = replicaOf(state, node);
   const isSettled = log.some((entry) => entry.term === term && entry.index <= commit_index);
   if (isSettled && (look.isCloseUp || hiddenBy(look).includes("bookkeeping"))) return null;
-  const marks = Object.entries(tally.marks).filter(([, mark]) => !tally.isMet || mark === "counted");
-  return { ...tally, marks: Object.fromEntries(marks) };
+  return tally.isMet ? only("counted") : tally;
 }
 
 /** Return whether each lane ends at the border of its side, because another speaker needs the room beyond it. @param {ClusterState} state @param {Layout} layout */
-const endsAtBorder = ({ groups }, { isStacked, lanes }) => isStacked && lanes > 1 && groups !== null;
+const endsAtBorder = ({ groups }, { lanes }) => lanes > 1 && groups !== null;
 
 /** @param {Element} layer @returns {LaneFigure} */
 function makeLane(layer) {
@@ -128,8 +119,8 @@ function makeLane(layer) {
   return { root, line, beyond, cuts };
 }
 
-/** Draw a lane past the whole row, and down to its speaker. Beyond a cut, it's faint. @param {LaneFigure} figure @param {Speaker} speaker @param {Layout} layout @param {ClusterState} state */
-function drawLane(figure, { node, lane }, layout, state) {
+/** Draw a lane past the whole row, and down to its speaker. Beyond a cut, it's faint. @param {LaneFigure} figure @param {Speaker} speaker @param {Layout} layout @param {ClusterState} state @param {Space} space */
+function drawLane(figure, { node, lane, role }, layout, state, space) {
   const port = portOf(layout, lane);
   const [own, y] = [layout.nodes[node].x + port, laneY(layout, lane)];
   const row = Object.keys(layout.nodes);
@@ -138,6 +129,11 @@ function drawLane(figure, { node, lane }, layout, state) {
   const cuts = ends.map((end) => sharedCutX(state, layout, node, end));
   const [from, to] = [cuts[0] ?? left, cuts[1] ?? right];
   set(figure.line, { d: `M${from},${y}H${to}M${own},${y}V${landingY(layout, lane).toFixed(1)}` });
+  space.reserve(
+    [from, to].map((x) => ({ x, y })),
+    role !== "silent",
+  );
+  for (const x of cuts) if (x !== null) space.register("cut", centred({ x, y }, CUT_SIZE));
   show(figure.beyond, !endsAtBorder(state, layout));
   set(figure.beyond, { d: `M${left},${y}H${from}M${to},${y}H${right}` });
   figure.cuts.update(
@@ -276,8 +272,9 @@ export function makeLink(layer) {
   };
 }
 
-/** Show or hide the mark of a cut. @param {LinkFigure} link @param {boolean} isCut @param {number} x @param {number} y */
-export function drawCut({ gap, slashes }, isCut, x, y) {
+/** Show or hide the mark of a cut. @param {LinkFigure} link @param {boolean} isCut @param {number} x @param {number} y @param {Space} space */
+export function drawCut({ gap, slashes }, isCut, x, y, space) {
+  if (isCut) space.register("cut", centred({ x, y }, CUT_SIZE));
   for (const part of [gap, slashes]) {
     show(part, isCut);
     set(part, { transform: `translate(${x},${y})` });
@@ -321,22 +318,21 @@ function drawWire({ stretch, trace, ends }, { speaker, node }, layout) {
   // The speaker's own drop goes with the link to its first neighbour. Boxes keep their own meanings.
   const row = Object.keys(layout.nodes);
   const isFirst = node === (row[row.indexOf(speaker.node) + 1] ?? row.at(-2));
-  const stub = isFirst ? `M${own},${y - sideOf(layout, lane) * reachOf(layout)}V${end}` : "";
+  const stub = isFirst ? `M${own},${y + reachOf(layout)}V${end}` : "";
   const isNext = Math.abs(x - own) < 1.5 * layout.column;
   const start = x - way * (layout.column - (isNext && !speaker.tally ? 0 : reachOf(layout)));
   set(stretch, { d: `M${start},${y}H${x}${stub}` });
   set(trace, { d: `M${own},${end}V${y}H${x}V${end}` });
   write(ends, `${speaker.node} – ${node}`);
-  set(ends, { x: x - (way * layout.column) / 2, y: y - sideOf(layout, lane) * 17 + 5 });
+  set(ends, { x: x - (way * layout.column) / 2, y: y + 22 });
 }
 
-/** @param {DropFigure} wire @param {Drop} drop @param {Layout} layout @param {ClusterState} state */
-function drawDrop(wire, drop, layout, state) {
+/** @param {DropFigure} wire @param {Drop} drop @param {Layout} layout @param {ClusterState} state @param {Space} space */
+function drawDrop(wire, drop, layout, state, space) {
   drawWire(wire, drop, layout);
   const { link: figure, box, sign } = wire;
   const { speaker, node, trouble, mark, name } = drop;
   const { lane, role } = speaker;
-  const side = sideOf(layout, lane);
   const x = layout.nodes[node].x + portOf(layout, lane);
   const [y, end] = [laneY(layout, lane), landingY(layout, lane)];
   const isOwn = node === speaker.node;
@@ -357,7 +353,7 @@ function drawDrop(wire, drop, layout, state) {
     tabindex: isOwn ? -1 : 0,
     "aria-hidden": String(isOwn),
   });
-  const line = `M${x},${y}V${end + side * 6}`;
+  const line = `M${x},${y}V${end - 6}`;
   show(figure.line, !isOwn);
   set(figure.line, { d: line });
   const reach = reachOf(layout);
@@ -365,16 +361,11 @@ function drawDrop(wire, drop, layout, state) {
   set(figure.hit, {
     d: `M${x - reach},${y}h${2 * reach}M${x},${y - reach}v${2 * reach}${isOwn ? "" : line}`,
   });
-  // Votes are asked for and given, so an election's arrows have two heads.
-  const heads = [
-    isFetched && !isOwn ? "" : `M${x - 5},${end + side * 9}h10l-5,${-side * 9}z`,
-    (isElection && !layout.isStacked) || (isFetched && !isOwn)
-      ? `M${x - 5},${y + -side * (layout.box / 2 + 9)}h10l-5,${side * 8}z`
-      : "",
-  ];
+  const [up, down] = [`M${x - 5},${y + layout.box / 2 + 9}h10l-5,-8z`, `M${x - 5},${end - 9}h10l-5,9z`];
   show(figure.head, (!isOwn || isFetched) && !isStopped && !isSilenced);
-  set(figure.head, { d: heads.join("") });
-  drawCut(figure, isStopped && !isBeyond, x, (y + end) / 2 - side * layout.box * 0.2);
+  set(figure.head, { d: isFetched && !isOwn ? up : down });
+  drawCut(figure, isStopped && !isBeyond, x, (y + end) / 2 + layout.box * 0.2, space);
+  space.reserve([y, end].map((each) => ({ x, y: each })));
   // A vote is a diamond with its candidate's letter, so that nobody takes it for a confirmation's tick.
   const isVote = speaker.tally?.kind === "votes";
   const isCast = isVote && (mark === "given" || mark === "counted");
@@ -392,41 +383,20 @@ function drawDrop(wire, drop, layout, state) {
   set(wire.name, { x, y: y + 4 });
   show(sign, mark !== null && SIGNS[mark] !== "" && !isCast);
   set(sign, { d: SIGNS[mark ?? "open"], transform: `translate(${x},${y}) scale(${size / 22})` });
-  const { room, ...at } = tagPlace(layout, speaker, node);
-  write(figure.tag, lane > 1 ? "" : fit(trouble.tag, room, TAG_FONT)); // An outer lane has no space for it.
-  set(figure.tag, at);
-}
-
-/**
- * Return the place and the width for a link's label: beyond the messages that ride on the lane's outer side, as
- * far as the clients allow. Where the logs come right after the messages, it stands on the lane itself.
- * @param {Layout} layout @param {{ node: string, lane: number }} speaker @param {string} node
- */
-export function tagPlace(layout, { node: speaker, lane }, node) {
-  const { nodes, column, box } = layout;
-  const { ride, hub } = measuresOf(layout, lane);
-  const [x, y, side] = [nodes[node].x, laneY(layout, lane) + 4, sideOf(layout, lane)];
-  if (layout.isStacked)
-    return { x, y: Math.max(TAG_Y_MIN, y - layout.chip.height / 2 - 9), room: column - 8 };
-  if (side > 0 && hub === 0)
-    return { x: x - (Math.sign(x - nodes[speaker].x) * column) / 2, y, room: column - box - 4 };
-  const least = side < 0 ? 27 : 0; // Above the cross of a lost message.
-  const beyond = y + side * Math.max(least, ride + (hub > 0 ? 20 : 11));
-  return { x, y: Math.max(TAG_Y_MIN, beyond), room: column - 8 };
-}
-
-/** @typedef {{ left: number, right: number, top: number, bottom: number }} TagBox */
-
-/** Return the boxes of the labels on the inner lanes. @param {ClusterState} state @param {Layout} layout @returns {TagBox[]} */
-export function tagBoxes(state, layout) {
-  if (Object.keys(state.links).length === 0) return []; // The usual case, and this runs for every new state.
-  const drops = speakersOf(state)
-    .filter(({ lane }) => lane < 2)
-    .flatMap((speaker) => dropsOf(state, layout, { ...speaker, role: "", tally: null }));
-  return drops.flatMap(({ speaker, node, trouble }) => {
-    const { x, y, room } = tagPlace(layout, speaker, node);
-    const half = Math.min(room, textWidth(trouble.tag, TAG_FONT)) / 2 + 3;
-    return trouble.tag === "" ? [] : { left: x - half, right: x + half, top: y - 10, bottom: y + 2 };
+  if (mark !== null) space.register("tally", centred({ x, y }, isVote ? size * 1.3 : size));
+  const junction = centred({ x, y }, layout.box, Math.max(layout.box * 1.2, layout.chip.height));
+  const brief = trouble.tag && troubleBetween(state, layout.look, speaker.node, node, 0).tag;
+  space.offer(figure.tag, {
+    kind: "fault",
+    wordings: hiddenBy(layout.look).includes("tags")
+      ? []
+      : [trouble.tag, brief, fit(brief, layout.column - 8, `600 11px ${SANS}`)],
+    widthMax: layout.column - 8,
+    anchors: [
+      ...nextTo(junction, ["above"], 2),
+      ...nextTo({ x, y }, ["belowRight", "belowLeft", "aboveRight", "aboveLeft"], 6, 1),
+      ...nextTo(junction, ["belowRight", "belowLeft"], 0, 2),
+    ],
   });
 }
 
@@ -436,205 +406,46 @@ function makeHub(layer) {
   return {
     root,
     box: shape("rect", { class: "box", rx: 9 }, root),
-    sum: shape("text", { class: "sum" }, root),
-    small: shape("text", { class: "small" }, root),
+    sum: shape("text", { class: "sum", "font-size": 13 }, root),
   };
 }
 
-/** @param {HubFigure} figure @param {Speaker} speaker @param {Layout} layout @param {ClusterState} state */
-function drawHub(figure, { node, lane, role, tally }, layout, state) {
+/** Draw a speaker's sum beside the start of its lane. @param {HubFigure} figure @param {Speaker} speaker @param {Layout} layout @param {ClusterState} state @param {Space} space */
+function drawHub({ root, box, sum }, { node, lane, role, tally }, layout, state, space) {
   if (tally === null) return;
-  const { x, y } = hubAt(layout, node, lane);
-  const width = hubWidth(layout, lane);
-  const height = measuresOf(layout, lane).hub;
-  const isSmall = height < 30;
   const { kind, count, voters, needed, what, isMet } = tally;
-  set(figure.root, {
+  set(root, {
     class: `hub ${role}${kind === "quorum" ? " quorum" : ""}${isMet ? " met" : ""}${overtaken(state, node)}`,
-    transform: `translate(${x},${y})`,
     "data-operation": tally.operation ?? "",
   });
-  set(figure.box, { x: -width / 2, y: -height / 2, width, height });
-  // Without a second line, the sum itself has to say what it counts.
+  const share = `${count} of ${voters}`;
   const isRace = role === "candidate" && rivalsOf(state, node).length > 0;
-  const soFar = isRace ? `${count} for ${node}` : counted(count, "vote");
-  const votes = isSmall && kind === "votes" ? [soFar] : [];
-  const fits = (/** @type {string} */ words) =>
-    textWidth(words, `700 ${isSmall ? 13 : 14}px ${SANS}`) <= width - 6;
-  write(figure.sum, [...votes, `${count} of ${voters}`].find(fits) ?? `${count}/${voters}`);
-  set(figure.sum, { y: isSmall ? 5 : -1, "font-size": isSmall ? 13 : 15 });
-  show(figure.small, !isSmall);
-  const font = `500 11px ${SANS}`;
-  const held = textWidth(`confirm ${what}`, font) <= width - 6 ? `confirm ${what}` : "confirmed";
-  const due = hasMixedElections(state)
-    ? `in term ${replicaOf(state, node).term}`
-    : isRace
-      ? `votes for ${node}`
-      : `${needed} to win`;
-  write(figure.small, kind === "quorum" ? what : kind === "copies" ? held : isMet ? "elected" : due);
-  set(figure.small, { y: 14 });
-}
-
-// --- counting --------------------------------------------------------------------------------------
-
-/**
- * `open`: no answer yet. `given`: it has voted or holds the entry, and the speaker hasn't heard. `counted`:
- * the speaker knows. `refused`: it voted no. `gone`: it's dead.
- * @typedef {"open" | "given" | "counted" | "refused" | "gone"} Mark
- */
-
-/**
- * @typedef {object} Tally
- * @property {"votes" | "copies" | "quorum"} kind
- * @property {Record<string, Mark>} marks by node
- * @property {number} count
- * @property {number} voters
- * @property {number} needed for a majority
- * @property {string} what the write's label, `R = 2` for a quorum, or empty for votes
- * @property {number | null} operation the write
- * @property {boolean} isMet elected, or told OK with a majority behind it
- */
-
-/** How far back to look for a write that isn't background traffic. */
-const ENTRIES_MAX = 60;
-
-/**
- * Return the nodes that have a lane, by lane. A dead leader keeps the first one until another node speaks.
- * @param {ClusterState} state @returns {{ node: string, lane: number }[]}
- */
-export function speakersOf(state) {
-  const nodes = Object.keys(state.nodes);
-  if (nodes.length === 1) return [];
-  const speakers = nodes
-    .flatMap((node) => {
-      const { lane } = replicaOf(state, node);
-      return lane === null ? [] : [{ node, lane }];
-    })
-    .sort((a, b) => a.lane - b.lane);
-  if (speakers.length > 0) return speakers;
-  const dead = nodes.filter((node) => isSilent(state, node));
-  const [newest] = dead.sort((a, b) => replicaOf(state, b).term - replicaOf(state, a).term);
-  return newest === undefined ? [] : [{ node: newest, lane: 0 }];
-}
-
-/** Return the other nodes that ask for votes. @param {ClusterState} state @param {string} node */
-const rivalsOf = (state, node) =>
-  speakersOf(state)
-    .filter((each) => each.node !== node)
-    .map((each) => replicaOf(state, each.node))
-    .filter(({ role }) => role === "candidate");
-
-/** Return the class for a candidate with a rival in a later term, or nothing. @param {ClusterState} state @param {string} node */
-function overtaken(state, node) {
-  const { role, term } = replicaOf(state, node);
-  return role === "candidate" && rivalsOf(state, node).some((rival) => rival.term > term) ? " overtaken" : "";
-}
-
-/** Return a speaker's role. Without leaders, the node that has a request does a leader's job for it. @param {ClusterState} state @param {string} node */
-const roleOf = (state, node) => (dialectOf(state).hasEquals ? "leader" : replicaOf(state, node).role);
-
-/** Return whether a node died as a leader. @param {ClusterState} state @param {string} node */
-const isSilent = (state, node) =>
-  state.nodes[node].state === "dead" && replicaOf(state, node).role === "leader";
-
-/** Return what a speaker is collecting, or null if nothing. @param {ClusterState} state @param {string} speaker @returns {Tally | null} */
-export function tallyOf(state, speaker) {
-  const replica = replicaOf(state, speaker);
-  if (replica.quorum) return quorumOf(state, replica.quorum);
-  const entry = replica.role === "leader" ? newestWrite(state, replica) : undefined;
-  if (entry === undefined && (replica.votes.length === 0 || isWriteDue(state, replica))) return null;
-  if (entry === undefined && replica.role === "leader" && !hasSameVoters(state, replica)) return null;
-  const { voters, needed } = majority(state);
-  /** @type {Record<string, Mark>} */
-  const marks = {};
-  for (const node in state.nodes) {
-    const mark =
-      entry === undefined ? voteOf(replica, speaker, node) : copyOf(state, replica, speaker, node, entry);
-    marks[node] = mark === "open" && state.nodes[node].state === "dead" ? "gone" : mark;
-  }
-  const count = Object.keys(marks).filter(
-    (node) => marks[node] === "counted" && replicaOf(state, node).voter,
-  ).length;
-  // A full count from before a partition would look as if everyone still answered.
-  if (entry !== undefined && count === voters && state.groups) return null;
-  const operation = entry?.operation ?? null;
-  const isMet =
-    operation === null
-      ? replica.role === "leader"
-      : count >= needed && state.operations[operation].acknowledged_us !== null;
-  return {
-    kind: entry === undefined ? "votes" : "copies",
-    marks,
-    count,
-    voters,
-    needed,
-    what: entry?.label ?? "",
-    operation,
-    isMet,
-  };
-}
-
-/** @param {ClusterState} state @param {NonNullable<Replica["quorum"]>} quorum @returns {Tally} */
-function quorumOf({ nodes, operations }, { operation, heard, needed }) {
-  /** @type {Record<string, Mark>} */
-  const marks = {};
-  for (const node in nodes)
-    marks[node] = heard.includes(node) ? "counted" : nodes[node].state === "dead" ? "gone" : "open";
-  const [count, what] = [heard.length, `${operations[operation]?.kind === "read" ? "R" : "W"} = ${needed}`];
-  const voters = Object.keys(nodes).length;
-  return { kind: "quorum", marks, count, voters, needed, what, operation, isMet: count >= needed };
-}
-
-/** Return whether the voters are still those of a leader's election. If not, 2 of 3 would read as 2 of 5. @param {ClusterState} state @param {Replica} leader */
-const hasSameVoters = (state, { electorate }) =>
-  Object.keys(state.nodes).every((node) => replicaOf(state, node).voter === electorate.includes(node)) &&
-  electorate.every((node) => node in state.nodes);
-
-/** Return whether a settled leader is about to get a write, so that its votes would pass for copies. @param {ClusterState} state @param {Replica} replica */
-function isWriteDue({ clients, operations }, { role, log, term, commit_index }) {
-  if (role !== "leader" || !log.some((entry) => entry.term === term && entry.index <= commit_index))
-    return false;
-  return Object.values(clients).some(({ load, last }) => {
-    const operation = last === null ? undefined : operations[last];
-    return load.write === null && operation?.outcome === "pending" && operation.kind !== "read";
-  });
-}
-
-/** Return a leader's newest write in its own term that isn't background traffic. @param {ClusterState} state @param {Replica} replica */
-function newestWrite(state, { log, term }) {
-  for (let position = log.length - 1; position >= Math.max(0, log.length - ENTRIES_MAX); position--) {
-    const entry = log[position];
-    if (entry.term !== term) return undefined;
-    const operation = entry.operation === null ? undefined : state.operations[entry.operation];
-    if (operation !== undefined && state.clients[operation.client]?.load.write === null) return entry;
-  }
-  return undefined;
-}
-
-/** @param {Replica} replica @param {string} speaker @param {string} node @returns {Mark} */
-function voteOf(replica, speaker, node) {
-  if (node === speaker || replica.votes.includes(node)) return "counted";
-  if (replica.ballots[node] === undefined) return "open";
-  return replica.ballots[node] ? "given" : "refused";
-}
-
-/** @param {ClusterState} state @param {Replica} replica the leader's @param {string} speaker @param {string} node @param {Entry} entry @returns {Mark} */
-function copyOf(state, replica, speaker, node, entry) {
-  if (!holds(state, node, entry)) return "open";
-  return node === speaker || (replica.progress[node]?.held ?? 0) >= entry.index ? "counted" : "given";
-}
-
-/** Return whether a node holds an entry at the level that counts towards an OK. @param {ClusterState} state @param {string} node @param {Entry} entry */
-function holds(state, node, { index, term }) {
-  const replica = replicaOf(state, node);
-  const level = (replica.role !== "leader" && dialectOf(state).followerLevelSetting) || "level";
-  const end = {
-    received: lastIndex(replica),
-    flushed: replica.flushed_index,
-    applied: replica.applied_index,
-  }[String(state.settings[level])];
-  return (
-    index <= (end ?? replica.flushed_index) &&
-    replica.log[index - (replica.log[0]?.index ?? 1)]?.term === term
+  const votes = isRace ? `${count} for ${node}` : counted(count, "vote");
+  const due = hasMixedElections(state) ? `in term ${replicaOf(state, node).term}` : `${needed} to win`;
+  const wordings = {
+    quorum: [`${share}, ${what}`, share],
+    copies: [`${share} confirm ${what}`, share],
+    votes: [`${votes}, ${isMet ? "elected" : due}`, votes],
+  }[kind];
+  const junction = centred(
+    { x: layout.nodes[node].x + portOf(layout, lane), y: laneY(layout, lane) },
+    layout.box * 1.2,
   );
+  space.offer(sum, {
+    kind: "count",
+    wordings: [...wordings, `${count}/${voters}`],
+    size: 13,
+    padding: 3,
+    widthMax: layout.column - 4,
+    anchors: [
+      ...nextTo(junction, ["above"], 1),
+      ...nextTo({ x: junction.x, y: junction.y }, ["aboveRight"], 1, 0.2),
+      ...nextTo(junction, ["aboveRight", "aboveLeft", "right", "left"], 1, 1),
+      ...nextTo(circleOf(layout, node), ["right", "left"], 10, 2),
+    ],
+    finish(label) {
+      show(root, label !== null);
+      if (label) set(box, padded(label, 0));
+    },
+  });
 }

@@ -2,13 +2,18 @@
 import { counted } from "../../core/phrases.js";
 import { hasMixedElections, lastIndex, majority, replicaOf } from "../../core/state.js";
 import { dialectOf, roleLabels, skinOf } from "../../core/vocabulary.js";
+import { centred, padded } from "../layout/box.js";
+import { circleOf } from "../layout/layout.js";
+import { nextTo } from "../layout/placer.js";
+import { CORRIDOR } from "../layout/space.js";
 import { apartWords } from "../logs/lag.js";
 import { hiddenBy } from "../look.js";
-import { hasReadValues, readValueOf } from "./read-values.js";
 import { clamp, Keyed, makeGrip, SANS, set, shape, show, textWidth, write } from "../svg.js";
+import { hasReadValues, readValueOf } from "./read-values.js";
 
+/** @import { Space } from "../layout/space.js" */
 /** @import { Layout } from "../layout/layout.js" */
-/** @typedef {Record<"root" | "grip" | "halo" | "chosen" | "body" | "readLevel" | "writeLevel" | "stripes" | "cross" | "bars" | "crown" | "letter" | "role" | "term", SVGElement>} NodeFigure */
+/** @typedef {Record<"root" | "grip" | "halo" | "chosen" | "body" | "stripes" | "cross" | "bars" | "crown" | "letter" | "role" | "term", SVGElement>} NodeFigure */
 
 export const CROWN = "M-15,0l3,-13l7,7l5,-10l5,10l7,-7l3,13z";
 
@@ -24,8 +29,8 @@ export class Nodes {
     this.figures = new Keyed(() => makeNode(layer));
   }
 
-  /** @param {ClusterState} state @param {Layout} layout @param {string | null} selected */
-  draw(state, layout, selected) {
+  /** @param {ClusterState} state @param {Layout} layout @param {string | null} selected @param {Space} space */
+  draw(state, layout, selected, space) {
     const { isPlain, isGradual, topics } = layout.look;
     const labels = roleLabels(state, !isPlain);
     // In a lesson about several leaders, none of them has replaced another.
@@ -38,6 +43,7 @@ export class Nodes {
         node !== leader && state.nodes[node].state !== "dead" && replicaOf(state, node).role === "leader";
       const label = common ?? labels[isRival && isMultiLeader ? (leader ?? node) : node];
       drawNode(figure, node, state, label, layout, selected, isRival && !isMultiLeader && !areWriters);
+      drawLabels(figure, node, state, label, layout, space);
     });
   }
 
@@ -64,8 +70,6 @@ function makeNode(layer) {
     chosen: shape("circle", { class: "chosen" }, root),
     halo: shape("circle", { class: "halo" }, root),
     body: shape("circle", { class: "body" }, root),
-    readLevel: shape("path", { class: "level reads", display: "none" }, root), // Drawn by work.js.
-    writeLevel: shape("path", { class: "level writes", display: "none" }, root),
     stripes: shape("circle", { class: "stripes" }, root),
     cross: shape("path", { class: "cross" }, root),
     bars: shape("path", { class: "bars" }, root),
@@ -113,9 +117,21 @@ function drawNode(figure, node, state, label, layout, selected, isOld) {
   set(figure.crown, {
     transform: `translate(0,${isInside ? -radius * 0.63 : -radius * 0.36}) scale(${isInside ? Math.min(1.15, scale).toFixed(2) : 0.72})`,
   });
+}
 
-  // A second lane takes the labels' place below the circles, just when the terms matter most.
-  const isTermInside = !layout.hasLabels && !isDead && !isLeading && radius >= 28 && !skinOf(state);
+/** Write a node's letter, role and status: inside its circle if they fit, or else below. @param {NodeFigure} figure @param {string} node @param {ClusterState} state @param {string} label @param {Layout} layout @param {Space} space */
+function drawLabels(figure, node, state, label, layout, space) {
+  const { radius, hasLabelsInside, hasStatus, look } = layout;
+  const { fenced, condition = "dead" } = state.nodes[node];
+  const replica = replicaOf(state, node);
+  const isDead = state.nodes[node].state === "dead";
+  const isLeading = !isDead && replica.role === "leader";
+  const isInside = hasLabelsInside && !isDead;
+  const scale = radius / 64;
+  const origin = layout.nodes[node];
+  const circle = space.register("circle", circleOf(layout, node));
+  space.corridors.push([padded(circle, 9, 0), CORRIDOR]); // Its halo or its timer.
+  const isTermInside = !hasStatus && !isDead && !isLeading && radius >= 28 && !skinOf(state);
   const letterSize = isInside ? Math.round(26 * scale) : Math.round(clamp(18, radius * 0.6, 30));
   write(figure.letter, node);
   set(figure.letter, {
@@ -124,36 +140,38 @@ function drawNode(figure, node, state, label, layout, selected, isOld) {
     ),
     "font-size": letterSize,
   });
-  show(figure.role, layout.hasLabels || layout.roleHeight > 0);
-  show(figure.term, (layout.hasLabels && !isDead) || isTermInside);
-  write(figure.role, isDead ? (state.nodes[node].condition ?? "dead") : label);
+
+  const role = isDead ? condition : label;
   const roleSize = isInside ? clamp(11, Math.round(13 * scale), 15) : 12;
-  if (isTermInside) {
-    set(figure.role, { x: 0, y: radius + 18, "font-size": roleSize });
-    set(figure.term, { y: 15, "font-size": 11 });
-    write(figure.term, statusOf(state, node));
-  } else if (isDead && hasLabelsInside && layout.isStacked)
-    set(figure.role, { x: 0, y: radius + 4, "font-size": roleSize }); // In the place of its value.
-  else if (isDead && hasLabelsInside)
-    set(figure.role, { x: radius * 0.68 + 1.3 * roleSize, y: radius + 6, "font-size": roleSize }); // Beside the cross.
-  else {
-    const roleY = isInside ? Math.round((isLeading ? 25 : 20) * scale) : radius + (isLeading ? 22 : 18);
-    set(figure.role, { x: 0, y: roleY, "font-size": roleSize });
-    const words = termLine(state, node, layout);
-    const y = isInside ? Math.round((isLeading ? 41 : 36) * scale) : roleY + 13;
-    const size = isInside ? clamp(11, Math.round(11 * scale), 13) : 11;
-    // A status that would cross the outline stands below the circle.
-    const isTooWide =
-      isInside &&
-      isLoose &&
-      layout.tray === 0 &&
-      Math.hypot(textWidth(words, `${size}px ${SANS}`) / 2, y) > radius - 2;
-    set(figure.term, { y: isTooWide ? radius + (layout.look.isCloseUp ? 23 : 14) : y, "font-size": size });
-    const isCrowded = layout.look.dropsDetails && textWidth(words, `${size}px ${SANS}`) > layout.column - 4;
-    write(figure.term, isCrowded ? "" : words);
+  let roleY = radius + (isLeading ? 22 : 18);
+  if (isInside) roleY = Math.round((isLeading ? 24 : 19) * scale);
+  else if (hasLabelsInside) roleY = radius + 4; // In the place of its value.
+  show(figure.role, layout.hasRole);
+  write(figure.role, role);
+  set(figure.role, { y: roleY, "font-size": roleSize });
+  if (layout.hasRole && !isInside)
+    space.register(
+      "role",
+      centred({ x: origin.x, y: origin.y + roleY - 4 }, textWidth(role, `600 ${roleSize}px ${SANS}`), 11),
+    );
+
+  const status = isTermInside ? statusOf(state, node) : termLine(state, node, layout);
+  const isUsual = status === `term ${replica.term}`;
+  const isNews = fenced || replica.role === "candidate" || isLimited(state, node);
+  const hidesTerm = hiddenBy(look).includes("term") && (isUsual || (look.isGradual && !isNews));
+  const isShown =
+    ((hasStatus && !isDead) || isTermInside) && !hidesTerm && !hiddenBy(look).includes("statuses");
+  const y = isTermInside ? 15 : roleY + Math.max(12, Math.round(16 * scale));
+  show(figure.term, isShown);
+  set(figure.term, { class: `term${fenced ? " fenced" : ""}${isUsual ? " usual" : ""}`, "font-size": 11 });
+  const isWithin = isInside && Math.hypot(textWidth(status, `11px ${SANS}`) / 2, y) <= radius - 1;
+  if (isWithin || isTermInside || !isShown) {
+    write(figure.term, status);
+    return set(figure.term, { x: 0, y });
   }
-  figure.term.classList.toggle("fenced", Boolean(state.nodes[node].fenced));
-  figure.term.classList.toggle("usual", figure.term.textContent === `term ${replica.term}`);
+  const below = nextTo(circle, ["below"], isInside ? 9 : roleY - radius + 2);
+  const anchors = [...below, ...nextTo(circle, ["right", "left"], 11, 1)];
+  space.offer(figure.term, { kind: "status", wordings: [status], anchors, origin });
 }
 
 /** @param {ClusterState} state @param {string} node */
@@ -185,9 +203,8 @@ function termLine(state, node, layout) {
   // Beside a leader, a candidate with only its own vote matters for its rising term.
   const isAlone = replica.votes.length === 1 && state.leaders[0] !== null;
   if (isAlone || hasMixedElections(state)) return statusOf(state, node);
-  // The hub or the lane's votes have the count, and a small circle has no room for both.
-  const isCounted = layout.above.hub > 0 || layout.isStacked;
-  if (layout.hasLabelsInside && layout.radius < 48 && isCounted) return `${needed} to win`;
+  // The lane's votes have the count, and a small circle has no room for both.
+  if (layout.hasLabelsInside && layout.radius < 48) return `${needed} to win`;
   const isShort = layout.hasLabelsInside || layout.column < 150;
   return `${isShort ? "" : `term ${replica.term}: `}${replica.votes.length} of ${voters} votes`;
 }

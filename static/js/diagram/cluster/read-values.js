@@ -1,20 +1,25 @@
 /** A tag on each running node, with the value that its readers see. */
 import { assignment, spelled } from "../../core/phrases.js";
 import { replicaOf } from "../../core/state.js";
+import { centred } from "../layout/box.js";
 import { hiddenBy } from "../look.js";
 import { fitLabel, Keyed, MONO, set, shape, textWidth, write } from "../svg.js";
 
+/** @import { Space } from "../layout/space.js" */
+
 /** On a smaller circle, the tag would cover the letter. */
 const RADIUS_MIN = 20;
+/** In a narrower column, not even `no x` would be whole. */
+const COLUMN_MIN = 56;
 /** Tells a value from an entry of the log, which may have the same label. It's 12 units wide. */
 const EYE = "M-6,0Q0,-7 6,0Q0,7 -6,0zM-1,0a1,1 0 1 0 2,0a1,1 0 1 0 -2,0";
 const EYE_WIDTH = 14;
 
-/** Return whether the nodes get tags. One with a queue is about its load, and a card or a sentence has its own subject. @param {import("../layout/layout.js").Layout} layout */
-export function hasReadValues({ look, tray, radius, isStacked, cardHeight }) {
+/** Return whether the nodes get tags. One at work is about its load, and a card or a sentence has its own subject. @param {import("../layout/layout.js").Layout} layout */
+export function hasReadValues({ look, logs, radius, column, isStacked, heights }) {
   const isKnown =
-    isStacked && cardHeight === 0 && !look.isAsked && !look.marks && !hiddenBy(look).includes("replay");
-  return (look.isCloseUp || isKnown) && tray === 0 && radius >= RADIUS_MIN;
+    isStacked && heights.cards === 0 && !look.isAsked && !look.marks && !hiddenBy(look).includes("replay");
+  return (look.isCloseUp || isKnown) && logs !== "work" && radius >= RADIUS_MIN && column >= COLUMN_MIN;
 }
 
 /** Return whether a read at a node would find the value that the node itself has stored. @param {ClusterState} state @param {string} node @param {string} key */
@@ -48,8 +53,8 @@ export class ReadValues {
     });
   }
 
-  /** @param {ClusterState} state @param {import("../layout/layout.js").Layout} layout */
-  draw(state, layout) {
+  /** @param {ClusterState} state @param {import("../layout/layout.js").Layout} layout @param {Space} space */
+  draw(state, layout, space) {
     const { nodes, radius, column, hasLabelsInside } = layout;
     const shown = Object.keys(nodes).filter((node) => hasReadValues(layout) && readValueOf(state, node));
     const [size, height] = hasLabelsInside ? [13, 19] : [11, 15];
@@ -61,6 +66,7 @@ export class ReadValues {
         "data-node": node,
         transform: `translate(${nodes[node].x},${nodes[node].y + radius - 1})`,
       });
+      space.register("value", centred({ x: nodes[node].x, y: nodes[node].y + radius - 1 }, width, height));
       set(box, { x: -width / 2, y: -height / 2, width, height, rx: height / 2 });
       set(eye, { transform: `translate(${(size + 10 - width) / 2},0)` });
       write(words, label);

@@ -1,9 +1,10 @@
 /** The sides of a split network: a named box behind the nodes of each. */
 import { majority } from "../../core/state.js";
 import { dialectOf } from "../../core/vocabulary.js";
-import { fit, Keyed, SANS, set, shape, write } from "../svg.js";
+import { fit, Keyed, SANS, set, shape } from "../svg.js";
 import { clientName, clientsShown, sideLabel } from "../wording.js";
 
+/** @import { Space } from "../layout/space.js" */
 /** @import { Layout } from "../layout/layout.js" */
 /** @typedef {{ root: SVGElement, area: SVGElement, name: SVGElement }} SideFigure */
 /** @typedef {{ key: string, x: number, y: number, width: number, height: number, group: number, name: string }} SideBox */
@@ -19,18 +20,29 @@ export class Sides {
     });
   }
 
-  /** @param {ClusterState} state @param {Layout} layout */
-  draw(state, layout) {
-    this.figures.update(boxesOf(state, layout), ({ key }) => key, drawSide);
+  /** @param {ClusterState} state @param {Layout} layout @param {Space} space */
+  draw(state, layout, space) {
+    this.figures.update(
+      boxesOf(state, layout),
+      ({ key }) => key,
+      (figure, box) => drawSide(figure, box, space),
+    );
   }
 }
 
-/** @param {SideFigure} figure @param {SideBox} box */
-function drawSide(figure, box) {
+/** @param {SideFigure} figure @param {SideBox} box @param {Space} space */
+function drawSide(figure, box, space) {
   set(figure.root, { class: `network-side group-${(box.group % 3) + 1}` });
   set(figure.area, { x: box.x, y: box.y, width: box.width, height: box.height });
-  write(figure.name, fit(box.name, box.width - 16, `600 11px ${SANS}`));
-  set(figure.name, { x: box.x + 12, y: box.y + box.height - 4 });
+  const y = box.y + box.height - 1;
+  space.offer(figure.name, {
+    kind: "side",
+    wordings: [fit(box.name, box.width - 16, `600 11px ${SANS}`)],
+    anchors: [
+      { x: box.x + 12, y, dx: 1, dy: -1, cost: 0 },
+      { x: box.x + box.width - 12, y, dx: -1, dy: -1, cost: 1 },
+    ],
+  });
 }
 
 /** Return one box for each run of neighbouring nodes that can reach each other. @param {ClusterState} state @param {Layout} layout @returns {SideBox[]} */
@@ -42,7 +54,7 @@ function boxesOf(state, layout) {
   const order = Object.keys(layout.nodes);
   const row = order.map(groupOf);
   const top = layout.sidesY ?? layout.y - layout.radius - 14;
-  const inset = layout.foot > 0 ? Math.min(9, 3 + layout.column / 20) : 4; // Clear of a region's border.
+  const inset = layout.heights.regionNames > 0 ? Math.min(9, 3 + layout.column / 20) : 4; // Clear of a region's border.
   /** @type {SideBox[]} */
   const boxes = [];
   for (const node of order) {
@@ -82,12 +94,12 @@ function boxesOf(state, layout) {
         x: x - layout.column / 2 + inset,
         y: top,
         width: layout.column - 2 * inset,
-        height: layout.bottom - top,
+        height: layout.tops.regionNames + 2 - top,
       });
     }
   }
   // The outer sides reach into the margin, so that a client's link doesn't run along their border.
-  const reach = layout.foot > 0 ? 0 : OUTER_REACH;
+  const reach = layout.heights.regionNames > 0 ? 0 : OUTER_REACH;
   for (const box of boxes) {
     const left = box.x < layout.nodes[order[0]].x ? reach : 0;
     const right = box.x + box.width > layout.nodes[order[order.length - 1]].x ? reach : 0;

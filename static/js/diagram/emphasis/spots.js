@@ -1,10 +1,12 @@
 /** Places on the diagram that a text can point at, and the ring around the one it speaks of. */
 import { replicaOf } from "../../core/state.js";
-import { hubAt, laneY, measuresOf, portOf, sideOf } from "../layout/layout.js";
-import { SANS, set, shape, show, textWidth } from "../svg.js";
+import { centred } from "../layout/box.js";
+import { circleOf, columnOf } from "../layout/layout.js";
+import { laneY, portOf } from "../layout/wires.js";
+import { set, shape, show } from "../svg.js";
 
+/** @import { Box } from "../layout/box.js" */
 /** @import { Layout } from "../layout/layout.js" */
-/** @typedef {{ x: number, y: number, width: number, height: number }} Box from its top left corner */
 
 /** From a spot to the ring around it: enough to clear a leader's halo. */
 const SPREAD = { node: 15, other: 4 };
@@ -21,7 +23,7 @@ export function boxOf(spot, state, layout, logs) {
   if ("lane" in spot) return laneBox(spot, state, layout);
   if ("client" in spot) {
     const box = layout.clients[spot.client] ?? layout.others[spot.client];
-    return box ? around(box) : null;
+    return box ? centred(box, box.width, box.height) : null;
   }
   if ("shard" in spot) return null;
   if ("lost" in spot) return logs.boxOf(spot);
@@ -34,16 +36,9 @@ export function boxOf(spot, state, layout, logs) {
     return { ...first, width: last.x + last.width - first.x, height: last.y + last.height - first.y };
   }
   if (layout.part === "rows") return logs.boxOf(spot); // Its circle is cut off, so its row stands for it.
-  if (layout.tray > 0 && layout.sharesY !== null) {
-    // A machine at work is about what it spends its time on.
-    const width = Math.min(textWidth("100% on writes", `700 14px ${SANS}`) + 10, layout.column - 12);
-    return { x: layout.nodes[spot.node].x - width / 2, y: layout.sharesY - 1, width, height: 34 };
-  }
-  return around({ ...layout.nodes[spot.node], width: 2 * layout.radius, height: 2 * layout.radius });
+  // A machine at work is about what it spends its time on.
+  return layout.logs === "work" ? columnOf(layout, spot.node) : circleOf(layout, spot.node);
 }
-
-/** @param {Box} centred a box whose `x` and `y` are its centre @returns {Box} */
-const around = ({ x, y, width, height }) => ({ x: x - width / 2, y: y - height / 2, width, height });
 
 /** Return the box around a circle, its halo and its labels. @param {Box} circle @param {Box[]} labels from its centre @returns {Box} */
 function withLabels(circle, labels) {
@@ -61,18 +56,8 @@ function laneBox({ lane: speaker, to }, state, layout) {
   );
   if (lane === null || xs.length === 0) return null;
   const [left, right] = [Math.min(...xs), Math.max(...xs)];
-  const { hub } = measuresOf(layout, lane);
-  // The count belongs inside the ring, which would otherwise run through it.
-  const outward =
-    to === undefined && hub > 0
-      ? Math.abs(hubAt(layout, speaker, lane).y - laneY(layout, lane)) + (hub - layout.box) / 2
-      : 0;
-  return around({
-    x: (left + right) / 2 + portOf(layout, lane),
-    y: laneY(layout, lane) + (sideOf(layout, lane) * outward) / 2,
-    width: right - left + layout.box,
-    height: layout.box + outward,
-  });
+  const middle = { x: (left + right) / 2 + portOf(layout, lane), y: laneY(layout, lane) };
+  return centred(middle, right - left + layout.box, layout.box);
 }
 
 /** Finds spots in the picture as it was last drawn, and draws the ring around one of them. */
@@ -98,7 +83,8 @@ export class Pointer {
       emphasised !== null &&
       "node" in emphasised &&
       emphasised.index === undefined &&
-      box?.width === box?.height;
+      layout.part !== "rows" &&
+      layout.logs !== "work";
     for (const line of this.lines) show(line, box !== null);
     if (box === null) return;
     // A round ring would run through the labels below a circle.

@@ -1,11 +1,16 @@
 /** Draws a step's gauge: the leaders' leases, the parts of an outage, the load, a system's status, a stopwatch, or the hash ring. */
-import { duration, timestamp } from "../../core/phrases.js";
-import { clamp, Keyed, set, shape } from "../svg.js";
 import { make, setText } from "../../core/dom.js";
+import { duration, timestamp } from "../../core/phrases.js";
 import { skinOf } from "../../core/vocabulary.js";
+import { centred } from "../layout/box.js";
+import { nextTo } from "../layout/placer.js";
 import { drawStatusView } from "../skin/status-view.js";
+import { clamp, Keyed, set, shape, show } from "../svg.js";
 import { loadCharts } from "./load.js";
 import { hashRing } from "./ring.js";
+
+/** @import { Layout } from "../layout/layout.js" */
+/** @import { Space } from "../layout/space.js" */
 
 /** From this radius, a lease's time fits below its node's letter. */
 const LEASE_INSIDE_FROM = 31;
@@ -15,6 +20,7 @@ const LEASE_INSIDE_FROM = 31;
  * @property {Element} [root]
  * @property {(state: ClusterState, timeUs: number) => void} [draw] draws it below the diagram
  * @property {(state: ClusterState, layout: import("../layout/layout.js").Layout, timeUs: number) => void} [drawOn] draws it on the diagram
+ * @property {(layout: Layout, space: Space) => void} [reserve] asks for its room on the diagram
  * @property {(state: ClusterState, timeUs: number) => void} [drawShards] draws it with the overview
  */
 /** @typedef {(host: HTMLElement, layer: Element) => Gauge} MakeGauge */
@@ -30,8 +36,8 @@ const GAUGES = {
   outage: outageBar,
   ring: hashRing,
   status: statusView,
-  wait: stopwatch(writeWait),
-  leaderless: stopwatch(leaderWait),
+  wait: stopwatch(writeWait, "waited 000 ms"),
+  leaderless: stopwatch(leaderWait, "no leader for 00.0 s"),
 };
 
 /** Add a gauge to a stage. @param {string} name @param {HTMLElement} host @param {Element} layer the diagram's upper one */
@@ -108,19 +114,26 @@ function statusView(host) {
 
 /**
  * Return a gauge that shows a time beside the clients.
- * @param {(state: ClusterState, timeUs: number) => string} read @returns {MakeGauge}
+ * @param {(state: ClusterState, timeUs: number) => string} read @param {string} longest @returns {MakeGauge}
  */
-function stopwatch(read) {
+function stopwatch(read, longest) {
   return (_host, layer) => {
     const label = shape("text", { class: "gauge stopwatch" }, layer);
     return {
       root: label,
-      drawOn(state, { clients, width: edge }, timeUs) {
-        const [{ x, y, width }] = Object.values(clients).slice(-1);
-        // An excerpt has no clients.
-        set(label, y > 0 ? { x: x + width / 2 + 12, y: y + 6 } : { x: edge - 170, y: 18 });
-        setText(label, read(state, timeUs));
+      reserve({ clients, width }, space) {
+        const [box] = Object.values(clients).slice(-1);
+        const corners = [2, box.y + box.height / 2 + 2].map((y) => ({ x: width, y, dx: -1, dy: 1, cost: 1 }));
+        const anchors = [...nextTo(centred(box, box.width, box.height), ["right"], 12), ...corners];
+        space.offer(label, {
+          kind: "gauge",
+          wordings: [longest],
+          size: 17,
+          anchors,
+          finish: (place) => show(label, place !== null),
+        });
       },
+      drawOn: (state, _layout, timeUs) => setText(label, read(state, timeUs)),
     };
   };
 }

@@ -1,5 +1,5 @@
 /** The order and the room that regions give to the row of nodes, and where their clients stand. */
-import { clientWidth, lineUp } from "./layout.js";
+import { clientWidth, lineUp } from "./client-row.js";
 
 /** @import { Layout } from "./layout.js" */
 /** @typedef {{ from: number, to: number, clients: string[], others: string[] }} Block a region's columns, and who stands above them */
@@ -84,7 +84,7 @@ export function standInRegions(layout, row) {
   const { column, clients, others } = layout;
   const left = (layout.width - span * column) / 2;
   const { y, height } = Object.values(clients)[0];
-  const aboveNodes = layout.y - layout.radius - layout.tray - 19;
+  const aboveNodes = layout.tops.circles - 19;
   const tops = blocks.map((block, place) => {
     if (!hasGuests) return aboveNodes;
     const margin = Math.min(11, 3 + column / 25);
@@ -102,5 +102,5 @@ export function standInRegions(layout, row) {
     const top = (actor?.y ?? y) - height / 2 - 4;
     return top < 0 ? aboveNodes : top; // An excerpt leaves the clients out.
   });
-  return { row, left, column, bottom: layout.bottom, topOf: (place) => tops[place] };
+  return { row, left, column, bottom: layout.tops.regionNames + 2, topOf: (place) => tops[place] };
 }

@@ -1,7 +1,7 @@
 /** Sizes the table in which each log is a row: the heights of its rows, and the widths of its columns and details. */
 import { clamp } from "../svg.js";
 
-/** @import { Cast, Layout } from "./layout.js" */
+/** @import { Cast } from "./layout.js" */
 
 /** A picture is narrow below this width. */
 export const NARROW_BELOW = 620;
@@ -15,16 +15,16 @@ export const COLUMNS_MIN = 3;
 export const ROW_PITCH = { least: 24, most: 40 };
 /** Tight rows, in which indexes and answers share a line. */
 const TIGHT_ROWS = { head: 22, pitch: 20, foot: 18 };
-/** If there are many, or the nodes have queues, they're lower still, and their note gives way. */
+/** If there are many, they're lower still, and their note gives way. */
 const CROWDED_ROWS = { from: 5, head: 20, pitch: 18, foot: 0 };
 /** The widths beside rows with details: for lag and values, and for each of a real system's positions. */
 const DETAILS_WIDTH = { narrow: 96, wide: 170 };
 const POSITIONS_WIDTH = { one: 170, several: 330, from: 860 };
 /** The least widths of their columns, and the width of the badges and margins. */
-const COLUMN_MIN = { narrow: 56, wide: 74, long: 108 };
+const COLUMN_MIN = { narrow: 74, wide: 88, long: 108 };
 const AROUND_ROWS = 60;
 
-/** Return how many rows the logs have. A search index gets one too. @param {Pick<Cast | Layout, "nodes" | "subjects">} cast */
+/** Return how many rows the logs have. A search index gets one too. @param {{ nodes: object, subjects?: Cast["subjects"] }} cast */
 export const rowCount = ({ nodes, subjects }) => Object.keys(nodes).length + (subjects?.hasIndex ? 1 : 0);
 
 /** Return the distance between two rows: smaller if there are many. @param {number} count */
@@ -33,20 +33,11 @@ export const rowPitchFor = (count) => Math.floor(clamp(ROW_PITCH.least, 160 / co
 /** Return whether the logs are rows with details. Given logs have their votes in that place. @param {Cast} cast */
 const hasRowDetails = ({ logs, look, aside }) => logs === "rows" && look?.hasRowDetails === true && !aside;
 
-/** Return whether the circles come first when the height is shared out. With many rows, there's little to share. @param {Cast} cast */
-export const isCloseUp = (cast) =>
-  cast.look?.isCloseUp === true &&
-  hasRowDetails(cast) &&
-  !cast.hasTrays &&
-  rowCount(cast) < CROWDED_ROWS.from;
-
-/** Return the least heights of logs as rows. @param {Cast} cast @param {import("./layout.js").Size} size */
-export function rowsOf(cast, size) {
-  // Under load, the circles need the room, and nobody can read the logs.
-  const isShort = size.isBrief || cast.hasTrays || (isCloseUp(cast) && !size.isLargest);
-  if (!isShort || !cast.look?.hasTightRows || cast.aside)
+/** Return the least heights of logs as rows. @param {Cast} cast @param {boolean} isLow true in a low box */
+export function rowsOf(cast, isLow) {
+  if (!isLow || !cast.look?.hasTightRows || cast.aside)
     return { head: ANSWERS_HEIGHT, pitch: ROW_PITCH.least, foot: ROWS_NOTE_HEIGHT };
-  return rowCount(cast) >= CROWDED_ROWS.from || cast.hasTrays ? CROWDED_ROWS : TIGHT_ROWS;
+  return rowCount(cast) >= CROWDED_ROWS.from ? CROWDED_ROWS : TIGHT_ROWS;
 }
 
 /**
@@ -69,6 +60,6 @@ export function divideRows(width, cast, drawnWidth) {
   const positionsWidth = hasPositions ? POSITIONS_WIDTH[positions > 1 ? "several" : "one"] : 0;
   const detailsWidth = DETAILS_WIDTH[hasPositions && cast.look?.isCloseUp ? "narrow" : kind];
   const room = usable - detailsWidth - positionsWidth;
-  const fitting = Math.floor(room / COLUMN_MIN[cast.hasLongLabels || hasKeys ? "long" : kind]);
+  const fitting = Math.floor(room / COLUMN_MIN[hasKeys ? "long" : kind]);
   return { columns: clamp(COLUMNS_MIN, fitting, columns), detailsWidth, positionsWidth };
 }

@@ -1,35 +1,30 @@
 /** Finds a place for a tip among the things that it mustn't cover. */
+import { centreOf } from "../layout/box.js";
+import { Placer } from "../layout/placer.js";
+import { clamp } from "../svg.js";
 
-/** @typedef {{ left: number, top: number, right: number, bottom: number }} Box */
+/** @import { Box } from "../layout/box.js" */
 
 /** The distance between two places that are tried, in pixels. */
 const STEP = 6;
-/** The least distance from anything else. */
-const MARGIN = 3;
-
-/** Return whether two boxes are closer than the margin. @param {Box} one @param {Box} other */
-export const touches = (one, other) =>
-  one.left < other.right + MARGIN &&
-  one.right > other.left - MARGIN &&
-  one.top < other.bottom + MARGIN &&
-  one.bottom > other.top - MARGIN;
 
 /**
- * Return the free place that's nearest to a mark, with its distance, or null if there's none.
+ * Return the free place that's nearest to a mark, with its distance as its cost, or null if there's none.
  * @param {{ width: number, height: number }} size @param {Box} mark @param {Box} frame @param {Box[]} taken
- * @returns {(Box & { distance: number }) | null}
  */
 export function freePlace({ width, height }, mark, frame, taken) {
-  const [x, y] = [(mark.left + mark.right) / 2, (mark.top + mark.bottom) / 2];
-  let best = null;
-  for (let top = frame.top + MARGIN; top + height <= frame.bottom; top += STEP)
-    for (let left = frame.left + MARGIN; left + width <= frame.right - MARGIN; left += STEP) {
-      const box = { left, top, right: left + width, bottom: top + height };
-      const gap = Math.hypot(Math.max(left - x, x - box.right, 0), Math.max(top - y, y - box.bottom, 0));
+  const centre = centreOf(mark);
+  const anchors = [];
+  for (let y = frame.y; y + height <= frame.y + frame.height; y += STEP)
+    for (let x = frame.x; x + width <= frame.x + frame.width; x += STEP) {
+      const gap = Math.hypot(
+        clamp(x, centre.x, x + width) - centre.x,
+        clamp(y, centre.y, y + height) - centre.y,
+      );
       // If several places are equally near, take the one that's centred on the mark.
-      const distance = gap + Math.abs(left + width / 2 - x) / 100;
-      if (best !== null && distance >= best.distance) continue;
-      if (!taken.some((each) => touches(box, each))) best = { ...box, distance };
+      anchors.push({ x, y, dx: 1, dy: 1, cost: gap + Math.abs(x + width / 2 - centre.x) / 100 });
     }
-  return best;
+  const placer = new Placer(frame);
+  placer.marks = taken;
+  return placer.find([{ width, height, cost: 0 }], anchors, Infinity);
 }

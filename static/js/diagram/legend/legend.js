@@ -2,13 +2,14 @@
  * Explains the diagram one thing at a time: a mark when it first decides something, whatever is pointed at or focused,
  * and in the playground that nodes and wires can be clicked.
  */
-import { replicaOf } from "../../core/state.js";
 import { make } from "../../core/dom.js";
 import { kept } from "../../core/kept.js";
+import { overlaps, padded, spanning } from "../layout/box.js";
+import { nextTo } from "../layout/placer.js";
+import { CORRIDOR } from "../layout/space.js";
+import { laneY } from "../layout/wires.js";
 import { isDeciding } from "./deciding.js";
-import { freePlace, touches } from "./free-place.js";
-import { hubAt, hubWidth, laneY } from "../layout/layout.js";
-import { speakersOf } from "../cluster/lanes.js";
+import { freePlace } from "./free-place.js";
 import { isDrawn, MARKS, meaningsOf } from "./marks.js";
 
 /** @typedef {{ element: Element, selector: string, isAsked: boolean }} Subject `isAsked` if it's pointed at or focused */
@@ -29,9 +30,12 @@ const KEPT_CLEAR = [
   ".node, .ring, .client, .actor, .unsent, .cell:not(.blank *), .rows, .answer, .confirmation",
   ".hub, .link .box, .wire, .message:not(.wordless), .still text, .click-hint span",
 ].join();
+/** The least distance from a tip to anything else. */
+const MARGIN = 3;
 const STORED_AS = "marks-explained";
 /** Stored among the explained marks once a node or a wire has been clicked. */
 const HINT = "hint";
+const HINT_SIZE = { width: 240, height: 16 };
 /** The figures that carry marks. */
 const FIGURES = ".cell, .link, .node, .message, .flow, .tray";
 
@@ -144,13 +148,13 @@ class Legend {
     for (const widthMax of WIDTHS) {
       tip.style.setProperty("--width", `${widthMax}px`);
       const place = freePlace(tip.getBoundingClientRect(), mark, frame, taken);
-      if (place && (best === null || place.distance + NEARER < best.distance)) best = { ...place, widthMax };
+      if (place && (best === null || place.cost + NEARER < best.cost)) best = { ...place, widthMax };
     }
     if (best === null && !isAsked) return this.#hide();
     tip.style.setProperty("--width", `${best?.widthMax ?? WIDTHS[0]}px`);
     // As a last resort, it stands below the picture.
-    tip.style.left = `${best?.left ?? (frame.left + frame.right - tip.offsetWidth) / 2}px`;
-    tip.style.top = `${best?.top ?? frame.bottom}px`;
+    tip.style.left = `${best?.x ?? frame.x + (frame.width - tip.offsetWidth) / 2}px`;
+    tip.style.top = `${best?.y ?? frame.y + frame.height}px`;
     this.#outline(mark);
   }
 
@@ -172,7 +176,8 @@ class Legend {
     const { host, layout, view } = this.page.stage;
     if (!element.matches(selector) || !isInSight(element) || view?.cue) return this.#hide();
     const tip = this.tip.getBoundingClientRect();
-    if (layout !== this.#layout || takenIn(host).some((box) => touches(tip, box))) this.#place(this.#subject);
+    if (layout !== this.#layout || takenIn(host).some((box) => overlaps(padded(tip, -1), box)))
+      this.#place(this.#subject);
     else this.#outline(boxOf(element));
   }
 }
@@ -186,14 +191,18 @@ const boxOf = (mark) => (mark.closest(".cell") ?? mark).getBoundingClientRect();
 /** Return the part of the picture that's in the window. @param {Element} host */
 function frameOf(host) {
   const { left, top, right, bottom } = host.getBoundingClientRect();
-  return { left, right, top: Math.max(0, top), bottom: Math.min(innerHeight, bottom) };
+  return padded(
+    spanning({ x: left, y: Math.max(0, top) }, { x: right, y: Math.min(innerHeight, bottom) }),
+    -MARGIN,
+  );
 }
 
 /** Return the places of all that a tip mustn't cover. @param {Element} host */
 const takenIn = (host) =>
   [...host.querySelectorAll(KEPT_CLEAR)]
     .map((each) => each.getBoundingClientRect())
-    .filter(({ width }) => width > 0);
+    .filter(({ width }) => width > 0)
+    .map((box) => padded(box, MARGIN));
 
 /** Say that nodes and wires can be clicked, until one has been. @param {Page} page @param {() => void} done */
 function offerHint({ stage, store }, done) {
@@ -201,25 +210,26 @@ function offerHint({ stage, store }, done) {
   const hint = make("p.click-hint", { hidden: true }, make("span", `${verb} a node or a wire to break it.`));
   stage.host.append(hint);
   const place = () => {
-    const { layout } = stage;
-    const { state, showsAll } = store;
-    const [speaker, rival] = state && !showsAll ? speakersOf(state) : [];
-    // It stands above the lane, where captions, traffic and the labels of broken links have priority.
-    const isFree =
-      speaker?.lane === 0 && !rival && !stage.view?.cue && Object.keys(state?.links ?? {}).length === 0;
-    const isLoaded = Object.values(state?.clients ?? {}).some(({ load }) => load.write || load.read);
-    // So has a client's wire and its label, which pass there unless the first node leads.
-    const isCrossed = speaker?.node !== Object.keys(layout?.nodes ?? {})[0];
-    const isWaiting = state && speaker && replicaOf(state, speaker.node).unsent;
-    hint.hidden =
-      !isFree || isCrossed || isLoaded || Boolean(isWaiting) || !(layout?.above.hub || layout?.isStacked);
-    if (hint.hidden || !layout) return;
-    const { scale, width, above } = layout;
-    const { x } = hubAt(layout, speaker.node, 0);
-    const left = x + hubWidth(layout, 0) / 2;
-    hint.style.left = `${left * scale}px`;
-    hint.style.width = `${(width - left) * scale}px`;
-    hint.style.top = `${(laneY(layout, 0) - above.ride - 12) * scale}px`;
+    const { layout, space, view } = stage;
+    const isCalm = !store.showsAll && !view?.cue && layout?.lanes === 1 && layout.logs !== "work";
+    // It comes last, and only where no wire or chip passes.
+    const box =
+      isCalm && Object.keys(view?.state.links ?? {}).length === 0
+        ? space?.find(
+            [{ ...HINT_SIZE, cost: 0 }],
+            nextTo({ x: layout.width * 0.6, y: laneY(layout, 0) }, ["above"], layout.chip.height / 2 + 1),
+            CORRIDOR,
+          )
+        : null;
+    hint.hidden = !box;
+    if (!box || !layout) return;
+    for (const [name, units] of Object.entries({
+      left: box.x,
+      top: box.y,
+      width: box.width,
+      "font-size": HINT_SIZE.height - 2,
+    }))
+      hint.style.setProperty(name, `${units * layout.scale}px`);
   };
   const listening = new AbortController();
   const { signal } = listening;

@@ -99,8 +99,9 @@ export function alignLogs(state, count, spot = null, look = DEFAULT_LOOK, end = 
 
 /** @param {ClusterState} state @param {string} node @param {number} index @returns {Cell} */
 function cellOf(state, node, index) {
-  const { log, discarded, flushed_index, commit_index } = replicaOf(state, node);
-  const entry = log[index - (log[0]?.index ?? 1)] ?? null;
+  const { log, discarded, flushed_index, commit_index, errant } = replicaOf(state, node);
+  // An errant write has left the log, but the node still has it.
+  const entry = log[index - (log[0]?.index ?? 1)] ?? errant?.find((each) => each.index === index) ?? null;
   const gone = discarded.findLast((each) => each.index === index && each.kind !== "noop");
   const shown = entry ?? gone;
   const isCopiedBack = Boolean(entry?.operation) && entry?.operation === gone?.operation;

@@ -4,11 +4,11 @@
  * A cell doesn't rely on colour. A dashed outline means that the entry is only in memory, and a solid one that it's
  * flushed. A bar means applied, and a tick committed. A write that was lost has its OK struck out.
  */
+import { COLUMNS } from "../layout/row-sizes.js";
+import { hiddenBy } from "../look.js";
+import { fitLabel, fitSize, MONO, offerWhole, SANS, set, shape, show, textWidth, write } from "../svg.js";
 import { isBookkeeping } from "./aligned.js";
 import { makeTick, termColour } from "./entries.js";
-import { COLUMNS } from "../layout/layout.js";
-import { hiddenBy } from "../look.js";
-import { fitLabel, MONO, offerWhole, SANS, set, shape, show, textWidth, write } from "../svg.js";
 
 /** @import { Cell, Write } from "./aligned.js" */
 /** @import { Layout } from "../layout/layout.js" */
@@ -89,18 +89,20 @@ export function drawCell(figure, cell, { width, height }, layout, isInLoss, areM
   });
   set(figure.box, { width, height, rx: 6 });
   const isLow = height < 28;
-  const size = layout.isStacked ? layout.chip.size : layout.isNarrow || isLow ? 12 : 14;
+  const sizeMax = layout.isStacked ? layout.chip.size : layout.isNarrow || isLow ? 12 : 14;
   const hasTerm = !isEmpty && areMixed && !(layout.isNarrow && (isLow || gone !== null));
   show(figure.term, hasTerm);
   write(figure.term, hasTerm ? `t${entry.term}` : "");
   set(figure.term, { y: isLow ? height / 2 + 3 : 10 });
   const { keyWidth = 0 } = layout.subjects ?? {};
   const key = entry?.operation && width >= 2 * keyWidth ? keyWidth : 0; // Its tag stands at the cell's end.
-  const centred = width - key - (isLow ? (hasTerm ? 34 : layout.isStacked ? 6 : 14) : 8);
+  const centred = width - key - (isLow ? (hasTerm ? 34 : 6) : 8);
   // A label that's too long for the middle of a low cell moves away from its term.
   const label = isNamed ? leads : (entry?.label ?? "");
-  const shift = isLow && hasTerm && textWidth(label, `${size}px ${isNamed ? SANS : MONO}`) > centred ? 7 : 0;
+  const shift =
+    isLow && hasTerm && textWidth(label, `${sizeMax}px ${isNamed ? SANS : MONO}`) > centred ? 7 : 0;
   const room = centred + 2 * shift;
+  const size = isNamed ? sizeMax : fitSize(isEmpty ? (gone ?? "") : label, room, sizeMax);
   const fitted = (/** @type {string} */ label) => fitLabel(label, room, `${size}px ${MONO}`);
   // A replaced entry stands above the one that replaced it.
   const isReplaced = !isEmpty && gone !== null && !isLow;

@@ -5,17 +5,17 @@
 import { counted } from "../../core/phrases.js";
 import { lastIndex, replicaOf } from "../../core/state.js";
 import { operationWords, skinOf } from "../../core/vocabulary.js";
+import { ANSWERS_HEIGHT, rowCount } from "../layout/row-sizes.js";
+import { clamp, Keyed, SANS, set, shape, show, textWidth, write } from "../svg.js";
 import { alignedName, alignLogs, hasLoss, isLossPast, namesTerms } from "./aligned.js";
 import { drawAnswer, drawCell, makeAnswer, makeCell } from "./cells.js";
 import { earlierMode } from "./earlier-mode.js";
 import { survivorOf } from "./entries.js";
-import { ANSWERS_HEIGHT, rowCount } from "../layout/layout.js";
 import { RowDetails } from "./row-details.js";
-import { clamp, Keyed, SANS, set, shape, show, textWidth, write } from "../svg.js";
 import { Beside, drawTerm } from "./whole-logs.js";
 
+/** @import { Box } from "../layout/box.js" */
 /** @import { Layout } from "../layout/layout.js" */
-/** @import { Box } from "../emphasis/spots.js" */
 /** @import { Aligned as Column } from "./aligned.js" */
 /** @import { AnswerFigure, CellFigure } from "./cells.js" */
 /** @typedef {Record<"root" | "body" | "cross" | "letter", SVGElement>} BadgeFigure */

@@ -1,13 +1,13 @@
 /** The rows that the stacks show of a state, and where their cells, OKs and confirmations stand. */
 import { lastIndex, replicaOf } from "../../core/state.js";
 import { skinOf } from "../../core/vocabulary.js";
-import { alignLogs, hasLoss, isLossPast } from "./aligned.js";
-import { tallyOf } from "../cluster/lanes.js";
+import { tallyOf } from "../cluster/speakers.js";
 import { clamp } from "../svg.js";
+import { alignLogs, hasLoss, isLossPast } from "./aligned.js";
 
+/** @import { Box } from "../layout/box.js" */
 /** @import { Aligned } from "./aligned.js" */
 /** @import { Layout } from "../layout/layout.js" */
-/** @import { Box } from "../emphasis/spots.js" */
 /**
  * @typedef {object} Shown what the stacks show of a state
  * @property {ClusterState} state
@@ -24,12 +24,9 @@ export const ANSWER_WIDTH = { wide: 34, narrow: 24 };
 /** From one confirmation to the next: with a tick, and with only a letter. */
 export const CONFIRMATION_PITCH = { wide: 36, narrow: 17 };
 
-/** Return the write that a text points at, or else the newest that somebody asked for. @param {ClusterState} state @param {Spot | null} spot */
-function subjectOf(state, spot) {
-  const writes = Object.values(state.operations).filter(({ kind }) => kind !== "read");
-  if (spot && "index" in spot) return writes.findLast(({ index }) => index === (spot.last ?? spot.index));
-  return writes.findLast(({ background, lost }) => (spot && "lost" in spot ? lost : !background));
-}
+/** Return the newest write that somebody asked for. It keeps its colour while a text points at another. @param {ClusterState} state */
+export const subjectOf = ({ operations }) =>
+  Object.values(operations).findLast(({ kind, background }) => kind !== "read" && !background);
 
 /** Return whether a message is a write that a leader will put into its log. @param {ClusterState} state @param {MessageState} message */
 export const isForLog = (state, { kind, target }) =>
@@ -56,7 +53,7 @@ function confirmationsOf(state, subject, { isGradual, topics }) {
 /** Choose the rows: the newest entries, with room for a write on its way. @param {ClusterState} state @param {Layout} layout @param {Spot | null} spot @returns {Shown} */
 export function shownIn(state, layout, spot) {
   const { columns: count, look } = layout;
-  const subject = subjectOf(state, spot);
+  const subject = subjectOf(state);
   const coming = Object.values(state.messages).find(
     (each) => each.operation === subject?.id && isForLog(state, each) && subject.index === null,
   );

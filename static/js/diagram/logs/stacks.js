@@ -5,11 +5,15 @@
 import { counted } from "../../core/phrases.js";
 import { lastIndex, replicaOf } from "../../core/state.js";
 import { skinOf } from "../../core/vocabulary.js";
+import { centred } from "../layout/box.js";
+import { columnOf } from "../layout/layout.js";
+import { nextTo } from "../layout/placer.js";
+import { hiddenBy } from "../look.js";
+import { clamp, fitLabel, Keyed, SANS, set, shape, show, write } from "../svg.js";
 import { alignedName, hasLoss, isBookkeeping, isLossPast, namesTerms } from "./aligned.js";
 import { drawAnswer, drawCell, makeAnswer, makeCell } from "./cells.js";
 import { snapshotEnd } from "./entries.js";
 import { lagsOf, lagWords } from "./lag.js";
-import { hiddenBy } from "../look.js";
 import {
   ANSWER_WIDTH,
   answerPlace,
@@ -20,8 +24,8 @@ import {
   roomBeside,
   shownIn,
 } from "./stack-rows.js";
-import { clamp, fitLabel, Keyed, SANS, set, shape, show, textWidth, write } from "../svg.js";
 
+/** @import { Space } from "../layout/space.js" */
 /** @import { Aligned } from "./aligned.js" */
 /** @import { Layout } from "../layout/layout.js" */
 /** @import { Shown } from "./stack-rows.js" */
@@ -34,8 +38,6 @@ const WORDS_FONT = `600 11px ${SANS}`;
 export class Stacks {
   /** @type {Shown | null} */
   shown = null;
-  /** How far the marks on the right of a cell reach, by node and index. @type {Map<string, number>} */
-  #taken = new Map();
 
   /** @param {Element} layer */
   constructor(layer) {
@@ -56,20 +58,19 @@ export class Stacks {
     });
   }
 
-  /** @param {ClusterState} state @param {Layout} layout @param {Spot | null} spot what a text speaks of */
-  draw(state, layout, spot) {
+  /** @param {ClusterState} state @param {Layout} layout @param {Spot | null} spot what a text speaks of @param {Space} space */
+  draw(state, layout, spot, space) {
     const shown = (this.shown = shownIn(state, layout, spot));
     const { rows } = shown;
     const areMixed = namesTerms(state, rows, layout.look);
-    this.#taken.clear();
     this.root.toggleAttribute("data-loss-is-past", isLossPast(state, layout.look));
     this.root.toggleAttribute("data-partial", rows[1].index > 2);
-    this.logs.update(Object.keys(state.nodes), String, (figure, node) => drawLog(figure, node, shown));
-    this.#drawConfirmations(shown);
+    this.logs.update(Object.keys(state.nodes), String, (figure, node) => drawLog(figure, node, shown, space));
+    this.#drawConfirmations(shown, space);
     this.rows.update(
       rows,
       ({ index }) => String(index),
-      (figure, row) => this.#drawRow(figure, row, shown, areMixed),
+      (figure, row) => this.#drawRow(figure, row, shown, areMixed, space),
     );
     const { x, width } = bandOf(layout);
     show(this.apart, rows[0].isApart);
@@ -87,8 +88,8 @@ export class Stacks {
     set(this.moving, { transform: `translate(0,${y})` });
   }
 
-  /** @param {ReturnType<typeof makeRow>} figure @param {Aligned} row @param {Shown} shown @param {boolean} areMixed */
-  #drawRow(figure, row, { state, layout, rows, subject }, areMixed) {
+  /** @param {ReturnType<typeof makeRow>} figure @param {Aligned} row @param {Shown} shown @param {boolean} areMixed @param {Space} space */
+  #drawRow(figure, row, { state, layout, rows, subject }, areMixed, space) {
     const { chip, nodes } = layout;
     const { index, writes, cells } = row;
     const y = layout.logY + rows.indexOf(row) * chip.pitch;
@@ -109,11 +110,10 @@ export class Stacks {
     const hasIndex = !isBlank && answerX - answerWidth / 2 > band.x + INDEX_WIDTH;
     write(figure.index, hasIndex ? String(skinOf(state)?.fetches ? index - 1 : index) : ""); // Offsets count from 0.
     set(figure.index, { x: band.x + INDEX_WIDTH / 2, y: chip.height / 2 + 4 });
+    if (hasIndex) space.register("index", { x: band.x, y, width: INDEX_WIDTH, height: chip.height });
     const [leader] = state.leaders;
     const holds = (/** @type {string} */ node) => subject && cells[node]?.entry?.operation === subject.id;
-    const isDue = leader !== null && state.nodes[leader].state !== "dead" && holds(leader) && !hasLoss(row);
-    const isReached = (/** @type {string} */ node) =>
-      state.nodes[node].state !== "dead" && !state.links[`${leader}>${node}`]?.cut;
+    const isDue = leader !== null && holds(leader) && !hasLoss(row);
     figure.cells.update(Object.keys(cells), String, (cell, node) => {
       set(cell.root, {
         transform: `translate(${nodes[node].x - chip.width / 2},0)`,
@@ -121,7 +121,7 @@ export class Stacks {
       });
       const follows = {
         isSubject: holds(node),
-        isDue: isDue && !cells[node].entry && !cells[node].isStalled && isReached(node),
+        isDue: isDue && !cells[node].entry && !cells[node].isStalled && !replicaOf(state, node).is_stranded,
       };
       drawCell(cell, cells[node], chip, layout, hasLoss(row), areMixed, follows);
       cell.root.toggleAttribute("data-in-snapshot", index <= snapshotEnd(replicaOf(state, node)));
@@ -133,30 +133,24 @@ export class Stacks {
       ({ operation }) => nodeOf(operation),
       (answer, each) => {
         const { x, width } = answerPlace(layout, nodeOf(each.operation));
+        space.register("answer", centred({ x, y: y + chip.height / 2 }, width, 18));
         drawAnswer(answer, each, { x, y: chip.height / 2 }, width < ANSWER_WIDTH.wide ? 11 : 12, width);
       },
     );
-    this.#drawNote(figure.note, row, fate, state, layout);
-  }
-
-  /** Name a write's fate beside the node that decided it, if there's room. @param {SVGElement} note @param {Aligned} row @param {string} fate @param {ClusterState} state @param {Layout} layout */
-  #drawNote(note, { index, writes }, fate, state, { chip }) {
+    // A write's fate stands beside the node that decided it.
     const told = writes.find(({ isLost, hasSurvived }) => isLost || hasSurvived);
     const { node = null, survived_on = null } = told ? state.operations[told.operation] : {};
-    const beside = fate === "lost" ? node : survived_on;
-    const place = beside ? this.besideOf(beside, index) : null;
-    const room = place?.room ?? 0;
-    const versions =
-      fate === "lost" ? [`${fitLabel(told?.label ?? "", 70, WORDS_FONT)} is lost`, "lost"] : [fate, "✓"];
-    const words = versions.find((each) => textWidth(each, WORDS_FONT) <= room) ?? "";
-    write(note, words);
-    if (!place || words === "") return;
-    set(note, { x: place.x, y: chip.height / 2 + 4 });
-    this.#taken.set(`${beside} ${index}`, place.x + textWidth(words, WORDS_FONT));
+    space.offer(figure.note, {
+      kind: "fate",
+      wordings:
+        fate === "lost" ? [`${fitLabel(told?.label ?? "", 70, WORDS_FONT)} is lost`, "lost"] : [fate, "✓"],
+      anchors: this.besideOf((fate === "lost" ? node : survived_on) ?? "", index),
+      origin: { x: 0, y },
+    });
   }
 
-  /** @param {Shown} shown */
-  #drawConfirmations(shown) {
+  /** @param {Shown} shown @param {Space} space */
+  #drawConfirmations(shown, space) {
     const { confirmations, index, subject } = shown;
     const isShown = confirmations && this.boxOf({ node: confirmations.leader, index: Number(index) });
     this.confirmations.update(
@@ -175,18 +169,17 @@ export class Stacks {
         });
         set(pill, { x: -width / 2, y: -8, width, height: 16 });
         write(words, width > CONFIRMATION_PITCH.narrow ? `${node} ${isCounted ? "✓" : "?"}` : node);
-        this.#taken.set(`${confirmations?.leader} ${index}`, x + width / 2);
+        space.register("confirmation", centred({ x, y }, width, 16));
       },
     );
   }
 
-  /** Return where words can begin on the right of an entry, and their room; null if it isn't drawn. @param {string} node @param {number} index */
+  /** Return anchors on the right of an entry, as far as the next stack; none if it isn't drawn. @param {string} node @param {number} index */
   besideOf(node, index) {
     const cell = this.boxOf({ node, index });
-    if (cell === null || this.shown === null) return null;
-    const edge = cell.x + cell.width;
-    const x = Math.max(edge, this.#taken.get(`${node} ${index}`) ?? 0) + 12;
-    return { x, y: cell.y + cell.height / 2, room: edge + roomBeside(this.shown.layout, node) - x };
+    if (cell === null || this.shown === null) return [];
+    const length = Math.floor(roomBeside(this.shown.layout, node) / 12);
+    return Array.from({ length }, (_, step) => nextTo(cell, ["right"], 10 + 12 * step, step / 10)).flat();
   }
 
   /** @param {Spot} spot */
@@ -214,45 +207,41 @@ function makeRow(layer) {
 /** @param {Element} layer */
 function makeLog(layer) {
   const root = shape("g", { role: "img" }, layer);
-  const [back, head] = [
-    shape("rect", { class: "back", rx: 12 }, root),
-    shape("text", { "font-size": 11 }, root),
-  ];
   return {
     root,
-    back,
-    head,
-    title: shape("tspan", { class: "title" }, head),
-    lag: shape("tspan", { class: "lag" }, head),
+    back: shape("rect", { class: "back", rx: 12 }, root),
+    head: shape("text", { "font-size": 11 }, root),
   };
 }
 
-/** Draw the back of a stack, and count what its rows don't show. @param {ReturnType<typeof makeLog>} figure @param {string} node @param {Shown} shown */
-function drawLog(figure, node, { state, layout, rows }) {
-  const { chip, look, logY, column } = layout;
+/** Draw the back of a node's column, and return the column's box. @param {SVGElement} back @param {Layout} layout @param {string} node @param {Space} space */
+export function drawBack(back, layout, node, space) {
   const { x, y } = layout.nodes[node];
+  const width = Math.min(layout.chip.width + 14, layout.column - 2);
+  set(back, { x: x - width / 2, y, width, height: layout.tops.sideNames + 2 - y });
+  return space.register("column", columnOf(layout, node));
+}
+
+/** Draw the back of a stack, and count what its rows don't show. @param {ReturnType<typeof makeLog>} figure @param {string} node @param {Shown} shown @param {Space} space */
+function drawLog(figure, node, { state, layout, rows }, space) {
+  const { look } = layout;
   const replica = replicaOf(state, node);
-  const width = Math.min(chip.width + 14, column - 2);
-  set(figure.back, { x: x - width / 2, y, width, height: logY + rows.length * chip.pitch + 2 - y });
+  const column = drawBack(figure.back, layout, node, space);
   const end = lastIndex(replica);
   const drawn = rows.filter(({ index }) => index <= end).map(({ index }) => index);
   const skipped = hiddenBy(look).includes("bookkeeping") ? replica.log.filter(isBookkeeping) : [];
   const count = end - drawn.length - skipped.filter(({ index }) => !drawn.includes(index)).length;
   const earlier = count > 0 ? `${count} ${rows[0].isApart ? "more" : "earlier"}` : "";
   // The rows show a small lag by themselves.
-  const lags = look.isBare ? [] : lagsOf(state, node, look.isPlain);
+  const lags = look.isBare || look.marks?.includes("lag") === false ? [] : lagsOf(state, node, look.isPlain);
   const lag = lagWords(lags.filter(({ count, what }) => count >= rows.length || what === "not applied"));
-  const fits = (/** @type {string[]} */ words) => textWidth(words.join(""), WORDS_FONT) <= column - 4;
-  const heads = [
-    [earlier && lag ? `${earlier}, ` : earlier, lag],
-    ["", lag],
-    [earlier, ""],
-    [count > 0 ? `+${count}` : "", ""],
-  ];
-  const [title, late] = heads.find(fits) ?? ["", ""];
-  write(figure.title, title);
-  write(figure.lag, late);
-  set(figure.head, { x, y: logY - 5 });
+  set(figure.head, { class: lag ? "lag" : "title" });
+  space.offer(figure.head, {
+    kind: "lag",
+    wordings: lag ? [lag, ...lags.map((each) => lagWords([each]))] : [earlier, count > 0 ? `+${count}` : ""],
+    widthMax: layout.column - 4,
+    anchors: [...nextTo(column, ["above"], 1.5), ...nextTo(column, ["aboveRight"], 2, 1)],
+  });
   const name = `${node}’s ${skinOf(state)?.logName(state, node) ?? "log"}`;
   set(figure.root, {
     class: `log ${state.nodes[node].state === "dead" ? "dead" : replica.role}`,

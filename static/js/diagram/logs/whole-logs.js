@@ -3,9 +3,9 @@
  * Beside each row stand its node's vote and the leader's next index for it.
  */
 import { lastIndex, replicaOf } from "../../core/state.js";
-import { ANSWERS_HEIGHT } from "../layout/layout.js";
-import { entryWords, TERM_COLOURS, termColour } from "./entries.js";
+import { ANSWERS_HEIGHT } from "../layout/row-sizes.js";
 import { clamp, Keyed, MONO, offerWhole, set, shape, show, textWidth, write } from "../svg.js";
+import { entryWords, TERM_COLOURS, termColour } from "./entries.js";
 
 /** @import { Cell } from "./aligned.js" */
 /** @import { CellFigure } from "./cells.js" */

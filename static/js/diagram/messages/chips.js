@@ -4,8 +4,8 @@
  */
 import { lastIndex, replicaOf } from "../../core/state.js";
 import { sharedCutX } from "../cluster/lanes.js";
-import { isClient, landingY, laneY, portOf } from "../layout/layout.js";
 import { lengthOf } from "../layout/paths.js";
+import { isClient, landingY, laneY, portOf } from "../layout/wires.js";
 import { answerPlace, confirmationPlace, isForLog, WRITES } from "../logs/stack-rows.js";
 import { EMPTY_ENTRY } from "../wording.js";
 
@@ -14,7 +14,9 @@ import { EMPTY_ENTRY } from "../wording.js";
 /** @import { Shown } from "../logs/stack-rows.js" */
 
 /** The part of its time that a message spends on the wires. It drops into a log, or leaves one, in the rest. */
-const ON_WIRE_PART = 0.65;
+const ON_WIRE_PART = 0.75;
+/** A slow copy drops no longer than a usual one, but for at least this part of its time. */
+const DROP_PART_MIN = 0.02;
 /** An OK is quick to pass the earlier ones, which it would seem to belong to. */
 const PAST_ANSWERS_PART = 0.12;
 /** From a node's drop to the chip that waits beside it, so that the marks of a cut stay in view. */
@@ -24,7 +26,7 @@ const PAST_DROP = 14;
 export function waitingPlace(state, layout, node, lane, width) {
   const { x } = layout.nodes[node];
   const way = Object.values(layout.nodes).some((other) => other.x > x) || x < layout.width / 2 ? 1 : -1;
-  const aside = way < 0 && layout.isStacked ? Math.round(layout.radius * 0.7) + 6 : PAST_DROP; // Past a client's link.
+  const aside = way < 0 ? Math.round(layout.radius * 0.7) + 6 : PAST_DROP; // Past a client's link.
   const row = Object.keys(layout.nodes);
   const neighbour = row[row.indexOf(node) + way];
   const cutX = neighbour ? sharedCutX(state, layout, node, neighbour) : null;
@@ -50,7 +52,7 @@ function hasSubject({ state, subject }, { operation, source, last_index: last, m
  * Return a way of two legs, and how far a message has come after a part of its time. The second leg speeds up, so
  * that a chip doesn't seem to rest on the entries that it passes.
  * @param {Point[]} first @param {Point[]} second @param {number} firstPart of the time
- * @param {number} [stop] the distance at which it stays, if it won't arrive @returns {Partial<Route>}
+ * @param {number} [stop] the distance at which it stays, if it won't arrive
  */
 function inTwoLegs(first, second, firstPart, stop = Infinity) {
   const path = [...first, ...second];
@@ -59,7 +61,11 @@ function inTwoLegs(first, second, firstPart, stop = Infinity) {
     part < firstPart
       ? (turn * part) / firstPart
       : turn + (length - turn) * ((part - firstPart) / (1 - firstPart)) ** 2;
-  return { path, isWhole: true, partAt: (part) => Math.min(distanceAt(part), stop) / length };
+  return {
+    path,
+    isWhole: true,
+    partAt: (/** @type {number} */ part) => Math.min(distanceAt(part), stop) / length,
+  };
 }
 
 /**
@@ -80,7 +86,7 @@ export function throughStacks(shown, message, route, lane) {
   if (isRequest || isCopy) {
     const way = isCopy
       ? copyWay(shown, message, route, lane, last - more, isStopped)
-      : !isCut && isForLog(shown.state, message) && requestWay(shown, target, path, isStopped);
+      : isForLog(shown.state, message) && requestWay(shown, target, path, isStopped || isCut);
     return { ...route, ...way, isChip: true, isSubject: hasSubject(shown, message) };
   }
   if (isCut || isStopped || !(source in nodes)) return route;
@@ -106,7 +112,7 @@ function requestWay(shown, leader, link, isStopped) {
  * @param {Shown} shown @param {MessageState} message @param {Route} route @param {number} lane
  * @param {number} index its first entry's @param {boolean} isStopped @returns {Partial<Route>}
  */
-function copyWay(shown, { source, target }, { path, isCut }, lane, index, isStopped) {
+function copyWay(shown, { source, target, sent_us, arrives_us }, { path, isCut }, lane, index, isStopped) {
   const { state, layout } = shown;
   const { chip } = layout;
   const [junction, corner] = /** @type {Point[]} */ (path);
@@ -121,9 +127,24 @@ function copyWay(shown, { source, target }, { path, isCut }, lane, index, isStop
   }
   const lengthTo = (/** @type {Point} */ { x }) => lengthOf([...start, { x, y: corner.y }]);
   const furthest = Math.max(1, ...Object.values(layout.nodes).map(lengthTo));
-  const stop = isStopped ? lengthTo(corner) + landingY(layout, lane) - corner.y - chip.height / 3 : Infinity;
+  const landing = { x: corner.x, y: Math.max(corner.y, layout.tops.circles - chip.height / 2 - 1) };
+  const wire = [...start, corner, landing];
   const drop = [{ x: corner.x, y: layout.y }, cellAt(shown, target, index)];
-  return inTwoLegs([...start, corner], drop, (ON_WIRE_PART * lengthTo(corner)) / furthest, stop);
+  const usualPart = Math.min(1, Number(state.settings.latency) / Math.max(1, arrives_us - sent_us));
+  const wirePart = 1 - Math.max(DROP_PART_MIN, (1 - ON_WIRE_PART) * usualPart);
+  const { partAt, ...way } = inTwoLegs(wire, drop, wirePart, isStopped ? lengthOf(wire) : Infinity);
+  // A nearer node's copy is first to reach its drop, and takes the rest of the time to come down it.
+  const [cornerPart, share] = [
+    (0.9 * wirePart * lengthTo(corner)) / furthest,
+    (wirePart * lengthTo(corner)) / lengthOf(wire),
+  ];
+  const paced = (/** @type {number} */ part) => {
+    if (part < cornerPart) return (share * part) / cornerPart;
+    return part < wirePart
+      ? share + ((wirePart - share) * (part - cornerPart)) / (wirePart - cornerPart)
+      : part;
+  };
+  return { ...way, partAt: (part) => partAt(paced(part)) };
 }
 
 /** Return the way of a write's OK, which starts beside its entry. @param {Shown} shown @param {MessageState} message @param {Point[]} link */
@@ -139,5 +160,5 @@ function confirmationWay(shown, { source, target, confirms_index: last = 0 }, la
   const { confirmations, index = Infinity } = shown;
   const end = confirmations?.leader === target && last >= index && confirmationPlace(shown, source);
   if (!end) return null;
-  return inTwoLegs([cellAt(shown, source, index), ...lane], [end], ON_WIRE_PART + 0.1);
+  return inTwoLegs([cellAt(shown, source, index), ...lane], [end], ON_WIRE_PART);
 }

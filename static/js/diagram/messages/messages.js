@@ -2,24 +2,20 @@
  * The messages in flight.
  *
  * A message has a send time and an arrival time, so its place on its path depends only on the time shown.
- * State changes decide which messages are drawn; between them, only their places change. A text never covers
- * another: copies of one message travel as one until there's room between them, answers queue, and whatever
- * still doesn't fit becomes a dot.
+ * State changes decide which messages are drawn; between them, only their places change.
  */
 import { isFlow, isIdle, replicaOf } from "../../core/state.js";
 import { dialectOf } from "../../core/vocabulary.js";
-import { linkOf, tagAt } from "../cluster/clients.js";
-import { tagBoxes } from "../cluster/lanes.js";
-import { isClient, landingY, LID_HEIGHT } from "../layout/layout.js";
-import { pointOn } from "../layout/paths.js";
-import { isAnswer, laneOf, routeOf } from "./routes.js";
-import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, write } from "../svg.js";
+import { isClient } from "../layout/wires.js";
+import { clamp, fitLabel, fitSize, Keyed, MONO, SANS, set, shape, show, textWidth, write } from "../svg.js";
 import { drawsEachRequest, messageWords } from "../wording.js";
 import { Crowd } from "./crowd.js";
+import { isAnswer, laneOf, routeOf } from "./routes.js";
+import { DOT_SIZE, makeRoom, pointAt, textOf, thin } from "./spacing.js";
 
+/** @import { Space } from "../layout/space.js" */
 /** @import { Layout } from "../layout/layout.js" */
-/** @typedef {Pick<Token, "path" | "isCut" | "exit" | "isChip" | "isSubject" | "isWhole" | "partAt">} Route */
-/** @typedef {Pick<Token, "at" | "width" | "height" | "size">} Words */
+/** @typedef {Pick<Token, "path" | "isCut" | "isChip" | "isSubject" | "isWhole" | "partAt">} Route */
 /**
  * @typedef {object} Token a message as it's drawn
  * @property {SVGElement} root
@@ -32,7 +28,6 @@ import { Crowd } from "./crowd.js";
  * @property {MessageState | null} message
  * @property {Point[] | null} path
  * @property {boolean} isCut whether its path ends at a cut
- * @property {Point | null} exit the edge of the hub that it comes out of
  * @property {boolean} [isChip] true for a write that's drawn as the entry it becomes
  * @property {boolean} [isSubject] true if that's the write which the picture follows
  * @property {boolean} [isWhole] true if it doesn't grow out of its sender, because it starts or ends as a mark
@@ -48,6 +43,7 @@ import { Crowd } from "./crowd.js";
  * @property {string} name for screen readers
  * @property {number} order the number in that name, or 0
  * @property {string} way messages with the same text on the same way can travel as one
+ * @property {number} part of its path that's behind it
  * @property {Point} at
  * @property {number} width
  * @property {number} height
@@ -71,24 +67,18 @@ const ELECTION_KINDS = new Set(["vote-request", "vote", "hand-over"]);
 const STILL_PARTS = [0.4, 0.22, 0.31, 0.13, 0.48];
 /** A copy this slow lingers above other nodes, so it says where it's going. */
 const ADDRESSED_FROM_US = 900_000;
-const GAP = 3;
-const DOT_SIZE = 9;
-/** The cross of a lost message is larger than its dot. */
-const CROSS_SIZE = 14;
-/** The furthest that a message with words leaves its path to pass a label. */
-const DETOUR_MAX = 8;
-/** Enough for the reason on a tray's lid. */
-const LID_WIDTH = 110;
+/** At rest, a lost message is drawn in full until it has faded this far, and then not at all. */
+const FADED = 0.15;
 /** How far from its centre a dot can be clicked. */
 const HIT_RADIUS = 13;
-/** The most answers that queue: one from each other node. More would be pushed out of the picture. */
-const QUEUE_MAX = 8;
 /** A crowd of messages begins above the first count, and ends below the second. Nobody could read their words. */
 const [CROWD_FROM, CROWD_UNTIL] = [60, 40];
 
 export class Messages {
   #crowd;
   #isByHand = false;
+  /** @type {Space | null} */
+  #space = null;
 
   /** @param {Element} layer @param {(node: string) => void} onGone called with the target of a focused message that has disappeared */
   constructor(layer, onGone) {
@@ -100,28 +90,23 @@ export class Messages {
     this.isStill = false;
     this.isRealTime = false;
     this.isCrowded = false;
-    /** @type {Words[]} */
-    this.tags = [];
-    /** The counts, which messages pass behind. @type {Words[]} */
-    this.hubs = [];
     // In Chromium, an SVG element that listens for the focus becomes a tab stop itself.
     for (const kind of ["focusin", "focusout"])
       layer.closest("div")?.addEventListener(kind, () => this.tokens.used.forEach(place));
   }
 
-  /** @param {ClusterState} state @param {Layout} layout @param {boolean} isStill without motion, each message waits at a fixed place @param {Words[]} hubs the counts, which would cover a message @param {{ load(token: Token): void }} [subjects] add the cargo @param {(message: MessageState, route: Route, lane: number) => Route} [throughStacks] leads a route on into them */
-  draw(state, layout, isStill, hubs = [], subjects, throughStacks) {
+  /** @param {ClusterState} state @param {Layout} layout @param {boolean} isStill without motion, each message waits at a fixed place @param {Space} space @param {{ load(token: Token): void }} [subjects] add the cargo @param {(message: MessageState, route: Route, lane: number) => Route} [throughStacks] leads a route on into them */
+  draw(state, layout, isStill, space, subjects, throughStacks) {
     this.isStill = isStill;
     this.isRealTime = state.pace !== undefined;
     this.#isByHand = state.settings.delivery === "by-hand";
-    this.tags = tagsOf(state, layout);
-    this.hubs = hubs;
+    this.#space = space;
     const single = Object.values(state.messages).filter(
       (message) =>
         !isInFlow(state, layout, message) &&
         !isRepaired(state, message) &&
         !isMoot(state, message) &&
-        !hidesCut(layout, message),
+        !hidesCut(message),
     );
     const messages = withoutClutter(single, this.isRealTime);
     const { activeElement } = document;
@@ -133,7 +118,7 @@ export class Messages {
       messages,
       (message) => String(message.id),
       (token, message, isNew) => {
-        const lane = layout.lanes > 1 ? laneOf(state, message) : 0; // Or it would fly over the logs.
+        const lane = layout.lanes > 1 ? laneOf(state, message) : 0;
         // By hand, a message shows the number that `deliver message` takes.
         if (isStill) order = state.settings.delivery === "by-hand" ? message.id : order + 1;
         const setting = `${lane} ${order}`;
@@ -144,7 +129,7 @@ export class Messages {
         // The way into a stack depends on its rows, which move.
         if (isChanged || (throughStacks && token.words !== "")) {
           const words = wordsOn(state, message, layout, token.isUnawaited);
-          const route = routeOf(state, layout, message, lane, layout.isStacked || words === "");
+          const route = routeOf(state, layout, message, lane);
           drawToken(
             token,
             message,
@@ -164,11 +149,12 @@ export class Messages {
           token,
           message.dropped_us === null ? STILL_PARTS[turn % STILL_PARTS.length] : token.isCut ? 1 : 0.45,
           1,
+          false,
         );
       },
       (token, { kind }) => token.message?.kind === kind, // Another kind would restyle all of its parts.
     );
-    if (isStill) this.#place(false);
+    if (isStill) this.#place(false, false);
     if (focused && !this.tokens.used.get(String(focused.id))?.path)
       this.onGone(isClient(focused.target) ? focused.source : focused.target);
   }
@@ -180,8 +166,8 @@ export class Messages {
     set(this.layer, { "aria-hidden": String(!areStaying && !this.layer.contains(document.activeElement)) });
   }
 
-  /** Move every message to its position at `timeUs`. @param {number} timeUs @param {boolean} isPlaying */
-  move(timeUs, isPlaying) {
+  /** Move every message to its position at `timeUs`. @param {number} timeUs @param {boolean} isPlaying @param {boolean} isMoving */
+  move(timeUs, isPlaying, isMoving) {
     this.#offerToKeyboard(!isPlaying || this.#isByHand);
     if (this.isStill) return;
     for (const token of this.tokens.used.values()) {
@@ -198,23 +184,17 @@ export class Messages {
         ? clamp(1, FADE_FLIGHTS * (message.arrives_us - message.sent_us), usual)
         : usual;
       const age = message.dropped_us === null ? 0 : clamp(0, (timeUs - message.dropped_us) / fade, 1);
-      locate(token, clamp(0, part, 1), 1 - age ** 2);
+      locate(token, clamp(0, part, 1), 1 - age ** 2, isMoving);
     }
-    this.#place(isPlaying);
+    this.#place(isPlaying, isMoving);
   }
 
-  /** @param {boolean} isPlaying */
-  #place(isPlaying) {
+  /** @param {boolean} isPlaying @param {boolean} isMoving */
+  #place(isPlaying, isMoving) {
     const tokens = [...this.tokens.used.values()].filter(({ path }) => path !== null);
     this.isCrowded = !this.isStill && tokens.length > (this.isCrowded ? CROWD_UNTIL : CROWD_FROM);
     if (this.isCrowded) thin(tokens);
-    else {
-      if (!this.isStill) join(tokens);
-      tokens.forEach(leaveHub);
-      queue(tokens);
-      for (const token of tokens) if (!token.isChip) avoid(token, this.tags);
-      separate(tokens, this.hubs, this.isStill);
-    }
+    else if (this.#space) makeRoom(tokens, this.#space, { isMoving, isStill: this.isStill });
     this.#drawCrowd(this.isCrowded && isPlaying ? tokens : []);
     for (const token of tokens) place(token);
   }
@@ -256,8 +236,8 @@ const isUnawaited = (state, { kind, success }) =>
 const isRepaired = ({ links, nodes }, { reason, source, target }) =>
   reason === "cut" && !links[`${source}>${target}`]?.cut && nodes[source]?.state !== "dead";
 
-/** Return whether a lost heartbeat would only cover the mark of the cut that ended it. @param {Layout} layout @param {MessageState} message */
-const hidesCut = ({ isStacked }, message) => isStacked && message.reason === "cut" && isIdle(message);
+/** Return whether a lost heartbeat would only cover the mark of the cut that ended it. @param {MessageState} message */
+const hidesCut = (message) => message.reason === "cut" && isIdle(message);
 
 /** Return whether a lost message about an election adds nothing: its target is dead, or the race is over. @param {ClusterState} state @param {MessageState} message */
 function isMoot(state, { kind, label, reason, source, dropped_us }) {
@@ -315,7 +295,6 @@ function makeToken(layer) {
     message: null,
     path: null,
     isCut: false,
-    exit: null,
     layout: null,
     setting: "",
     words: "",
@@ -328,6 +307,7 @@ function makeToken(layer) {
     name: "",
     order: 0,
     way: "",
+    part: 0,
     at: { x: 0, y: 0 },
     width: 0,
     height: 0,
@@ -345,10 +325,12 @@ function drawToken(token, message, route, layout, order, whole) {
   const { path, isChip } = Object.assign(token, plain, route);
   const isDropped = message.dropped_us !== null;
   const { chip } = layout;
-  const size = isChip ? chip.size : layout.isCompact ? 11 : 12.5;
-  const font = `600 ${size}px ${ELECTION_KINDS.has(message.kind) || isAnswer(message) ? SANS : MONO}`;
   const usual = layout.isNarrow ? 80 : 100;
-  const words = fitLabel(whole, isChip ? Math.max(chip.width - 6, message.more ? usual : 0) : usual, font);
+  const room = isChip ? Math.max(chip.width - 6, message.more ? usual : 0) : usual;
+  const isCompact = layout.box < 22;
+  const size = isChip ? fitSize(whole, room, chip.size) : isCompact ? 11 : 12.5;
+  const font = `600 ${size}px ${ELECTION_KINDS.has(message.kind) || isAnswer(message) ? SANS : MONO}`;
+  const words = fitLabel(whole, room, font);
   token.layout = layout;
   token.message = message;
   token.drawn = null;
@@ -360,9 +342,11 @@ function drawToken(token, message, route, layout, order, whole) {
     message.label !== "–" &&
     message.arrives_us - message.sent_us >= ADDRESSED_FROM_US;
   token.address =
-    isSlow && order === 0 && !isDropped && !(isChip && chip.width < usual) ? ` to ${message.target}` : "";
+    isSlow && order === 0 && !isDropped && !(isChip && layout.column < 2 * usual)
+      ? ` to ${message.target}`
+      : "";
   token.wordsWidth = textWidth(token.words + token.address, font);
-  token.height = isChip ? chip.height : size + (layout.isCompact ? 6 : 9);
+  token.height = isChip ? chip.height : size + (isCompact ? 6 : 9);
   const direction = path === null ? 0 : Math.sign(path[1].x - path[0].x);
   // Answers name their sender, so only questions can travel as one.
   token.way =
@@ -402,179 +386,22 @@ function nameOf(message, { look }, order, shown = "") {
   return `${kind === "heartbeat" ? kind : carried}, ${ends}${dropped_us === null ? "" : ", dropped"}`;
 }
 
-/** Place a message on its path. @param {Token} token @param {number} part of the way @param {number} strength */
-function locate(token, part, strength) {
+/** Place a message on its path. @param {Token} token @param {number} part of the way @param {number} strength @param {boolean} isMoving false to draw it whole, at full strength */
+function locate(token, part, strength, isMoving) {
   if (token.path === null) return;
-  token.at = pointOn(token.path, token.partAt?.(part) ?? part);
+  token.part = token.partAt?.(part) ?? part;
   token.size = Math.min(1, 0.4 + Math.min(part, token.isCut ? 1 : 1 - part) * 8);
   const isWhole = token.isChip || token.isWhole || token.layout?.look.isLargePrint;
-  if (token.message?.dropped_us !== null || isWhole) token.size = 1;
-  token.strength = strength;
+  if (token.message?.dropped_us !== null || isWhole || !isMoving) token.size = 1;
+  token.strength = isMoving ? strength : Number(strength > FADED);
   token.count = 1;
-  token.isDot = token.words === "" || strength === 0;
+  token.isDot = token.words === "" || token.strength === 0;
   token.width = token.isDot ? DOT_SIZE : token.wordsWidth + 14;
   if (token.isChip && !token.isDot)
     token.width = Math.max(token.wordsWidth + 8, token.layout?.chip.width ?? 0);
   token.isCovered = false;
-  const half = (token.width * token.size) / 2; // On a path along the picture's edge, it mustn't be cut off.
-  token.at.x = clamp(half, token.at.x, (token.layout?.width ?? Infinity) - half);
+  token.at = pointAt(token, token.part);
 }
-
-// --- making room -----------------------------------------------------------------------------------
-
-/** Keep a question's words beside its speaker's hub: behind it, only their end could be read. @param {Token} token */
-function leaveHub(token) {
-  const { exit, path, at, width, size, isDot } = token;
-  if (exit === null || path === null || isDot || Math.abs(at.y - exit.y) > 1) return;
-  const way = Math.sign(path[1].x - path[0].x);
-  const clear = exit.x + (way * width * size) / 2;
-  if (way * (clear - at.x) > 0 && way * (path[1].x - clear) > -DOT_SIZE) at.x = clear;
-}
-
-/** Draw a crowd as dots of one size, which are cheap to move. @param {Token[]} tokens */
-function thin(tokens) {
-  for (const token of tokens) {
-    token.isDot = true;
-    token.size = 1;
-  }
-}
-
-/** Let copies of one message travel as one until there's room between them. @param {Token[]} tokens */
-function join(tokens) {
-  /** @type {Map<string, Token[]>} */
-  const ways = new Map();
-  for (const token of tokens) {
-    if (token.way === "") continue;
-    const same = ways.get(token.way);
-    if (same) same.push(token);
-    else ways.set(token.way, [token]);
-  }
-  for (const copies of ways.values()) {
-    copies.sort((a, b) => a.at.x - b.at.x);
-    let lead = copies[0];
-    for (const token of copies.slice(1)) {
-      const isClose = Math.abs(lead.at.y - token.at.y) < token.height;
-      if (!isClose || token.at.x - lead.at.x > (lead.width + token.width) / 2 + GAP) {
-        lead = token;
-        continue;
-      }
-      const count = lead.count + 1;
-      lead.at = {
-        x: (lead.at.x * lead.count + token.at.x) / count,
-        y: (lead.at.y * lead.count + token.at.y) / count,
-      };
-      lead.size = Math.max(lead.size, token.size);
-      lead.count = count;
-      lead.width = textWidth(textOf(lead), lead.font) + 14;
-      token.count = 0;
-    }
-  }
-}
-
-/** Let answers to one speaker queue on its lane, the first one nearest to it. @param {Token[]} tokens */
-function queue(tokens) {
-  /** @type {Map<string, Token[]>} */
-  const ways = new Map();
-  for (const token of tokens) {
-    const { message, path } = token;
-    if (token.isDot || message === null || path === null || !isAnswer(message) || message.dropped_us !== null)
-      continue;
-    if (token.isWhole || Math.abs(token.at.y - path[path.length - 1].y) > 1) continue; // It isn't on the lane.
-    const way = `${message.target} ${Math.sign(path[0].x - path[path.length - 1].x)}`;
-    const same = ways.get(way);
-    if (same) same.push(token);
-    else ways.set(way, [token]);
-  }
-  for (const answers of ways.values()) {
-    if (answers.length > QUEUE_MAX) continue;
-    const home = /** @type {Point[]} */ (answers[0].path).at(-1)?.x ?? 0;
-    answers.sort((a, b) => Math.abs(a.at.x - home) - Math.abs(b.at.x - home));
-    let [ahead] = answers;
-    for (const own of answers.slice(1)) {
-      const least = Math.abs(ahead.at.x - home) + (ahead.width * ahead.size + own.width * own.size) / 2 + GAP;
-      if (Math.abs(own.at.x - home) < least)
-        own.at = { x: home + Math.sign(own.at.x - home) * least, y: own.at.y };
-      ahead = own;
-    }
-  }
-}
-
-/** Return the labels that messages keep clear of. @param {ClusterState} state @param {Layout} layout @returns {Words[]} */
-function tagsOf(state, layout) {
-  /** @type {Words[]} */
-  const tags = Object.keys(layout.clients)
-    .map((client) => tagAt(layout, client, linkOf(state, layout, client)?.tag ?? ""))
-    .flatMap(({ x, y, width }) => (width > 0 ? { at: { x, y: y - 4 }, width, height: 12, size: 1 } : []));
-  for (const { left, right, top, bottom } of tagBoxes(state, layout)) {
-    const at = { x: (left + right) / 2, y: (top + bottom) / 2 };
-    tags.push({ at, width: right - left - 6, height: bottom - top, size: 1 });
-  }
-  for (const [node, { x }] of layout.tray > 0 ? Object.entries(layout.nodes) : []) {
-    const at = { x, y: landingY(layout, 0) - LID_HEIGHT / 2 };
-    if (state.traffic?.refusals[node])
-      tags.push({ at, width: Math.min(layout.column, LID_WIDTH), height: 12, size: 1 });
-  }
-  // Elsewhere, a message grows as it leaves its client. In large it's whole from the start.
-  if (layout.look.isLargePrint)
-    tags.unshift(...Object.values(layout.clients).map((at) => ({ ...at, at, size: 1 })));
-  return tags;
-}
-
-/** Move a message above or below a label that it would cover. If that's too far for its words, it passes as a dot. @param {Token} token @param {Words[]} tags */
-function avoid(token, tags) {
-  const isLost = token.message?.dropped_us !== null;
-  const dot = isLost ? CROSS_SIZE : DOT_SIZE;
-  for (const { at, width, height } of tags) {
-    const depth = () => {
-      const [across, down] = token.isDot ? [dot, dot] : [token.width + (isLost ? dot : 0), token.height];
-      if (Math.abs(token.at.x - at.x) >= (width + across * token.size) / 2) return 0;
-      return Math.max(0, (height + down * token.size) / 2 - Math.abs(token.at.y - at.y));
-    };
-    token.isDot ||= depth() > DETOUR_MAX;
-    token.at.y += (token.at.y < at.y ? -1 : 1) * depth();
-  }
-}
-
-/** Turn each message that would cover a count or an earlier message into a dot. Dots pass behind words. @param {Token[]} tokens @param {Words[]} hubs @param {boolean} isStill */
-function separate(tokens, hubs, isStill) {
-  const worded = [...hubs];
-  /** @param {Point} at @param {number} width @param {number} height @param {number} from the first of those with words that counts */
-  const covers = ({ x, y }, width, height, from = 0) =>
-    worded.some(
-      (other, place) =>
-        place >= from &&
-        Math.abs(other.at.x - x) < (other.width * other.size + width) / 2 &&
-        Math.abs(other.at.y - y) < (other.height * other.size + height) / 2,
-    );
-  // Chips and the marks that travel with them keep their shape, and overlap like a deck of cards. The last in the page lies on top.
-  const chips = tokens.filter(({ isChip, isWhole, isDot }) => (isChip || isWhole) && !isDot);
-  const isAbove = (/** @type {Token} */ a, /** @type {Token} */ b) =>
-    a.root.compareDocumentPosition(b.root) & Node.DOCUMENT_POSITION_PRECEDING;
-  for (const chip of chips.sort((a, b) => (isAbove(a, b) ? -1 : 1))) {
-    chip.isCovered = covers(chip.at, chip.wordsWidth, chip.height / 2, hubs.length);
-    if (chip.isCovered && chip.message?.dropped_us !== null)
-      chip.count = 0; // Their crosses would pile up.
-    else worded.push(chip);
-  }
-  // A client's message is soon gone, while a slow copy can be read before and after.
-  const rank = (/** @type {Token} */ { message }) => Number(message?.operation === null);
-  for (const token of tokens.toSorted((a, b) => rank(a) - rank(b))) {
-    if (token.isDot || token.count === 0 || token.isChip || token.isWhole) continue;
-    token.isDot = covers(token.at, token.width * token.size, token.height * token.size);
-    if (!token.isDot) worded.push(token);
-  }
-  // Without motion, a hidden message would never come out again. But the crosses of lost ones pile up.
-  const mayHide = (/** @type {Token} */ { message }) => !isStill || message?.dropped_us !== null;
-  for (const token of tokens) {
-    if (!token.isDot || !mayHide(token)) continue;
-    if (covers(token.at, 0, 0)) token.count = 0;
-    else if (token.message?.dropped_us !== null) worded.push({ ...token, width: 2, height: 2 });
-  }
-}
-
-/** @param {Token} token */
-const textOf = ({ words, address, count, layout }) =>
-  words + (count > 1 ? (layout?.look.isPlain ? "" : ` ×${count}`) : address);
 
 /** @param {Token} token */
 function place(token) {

@@ -2,14 +2,12 @@
 import { replicaOf } from "../../core/state.js";
 import { dialectOf } from "../../core/vocabulary.js";
 import { sharedCutX } from "../cluster/lanes.js";
-import { clientPath, hubWidth, isClient, lanePath, measuresOf, portOf } from "../layout/layout.js";
+import { clientPath, isClient, lanePath } from "../layout/wires.js";
 
 /** @import { Layout } from "../layout/layout.js" */
 /** @import { Route } from "./messages.js" */
 
 const ANSWERS = new Set(["reply", "vote", "fetch", "connect"]);
-/** From a hub to the words of a message that leaves it. */
-const GAP = 3;
 
 /** @param {MessageState} message */
 export const isAnswer = ({ kind }) => ANSWERS.has(kind);
@@ -36,20 +34,19 @@ function outsidePath(state, layout, { source, target }) {
   return null;
 }
 
-/** Return where a message travels. @param {ClusterState} state @param {Layout} layout @param {MessageState} message @param {number} lane @param {boolean} isOnLine true if it doesn't ride beside its lane @returns {Route} */
-export function routeOf(state, layout, message, lane, isOnLine) {
+/** Return where a message travels. @param {ClusterState} state @param {Layout} layout @param {MessageState} message @param {number} lane @returns {Route} */
+export function routeOf(state, layout, message, lane) {
   const { source, target } = message;
   if (!layout.nodes[source] || !layout.nodes[target])
-    return { path: outsidePath(state, layout, message), isCut: false, exit: null };
+    return { path: outsidePath(state, layout, message), isCut: false };
   const isInbound = isAnswer(message) || ("routine" in message && target === state.leaders[0]);
   const [speaker, listener] = isInbound ? [target, source] : [source, target];
-  const path = lanePath(layout, lane, speaker, listener, isInbound, isOnLine);
-  const way = Math.sign(layout.nodes[listener].x - layout.nodes[speaker].x);
-  const x = layout.nodes[speaker].x + portOf(layout, lane) + way * (hubWidth(layout, lane) / 2 + GAP);
-  const exit = isInbound || measuresOf(layout, lane).hub === 0 ? null : { x, y: path[0].y };
-  if (!state.links[`${source}>${target}`]?.cut) return { path, isCut: false, exit };
+  const path = lanePath(layout, lane, speaker, listener);
+  if (isInbound) path.reverse();
+  // One that was under way when its link was cut dies where it is.
+  if (!message.is_sent_into_cut) return { path, isCut: false };
   // It's lost at the mark of the cut: on the lane, or at the listener's drop.
   const cutX = sharedCutX(state, layout, speaker, listener);
   const cut = cutX === null ? path[1] : { x: cutX, y: path[1].y };
-  return { path: [...path.slice(0, isInbound && cutX !== null ? 2 : 1), cut], isCut: true, exit };
+  return { path: [...path.slice(0, isInbound && cutX !== null ? 2 : 1), cut], isCut: true };
 }

@@ -5,12 +5,14 @@
  */
 import { counted, duration } from "../../core/phrases.js";
 import { replicaOf } from "../../core/state.js";
+import { nextTo } from "../layout/placer.js";
+import { rowCount } from "../layout/row-sizes.js";
+import { clamp, fitLabel, fitSize, Keyed, MONO, set, shape, show, textWidth, write } from "../svg.js";
 import { waitingPlace } from "./chips.js";
-import { rowCount } from "../layout/layout.js";
-import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, write } from "../svg.js";
 
+/** @import { Box } from "../layout/box.js" */
+/** @import { Space } from "../layout/space.js" */
 /** @import { Layout } from "../layout/layout.js" */
-/** @import { Box } from "../emphasis/spots.js" */
 /**
  * @typedef {object} Queue
  * @property {string} node
@@ -20,7 +22,6 @@ import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, write 
  * @property {boolean} [isHeld] true during a hold
  */
 
-const WORDS_FONT = `600 11px ${SANS}`;
 const LABEL_WIDTH_MAX = 84;
 /** From the chip to its words, past the cross that it gets if it's never sent. */
 const WORDS_GAP = 14;
@@ -69,33 +70,21 @@ export function placeOf(state, layout, node, lane, width) {
 export class Unsent {
   /** The drawn queues, kept for the frames until the next state. @type {{ figure: ReturnType<typeof makeQueue>, queue: Queue, place: Box }[]} */
   #drawn = [];
-  /** @type {[ClusterState, Layout] | null} */
-  #given = null;
-  /** The virtual time of the hold that's drawn. @type {number | null} */
-  #heldUs = null;
 
   /** @param {Element} layer one that's repainted in every frame */
   constructor(layer) {
     this.figures = new Keyed(() => makeQueue(layer));
   }
 
-  /** The chips, by their centres. Messages pass behind them. */
-  get boxes() {
-    return this.#drawn.map(({ place: { x, y, width, height } }) => {
-      return { at: { x: x + width / 2, y: y + height / 2 }, width, height, size: 1 };
-    });
-  }
-
-  /** @param {ClusterState} state @param {Layout} layout */
-  draw(state, layout) {
+  /** @param {ClusterState} state @param {Layout} layout @param {Space} space @param {boolean} isHeld */
+  draw(state, layout, space, isHeld) {
     this.#drawn = [];
-    this.#given = [state, layout];
     this.figures.update(
       queuesOf(state, layout.look.isSketch),
       ({ node }) => node,
       (figure, queue) => {
-        queue.isHeld = this.#heldUs !== null && queue.unsent.dropped_us === null;
-        const place = drawQueue(figure, queue, state, layout);
+        queue.isHeld = isHeld && queue.unsent.dropped_us === null;
+        const place = drawQueue(figure, queue, state, layout, space);
         this.#drawn.push({ figure, queue, place });
       },
     );
@@ -103,11 +92,6 @@ export class Unsent {
 
   /** @param {number} timeUs @param {boolean} isCalm true if animations are off, so that only the words change @param {HoldFrame | null} [hold] */
   move(timeUs, isCalm, hold) {
-    const heldUs = hold ? timeUs : null;
-    if (heldUs !== this.#heldUs && this.#given) {
-      this.#heldUs = heldUs;
-      this.draw(...this.#given);
-    }
     for (const { figure, queue, place } of this.#drawn) {
       const { since_us, leaves_us, dropped_us } = queue.unsent;
       write(figure.wait, waitWords(queue, timeUs));
@@ -137,13 +121,15 @@ function makeQueue(layer) {
   };
 }
 
-/** @param {ReturnType<typeof makeQueue>} figure @param {Queue} queue @param {ClusterState} state @param {Layout} layout */
-function drawQueue(figure, queue, state, layout) {
+/** @param {ReturnType<typeof makeQueue>} figure @param {Queue} queue @param {ClusterState} state @param {Layout} layout @param {Space} space */
+function drawQueue(figure, queue, state, layout, space) {
   const { node, unsent } = queue;
   const { chip } = layout;
   const isDropped = unsent.dropped_us !== null;
-  const font = `600 ${chip.size}px ${MONO}`;
-  const label = fitLabel(queue.label, Math.max(LABEL_WIDTH_MAX, chip.width - 8), font);
+  const room = Math.max(LABEL_WIDTH_MAX, chip.width - 12);
+  const size = fitSize(queue.label, room, chip.size);
+  const font = `600 ${size}px ${MONO}`;
+  const label = fitLabel(queue.label, room, font);
   const lane = Math.min(replicaOf(state, node).lane ?? 0, layout.lanes - 1);
   const place = placeOf(state, layout, node, lane, Math.max(chip.width, textWidth(label, font) + 12));
   const { width, height } = place;
@@ -157,21 +143,33 @@ function drawQueue(figure, queue, state, layout) {
   for (const each of [figure.behind, figure.box]) set(each, { width, height });
   show(figure.behind, Object.keys(state.nodes).length > 2); // There's a copy for each follower.
   write(figure.label, label);
-  set(figure.label, { x: width / 2, y: height / 2 + chip.size * 0.34, "font-size": chip.size });
+  set(figure.label, { x: width / 2, y: height / 2 + size * 0.34, "font-size": size });
   set(figure.bar, { y: height - 4 });
   show(figure.cross, isDropped);
   set(figure.cross, { transform: `translate(${width + 2},0)` });
-  // The words stand above the lane, on the side that has room for them.
-  const note = layout.part === "rows" ? "" : noteOf(queue);
-  const wide = Math.max(
-    ...[note, waitWords(queue, unsent.since_us)].map((each) => textWidth(each, WORDS_FONT)),
+  space.register("unsent", { x: place.x, y: place.y - 4, width: width + 8, height: height + 4 });
+  const sides = [place.x + width + WORDS_GAP, place.x - WORDS_GAP / 2];
+  // The words stand beside the chip: above the lane if they can, with the note above them.
+  const anchors = [-10, -23, 10, 0].flatMap((down, rank) =>
+    sides.map((x, side) => ({
+      x,
+      y: place.y + height / 2 + down,
+      dx: side ? -1 : 1,
+      dy: 0,
+      cost: 2.1 * Math.min(rank, 2) + side,
+    })),
   );
-  const isRight = place.way > 0 && place.x + width + WORDS_GAP + wide <= layout.width;
-  const x = isRight ? width + WORDS_GAP : -WORDS_GAP / 2;
-  const y = layout.part === "rows" ? height / 2 + 4 : height / 2 - (isDropped ? 14 : 7); // Clear of the votes that follow a crash.
-  figure.root.toggleAttribute("data-flipped", !isRight);
-  write(figure.note, note);
-  set(figure.note, { x, y: y - 13 });
-  set(figure.wait, { x, y });
+  const offer = { anchors: [...anchors, ...nextTo(place, ["above"], 5, 4)], origin: place };
+  space.offer(figure.wait, {
+    ...offer,
+    kind: "wait",
+    wordings: [waitWords(queue, unsent.since_us)],
+    finish: (label) => show(figure.wait, label !== null),
+  });
+  space.offer(figure.note, {
+    ...offer,
+    kind: "wait",
+    wordings: layout.part === "rows" ? [] : [noteOf(queue)],
+  });
   return place;
 }

@@ -2,8 +2,12 @@
  * All shards in one picture: the clients, a column for each machine, and a row for each shard. Every row is a
  * leader and its followers seen from afar, and the crown is the only thing that moves.
  */
+import { assignment, capital, counted, isolated } from "../../core/phrases.js";
+import { difference, writesAmong } from "../../core/state.js";
+import { perSecond } from "../../core/traffic.js";
+import { countedAs, operationWords, wordsOf } from "../../core/vocabulary.js";
 import { drawClient, makeClient } from "../cluster/clients.js";
-import { CROWN, cross, isLimited } from "../cluster/nodes.js";
+import { cross, CROWN, isLimited } from "../cluster/nodes.js";
 import { Regions } from "../cluster/regions.js";
 import { rowOf } from "../layout/region-row.js";
 import {
@@ -25,11 +29,6 @@ import {
   write,
 } from "../svg.js";
 import { clientsShown } from "../wording.js";
-import { drawLevel } from "../traffic/work.js";
-import { assignment, capital, counted, isolated } from "../../core/phrases.js";
-import { difference, writesAmong } from "../../core/state.js";
-import { countedAs, operationWords, wordsOf } from "../../core/vocabulary.js";
-import { perSecond } from "../../core/traffic.js";
 import { denseGridOf } from "./dense.js";
 import { Wires } from "./wires.js";
 import {
@@ -488,4 +487,15 @@ function drawPillByName(
   });
   set(box, { x: -half, y: -8, width: 2 * half, height: 16, rx: 8 });
   write(request, words);
+}
+
+/** Fill a circle between two heights, in percent. @param {Element} level @param {number} radius @param {number} from @param {number} to */
+function drawLevel(level, radius, from, to) {
+  show(level, to > from);
+  const [low, high] = [from, to].map((percent) => {
+    const y = radius * (1 - Math.min(percent, 100) / 50);
+    return `${Math.sqrt(radius ** 2 - y ** 2).toFixed(2)},${y.toFixed(2)}`;
+  });
+  const arc = `A${radius},${radius} 0 0 0`;
+  set(level, { d: `M${low}${arc} ${high}L-${high}${arc} -${low}Z` });
 }

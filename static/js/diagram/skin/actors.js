@@ -1,16 +1,19 @@
 /** Draws the actors besides nodes and clients, as the state describes them, and the person who promotes. */
-import { drawCut, makeLink, troubleBetween } from "../cluster/lanes.js";
-import { laneY } from "../layout/layout.js";
-import { pathOf } from "../layout/paths.js";
-import { fit, Keyed, makeGrip, SANS, set, shape, textWidth, write } from "../svg.js";
-import { clientName } from "../wording.js";
 import { withArticle } from "../../core/phrases.js";
 import { groupOf } from "../../core/state.js";
 import { wordsOf } from "../../core/vocabulary.js";
+import { drawCut, makeLink, troubleBetween } from "../cluster/lanes.js";
 import { label } from "../dialects/neutral.js";
+import { pathOf } from "../layout/paths.js";
+import { nextTo } from "../layout/placer.js";
+import { busY, laneY } from "../layout/wires.js";
+import { hiddenBy } from "../look.js";
+import { fit, Keyed, makeGrip, SANS, set, shape, textWidth, write } from "../svg.js";
+import { clientName } from "../wording.js";
 import { CARDS } from "./cards.js";
 import { railPath, sharedTrouble } from "./groups.js";
 
+/** @import { Space } from "../layout/space.js" */
 /** @import { Layout } from "../layout/layout.js" */
 
 /** The most nodes that get a chip each in an actor's box. */
@@ -38,8 +41,8 @@ export class Actors {
     return run.words && others.length === 0 && settings.failover === "manual" && hasRoom ? ["you"] : others;
   }
 
-  /** @param {ClusterState} state @param {Layout} layout */
-  draw(state, layout) {
+  /** @param {ClusterState} state @param {Layout} layout @param {Space} space */
+  draw(state, layout, space) {
     const grouped = state.others.filter((actor) => state.actors[actor].group && actor in layout.others);
     this.rails.update(grouped, String, ({ line }, name) =>
       set(line, { d: pathOf(railPath(layout, name, trunkX(state, layout, name))) }),
@@ -51,7 +54,7 @@ export class Actors {
         .flatMap((actor) => endsOf(state, actor).map((end) => [end, actor]))
         .filter(([end]) => end in layout.nodes || end in layout.clients),
       String,
-      (figure, [node, actor]) => drawLink(figure, node, actor, state, layout),
+      (figure, [node, actor]) => drawLink(figure, node, actor, state, layout, space),
     );
     const boxed = Object.keys(layout.others).filter((actor) => !state.actors[actor]?.has_card);
     this.boxes.update(boxed, String, (figure, actor) => drawActor(figure, actor, state, layout));
@@ -72,10 +75,11 @@ export const endsOf = (state, actor) => state.actors[actor].status.ends ?? Objec
  * Return the path from an actor to a client. Each client's passes below those of the nearer ones.
  * @param {Layout} layout @param {string} actor @param {string} client @returns {Point[]}
  */
-function writerPath({ others, clients, busY, busPitch }, actor, client) {
+function writerPath(layout, actor, client) {
+  const { others, clients } = layout;
   const [from, to] = [others[actor], clients[client]];
   const depth = Object.keys(clients).length - Object.keys(clients).indexOf(client);
-  const y = busY + (Object.keys(clients).length + depth - 1) * busPitch;
+  const y = busY(layout, Object.keys(clients).length + depth - 1);
   const x = from.y < to.y ? from.x + from.width / 2 - 12 + depth * 4 : from.x + (depth - 1) * 12;
   const port = to.x + to.width * 0.2;
   return [
@@ -87,7 +91,7 @@ function writerPath({ others, clients, busY, busPitch }, actor, client) {
 }
 
 /**
- * Return the path from an actor to a node: down, across below the clients' links, and past the hub on its right.
+ * Return the path from an actor to a node: down, across below the clients' links, and to the circle's right shoulder.
  * @param {ClusterState} state @param {Layout} layout @param {string} actor @param {string} node
  * @returns {Point[] | null} null if that isn't drawn
  */
@@ -99,21 +103,21 @@ export function actorPath(state, layout, actor, node) {
   const { x: centre, y } = layout.nodes[node];
   const reach = layout.radius + 7;
   const port = Math.min(reach * 0.85, layout.column / 2 - 2);
-  const busY = layout.busY + Object.keys(layout.clients).length * layout.busPitch;
+  const across = busY(layout, Object.keys(layout.clients).length);
   const x = trunkX(state, layout, actor);
   return [
     ...(state.actors[actor].group ? railPath(layout, actor, x) : [{ x, y: from.y + from.height / 2 + 3 }]),
-    { x, y: busY },
-    { x: centre + port, y: busY },
+    { x, y: across },
+    { x: centre + port, y: across },
     { x: centre + port, y: y - Math.sqrt(reach ** 2 - port ** 2) },
   ];
 }
 
 /**
  * @param {import("../cluster/lanes.js").LinkFigure} figure @param {string} node @param {string} actor
- * @param {ClusterState} state @param {Layout} layout
+ * @param {ClusterState} state @param {Layout} layout @param {Space} space
  */
-function drawLink(figure, node, actor, state, layout) {
+function drawLink(figure, node, actor, state, layout, space) {
   const path = /** @type {Point[]} */ (actorPath(state, layout, actor, node)).slice(-4);
   const { group, has_card } = state.actors[actor];
   const { isCut, tag } = group
@@ -138,9 +142,12 @@ function drawLink(figure, node, actor, state, layout) {
     : [{ x: path[2].x + Math.sign(gap) * layout.column, y: path[2].y }];
   set(figure.hit, { d: pathOf([...shared, ...path.slice(2)]) });
   const [x, y] = [path[3].x, isWriter ? path[3].y + 10 : (laneY(layout, 0) + path[3].y) / 2];
-  drawCut(figure, isCut, x, y);
-  write(figure.tag, layout.isNarrow && !isWriter ? "" : fit(tag, layout.column / 2 - 24, `600 11px ${SANS}`));
-  set(figure.tag, { x: x + 12, y: y + 4 });
+  drawCut(figure, isCut, x, y, space);
+  space.offer(figure.tag, {
+    kind: "fault",
+    wordings: hiddenBy(layout.look).includes("tags") ? [] : [tag],
+    anchors: nextTo({ x, y }, ["right", "aboveRight"], 10),
+  });
 }
 
 /** @param {ClusterState} state @param {string} actor */

@@ -1,13 +1,16 @@
 /** A system's own marks on the logs: its positions, the high watermark, and errant transactions. */
-import { hiddenBy } from "../look.js";
-import { detailsEnd } from "../logs/rows.js";
-import { clamp, fit, Keyed, MONO, SANS, set, shape, show, textWidth, write } from "../svg.js";
 import { lastIndex, replicaOf } from "../../core/state.js";
 import { skinOf } from "../../core/vocabulary.js";
+import { centred } from "../layout/box.js";
+import { detailsEnd } from "../logs/rows.js";
+import { hiddenBy } from "../look.js";
+import { clamp, fit, Keyed, MONO, SANS, set, shape, show, textWidth, write } from "../svg.js";
 import { drawCascade, makeCascade } from "./streams.js";
 
+/** @import { Box } from "../layout/box.js" */
+/** @import { Space } from "../layout/space.js" */
 /** @import { Layout } from "../layout/layout.js" */
-/** @typedef {import("../emphasis/spots.js").Box & { index: number }} Slot a cell that's drawn, filled or empty */
+/** @typedef {Box & { index: number }} Slot a cell that's drawn, filled or empty */
 /** @typedef {{ index: number, positions: LogPosition[] }} Pointer */
 
 /** More cells than any log shows. */
@@ -23,8 +26,8 @@ export class Positions {
     this.figures = new Keyed(() => makeMarks(layer));
   }
 
-  /** @param {ClusterState} state @param {Layout} layout @param {import("../diagram.js").Diagram["logs"]} logs */
-  draw(state, layout, logs) {
+  /** @param {ClusterState} state @param {Layout} layout @param {import("../diagram.js").Diagram["logs"]} logs @param {Space} space */
+  draw(state, layout, logs, space) {
     const skin = skinOf(state);
     const { spot } = layout.look;
     const subject = spot && "node" in spot && spot.index ? spot.node : state.leaders[0];
@@ -47,7 +50,13 @@ export class Positions {
       figure.pointers.update(
         pointers,
         ({ index }) => String(index),
-        ({ root }, pointer) => drawPointer(root, pointer, logs.besideOf?.(node, pointer.index), drop),
+        ({ root }, pointer) =>
+          offerPointer(
+            root,
+            pointer,
+            logs.besideOf?.(node, pointer.index).map((at) => ({ ...at, y: at.y + drop })) ?? [],
+            space,
+          ),
       );
       const row = skin && layout.positionsWidth > 0 ? logs.boxOf({ node }) : null;
       show(figure.beside.root, row !== null);
@@ -66,7 +75,7 @@ export class Positions {
       drawCascade(figure.cascade, (hasCircles && skin?.cascade?.(state, node)) || null, node, layout);
       const errant = (hasCircles && replica.errant?.map(({ label }) => label).join(" ")) || "";
       show(figure.errant, errant !== "");
-      if (errant !== "") drawErrant(figure, errant, node, layout);
+      if (errant !== "") drawErrant(figure, errant, node, layout, space);
     });
   }
 }
@@ -105,7 +114,7 @@ function makeBeside(layer) {
 /**
  * Write a log's name and its positions beside its row of the table.
  * @param {ReturnType<typeof makeBeside>} figure @param {Dialect} skin @param {ClusterState} state @param {string} node
- * @param {Layout} layout @param {import("../emphasis/spots.js").Box} row
+ * @param {Layout} layout @param {Box} row
  */
 function drawBeside(figure, skin, state, node, layout, { y, height }) {
   const x = detailsEnd(layout) + POSITION_GAP;
@@ -155,9 +164,9 @@ const pointersOf = (all, slots) =>
 /**
  * Name the positions that have reached an entry: `← write, flush 3`. Without room for all, the last one stays.
  * @param {SVGElement} text @param {Pointer} pointer
- * @param {{ x: number, y: number, room: number } | null | undefined} place @param {number} drop from the entry's middle
+ * @param {import("../layout/placer.js").Anchor[]} anchors @param {Space} space
  */
-function drawPointer(text, { index, positions }, place, drop) {
+function offerPointer(text, { index, positions }, anchors, space) {
   const { name, short = name, value = String(index), isReadable } = positions[positions.length - 1];
   const names = [
     positions.map((each) => each.name),
@@ -166,9 +175,8 @@ function drawPointer(text, { index, positions }, place, drop) {
     [short],
   ];
   const versions = [...names.map((each) => `← ${each.join(", ")} ${value}`), `← ${short}`, `← ${value}`];
-  write(text, versions.find((each) => textWidth(each, `11px ${SANS}`) <= (place?.room ?? 0)) ?? "");
-  if (place)
-    set(text, { class: isReadable ? "pointer readable" : "pointer", x: place.x, y: place.y + drop + 4 });
+  set(text, { class: isReadable ? "pointer readable" : "pointer" });
+  space.offer(text, { kind: "position", wordings: versions, anchors });
 }
 
 /**
@@ -187,14 +195,15 @@ function drawWatermark(line, slots, index, isStacked) {
 
 /**
  * Pin a node's errant transactions to its circle: they're in no log that the others have.
- * @param {ReturnType<typeof makeMarks>} figure @param {string} labels @param {string} node @param {Layout} layout
+ * @param {ReturnType<typeof makeMarks>} figure @param {string} labels @param {string} node @param {Layout} layout @param {Space} space
  */
-function drawErrant({ errant, errantBox, errantWords }, labels, node, layout) {
+function drawErrant({ errant, errantBox, errantWords }, labels, node, layout, space) {
   const font = `600 11px ${MONO}`;
   const words = fit(`errant ${labels}`, clamp(30, layout.column - 24, 160), font);
   const width = textWidth(words, font) + 12;
   const { x, y } = layout.nodes[node];
   set(errant, { transform: `translate(${x},${y - layout.radius + 4})` });
+  space.register("errant", centred({ x, y: y - layout.radius + 4 }, width, 20));
   set(errantBox, { x: -width / 2, width });
   write(errantWords, words);
 }

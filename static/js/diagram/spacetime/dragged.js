@@ -3,11 +3,12 @@
  * dragged event and its effects move. A lesson knows all its runs; the playground plays each when it's needed.
  */
 import { figureOf, isOfHandle } from "./figure.js";
-import { around, CROSSING } from "./labels.js";
+import { around } from "./labels.js";
 import { boxOf, labelSize, MARGIN } from "./layout.js";
 import { modelOf } from "./model.js";
 import { Panel, RING_ROOM } from "./panel.js";
 import { storiesOf } from "./story.js";
+import { CROSSING } from "../layout/placer.js";
 
 /** @import { Figure, Item } from "./figure.js" */
 /** @typedef {import("./model.js").Handle} Handle */

@@ -1,29 +1,12 @@
-/** Finds a place for each label of a figure: never on another label, and off the lines if possible. */
+/** The labels of a figure, on one line or two, and the anchors around its arrows and points. */
+import { crosses, CROSSING, Placer } from "../layout/placer.js";
 
-/** @typedef {{ x: number, y: number, width: number, height: number }} Box */
-/** @typedef {[Point, Point]} Line */
-/** @typedef {Point & { dx: number, dy: number, cost: number }} Anchor a label may touch this point, on the side that `dx` and `dy` (-1 to 1) name */
+/** @import { Box } from "../layout/box.js" */
+/** @import { Anchor, Line } from "../layout/placer.js" */
 /** @typedef {Box & { lines: string[], size: number, tone: string, atUs: number, isOnLine?: boolean }} Label */
 /** @typedef {(text: string, size: number) => number} Measure */
 
 export const LINE_HEIGHT = 1.22;
-/** The cost of a label that lies on a line. An anchor's own cost is far lower. */
-export const CROSSING = 10;
-/** Keeps labels on one line from reading as one. */
-const SPACE = 7;
-
-/** @param {Box} a @param {Box} b */
-const overlaps = (a, b, space = 0) =>
-  a.x < b.x + b.width + space && b.x < a.x + a.width + space && a.y < b.y + b.height && b.y < a.y + a.height;
-
-/** Return whether a line passes through a box: it comes near, and has corners on both sides. @param {Line} line @param {Box} box */
-function crosses([a, b], { x, y, width, height }) {
-  if (Math.max(a.x, b.x) < x || Math.min(a.x, b.x) > x + width) return false;
-  if (Math.max(a.y, b.y) < y || Math.min(a.y, b.y) > y + height) return false;
-  const [dx, dy] = [b.x - a.x, b.y - a.y];
-  const centre = dx * (y + height / 2 - a.y) - dy * (x + width / 2 - a.x);
-  return 2 * Math.abs(centre) < Math.abs(dx) * height + Math.abs(dy) * width;
-}
 
 /** Return a text on one line and, if it has a space, on two. @param {string} text */
 function wrappings(text) {
@@ -33,19 +16,14 @@ function wrappings(text) {
   return at ? [[text], [text.slice(0, at), text.slice(at + 1)]] : [[text]];
 }
 
-export class Labels {
-  /** @type {Label[]} */
-  placed = [];
-  /** The symbols that no label may cover. @type {Box[]} */
-  symbols = [];
-  /** The lines to keep off, each with the cost of lying on it. @type {[Line, number][]} */
-  lines = [];
+/** @extends {Placer<Label>} */
+export class Labels extends Placer {
   /** How many labels lie on a line. */
   crossings = 0;
 
   /** @param {Box} bounds @param {Measure} measure */
   constructor(bounds, measure) {
-    this.bounds = bounds;
+    super(bounds);
     this.measure = measure;
   }
 
@@ -54,27 +32,22 @@ export class Labels {
    * @param {{ text: string, tone: string }} words @param {number} size @param {number} atUs @param {Anchor[]} anchors
    */
   place({ text, tone }, size, atUs, anchors, costMax = 3 * CROSSING) {
-    const { bounds } = this;
-    /** @type {Label | null} */
-    let best = null;
-    for (const lines of wrappings(text)) {
-      const width = Math.max(...lines.map((line) => this.measure(line, size)));
-      const height = lines.length * size * LINE_HEIGHT;
-      for (const { x, y, dx, dy, cost: own } of anchors) {
-        let cost = own + 2 * (lines.length - 1);
-        const left = Math.min(x + ((dx - 1) * width) / 2, bounds.x + bounds.width - width);
-        const box = { x: Math.max(bounds.x, left), y: y + ((dy - 1) * height) / 2, width, height };
-        const isOutside =
-          width > bounds.width || box.y < bounds.y || box.y + height > bounds.y + bounds.height;
-        if (cost >= costMax || isOutside || this.symbols.some((each) => overlaps(each, box))) continue;
-        if (this.placed.some((each) => overlaps(each, box, SPACE))) continue;
-        for (const [line, price] of this.lines) if (crosses(line, box)) cost += price;
-        if (cost < costMax) [best, costMax] = [{ ...box, lines, size, tone, atUs }, cost];
-      }
-    }
+    const forms = wrappings(text).map((lines) => ({
+      lines,
+      width: Math.max(...lines.map((line) => this.measure(line, size))),
+      height: lines.length * size * LINE_HEIGHT,
+      cost: 2 * (lines.length - 1),
+    }));
+    const best = this.find(forms, anchors, costMax);
     if (best === null) return false;
-    this.placed.push({ ...best, isOnLine: this.lines.some(([line]) => crosses(line, best)) });
-    if (costMax >= CROSSING) this.crossings++;
+    this.placed.push({
+      ...best,
+      size,
+      tone,
+      atUs,
+      isOnLine: this.lines.some(([line]) => crosses(line, best)),
+    });
+    if (best.cost >= CROSSING) this.crossings++;
     return true;
   }
 }

@@ -1,12 +1,15 @@
 /** Lays one figure out in a box. The result is plain data: strokes and labels, in the picture's units. */
 import { duration } from "../../core/phrases.js";
 import { clamp } from "../svg.js";
-import { around, beside, CROSSING, Labels, LINE_HEIGHT } from "./labels.js";
+import { around, beside, Labels, LINE_HEIGHT } from "./labels.js";
 import { isVote } from "./leadership.js";
 import { scaleOf } from "./scale.js";
+import { CROSSING } from "../layout/placer.js";
 
 /** @import { Figure, Item } from "./figure.js" */
-/** @import { Box, Line, Measure } from "./labels.js" */
+/** @import { Box } from "../layout/box.js" */
+/** @import { Line } from "../layout/placer.js" */
+/** @import { Measure } from "./labels.js" */
 /** @typedef {{ shape: Item["shape"] | "life" | "down" | "cut" | "break", tone: string, line: Line, item?: Item }} Stroke */
 /** @typedef {{ size: number, isDownward: boolean, isEven: boolean, measure: Measure }} Style `size` is that of a label */
 
@@ -71,7 +74,7 @@ export class Panel {
 
   /** Keep the labels off a round symbol. @param {Point} centre @param {number} radius */
   keepClear({ x, y }, radius) {
-    this.labels.symbols.push({ x: x - radius, y: y - radius, width: 2 * radius, height: 2 * radius });
+    this.labels.marks.push({ x: x - radius, y: y - radius, width: 2 * radius, height: 2 * radius });
   }
 
   /** @param {number} along the time axis @param {number} across @returns {Point} */

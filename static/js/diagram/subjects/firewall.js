@@ -1,8 +1,12 @@
 /** A cut link as a brick wall, for a lesson in which a firewall has cut it. */
-import { speakersOf } from "../cluster/lanes.js";
-import { landingY, laneY, portOf, rowCount } from "../layout/layout.js";
-import { clamp, Keyed, SANS, set, shape, textWidth, write } from "../svg.js";
+import { speakersOf } from "../cluster/speakers.js";
+import { centred } from "../layout/box.js";
+import { nextTo } from "../layout/placer.js";
+import { rowCount } from "../layout/row-sizes.js";
+import { landingY, laneY, portOf } from "../layout/wires.js";
+import { clamp, Keyed, SANS, set, shape, textWidth } from "../svg.js";
 
+/** @import { Space } from "../layout/space.js" */
 /** @import { Layout } from "../layout/layout.js" */
 
 /** Create a wall of 48 by 24 units around its origin. @param {Element} parent */
@@ -19,14 +23,14 @@ export class Firewalls {
     this.figures = new Keyed(
       () => {
         const root = shape("g", { class: "firewall", role: "img" }, layer);
-        return { root, wall: makeWall(root), words: shape("text", { y: 4.5, "font-size": 13 }, root) };
+        return { root, wall: makeWall(root), words: shape("text", { "font-size": 13 }, root) };
       },
       { keepsSpares: false },
     );
   }
 
-  /** @param {ClusterState} state @param {Layout} layout */
-  draw(state, layout) {
+  /** @param {ClusterState} state @param {Layout} layout @param {unknown} _logs @param {Space} space */
+  draw(state, layout, _logs, space) {
     const nodes = Object.keys(layout.nodes);
     const blocked = (layout.look.shows.includes("firewall") ? speakersOf(state) : []).flatMap((speaker) =>
       nodes.filter((node) => state.links[`${speaker.node}>${node}`]?.cut).map((node) => ({ speaker, node })),
@@ -39,11 +43,7 @@ export class Firewalls {
         const says = `A firewall blocks the link from ${from} to ${node}`;
         const [top, end] = [laneY(layout, lane), landingY(layout, lane)];
         const scale = isBelowRows ? 0.7 : clamp(0.7, Math.abs(end - top) / 36, 1.2);
-        const text = isBelowRows
-          ? `firewall between ${from} and ${node}`
-          : layout.column > 130
-            ? "firewall"
-            : "";
+        const text = isBelowRows ? `firewall between ${from} and ${node}` : "firewall";
         const wide = textWidth(text, `600 13px ${SANS}`);
         // If only the logs are shown, it stands on the line below them.
         const at = isBelowRows
@@ -54,8 +54,15 @@ export class Firewalls {
           : [layout.nodes[node].x + portOf(layout, lane), (top + end) / 2 + 2];
         set(root, { transform: `translate(${at})`, "aria-label": says });
         set(wall, { transform: `scale(${scale.toFixed(2)})` });
-        write(words, text);
-        set(words, { x: -24 * scale - 6 });
+        const origin = { x: at[0], y: at[1] };
+        const box = space.register("firewall", centred(origin, 48 * scale, 24 * scale));
+        space.offer(words, {
+          kind: "subject",
+          wordings: [text],
+          size: 13,
+          anchors: nextTo(box, ["left", "right", "above"], 6),
+          origin,
+        });
       },
     );
   }

@@ -40,15 +40,15 @@ export class Inside {
   }
 
   /** @param {ClusterState} state @param {Layout} layout @param {LogDrawer} logs */
-  draw(state, { width: room, insideY, insideHeight, rowPitch }, logs) {
+  draw(state, { width: room, tops, heights, rowPitch }, logs) {
     const { computed } = state;
     const spot = spotOf(state, computed?.operation);
     const cell = spot?.node === Object.keys(state.nodes)[0] && rowPitch > 0 ? logs.boxOf(spot) : null;
     show(this.root, spot !== null);
     show(this.beam, cell !== null);
     if (!computed || !spot) return;
-    const [width, height] = [Math.min(room - PADDING, WIDTH_MAX), insideHeight - 6];
-    const [x, y] = [(room - width) / 2, insideY + 3];
+    const [width, height] = [Math.min(room - PADDING, WIDTH_MAX), heights.inside - 6];
+    const [x, y] = [(room - width) / 2, tops.inside + 3];
     const title = `${capital(wordsOf(state).entry ?? "entry")} ${spot.index} carries ${FORMS[computed.form]}`;
     const content = contentOf(computed);
     const fits = (/** @type {number} */ px) =>

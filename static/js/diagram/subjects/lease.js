@@ -1,9 +1,12 @@
 /** The leader key as a lease that drains, the agent beside each node, and the watchdog's countdown. */
 import { timestamp } from "../../core/phrases.js";
-import { clamp, Keyed, SANS, set, shape, show, textWidth, write } from "../svg.js";
+import { centred } from "../layout/box.js";
+import { nextTo } from "../layout/placer.js";
+import { clamp, Keyed, set, shape, show } from "../svg.js";
 import { ICONS, makeIcon, placeIcon } from "./icons.js";
 import { barOf, drawMeter, makeMeter } from "./meter.js";
 
+/** @import { Space } from "../layout/space.js" */
 /** @import { Layout } from "../layout/layout.js" */
 /** @import { MeterPlace } from "./meter.js" */
 
@@ -19,9 +22,13 @@ export class Lease {
     this.watchdog = makeCountdown(meters, "dog");
   }
 
-  /** @param {ClusterState} state @param {Layout} layout */
-  draw(state, layout) {
-    this.badges.update(state.leader_key ? badgesOf(state, layout) : [], ({ id }) => id, drawBadge);
+  /** @param {ClusterState} state @param {Layout} layout @param {unknown} _logs @param {Space} space */
+  draw(state, layout, _logs, space) {
+    this.badges.update(
+      state.leader_key ? badgesOf(state, layout) : [],
+      ({ id }) => id,
+      drawBadge.bind(null, space),
+    );
   }
 
   /** Draw both countdowns on one scale, so that it's plain which ends first. @param {ClusterState} state @param {Layout} layout @param {number} timeUs */
@@ -68,10 +75,10 @@ export function drawCountdown(figure, layout, row, name, left, wholeUs) {
   set(figure.left, { x, y: -height / 2, width: Math.round(width * share), height });
 }
 
-/** @typedef {{ icon: keyof ICONS, look: string, x: number, y: number, size: number, words: string, at: Point, says: string }} Badge */
+/** @typedef {{ icon: keyof ICONS, look: string, x: number, y: number, size: number, words: string, says: string }} Badge */
 
 /** Return each node's agent where the store's link arrives, its watchdog below that, and the key at the store. @param {ClusterState} state @param {Layout} layout @returns {(Badge & { id: string })[]} */
-function badgesOf(state, { nodes, others, radius, column, width, isNarrow, isCompact }) {
+function badgesOf(state, { nodes, others, radius, column }) {
   const size = clamp(20, Math.round(radius * 0.56), 32);
   const reach = radius + 7;
   const port = Math.min(reach * 0.85, column / 2 - 2);
@@ -79,13 +86,8 @@ function badgesOf(state, { nodes, others, radius, column, width, isNarrow, isCom
   /** @type {(Badge & { id: string })[]} */
   const badges = Object.entries(state.nodes).flatMap(([node, { state: condition, watchdog }]) => {
     const [x, y] = [nodes[node].x + aside, nodes[node].y - rise];
-    const end = Math.min(width - 2, nodes[node].x + column - radius - 4);
-    /** Return the first words that fit beside a badge. @param {string[]} choices */
-    const fitting = (...choices) =>
-      choices.find((words) => x + size / 2 + 4 + textWidth(words, `600 12px ${SANS}`) <= end) ?? "";
-    const at = { x: size / 2 + 4, y: 4 };
     const status = { up: "running", paused: "frozen", dead: "off" }[condition];
-    const words = condition === "dead" ? "" : fitting(condition === "up" ? "agent" : "frozen");
+    const words = condition === "dead" ? "" : condition === "up" ? "agent" : "frozen";
     /** @type {Badge & { id: string }} */
     const agent = {
       icon: "agent",
@@ -94,27 +96,20 @@ function badgesOf(state, { nodes, others, radius, column, width, isNarrow, isCom
       y,
       size,
       words,
-      at,
       id: node,
       says: `${node}’s agent, ${status}`,
     };
-    // A phone has room for the word only above the next circle.
-    if (words === "" && condition !== "dead" && isNarrow && isCompact && column > 100 && x + 44 < width)
-      Object.assign(agent, {
-        words: condition === "up" ? "agent" : "frozen",
-        at: { x: 2, y: -size / 2 - 5 },
-      });
     if (!watchdog) return agent;
     const look = watchdog.has_fired ? "fired" : "up";
     const says = `${node}’s watchdog, ${watchdog.has_fired ? "has reset it" : "counting down"}`;
-    const dog = { ...agent, look, y: y + size + 3, words: fitting("watchdog"), at, says };
+    const dog = { ...agent, look, y: y + size + 3, words: "watchdog", says };
     return [agent, { ...dog, id: `${node} watchdog`, icon: "dog" }];
   });
   const store = others.store;
   if (store === undefined || store.y < 0) return badges;
   const holder = state.leader_key?.holder;
   const says = `The leader key, ${holder ? `held by ${holder}` : "free"}`;
-  const place = { x: store.x - store.width / 2 - 6, y: store.y, size: 22, at: store };
+  const place = { x: store.x - store.width / 2 - 6, y: store.y, size: 22 };
   return [...badges, { id: "key", icon: "key", look: holder ? "taken" : "dead", ...place, words: "", says }];
 }
 
@@ -129,8 +124,8 @@ export function makeBadge(layer) {
   };
 }
 
-/** @param {ReturnType<typeof makeBadge>} figure @param {Badge} badge */
-export function drawBadge({ root, box, icon, words }, badge) {
+/** @param {Space} space @param {ReturnType<typeof makeBadge>} figure @param {Badge} badge */
+export function drawBadge(space, { root, box, icon, words }, badge) {
   const { x, y, size } = badge;
   set(root, {
     class: `helper ${badge.icon} ${badge.look}`,
@@ -140,6 +135,6 @@ export function drawBadge({ root, box, icon, words }, badge) {
   set(box, { x: -size / 2, y: -size / 2, width: size, height: size });
   set(icon, { d: ICONS[badge.icon] });
   placeIcon(icon, 0, 0, size * 0.8);
-  write(words, badge.words);
-  set(words, { x: badge.at.x, y: badge.at.y });
+  const anchors = nextTo(space.register("badge", centred(badge, size)), ["right", "above", "aboveRight"]);
+  space.offer(words, { kind: "subject", wordings: [badge.words], size: 12, anchors, origin: badge });
 }

@@ -3,7 +3,7 @@ import { fit, SANS, set, shape, write } from "../svg.js";
 import { makeIcon, placeIcon } from "./icons.js";
 
 /** @import { Layout } from "../layout/layout.js" */
-/** @typedef {Pick<Layout, "width" | "metersY" | "meterPitch">} MeterPlace */
+/** @typedef {Pick<Layout, "width" | "tops" | "meterPitch">} MeterPlace */
 
 const WIDTH_MAX = 640;
 
@@ -34,7 +34,7 @@ export function barOf({ width, meterPitch }) {
  */
 export function drawMeter(meter, layout, row, { look, name, reading, says, share = 1 }) {
   const { left, x, width, height, size } = barOf(layout);
-  const y = layout.metersY + (row + 0.5) * layout.meterPitch;
+  const y = layout.tops.meters + (row + 0.5) * layout.meterPitch;
   set(meter.root, { class: `bar-meter ${look}`, transform: `translate(0,${y})`, "aria-label": says });
   placeIcon(meter.icon, left + size * 0.85, 0, size * 1.7);
   write(meter.name, fit(name, size * 7.5, `600 ${size}px ${SANS}`));

@@ -1,5 +1,5 @@
 /** A face for each client that's a person, and an icon for one that's a thing. */
-import { FACE_FROM } from "../layout/layout.js";
+import { FACE_FROM } from "../layout/client-row.js";
 import { Keyed, SANS, set, shape, show, textWidth } from "../svg.js";
 import { clientLabel, clientName } from "../wording.js";
 import { ICONS, makeIcon, placeIcon } from "./icons.js";

@@ -50,7 +50,7 @@ export class Quorums {
   }
 
   /** @param {ClusterState} state @param {Layout} layout */
-  draw(state, { look, nodes, column, cardsY, metersY, meterPitch, isNarrow }) {
+  draw(state, { look, nodes, column, tops, meterPitch, isNarrow }) {
     this.figures.update(
       quorumMeters(look) ? framesOf(state, Object.keys(nodes), look.isFilm) : [],
       (frame) => `${frame.kind} ${frame.nodes[0]}`,
@@ -58,9 +58,9 @@ export class Quorums {
         // The read's frame is a little larger, so that both show around the same nodes.
         const [rows, margin] = kind === "write" ? [1, 4] : [2, 8];
         const half = Math.min(column / 2 - 12, 92) + margin;
-        const [x, y] = [nodes[members[0]].x - half, cardsY - margin];
+        const [x, y] = [nodes[members[0]].x - half, tops.cards - margin];
         const width = nodes[members[members.length - 1]].x + half - x;
-        const bottom = metersY + rows * meterPitch - 2;
+        const bottom = tops.meters + rows * meterPitch - 2;
         const [letter, did] = WORDS[kind];
         const [count, size] = [`${letter} = ${quorum.needed}`, isNarrow ? 13 : 15];
         const fits = (/** @type {string} */ text) =>

@@ -1,6 +1,9 @@
 /** The word "write" or "read" beside each client's arrow. */
-import { clientPath } from "../layout/layout.js";
-import { Keyed, set, shape, write } from "../svg.js";
+import { nextTo } from "../layout/placer.js";
+import { clientPath } from "../layout/wires.js";
+import { Keyed, shape } from "../svg.js";
+
+/** @import { Space } from "../layout/space.js" */
 
 export class Requests {
   /** @param {Element} layer */
@@ -8,8 +11,8 @@ export class Requests {
     this.figures = new Keyed(() => ({ root: shape("text", { class: "request-kind" }, layer) }));
   }
 
-  /** @param {ClusterState} state @param {import("../layout/layout.js").Layout} layout */
-  draw({ clients, operations }, layout) {
+  /** @param {ClusterState} state @param {import("../layout/layout.js").Layout} layout @param {unknown} _logs @param {Space} space */
+  draw({ clients, operations }, layout, _logs, space) {
     const named = layout.look.shows.includes("requests") ? Object.keys(layout.clients) : [];
     const requests = named.flatMap((client) => operations[clients[client]?.last ?? ""] ?? []);
     this.figures.update(
@@ -17,8 +20,10 @@ export class Requests {
       ({ client }) => client,
       ({ root }, { client, target, kind }) => {
         const [{ y, height }, path] = [layout.clients[client], clientPath(layout, client, target)];
-        write(root, kind);
-        set(root, { x: path[path.length - 1].x + 8, y: y + height / 2 + 14 });
+        const anchors = [10, 24].flatMap((down) =>
+          nextTo({ x: path[path.length - 1].x, y: y + height / 2 + down }, ["right", "left"], 8),
+        );
+        space.offer(root, { kind: "subject", wordings: [kind], size: 12, anchors });
       },
     );
   }

@@ -6,6 +6,7 @@ import { clamp, fitLabel, Keyed, makeGrip, MONO, set, shape, textWidth, write } 
 import { makeIcon, placeIcon } from "./icons.js";
 import { drawBadge, makeBadge } from "./lease.js";
 
+/** @import { Space } from "../layout/space.js" */
 /** @import { Layout } from "../layout/layout.js" */
 /** @import { LogDrawer } from "../diagram.js" */
 /** @typedef {import("./lease.js").Badge & { node: string }} SlotBadge */
@@ -25,24 +26,24 @@ export class SearchIndex {
     this.bookmarks = new Keyed(() => makeBadge(onLogs));
   }
 
-  /** @param {ClusterState} state @param {Layout} layout @param {LogDrawer} logs */
-  draw(state, layout, logs) {
+  /** @param {ClusterState} state @param {Layout} layout @param {LogDrawer} logs @param {Space} space */
+  draw(state, layout, logs, space) {
     const place = state.search_index && placeOf(layout);
     this.cards.update(place ? [place] : [], () => "index", drawCard.bind(null, state));
     const bookmarks = state.search_index && logs.indexes ? bookmarksOf(state, logs) : [];
     const others = (place ? slotsOf(state, layout) : []).filter(
       ({ node }) => !bookmarks.some((each) => each.node === node),
     );
-    this.bookmarks.update(bookmarks, ({ node }) => node, drawBadge);
-    this.slots.update(others, ({ node }) => node, drawBadge);
+    this.bookmarks.update(bookmarks, ({ node }) => node, drawBadge.bind(null, space));
+    this.slots.update(others, ({ node }) => node, drawBadge.bind(null, space));
   }
 }
 
 /** @param {Layout} layout */
-function placeOf({ part, look, others, width, metersY, meterPitch, subjects }) {
+function placeOf({ part, look, others, width, tops, meterPitch, subjects }) {
   if (part === "all") return others.index;
   if (look.part !== null) return undefined;
-  const y = metersY + ((subjects?.meters ?? 0) - EXCERPT.rows / 2) * meterPitch;
+  const y = tops.meters + ((subjects?.meters ?? 0) - EXCERPT.rows / 2) * meterPitch;
   return { x: width / 2, y, width: EXCERPT.width, height: EXCERPT.rows * meterPitch - 6 };
 }
 
@@ -98,14 +99,13 @@ function bookmarksOf(state, logs) {
       y: box.y + box.height / 2,
       size,
       words: "",
-      at: { x: 0, y: 0 },
       says: `${node} has a slot for the index, after entry ${index}`,
     };
   });
 }
 
 /** Return a badge for each slot, and for a leader that lacks one. It stands where the index's link arrives. @param {ClusterState} state @param {Layout} layout @returns {SlotBadge[]} */
-function slotsOf(state, { nodes, radius, column, width }) {
+function slotsOf(state, { nodes, radius, column }) {
   const size = clamp(20, Math.round(radius * 0.56), 32);
   const reach = radius + 7;
   const port = Math.min(reach * 0.85, column / 2 - 2);
@@ -116,7 +116,6 @@ function slotsOf(state, { nodes, radius, column, width }) {
     if (slot === undefined && !(problem && source === node)) return [];
     const words = slot === undefined ? "no slot" : slot === null ? "lost slot" : "slot";
     const x = nodes[node].x + Math.min(port + size / 4, column / 2);
-    const hasRoom = column - radius - port - size > 7 * words.length && x + size + 7 * words.length < width;
     return {
       node,
       icon: "slot",
@@ -125,7 +124,6 @@ function slotsOf(state, { nodes, radius, column, width }) {
       y: nodes[node].y - rise,
       size,
       words,
-      at: hasRoom ? { x: size / 2 + 4, y: 4 } : { x: 4, y: -size / 2 - 5 },
       says: `${node} has ${slot === undefined ? "" : "a "}${words} for the index`,
     };
   });

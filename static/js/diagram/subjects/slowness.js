@@ -1,11 +1,14 @@
 /** A tag on each node that's slower than the others, for a question that depends on it. */
 import { duration } from "../../core/phrases.js";
-import { Keyed, SANS, set, shape, textWidth, write } from "../svg.js";
+import { padded } from "../layout/box.js";
+import { circleOf } from "../layout/layout.js";
+import { nextTo } from "../layout/placer.js";
+import { Keyed, set, shape, show } from "../svg.js";
 
+/** @import { Space } from "../layout/space.js" */
 /** @import { Layout } from "../layout/layout.js" */
 
 const FONT_PX = 13;
-const HEIGHT = 20;
 
 /** The words for each setting that a node can have to itself. @type {Record<string, (value: number) => string>} */
 const WORDS = {
@@ -20,33 +23,39 @@ export class Slowness {
   constructor(layer) {
     this.figures = new Keyed(() => {
       const root = shape("g", { class: "slowness", role: "img" }, layer);
-      const box = shape("rect", { y: -HEIGHT / 2, height: HEIGHT, rx: HEIGHT / 2 }, root);
-      return { root, box, words: shape("text", { y: 4.5, "font-size": FONT_PX }, root) };
+      const box = shape("rect", { rx: 10 }, root);
+      return { root, box, words: shape("text", { "font-size": FONT_PX }, root) };
     });
   }
 
-  /** @param {ClusterState} state @param {Layout} layout */
-  draw(state, layout) {
+  /** @param {ClusterState} state @param {Layout} layout @param {unknown} _logs @param {Space} space */
+  draw(state, layout, _logs, space) {
     const nodes = layout.look.shows.includes("slowness") ? Object.keys(layout.nodes) : [];
     const tags = nodes.flatMap((node) => {
       const own = state.nodes[node]?.settings ?? {};
       const name = Object.keys(WORDS).find((each) => own[each]);
       return name ? [{ node, text: WORDS[name](Number(own[name])) }] : [];
     });
-    const ringPx = layout.look.gauge === "lease" ? 14 : 0;
     this.figures.update(
       tags,
       ({ node }) => node,
       ({ root, box, words }, { node, text }) => {
-        const width = textWidth(text, `600 ${FONT_PX}px ${SANS}`) + 14;
-        const { x, y } = layout.nodes[node];
-        const centre = Math.min(Math.max(x, width / 2), layout.width - width / 2);
-        set(root, {
-          transform: `translate(${centre},${y - layout.radius - ringPx - HEIGHT / 2})`,
-          "aria-label": `${node}: ${text}`,
+        const circle = circleOf(layout, node);
+        set(root, { "aria-label": `${node}: ${text}` });
+        space.offer(words, {
+          kind: "subject",
+          wordings: [text],
+          size: FONT_PX,
+          padding: 3,
+          anchors: [
+            ...nextTo(circle, ["right", "left", "below"], 13),
+            ...[1, layout.drop + 14].flatMap((gap) => nextTo(circle, ["above"], gap, 1)),
+          ],
+          finish(label) {
+            show(box, label !== null);
+            if (label) set(box, padded(label, 0));
+          },
         });
-        set(box, { x: -width / 2, width });
-        write(words, text);
       },
     );
   }

@@ -1,11 +1,14 @@
 /** Replication that has stopped for good: a stop sign on the node, and a barrier in its log's row. */
 import { counted } from "../../core/phrases.js";
 import { lastIndex, replicaOf } from "../../core/state.js";
+import { centred } from "../layout/box.js";
+import { nextTo } from "../layout/placer.js";
 import { stoppedAt } from "../logs/aligned.js";
-import { clamp, Keyed, SANS, set, shape, textWidth, write } from "../svg.js";
+import { clamp, Keyed, set, shape } from "../svg.js";
 import { placeIcon } from "./icons.js";
 import { drawStretch, makeStretch, stretchOf } from "./stretch.js";
 
+/** @import { Space } from "../layout/space.js" */
 /** @import { Layout } from "../layout/layout.js" */
 
 /** Say where and why a replica has stopped, the longest version first. @param {Replica} replica */
@@ -38,20 +41,18 @@ export class Stopped {
     this.barriers = new Keyed(() => makeStretch(onLogs, makeSign));
   }
 
-  /** @param {ClusterState} state @param {Layout} layout @param {import("../diagram.js").LogDrawer} logs */
-  draw(state, { nodes, radius, column, width, hasLabelsInside }, logs) {
+  /** @param {ClusterState} state @param {Layout} layout @param {import("../diagram.js").LogDrawer} logs @param {Space} space */
+  draw(state, { nodes, radius, hasLabelsInside }, logs, space) {
     const stopped = Object.keys(state.nodes).filter((node) => stoppedAt(replicaOf(state, node)) < Infinity);
     const running = stopped.filter((node) => state.nodes[node].state !== "dead");
     this.signs.update(running, String, ({ root, sign, words }, node) => {
       const size = clamp(20, radius * 0.66, 36);
       // On the left, because a node's agent stands on its right.
       const [x, y] = [nodes[node].x - radius * 0.86, nodes[node].y + radius * (hasLabelsInside ? 0.66 : 0.4)];
-      const wide = textWidth("stopped", `700 12px ${SANS}`);
-      const room = Math.min(column - 1.6 * radius, x, width) - size / 2 - 8;
       set(root, { "aria-label": `${node} has ${stoppedWords(replicaOf(state, node))[0]}` });
       placeIcon(sign, x, y, size);
-      write(words, wide <= room ? "stopped" : "");
-      set(words, { x: x - size / 2 - 4, y: y + 4 });
+      const anchors = nextTo(space.register("badge", centred({ x, y }, size)), ["left"]);
+      space.offer(words, { kind: "subject", wordings: ["stopped"], size: 12, anchors });
     });
     const barriers = stopped.flatMap((node) => {
       const box = stretchOf(logs, node, stoppedAt(replicaOf(state, node)), Infinity);

@@ -2,7 +2,7 @@
 import { SANS, set, shape, textWidth, write } from "../svg.js";
 import { placeIcon } from "./icons.js";
 
-/** @import { Box } from "../emphasis/spots.js" */
+/** @import { Box } from "../layout/box.js" */
 /** @import { LogDrawer } from "../diagram.js" */
 
 /** Return the box around a row's cells from one index to another; null if none of them is drawn. @param {LogDrawer} logs @param {string} node @param {number} from @param {number} to @returns {Box | null} */

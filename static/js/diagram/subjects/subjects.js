@@ -20,6 +20,7 @@ import { Slowness } from "./slowness.js";
 import { Stopped } from "./stopped.js";
 import { Cards, keysOf } from "./values.js";
 
+/** @import { Space } from "../layout/space.js" */
 /** @import { Layout, SubjectCast } from "../layout/layout.js" */
 
 const SNAPSHOT_ICON = 26;
@@ -74,11 +75,11 @@ export class Subjects {
     };
   }
 
-  /** @param {ClusterState} state @param {Layout} layout @param {import("../diagram.js").LogDrawer} logs */
-  draw(state, layout, logs) {
+  /** @param {ClusterState} state @param {Layout} layout @param {import("../diagram.js").LogDrawer} logs @param {Space} space */
+  draw(state, layout, logs, space) {
     this.#drawn = { state, layout };
     for (const layer of this.layers) show(layer, true);
-    for (const figures of this.figures) figures.draw(state, layout, logs);
+    for (const figures of this.figures) figures.draw(state, layout, logs, space);
   }
 
   /** @param {number} timeUs */

@@ -1,10 +1,11 @@
 /** The values that each node has for a step's keys, on a card below it. */
 import { spelled, timestamp } from "../../core/phrases.js";
 import { replicaOf } from "../../core/state.js";
-import { STAMP_HEIGHT } from "../layout/layout.js";
+import { STAMP_HEIGHT } from "../layout/bands.js";
 import { fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, write } from "../svg.js";
 import { makeIcon, placeIcon } from "./icons.js";
 
+/** @import { Space } from "../layout/space.js" */
 /** @import { Layout } from "../layout/layout.js" */
 /** @typedef {[key: string, value: string | null][]} Values */
 
@@ -26,13 +27,13 @@ export class Cards {
     this.figures = new Keyed(() => makeCard(layer));
   }
 
-  /** @param {ClusterState} state @param {Layout} layout */
-  draw(state, { look, nodes, column, cardsY, cardHeight, subjects }) {
+  /** @param {ClusterState} state @param {Layout} layout @param {unknown} _logs @param {Space} space */
+  draw(state, { look, nodes, column, tops, heights, subjects }, _logs, space) {
     const line = subjects?.hasStamps ? STAMP_HEIGHT : 0;
     // Without logs, the cards are all that there is to see, so they don't wait for a text to name a key.
     const keys = line > 0 && look.values.length === 0 ? newestKey(state) : keysOf(state, look);
     const row = keys.length > 0 ? Object.keys(nodes) : [];
-    const [width, height] = [Math.min(column - (column > 100 ? 26 : 6), 170), cardHeight - 2 * line];
+    const [width, height] = [Math.min(column - (column > 100 ? 26 : 6), 170), heights.cards - 2 * line];
     const stampsOf = (/** @type {string} */ node) =>
       keys.map((key) => replicaOf(state, node).store[key]?.stamp);
     const contentOf = (/** @type {string} */ node) =>
@@ -47,8 +48,14 @@ export class Cards {
       const more = [stamp && `with the timestamp ${timeOf(stamp)}`, notes[0], differs && `unlike ${before}`];
       set(figure.root, {
         class: `value-card ${state.nodes[node].state} ${tone}`,
-        transform: `translate(${nodes[node].x},${cardsY + height / 2})`,
+        transform: `translate(${nodes[node].x},${tops.cards + 3 + height / 2})`,
         "aria-label": [`${node} has ${words.join(" and ")}`, ...more.filter(Boolean)].join(", "),
+      });
+      space.register("card", {
+        x: nodes[node].x - width / 2,
+        y: tops.cards + 3,
+        width,
+        height: heights.cards - 3,
       });
       drawCard(figure, values, width, height);
       set(figure.box, { height: height + line });

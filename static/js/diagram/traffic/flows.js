@@ -1,91 +1,89 @@
 /**
- * Background traffic that's too fast to follow: one ribbon per route, and the more traffic, the wider.
- * Operations that a visitor starts are still drawn message by message.
+ * Background traffic that's too fast to follow, as dots that flow at the measured rates. Writes are orange squares that
+ * go into the nodes, and reads are blue dots that come out. Operations that a visitor starts are still single messages.
  */
 import { isFlow, replicaOf } from "../../core/state.js";
-import { clientPath, isClient, landingY, laneY, portOf } from "../layout/layout.js";
+import { clientPort } from "../layout/client-row.js";
 import { pathOf } from "../layout/paths.js";
+import { clientPath, landingY, lanePath, rimY } from "../layout/wires.js";
 import { Keyed, set, shape } from "../svg.js";
+import { fullRateOf, hasFlow, sentTo, servedBy } from "./rates.js";
 
 /** @import { Layout } from "../layout/layout.js" */
-/** @typedef {{ root: SVGElement, ribbon: SVGElement, bands: SVGElement }} FlowFigure */
+/** @typedef {{ key: string, kind: string, rate: number, d: string }} Flow */
 
-/** How far the bands move each second, whatever the rate: nothing flickers. */
-const PIXELS_PER_SECOND = 46;
+const UNITS_PER_SECOND = 90;
+/** Between the dots of a flow that would fill a column. A dot stands for several requests, or the dots would flicker. */
+const FULL_SPACING = 15;
+const SPACING_MIN = 7.5;
 
-/** Return the flows that stand in for single messages. @param {ClusterState} state */
-function flowsOf(state) {
-  const areCopiesFast = Object.keys(state.clients).some((client) => isFlow(state, client, "write"));
-  return (state.traffic?.flows ?? []).filter(({ source, target, kind }) => {
-    if (!state.nodes[target] || state.links[`${source}>${target}`]?.cut) return false;
-    if (!state.nodes[source]) return isFlow(state, source, kind);
-    return areCopiesFast && replicaOf(state, source).lane !== null && state.nodes[target].state !== "dead";
+/** Return the flows that stand in for single messages. @param {ClusterState} state @param {Layout} layout @returns {Flow[]} */
+function flowsOf(state, layout) {
+  const open = (state.traffic?.flows ?? []).filter(
+    ({ source, target }) => state.nodes[target]?.state === "up" && !state.links[`${source}>${target}`]?.cut,
+  );
+  return open.flatMap(({ source, target, kind, rate }) => {
+    const key = `${source} ${target} ${kind}`;
+    if (source in state.nodes) {
+      const { lane } = replicaOf(state, source);
+      if (lane === null || !hasFlow(state, ["write"])) return [];
+      const path = lanePath(layout, lane, source, target);
+      return { key, kind, rate, d: pathOf([{ x: path[0].x, y: landingY(layout, lane) }, ...path]) };
+    }
+    if (!isFlow(state, source, kind) || !(source in layout.clients)) return [];
+    if (kind === "write") return { key, kind, rate, d: pathOf(clientPath(layout, source, target)) };
+    const answered = Math.min(1, servedBy(state, target).read / sentTo(state, target, kind));
+    return { key, kind, rate: rate * answered, d: curveTo(layout, target, layout.clients[source]) };
   });
 }
 
+/** Return the curve from a node's right shoulder to a box. @param {Layout} layout @param {string} node @param {Layout["clients"][string]} box */
+function curveTo(layout, node, box) {
+  const port = clientPort(layout);
+  const [x, y, end] = [
+    layout.nodes[node].x + port,
+    Math.round(rimY(layout, port)),
+    box.y + box.height / 2 + 3,
+  ];
+  return `M${x},${y}C${x + 8},${end + 4} ${box.x},${Math.round(end + (y - end) * 0.45)} ${box.x},${end}`;
+}
+
 export class Flows {
-  #timeUs = 0;
-
-  /** @param {Element} layer */
+  /** @param {Element} layer one that's repainted in every frame */
   constructor(layer) {
-    /** @type {Keyed<FlowFigure>} */
-    this.figures = new Keyed(() => makeFlow(layer));
-  }
-
-  get count() {
-    return this.figures.used.size;
+    this.figures = new Keyed(() => {
+      const root = shape("g", {}, layer);
+      return {
+        root,
+        line: shape("path", {}, root),
+        dots: shape("path", { class: "dots" }, root),
+        spacing: 1,
+      };
+    });
   }
 
   /** @param {ClusterState} state @param {Layout} layout */
   draw(state, layout) {
-    const flows = flowsOf(state);
-    // Rates go from 20 to 5,000 a second. If the width grew as fast, ribbons would be invisible or huge.
-    const most = Math.max(...flows.map(({ rate }) => rate));
-    const scale = Math.min(1.3, Math.min(18, layout.column / 8) / Math.sqrt(most));
+    const flows = flowsOf(state, layout).filter(({ rate }) => rate > 0);
     this.figures.update(
       flows,
-      ({ source, target, kind }) => `${source} ${target} ${kind}`,
-      (figure, flow) => drawFlow(figure, flow, state, layout, scale),
+      ({ key }) => key,
+      (figure, { kind, rate, d }) => {
+        // Measured rates waver. In steps of a fifth, the dots keep their places, and copies share theirs on the lane.
+        const steps = Math.round(4 * Math.log2(fullRateOf(state) / rate));
+        figure.spacing = Math.max(SPACING_MIN, Math.round(FULL_SPACING * 2 ** (steps / 4)));
+        set(figure.root, { class: `flow ${kind}` });
+        set(figure.line, { d });
+        set(figure.dots, { d, "stroke-dasharray": `0.1 ${figure.spacing - 0.1}` });
+      },
     );
   }
 
-  /** Move the bands, but only while time passes. @param {number} timeUs */
+  /** @param {number} timeUs */
   move(timeUs) {
-    if (this.count === 0 || timeUs === this.#timeUs) return;
-    this.#timeUs = timeUs;
-    const offset = ((performance.now() / 1000) * -PIXELS_PER_SECOND).toFixed(1);
-    for (const { bands } of this.figures.used.values()) bands.setAttribute("stroke-dashoffset", offset);
+    for (const { dots, spacing } of this.figures.used.values())
+      set(dots, {
+        "stroke-dashoffset": (spacing - (((timeUs / 1e6) * UNITS_PER_SECOND) % spacing)).toFixed(1),
+      });
   }
-}
-
-/** @param {Element} layer @returns {FlowFigure} */
-function makeFlow(layer) {
-  const root = shape("g", {}, layer);
-  return {
-    root,
-    ribbon: shape("path", { class: "ribbon" }, root),
-    bands: shape("path", { class: "bands", "stroke-dasharray": "14 14" }, root),
-  };
-}
-
-/** @param {FlowFigure} figure @param {FlowState} flow @param {ClusterState} state @param {Layout} layout @param {number} scale */
-function drawFlow({ root, ribbon, bands }, { source, target, kind, rate }, state, layout, scale) {
-  const path = isClient(source)
-    ? clientPath(layout, source, target)
-    : laneLine(layout, replicaOf(state, source).lane ?? 0, source, target);
-  const width = Math.max(2, scale * Math.sqrt(rate)).toFixed(1);
-  set(root, { class: `flow ${kind}` });
-  for (const part of [ribbon, bands]) set(part, { d: pathOf(path), "stroke-width": width });
-}
-
-/** Return the path from a speaker to another node on its lane's own line. @param {Layout} layout @param {number} lane @param {string} speaker @param {string} node @returns {Point[]} */
-function laneLine(layout, lane, speaker, node) {
-  const [from, to] = [speaker, node].map((each) => layout.nodes[each].x + portOf(layout, lane));
-  const [near, far] = [landingY(layout, lane), laneY(layout, lane)];
-  return [
-    { x: from, y: near },
-    { x: from, y: far },
-    { x: to, y: far },
-    { x: to, y: near },
-  ];
 }

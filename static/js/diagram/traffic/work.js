@@ -1,147 +1,177 @@
 /**
- * Machines at work. A circle fills with the time it spends: on writes at the bottom, on reads above. Requests
- * wait in a tray over it, and a lid on the tray says why more are refused.
+ * A node's work, in the column that otherwise holds its log. The column fills against the node's capacity: writes at
+ * the bottom, and reads above them. The queue lies on top, and what the node refuses spills over its edge.
  */
-import { number } from "../../core/phrases.js";
-import { perSecond, reasonWords, trayScale } from "../../core/traffic.js";
-import { landingY, LID_HEIGHT, TRAY_HEIGHT } from "../layout/layout.js";
-import { isLimited } from "../cluster/nodes.js";
-import { clamp, fit, Keyed, SANS, set, shape, show, textWidth, write } from "../svg.js";
+import { counted, number } from "../../core/phrases.js";
+import { replicaOf } from "../../core/state.js";
+import { KINDS, perSecond, reasonWords } from "../../core/traffic.js";
+import { nextTo } from "../layout/placer.js";
+import { drawBack } from "../logs/stacks.js";
+import { clamp, Keyed, SANS, set, shape, show, textWidth, write } from "../svg.js";
+import { capacityOf, fullRateOf, servedBy } from "./rates.js";
 
+/** @import { Box } from "../layout/box.js" */
 /** @import { Layout } from "../layout/layout.js" */
+/** @import { Space } from "../layout/space.js" */
 /** @typedef {ReturnType<typeof makeWork>} WorkFigure */
 
-const PLACES_IN_A_ROW = 10;
-const LID_FONT = `700 11px ${SANS}`;
-/** The space that the numbers beside a tray need. */
-const NUMBER_WIDTH = 46;
+/** A queue is drawn with up to this many places, each of which may stand for several requests. */
+const PLACES_MAX = 10;
+/** From this height, a share has its figure inside. */
+const NAMED_FROM = 13;
+const CROSSES_MAX = 6;
 
 export class Work {
-  /** @param {Element} layer @param {import("../cluster/nodes.js").Nodes} nodes */
-  constructor(layer, nodes) {
-    this.nodes = nodes;
-    /** @type {Keyed<WorkFigure>} */
+  /** @param {Element} layer */
+  constructor(layer) {
     this.figures = new Keyed(() => makeWork(layer));
   }
 
-  /** @param {ClusterState} state @param {Layout} layout */
-  draw(state, layout) {
-    const longest = Math.max(...Object.values(state.nodes).map((node) => node.requests_waiting));
-    const scale = trayScale(Number(state.settings.queue), longest);
-    const hasReads = Object.values(state.clients).some(({ load }) => load.read !== null);
-    this.figures.update(
-      this.nodes.figures.used,
-      ([name]) => name,
-      (figure, [name, { readLevel, writeLevel }]) => {
-        const node = state.nodes[name];
-        const isAlive = node.state !== "dead";
-        const isWorking = isAlive && isLimited(state, name);
-        const [writes, busy] = isWorking ? [node.write_percent, node.busy_percent] : [0, 0];
-        drawLevel(writeLevel, layout.radius - 2, 0, writes);
-        drawLevel(readLevel, layout.radius - 2, writes, busy);
-        set(figure.root, { transform: `translate(${layout.nodes[name].x},0)`, "data-node": name });
-        drawShares(figure, writes, busy - writes, hasReads, layout);
-        show(figure.tray, isWorking);
-        const half = isWorking
-          ? drawTray(figure, node.requests_waiting, scale, layout.width - layout.nodes[name].x, layout)
-          : 0;
-        drawLid(figure, isAlive ? state.traffic?.refusals[name] : undefined, half, layout);
-      },
-    );
+  /** @param {ClusterState} state @param {Layout} layout @param {unknown} _spot @param {Space} space */
+  draw(state, layout, _spot, space) {
+    const nodes = Object.keys(layout.nodes);
+    const fullRate = fullRateOf(state);
+    this.figures.update(nodes, String, (figure, node) => {
+      const column = drawBack(figure.back, layout, node, space);
+      const [capacity, served] = [capacityOf(state, node), servedBy(state, node)];
+      const isDead = state.nodes[node].state === "dead";
+      const refusal = isDead ? undefined : state.traffic?.refusals[node];
+      // All columns have one scale, so a weaker node's is shorter.
+      const height = (column.height * (capacity || fullRate)) / fullRate;
+      const tank = { ...column, y: column.y + column.height - height, height };
+      const says = `${node}’s work: ${shareWords(served.write, "write")} and ${shareWords(served.read, "read")} a second`;
+      set(figure.root, {
+        class: `log work ${isDead ? "dead" : replicaOf(state, node).role}${capacity ? "" : " unlimited"}`,
+        "data-log": node,
+        "aria-label":
+          says +
+          (capacity ? `, of ${capacity}` : "") +
+          (refusal ? `. ${reasonWords(refusal)[0]}: ${perSecond(refusal.rate)} refused` : ""),
+      });
+      set(figure.tank, tank);
+      drawShares(figure, served, tank, column.height / fullRate, space);
+      show(figure.brim, capacity > 0 && served.write + served.read >= 0.98 * capacity);
+      set(figure.brim, { d: `M${tank.x - 4},${tank.y}h${tank.width + 8}` });
+      drawQueue(
+        figure,
+        isDead ? 0 : state.nodes[node].requests_waiting,
+        Number(state.settings.queue),
+        tank,
+        space,
+      );
+      drawSpill(figure, refusal, fullRate, tank, layout, space);
+      const isNamed = capacity > 0 && node === nodes.find((each) => capacityOf(state, each) === capacity);
+      space.offer(figure.limit, {
+        kind: "position",
+        wordings: isNamed ? [`full: ${perSecond(capacity)}`, perSecond(capacity)] : [],
+        anchors: [...nextTo({ ...tank, height: 8 }, ["left"], 10), ...nextTo(tank, ["above"], 1, 1)],
+      });
+    });
+  }
+
+  /** No entry is drawn. */
+  boxOf() {
+    return null;
   }
 }
+
+/** @param {number} rate @param {string} kind */
+const shareWords = (rate, kind) => counted(Math.round(rate), kind);
 
 /** @param {Element} layer */
 function makeWork(layer) {
-  const root = shape("g", { class: "work", "aria-hidden": "true" }, layer);
-  const [tray, lid] = ["tray", "lid"].map((name) => shape("g", { class: name }, root));
-  return {
-    root,
-    tray,
-    free: shape("path", { class: "free" }, tray),
-    taken: shape("path", { class: "taken" }, tray),
-    count: shape("text", { class: "length" }, tray),
-    waiting: shape("text", {}, tray),
-    scale: shape("text", {}, tray),
-    lid,
-    box: shape("rect", { y: -LID_HEIGHT, height: LID_HEIGHT, rx: 5 }, lid),
-    reason: shape("text", { class: "reason", y: -5 }, lid),
-    rate: shape("text", { class: "rate", y: -5 }, lid),
-    reads: shape("text", { class: "spent reads" }, root),
-    writes: shape("text", { class: "spent writes" }, root),
-  };
+  const root = shape("g", { role: "img" }, layer);
+  const [back, tank] = [
+    shape("rect", { class: "back", rx: 12 }, root),
+    shape("rect", { class: "tank", rx: 3 }, root),
+  ];
+  const levels = KINDS.map((kind) => shape("rect", { class: `level ${kind}s` }, root));
+  const queue = shape("g", { class: "tray" }, root);
+  const [free, taken] = ["free", "taken"].map((name) => shape("path", { class: name }, queue));
+  const [brim, spill] = ["brim", "spill"].map((name) => shape("path", { class: name }, root));
+  const [limit, waiting, refused, ...shares] = ["limit", "waiting", "refused", "", ""].map((name) =>
+    shape("text", { class: name, "font-size": name === "limit" || name === "waiting" ? 11 : 12 }, root),
+  );
+  return { root, back, tank, levels, queue, free, taken, brim, spill, limit, waiting, refused, shares };
 }
 
-/** Fill a circle between two heights, in percent. @param {Element} level @param {number} radius @param {number} from @param {number} to */
-export function drawLevel(level, radius, from, to) {
-  show(level, to > from);
-  const [low, high] = [from, to].map((percent) => {
-    const y = radius * (1 - Math.min(percent, 100) / 50);
-    return `${Math.sqrt(radius ** 2 - y ** 2).toFixed(2)},${y.toFixed(2)}`;
-  });
-  const arc = `A${radius},${radius} 0 0 0`;
-  set(level, { d: `M${low}${arc} ${high}L-${high}${arc} -${low}Z` });
-}
-
-/** Name the parts of the fill below the circle, in the same order. @param {WorkFigure} figure @param {number} writes @param {number} reads @param {boolean} hasReads whether any client reads in the background @param {Layout} layout */
-function drawShares(figure, writes, reads, hasReads, { sharesY, column }) {
-  for (const [line, kind] of /** @type {const} */ (["reads", "writes"]).entries()) {
-    show(figure[kind], sharesY !== null && writes + reads > 0 && (hasReads || kind === "writes"));
-    const percent = kind === "reads" ? reads : writes;
+/** @param {WorkFigure} figure @param {ReturnType<typeof servedBy>} served @param {Box} tank @param {number} unit the height of one request a second @param {Space} space */
+function drawShares({ levels, shares }, served, tank, unit, space) {
+  let y = tank.y + tank.height;
+  KINDS.forEach((kind, place) => {
+    const height = Math.min(served[kind] * unit, Math.max(0, y - tank.y));
+    y -= height;
+    const level = { ...tank, y, height };
+    show(levels[place], height > 0);
+    set(levels[place], level);
+    const wordings =
+      served[kind] < 0.5 ? [] : [shareWords(served[kind], kind), number(Math.round(served[kind]))];
+    const isInside = height >= NAMED_FROM;
+    set(shares[place], { class: `spent ${kind}s${isInside ? " within" : ""}` });
+    if (!isInside) {
+      const anchors = [
+        ...nextTo(level, ["right", "aboveRight"], 10),
+        ...(place === 0 ? nextTo(tank, ["below"], 4, 1) : []),
+      ];
+      return space.offer(shares[place], { kind: "count", wordings, size: 12, anchors });
+    }
     write(
-      figure[kind],
-      column < 70 ? `${percent} ${kind[0]}` : `${percent}% ${column < 130 ? "" : "on "}${kind}`,
+      shares[place],
+      wordings.find((each) => textWidth(each, `600 12px ${SANS}`) <= tank.width - 4) ?? "",
     );
-    set(figure[kind], {
-      y: (sharesY ?? 0) + 12 + (hasReads ? 15 * line : 8),
-      "font-size": column < 100 ? 11 : 14,
-    });
-  }
+    set(shares[place], { x: tank.x + tank.width / 2, y: y + height / 2 + 4.3 });
+  });
 }
 
-/** Draw the queue, filled from the machine's side, and return half its width. @param {WorkFigure} figure @param {number} waiting @param {ReturnType<typeof trayScale>} scale @param {number} reach to the picture's right edge @param {Layout} layout */
-function drawTray(figure, waiting, { each, places }, reach, layout) {
-  const rows = Math.ceil(places / PLACES_IN_A_ROW);
-  const across = Math.min(9, (layout.column - 6) / PLACES_IN_A_ROW);
-  const down = (TRAY_HEIGHT - 5) / rows;
-  const half = (Math.min(places, PLACES_IN_A_ROW) * across) / 2;
-  const top = landingY(layout, 0) + 2;
-  const cells = Array.from({ length: places }, (_, place) => {
-    const x = (place % PLACES_IN_A_ROW) * across - half + 0.75;
-    const y = top + (rows - 1 - Math.floor(place / PLACES_IN_A_ROW)) * down;
-    return `M${x},${y}h${across - 1.5}v${down - 1.5}h${1.5 - across}z`;
+/** @param {WorkFigure} figure @param {number} waiting @param {number} limit 0 for none @param {Box} tank @param {Space} space */
+function drawQueue(figure, waiting, limit, tank, space) {
+  const isShown = waiting > 1; // A single request only waits for the one before it.
+  const box = { ...tank, y: tank.y - 12, height: 8 };
+  show(figure.queue, isShown);
+  const anchors = nextTo(box, ["right", "left"], 10);
+  space.offer(figure.waiting, {
+    kind: "wait",
+    wordings: isShown ? [`${number(waiting)} waiting`, number(waiting)] : [],
+    anchors,
   });
-  const taken = Math.ceil(waiting / each);
+  if (!isShown) return;
+  space.register("queue", box);
+  const places = Math.min(limit || PLACES_MAX, PLACES_MAX);
+  // Without a limit, each place stands for twice as many as the one before.
+  const taken = Math.ceil(limit > 0 ? (places * waiting) / limit : Math.log2(waiting));
+  const pitch = box.width / places;
+  const cells = Array.from(
+    { length: places },
+    (_, place) =>
+      `M${(box.x + place * pitch + 1).toFixed(1)},${box.y}h${pitch - 2}v${box.height}h${2 - pitch}z`,
+  );
   set(figure.taken, { d: cells.slice(0, taken).join("") });
   set(figure.free, { d: cells.slice(taken).join("") });
-  const room = Math.min(reach, layout.column - half) - half;
-  const words = [number(waiting), "waiting", each > 1 ? `■ = ${each}` : ""];
-  [figure.count, figure.waiting, figure.scale].forEach((text, line) => {
-    show(text, waiting > 1 && room > NUMBER_WIDTH);
-    write(text, words[line]);
-    set(text, { x: half + 5, y: top + 12 + 12 * line });
-  });
-  return half;
 }
 
-/** @param {WorkFigure} figure @param {RefusalState | undefined} refusal @param {number} trayHalf @param {Layout} layout */
-function drawLid({ lid, box, reason, rate }, refusal, trayHalf, layout) {
-  show(lid, refusal !== undefined);
-  if (refusal === undefined) return;
-  const room = layout.column - 8;
-  const versions = reasonWords(refusal);
-  const words =
-    versions.find((each) => textWidth(each, LID_FONT) <= room) ??
-    fit(versions[versions.length - 1], room, LID_FONT);
-  const half = clamp(trayHalf, textWidth(words, LID_FONT) / 2 + 6, layout.column / 2 - 1);
-  set(lid, { transform: `translate(0,${landingY(layout, 0)})` });
-  set(box, { x: -half, width: 2 * half });
-  write(reason, words);
-  const beside = layout.column / 2 - half;
-  show(rate, beside > NUMBER_WIDTH);
-  write(
-    rate,
-    beside > 2.2 * NUMBER_WIDTH ? `${perSecond(refusal.rate)} refused` : `✗ ${perSecond(refusal.rate)}`,
+/** Draw more crosses the more a node refuses. @param {WorkFigure} figure @param {RefusalState | undefined} refusal @param {number} fullRate @param {Box} tank @param {Layout} layout @param {Space} space */
+function drawSpill({ spill, refused }, refusal, fullRate, tank, layout, space) {
+  show(spill, refusal !== undefined);
+  if (refusal === undefined) return write(refused, "");
+  const length = clamp(1, Math.ceil((CROSSES_MAX * refusal.rate) / fullRate), CROSSES_MAX);
+  const [x, spread] = [tank.x + tank.width + 5, clamp(0, (layout.column - tank.width) / 2 - 12, 16)];
+  const pitch = Math.min(10, tank.height / (CROSSES_MAX + 2));
+  const crosses = Array.from(
+    { length },
+    (_, place) =>
+      `M${(x + spread * Math.sqrt(place / CROSSES_MAX)).toFixed(1)},${(tank.y + place * pitch).toFixed(1)}l6,6m0,-6l-6,6`,
   );
-  set(rate, { x: half + 5 });
+  set(spill, { d: crosses.join("") });
+  const box = space.register("spill", { x, y: tank.y, width: spread + 6, height: CROSSES_MAX * pitch });
+  const rate = perSecond(refusal.rate);
+  // A full queue is plain to see. Any other reason needs words.
+  const reasons =
+    refusal.reason === "queue full" ? [] : reasonWords(refusal).map((words) => `${words}: ${rate}`);
+  const anchors = [...nextTo(box, ["right"]), ...nextTo(tank, ["below"], 4, 1)];
+  space.offer(refused, {
+    kind: "fate",
+    wordings: [...reasons, `${rate} refused`, `✗ ${rate}`],
+    size: 12,
+    anchors,
+  });
 }

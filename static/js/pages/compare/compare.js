@@ -265,7 +265,12 @@ function paint(atMs) {
   const comparison = /** @type {Comparison} */ (shown());
   for (const [name, lane] of lanes)
     if (comparison.lanes[name])
-      lane.stage.draw({ state: ofShard(comparison.lanes[name], 0), timeUs, hold: store.hold });
+      lane.stage.draw({
+        state: ofShard(comparison.lanes[name], 0),
+        timeUs,
+        hold: store.hold,
+        isMoving: playback.isPlaying,
+      });
   transport.tick(timeUs, store.rateIn(playback.isPlaying ? cueAt(paceOf(store.state), timeUs) : null));
   if (playback.isPlaying) painter.request();
 }

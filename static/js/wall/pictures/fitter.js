@@ -2,7 +2,6 @@
 import { make, setText } from "../../core/dom.js";
 import { cueAt, lastIndex, ofShard } from "../../core/state.js";
 import { logsOf } from "../../diagram/diagram.js";
-import { COLUMNS } from "../../diagram/layout/layout.js";
 import { denseHeight } from "../../diagram/shards/dense.js";
 import { overviewHeight } from "../../diagram/shards/overview.js";
 import { Stage } from "../../diagram/stage.js";
@@ -10,6 +9,7 @@ import { promiseLines, ROWS_MAX } from "../../diagram/emphasis/sentence-marks.js
 import { actorName, reportWords } from "../../diagram/skin/actors.js";
 import { chartOf } from "./charts.js";
 import { sizeOf } from "./print.js";
+import { COLUMNS } from "../../diagram/layout/row-sizes.js";
 
 /** @import { Look } from "../../diagram/look.js" */
 /** @typedef {{ logs: Look["logs"], hasTightRows?: boolean, lacksClients?: boolean, part: import("../../diagram/layout/layout.js").Part }} Form */

@@ -3,7 +3,6 @@ import { connect } from "../../core/connection.js";
 import { make, makeButton, replaceKeepingFocus, setText } from "../../core/dom.js";
 import { Clock, Playback } from "../../core/playback.js";
 import { Store } from "../../core/store.js";
-import { speakersOf } from "../../diagram/cluster/lanes.js";
 import { needsOf } from "../../diagram/legend/needs.js";
 import { sentenceOf } from "../../diagram/wording.js";
 import { offerDrag } from "../../panels/pictures/own-drag.js";
@@ -14,6 +13,7 @@ import { KeyMoments } from "./moments.js";
 import { makeNameKey } from "./node-names.js";
 import { enlarge, sizeOf } from "./print.js";
 import { menuOf, needsTime, shardVerbs, verbsOf } from "./verbs.js";
+import { speakersOf } from "../../diagram/cluster/speakers.js";
 
 /** How long a refusal, or the news that the run is slowed, takes the caption's place. */
 const REFUSAL_MS = 6000;

@@ -1,0 +1,31 @@
+"""Says whether the leader's writes still reach a node, so that the page never says "not yet" for never."""
+
+from __future__ import annotations
+
+from server.schema import ClusterState
+
+_STOPPED_RECEIVER = ("diverged", "purged")
+
+
+def is_stranded(state: ClusterState, node: str, shard: int, has_upstreams: bool) -> bool:
+    """Return whether a node gets none of its leader's writes until something is repaired.
+
+    With `has_upstreams`, a follower copies the node that it's pointed at, which may be another follower or a
+    leader that has been replaced. Every node and link on the way from the leader has to work."""
+    leader = state["leaders"][shard]
+    current: str | None = node
+    for _ in state["nodes"]:  # Followers can be pointed at each other.
+        if current is None or (machine := state["nodes"].get(current)) is None:
+            break
+        replica = machine["replicas"][shard]
+        if replica is None or machine["state"] != "up" or machine["fenced"]:
+            break
+        if current == leader:
+            return False
+        source = replica["leader"] if has_upstreams else leader
+        has_stopped = replica["role"] == "leader" or replica.get("stopped") in _STOPPED_RECEIVER
+        links = (state["links"].get(ends) for ends in (f"{source}>{current}", f"{current}>{source}"))
+        if has_stopped or any(link and (link["cut"] or link["loss_percent"] == 100) for link in links):
+            break
+        current = source
+    return True

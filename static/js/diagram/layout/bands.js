@@ -1,0 +1,141 @@
+/**
+ * Shares out a picture's height. From top to bottom, it's a list of bands, and each figure draws only in its own.
+ * The largest form whose bands fit is chosen, and then grows into the height that's left.
+ */
+import { hiddenBy } from "../look.js";
+import { clamp } from "../svg.js";
+import { ROW_PITCH, rowCount, rowPitchFor, rowsOf } from "./row-sizes.js";
+
+/** @import { Cast } from "./layout.js" */
+/** @typedef {{ column: number, radiusMax: number, isNarrow: boolean, hasOthersRow: boolean }} Frame what the width decides */
+/** @typedef {ReturnType<typeof fitted>} Form */
+
+/** Role and term fit inside circles from this radius, and below them in columns from this width. */
+export const LABELS_INSIDE_FROM = 39;
+export const LABELS_BELOW_FROM = 64;
+/** A line of a card that has timestamps: one for its value's, and one below it for the value before. */
+export const STAMP_HEIGHT = 17;
+/** Above and below the picture. */
+const EDGE = 5;
+const COUNT_MAX = 5;
+/** The line above a column, for its earlier entries or its queue. */
+const HEAD_HEIGHT = 15;
+/** Below a circle: for its value, for a role that doesn't fit inside, and for the status below that. */
+const LABELS_HEIGHT = { value: 9, role: 24, status: 36 };
+const SIDE_NAME_HEIGHT = 14;
+const INSIDE_HEIGHT_MIN = 52;
+/** Without clients, their links need no room above the lanes. */
+const CLIENT_LINKS_HEIGHT = 14;
+
+/** The forms to choose from, largest first. `count` is the entries in a stack. All have room for two lanes. */
+const FORMS = [
+  { radius: 52, count: 4, pitch: 36, wires: 92, client: 42, meter: 36, box: 22 },
+  { radius: 46, count: 4, pitch: 32, wires: 80, client: 42, meter: 36, box: 22 },
+  { radius: 41, count: 4, pitch: 28, wires: 70, client: 38, meter: 30, box: 18 },
+  { radius: 41, count: 3, pitch: 29, wires: 70, client: 38, meter: 30, box: 18 },
+  { radius: 39, count: 3, pitch: 25, wires: 62, client: 36, meter: 26, box: 18 },
+  { radius: 28, count: 3, pitch: 25, wires: 62, client: 36, meter: 26, box: 18 },
+  { radius: 22, count: 3, pitch: 24, wires: 58, client: 36, meter: 26, box: 18 },
+  { radius: 22, count: 3, pitch: 22, wires: 50, client: 34, meter: 22, box: 16 },
+  { radius: 22, count: 2, pitch: 24, wires: 50, client: 34, meter: 22, box: 16 },
+];
+
+/** Return whether each node has a column below it, for its log or its work. @param {Cast} cast */
+export const hasColumns = ({ logs = "columns", part = "all" }) =>
+  logs === "work" || (logs === "columns" && part === "all");
+
+/** @param {Cast} cast */
+export const hasClients = ({ part = "all", lacksClients }) => part === "all" && !lacksClients;
+
+/** Return whether the line below a role is worth a row of entries: a real system's status, or a lesson's terms. @param {Cast} cast */
+const needsStatus = ({ positions, look }) =>
+  Boolean(positions) || (look !== undefined && !look.isCloseUp && !hiddenBy(look).includes("term"));
+
+/** Return the room above the lanes of a picture without clients, for large labels or a stopwatch. @param {Cast} cast */
+const headroom = ({ look }) =>
+  (look?.isLargePrint ? 26 : 8) + (["wait", "leaderless"].includes(look?.gauge ?? "") ? 22 : 0);
+
+/** Fit a form to a cast and a column's width. @param {(typeof FORMS)[number]} form @param {Cast} cast @param {Frame} frame */
+function fitted(form, cast, { column, radiusMax }) {
+  // Once its labels fit inside, a circle leaves the rest of its column to captions.
+  const modest = Math.max(LABELS_INSIDE_FROM + 2, column * (hasColumns(cast) ? 0.17 : 0.24));
+  const radius = Math.floor(Math.min(form.radius, radiusMax, modest));
+  const hasRoleBelow = radius < LABELS_INSIDE_FROM && column >= LABELS_BELOW_FROM;
+  return {
+    ...form,
+    radius,
+    hasRoleBelow,
+    hasStatusBelow: hasRoleBelow && (form.radius > 30 || needsStatus(cast)),
+    count: hasColumns(cast) ? Math.min(form.count, cast.columns ?? COUNT_MAX) : 0,
+    wires: form.wires - (hasClients(cast) ? 0 : CLIENT_LINKS_HEIGHT - headroom(cast)),
+    /** From a circle to the first lane. */
+    drop: Math.max(21, Math.round(form.wires * 0.42)),
+    rows: { ...rowsOf(cast, form.radius < FORMS[0].radius) },
+  };
+}
+
+/** Return the height of each band, from top to bottom. @param {Form} form @param {Cast} cast @param {Frame} frame */
+function bandsOf(form, cast, { hasOthersRow }) {
+  const { subjects, logs, row } = cast;
+  const { meter, rows } = form;
+  return {
+    others: hasOthersRow ? form.client + EDGE : 0,
+    clients: form.client,
+    wires: form.wires,
+    circles: 2 * form.radius,
+    labels: LABELS_HEIGHT[form.hasStatusBelow ? "status" : form.hasRoleBelow ? "role" : "value"],
+    cards: subjects?.hasCards ? Math.round((meter * 4) / 3) + (subjects.hasStamps ? 2 * STAMP_HEIGHT : 0) : 0,
+    heads: hasColumns(cast) ? HEAD_HEIGHT : 4,
+    columns: form.count * form.pitch,
+    sideNames: SIDE_NAME_HEIGHT,
+    regionNames: row?.foot ?? 0,
+    meters: (subjects?.meters ?? 0) * meter,
+    inside: subjects?.hasInside ? Math.max(INSIDE_HEIGHT_MIN, meter * 2) : 0,
+    table: logs === "rows" ? rows.head + rowCount(cast) * rows.pitch + rows.foot : 0,
+  };
+}
+
+/**
+ * Put the bands below each other. Those that the cast's part leaves out lie outside the box, for screen readers.
+ * @param {Form} form
+ * @param {Cast} cast
+ * @param {Frame} frame
+ * @param {number} [margin] above the first band that's shown
+ */
+function stackBands(form, cast, frame, margin = 0) {
+  const heights = bandsOf(form, cast, frame);
+  const names = /** @type {(keyof typeof heights)[]} */ (Object.keys(heights));
+  const first = cast.part === "rows" ? "meters" : hasClients(cast) ? "others" : "wires";
+  const tops = { ...heights };
+  let y = -names.slice(0, names.indexOf(first)).reduce((sum, name) => sum + heights[name], 0);
+  for (const name of names) {
+    if (name === first) y += EDGE + margin;
+    tops[name] = y;
+    y += heights[name];
+  }
+  return { form, heights, tops, height: (cast.part === "nodes" ? tops.table : y) + EDGE };
+}
+
+/** Return the height of a picture's smallest form, and the one from which it's enlarged. @param {Cast} cast @param {boolean} hasOthersRow */
+export function heightRange(cast, hasOthersRow) {
+  const frame = { column: Infinity, radiusMax: Infinity, isNarrow: false, hasOthersRow };
+  const small = fitted(FORMS[FORMS.length - 1], cast, frame);
+  const large = fitted(FORMS[hasColumns(cast) ? 2 : 0], { ...cast, columns: COUNT_MAX }, frame);
+  large.rows.pitch = rowPitchFor(rowCount(cast));
+  return { least: stackBands(small, cast, frame).height, roomy: stackBands(large, cast, frame).height + 16 };
+}
+
+/** Choose the largest form that fits. Spare height goes to the logs, and then above the lanes, for captions. @param {number} height @param {Cast} cast @param {Frame} frame */
+export function divideHeight(height, cast, frame) {
+  const spareOf = (/** @type {Form} */ each) => height + 0.01 - stackBands(each, cast, frame).height;
+  const forms = FORMS.slice(frame.isNarrow ? 1 : 0).map((each) => fitted(each, cast, frame));
+  const form = forms.find((each) => spareOf(each) >= 0) ?? forms[forms.length - 1];
+  /** Return how many times a height still fits, up to a limit. @param {number} step @param {number} most */
+  const affordable = (step, most) => clamp(0, Math.floor(spareOf(form) / step), most);
+  if (hasColumns(cast))
+    form.count += affordable(form.pitch, Math.min(COUNT_MAX, cast.columns ?? COUNT_MAX) - form.count);
+  const pitchMax = form.rows.pitch < ROW_PITCH.least ? ROW_PITCH.least : rowPitchFor(rowCount(cast));
+  form.rows.pitch += affordable(rowCount(cast), pitchMax - form.rows.pitch);
+  form.wires += affordable(1, hasClients(cast) ? 36 : 10);
+  return stackBands(form, cast, frame, affordable(2, Infinity));
+}

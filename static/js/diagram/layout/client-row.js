@@ -1,0 +1,86 @@
+/** Lines up the boxes above the nodes: the clients from the left, and the other actors on the right. */
+import { hasClients } from "./bands.js";
+
+/** @import { Cast, NodeLayout } from "./layout.js" */
+/** @typedef {Record<string, Point & { width: number, height: number }>} Centres */
+/** @typedef {{ clients: Centres, others: Centres, sidesY?: number }} Boxes `sidesY` is the top of a partition's sides, if each client stands on its own */
+
+/** Beside the picture. */
+export const MARGIN = 10;
+/** The least width at which a face stands beside both lines of a client's box. */
+export const FACE_FROM = 140;
+const WIDTH = { usual: 156, withFace: 196, least: 80, leastOnSide: 90 };
+const GAP = 16;
+/** The boxes may spread this far, even above a shorter row of nodes. */
+const ROW_WIDTH_MIN = 660;
+
+/** Return the least width of all boxes in one row. A split brings in a second client, so that one always counts. @param {Cast} cast */
+export const boxesWidth = ({ clients, others = [] }) =>
+  Math.max(2, clients.length) * (WIDTH.least + GAP) + others.length * (WIDTH.usual + GAP) + 2 * MARGIN;
+
+/** Return whether the actors need a row of their own, above the clients. @param {number} width @param {Cast} cast */
+export const needsOthersRow = (width, cast) =>
+  Boolean(cast.others?.length) && (boxesWidth(cast) > width || cast.row?.hasGuests === true);
+
+/** Return the most that a client's box needs. @param {NodeLayout} layout */
+export const clientWidth = ({ subjects }) => (subjects?.hasFaces ? WIDTH.withFace : WIDTH.usual);
+
+/** Return how far left of a node's centre the clients' links arrive. @param {NodeLayout} layout */
+export const clientPort = ({ radius }) => Math.round(radius * 0.7);
+
+/**
+ * Return a row of boxes, with the first as near to `x` as the row's `start` and `end` allow.
+ * @param {string[]} names @param {number} x @param {number} end @param {number} top @param {number} height
+ * @returns {Centres}
+ */
+export function lineUp(names, x, end, top, height, start = MARGIN, widest = WIDTH.usual) {
+  const room = end - start - (names.length - 1) * GAP;
+  const width = Math.floor(Math.min(widest, room / names.length));
+  const pitch = width + GAP;
+  const first = Math.max(start + width / 2, Math.min(x, end - width / 2 - (names.length - 1) * pitch));
+  return Object.fromEntries(
+    names.map((name, place) => [
+      name,
+      { x: Math.round(first + place * pitch), y: top + height / 2, width, height },
+    ]),
+  );
+}
+
+/** @param {NodeLayout} layout @param {Cast} cast @returns {Boxes} */
+export function placeBoxes(layout, cast) {
+  const { width, column, tops, heights } = layout;
+  const { nodes, clients, others = [], sides, row } = cast;
+  const wanted = (clientWidth(layout) + GAP) * (clients.length + others.length);
+  const edge = Math.min(
+    width - MARGIN,
+    (width + Math.max((row?.span ?? nodes.length) * column, ROW_WIDTH_MIN, wanted)) / 2,
+  );
+  const end = edge - (heights.others > 0 ? 0 : others.length * (WIDTH.usual + GAP));
+  const port = (layout.nodes[nodes[0]]?.x ?? 0) - clientPort(layout);
+  const apart =
+    sides && !row && others.length === 0 && hasClients(cast) ? onSides(layout, clients, sides) : null;
+  return {
+    clients: apart ?? lineUp(clients, port, end, tops.clients, heights.clients, MARGIN, clientWidth(layout)),
+    others: lineUp(others, width, edge, tops.others, heights.clients),
+    sidesY: apart ? tops.clients - 5 : undefined,
+  };
+}
+
+/** Return each client's place above the nodes that it can reach; null unless all have room. @param {NodeLayout} layout @param {string[]} clients @param {string[][]} sides */
+function onSides(layout, clients, sides) {
+  const { nodes, column, tops, heights } = layout;
+  /** @type {Centres} */
+  const places = {};
+  for (const side of sides) {
+    const xs = side.flatMap((name) => nodes[name]?.x ?? []);
+    const [first, last, half] = [Math.min(...xs), Math.max(...xs), column / 2 - MARGIN];
+    if (xs.length === 0 || last - first > column * (xs.length - 0.5)) return null; // Its nodes aren't neighbours.
+    const own = clients.filter((client) => side.includes(client));
+    const port = first - clientPort(layout);
+    Object.assign(
+      places,
+      lineUp(own, port, last + half, tops.clients, heights.clients, first - half, clientWidth(layout)),
+    );
+  }
+  return clients.every((name) => places[name]?.width >= WIDTH.leastOnSide) ? places : null;
+}

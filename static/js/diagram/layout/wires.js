@@ -1,0 +1,59 @@
+/**
+ * The wires, which all lie between the clients and the circles. Whoever addresses all others, a leader or a candidate,
+ * has a lane past the whole row, with a drop to each node. Each client has a link to the node that it asks.
+ */
+import { clientPort } from "./client-row.js";
+
+/** @import { Layout } from "./layout.js" */
+
+/** The offsets at which the lanes reach a circle, as multiples of the usual one. Further speakers share these lanes. */
+const PORTS = [0, 0.8, -0.7, 1.2];
+/** From a circle to the end of a wire. */
+const CLEARANCE = 7;
+
+/** Return whether an address is a client's: digits, not a letter. @param {string} address */
+export const isClient = (address) => address >= "0" && address <= "9";
+
+/** Return the height of a lane's line. @param {Layout} layout @param {number} lane */
+export const laneY = ({ tops, drop, laneStep }, lane) =>
+  tops.circles - drop - (lane % PORTS.length) * laneStep;
+
+/** Return how far right of a node's centre a lane's drop is. @param {Layout} layout @param {number} lane */
+export const portOf = ({ column, radius, laneStep }, lane) =>
+  laneStep > 0 ? Math.min(radius * 0.6, column * 0.3) * PORTS[lane % PORTS.length] : 0;
+
+/** Return the height at which a wire ends that comes down beside a circle's centre. @param {Layout} layout @param {number} port */
+export const rimY = ({ y, radius }, port) =>
+  y - Math.sqrt(Math.max(0, (radius + CLEARANCE) ** 2 - port ** 2));
+
+/** Return where a lane's drop ends. @param {Layout} layout @param {number} lane */
+export const landingY = (layout, lane) => rimY(layout, portOf(layout, lane));
+
+/** Return the height at which a link from the boxes turns towards its node. @param {Layout} layout @param {number} place of its box */
+export const busY = ({ tops, heights }, place) => tops.clients + heights.clients + 12 + 4 * place;
+
+/** Return the path along a speaker's lane to another node. @param {Layout} layout @param {number} lane @param {string} speaker @param {string} node @returns {Point[]} */
+export function lanePath(layout, lane, speaker, node) {
+  const [from, to] = [speaker, node].map((each) => layout.nodes[each].x + portOf(layout, lane));
+  const y = laneY(layout, lane);
+  return [
+    { x: from, y },
+    { x: to, y },
+    { x: to, y: landingY(layout, lane) - 8 },
+  ];
+}
+
+/** Return the path from a client to a node: down, across at a height of its own, and to the circle's left shoulder. @param {Layout} layout @param {string} client @param {string} node @returns {Point[]} */
+export function clientPath(layout, client, node) {
+  const from = layout.clients[client];
+  const centre = layout.nodes[node].x;
+  const place = Object.keys(layout.clients).indexOf(client);
+  const x = centre - clientPort(layout) - place * Math.min(9, layout.column * 0.06);
+  const port = Math.min(centre - x, (layout.radius + CLEARANCE) * 0.88);
+  const end = { x: centre - port, y: rimY(layout, port) };
+  const isBelow = Math.abs(from.x - x) <= from.width / 2 - 12;
+  const path = [{ x: isBelow ? x : from.x, y: from.y + from.height / 2 + 3 }];
+  if (!isBelow) path.push({ x: from.x, y: busY(layout, place) }, { x, y: busY(layout, place) });
+  if (centre - x > port + 1) path.push({ x, y: end.y - 16 });
+  return [...path, end];
+}

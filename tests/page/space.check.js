@@ -1,0 +1,120 @@
+/** Draws walks at several sizes, and checks the space that each drawing has taken. `test_space.py` runs this. */
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import test from "node:test";
+
+import { place } from "../../static/js/diagram/emphasis/caption.js";
+import { centred, padded } from "../../static/js/diagram/layout/box.js";
+import { extentOf } from "../../static/js/diagram/messages/spacing.js";
+import { drawerFor, PLAYGROUND, wordsIn } from "./drawing.js";
+
+const RUNS = JSON.parse(readFileSync(process.env.RUNS, "utf8"));
+const [PHONE, LAPTOP] = [
+  [390, 300],
+  [1010, 369],
+];
+const VIEWS = [
+  [PHONE, PLAYGROUND],
+  [LAPTOP, PLAYGROUND],
+  [[1500, 790], PLAYGROUND],
+  [[760, 560], { logs: "rows" }],
+];
+
+/** This doesn't use the diagram's own function, which could be the fault. */
+const collide = (a, b) =>
+  Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x) > 0.5 &&
+  Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y) > 0.5;
+
+function assertApart(boxes, others, about) {
+  for (const a of boxes)
+    for (const b of others)
+      assert.ok(a === b || !collide(a, b), `${about}: ${a.text ?? a.kind} covers ${b.text ?? b.kind}`);
+}
+
+const chipsOf = ({ messages }) =>
+  [...messages.tokens.used.values()].filter(({ path, isDot, count }) => path && !isDot && count > 0);
+
+function checkDrawing(diagram, about) {
+  const { layout, space } = diagram;
+  const marks = (...kinds) => space.marks.filter(({ kind }) => kinds.includes(kind));
+  assertApart(space.placed, [...space.placed, ...space.marks], about);
+  for (const { x, y, width, height, text } of space.placed)
+    assert.ok(
+      x >= 0 && y >= 0 && x + width <= layout.width && y + height <= layout.height,
+      `${about}: ${text}`,
+    );
+  // In a very narrow column, an OK stands on its entry's edge.
+  const solid = marks("circle", "column", "box", "unsent", layout.column >= 100 && "answer");
+  assertApart(solid, solid, about);
+  const messages = chipsOf(diagram).map((token) => ({ ...token, ...extentOf(token), text: token.words }));
+  for (const { size, strength } of messages) assert.deepEqual([size, strength], [1, 1], about);
+  assertApart(
+    messages,
+    [...messages, ...marks("column"), ...marks("circle").map((box) => padded(box, -4))],
+    about,
+  );
+  for (const actor of ["1", Object.keys(layout.nodes).at(-1)]) {
+    const bubble = place(space, layout, {
+      text: "B hears no leader, so it asks for votes.",
+      place: [],
+      actor,
+    });
+    assert.ok(bubble || layout.width < 900 || layout.column < 250, `${about}: no room for a caption`);
+    if (bubble) assertApart([{ ...bubble, kind: "the caption" }], [...space.placed, ...space.marks], about);
+    const {
+      width = 2 * layout.radius,
+      height = width,
+      ...centre
+    } = layout.nodes[actor] ?? layout.clients[actor];
+    if (bubble?.tip) assert.ok(collide(centred(bubble.tip, 24), centred(centre, width, height)), about);
+  }
+}
+
+for (const [size, look] of VIEWS)
+  test(`in ${size.join("×")}, nothing covers anything else, and only a change of members moves a node`, () => {
+    for (const [name, views] of Object.entries(RUNS)) {
+      const [draw, places] = [drawerFor(size, look), {}];
+      views.forEach((view, step) => {
+        const diagram = draw(view);
+        checkDrawing(diagram, `${name}, step ${step}`);
+        const { nodes, radius, scale, chip, logY, columns, rowPitch } = diagram.layout;
+        const own = { nodes, radius, scale, chip, logY, columns, rowPitch };
+        assert.deepEqual(own, (places[Object.keys(nodes)] ??= own), `${name}, step ${step}`);
+      });
+    }
+  });
+
+test("a phone has room for a slow link's label beside a copy that waits, and for city=Oslo", () => {
+  const { space } = drawerFor(PHONE)(RUNS["slow link"][3]);
+  assert.deepEqual(
+    space.placed.map(({ kind }) => kind),
+    ["fault", "wait"],
+  );
+  assert.ok(wordsIn(drawerFor(PHONE)(RUNS.failover[1]), ".cell .label").includes("city=Oslo"));
+});
+
+test("a slow copy stays on its wire, and dies where it is", () => {
+  const [before, cut, after] = RUNS["slow link"].slice(-3).map((view) => {
+    const diagram = drawerFor(LAPTOP)({ ...view, isMoving: true });
+    const { at } = chipsOf(diagram).find(({ isChip }) => isChip);
+    assert.ok(at.y < diagram.layout.tops.circles);
+    return at;
+  });
+  assert.deepEqual([cut, after], [before, before]);
+});
+
+test("only a copy that's still coming is “not yet” there", () => {
+  assert.deepEqual(wordsIn(drawerFor(LAPTOP)(RUNS["slow link"][5]), ".cell.due .label"), ["not yet"]);
+  assert.deepEqual(wordsIn(drawerFor(LAPTOP)(RUNS.promotion.at(-1)), ".cell.due"), []);
+});
+
+test("the newest write stays orange while a text points at an older one", () => {
+  const diagram = drawerFor(LAPTOP, { spot: { node: "B", index: 1 } })(RUNS["slow link"][5]);
+  assert.deepEqual(wordsIn(diagram, ".cell.subject .label"), ["x=2", "x=2"]);
+});
+
+test("a node that keeps an errant write isn't missing it", () => {
+  assert.deepEqual(wordsIn(drawerFor(LAPTOP)(RUNS.errant.at(-1)), ".stack-row.lost [data-log=A] .label"), [
+    "x=2",
+  ]);
+});
