@@ -1,4 +1,4 @@
-"""`diagram/legend/samples.json` has the states from which Help draws each mark. `--rewrite` plays the runs again."""
+"""`legend/samples.json` has the states from which Help draws each mark. `--rewrite` plays the runs again."""
 
 from __future__ import annotations
 

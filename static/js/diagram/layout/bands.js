@@ -137,5 +137,6 @@ export function divideHeight(height, cast, frame) {
   const pitchMax = form.rows.pitch < ROW_PITCH.least ? ROW_PITCH.least : rowPitchFor(rowCount(cast));
   form.rows.pitch += affordable(rowCount(cast), pitchMax - form.rows.pitch);
   form.wires += affordable(1, hasClients(cast) ? 36 : 10);
-  return stackBands(form, cast, frame, affordable(2, Infinity));
+  // On a phone, a lesson's steps have boxes of several heights. A centred picture would move with each.
+  return stackBands(form, cast, frame, frame.isNarrow ? 0 : affordable(2, Infinity));
 }

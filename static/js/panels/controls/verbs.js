@@ -42,6 +42,7 @@ export class Verbs {
         (event) => event.detail === 2 && event.stopImmediatePropagation(),
         true,
       );
+    addEventListener("resize", () => page.store.state && this.#drawRepairs(page.store.state));
     const split = byId("split");
     split.addEventListener("click", () => {
       if (split.dataset.verb === "heal") return void page.send("heal");
@@ -86,11 +87,28 @@ export class Verbs {
         this.#drawRepairs(page.store.state ?? state);
       });
     const ofRegions = this.#regions?.regionVerbs(state, leadersOf(page)[0]) ?? [];
-    this.#repairs = [...ofRegions, ...firstCopy(state), ...destruction(page), ...neededRepairs(page, state)];
+    const all = [...ofRegions, ...firstCopy(state), ...destruction(page), ...neededRepairs(page, state)];
     const hadFocus = host.contains(document.activeElement);
-    const labels = this.#repairs.map(({ label }) => label).join();
-    if (host.dataset.for !== labels) {
-      host.dataset.for = labels;
+    const labels = `${innerWidth} ${all.map(({ label }) => label)}`;
+    const isNew = host.dataset.for !== labels;
+    host.dataset.for = labels;
+    this.#showRepairs(all, isNew ? all.length : this.#repairs.length, isNew);
+    while (isNew && this.#repairs.length > 1 && [host, ...host.children].some(overflows))
+      this.#showRepairs(all, this.#repairs.length - 1, true);
+    if (hadFocus && !host.querySelector(":scope > :not([data-kept])"))
+      byId(byId("split").hasAttribute("data-kept") ? "play" : "split").focus();
+  }
+
+  /** Show some buttons for the repairs. If they're too few, the last one opens a menu of the rest. @param {Repair[]} all @param {number} count @param {boolean} areNew */
+  #showRepairs(all, count, areNew) {
+    const host = byId("repairs");
+    // Without a leader, nothing matters more than a promotion.
+    const ranked = all.toSorted((a, b) => Number(b.verb === "promote") - Number(a.verb === "promote"));
+    const rest = count < all.length ? ranked.slice(count - 1) : [];
+    this.#repairs = all.filter((each) => !rest.includes(each));
+    if (rest.length > 0)
+      this.#repairs.push({ verb: "more", label: count > 1 ? "More…" : "Repair…", more: rest });
+    if (areNew) {
       const buttons = this.#repairs.map(({ label, verb, about = "" }, place) => {
         // Look the action up when it's pressed: its commands depend on the cluster's current state.
         const act = () => this.#act(this.#repairs[place], button);
@@ -99,14 +117,18 @@ export class Verbs {
       });
       replaceKeepingFocus(host, buttons);
     }
-    this.#repairs.forEach(({ commands, more }, place) => {
-      const [command] = commands ?? more?.[0].commands ?? [];
-      offer(page, /** @type {HTMLElement} */ (host.children[place]), command);
-    });
-    if (hadFocus && !host.querySelector(":scope > :not([data-kept])"))
-      byId(byId("split").hasAttribute("data-kept") ? "play" : "split").focus();
+    this.#repairs.forEach((repair, place) =>
+      offer(this.page, /** @type {HTMLElement} */ (host.children[place]), firstCommand(repair)),
+    );
   }
 }
+
+/** @param {Action} action @returns {string} */
+const firstCommand = ({ commands, more }) => (more ? firstCommand(more[0]) : (commands?.[0] ?? ""));
+
+/** @param {Element} element */
+const overflows = ({ scrollWidth, clientWidth, scrollHeight, clientHeight }) =>
+  scrollWidth > clientWidth + 1 || scrollHeight > clientHeight + 1;
 
 /** @param {ClusterState} state */
 export const isCut = ({ links }) => Object.values(links).some(({ cut }) => cut);
