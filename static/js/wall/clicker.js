@@ -5,6 +5,7 @@ import { PageNumber } from "./page-number.js";
 
 /** How long the bar stays after the pointer has moved. */
 const BAR_MS = 5000;
+const PRESSABLE = "button, a, summary, select, [role=button], [type=checkbox], [type=radio]";
 
 /** Actions by key, in lower case. A clicker sends the first two, and often `.`. @type {Record<string, string>} */
 const ACTIONS = {
@@ -44,15 +45,19 @@ function stayAwake() {
   if (!document.hidden) void navigator.wakeLock?.request("screen").catch(() => {});
 }
 
+/** True from a click until Tab is pressed: the focus is then wherever the click left it. */
+let hasClicked = false;
+
 /** Return whether a key belongs to the control that has the focus. The clicker's own keys never do. @param {KeyboardEvent} event */
 function isForControl({ key, target }) {
   if (!(target instanceof Element) || ["PageDown", "PageUp", "F5"].includes(key)) return false;
-  if (target.closest("dialog, [popover], [role=menu], input, select, textarea")) return true;
   if (/^(Arrow|Escape)/.test(key) && target.closest("[data-dragged]")) return true;
+  if (hasClicked && key !== "Escape" && target.closest(PRESSABLE)) return false;
+  if (target.closest("dialog, [popover], [role=menu], input, select, textarea")) return true;
   if (key.startsWith("Arrow") && target.closest(".drag-grips")) return true;
   if (/^(ArrowUp|ArrowDown|Home|End)$/.test(key)) return target.matches('[tabindex="0"]'); // It scrolls.
   if (key === "Escape") return target.closest("[data-has-menu]") !== null;
-  return (key === "Enter" || key === " ") && target.closest("button, a, summary, [role=button]") !== null;
+  return (key === "Enter" || key === " ") && target.closest(PRESSABLE) !== null;
 }
 
 /**
@@ -74,15 +79,14 @@ export function listen(bar, act, presses) {
     else if (action !== "picture" || bar.querySelector('[data-action="picture"]')) act(action);
   };
   for (const button of bar.querySelectorAll("button"))
-    button.addEventListener("click", ({ detail }) => {
-      if (detail > 0) button.blur(); // After a click, Space must mean Next again.
-      press(button.dataset.action ?? "");
-    });
+    button.addEventListener("click", () => press(button.dataset.action ?? ""));
+  addEventListener("pointerdown", () => (hasClicked = true), { capture: true });
   addEventListener("pointermove", showBar);
   addEventListener("pointerdown", showBar);
   addEventListener(
     "keydown",
     (event) => {
+      if (event.key === "Tab") hasClicked = false;
       if (isShortcut(event) || isSwitchedOff(event) || (isForControl(event) && !number?.isTyping)) return;
       if (number?.take(event.key)) return (event.preventDefault(), event.stopImmediatePropagation());
       const key = keyOf(event);
@@ -91,6 +95,8 @@ export function listen(bar, act, presses) {
       if (action === undefined && !isNumber) return void (event.key.length === 1 && showBar());
       event.preventDefault();
       event.stopImmediatePropagation();
+      // A key would give the clicked control a focus ring.
+      if (hasClicked) /** @type {HTMLElement | null} */ (document.activeElement?.closest(PRESSABLE))?.blur();
       if (event.repeat && !presses?.turnsPage(action)) return;
       if (isNumber) act("pick", { option: Number(key) });
       else press(action);
