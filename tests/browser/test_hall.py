@@ -194,7 +194,7 @@ def test_a_wrong_code(server: Server, device: Devices, axe: str) -> None:
 
 @pytest.mark.smoke
 def test_a_mirrored_console_hides_the_vote(server: Server, device: Devices) -> None:
-    """Counts and the right answer show only while C is held, unless the browser reports a second screen."""
+    """Counts and the right answer show only while C is held, unless the wall fills another screen."""
     console = present(device(server.url, **CONSOLE))
     Phone(device(server.url, **PHONE), console.code).vote(2)
     right = console.page.locator("#options em")
@@ -206,9 +206,19 @@ def test_a_mirrored_console_hides_the_vote(server: Server, device: Devices) -> N
     console.page.keyboard.up("c")
     expect(right).to_have_text([""] * 4)
     expect(console.page.locator("#notes")).not_to_contain_text("still on their way")
-    console.page.add_init_script("Object.defineProperty(screen, 'isExtended', { value: true })")
-    console.page.reload()
-    expect(console.counts).to_have_text(["0", "1", "0", "0"])
+    move = """(value) => {
+      Object.defineProperties(screen, { isExtended: { value: true }, availLeft: { value, configurable: true } });
+      screen.dispatchEvent(new Event("change"));
+    }"""
+    wall = console.open_wall()
+    expect(wall.locator(".wall-title")).to_be_visible()
+    wall.evaluate(move, 1920)
+    wall.keyboard.press("f")
+    for left, mark in ((0, "right"), (1920, ""), (0, "right")):
+        console.page.evaluate(move, left)
+        expect(right).to_have_text(["", "", mark, ""])
+    wall.keyboard.press("f")
+    expect(right).to_have_text([""] * 4)
 
 
 def test_what_if_and_the_running_order(server: Server, device: Devices) -> None:
@@ -225,7 +235,7 @@ def test_what_if_and_the_running_order(server: Server, device: Devices) -> None:
     command.fill("kill B")
     command.press("Enter")
     expect(wall.locator(".wall-live")).to_contain_text("dead")
-    console.press()
+    console.page.get_by_role("button", name="Back to the lecture").click()
     expect(console.counts).to_have_text(["0", "1", "0", "0"])
     console.tab("Running order")
     console.page.get_by_role("button", name="Make room between OK and copied").click()

@@ -4,6 +4,7 @@ import { byId } from "../core/dom.js";
 import { listen } from "./clicker.js";
 import { addressAfter } from "./leaving.js";
 import { switchPicture } from "./pictures/choice.js";
+import { reportScreen } from "./screens.js";
 import { Wall } from "./wall.js";
 
 const fillScreen = () => document.documentElement.requestFullscreen?.().catch(() => {});
@@ -19,6 +20,7 @@ const OWN_ACTIONS = {
 };
 
 const wall = new Wall(byId("wall"));
+reportScreen();
 new BroadcastChannel("follow-the-leader-clicker").onmessage = ({ data: { code, action } }) =>
   code === document.body.dataset.hall && wall.press(action);
 listen(

@@ -28,7 +28,7 @@ export function drawVote({ slide, vote, phase, live, ended, here, can }, privacy
     isTold
       ? "On the projector now"
       : isCovered
-        ? "Hidden, in case this screen is mirrored"
+        ? "Hidden, in case the class can see this"
         : "Only you see this",
   );
   setText(byId("answered"), vote ? turnout(vote, here) : "");
@@ -57,7 +57,7 @@ export function drawVote({ slide, vote, phase, live, ended, here, can }, privacy
   }
   const advice = isCovered || slide.kind !== "ask" ? "" : (vote?.advice ?? "");
   setText(byId("advice"), advice || (takesHands ? HANDS_ADVICE : ""));
-  byId("cover").hidden = !privacy.mayBeMirrored || isTold;
+  byId("cover").hidden = privacy.isOnOwnScreen() || isTold;
   for (const action of ["again", "hands", "skip"]) byId(action).hidden = !can.some((each) => each === action);
   label("hands", vote?.hands ? NO_HANDS : "Add hands");
 }
