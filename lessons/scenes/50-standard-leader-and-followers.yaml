@@ -5,6 +5,7 @@ about: >-
 figure:
   source: DDIA, chapter 5 (1st edition) or 6 (2nd)
   also: single-leader primary backup replica
+  offers: { send-delay: [0ms, 2s] }
   focus: { entries: 2, shows: [requests] }
 settings: { failover: manual, jitter: 0 }
 script:

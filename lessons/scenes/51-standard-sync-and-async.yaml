@@ -5,6 +5,7 @@ about: >-
 figure:
   source: DDIA, chapter 5 (1st edition) or 6 (2nd)
   also: semi-synchronous replication
+  offers: { replication: [async, semi-sync, sync], semi-sync-nodes: [B, C] }
   focus: { logs: none, picture: space-time }
 settings: { clients: 1, replication: semi-sync, semi-sync-nodes: B, failover: manual, jitter: 0 }
 script:

@@ -5,6 +5,7 @@ about: >-
 figure:
   source: DDIA, chapter 5 (1st edition) or 6 (2nd) · Cambridge, 5.2
   also: read-your-writes read-after-write stale read replication lag
+  offers: { session: [none, read-your-writes], replication: [async, quorum, sync] }
   focus: { entries: 2, picture: space-time }
 settings: { clients: 1, failover: manual, jitter: 0 }
 script:

@@ -5,6 +5,7 @@ about: >-
 figure:
   source: DDIA, chapter 5 (1st edition) or 6 (2nd)
   also: replication lag going back in time
+  offers: { session: [none, monotonic-reads] }
   focus: { entries: 2, picture: space-time }
 settings: { failover: manual, jitter: 0 }
 script:

@@ -5,6 +5,7 @@ about: >-
 figure:
   source: Cambridge, 5.1
   also: retry idempotence duplicate exactly-once
+  offers: { idempotent-retries: [off, on] }
   focus: { entries: 2, picture: space-time }
 settings: { nodes: 2, clients: 1, retries: 1, operation-timeout: 2s, idempotent-retries: off, discovery: names, failover: manual, jitter: 0 }
 script:

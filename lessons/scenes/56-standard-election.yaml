@@ -5,6 +5,7 @@ about: >-
 figure:
   source: Raft paper, 5.2 · Cambridge, 7.2
   also: failover vote term timeout
+  offers: { failover: [automatic, manual] }
   focus: { entries: 2, picture: space-time }
 settings: { clients: 1, replication: quorum, jitter: 0 }
 script:

@@ -5,6 +5,7 @@ about: >-
 figure:
   source: DDIA, chapter 5 (1st edition) or 6 (2nd) · Cambridge, 5.2
   also: leaderless read and write quorums
+  offers: { write-quorum: [1, 2, 3], read-quorum: [1, 2, 3] }
   moment: 3
   focus: { logs: none, values: [x], shows: [quorums] }
 settings: { protocol: primary, failover: manual, program: quorums, latency: 100ms, client-latency: 100ms, apply: 0ms, jitter: 0 }

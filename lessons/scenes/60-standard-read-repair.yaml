@@ -5,6 +5,7 @@ about: >-
 figure:
   source: DDIA, chapter 5 (1st edition) or 6 (2nd) · Cambridge, 5.2
   also: leaderless stale replica
+  offers: { read-quorum: [1, 2, 3] }
   focus: { values: [x], picture: space-time }
 settings: { protocol: primary, failover: manual, program: quorums, latency: 100ms, client-latency: 100ms, apply: 0ms, jitter: 0 }
 script:

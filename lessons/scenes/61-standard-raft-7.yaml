@@ -5,6 +5,7 @@ about: >-
 figure:
   source: Raft paper, 5.3
   also: log inconsistencies repair matching
+  offers: { truncate-on-rejoin: [on, off] }
 logs:
   A: [1, 1, 1, 4, 4, 5, 5, 6, 6]
   B: [1, 1, 1, 4]

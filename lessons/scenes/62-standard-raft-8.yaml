@@ -5,6 +5,7 @@ about: >-
 figure:
   source: Raft paper, 5.4.2
   also: commit entries from previous terms
+  offers: { truncate-on-rejoin: [on, off] }
   then: figure-8-committed
 logs:
   A: [1, 2, 4]

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 
-from server.cluster.commands import CommandRefused, SetSetting
-from server.language import print_command
+from server.cluster.commands import CommandRefused
 from server.language.imperatives import in_words
+from server.language.settings import print_value
 from server.lectures.documents import LIVE_PAGE
-from server.playground.what_if import WhatIfRun
+from server.playground.what_if import MOVE_LINE, SKIP, WhatIfRun
 from server.rooms.broadcast import Delivery
 from server.rooms.registry import Rooms
 from server.run.run import Run
@@ -40,9 +40,8 @@ class SpeakersRooms:
             if not isinstance(room.run, Run):
                 raise CommandRefused("A comparison has no link.")
             changed = room.start.settings if room.start.what_if else {}
-            lines = [print_command(SetSetting(name, value)) for name, value in changed.items()]
-            lines += [each.text for each in room.commands()]
-            return shared_run(room.run), [_in_words(room.run, each) for each in lines]
+            done = [f"Set {name} to {print_value(name, value)}" for name, value in changed.items()]
+            return shared_run(room.run), done + [_in_words(room.run, each.text) for each in room.commands()]
 
     @contextmanager
     def _tab(self, speaker: str) -> Iterator[tuple[str, list[Delivery]]]:
@@ -57,7 +56,8 @@ class SpeakersRooms:
 
 def _in_words(run: Run, line: str) -> str:
     texts = run.commands_of(line) if isinstance(run, WhatIfRun) else [line]
-    return in_words(texts, run.scenario.system, run.state["run"].get("names", {}))
+    words = in_words(texts, run.scenario.system, run.state["run"].get("names", {}))
+    return f"Skip “{words}”" if line.startswith(MOVE_LINE) and line.endswith(SKIP) else words
 
 
 def _key(speaker: str) -> str:

@@ -135,7 +135,6 @@ def for_console(hall: Hall, wall: float) -> schema.ConsoleDocument:
 def _common(hall: Hall, slide: Slide) -> schema.SpeakerDocument:
     position, vote = hall.position, hall.asked
     pictures = [each["picture"]["recording"] for _, each in hall.following if each["picture"] is not None]
-    side = position.what_if_side if position.is_what_if else ""
     # A phone that has answered and then locked its screen is still here.
     here = hall.phones.keys() | (vote.rounds[-1].phones.keys() if vote is not None else set())
     phase: Literal["run", "told", "shown"] = "told" if position.is_told else "shown"
@@ -152,7 +151,7 @@ def _common(hall: Hall, slide: Slide) -> schema.SpeakerDocument:
         "blank": position.is_blank,
         "join": position.shows_join,
         "ended": position.is_ended,
-        "live": {"page": LIVE_PAGE, "what_if": position.is_what_if, "side": side} if hall.is_live else None,
+        "live": _live_room(hall) if hall.is_live else None,
         "here": len(here),
         "address": hall.address and f"{hall.address.partition('://')[2]}join",
         "url": join_url(hall),
@@ -161,6 +160,14 @@ def _common(hall: Hall, slide: Slide) -> schema.SpeakerDocument:
         "following": _spare_slides(hall),
         "has_pages": any(each.item.kind in PAGED for each in hall.order.entries),
     }
+
+
+def _live_room(hall: Hall) -> schema.LiveRoom:
+    if hall.slide is None or not hall.position.is_what_if:
+        return {"page": LIVE_PAGE, "what_if": False, "side": "", "ending": None}
+    side, speaker = hall.position.what_if_side, hall.slide["speaker"]
+    endings = dict(zip(speaker["sides"] or [""], speaker["endings"], strict=False))
+    return {"page": LIVE_PAGE, "what_if": True, "side": side, "ending": endings.get(side)}
 
 
 def _qr(hall: Hall, more: str = "") -> str | None:

@@ -441,6 +441,6 @@ def left_out(title: str, reason: str) -> Slide:
         "question": None, "chosen": None, "answer": None, "picture": None, "link": None, "ahead": [],
         "speaker": {
             "notes": [{"label": "Why", "lines": [reason]}], "right": [], "next": None, "detours": {},
-            "back": None, "runs": [], "sides": [],
+            "back": None, "runs": [], "sides": [], "endings": [],
         },
     }  # fmt: skip

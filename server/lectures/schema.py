@@ -40,6 +40,8 @@ class LiveRoom(TypedDict):
     what_if: bool
     side: str
     """The title of the run that it copies, if the slide has several side by side."""
+    ending: SlidePicture | None
+    """The end of the run that it copies."""
 
 
 class ShownRun(TypedDict):

@@ -6,7 +6,7 @@ recorded run, event for event.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from itertools import groupby
 from typing import NamedTuple
@@ -15,6 +15,7 @@ from server.cluster import commands as c
 from server.language import Wait, parse, print_command
 from server.language.grammar import commands_with
 from server.language.imperatives import in_words
+from server.language.settings import print_value
 from server.playground.play import PlaygroundRun
 from server.run.branches import TimedCommand
 from server.run.frames import LineFrame, MoveFrame, ScriptFrame
@@ -23,6 +24,8 @@ from server.run.script_player import ScriptPlayer
 
 MOVE_LINE = "what-if "
 """Followed by a move's number, it's the line that makes it. It's stored and replayed like a command."""
+SKIP = " skip"
+"""Ends such a line to leave out the move, except for what the clients do in it."""
 
 FAULTS = commands_with("fault")
 _TRAFFIC = (*c.OPERATIONS, c.StartLoad, c.StopLoad)
@@ -48,6 +51,12 @@ class Story(NamedTuple):
 def moment_before(at_us: int, after: int | None) -> int:
     """Return the last moment at which a run can wait for a command. It can't wait within an instant."""
     return at_us if after is None else max(0, at_us - 1)
+
+
+def heading_for(settings: Mapping[str, str | int | bool]) -> str:
+    """Return the question that some changed settings ask; empty if there are none."""
+    changes = " and ".join(f"{name} is {print_value(name, value)}" for name, value in settings.items())
+    return changes and f"What if {changes}?"
 
 
 def _moves(lines: Sequence[ScriptLine], from_us: int) -> list[_Move]:
@@ -89,7 +98,7 @@ class WhatIfRun(PlaygroundRun):
         """Return the commands that a line stands for, if this run accepts it."""
         if not line.startswith(MOVE_LINE):
             return [line]
-        return [each.text for each in self._moves[int(line.removeprefix(MOVE_LINE)) - 1].lines]
+        return [each.text for each in self._moves[int(line.split()[1]) - 1].lines]
 
     def story(self) -> Story:
         """Return the commands so far, and those still to come."""
@@ -114,11 +123,14 @@ class WhatIfRun(PlaygroundRun):
             self._is_exact = False
             self._is_overruled |= isinstance(parse(text, self.system), c.Promote) and self._promotes_next
             return
-        if text != f"{MOVE_LINE}{self._made + 1}" or self._made == len(self._moves):
+        if text.removesuffix(SKIP) != f"{MOVE_LINE}{self._made + 1}" or self._made == len(self._moves):
             raise c.CommandRefused("That isn't what happens next on the slide.")
         if not self.script.is_done:
             raise c.CommandRefused("It's too early for that. The run will stop when it's time.")
         move, self._made = self._moves[self._made], self._made + 1
+        if text.endswith(SKIP):
+            move = move._replace(lines=[each for each in move.lines if isinstance(each.action, _TRAFFIC)])
+            self._is_exact = False
         until_us = next((each.from_us for each in self._moves[self._made :]), self._end_us)
         late_us = self.now_us - move.from_us
         self._is_exact &= late_us == 0
@@ -153,19 +165,22 @@ class WhatIfRun(PlaygroundRun):
 
     @property
     def script_frame(self) -> ScriptFrame:
-        """The moves, each after the wait for it."""
+        """The moves, each after the wait for it, and the wait for the story's end."""
         lines: list[LineFrame] = []
         for number in range(1, len(self._moves) + 1):
             texts = self.commands_of(line := f"{MOVE_LINE}{number}")
             label = in_words(texts, self.scenario.system, self._first_names())
             move: MoveFrame = {"command": line, "verbs": sorted({text.split()[0] for text in texts})}
+            if not all(isinstance(each.action, _TRAFFIC) for each in self._moves[number - 1].lines):
+                move["skip"] = line + SKIP
             lines.append({"text": "wait", "done": len(lines) < self.script_done})
             lines.append({"text": label, "done": len(lines) < self.script_done, "move": move})
-        return {"title": self.scenario.title, "about": "", "lines": lines, "broken": []}
+        lines.append({"text": "wait", "done": len(lines) < self.script_done})
+        return {"title": self.scenario.title, "about": self.scenario.about, "lines": lines, "broken": []}
 
     @property
     def script_done(self) -> int:
         """How many of those lines are done, or no longer offered."""
         if self._is_overruled:
-            return 2 * len(self._moves)
-        return min(2 * self._made + self.script.is_done, 2 * len(self._moves))
+            return 2 * len(self._moves) + 1
+        return 2 * self._made + self.script.is_done

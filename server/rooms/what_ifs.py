@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from server.cluster.commands import SetSetting
 from server.language import parse
+from server.language.settings import read_setting
 from server.playground.what_if import MOVE_LINE, WhatIfRun
 from server.rooms.actions import Actions
 from server.rooms.broadcast import Delivery
@@ -19,6 +20,9 @@ from server.work import Work
 
 def _setting_in(text: str, run: WhatIfRun) -> SetSetting | None:
     """Return a line as a command, if it changes a setting of the whole cluster."""
+    match text.split():
+        case ["set", "read-quorum" | "write-quorum" as name, value]:  # No running cluster can change these.
+            return SetSetting(*read_setting(name, value))
     command = None if text.startswith(MOVE_LINE) else parse(text, run.system)
     return command if isinstance(command, SetSetting) and command.node is None else None
 

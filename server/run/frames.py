@@ -74,6 +74,8 @@ class MoveFrame(TypedDict):
     """The line that makes it."""
     verbs: list[str]
     """The first words of its commands, such as `kill`."""
+    skip: NotRequired[str]
+    """The line that leaves it out, except for what the clients do in it."""
 
 
 class LineFrame(TypedDict):

@@ -206,10 +206,33 @@ def test_a_what_if_with_the_mouse_leaves_no_focus_ring(page: Page) -> None:
     page.get_by_role("button", name="Read x").click()
     expect(page.get_by_role("button", name="From A")).to_be_focused()
     page.keyboard.press("w")
-    focused = page.locator(".wall > :not(.wall-live) :focus")
-    expect(focused).to_be_attached()
+    expect(page.locator(".wall-live")).to_be_hidden()
     projector.press()
-    expect(focused).to_have_css("outline-style", "none")
+    assert page.evaluate("getComputedStyle(document.activeElement).outlineStyle") == "none"
+
+
+def test_space_after_a_click_leads_a_what_if_to_both_outcomes(page: Page) -> None:
+    projector = Projector(page, "/play?present&scenario=standard-retried-write")
+    page.evaluate("window.plays = true")
+    page.keyboard.press("w")
+    live, original = page.locator(".wall-live"), page.locator(".original")
+    figure = live.locator(".space-time:visible")
+    for count in (1, 0):
+        expect(figure).to_have_count(count)
+        page.keyboard.press("s")
+    for label in ("idempotent-retries: off", "on"):
+        live.get_by_role("button", name=label, exact=True).click()
+    expect(live.get_by_role("heading")).to_have_text("What if idempotent-retries is on?")
+    page.keyboard.press("Space")
+    expect(figure).to_contain_text("duplicate", timeout=LONG_MS)
+    expect(live.get_by_role("button", name="Play")).to_be_visible(timeout=LONG_MS)
+    for key, count in (("Space", 2), ("PageUp", 1), ("Enter", 2)):
+        page.keyboard.press(key)
+        expect(figure).to_have_count(count)
+    expect(original).to_contain_text("logged again")
+    assert projector.faults() == []
+    page.keyboard.press("Space")
+    expect(live).to_be_hidden()
 
 
 def test_lost_messages_dont_pile_up_without_motion(make_context: MakeContext) -> None:

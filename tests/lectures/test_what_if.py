@@ -15,10 +15,12 @@ from server.language.grammar import ROWS
 from server.language.imperatives import in_words
 from server.lectures.order_files import load_order
 from server.lectures.slides import Decks, Item
+from server.lectures.slides.scenarios import figure_of
 from server.playground.what_if import WhatIfRun
 from server.rooms.catalogue import ours
 from server.rooms.dispatcher import Dispatcher
 from server.rooms.requests import CommandRequest
+from server.run.scenario import Scenario
 from server.run.start import Start
 from server.sharing.links import read_link, shared_run
 from server.web.stores.store import Store
@@ -184,6 +186,56 @@ def test_a_read_after_the_ok_waits_for_the_slower_ok() -> None:
     assert ask(harness, "what-if 1").evaluate("last_read.value == 2")
     with pytest.raises(CommandRefused):
         ask(harness, "set replication sometimes")
+
+
+@pytest.mark.parametrize(
+    ("figure", "change", "outcome"),
+    [
+        ("leader-and-followers", "send-delay 2s", "last_read.stale"),
+        ("sync-and-async", "semi-sync-nodes C", "last_write.latency > 2s"),
+        ("reading-your-writes", "session read-your-writes", "last_read.value == 2"),
+        ("monotonic-reads", "session monotonic-reads", "last_read.value == 2"),
+        ("retried-write", "idempotent-retries on", "log(A).writes == 1"),
+        ("election", "failover manual", "leader == none"),
+        ("quorum-overlap", "read-quorum 1", "last_read.value == 1"),
+        ("read-repair", "read-quorum 3", "last_read.latency > 500ms"),
+        ("raft-7", "truncate-on-rejoin off", "log(D).kept == 12"),
+        ("raft-8", "truncate-on-rejoin off", "log(B).kept == 2"),
+    ],
+)
+def test_a_figure_offers_a_setting_that_changes_its_outcome(figure: str, change: str, outcome: str) -> None:
+    item, (name, value) = Item("scenario", f"standard-{figure}"), change.split()
+    deck = finish(decks().deck(item))
+    first, last = (finish(deck.slide(each)) for each in (deck.first, "run/answer/bet"))
+    (ending,) = first["speaker"]["endings"]
+    assert ending["recording"] == last["picture"]["recording"]
+    assert value in ending["offers"][name]
+    runs = what_if(item, last["id"]), ask(in_a_room(item, last["id"]), f"set {change}")
+    for run in runs:
+        while buttons(run):
+            press(run)
+    assert [run.evaluate(outcome) for run in runs] == [False, True]
+    assert [run.script_frame["about"] for run in runs] == ["", f"What if {name} is {value}?"]
+
+
+def test_the_story_isnt_over_until_its_last_move_has_played_out() -> None:
+    run = what_if(Item("scenario", "standard-retried-write"), "run/answer/bet")
+    run.command("what-if 1")
+    assert not run.script_frame["lines"][-1]["done"]
+    run.advance(60_000_000)
+    assert run.script_frame["lines"][-1]["done"]
+
+
+def test_skipping_the_fence_sells_the_seat_twice() -> None:
+    harness = in_a_room(Item("scenario", "standard-fencing"), "run/answer/bet")
+    ask(harness, "what-if 1 skip")
+    assert ask(harness, "what-if 2").evaluate("leaders == 2 and acknowledged == 2")
+
+
+@pytest.mark.parametrize("offers", ["sesion: [none]", "session: [always]", "session: []", "session: none"])
+def test_a_wrong_offer_is_refused(offers: str) -> None:
+    with pytest.raises(CommandRefused, match=r"line 1, figure\.offers"):
+        figure_of(Scenario(source=f"figure: {{ offers: {{ {offers} }} }}"))
 
 
 WORDS = {

@@ -14,6 +14,7 @@ from contextlib import ExitStack, closing
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
+from unittest.mock import ANY
 
 import pytest
 import requests
@@ -317,7 +318,7 @@ def test_a_what_if_runs_in_the_speakers_own_room_and_comes_back(lecture: Lecture
     wall = lecture.wall
     assert wall.last()["slide"]["picture"] is None
     wall.act("leave")
-    assert wall.last()["live"] == {"page": "wall", "what_if": True, "side": ""}, "Any slide can be left."
+    assert wall.last()["live"] == {"page": "wall", "what_if": True, "side": "", "ending": None}
     assert "already live" in says(wall.act("leave"))
     wall.act("return")
     lecture.go_to_question()
@@ -326,7 +327,7 @@ def test_a_what_if_runs_in_the_speakers_own_room_and_comes_back(lecture: Lecture
     wall.act("ran")
     result = wall.last()["slide"]
     wall.act("leave")
-    assert wall.last()["live"] == {"page": "wall", "what_if": True, "side": ""}
+    assert wall.last()["live"] == {"page": "wall", "what_if": True, "side": "", "ending": ANY}
     lecture.crash()
     live = lecture.live_room()
     keyframe = live.get_received()[-1]["args"][0]
@@ -491,6 +492,10 @@ def test_a_hall_stored_without_a_list_of_runs_has_those_of_its_votes(lecture: Le
     assert restored(replace(stored(hall), state=json.dumps(old)), ()).runs == hall.runs != []
 
 
+def test_a_step_with_a_slash_is_like_any_unknown_step(lecture: Lecture) -> None:
+    assert lecture.browser.get("/lessons/lost-after-ok?present&step=a/b").status_code == 404
+
+
 def test_a_what_if_can_copy_any_run_of_a_comparison(lecture: Lecture) -> None:
     address = "/compare?v=1&do=0:write+x+1&end=500&runs=async,sync"
     wall = Screen(lecture, lecture.browser, role="wall", code=lecture.start(address=address)["code"])
@@ -499,6 +504,8 @@ def test_a_what_if_can_copy_any_run_of_a_comparison(lecture: Lecture) -> None:
     assert "There's no run 3" in says(wall.act("pick", option=3))
     wall.act("pick", option=2)
     assert wall.last()["live"]["side"] == "Sync"
+    ending = lecture.browser.get(f"/recordings/{wall.last()['live']['ending']['recording']}.json").json
+    assert (ending["state"]["settings"]["replication"], ending["steps"]) == ("sync", [])
     assert lecture.live_room().get_received()[-1]["args"][0]["state"]["settings"]["replication"] == "sync"
 
 
@@ -551,7 +558,7 @@ def test_the_clicker_gets_past_a_lesson_that_has_broken(lecture: Lecture) -> Non
     lecture.wall.act("next")
     assert "small" in lecture.console.last()["slide"]["speaker"]["notes"][0]["lines"][0]
     lecture.wall.act("next")
-    assert lecture.wall.last()["live"] == {"page": "wall", "what_if": False, "side": ""}
+    assert lecture.wall.last()["live"] == {"page": "wall", "what_if": False, "side": "", "ending": None}
 
 
 def test_the_csv_has_counts_and_a_link_and_its_text_stays_text(lecture: Lecture) -> None:

@@ -12,7 +12,15 @@ from server.language import parse_saved
 from server.lectures.slides.clips import Clip, ClipRecipe, Clips
 from server.lectures.slides.histories import offer_history
 from server.lectures.slides.recorder import ClipSpan, Part
-from server.lectures.slides.schema import Slide, SlideKind, SlideNote, SlidePress, SlideRun, SlideSpeaker
+from server.lectures.slides.schema import (
+    Slide,
+    SlideKind,
+    SlideNote,
+    SlidePicture,
+    SlidePress,
+    SlideRun,
+    SlideSpeaker,
+)
 from server.lessons.blocks.declarations import Paper
 from server.playground.what_if import FAULTS, moment_before
 from server.run.scenario_writer import write_scenario
@@ -203,6 +211,7 @@ class Deck:
             "back": self._back[draft.id],
             "runs": runs,
             "sides": sides,
+            "endings": (yield from self._endings(shot.whole or shot)) if shot else [],
         }
         return cast(Slide, {**fields, "ahead": self._ready_ahead(draft), "speaker": speaker})
 
@@ -220,6 +229,24 @@ class Deck:
             sides, end = (span.first, "before") if shot.part == "before" else (span.last, "after")
             picture["history"] = offer_history(self._clips, sides[0].run, span.parts[cast(Part, end)].key)
         return picture
+
+    def _endings(self, shot: Shot) -> Work[list[SlidePicture]]:
+        """Return a still of the end of each run that a "what if" can copy."""
+        clip = yield from self._clips.clip(shot.recipe)
+        if (span := _span(clip, shot)) is None:
+            return []
+        if "is_moment" in shot.look:
+            shot = replace(self._plays[shot.recipe].shot or shot, span=len(clip.spans) - 1)
+        is_slider = "track" in shot.look or "found" in clip.facts
+        if shot.look.get("kind", "cluster") == "cluster" and not is_slider:
+            return [cast(SlidePicture, self._picture(shot.at("after"), clip))]
+        endings, key = list[SlidePicture](), span.parts[shot.part].key
+        for _, run, names in span.last:
+            # A history that begins after the last event is a still.
+            still = offer_history(self._clips, run, key, run.end_us + 1, dict(names))
+            history = offer_history(self._clips, run, key)
+            endings.append({"kind": "cluster", "is_plain": True, "recording": still, "history": history})
+        return endings
 
     def prepare(self, name: str) -> Work[None]:
         """Play the runs of the slides that come after one, detours last."""

@@ -8,6 +8,7 @@ from typing import Any
 
 from server.lectures.slides.clips import Clip, ClipRecipe, Clips, fingerprint
 from server.lectures.slides.recorder import ClipSpan, Packed, packed, skip, steps_until
+from server.playground.play import PlaygroundRun
 from server.run.frames import StepFrame
 from server.run.rerun import figure_steps
 from server.run.run import Run
@@ -18,11 +19,14 @@ STEPS_MAX = 10_000
 """A longer history loses its beginning."""
 
 
-def history_of(shared: SharedRun, from_us: int = 0) -> Work[dict[str, Any]]:
+def history_of(
+    shared: SharedRun, from_us: int = 0, names: dict[str, str] | None = None
+) -> Work[dict[str, Any]]:
     """Return a run from a moment on as a `SlideRecording`, whose one beat is its end.
 
-    Raises `CommandRefused`."""
-    run = Run(scenario=scenario_of(shared, ""))
+    `names` replaces the usual names of its clients. Raises `CommandRefused`."""
+    scenario = scenario_of(shared, "")
+    run = Run(scenario=scenario) if names is None else PlaygroundRun(scenario, None, names)
     pieces: list[tuple[object, list[StepFrame]]] = [(run.blank_state(), [])]
     if from_us > 0:
         yield from skip(run, steps_until(run, lambda: False, from_us - 1))
@@ -41,13 +45,15 @@ def history_of(shared: SharedRun, from_us: int = 0) -> Work[dict[str, Any]]:
     }
 
 
-def offer_history(clips: Clips, shared: SharedRun, recording: str, from_us: int = 0) -> str:
+def offer_history(
+    clips: Clips, shared: SharedRun, recording: str, from_us: int = 0, names: dict[str, str] | None = None
+) -> str:
     """Return the key of the history that ends in a recording. It's made when a page fetches it."""
     key = fingerprint(repr(shared), recording, from_us)[:24]
-    clips.offer(key, ClipRecipe(key, partial(_recorded, shared, key, from_us)))
+    clips.offer(key, ClipRecipe(key, partial(_recorded, shared, key, from_us, names)))
     return key
 
 
-def _recorded(shared: SharedRun, key: str, from_us: int) -> Work[Clip]:
-    file = yield from packed((yield from history_of(shared, from_us)))
+def _recorded(shared: SharedRun, key: str, from_us: int, names: dict[str, str] | None) -> Work[Clip]:
+    file = yield from packed((yield from history_of(shared, from_us, names)))
     return Clip((ClipSpan({"after": Packed(key, file.data)}, (), ()),))

@@ -9,6 +9,7 @@ from typing import Any, NamedTuple
 
 from server.cluster.commands import Command, CommandRefused
 from server.language.imperatives import in_words
+from server.language.settings import read_setting
 from server.lectures.slides import prose
 from server.lectures.slides.clips import Clip, ClipRecipe, Clips
 from server.lectures.slides.deck import SKIP, Draft, Shot
@@ -17,7 +18,7 @@ from server.lectures.slides.recorder import ClipSpan, Recorder, skip, steps_unti
 from server.lessons.blocks.declarations import Paper
 from server.lessons.blocks.focus import Focus
 from server.lessons.blocks.questions import Question
-from server.lessons.fields import load
+from server.lessons.fields import Fields, load
 from server.lessons.marks import named_in
 from server.lessons.measures import Gauge
 from server.run.comparison import AnyRun, Lanes
@@ -77,6 +78,8 @@ def _read_figure(text: str, title: str) -> StandardFigure | None:
     if (focus := fields.mapping("focus")) is not None:
         look = Focus.read(focus, STEP, 1).look
         focus.end()
+    if (offers := fields.mapping("offers")) is not None:
+        look = look | {"offers": {name: _offered_values(offers, name) for name in map(str, offers.values)}}
     figure = StandardFigure(
         title,
         fields.text("source", ""),
@@ -87,6 +90,13 @@ def _read_figure(text: str, title: str) -> StandardFigure | None:
     )
     fields.end()
     return figure
+
+
+def _offered_values(offers: Fields, name: str) -> dict[str, str | int | bool]:
+    texts = offers.words(name)
+    if not texts:
+        raise offers.error(name, "list the values to choose from, such as [off, on].")
+    return {text: offers.compiled(name, text, partial(read_setting, name))[1] for text in texts}
 
 
 def scenario_drafts(

@@ -124,6 +124,8 @@ class SlidePicture(TypedDict):
     """True before a prediction: the picture hides the marks that would give its answer away."""
     is_moment: NotRequired[bool]
     """True if it's one of a run's key moments, which share one layout. `history` then goes on past it."""
+    offers: NotRequired[dict[str, dict[str, str | int | bool]]]
+    """The settings that its "what if" offers. Each has its values as they're typed, and as they're stored."""
     marks: NotRequired[list[str]]
     """The marks on the diagram, for a sentence of an interview answer."""
     below: NotRequired[str]
@@ -221,6 +223,8 @@ class SlideSpeaker(TypedDict):
     runs: list[SlideRun]
     sides: list[str]
     """The titles of the runs that the picture has side by side; empty if it has only one."""
+    endings: list[SlidePicture]
+    """The end of each of the picture's runs, with which a "what if" is compared."""
 
 
 class Slide(TypedDict):

@@ -1496,6 +1496,8 @@ interface MoveFrame {
   command: string;
   /** The first words of its commands, such as `kill`. */
   verbs: string[];
+  /** The line that leaves it out, except for what the clients do in it. */
+  skip?: string;
 }
 
 /** One line of the scenario being played. */
@@ -2445,6 +2447,8 @@ interface SlidePicture {
   is_asked?: boolean;
   /** True if it's one of a run's key moments, which share one layout. `history` then goes on past it. */
   is_moment?: boolean;
+  /** The settings that its "what if" offers. Each has its values as they're typed, and as they're stored. */
+  offers?: Record<string, Record<string, string | number | boolean>>;
   /** The marks on the diagram, for a sentence of an interview answer. */
   marks?: string[];
   /** The picture that goes under the diagram, for such a sentence. */
@@ -2536,6 +2540,8 @@ interface SlideSpeaker {
   runs: SlideRun[];
   /** The titles of the runs that the picture has side by side; empty if it has only one. */
   sides: string[];
+  /** The end of each of the picture's runs, with which a "what if" is compared. */
+  endings: SlidePicture[];
 }
 
 /** The wall after one press. A `run` slide moves on by itself when its picture has played. */
@@ -2612,6 +2618,8 @@ interface LiveRoom {
   what_if: boolean;
   /** The title of the run that it copies, if the slide has several side by side. */
   side: string;
+  /** The end of the run that it copies. */
+  ending: SlidePicture | null;
 }
 
 /** A run that the hall has seen: a recorded one, the playground's, or a "what if". */

@@ -101,7 +101,8 @@ export class Wall {
       return this.presses.press(action, fields);
     const move = () => {
       if (!shown?.live?.what_if) return live.moments[action](this.isInLecture);
-      return action === "back" ? live.moments.back(false) : live.moments.nextInWhatIf();
+      // The slide's own outcome would answer an open question.
+      return live.stepWhatIf(action, shown.slide.kind === "ask" ? null : shown.live.ending);
     };
     const step = async () => ((await move()) ? null : this.presses.press(action, fields));
     return (this.#steps = this.#steps.then(step, step));
@@ -211,7 +212,9 @@ export class Wall {
   #drawLive({ live, slide }) {
     if (this.#liveBox.hidden === (live === null)) return;
     this.#liveBox.hidden = live === null;
-    void this.#live.show(live && { kind: "live", page: live.page, from: slide.picture });
+    // A figure may open on its cluster, while its space-time diagram is still empty.
+    const from = live?.ending?.is_moment ? live.ending : slide.picture;
+    void this.#live.show(live && { kind: "live", page: live.page, from, isWhatIf: live.what_if });
   }
 
   /** Tell a screen reader what the wall shows. A run's captions are a live region of their own. */

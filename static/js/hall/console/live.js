@@ -9,6 +9,8 @@ export class LiveControls {
   #store = new Store();
   /** @type {Connection | null} */
   #connection = null;
+  /** @type {SlidePicture["offers"]} */
+  #offered;
 
   constructor() {
     const field = /** @type {HTMLInputElement} */ (byId("live-command"));
@@ -23,6 +25,7 @@ export class LiveControls {
 
   /** @param {ConsoleDocument["live"]} live */
   follow(live) {
+    this.#offered = live?.ending?.offers;
     byId("live").hidden = live === null;
     if (live === null) {
       this.#connection?.close();
@@ -50,7 +53,7 @@ export class LiveControls {
   }
 
   #draw() {
-    const verbs = verbsOf(this.#store);
+    const verbs = verbsOf(this.#store, this.#offered);
     redraw(byId("live-verbs"), verbs, () => verbs.map((verb, place) => this.#control(verb, `verb-${place}`)));
     const names = Object.entries(this.#store.whole?.run.names ?? {});
     const numbers = names.map(([id, name]) => `${name} is client ${id}`).join(", ");

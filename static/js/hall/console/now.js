@@ -10,10 +10,14 @@ import { redraw } from "./redraw.js";
 const PHASES = { open: 0, split: 1, run: 2, told: 2 };
 
 /** The notes in which the server states the answer. */
-const ANSWER_NOTES = ["Result", "Why not"];
+const ANSWER_NOTES = ["Result", "Why not", "About"];
 
 /** Set a button's words, after its key. @param {string} id @param {string} text */
 export const label = (id, text) => setText(byId(id).querySelector("span"), text);
+
+/** Return whether Back and Next move through a live run instead of turning slides. @param {ConsoleDocument} doc */
+export const movesByMoments = ({ items, slide, live, blank, join }) =>
+  !blank && !join && (live?.what_if || (items === 1 && slide.kind === "playground"));
 
 /** @param {ConsoleDocument} doc @param {boolean} isCovered */
 export function drawNow(doc, isCovered) {
@@ -30,15 +34,14 @@ export function drawNow(doc, isCovered) {
     doc.join && "the join slide is up",
   ];
   setText(byId("place"), place.filter(Boolean).join(" · "));
-  const isLoneRun = doc.items === 1 && doc.slide.kind === "playground";
-  const next = doc.next ?? (isLoneRun ? "Go to the next key moment" : "That was the last slide");
+  const next = movesByMoments(doc) ? "Go to the next key moment" : (doc.next ?? "That was the last slide");
   const isNew = redraw(byId("slide-title"), title, () => words(title));
   if (redraw(byId("next-says"), next, () => words(next)) || isNew)
     setText(
       byId("spoken"),
       `${byId("slide-title").textContent}. Next press: ${byId("next-says").textContent}`,
     );
-  byId("next").ariaDisabled = String(doc.next === null && !isLoneRun);
+  byId("next").ariaDisabled = String(doc.next === null && !movesByMoments(doc));
   byId("next").hidden = doc.ended;
   byId("phases").hidden = !doc.vote || !(doc.phase in PHASES) || live !== null || doc.ended;
   for (const [place, phase] of [...byId("phases").children].entries())
@@ -58,7 +61,8 @@ export function drawNow(doc, isCovered) {
 
 /** @param {ConsoleDocument} doc @param {boolean} isCovered */
 function drawNotes({ slide, live, order, item }, isCovered) {
-  const hidesAnswer = isCovered && slide.question !== null && slide.answer === null;
+  // A figure's key moments lead up to its question.
+  const hidesAnswer = isCovered && (slide.question || slide.picture?.is_moment) && slide.answer === null;
   const sides = (slide.speaker?.sides ?? []).map((title, place) => `${place + 1} for ${title}`);
   const whatIf = [
     "The projector shows a live copy of the run. A filled button does what the slide does. Change something, ask for a prediction, then try it. Your slide and its votes stay as they were.",
@@ -71,9 +75,10 @@ function drawNotes({ slide, live, order, item }, isCovered) {
     ...(slide.speaker?.notes ?? []).filter(({ label }) => !(hidesAnswer && ANSWER_NOTES.includes(label))),
     ...(own ? [{ label: "For this part", lines: own.trim().split(/\s*\n\s*/) }] : []),
   ];
-  const isNew = redraw(byId("notes"), notes, () =>
+  const empty = slide.speaker?.notes.length ? "Hold C to see how it ends." : "This slide has no notes.";
+  const isNew = redraw(byId("notes"), [notes, empty], () =>
     notes.length === 0
-      ? [make("p", "This slide has no notes.")]
+      ? [make("p", empty)]
       : notes.flatMap(({ label, lines }) => [
           make("h2", label),
           ...lines.map((line) => make("p", ...words(line))),
@@ -112,7 +117,8 @@ export class Previews {
       fitNotes();
     }
     // The slide after a question gives its answer away.
-    const isSecret = isCovered && (slide.kind === "ask" || phase === "run");
+    const isAnswerNext = slide.answer === null && upcoming?.question && upcoming.kind !== "ask";
+    const isSecret = isCovered && (slide.kind === "ask" || phase === "run" || isAnswerNext);
     const slides = [live ? null : slide, isSecret ? null : upcoming];
     for (const [place, preview] of this.#views.entries()) {
       const shown =

@@ -8,7 +8,7 @@ import { listen } from "../../wall/clicker.js";
 import { Presses } from "../../wall/presses.js";
 import { LectureTimer } from "./clock.js";
 import { LiveControls } from "./live.js";
-import { drawNow, fitNotes, Previews } from "./now.js";
+import { drawNow, fitNotes, movesByMoments, Previews } from "./now.js";
 import { drawOrder } from "./order.js";
 import { Privacy } from "./privacy.js";
 import { SelfTest } from "./reach.js";
@@ -68,10 +68,9 @@ addEventListener("keydown", (event) => {
   if (event.key.toLowerCase() === "w") press("what-if");
   if (event.key.toLowerCase() === "c") privacy.hold(true);
 });
-addEventListener("click", ({ target, detail }) => {
+addEventListener("click", ({ target }) => {
   const button = target instanceof Element ? target.closest("button") : null;
   if (!button) return;
-  if (detail > 0) button.blur(); // After a click, Space must mean Next again.
   if (button.dataset.tab) showTab(button.dataset.tab);
   else if (button.dataset.action && !button.closest("#keys")) press(button.dataset.action);
 });
@@ -81,8 +80,8 @@ offerEnding(act);
 
 /** @type {HallAct} */
 async function act(action, fields = {}) {
-  // A lone live run has no slides to turn, and the wall knows which of its moments is shown.
-  if (doc?.items === 1 && doc.slide.kind === "playground" && ["next", "back"].includes(action))
+  // Only the wall knows which moment is shown.
+  if (doc && movesByMoments(doc) && ["next", "back"].includes(action))
     return clicker.postMessage({ code: doc.code, action });
   refusal = (await presses.press(action, fields))?.error?.says ?? "";
   draw();

@@ -8,7 +8,7 @@ export const choice = {
 /** Show the other picture. A second press leaves the choice to the slides again. @param {HTMLElement} wall */
 export function switchPicture(wall) {
   const isShown = [...wall.querySelectorAll(".space-time")].some((each) =>
-    each.checkVisibility({ visibilityProperty: true }),
+    each.checkVisibility({ visibilityProperty: true, opacityProperty: true }),
   );
   choice.isSpaceTime = choice.isSpaceTime === null ? !isShown : null;
   const fields = location.search

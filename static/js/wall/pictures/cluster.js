@@ -36,6 +36,7 @@ export class ClusterScene {
   /** @param {HTMLElement} sheet @param {SlideRecording} recording @param {SlidePicture} picture @param {Showing} showing */
   constructor(sheet, recording, picture, showing) {
     this.stateAt = statesOf(recording);
+    this.endUs = recording.beats[recording.beats.length - 1].at_us;
     // The part to show is chosen once, so that nothing jumps when a node or a shard is added.
     this.states = [this.stateAt(Infinity), this.stateAt(-Infinity)];
     const look = lookOf(picture, this.states[0], showing);

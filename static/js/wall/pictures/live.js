@@ -11,9 +11,10 @@ import { addNeeded, captionOf, lookOf } from "./cluster.js";
 import { Fitter } from "./fitter.js";
 import { KeyMoments } from "./moments.js";
 import { makeNameKey } from "./node-names.js";
+import { Outcomes } from "./outcomes.js";
 import { enlarge, sizeOf } from "./print.js";
-import { menuOf, needsTime, shardVerbs, verbsOf } from "./verbs.js";
 import { speakersOf } from "../../diagram/cluster/speakers.js";
+import { foldForFigure, menuOf, needsTime, shardVerbs, verbsOf } from "./verbs.js";
 
 /** How long a refusal, or the news that the run is slowed, takes the caption's place. */
 const REFUSAL_MS = 6000;
@@ -43,10 +44,13 @@ export class LiveScene {
    * @param {HTMLElement} sheet @param {string} page whose room to open @param {typeof verbsOf} [verbs]
    * @param {SlidePicture | null} [from] the picture that it continues, and whose look it keeps
    */
-  constructor(sheet, page, verbs = verbsOf, from = null) {
+  constructor(sheet, page, verbs = verbsOf, from = null, isWhatIf = false) {
     const { store } = this;
     this.sheet = sheet;
-    this.verbs = verbs;
+    this.verbs = () =>
+      isWhatIf && from?.is_moment ? foldForFigure(verbs(store, from.offers)) : verbs(store);
+    /** The picture to show unless the speaker chooses the other. */
+    this.isSpaceTime = isWhatIf && from?.is_space_time === true;
     this.followsRun = from?.topics === undefined;
     const look = lookOf({ is_plain: true, ...from }, null, { isPlaying: true });
     this.fitter = new Fitter(
@@ -83,6 +87,7 @@ export class LiveScene {
     this.playback = new Playback(store, this.#clock, this.connection, (answer) => this.report(answer));
     document.addEventListener("wall:picture", this.#redraw);
     this.moments = new KeyMoments(this.playback);
+    this.outcomes = isWhatIf ? new Outcomes(this) : null;
     let wasPlaying = false;
     store.subscribe(() => {
       const isResumed = store.isPlaying && !wasPlaying;
@@ -93,6 +98,24 @@ export class LiveScene {
       this.stage.redraw();
     });
     offerDrag(this);
+  }
+
+  /**
+   * Move through a "what if", and return false if the press leads out of it.
+   * @param {"next" | "back"} action
+   * @param {SlidePicture | null} ending of the slide's own run, for the last stop
+   */
+  async stepWhatIf(action, ending) {
+    const { moments, outcomes } = this;
+    this.#open(null);
+    if (outcomes?.isShown) {
+      if (action === "back") outcomes.hide();
+      return action === "back";
+    }
+    if (action === "back") return moments.back(false);
+    if (await moments.nextInWhatIf()) return true;
+    if (this.store.isPlaying) await this.connection.playback("pause");
+    return ending !== null && outcomes?.show(ending);
   }
 
   /** From inside one shard, go to the shard that a new operation goes to. */
@@ -144,12 +167,21 @@ export class LiveScene {
       this.#laidOut = shape();
     }
     const selected = this.#menu?.label ?? "";
-    this.stage.set({ isSpaceTime: choice.isSpaceTime === true });
-    if (choice.isSpaceTime && this.still) this.fitter.drawSpaceTime(this.still);
-    else if (choice.isSpaceTime) {
+    this.outcomes?.draw();
+    const isSpaceTime = choice.isSpaceTime ?? this.isSpaceTime;
+    this.stage.set({ isSpaceTime });
+    if (isSpaceTime && this.still) this.fitter.drawSpaceTime(this.still);
+    else if (isSpaceTime) {
       void this.playback.recall();
       this.fitter.drawSpaceTime({ state: whole, timeUs, isPlaying, history: this.store, untilUs: nowUs });
-    } else this.fitter.draw(whole, timeUs, selected in nodes ? selected : null, this.store.hold, true);
+    } else
+      this.fitter.draw(
+        whole,
+        timeUs,
+        selected in nodes ? selected : null,
+        this.store.hold,
+        !this.outcomes?.isShown,
+      );
     if (isPlaying) this.stage.redraw();
   }
 
@@ -161,7 +193,8 @@ export class LiveScene {
     const isNews = atMs - this.#slowedAtMs < REFUSAL_MS;
     const trouble = (atMs < this.#trouble.untilMs && this.#trouble.says) || (isNews ? notice : "");
     const between = { text: state?.summary ? sentenceOf(state.summary) : "", tone: "info" };
-    const caption = hold ? { text: hold.says, tone: "info" } : state && captionOf(state, timeUs);
+    const said = state && !this.outcomes?.isShown ? captionOf(state, timeUs) : null;
+    const caption = hold ? { text: hold.says, tone: "info" } : said;
     const { text, tone } = trouble ? { text: trouble, tone: "bad" } : (caption ?? between);
     setText(this.#caption, text);
     if (this.#caption.dataset.tone !== tone) this.#caption.dataset.tone = tone;
@@ -172,11 +205,7 @@ export class LiveScene {
     const pause = () => (playback.isPlaying ? playback.pause() : playback.play());
     this.#actions = this.#menu?.more
       ? [...this.#menu.more, { label: "Cancel" }]
-      : [
-          ...shardVerbs(store),
-          ...this.verbs(store),
-          { label: playback.isPlaying ? "Pause" : "Play", run: pause },
-        ];
+      : [...shardVerbs(store), ...this.verbs(), { label: playback.isPlaying ? "Pause" : "Play", run: pause }];
     const shown = this.#actions.map(({ label, isEarly }) => [label, isEarly]);
     const labels = JSON.stringify([this.#menu?.label, ...shown]);
     if (labels === this.#row.dataset.for) return;
@@ -236,6 +265,7 @@ export class LiveScene {
 
   close() {
     document.removeEventListener("wall:picture", this.#redraw);
+    this.outcomes?.hide();
     this.connection.close();
     this.stage.close();
   }

@@ -50,10 +50,10 @@ export class KeyMoments {
     const { store, connection } = this.playback;
     const move = nextMove(store);
     if (store.viewUs !== null) return this.next(false);
-    if (!move && !store.isPlaying) return false;
-    if (!move) return this.next(true, true);
-    if (!move.isEarly) await connection.command(move.commands?.[0] ?? "");
-    await connection.playback(move.isEarly ? "ahead" : "play");
+    if (!store.script?.lines.some(({ done }) => !done)) return this.next(true, true);
+    const isDue = move !== null && !move.isEarly;
+    if (isDue) await connection.command(move.commands?.[0] ?? "");
+    await connection.playback(isDue ? "play" : "ahead");
     return true;
   }
 

@@ -6,7 +6,7 @@ import { ClusterScene } from "./cluster.js";
 import { enlarge, isReady, makeSheet, ZOOM } from "./print.js";
 import { recordingOf } from "./recordings.js";
 
-/** @typedef {{ kind: "live", page: string, from: SlidePicture | null }} LiveRoom `from` is the picture that it continues */
+/** @typedef {{ kind: "live", page: string, from: SlidePicture | null, isWhatIf?: boolean }} LiveRoom `from` is the picture that it continues */
 /** @typedef {{ text: string, tone: string }} Caption */
 /** @typedef {{ isPlaying?: boolean, isAsked?: boolean, redraw(): void }} Showing */
 
@@ -117,13 +117,13 @@ export class Picture {
   }
 
   /** @param {LiveRoom} room @param {number} turn */
-  async #showLive({ page, from }, turn) {
+  async #showLive({ page, from, isWhatIf }, turn) {
     const [{ LiveScene }] = await Promise.all([import("./live.js"), isReady]);
     if (turn !== this.#turn) return;
     const sheet = makeSheet();
     this.#replace(null);
     this.box.append(sheet);
-    const scene = new LiveScene(sheet, page, undefined, from);
+    const scene = new LiveScene(sheet, page, undefined, from, isWhatIf);
     [this.#shown, this.live] = [{ sheet, scene }, scene];
   }
 

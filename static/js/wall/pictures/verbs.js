@@ -10,8 +10,13 @@ import { actingLeadersOf, isCut, leadersOf, neededRepairs, promotions } from "..
 const KEY = "x";
 const REPLICATIONS = ["async", "semi-sync", "quorum", "sync"];
 
-/** Return what can be done to the cluster as a whole. An action has `commands`, or `more` to choose from. @param {Store} store @returns {Action[]} */
-export function verbsOf(store) {
+/**
+ * Return what can be done to the cluster as a whole. An action has `commands`, or `more` to choose from.
+ * @param {Store} store
+ * @param {SlidePicture["offers"]} [offers] the settings that a figure is about, which take the place of the mode
+ * @returns {Action[]}
+ */
+export function verbsOf(store, offers) {
   const { state, whole } = store;
   if (state === null || whole === null) return [];
   const page = { store, nodeActions: (/** @type {string} */ node) => actionsOf(store, node) };
@@ -26,6 +31,7 @@ export function verbsOf(store) {
   /** @type {Action[]} */
   const verbs = [
     ...(move ? [move] : []),
+    ...(move?.skip ? [{ ...sends("Skip that", move.skip), kind: "skip", isEarly: move.isEarly }] : []),
     sends(`Write ${KEY}=${value}`, `write ${KEY} ${value}`),
     { label: `Read ${KEY}`, more: reads },
   ];
@@ -58,13 +64,26 @@ export function verbsOf(store) {
   const candidates = mayPromote ? promotable(page, state) : [];
   if (candidates.length > 0) verbs.push({ label: "Promote…", more: candidates });
   verbs.push(...repairs.filter(({ verb }) => isFree(verb) && !(mayPromote && verb === "promote")));
+  for (const [name, values] of Object.entries(offers ?? {})) {
+    const texts = Object.keys(values);
+    const current = texts.find((text) => values[text] === state.settings[name]) ?? "other";
+    const more = texts.map((text) => sends(text, `set ${name} ${text}`));
+    verbs.push({ label: `${name}: ${current}`, kind: "setting", more });
+  }
   // A real system has parameters of its own.
-  if (!state.run.words && !programOf(state))
+  if (!offers && !state.run.words && !programOf(state))
     verbs.push({
       label: `Mode: ${state.settings.replication}`,
+      kind: "setting",
       more: REPLICATIONS.map((name) => sends(name, `set replication ${name}`)),
     });
   return verbs;
+}
+
+/** Put all verbs into one menu, except a figure's own move and settings. @param {Action[]} verbs @returns {Action[]} */
+export function foldForFigure(verbs) {
+  const own = verbs.filter(({ kind = "" }) => ["move", "skip", "setting"].includes(kind));
+  return [...own, { label: "More…", more: verbs.filter((verb) => !own.includes(verb)) }];
 }
 
 /** Return what the slide's run does next, in a "what if". It can be pressed once the run has got there. @param {Store} store */
@@ -72,8 +91,8 @@ export function nextMove({ script }) {
   const coming = script?.lines.filter(({ done }) => !done) ?? [];
   const line = coming.find(({ move }) => move);
   if (!line?.move) return null;
-  const { command, verbs } = line.move;
-  return { ...sends(line.text, command), kind: "move", verbs, isEarly: line !== coming[0] };
+  const { command, verbs, skip } = line.move;
+  return { ...sends(line.text, command), kind: "move", verbs, skip, isEarly: line !== coming[0] };
 }
 
 /** Return whether a paused run has to play for commands to show. A node's setting waits for the slide's fault. @param {Store} store @param {string[]} commands */
