@@ -49,10 +49,10 @@ def winners(service: Service, call: Call) -> Work[Reply]:
 
 def moved(service: Service, call: Call) -> Work[Reply]:
     """Return how the run would go on from `?from_us=` with the `?handle=` of `?at_us=` at `?to_us=`."""
-    times = {name: call.number(name, -1) for name in ("from_us", "at_us", "to_us")}
-    fields = {name: None if us < 0 else us for name, us in times.items()} | {
-        "handle": call.query.get("handle")
-    }
+    fields: dict[str, object] = {name: call.query.get(name) for name in ("handle", "lane")}
+    for name in ("from_us", "at_us", "to_us"):
+        # The record refuses -1, and so whatever isn't a whole number.
+        fields[name] = None if call.query.get(name, "null") == "null" else call.number(name, -1)
     return _replayed(
         service, call, lambda key: service.rooms.moved(key, read_record(MoveRequest, fields, "query"))
     )

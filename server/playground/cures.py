@@ -24,6 +24,7 @@ from server.playground.promises import OUTAGES, CandidateCure, candidates
 from server.playground.results import LOSSES, Result, Results
 from server.run.branches import TimedCommand
 from server.run.rerun import Rerun, as_start
+from server.run.retiming import Retiming
 from server.run.scenario import Scenario
 from server.run.scenario_reader import LINES_MAX
 from server.run.start import Start
@@ -98,8 +99,6 @@ def find_cure(run: PlaygroundRun, result: Result) -> Work[Cure]:
             if not (yield from _takes_writes(_under(run.scenario, candidate), nodes)):
                 continue
             trial = _CureTrial(run, result, candidate, commands)
-            if result.kind == "lost" and not (yield from trial.play_to_ok()):
-                trial = _CureTrial(run, result, candidate, commands)  # Without an OK, the times stay.
             if not (yield from trial.play()):
                 return Cure(TOO_LONG)
             if not trial.is_cured():
@@ -151,7 +150,8 @@ class _CureTrial(Rerun):
         self, run: PlaygroundRun, result: Result, candidate: CandidateCure, commands: list[TimedCommand]
     ) -> None:
         self.result, self.candidate, self.card = result, candidate, Results(self)
-        self.given = [each for each in commands if not _sets(each, candidate, run)]
+        self.given, self.left_out = commands, [each for each in commands if _sets(each, candidate, run)]
+        self.retiming = Retiming(run.scenario, self)
         self.end_us = result.at_us
         """When the story is over."""
         self.had_leader = run.account.leader() is not None
@@ -162,40 +162,31 @@ class _CureTrial(Rerun):
         super().__init__(_under(run.scenario, candidate))
 
     def _additions(self, event: events.Event, findings: list[Finding]) -> list[Patch]:
-        if findings and event.at_us >= self.result.from_us:
+        if findings:
             self.broken |= {each.kind for each in self.card.breaches(event, findings)}
         return []
 
-    def play_to_ok(self) -> Work[bool]:
-        """Play until the lost write has its OK, and postpone the commands that followed it to match.
+    def counterpart(self, operation: Life) -> Life | None:
+        """Return this run's version of an operation, which may have started at another time."""
+        number = self.retiming.numbers.get(operation.operation)
+        return super().counterpart(operation) if number is None else self.judges.life(number)
 
-        A person who kills the leader just after the OK means that moment, not its time on the clock. An OK
-        that waits for copies comes later. Return False if it never comes."""
-        lost = self.result.operations[-1]
-        confirmed_us = max(lost.confirmed_us or 0, lost.called_us + 1)
-        earlier = [each for each in self.given if each.at_us < confirmed_us]
-        if not (later := self.given[len(earlier) :]):
-            return False
-        for _ in chain(*map(self.give, earlier), self._await_answer()):
-            if self.event_count > self.events_max:
-                return False
-            yield
-        if (write := self._subject()) is None or write.outcome != "ok":
-            return False
-        delay_us = max(0, self.now_us - min(lost.returned_us or confirmed_us, later[0].at_us))
-        self.given = [replace(each, at_us=each.at_us + delay_us) for each in later]
-        self.end_us += delay_us
-        return True
-
-    def _await_answer(self) -> Work[None]:
-        write, until_us = self._subject(), self.now_us + SETTLED_US
-        while write is not None and write.outcome == "pending" and self.now_us < until_us:
-            next_us = self.next_at_us()
-            yield from self.play_until(until_us if next_us is None else next_us)
+    def _give_all(self) -> Work[None]:
+        """Give the commands at the times at which they mean the same, and note when the story ends."""
+        retiming, from_us, at_us = self.retiming, self.result.from_us, self.result.at_us
+        if from_us > 0:
+            yield from retiming.give([each for each in self.given if each.at_us < from_us], self.left_out)
+            yield from retiming.reach(from_us - 1)
+            self.broken.clear()
+        yield from retiming.give(
+            [each for each in self.given if from_us <= each.at_us <= at_us], self.left_out
+        )
+        self.end_us = yield from retiming.reach(at_us)
+        yield from retiming.give([each for each in self.given if each.at_us > at_us], self.left_out)
 
     def play(self) -> Work[bool]:
         """Play the commands and what follows. Return False if there are too many events to get that far."""
-        for _ in chain(*map(self.give, self.given), self._write_again()):
+        for _ in chain(self._give_all(), self._write_again()):
             if self.event_count > self.events_max:
                 return False
             yield

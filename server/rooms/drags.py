@@ -13,13 +13,19 @@ from server.rooms.room import Room
 from server.rooms.slices import Slices
 from server.rooms.table import RoomTable
 from server.run.frames import StepFrame
-from server.run.moves import MovedRun, moved, play_out, side_effects, takeover_us
+from server.run.moves import KeptDrag, MovedRun, Selection, play_out, select, side_effects, takeover_us
 from server.run.rerun import figure_steps
 from server.run.run import Run
 from server.run.script_player import ScriptPlayer
 from server.work import Work
 
 TOO_HEAVY = "This run is too busy to play again while you drag. Try it in a shorter run without traffic."
+
+
+def shown_drag(room: Room) -> KeptDrag | None:
+    """Return the drag that made the room's run, unless the visitor has given a command there since."""
+    kept = room.kept_drag
+    return kept if kept and (kept.branch, kept.commands) == (room.branches.shown, room.commands()) else None
 
 
 class Drags:
@@ -36,7 +42,7 @@ class Drags:
             room = self._table.find(key)
         return None if room is None else (yield from self.tried(room, request))[1]
 
-    def tried(self, room: Room, request: MoveRequest) -> Work[tuple[Run, MovedRun]]:
+    def tried(self, room: Room, request: MoveRequest) -> Work[tuple[Run, MovedRun, Selection]]:
         """Return the run with the command moved, once it has settled. Raises `CommandRefused`."""
         from_us, at_us, to_us = request.from_us, request.at_us, request.to_us
         with self._table.lock:
@@ -46,8 +52,12 @@ class Drags:
                 raise CommandRefused("You can only drag a command in a run of the playground.")
             if from_us >= min(at_us, at_us if to_us is None else to_us):
                 raise CommandRefused("A command can't move to before the start of its diagram.")
-            later = [each for each in own.commands if each.at_us > from_us]
-            commands, pushed = moved(own, later, request.handle, at_us, to_us)
+            if (kept := shown_drag(room)) and kept.ring == (request.handle, request.lane, at_us):
+                selection = kept.selection
+            else:
+                selection = select(own, request.handle, request.lane, at_us)
+            commands, pushed = selection.moved(to_us)
+            commands = [each for each in commands if each.at_us > from_us]
             # Nothing shows that a leader who's cut off will be replaced, but the room's run may know.
             until_us = request.until_us or takeover_us(own) + (to_us or 0) - at_us
         run = yield from self._fork(room, from_us)
@@ -63,7 +73,7 @@ class Drags:
 
         yield from self._replayer.sliced(room, play())
         says = side_effects(commands, pushed, run.commands[count:])
-        return run, {"steps": steps + figure_steps(run), "until_us": run.now_us, "says": says}
+        return run, {"steps": steps + figure_steps(run), "until_us": run.now_us, "says": says}, selection
 
     def _fork(self, room: Room, from_us: int) -> Work[Run]:
         """Return the room's run at a moment, without the rest of its script."""

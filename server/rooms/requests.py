@@ -172,6 +172,8 @@ class MoveRequest:
     """A moment before both times, up to which the run stays as it is."""
     until_us: Moment | None = None
     """The end of the new run. By default, it's played until it has settled."""
+    lane: Annotated[str, Len(1, 40)] | None = None
+    """The node that crashes or the client that reads, in case several do at that moment."""
 
 
 Request = (

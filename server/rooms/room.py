@@ -33,6 +33,7 @@ from server.run.branches import Branches, TimedCommand
 from server.run.calm import settle
 from server.run.comparison import AnyRun, canonical_line
 from server.run.frames import BranchFrame, Preview, UndoFrame
+from server.run.moves import KeptDrag
 from server.run.playable import Playable
 from server.run.replay import fast_forward, play_again
 from server.run.run import Run
@@ -133,6 +134,7 @@ class Room:
     checkpoints: Checkpoints = field(init=False)
     drag_start: tuple[tuple[int, list[TimedCommand]], RunCopy] | None = None
     """A moment with the commands up to it, and the run there. The tries of a drag all start from it."""
+    kept_drag: KeptDrag | None = None
     lag: Lag = field(default_factory=Lag)
     rest_seconds: float = 0.0
     """How long after `wall` the room needs no turn, unless a request comes."""

@@ -11,7 +11,7 @@ from server.playground.play import PlaygroundRun, RecipeRun
 from server.rooms.actions import Actions
 from server.rooms.broadcast import Delivery
 from server.rooms.checkpoints import still_to_give
-from server.rooms.drags import Drags
+from server.rooms.drags import Drags, shown_drag
 from server.rooms.persistence import RoomSaver
 from server.rooms.replayer import Replayer
 from server.rooms.requests import BranchRequest, EnterRequest, MoveRequest, WithoutRequest
@@ -21,6 +21,7 @@ from server.rooms.ticker import Ticker
 from server.run.branches import BRANCHES_MAX, TimedCommand
 from server.run.comparison import AnyRun, canonical_line
 from server.run.frames import Preview
+from server.run.moves import KeptDrag
 from server.run.rerun import Rerun, as_start
 from server.run.run import Run
 from server.run.scenario_reader import LINES_MAX
@@ -29,6 +30,10 @@ from server.work import Work
 
 PRESENTED = "On the projector"
 NO_BRANCH = "That run can't be a branch of this one."
+LOSES_BRANCHES = (
+    "This run came from a link or a scenario, so keeping that move would start a new run without your branches. "
+    "Nothing has changed."
+)
 
 
 class Timelines:
@@ -76,16 +81,23 @@ class Timelines:
         *,
         plays: bool,
         preview: Preview | None = None,
+        replaces: bool = False,
     ) -> list[Delivery]:
-        """Show a run as a new branch. It has had its own commands already."""
+        """Show a run as a new branch, which `replaces` the present one or leaves it.
+
+        The run has had its own commands already."""
         self._saver.save_position(room)
-        if len(room.branches.records) >= BRANCHES_MAX:
+        present, is_full = room.branches.present, len(room.branches.records) >= BRANCHES_MAX
+        if is_full and not replaces:
             room.branches = room.branches.without_oldest()
-            room.checkpoints = room.checkpoints.before(room.branches)
-            self._saver.save_whole(room)
         room.branches.add(name, at_us)
+        if replaces:
+            room.branches = room.branches.without(present)
         room.take_run(run, room.branches, self._table.take_number())
         room.playing, room.preview = plays and not room.is_over, preview
+        if is_full or replaces:
+            room.checkpoints = room.checkpoints.before(room.branches)
+            self._saver.save_whole(room)
         self._saver.save_position(room)
         for accepted in own:
             room.branches.own[room.branches.shown].append(accepted)
@@ -141,17 +153,19 @@ class Timelines:
     ) -> Work[list[Delivery]]:
         """Show the run with a command at another time, held at its end. Raises `CommandRefused`.
 
-        As in `without`, it's a branch unless a script gave commands from there on."""
+        As in `without`, it's a branch unless a script gave commands from there on. Moving the same command
+        again replaces that branch, and one *Undo* takes back all those moves."""
         from_us, name = request.from_us, f"With the {request.handle} moved"
         with self._table.lock:
             room = self._ticker.caught_up(connection)
             run, number, own = room.run, room.number, room.commands()
             earlier = [each for each in own if each.at_us <= from_us]
-            given = run.commands if isinstance(run, Run) and run.script.is_done else []
-            is_branch = len(own) - len(earlier) == sum(each.at_us > from_us for each in given) > 0
+            is_branch = False
+            if isinstance(run, Run) and run.script.is_done:
+                is_branch = len(own) - len(earlier) == sum(each.at_us > from_us for each in run.commands)
             self._saver.space.check_command(room, name)
             checkpoint = room.checkpoints.find(room.branches, room.branches.shown, from_us)
-        other, _ = yield from drags.tried(room, request)
+        other, _, selection = yield from drags.tried(room, request)
         later = [each for each in other.commands if each.at_us > from_us]
         if is_branch:
             played = yield from self._replayer.played(room, checkpoint, earlier + later, other.now_us)
@@ -161,16 +175,31 @@ class Timelines:
             self._table.check_unchanged(room, number)
             if room.commands() != own:
                 raise CommandRefused("Something else has happened in the meantime. Try again.")
+            kept = shown_drag(room)
+            is_again = kept is not None and kept.selection is selection
+            has_undo_point = kept is not None and is_again and kept.run_number == number
             if is_branch:
-                room.undo.push(room.undo_point("the drag"))
-                deliveries = self._add_branch(room, played, name, from_us, later, plays=False)
+                replaces = is_again and room.branches.present.parent is not None
+                if not replaces:
+                    room.branches.check_room_for_one()
+                if not has_undo_point:
+                    room.undo.push(room.undo_point("the drag"))
+                deliveries = self._add_branch(
+                    room, played, name, from_us, later, plays=False, replaces=replaces
+                )
+            elif room.branches.records.keys() - {1, kept and kept.branch}:
+                raise CommandRefused(LOSES_BRANCHES)
             else:
                 start = as_start(other, name, "", other.now_us)
                 start = replace(
                     start, client_names=room.start.client_names, presented_by=room.start.presented_by
                 )
                 deliveries = actions.begin(connection, start, other.now_us)
-            self._table.by_key[room.key].hold()
+                if has_undo_point and room.undo.points and len(room.branches.records) == 1:
+                    room.undo.points.pop()
+            room, ring = self._table.by_key[room.key], (request.handle, request.lane, request.to_us)
+            room.kept_drag = KeptDrag(selection, ring, room.branches.shown, room.commands(), room.number)
+            room.hold()
         return (yield from actions.when_ready(connection, deliveries, None))
 
     def adopt(self, connection: str, link: str) -> Work[list[Delivery]]:
@@ -242,6 +271,7 @@ class Timelines:
                 old.key, point.start or old.start, old.run, self._table.limits, wall, wall, tabs=old.tabs
             )
             room.branches, room.undo = point.branches(), old.undo
+            room.kept_drag = old.kept_drag if point.start is None else None
             if (checkpoints := old.checkpoints if point.start is None else point.checkpoints) is not None:
                 room.checkpoints = checkpoints.before(room.branches)
         run, rest = yield from self._replayed_branch(room, room.branches.shown)

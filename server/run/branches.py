@@ -72,10 +72,11 @@ class Branches:
             )
 
     def without_oldest(self) -> Branches:
-        """Return these branches without the oldest one besides the first and the one that's shown.
+        """Return these branches without the oldest one besides the first and the one that's shown."""
+        return self.without(next(b for b in self.records.values() if b.parent and b.number != self.shown))
 
-        The branches that left it keep their commands: they now leave its parent."""
-        gone = next(each for each in self.records.values() if each.parent and each.number != self.shown)
+    def without(self, gone: Branch) -> Branches:
+        """Return these branches without one. Those that left it keep their commands, and leave its parent."""
         kept = Branches([replace(each) for each in self.records.values() if each is not gone], self.shown)
         for branch in kept.records.values():
             if branch.parent == gone.number:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from typing import Literal, TypedDict
 
 from server.cluster import commands as c
@@ -19,6 +19,8 @@ from server.run.run import Run
 Handle = Literal["crash", "split", "read"]
 
 _FAULTS = (c.Kill, c.Partition, c.Cut)
+_NODE_REPAIRS = (c.Restart, c.Wipe, c.RemoveNode, c.Rejoin, c.Rewind, c.Rebuild, c.Fence)
+_FAILOVER_STEPS = (c.Promote, c.TimeOut, c.ForceFailover, c.Rejoin, c.Rewind, c.SetUpstream, c.ResetReplica)
 FAULT_COMMANDS_MAX = 20
 CALM_US = 3_000_000
 """How long a run goes on after nothing is waiting any more, for the last copies and answers."""
@@ -35,28 +37,76 @@ class MovedRun(TypedDict):
     """A sentence about a command that was pushed along or left out. It's empty if there was none."""
 
 
-def moved(
-    run: Run, commands: Sequence[TimedCommand], handle: Handle, at_us: int, to_us: int | None
-) -> tuple[list[TimedCommand], list[str]]:
-    """Return the commands with a handle's at `to_us`, or without those for None, and the ones it has pushed.
+@dataclass(frozen=True, slots=True)
+class Selection:
+    """A run's commands as they were before a drag, and the positions of those that it moves."""
 
-    Reads and writes keep their times. Any other command that followed a fault may be an answer to it, such as
-    a promotion, so the fault pushes it along. Raises `CommandRefused` if there's no such command."""
-    kinds = c.Read if handle == "read" else _FAULTS
-    result, pushed, is_found = [], [], False
-    for command in commands:
-        action = parse(command.text, run.system)
-        is_dragged = command.at_us == at_us and isinstance(action, kinds)
-        may_be_pushed = is_found and handle != "read" and not isinstance(action, c.OPERATIONS)
-        is_found = is_found or is_dragged
-        if not (is_dragged or may_be_pushed):
-            result.append(command)
-        elif to_us is not None:
-            result.append(replace(command, at_us=to_us if is_dragged else max(to_us, command.at_us)))
-            pushed += [] if is_dragged or command.at_us >= to_us else [command.text]
-    if not is_found:
+    commands: Sequence[TimedCommand]
+    dragged: Sequence[int]
+    repairs: Sequence[int]
+    """The commands that answer a dragged fault, such as a promotion. They never come before it."""
+
+    def moved(self, to_us: int | None) -> tuple[list[TimedCommand], list[str]]:
+        """Return the commands with the dragged ones at `to_us`, and the repairs that were pushed along.
+
+        For None, both are left out. Every other command keeps its time."""
+        result, pushed = [], []
+        for position, command in enumerate(self.commands):
+            if position in self.dragged:
+                at_us = to_us
+            elif position in self.repairs and (to_us is None or command.at_us < to_us):
+                at_us = to_us
+                pushed.append(command.text)
+            else:
+                at_us = command.at_us
+            if at_us is not None:
+                result.append(replace(command, at_us=at_us))
+        return sorted(result, key=lambda each: each.at_us), [] if to_us is None else pushed
+
+
+@dataclass(frozen=True, slots=True)
+class KeptDrag:
+    """A drag that was let go. Moving the same command again starts from its `selection`."""
+
+    selection: Selection
+    ring: tuple[Handle, str | None, int | None]
+    """The command's handle, lane and new time."""
+    branch: int
+    commands: Sequence[TimedCommand]
+    """The visitor's commands on that branch."""
+    run_number: int
+
+
+def select(run: Run, handle: Handle, lane: str | None, at_us: int) -> Selection:
+    """Find the command behind a handle, and its repairs. Raises `CommandRefused` if there's none."""
+    later = {at: parse(each.text, run.system) for at, each in enumerate(run.commands) if each.at_us >= at_us}
+    now = [at for at in later if run.commands[at].at_us == at_us]
+    found = [at for at in now if isinstance(later[at], c.Read if handle == "read" else _FAULTS)]
+    if not found:
         raise CommandRefused(f"This run has no {handle} of yours at that moment.")
-    return sorted(result, key=lambda each: each.at_us), pushed
+    # A paused run takes several commands at one moment, and the lane tells them apart. A split has no lane:
+    # the figure draws it and a crash of that moment as one fault, with one ring.
+    lanes = {at: getattr(later[at], "client" if handle == "read" else "node", "") for at in found}
+    dragged = [at for at in found if lanes[at] in (lane, "")] if lane in lanes.values() else found
+    has_split = any(isinstance(later[at], c.Partition | c.Cut) for at in dragged)
+    if handle == "read":
+        return Selection([*run.commands], dragged, ())
+    timeline = run.account.timeline
+    victims = {each.node for each in timeline.all(events.NodeKilled, at_us=at_us)}
+    victims -= {lanes[at] for at in found if at not in dragged}
+    bystanders = {*run.state["nodes"], *run.account.actors} - victims
+    leaders = {each.shard: each.node for each in timeline.all(events.LeaderStarted) if each.at_us < at_us}
+
+    def is_repair(action: object) -> bool:
+        if isinstance(action, _NODE_REPAIRS) and victims and action.node not in bystanders:
+            return True
+        if isinstance(action, _FAILOVER_STEPS):
+            return has_split or not victims.isdisjoint(leaders.values())
+        return has_split and isinstance(action, c.Heal)
+
+    return Selection(
+        [*run.commands], dragged, [at for at in later if at > dragged[0] and is_repair(later[at])]
+    )
 
 
 def last_fault(run: Run, until_us: int) -> Handle | None:

@@ -23,12 +23,14 @@ EVENTS_MAX = 80_000
 class Retiming:
     """Plays the two runs side by side. `new.commands` has the commands at their new times."""
 
-    def __init__(self, old: Scenario, new: Scenario) -> None:
-        self.old, self.new = Rerun(old), Rerun(new)
+    def __init__(self, old: Scenario, new: Scenario | Rerun) -> None:
+        self.old, self.new = Rerun(old), new if isinstance(new, Rerun) else Rerun(new)
+        self.numbers: dict[int, int] = {}
+        """For each operation that a command started in the old run, its number in the new one."""
         self._later_us = 0
         """How far the new run is behind the old one; negative if it's ahead."""
-        self._unanswered: dict[int, int] = {}
-        """The operations that the old run still waits for, with their numbers in the new one."""
+        self._unanswered: set[int] = set()
+        """The operations that the old run still waits for."""
 
     def reach(self, at_us: int, after: int | None = None) -> Work[int]:
         """Play up to a moment of the old run, and return its time in the new one. Raises `CommandRefused`."""
@@ -38,7 +40,8 @@ class Retiming:
         returns_us = {each: lives[each].returned_us for each in self._unanswered if each in lives}
         answered = sorted((us, each) for each, us in returns_us.items() if us is not None)
         for returned_us, operation in answered:
-            life = new.judges.ledger.lives.get(self._unanswered.pop(operation))
+            self._unanswered.remove(operation)
+            life = new.judges.ledger.lives.get(self.numbers[operation])
             while life and life.returned_us is None and new.now_us < life.called_us + ANSWER_US_MAX:
                 yield from self._play(new, max(new.now_us, new.next_at_us() or new.now_us + ANSWER_US_MAX))
             if life and life.returned_us is not None:
@@ -57,7 +60,8 @@ class Retiming:
             ):
                 continue
             if was_given and isinstance(parse(command.text, self.old.system), OPERATIONS):
-                self._unanswered[self.old.simulation.operation_count] = self.new.simulation.operation_count
+                self._unanswered.add(self.old.simulation.operation_count)
+                self.numbers[self.old.simulation.operation_count] = self.new.simulation.operation_count
 
     def _play(self, run: Rerun, until_us: int, after: int | None = None) -> Work[None]:
         for _ in run.play_until(until_us, after):

@@ -45,6 +45,14 @@ def test_whatever_needs_a_server_says_how_to_start_one(catalogue: Catalogue) -> 
         assert re.fullmatch(f"{what} needs a server.* serve.*", answer["error"]["says"])
 
 
+def test_a_malformed_time_for_a_drag_is_refused(catalogue: Catalogue) -> None:
+    page, path = EnginePage(catalogue).connect(), "moved.json?handle=crash&from_us=0&at_us=5&to_us="
+    for text in ("-1", "1.5", "soon", "9" * 30, "9" * 5000):
+        assert "to_us" in page.request(path + text, "GET")["body"], text
+    for text in ("9", "null"):
+        assert "no crash of yours" in page.request(path + text, "GET")["body"]
+
+
 def test_flask_and_the_engine_answer_alike(catalogue: Catalogue) -> None:
     clock = FakeClock()
     app = create_app(open_rooms(Store(None), catalogue, clock), catalogue)

@@ -7,7 +7,10 @@ from tests.support.browser import dragging
 from tests.support.browser.dragging import LOST, centre_of, expect_outcome
 from tests.support.browser.learner import LONG_MS
 
-test_the_card_leads_to_a_drag = dragging.test_the_card_leads_to_a_drag_that_paints_the_band_and_can_be_undone
+
+@pytest.mark.smoke
+def test_the_card_leads_to_a_drag(page):
+    dragging.test_the_card_leads_to_a_drag_that_paints_the_band_and_can_be_undone(page)
 
 
 def test_a_command_ends_the_drag(page):

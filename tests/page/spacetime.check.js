@@ -163,6 +163,8 @@ test("a drag's axis starts with the command at its ring, and keeps the order", (
     for (const ringX of [250, 450]) {
       const axis = new DragAxis(arrows, { lane: "A", us }, ringX);
       const place = axis.stops.findIndex((stop) => stop.us === us);
+      const spoken = axis.stops.map((_, each) => axis.distance(each, -10e6));
+      assert.equal(new Set(spoken).size, spoken.length, "each place has its own spoken time");
       const scale = axis.scaleFor([...items, { fromUs: us, toUs: us }], place)(50, 950);
       assert.equal(Math.round(scale.at(us)), ringX);
       const places = axis.stops.map((stop) => scale.at(stop.us));

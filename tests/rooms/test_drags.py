@@ -6,8 +6,8 @@ from random import Random
 import pytest
 
 from server.cluster.commands import CommandRefused
-from server.rooms.requests import MoveRequest
-from server.run.branches import TimedCommand
+from server.rooms.requests import BranchRequest, EnterRequest, MoveRequest
+from server.run.branches import BRANCHES_MAX, TimedCommand
 from server.run.rerun import figure_steps
 from server.run.run import Run
 from server.work import finish
@@ -87,6 +87,95 @@ def test_a_crash_pushes_the_promotion_that_answers_it():
     tried = drag(player, request_for(player, "crash", 3_000_000))
     assert tried["says"] == "“promote B” has moved along, so that it still comes afterwards."
     assert player.run.evaluate("leader == B and lost == 0")
+
+
+def times(player):
+    return {each.text: each.at_us for each in player.run.commands}
+
+
+def opened(commands, settings="send-delay:500ms,discovery:connections"):
+    player = Player()
+    finish(player.rooms.open_link("tab", f"v=1&set={settings}&do={commands}&end=18000&look=18000"))
+    player.wait(1)
+    return player
+
+
+def test_a_write_keeps_the_settings_that_it_was_made_under():
+    player = opened("1000:kill+A;12000:set+replication+quorum;13000:write+x+2")
+    before = times(player)
+    for to_us in range(13_200_000, 15_500_000, 450_000):
+        drag(player, MoveRequest("crash", times(player)["kill A"], to_us, 999_999))
+        assert times(player) == before | {"kill A": to_us}
+        assert player.run.evaluate("lost") == 0
+    finish(player.rooms.undo("tab"))
+    player.wait(0.25)
+    assert times(player) == before
+
+
+@pytest.mark.parametrize(
+    ("handle", "lane", "to_us", "moving"),
+    [
+        ("crash", "A", 500_000, ["kill A"]),
+        ("crash", "A", 2_500_000, ["kill A", "promote B"]),
+        ("crash", "A", 9_000_000, ["kill A", "promote B", "restart A"]),
+        ("crash", "C", 9_000_000, ["kill C", "restart C"]),
+        ("split", "A", 9_000_000, ["cut A B", "promote B", "heal"]),
+    ],
+)
+def test_a_fault_only_takes_along_its_own_repairs_that_it_passes(handle, lane, to_us, moving):
+    faults = "900:cut+A+B;1000:kill+A;1000:kill+C"
+    player = opened(f"{faults};2000:promote+B;3000:restart+A;4000:restart+C;5000:heal", "failover:manual")
+    before = times(player)
+    at_us = before[moving[0]]
+    drag(player, MoveRequest(handle, at_us, to_us, 1, lane=lane))
+    assert times(player) == before | dict.fromkeys(moving, to_us)
+    drag(player, MoveRequest(handle, to_us, at_us, 1, lane=lane))
+    assert list(times(player).items()) == list(before.items())
+
+
+def test_there_and_back_gives_the_first_run():
+    player = Player()
+    player.give(
+        "write x 2", "until last_write.ok", "kill B", "wait 0.6", "kill A", "wait 1", "restart B", "wait 9"
+    )
+    first, there = player.run, request_for(player, "crash", 5_000_000)
+    assert "restart B" in drag(player, there)["says"]
+    finish(
+        player.rooms.move("tab", replace(there, at_us=there.to_us, to_us=there.at_us, until_us=first.now_us))
+    )
+    assert player.rooms.room_for("tab").run.simulation.trace == first.simulation.trace
+
+
+def test_moving_a_command_again_replaces_its_branch_unless_something_was_done_there():
+    player = lost_write()
+    room = player.rooms.room_for("tab")
+    for after_us in (1, 2_000_000, 3):
+        drag(player, request_for(player, "crash", after_us))
+    assert [each.parent for each in room.branches.records.values()] == [None, 1]
+    assert [each.what for each in room.undo.points].count("the drag") == 1
+    assert player.store.load("visitor").commands == room.branches.own
+    player.give("write y 1")
+    drag(player, request_for(player, "crash", 4))
+    assert len(room.branches.records) == 3
+
+
+def test_a_drag_never_pushes_out_a_branch():
+    player = lost_write()
+    room = player.rooms.room_for("tab")
+    for _ in range(BRANCHES_MAX - 2):
+        finish(player.rooms.branch("tab", BranchRequest(room.run.now_us)))
+    for after_us in (1, 2):
+        drag(player, request_for(player, "crash", after_us))
+    finish(player.rooms.enter("tab", EnterRequest(1)))
+    player.wait(0.25)
+    with pytest.raises(CommandRefused, match="30 branches"):
+        drag(player, request_for(player, "crash", 3))
+    assert room.branches.records.keys() >= {*range(1, BRANCHES_MAX)}
+
+    player = opened("1000:write+x+2;1700:kill+A")
+    finish(player.rooms.branch("tab", BranchRequest(9_000_000, "kill C")))
+    with pytest.raises(CommandRefused, match="without your branches"):
+        drag(player, request_for(player, "crash", 1))
 
 
 def test_a_command_that_no_longer_works_is_left_out_and_named():

@@ -24,7 +24,8 @@ class Player:
 
     def __init__(self, scenario: str = CALM, system: str = "textbook", **settings: Any) -> None:
         self.wall = 0.0
-        self.rooms = Rooms(ours(), Store(None), lambda: self.wall)
+        self.store = Store(None)
+        self.rooms = Rooms(ours(), self.store, lambda: self.wall)
         self.rooms.open("visitor", "tab")
         self.rooms.restart("tab", RestartRequest(scenario=scenario, settings=read_settings(settings, system)))
         self.run = self._present()

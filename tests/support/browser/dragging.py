@@ -40,7 +40,6 @@ def test_the_card_leads_to_a_drag_that_paints_the_band_and_can_be_undone(page):
     expect_outcome(page, "never acknowledged")
     expect(page.locator("#result-title:visible", has_text="survived")).to_have_count(0, timeout=LONG_MS)
     until(page, lambda: [each > 2 * first_width for each in figure.evaluate(SHADE_WIDTHS)] == [True], LONG_MS)
-    for outcome in ("survived", "lost"):
-        page.locator("#undo").click()
-        expect(title).to_contain_text(outcome, timeout=LONG_MS)
+    page.locator("#undo").click()
+    expect(title).to_contain_text("lost", timeout=LONG_MS)
     expect(page.locator("[data-dragged]")).to_have_count(0)

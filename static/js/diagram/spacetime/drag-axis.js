@@ -3,6 +3,7 @@
  * run without the dragged command, so it stays still under the pointer. The earlier and later events fill the rest.
  * The axis is bent so that the command starts out where its ring was.
  */
+import { duration } from "../../core/phrases.js";
 import { clamp } from "../svg.js";
 import { scaleOf } from "./scale.js";
 
@@ -12,6 +13,7 @@ import { scaleOf } from "./scale.js";
 
 /** The places that a handle can take within that stretch. */
 const STOPS = 20;
+const DIGITS_MAX = 9;
 /** The shares of the axis at which the stretch usually begins, if anything comes before it, and ends. */
 const [FROM_SHARE, UNTIL_SHARE] = [0.25, 0.68];
 const UNTIL_SHARE_MAX = 0.88;
@@ -68,6 +70,20 @@ export class DragAxis {
     this.stops = [...new Set([...timesUs.filter(isApart), given.us])]
       .sort((a, b) => a - b)
       .map((us) => ({ ...given, us }));
+  }
+
+  /**
+   * Say how far a stop is from a moment, with enough digits to tell all stops apart.
+   * @param {number} place
+   * @param {number} originUs
+   */
+  distance(place, originUs) {
+    const { stops } = this;
+    const areDistinct = (/** @type {number} */ digits) =>
+      new Set(stops.map(({ us }) => duration(us - originUs, digits))).size === stops.length;
+    let digits = 2;
+    while (digits < DIGITS_MAX && !areDistinct(digits)) digits++;
+    return duration(Math.abs(stops[place].us - originUs), digits);
   }
 
   /** Return the places of the stretch's ends and of the command, on an axis. @param {number} start @param {number} end */

@@ -3,7 +3,6 @@
  * each place of the handle, and letting go makes that run the room's.
  */
 import { loadStyles, make, replaceKeepingFocus } from "../../core/dom.js";
-import { duration } from "../../core/phrases.js";
 import { DragAxis } from "../../diagram/spacetime/drag-axis.js";
 import { figureOfRun, modelOfRun } from "../../diagram/spacetime/dragged.js";
 import { modelOf } from "../../diagram/spacetime/model.js";
@@ -243,7 +242,7 @@ class OwnDrag {
     const { connection, store, stage } = this.host;
     const { grip, past } = drag;
     const to_us = place === null ? null : (drag.axis?.stops[place].us ?? null);
-    const query = { handle: grip.handle, at_us: grip.us, from_us: past.from_us, to_us };
+    const query = { handle: grip.handle, lane: grip.lane, at_us: grip.us, from_us: past.from_us, to_us };
     const answer = await connection.moved?.(query);
     if (!answer || "error" in answer) return answer?.error?.says ?? NO_ANSWER;
     const [steps, beats] = [[...past.steps, ...answer.steps], [{ at_us: answer.until_us }]];
@@ -272,16 +271,13 @@ class OwnDrag {
     const { grip, past, place, runs } = drag;
     const run = runs[place];
     this.#isMoving = true;
-    const times = { at_us: grip.us, from_us: past.from_us, to_us, until_us: run.until_us };
-    const answer = await this.host.connection.move?.({ handle: grip.handle, ...times });
+    const { handle, lane, us: at_us } = grip;
+    const request = { handle, lane, at_us, from_us: past.from_us, to_us, until_us: run.until_us };
+    const answer = await this.host.connection.move?.(request);
     this.#isMoving = false;
     if (!answer?.ok) return answer?.error?.says ?? NO_ANSWER;
     grip.us = to_us;
-    if (!run.says) return undefined;
-    this.host.say(run.says);
-    // The other commands have changed, so the other places have to be tried again.
-    runs.length = 0;
-    runs[(drag.shown = place)] = { ...run, says: "" };
+    if (run.says) this.host.say(run.says);
     return undefined;
   }
 
@@ -293,9 +289,9 @@ class OwnDrag {
     const [{ shown }, state] = [drag, /** @type {ClusterState} */ (host.store.newest)];
     const { headline } = figureOfRun(runs[shown], { state, look: host.stage.look });
     const us = axis?.stops[place].us ?? 0;
-    const gapUs = us - (grip.write?.called_us ?? drag.firstUs);
+    const originUs = grip.write?.called_us ?? drag.firstUs;
     const origin = grip.write ? "the write begins" : `your ${grip.handle}`;
-    const when = `${duration(Math.abs(gapUs))} ${gapUs < 0 ? "before" : "after"} ${origin}.`;
+    const when = `${axis?.distance(place, originUs)} ${us < originUs ? "before" : "after"} ${origin}.`;
     const says = shown === place ? `${when} ${headline.text}. ${runs[shown].says}`.trim() : when;
     const figure = { handle: grip.handle, sides: [{ title: "", runs }] };
     const move = (/** @type {number} */ to) => this.#move(drag, to);
