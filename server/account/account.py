@@ -283,7 +283,8 @@ class Account(History):
         if self.leader(shard) is not None or not self.family.has_log:
             return None
         if not self.running(shard):
-            return Vacancy("nobody runs", tuple(self.placed[shard]))
+            running = tuple(node for node in self.cluster.machines if self.state(node) == "up")
+            return Vacancy("nobody runs", tuple(self.placed[shard]), bystanders=running)
         return self.rules.vacancy(shard)
 
     def rivals(self, shard: int = 0) -> list[NodeId]:

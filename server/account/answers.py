@@ -71,6 +71,8 @@ class Vacancy(NamedTuple):
     empty if they have different reasons."""
     declined: tuple[tuple[NodeId, str], ...] = ()
     """Each running node with its own agent's reason, or with `no store` if that can't reach the store."""
+    bystanders: tuple[NodeId, ...] = ()
+    """If `nobody runs`: the nodes that do run, but have no replica of the shard."""
 
     @property
     def is_stuck(self) -> bool:

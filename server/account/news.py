@@ -15,7 +15,7 @@ from server.guarantees import Finding
 _OF_ENTRY = frozenset({events.EntryAppended, events.EntryReceived, events.ErrantWritten})
 _OF_OPERATION = _OF_ENTRY | {
     events.OperationStarted, events.OperationRetried, events.OperationEnded, events.RequestRefused,
-    events.WriteBlocked, events.ReadDeferred, events.WriteAcknowledged,
+    events.WriteBlocked, events.ReadDeferred, events.WriteAcknowledged, events.WaitCancelled,
 }  # fmt: skip
 _MILESTONES = (events.EntryAppended, events.OperationEnded)
 """These make an operation the news again, after a failover has interrupted its story."""

@@ -33,7 +33,7 @@ class Story:
     clauses: tuple[Clause, ...]
     """In the order in which they're told. An `outlook` comes last."""
     repair: tuple[str, ...] = ()
-    """The commands that end it, if no setting can."""
+    """The commands that end it, if waiting won't."""
     longer: tuple[Clause, ...] = ()
     """The same story with more of its background. *Why?* draws on it if the card has told the rest."""
 

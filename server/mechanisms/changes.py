@@ -141,15 +141,13 @@ def _diverged(run: Context, event: Event) -> Story | None:
     own = run.account.writes_from(node, event.index, event.shard)
     acknowledged = [each.noun for each in own if each.is_acknowledged]
     extra = writes_of([each.noun for each in own]) if own else "entries"
-    first = (
-        f"{node} had logged {extra} before {primary} took over, "
-        f"and {primary} never got {'that' if len(own) == 1 else 'them'}."
-    )
+    first = f"{node} had logged {extra}, which {primary} never got."
     second = f"Their logs fork there, and {node} can't follow {primary} until its own branch is cut off."
     if not acknowledged:
         return story(first, second)
+    repair = "rebuild" if "rewind" in run.system.impossible else "rewind"
     return story(
-        first, second, f"A rewind does that, so it erases {writes_of(acknowledged)}, which got an OK."
+        first, second, f"A {repair} does that, so it erases {writes_of(acknowledged)}, which got an OK."
     )
 
 
@@ -233,15 +231,20 @@ def _truncated(run: Context, event: Event) -> Story | None:
             f"{event.node} had logged {labels(event.entries)}, but crashed before it had committed that.",
             "It's set to recover as a follower, so it rolled that back when it restarted.",
         )
-    if event.reason not in ("conflict", "errant"):
+    if event.reason not in ("conflict", "rewind", "errant"):
         return None
     leader = run.account.leadership.newest[event.shard][0]
     if leader == event.node:
         return None
-    what = labels(event.entries)
+    first = (
+        f"{event.node} had logged {labels(event.entries)}, but that never reached {leader}, which leads now."
+    )
+    if event.reason == "errant":
+        return story(
+            first, f"Following {leader} erases nothing, so {event.node}'s data now differs from {leader}'s."
+        )
     return story(
-        f"{event.node} had logged {what} before a failover, "
-        f"but that never reached {leader}, which leads now.",
+        first,
         f"A follower's log has to match its leader's, so {event.node} cut its own back to where they agree.",
     )
 

@@ -19,9 +19,17 @@ from server.mechanisms.catalogue import Diagnosis, Mechanism, Story, story
 from server.mechanisms.changes import EVENT
 from server.mechanisms.clauses import Clause, declare
 from server.mechanisms.context import Context
-from server.mechanisms.faults import AFTERMATH, RIVALS, Aftermath
+from server.mechanisms.faults import AFTERMATH, DISCARD, RIVALS, Aftermath
 from server.mechanisms.gaps import GAP, LAG, UNSENT_COPY, Gap, added_wait, upstream
-from server.mechanisms.losses import CONFLICT, FAILOVER_LOSS, WHOLE_LOSS, Lost, in_hindsight, keepers
+from server.mechanisms.losses import (
+    CONFLICT,
+    FAILOVER_LOSS,
+    WHOLE_LOSS,
+    Lost,
+    in_hindsight,
+    keepers,
+    prospect,
+)
 from server.mechanisms.obstacles import (
     BLOCKED_WRITE,
     UNANSWERED,
@@ -139,6 +147,26 @@ def of_loss(run: Context, write: Life, loss: Loss) -> Diagnosis | None:
     return Diagnosis(found.mechanism, Story((*mode, *told.clauses), told.repair, longer))
 
 
+def with_truncation(run: Context, loss: Diagnosis, cut: events.LogTruncated, write: Life) -> Diagnosis:
+    """Return the story of a loss, ending with what a node did with the write in order to follow."""
+    node, leader = cut.node, run.account.leader(cut.shard)
+    is_outdated = run.timeline.last(events.LeaderStarted, cut.sequence, shard=cut.shard)
+    if not leader or leader == node or is_outdated or cut.reason not in ("conflict", "rewind", "errant"):
+        return loss
+    last: Clause | None
+    if cut.reason == "errant":
+        last = prospect(run, write, leader)
+    else:
+        follows = "was rewound to follow" if cut.reason == "rewind" else "now follows"
+        text = (
+            f"{node} {follows} {leader}, and a follower's log has to match its leader's, "
+            f"so {node} discarded {write.noun} instead of passing it on."
+        )
+        last = run.clause(DISCARD, text, node, other=leader, sequence=cut.sequence)
+    first, *rest = loss.story.without("mode", "outlook")
+    return Diagnosis(loss.mechanism, story(first, *rest[-1:], last))
+
+
 def _how_lost(run: Context, write: Life, loss: Loss) -> Diagnosis | None:
     lost = Lost(write, loss)
     if (whole := WHOLE_LOSS.ask(run, lost)) is not None:
@@ -179,6 +207,8 @@ def _of_write(run: Context, write: Life) -> Diagnosis | None:
     source = record.created_by if leader is None or leader in lacking else leader
     if lacking:
         gaps = _gaps(run, Gap(tuple(lacking), write, source, NOW, run.now_us))
+        if leader and leader in lacking and record.created_by in run.account.rivals(run.shard):
+            return _joined(*gaps[:1], ok, prospect(run, write, leader))
         return _joined(*gaps, ok) if ok and ok.mechanism.is_ordinary else _joined(ok, *gaps)
     arrivals = {node: copy.received_us for node, copy in record.copies.items() if node != record.created_by}
     if not arrivals or write.confirmed_us is None:

@@ -243,10 +243,12 @@ def _old_leader_back(run: Context, now: Aftermath) -> Story | None:
         learned = f"{old} has been pointed at {leader} by hand"
     follows = run.account.newest(events.LeaderRecognised, old, run.shard)
     if follows is None or follows.leader != leader:
+        if run.chooser == "manual" and not run.account.family.has_elections:
+            return story(first, f"{old} has come back as a follower, but has yet to be pointed at {leader}.")
         return story(first, f"{old} has come back as a follower, and hasn't heard from {leader} yet.")
     since, dropped = now.action[0].sequence, None
     cut = run.timeline.last(events.LogTruncated, since, node=old, shard=run.shard)
-    if cut is not None and cut.reason in ("conflict", "errant"):
+    if cut is not None and cut.reason == "conflict":
         text = f"It discarded {labels(cut.entries)}, which {leader} doesn't have."
         dropped = run.clause(DISCARD, text, old, other=leader, sequence=cut.sequence)
     elif resync := _awaited_resync(run, old, leader, now.action[0].at_us):

@@ -183,23 +183,37 @@ def _errant(run: Context, lost: Lost) -> Story | None:
 
 @WHOLE_LOSS.answered_by(SPLIT_BRAIN)
 def _old_leader_said_ok(run: Context, lost: Lost) -> Story | None:
-    node, leader = lost.loss.node, lost.loss.leader
     if lost.loss.reason != "already replaced":
         return None
-    if not (having := keepers(run, lost.write)):
-        return story(*lost.told_plainly())
-    has = f"{listed(having)} still {verb_for('have', having)} {lost.write.noun}"
+    return story(*lost.told_plainly(), prospect(run, lost.write, lost.loss.leader))
+
+
+PROSPECT = declare("prospect", "outlook")
+
+
+def prospect(run: Context, write: Life, leader: str) -> Clause | None:
+    """Say what will become of a replaced leader's write on the running nodes; None if none has it."""
+    if not (having := keepers(run, write)):
+        return None
+    names, copies = listed(having), write.records[-1].copies
     if run.account.state(leader) == "dead" and run.account.leader(run.shard) is None:
-        outlook = (
-            f"{has}, so it's only at risk: it's erased if {leader} comes back and the others follow {leader}."
-        )
-    elif run.chooser == "sentinels" and watched_master(run) == node:
-        outlook = f"{has}, so it comes back if the Sentinels undo that promotion."
+        reason = "undecided"
+        fate = f"so it's only at risk: it won't count if {leader} comes back and leads again"
+    elif run.chooser == "sentinels" and watched_master(run) == write.confirmed_by:
+        reason, fate = "undecided", "so it comes back if the Sentinels undo that promotion"
+    elif run.chooser == "sentinels":
+        reason, fate = "erased", f"but it will be erased once the Sentinels make {names} copy {leader}"
+    elif run.account.family.protocol != "primary":
+        reason = "erased"
+        fate = f"but it will be erased as soon as {names} {verb_for('follow', having)} {leader}"
+    elif run.chooser == "agents" and all(run.account.setting("auto-rewind", node) for node in having):
+        reason, fate = "erased", f"but it will be erased once an agent rewinds {names}"
+    elif all(node in copies and copies[node].gone_because == "errant" for node in having):
+        reason, fate = "kept", f"as an errant transaction: following {leader} doesn't erase it"
     else:
-        outlook = (
-            f"{has}, but it will be erased as soon as {listed(having)} {verb_for('follow', having)} {leader}."
-        )
-    return story(*lost.told_plainly(), outlook=outlook)
+        reason, fate = "kept", f"and pointing {names} at {leader} neither erases it nor passes it on"
+    text = f"{names} still {verb_for('have', having)} {write.noun}, {fate}."
+    return run.clause(PROSPECT, text, *having, other=leader, operation=write.operation, reason=reason)
 
 
 @WHOLE_LOSS.answered_by(

@@ -75,7 +75,9 @@ def outcome_in_doubt(run: Context, write: Life) -> str:
                 "node, but the client has no way to know that."
             )
         return opening(f"{write.noun} is on no node, but the client has no way to know that.")
-    if leader in having:
+    if leader and leader in having:
+        if inherited := _inherited(run, write, leader):
+            return f"{inherited}, but the client can't know that."
         return opening(
             f"{write.noun} is on {listed(having)}, so it has happened, but the client can't know that."
         )
@@ -85,6 +87,22 @@ def outcome_in_doubt(run: Context, write: Life) -> str:
             f"{write.noun} is {where}, and {leader} leads without it, but the client can't know that."
         )
     return opening(f"{write.noun} is {where}, and the client can't tell whether it will last.")
+
+
+def _inherited(run: Context, write: Life, leader: str) -> str:
+    """Say what a leader has done with a write from before its time; empty if it logged the write itself."""
+    record = write.records[-1]
+    started = run.timeline.last(events.LeaderStarted, record.created_sequence, node=leader, shard=run.shard)
+    if started is None or started.how == "resumed":
+        return ""
+    kept = f"{leader} kept {write.noun} when it took over"
+    # Counting copies commits no entry of an earlier term (Raft §5.4.2, figure 8).
+    if run.account.family.protocol == "votes" and run.account.setting("commit-only-own-term"):
+        if record.committed_us is None:
+            return f"{kept}, and can only commit it with an entry of its own term"
+        if record.committed_us >= started.at_us:
+            return f"{kept}, and committed it with the first entry of its own term"
+    return f"{kept}, so it has happened"
 
 
 def _real_leader(run: Context, asked: Unanswered) -> str:

@@ -78,8 +78,17 @@ def _disk_full(run: Context, vacancy: Vacancy) -> Story | None:
 def _nobody_runs(run: Context, vacancy: Vacancy) -> Story | None:
     if vacancy.reason != "nobody runs":
         return None
-    down = f"{run.out_of_reach('', vacancy.needs)}, so no node is left to take over."
-    return story(down, gone_everywhere(run, run.account.operations.values()))
+    down, left, others = run.out_of_reach("", vacancy.needs), "node", ""
+    if names := vacancy.bystanders:
+        left = "replica"
+        others = (
+            f"This shard has no replica on {listed(names, 'or')}, and the cluster doesn't add one by itself."
+        )
+    return story(
+        f"{down}, so no {left} is left to take over.",
+        others,
+        gone_everywhere(run, run.account.operations.values()),
+    )
 
 
 @VACANCY.answered_by(takeovers.HIGHER_TERM)

@@ -57,6 +57,11 @@ _BARS = {
 def no_leader(vacancy: Vacancy, *, is_past: bool = False) -> str:
     """Return a clause that says why there's no leader, and what would bring one."""
     template = _VACANCIES[vacancy.reason]
+    if others := vacancy.bystanders:
+        verbs = (
+            "[is|was] running, but [has|had]" if len(others) == 1 else "[are|were] running, but [have|had]"
+        )
+        template = f"{{none}}: {some(others, f'{len(others)} nodes')} {verbs} no replica of this shard"
     if vacancy.reason == "manual" and vacancy.needs:
         template = "{none} until you restart {needs}"
     if vacancy.reason == "sentinels" and vacancy.needs:
@@ -74,6 +79,26 @@ def no_leader(vacancy: Vacancy, *, is_past: bool = False) -> str:
         bar = "[leaves|left] the leader key alone, each for its own reason"
     bar = _tensed(bar, is_past)
     return _tensed(template, is_past).format(none=none, needs=needs, needed=vacancy.needed, bar=bar)
+
+
+_RULES = {
+    "no majority": "Electing a leader takes a majority: {needed} of {count}, dead or cut-off nodes included.",
+    "no controller": "Only the controller picks a leader, and only among the nodes that it hears from.",
+    "no safe replica": "The controller would rather wait for {needs} than risk losing committed writes.",
+    "agents paused": "While the agents are paused, failover is up to you.",
+    "no store": "A leader needs the leader key, and only the store can give that to its agent.",
+    "not synchronous": "Synchronous mode would rather wait for {needs} than risk losing acknowledged writes.",
+    "too few sentinels": "Followers don't promote themselves: {needed} running Sentinels have to agree.",
+    "sentinels apart": "Followers don't promote themselves: {needed} Sentinels have to agree, and tell one.",
+}
+
+
+def vacancy_rule(vacancy: Vacancy) -> str:
+    """Return a sentence with the rule that keeps a shard without a leader, or else with the plain fact."""
+    if vacancy.reason not in _RULES:
+        return f"{capital(no_leader(vacancy))}."
+    needs = listed(vacancy.needs or [""], "or")
+    return _RULES[vacancy.reason].format(needs=needs, needed=vacancy.needed, count=len(vacancy.needs))
 
 
 def tied(tie: Tie) -> str:

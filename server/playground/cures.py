@@ -89,9 +89,6 @@ def find_cure(run: PlaygroundRun, result: Result) -> Work[Cure]:
         return Cure(TOO_LONG)
     if result.kind == "no_leader":
         return Cure("")  # It needs a repair: a setting that lets any node lead would lose data.
-    if result.repair:
-        repair = in_full_words(result.repair, run.scenario.system)
-        return Cure(f"That isn't lag, and no setting prevents it. It takes a repair: {repair}.")
     tried, blocking = [], ""
     nodes = min(run.scenario.first_settings.nodes, len(run.state["nodes"]))
     for candidate in _candidates(run, result, commands):
@@ -107,6 +104,10 @@ def find_cure(run: PlaygroundRun, result: Result) -> Work[Cure]:
                 return trial.cure()
             else:
                 blocking = blocking or trial.price()
+    if result.repair:
+        return Cure(
+            f"That isn't lag. It takes a repair: {in_full_words(result.repair, run.scenario.system)}."
+        )
     if blocking:
         return Cure(blocking)
     if not tried:
@@ -121,7 +122,8 @@ def _candidates(run: PlaygroundRun, result: Result, commands: list[TimedCommand]
     changed = {each.setting for each in changes if isinstance(each, SetSetting)}
     off = [name for name in SAFETY_SWITCHES if name in changed or not first.value(name)]
     switches = [CandidateCure(f"{listed(off)} on", dict.fromkeys(off, True))] if off else []
-    fitting = [each for each in candidates(run.scenario.system, result.kind) if each.fits(run.scenario)]
+    kind = "stopped_follower" if result.repair else result.kind
+    fitting = [each for each in candidates(run.scenario.system, kind) if each.fits(run.scenario)]
     fitting.sort(key=lambda each: not each.touches(run.system, result.cured_by))
     for candidate in (*switches, *fitting):
         with suppress(CommandRefused):

@@ -8,7 +8,7 @@ from server.account.account import CHANGES_WAITS
 from server.account.subject import orphan, own_write
 from server.cluster import events
 from server.cluster.functions import is_call
-from server.cluster.phrases import abbreviated, capital
+from server.cluster.phrases import abbreviated
 from server.guarantees import Finding, Life
 from server.mechanisms import diagnoses
 from server.mechanisms.acknowledgements import ASYNCHRONOUS, mode_at_ok
@@ -75,7 +75,7 @@ class Result:
     cured_by: tuple[str, ...] = ()
     """The simulator's settings that govern its mechanism."""
     repair: tuple[str, ...] = ()
-    """The commands that end its mechanism, if no setting can."""
+    """The commands that end its mechanism, if waiting won't."""
     sentences: tuple[str, ...] = ()
     """The parts of `says` that *Why?* could tell too."""
 
@@ -389,7 +389,7 @@ class Results(PartOfRun):
                 continue
             if obstacle.wait is None and not write.records and (vacancy := account.vacancy(write.shard)):
                 if vacancy.is_stuck and obstacle.is_stuck:
-                    says = f"{opening(write.noun)} has to wait. {capital(reasons.no_leader(vacancy))}."
+                    says = f"{opening(write.noun)} has to wait. {reasons.vacancy_rule(vacancy)}"
                     return self.make("waiting", says, event, write)
             elif obstacle.wait is not None and obstacle.is_stuck:
                 return self.make("waiting", sentences.without_ok(write, obstacle), event, write)
@@ -406,8 +406,8 @@ class Results(PartOfRun):
                 and vacancy.is_stuck
                 and vacancy.reason not in ("manual", "by hand", "nobody runs")
             ):
-                where = f"in shard {shard}, " if count > 1 else ""
-                return self.make("no_leader", f"{capital(where + reasons.no_leader(vacancy))}.", event)
+                where = f"Shard {shard} has no leader. " if count > 1 else ""
+                return self.make("no_leader", where + reasons.vacancy_rule(vacancy), event)
         return None
 
     def _rivals(self, event: events.Event) -> Result | None:
@@ -424,9 +424,17 @@ class Results(PartOfRun):
                             f"{new} has taken over, but {listed(olds)} don't know.",
                             "Several leaders at once",
                         )
-                    card = self.make("rivals", f"{says} Send a write to {old} and see what happens.", event)
+                    card = self.make("rivals", f"{says} {self._next_at(old, new, shard)}", event)
                     return replace(card, title=title)
         return None
+
+    def _next_at(self, old: str, new: str, shard: int) -> str:
+        """Invite a write to a replaced leader, or warn about the one that it has taken."""
+        account, write = self.run.account, own_write(self.run.account)
+        is_taken = write and (write.confirmed_by, write.shard) == (old, shard)
+        if write and is_taken and old in account.having(write) and new in account.lacking(write):
+            return f"{opening(write.noun)} is at risk: {old} said OK to it, but {new} doesn't have it."
+        return f"Send a write to {old} and see what happens."
 
     # --- near misses ---
 

@@ -31,8 +31,8 @@ from server.work import Work
 PRESENTED = "On the projector"
 NO_BRANCH = "That run can't be a branch of this one."
 LOSES_BRANCHES = (
-    "This run came from a link or a scenario, so keeping that move would start a new run without your branches. "
-    "Nothing has changed."
+    "This run came from a link or a scenario, so keeping that move would start a new run without your "
+    "branches. Nothing has changed."
 )
 
 

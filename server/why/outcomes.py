@@ -359,7 +359,11 @@ _ANY_NODE = (events.PreVoteStarted, events.ElectionStarted, events.VoteGranted, 
 def of_event(run: Run, event: Event) -> AskedOutcome:
     """Return the outcome that an event is, or is a step of."""
     if (operation := run.judges.life(operation_in(run, event) or 0)) is not None:
-        return of_operation(run, operation)
+        outcome = of_operation(run, operation)
+        if isinstance(event, events.LogTruncated) and outcome.diagnosis:
+            told = diagnoses.with_truncation(context(run, event.shard), outcome.diagnosis, event, operation)
+            return replace(outcome, diagnosis=told)
+        return outcome
     if isinstance(event, events.LeaderStarted) and run.account.family.has_log:
         return _of_takeover(run, event)
     earlier = (each for each in reversed(run.commands) if each.at_us <= event.at_us)

@@ -72,7 +72,7 @@ def test_the_sentence(cluster, script, says):
         ("mysql", OLD_SOURCE, "lost", "A didn't know that B had taken over, and said OK to x=2."),
         ("redis", "shutdown A; 1; set appendonly yes on A; restart A; 9", "lost", "file that it didn't read"),
         ("textbook", SLOW_COPY, "lost", "A said OK to x=2 before any follower had it."),
-        ("kafka", NO_ISR, "no_leader", "the controller waits for A"),
+        ("kafka", NO_ISR, "no_leader", "controller would rather wait for A"),
         ("textbook", "kill B,C; 10; write x 2; 70", "refused|unanswered", "A stepped down"),
         ("mysql", "set rpl_semi_sync_source_enabled ON; kill B,C; write x 2; 1", "waiting", "up to 10 s"),
     ],

@@ -79,6 +79,11 @@ def test_a_case_gives_its_stated_result(path: Path) -> None:
             {"chosen": "loop_wait=1; retry_timeout=9; ttl=20", "problems": "lowers loop_wait to 1 s"},
         ),
         ("scope: a\ncitus: {group: 0, database: b}", {"problems": "quorum", "no_verdict": "quorum mode"}),
+        (
+            "scope: shop\nbootstrap:\n  dcs:\n    synchronous_mode: true\n    synchronous_mode_strict: true",
+            {"cautions": "4: Patroni reads bootstrap.dcs only when it creates the cluster"},
+        ),
+        ("synchronous_mode: true\nsynchronous_mode_strict: true", {"cautions": ""}),
         ("bootstrap:\ntags: {nofailover: true}", {"cautions": "2: This member is never promoted"}),
         ("bootstrap:\ntags: {failover_priority: 0}", {"cautions": "2: This member is never promoted"}),
         ("bootstrap:\ntags: {nosync: true}", {"cautions": "2: This member is never a synchronous"}),

@@ -36,7 +36,7 @@ def read(text: str | bytes, kind: str = "") -> dict[str, Any]:
             "patroni.yml",
             "patroni:on,loop_wait:5,ttl:40,synchronous_mode:true,use_pg_rewind:true,"
             "synchronous_commit:remote_apply,watchdog:off",
-            [21],
+            [13, 21],
         ),
         (
             MYSQL,

@@ -450,8 +450,9 @@ CHECKS |= {
     "holders": lambda it: {*it.nodes} <= it.holders and bool(it.nodes) == bool(it.holders),
     "path": lambda it: it.each(lambda node: node in it.holders or node not in it.members),
     "discard": lambda it: (
-        it.is_event(e.LogTruncated, node=it.node) and it.event.reason in ("conflict", "errant")
+        it.is_event(e.LogTruncated, node=it.node) and it.event.reason in ("conflict", "rewind")
     ),
+    "prospect": lambda it: {*it.nodes} <= it.holders and it.other not in it.holders,
     "written/nondeterministic-statement": lambda it: it.setting("log-format") != "rows",
     "written/blocked-applier": lambda it: any(it.last(e.ApplierBlocked, node=node) for node in it.holders),
     "written/apply-lag": lambda it: (
@@ -715,7 +716,7 @@ CHECKS |= {
     "event/deleted-relay-log": _event(e.LogTruncated, reason="unapplied"),
     "event/watermark-truncation": _event(e.LogTruncated, reason="watermark"),
     "event/old-leader-returns": lambda it: (
-        it.is_event(e.LogTruncated) and it.event.reason in ("conflict", "errant", "rollback")
+        it.is_event(e.LogTruncated) and it.event.reason in ("conflict", "rewind", "errant", "rollback")
     ),
     "event/failover-called-off": _event(e.HandOverEnded, e.KeyDeclined),
     "event/leader-key": _event(e.AgentDecided, reason="failover"),

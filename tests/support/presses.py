@@ -58,6 +58,7 @@ SETUPS: dict[str, tuple[str, dict[str, str]]] = {
 PRESSES: dict[str, tuple[str, ...]] = {
     "write": ("logged", "sent", "ok"), "read": (), "read follower": (), "kill leader": ("soon",),
     "kill follower": (), "shut down": (), "restart": (), "split": ("soon",), "heal": (), "promote": (),
+    "rejoin": (), "rewind": (), "rewind and restart": (), "rebuild": (), "cancel": (),
 }  # fmt: skip
 """The buttons, each with the moments at which an impatient person presses the next."""
 
@@ -109,7 +110,32 @@ def commands_of(run: PlaygroundRun, press: str) -> list[str]:
             *(f"promote {each}" for each in followers[:1]),
             *(f"rejoin {each}" for each in repointed),
         ],
-    }[press]
+    }.get(press) or next((lines for kind, lines in _repairs(run) if kind == press), [])
+
+
+def _repairs(run: PlaygroundRun) -> Iterator[tuple[str, list[str]]]:
+    """Yield the buttons that a real system adds while its nodes need a person, with their commands."""
+    account, leader = run.account, run.account.leader()
+    if account.family.protocol == "primary" and not account.is_healthy():
+        for each in run.state["operations"].values():
+            if each["outcome"] == "pending" and each["waits_for"]:
+                yield "cancel", [f"cancel operation {each['id']}"]
+    if leader is None or account.rules.chooser != "manual" or not account.rules.has_upstreams:
+        return
+    can_rewind, is_offline = "rewind" not in run.system.impossible, account.family.rewinds_offline
+    for node in (each for each in run.simulation.nodes if each != leader):
+        replica = run.state["nodes"][node]["replicas"][0]
+        if account.state(node) == "dead":
+            if can_rewind and is_offline and replica["role"] == "leader":
+                yield "rewind and restart", [f"rewind {node}", f"restart {node}"]
+        elif is_offline and replica.get("stopped"):
+            yield "rebuild", [f"rebuild {node}"]
+        else:
+            log = account.replica(leader).log
+            if can_rewind and any(log.get(at) is not each for at, each in account.replica(node).log.items()):
+                yield "rewind", [f"rewind {node}"]
+            if replica["leader"] != leader or replica.get("stopped"):
+                yield "rejoin", [f"rejoin {node}"]
 
 
 @dataclass

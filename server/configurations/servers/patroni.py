@@ -52,6 +52,10 @@ _QUORUM = (
     "No verdict: the simulator doesn't model Patroni's quorum mode. Write synchronous_mode: true to try "
     "the nearest."
 )
+_BOOTSTRAP_ONLY = (
+    "Patroni reads bootstrap.dcs only when it creates the cluster, so this line does nothing if it was added "
+    "later. Run patronictl show-config to see what counts."
+)
 _ASSUMED = (
     "Patroni fails over by itself, and nobody forces a promotion.",
     "The settings haven't been edited since the cluster was created. If they have, paste the output of "
@@ -87,6 +91,11 @@ def read(lines: list[SettingLine]) -> Work[Meaning]:
             "No verdict: this member's file has no bootstrap section, so it gets the cluster's settings from "
             "another. Paste the output of patronictl show-config."
         )
+    waits = [
+        line for name, line in found.items() if name.startswith("synchronous_") and DYNAMIC in line.section
+    ]
+    if is_local and waits:  # A good verdict rests on these lines.
+        meaning.warn(waits[0], _BOOTSTRAP_ONLY)
     citus = next((line for line in lines if line.section == "citus"), None)
     if citus and "synchronous_mode" not in decisive:
         meaning.object_to(
