@@ -208,6 +208,8 @@ class Results(PartOfRun):
         mild = self._ended(event) if isinstance(event, events.OperationEnded) else None
         if type(event) in CHANGES_WAITS or (account.asked and type(event) in _CHANGES):
             mild = self._ongoing(event)
+        elif isinstance(event, events.OperationEnded) and self.shown and self.shown.kind == "rivals":
+            mild = mild or self._ongoing(event)  # The write that it invited may have its OK.
         if mild is None and isinstance(event, events.LeaderStarted):
             mild = self._survived(event)
         if self.is_story and run.commands and not run.script.is_done:
@@ -431,9 +433,11 @@ class Results(PartOfRun):
     def _next_at(self, old: str, new: str, shard: int) -> str:
         """Invite a write to a replaced leader, or warn about the one that it has taken."""
         account, write = self.run.account, own_write(self.run.account)
-        is_taken = write and (write.confirmed_by, write.shard) == (old, shard)
-        if write and is_taken and old in account.having(write) and new in account.lacking(write):
-            return f"{opening(write.noun)} is at risk: {old} said OK to it, but {new} doesn't have it."
+        # A write that's lost already has a card of its own.
+        if write and write.is_acknowledged and write.operation not in account.judges.lost:
+            is_taken = (write.confirmed_by, write.shard) == (old, shard)
+            if is_taken and new in account.lacking(write):
+                return f"{opening(write.noun)} is at risk: {old} said OK to it, but {new} doesn't have it."
         return f"Send a write to {old} and see what happens."
 
     # --- near misses ---
