@@ -10,9 +10,16 @@ import * as esbuild from "esbuild";
 import * as rolldown from "rolldown";
 
 const STATIC = path.resolve(process.argv[2]);
-/** The modules that templates start with. The first is the cluster's page. */
+/** The modules that templates start with. */
 const ENTRIES = [
-  "js/pages/page.js",
+  "js/pages/start/configuration.js",
+  "js/pages/start/embed.js",
+  "js/pages/start/home.js",
+  "js/pages/start/lesson.js",
+  "js/pages/start/play.js",
+  "js/pages/start/practice.js",
+  "js/pages/start/question.js",
+  "js/pages/start/real.js",
   "js/pages/compare/compare.js",
   "js/pages/experiments/experiment.js",
   "js/pages/manual.js",
@@ -45,11 +52,6 @@ const ENTRIES = [
   "js/site/main.js",
   "js/site/worker.js",
 ];
-/** Modules that are loaded on demand, but never by replay.html. */
-const NOT_RECORDED =
-  /^js\/(lessons\/|links\/|search\/|interview\/|diagram\/legend\/samples\.js|pages\/(real\/|(preload|home)\.js)|panels\/\w+\/(controls|sharding|share|track)\.js|systems\/configuration\.js)/;
-/** The controls that a page loads at once. They share a file, because each request costs about 700 bytes. */
-const FIRST_CONTROLS = /^js\/panels\/controls\/(controls|details|fields|node-count|operations|verbs)\.js/;
 const OWN_ADDRESS = /new URL\("([^"]+)", import\.meta\.url\)/g;
 const AWAITS_STYLES = /^await(?= (Promise\.all\(\[\s*)?loadStyles\()/gm;
 /** An `import()` in code. One in a type is followed by the type's name. */
@@ -89,11 +91,10 @@ const stylesAtImport = {
 
 /** Put all that the cluster's page imports into three files: other pages need only the first, or the first two. */
 function sharedFile(file, context) {
-  if (FIRST_CONTROLS.test(nameOf(file))) return "first-controls";
   const [, ...importers] = reached(file, (each) => context.getModuleInfo(each)?.importers ?? []);
-  const [isForPage, ...others] = ENTRIES.map((entry) => importers.includes(fileOf(entry)));
-  if (!isForPage) return null;
-  if (!others.includes(true)) return "page-parts";
+  if (!importers.includes(fileOf("js/pages/page.js"))) return null;
+  const entries = ENTRIES.filter((entry) => importers.includes(fileOf(entry)));
+  if (entries.every((entry) => /pages\/(start|compare)/.test(entry))) return "page-parts";
   return /^js\/(core|header)\//.test(nameOf(file)) ? "core" : "stage";
 }
 
@@ -162,11 +163,13 @@ async function replayPage() {
     resolveId(to, from, { kind }) {
       const name = nameOf(path.resolve(from ?? STATIC, "..", to));
       if (name === "js/core/connection.js") return fileOf("js/core/replay-connection.js");
-      return kind === "dynamic-import" && NOT_RECORDED.test(name) ? { id: name, external: true } : null;
+      return kind === "dynamic-import" ? { id: name, external: true } : null;
     },
   };
-  const { output } = await scripts([ENTRIES[0]], [offline, inlined], { codeSplitting: false });
-  const names = new Set(["css/core/page.css", "css/links/embed.css", ...[...sheets].sort()]);
+  const { output } = await scripts(["js/pages/start/replay.js"], [offline, inlined], {
+    codeSplitting: false,
+  });
+  const names = new Set(["css/core/page.css", "css/links/embed.css", "css/panels/panels.css"]);
   const contents = [...names].map((name) => `@import "./${name}";`).join("");
   const [sheet] = await styles({
     stdin: { contents, loader: "css", resolveDir: STATIC },

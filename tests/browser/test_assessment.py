@@ -13,8 +13,8 @@ from tests.support.browser.looks import sideways
 
 MOUNT = """async ([form, draft]) => {
   const { assessmentForm } = await import("/static/js/lessons/assessment.js");
-  const { loadStyles } = await import("/static/js/core/dom.js");
-  await loadStyles(new URL("/static/css/lessons/assessment.css", location.href));
+  const link = document.head.appendChild(document.createElement("link"));
+  await new Promise((onload) => Object.assign(link, { onload, rel: "stylesheet", href: "/static/css/lessons/assessment.css" }));
   window.sent = [];
   const onSubmit = async (answers) => {
     if (sent.push(answers) === 1) throw new Error("This homework is closed.");

@@ -108,7 +108,7 @@ def test_an_installed_wheel_serves_from_any_folder(site: Path, elsewhere: Path) 
     with Server(env={"PYTHONPATH": str(site)}, cwd=elsewhere, program=[program], flags=["--dev"]) as server:
         assert requests.get(f"{server.url}static/mark.txt", timeout=10).text == "installed"
         assert requests.get(f"{server.url}static/vendor/socket.io.esm.min.js", timeout=10).status_code == 200
-        script = re.search(r'src="/(static/[^"]+/built/page.js)"', requests.get(server.url, timeout=10).text)
+        script = re.search(r'src="/(static/[^"]+/built/home.js)"', requests.get(server.url, timeout=10).text)
         assert script is not None
         assert requests.get(server.url + script[1], timeout=10).status_code == 200
         assert "<pre>follow-the-leader serve --real" in requests.get(f"{server.url}real", timeout=10).text

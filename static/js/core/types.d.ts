@@ -184,8 +184,6 @@ interface Page {
   say(sentence: string, tone?: Tone): void;
   /** Show a refusal, if it is one. Return whether the request was accepted. */
   report(answer: Answer): boolean;
-  /** Use a part of the page once it has loaded, or say that it couldn't be. */
-  need<Part>(part: Promise<Part>, use: (part: Part) => unknown): void;
   /** Return whether this command is available. A lesson step may lock some. */
   offers(text: string): boolean;
   /** Return whether a command can help reach this step's goal. */

@@ -2,7 +2,7 @@
  * The dock that *Inspect* opens: views of the run in tabs, beside the tools for moving through time. One view is
  * open at a time. Only that one is drawn, at most once a frame.
  */
-import { byId, isShortcut, loadStyles, make } from "../core/dom.js";
+import { byId, isShortcut, make } from "../core/dom.js";
 import { programOf } from "../core/state.js";
 import { skinOf } from "../core/vocabulary.js";
 import { explanation } from "../panels/explanations/why.js";
@@ -32,11 +32,6 @@ const FED = ["narration", "operations", "logs", "charts", "events"];
 const NOT_FOR_PROGRAMS = ["logs", "load"];
 /** How many tabs come before *More*. */
 const FIRST_COUNT = 3;
-
-await Promise.all([
-  loadStyles(new URL("../../css/dock/dock.css", import.meta.url)),
-  loadStyles(new URL("../../css/dock/reports.css", import.meta.url)),
-]);
 
 export class Dock {
   /** The tab that's open, or was last. */

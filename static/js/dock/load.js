@@ -3,7 +3,7 @@
  * it costs the same at any rate. The tables have the newest of these numbers.
  */
 import { shape } from "../diagram/svg.js";
-import { loadStyles, make, setText } from "../core/dom.js";
+import { make, setText } from "../core/dom.js";
 import { counted } from "../core/phrases.js";
 import { KINDS, perSecond, roughly, samplesOf, stalenessWords } from "../core/traffic.js";
 import { axisOf } from "./charts.js";
@@ -26,8 +26,6 @@ const SHADES = 8;
 /** The font size that the measures below are for. Where a page has larger text, everything grows. */
 const FONT_SIZE = 12;
 const MARGIN = { left: 52, right: 10, top: 16, bottom: 18 };
-
-await loadStyles(new URL("../../css/panels/load.css", import.meta.url));
 
 /** The drawing of one chart. */
 class Plot {

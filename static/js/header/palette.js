@@ -4,9 +4,7 @@
  * has nowhere to lead to, so it only takes commands.
  */
 
-import { isShortcut, loadStyles, make, makeButton, showDialog } from "../core/dom.js";
-
-await loadStyles(new URL("../../css/header/palette.css", import.meta.url));
+import { isShortcut, make, makeButton, showDialog } from "../core/dom.js";
 
 const ASK_AFTER_MS = 60;
 /** A command that's pasted and sent within this time doesn't load the index. */
@@ -22,11 +20,11 @@ const history = [];
 /** The search, once it has loaded. @type {{ module: typeof import("../search/results.js"), finder: import("../search/finder.js").Finder } | null} */
 let loaded = null;
 
-/** @param {CommandTarget | undefined} cluster @param {string} typed what the line begins with */
-export function showPalette(cluster, typed) {
+/** @param {CommandTarget | undefined} cluster */
+export function showPalette(cluster) {
   const open = document.querySelector("dialog.palette[open] input");
   if (open instanceof HTMLInputElement) return open.focus();
-  showDialog(new Palette(cluster, typed).dialog);
+  showDialog(new Palette(cluster).dialog);
 }
 
 class Palette {
@@ -41,8 +39,8 @@ class Palette {
   /** @type {Record<string, ReturnType<typeof setTimeout>>} */
   #timers = {};
 
-  /** @param {CommandTarget | undefined} cluster @param {string} typed */
-  constructor(cluster, typed) {
+  /** @param {CommandTarget | undefined} cluster */
+  constructor(cluster) {
     this.cluster = cluster;
     const name = !cluster ? "Search" : this.#canSearch ? "Search or type a command" : "Type a command";
     const asCombobox = { role: "combobox", "aria-controls": "palette-list", "aria-expanded": "false" };
@@ -53,7 +51,6 @@ class Palette {
       autocomplete: "off",
       autocapitalize: "off",
       enterKeyHint: "go",
-      value: typed,
       "aria-label": name,
       ...(cluster ? asCombobox : { role: "searchbox" }),
     });

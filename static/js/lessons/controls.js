@@ -42,7 +42,7 @@ export class Limits {
     document.body.toggleAttribute("data-bare", offers?.only?.length === 0);
     const hasSettings = this.#limitDrawer() || offers?.only?.some((entry) => entry.startsWith("set "));
     byId("more-settings").hidden = !hasSettings;
-    if (!hasSettings) void this.controls.showSettings(false);
+    if (!hasSettings) this.controls.showSettings(false);
     this.controls.redraw();
   }
 

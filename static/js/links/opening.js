@@ -1,5 +1,6 @@
 /** Starts the run that a link describes. The server parses the link, not this page. */
 import { byId } from "../core/dom.js";
+import { mayReplaceRun } from "./outside-link.js";
 
 /** @typedef {Pick<Page, "store" | "connection" | "report">} Opener */
 
@@ -62,7 +63,7 @@ async function takeBack(page, query) {
 async function replaceRun(page, query, isBack) {
   const { undo, branches } = page.store;
   const hasWork = branches.length > 1 || undo.is_touched;
-  if (hasWork && !(await (await import("./outside-link.js")).mayReplaceRun(isBack))) return true;
+  if (hasWork && !(await mayReplaceRun(isBack))) return true;
   const scenario = query.get("scenario");
   return scenario === null ? openLink(page, ownLink()) : page.restart({ scenario, look_us: lookUs(query) });
 }

@@ -1,21 +1,30 @@
 /**
  * The page: connects the run to the widgets and owns their shared state: the selected node, refusals, keys
- * and the theme. Rarely used parts (menus, palette, help, table) load on first use or once the page is idle
- * (`preload.js`).
+ * and the theme. Each kind of page has a module in `start/` that adds its own panels.
  */
 import { hush, startAnnouncer } from "../core/announcer.js";
 import { byId, make, makeButton, offerTheme } from "../core/dom.js";
 import { keepFocus } from "../core/lost-focus.js";
 import { connect } from "../core/connection.js";
+import { light } from "../diagram/emphasis/spotlight.js";
+import { explainMarks } from "../diagram/legend/legend.js";
 import { Stage, stillness } from "../diagram/stage.js";
 import { Inspect } from "../dock/inspect.js";
+import { explain } from "../panels/explanations/provenance.js";
+import { openTrack } from "../panels/explanations/track.js";
+import { openHelp } from "../panels/menus/help.js";
+import { openTargetMenu, openMenu } from "../panels/menus/menus.js";
+import { Shards } from "../panels/pictures/shard-view.js";
+import { toggleTable } from "../panels/pictures/table.js";
 import { Narrator } from "../panels/playback/narrator.js";
 import { offerPictures } from "../panels/pictures/picture-switch.js";
 import { Promises } from "../panels/playback/promises.js";
+import { Timeline } from "../panels/playback/timeline.js";
 import { Transport } from "../panels/playback/transport.js";
 import { Undo } from "../panels/controls/undo.js";
 import { actionsOf } from "../panels/menus/node-actions.js";
 import { offerPalette, openPalette } from "../header/palette-key.js";
+import { openShare } from "../panels/sharing/share.js";
 import { keysOf, pressKey } from "./keys.js";
 import { keysAreOn } from "../core/kept.js";
 import { Clock, Playback } from "../core/playback.js";
@@ -31,14 +40,9 @@ const WORDS_EVERY_MS = 90;
 const CAPTION_MS_MIN = 700;
 /** How far into a cue its still is taken. */
 const STILL_PART = 0.55;
-/** How long to wait before loading the timeline: it has nothing to show any sooner. */
-const TIMELINE_AFTER_MS = 1000;
-/** How long the page must be left alone before it preloads the rest. */
-const LATER_AFTER_MS = 4000;
 
 const store = new Store();
 const clock = new Clock();
-/** The template gives the first look, so that nothing flashes before the page's panel has loaded. */
 const look = JSON.parse(document.body.dataset.diagram ?? "{}");
 const isPlayground = document.body.dataset.page === "play";
 const stage = new Stage(
@@ -50,7 +54,7 @@ const stage = new Stage(
     choose(target, at, element) {
       if (target.kind === "shard") return store.showShard(target.id);
       if (target.kind === "node") page.select(target.id);
-      need(import("../panels/menus/menus.js"), (module) => module.openTargetMenu(page, target, at, element));
+      openTargetMenu(page, target, at, element);
     },
   },
 );
@@ -70,7 +74,7 @@ let paintDue = false;
 // --- what the page offers its widgets -------------------------------------------------------------
 
 /** @type {Page} */
-const page = {
+export const page = {
   stage,
   store,
   clock,
@@ -132,20 +136,18 @@ const page = {
       store.steps.find((step) => step.sequence === what?.sequence)?.patches.map(([, path]) => path) ?? [];
     const named = (/** @type {string} */ kind) =>
       changed.filter((path) => path[0] === kind && path.length > 1).map((path) => String(path[1]));
-    need(import("../diagram/emphasis/spotlight.js"), ({ light }) =>
-      light(
-        store.state,
-        what?.operation === undefined ? [] : [what.operation],
-        named("messages"),
-        named("nodes"),
-      ),
+    light(
+      store.state,
+      what?.operation === undefined ? [] : [what.operation],
+      named("messages"),
+      named("nodes"),
     );
     if (what?.node !== undefined) page.selected = what.node;
     refresh();
   },
-  why: (sequence, operation) => inspect.use((dock) => dock.explain(sequence, operation)),
+  why: (sequence, operation) => inspect.dock.explain(sequence, operation),
   track(operation) {
-    need(import("../panels/explanations/track.js"), (module) => module.openTrack(page, operation));
+    openTrack(page, operation);
   },
   playback(action, speed) {
     void page.connection.playback(action, speed).then(report);
@@ -168,37 +170,29 @@ const page = {
   },
   say,
   report,
-  need,
   offers: () => true,
   allows: () => true,
   open(what) {
-    if (what === "palette") void openPalette();
-    else if (what === "help")
-      need(import("../panels/menus/help.js"), (module) => module.openHelp(page, keysOf(page), keysAreOn));
-    else need(import("../panels/pictures/table.js"), (module) => module.toggleTable(page));
+    if (what === "palette") openPalette();
+    else if (what === "help") openHelp(page, keysOf(page), keysAreOn);
+    else toggleTable(page);
   },
   toggleInspect(tab) {
-    if (byId("inspect").checkVisibility()) inspect.use((dock) => dock.toggle(tab));
+    if (byId("inspect").checkVisibility()) inspect.dock.toggle(tab);
   },
-  inspect: (tab) => inspect.use((dock) => dock.open(tab)),
-  judge: (promise) => inspect.use((dock) => dock.open("promises", promise)),
+  inspect: (tab) => inspect.dock.open(tab),
+  judge: (promise) => inspect.dock.open("promises", promise),
   nodeActions: (node) => actionsOf(store, node),
   menu(title, actions, at) {
-    need(import("../panels/menus/menus.js"), (module) => module.openMenu(page, title, actions, at));
+    openMenu(page, title, actions, at);
   },
 };
 
 const playback = new Playback(store, clock, page.connection, report);
-/** @type {Promise<unknown> | undefined} */
-let timeline;
-const loadTimeline = () =>
-  (timeline ??= import("../panels/playback/timeline.js").then((module) =>
-    panels.push(new module.Timeline(page)),
-  ));
-const inspect = new Inspect(page, { loadTools: loadTimeline });
+const inspect = new Inspect(page);
 const transport = new Transport(page);
 const narrator = new Narrator(page);
-panels.push(transport, new Promises(page), inspect);
+panels.push(transport, new Promises(page), new Timeline(page), inspect);
 const undo = document.getElementById("undo") && new Undo(page);
 if (undo) panels.push(undo);
 
@@ -225,12 +219,6 @@ function say(sentence, tone = "info") {
     if (hasLeaders()) toast.remove();
     if (!toast.isConnected) clearInterval(watch);
   }, TOAST_CHECK_MS);
-}
-
-/** Use a part of the page once it has loaded. @template Part @param {Promise<Part>} part @param {(part: Part) => unknown} use */
-function need(part, use) {
-  const missing = () => say("Couldn’t load this panel. Check your connection, then reload the page.", "bad");
-  void part.then(use, missing);
 }
 
 let trouble = "";
@@ -266,10 +254,7 @@ let hasShards = false;
 store.subscribe(() => {
   if (store.showsAll && !hasShards) {
     hasShards = true;
-    need(import("../panels/pictures/shard-view.js"), ({ Shards }) => {
-      panels.push(new Shards(page));
-      refresh();
-    });
+    panels.push(new Shards(page));
   }
   clock.follow(store, performance.now());
   if (store.run !== run) {
@@ -287,6 +272,12 @@ function refresh() {
   for (const panel of panels) panel.change();
   showBanner();
   stage.redraw();
+}
+
+/** @param {{ change(): void }[]} added */
+export function addPanels(...added) {
+  panels.push(...added);
+  refresh();
 }
 
 /** Return whether a cue passes too fast to read its caption. @param {MomentState} cue */
@@ -363,73 +354,7 @@ offerPalette({
   complete: (text) => page.connection.complete(text),
   hasNode: (name) => name in (store.state?.nodes ?? {}),
 });
-document
-  .getElementById("open-share")
-  ?.addEventListener("click", () =>
-    need(import("../panels/sharing/share.js"), (module) => module.openShare(page)),
-  );
-document
-  .getElementById("present-run")
-  ?.addEventListener("click", () => need(import("../links/presenting.js"), (module) => module.present(page)));
-if (location.search !== "" && isPlayground)
-  need(import("../links/opening.js"), (module) => module.openAddress(page));
-
-// Load the timeline and the legend once the cluster is on screen.
-setTimeout(() => {
-  need(loadTimeline(), () => {});
-  const legend = /** @type {HTMLElement | null} */ (document.querySelector(".legend"));
-  if (legend !== null)
-    need(import("../diagram/legend/legend.js"), ({ explainMarks }) => explainMarks(legend, page));
-}, TIMELINE_AFTER_MS);
-
-// Load the explanations of operations on the first hover, touch or focus.
-for (const kind of ["pointerover", "focusin"]) {
-  document.addEventListener(
-    kind,
-    () => need(import("../panels/explanations/provenance.js"), (module) => module.explain(page)),
-    { once: true },
-  );
-}
-
-// --- what this page has besides -------------------------------------------------------------------
-
-/** @type {Record<string, () => Promise<new (page: Page) => { change(): void }>>} */
-const PANELS = {
-  home: async () => (await import("./home.js")).HomeTour,
-  lesson: async () =>
-    "interview" in document.body.dataset
-      ? (await import("../interview/question/panel.js")).QuestionPanel
-      : "practice" in document.body.dataset
-        ? (await import("../lessons/practice.js")).practicePanel()
-        : (await import("../lessons/lesson.js")).LessonPanel,
-  play: async () => (await import("../panels/controls/controls.js")).Controls,
-  real: async () => (await import("./real/real.js")).RealPanel,
-  configuration: async () => (await import("../systems/configuration.js")).ConfigurationPanel,
-  embed: async () => (await import("../links/embed.js")).EmbedPanel,
-  replay: async () => (await import("./replay.js")).ReplayPanel,
-};
-const card = isPlayground ? import("../panels/card/card.js") : null;
-const Panel = await (PANELS[document.body.dataset.page ?? ""] ?? PANELS.play)();
-panels.push(new Panel(page));
-if (document.body.dataset.page === "lesson")
-  need(import("../lessons/picture-words.js"), (module) => module.offerPictureInWords(page));
-// After the controls, because it points at their buttons.
-if (card !== null) panels.push(new (await card).Card(page));
-refresh();
-// A recording already contains everything.
-if (document.body.dataset.page !== "replay") preloadWhenQuiet();
-
-/** Preload the rest once nothing has been pressed for a while and the picture isn't busy: it would delay both. */
-function preloadWhenQuiet() {
-  let isQuiet = true;
-  const pressed = () => void (isQuiet = false);
-  document.addEventListener("page:act", pressed);
-  const timer = setInterval(() => {
-    const isDue = isQuiet && !(page.isPlaying && stage.isCrowded);
-    isQuiet = true;
-    if (!isDue) return;
-    clearInterval(timer);
-    document.removeEventListener("page:act", pressed);
-    need(import("./preload.js"), () => {});
-  }, LATER_AFTER_MS);
-}
+document.getElementById("open-share")?.addEventListener("click", () => openShare(page));
+const legend = /** @type {HTMLElement | null} */ (document.querySelector(".legend"));
+if (legend !== null) explainMarks(legend, page);
+explain(page);

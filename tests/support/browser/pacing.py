@@ -12,7 +12,6 @@ from tests.support.serving import ROOT
 
 SCRIPTS = "".join(path.read_text("utf-8") for path in (ROOT / "static/js").rglob("*.js"))
 (TOAST_MS,) = re.findall(r"const TOAST_MS = (\d+);", SCRIPTS)
-(PRELOAD_MS,) = re.findall(r"const LATER_AFTER_MS = (\d+);", SCRIPTS)
 
 
 FEWER_FRAMES = """{
@@ -60,11 +59,10 @@ NO_TIMERS = f"""{{
     toastTimers.push(act);
     return later(() => toast?.style.setProperty('pointer-events', 'none'), ms);
   }};
-  window.setInterval = (act, ms) => (ms === {PRELOAD_MS} && !window.preloads ? 0 : repeat(act, ms));
 }}"""
 """JavaScript that keeps toasts until a test calls their `toastTimers`, so that a busy machine can't miss one.
 
-When its time is up, a toast only lets clicks through. The page's other parts aren't preloaded either, unless a test has set `preloads`."""
+When its time is up, a toast only lets clicks through."""
 
 UNSEEN = """{
   window.faint = new CSSStyleSheet();

@@ -2,6 +2,7 @@
 import { address, request } from "../../core/connection.js";
 import { byId, make, offerTheme, saveFile, setText } from "../../core/dom.js";
 import { offerPalette } from "../../header/palette-key.js";
+import { rasterize, standalone } from "../../panels/sharing/snapshot.js";
 import { amount, isNumeric, widestGap } from "./curves.js";
 import { Plot } from "./plot.js";
 
@@ -195,7 +196,6 @@ async function saveTable() {
 }
 
 async function savePicture() {
-  const { rasterize, standalone } = await import("../../panels/sharing/snapshot.js");
   const origin = `Follow the Leader · ${title} · ${report.runs} of ${runs} runs`;
   const picture = standalone([plot.svg], title, [`${metric.title}. ${metric.says}`, origin]);
   saveFile(`${name}.png`, await rasterize(picture));

@@ -3,6 +3,7 @@ import { request } from "../../core/connection.js";
 import { byId, make, setText } from "../../core/dom.js";
 import { skinOf } from "../../core/vocabulary.js";
 import { Controls } from "../../panels/controls/controls.js";
+import { download } from "../../panels/sharing/share.js";
 import { Twin } from "./twin.js";
 
 /** Commands that menus don't offer here, because only the simulator has them. */
@@ -27,12 +28,10 @@ export class RealPanel {
         ? restart(options)
         : page.report({ ok: false, error: { says: "Only the simulator can change that setting." } });
     this.controls = new Controls(page);
-    void this.controls.showSettings(true); // The servers are started there.
+    this.controls.showSettings(true); // The servers are started there.
     this.twin = new Twin(page);
-    const save = async (/** @type {string} */ name, /** @type {string} */ room) =>
-      (await import("../../panels/sharing/share.js"))
-        .download(name, room)
-        .catch(({ message }) => page.say(message, "bad"));
+    const save = (/** @type {string} */ name, /** @type {string} */ room) =>
+      download(name, room).catch(({ message }) => page.say(message, "bad"));
     const actions = {
       "start-servers": () => this.#start(),
       "stop-servers": () => this.#ask("stop", "", "stopping…").then(page.report),

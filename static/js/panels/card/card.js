@@ -2,6 +2,12 @@
 import { byId, setText } from "../../core/dom.js";
 import { kept } from "../../core/kept.js";
 import { programOf } from "../../core/state.js";
+import { editLogs } from "../controls/logs-dialog.js";
+import { chooseScenario, Progress } from "../controls/scenarios.js";
+import { GivenCard } from "./given-logs.js";
+import { LoadCard, startOverload } from "./overload.js";
+import { PreviewCard } from "./preview.js";
+import { Result } from "./result.js";
 
 const CLOSED = "card-closed";
 
@@ -12,7 +18,7 @@ export class Card {
   #items = /** @type {HTMLElement[]} */ ([
     ...document.querySelectorAll("#tries [data-recipe], #overload, #own-logs"),
   ]);
-  /** The parts that load on first use; null while they do. @type {Record<string, { root: HTMLElement, change(): void } | null>} */
+  /** The parts that have been needed so far. @type {Record<string, { root: HTMLElement, change(): void }>} */
   #parts = {};
   /** The newest result; null until the run has arrived. @type {string | null} */
   #newest = null;
@@ -30,7 +36,7 @@ export class Card {
     this.page = page;
     const press = (/** @type {string} */ id, /** @type {() => unknown} */ action) =>
       byId(id).addEventListener("click", action);
-    const edit = () => page.need(import("../controls/logs-dialog.js"), ({ editLogs }) => editLogs(page));
+    const edit = () => editLogs(page);
     for (const item of this.#items)
       item.addEventListener("click", item.id === "own-logs" ? edit : () => this.#start(item.dataset.recipe));
     press("repeat-recipe", () => this.#start(page.store.whole?.recipe?.id));
@@ -61,8 +67,7 @@ export class Card {
   /** Set up a recipe, or the overload if there's none. @param {string | undefined} recipe */
   async #start(recipe) {
     const { page } = this;
-    if (recipe === undefined)
-      return page.need(import("./overload.js"), ({ startOverload }) => startOverload(page));
+    if (recipe === undefined) return startOverload(page);
     const systems = systemsOf(this.#items.find(({ dataset }) => dataset.recipe === recipe));
     const system = systems.includes(this.#system) ? this.#system : systems[0];
     await page.restart({ scenario: `try-${recipe}-${system}` });
@@ -70,9 +75,7 @@ export class Card {
 
   /** @param {HTMLElement[]} items @param {HTMLElement} button */
   #showMenu(items, button) {
-    this.page.need(import("../controls/scenarios.js"), ({ chooseScenario }) =>
-      chooseScenario(this.page, items, button),
-    );
+    chooseScenario(this.page, items, button);
   }
 
   change() {
@@ -96,30 +99,19 @@ export class Card {
     const hasLoad = recipe === null && Boolean(whole.traffic?.demand);
     // A script without expectations only gives commands, so it has nothing left to tell once they're given.
     const isTelling = script?.lines.some(({ text, done }) => !done || text.startsWith("expect ")) ?? false;
-    this.#show("result", hasResult, async () => {
-      const { Result } = await import("./result.js");
-      return new Result(this.page, (id) => this.#start(id));
-    });
+    this.#show("result", hasResult, () => new Result(this.page, (id) => this.#start(id)));
     // A link's result says more than its preview. Only a preview compares two runs.
-    this.#show("preview", hasPreview && (!hasResult || "label" in preview), async () => {
-      const { PreviewCard } = await import("./preview.js");
-      return new PreviewCard(this.page, () => this.#dismiss());
-    });
-    this.#show("load", hasLoad, async () => new (await import("./overload.js")).LoadCard(this.page));
     this.#show(
-      "given",
-      "given" in whole,
-      async () => new (await import("./given-logs.js")).GivenCard(this.page),
+      "preview",
+      hasPreview && (!hasResult || "label" in preview),
+      () => new PreviewCard(this.page, () => this.#dismiss()),
     );
-    this.#show(
-      "script",
-      isTelling && !hasPreview,
-      async () => new (await import("../controls/scenarios.js")).Progress(this.page),
-      script !== null,
-    );
+    this.#show("load", hasLoad, () => new LoadCard(this.page));
+    this.#show("given", "given" in whole, () => new GivenCard(this.page));
+    this.#show("script", isTelling && !hasPreview, () => new Progress(this.page), script !== null);
     this.#drawRecipe(recipe);
     this.#takeAim(newest.recipe?.aim ?? null);
-    const isBusy = recipe !== null || Object.values(this.#parts).some((part) => part && !part.root.hidden);
+    const isBusy = recipe !== null || Object.values(this.#parts).some((part) => !part.root.hidden);
     setHidden(byId("tries"), isBusy);
     this.#drawItems(programOf(whole) || whole.run.system);
     // The button that had the focus may have gone with its section.
@@ -127,20 +119,19 @@ export class Card {
       /** @type {HTMLElement | null} */ (byId("card").querySelector("section:not([hidden]) h2"))?.focus();
   }
 
-  /** Show or hide a part, and load it when it's first needed. @param {string} name @param {boolean} isShown @param {() => Promise<{ root: HTMLElement, change(): void }>} load @param {boolean} [isNeeded] */
-  #show(name, isShown, load, isNeeded = isShown) {
+  /**
+   * Show or hide a part, and create it when it's first needed.
+   * @param {string} name
+   * @param {boolean} isShown
+   * @param {() => { root: HTMLElement, change(): void }} create
+   */
+  #show(name, isShown, create, isNeeded = isShown) {
+    if (isNeeded) this.#parts[name] ??= create();
     const part = this.#parts[name];
-    if (part) {
-      setHidden(part.root, !isShown);
-      if (isNeeded) part.change();
-    } else if (isNeeded && part === undefined) {
-      this.#parts[name] = null;
-      this.page.need(load(), (loaded) => {
-        this.#parts[name] = loaded;
-        if (!loaded.root.isConnected) byId("script").before(loaded.root);
-        this.change();
-      });
-    }
+    if (!part) return;
+    if (!part.root.isConnected) byId("script").before(part.root);
+    setHidden(part.root, !isShown);
+    if (isNeeded) part.change();
   }
 
   /** @param {string} system */

@@ -1,5 +1,5 @@
 /** The card for heavy traffic: how much of it gets through in each setup tried so far, and what to try next. */
-import { loadStyles, make, makeButton, setText } from "../../core/dom.js";
+import { make, makeButton, setText } from "../../core/dom.js";
 import { CALM } from "../../core/store.js";
 import { countedAs } from "../../core/vocabulary.js";
 import { OVERLOAD, perSecond, roundedRate } from "../../core/traffic.js";
@@ -8,8 +8,6 @@ import { makeOfferButton, take } from "./offers.js";
 export { remedyButton } from "./offers.js";
 
 const ROWS_MAX = 5;
-
-await loadStyles(new URL("../../../css/panels/load.css", import.meta.url));
 
 /** Start a run in which the leader gets more writes than it can handle. @param {Page} page */
 export async function startOverload(page) {

@@ -1,8 +1,6 @@
 /** The card's part for a run that the visitor didn't make: one sentence about what happens in it. */
 import { announce } from "../../core/announcer.js";
-import { byId, loadStyles, make, makeButton, setText } from "../../core/dom.js";
-
-await loadStyles(new URL("../../../css/panels/preview.css", import.meta.url));
+import { byId, make, makeButton, setText } from "../../core/dom.js";
 
 export class PreviewCard {
   /** The run whose sentence is shown. */

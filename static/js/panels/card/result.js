@@ -3,6 +3,7 @@ import { announceElement } from "../../core/announcer.js";
 import { makeCopyButton } from "../../core/clipboard.js";
 import { address } from "../../core/connection.js";
 import { block, byId, makeButton, setText } from "../../core/dom.js";
+import { offerDrag } from "../pictures/own-drag.js";
 import { makeOfferButton, take } from "./offers.js";
 
 /** The results whose way out depends on what has been done since. */
@@ -31,12 +32,7 @@ export class Result {
     };
     this.again = makeButton("", again, { className: "button primary", id: "try-again" });
     this.copy = makeCopyButton("Copy link", () => this.#link);
-    this.drag = makeButton("", () =>
-      page.need(
-        import("../pictures/own-drag.js"),
-        ({ offerDrag }) => this.#shown && offerDrag(page).take(this.#shown),
-      ),
-    );
+    this.drag = makeButton("", () => this.#shown && offerDrag(page).take(this.#shown));
     this.drag.id = "drag-result";
     const details = byId("result-details");
     this.repair = makeOfferButton((offer) => take(page, offer));

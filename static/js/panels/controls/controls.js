@@ -4,11 +4,15 @@
  */
 import { byId } from "../../core/dom.js";
 import { programOf } from "../../core/state.js";
-import { dialectOf } from "../../core/vocabulary.js";
+import { whenReady } from "../../links/opening.js";
+import { chooseSystem } from "../system/menu.js";
+import { loadPanel } from "../system/panel.js";
 import { Details } from "./details.js";
 import { offer } from "./fields.js";
 import { NodeCount } from "./node-count.js";
 import { Operations } from "./operations.js";
+import { ProgramPanel } from "./program.js";
+import { Settings } from "./settings.js";
 import { Verbs } from "./verbs.js";
 
 export class Controls {
@@ -16,11 +20,11 @@ export class Controls {
   #drawn = [];
   /** How many controls wait for an answer. */
   #unanswered = 0;
-  /** The drawer's controls; null while they load. @type {import("./settings.js").Settings | null | undefined} */
+  /** The drawer's controls, once it has been opened. @type {Settings | undefined} */
   #settings;
-  /** A real system's controls; null while they load. @type {{ change(): void } | null | undefined} */
+  /** A real system's controls; null while its description loads. @type {{ change(): void } | null | undefined} */
   #system;
-  /** A program's controls; null while they load. @type {import("./program.js").ProgramPanel | null | undefined} */
+  /** @type {ProgramPanel | undefined} */
   #program;
 
   /** @param {Page} page */
@@ -37,31 +41,26 @@ export class Controls {
     this.#offerDrawer();
     if (location.hash === "#replication") pointAtReplication();
     if (location.hash === "#given-logs")
-      page.need(import("../../links/opening.js"), async ({ whenReady }) => {
-        await whenReady(page);
+      void whenReady(page).then(() => {
         history.replaceState(null, "", location.pathname + location.search); // A reload mustn't ask again.
         byId("own-logs").click();
       });
-    document
-      .getElementById("system")
-      ?.addEventListener("click", () =>
-        page.need(import("../system/menu.js"), ({ chooseSystem }) => chooseSystem(page, byId("system"))),
-      );
+    document.getElementById("system")?.addEventListener("click", () => chooseSystem(page, byId("system")));
   }
 
   #offerDrawer() {
     const [button, drawer] = [byId("more-settings"), byId("settings")];
-    button.addEventListener("click", () => void this.showSettings(Boolean(drawer.hidden)));
+    button.addEventListener("click", () => this.showSettings(Boolean(drawer.hidden)));
     for (const element of [button, drawer])
       element.addEventListener("keydown", ({ key, target }) => {
         const isTyping = target instanceof HTMLInputElement && target.type !== "radio";
         if (key !== "Escape" || isTyping) return;
-        void this.showSettings(false);
+        this.showSettings(false);
         button.focus();
       });
-    const reveal = async () => {
+    const reveal = () => {
       if (location.hash !== "#switches") return;
-      await this.showSettings(true);
+      this.showSettings(true);
       byId("switches").toggleAttribute("open", true);
       byId("switches").scrollIntoView({ block: "start" });
       byId("switches").querySelector("summary")?.focus({ preventScroll: true });
@@ -70,19 +69,14 @@ export class Controls {
     document.getElementById("modified")?.addEventListener("click", (event) => {
       event.preventDefault();
       history.replaceState(null, "", "#switches");
-      void reveal();
+      reveal();
     });
-    void reveal();
+    reveal();
   }
 
-  /** Open or close the drawer. It opens only once its controls work. @param {boolean} isOpen */
-  async showSettings(isOpen) {
-    if (isOpen && this.#settings === undefined) {
-      this.#settings = null;
-      const module = await import("./settings.js").catch(() => undefined);
-      this.#settings = module && new module.Settings(this.page, (...texts) => void this.#set(...texts));
-      if (!module) return this.page.say("Couldn’t load the settings. Try reloading the page.", "bad");
-    }
+  /** Open or close the drawer. @param {boolean} isOpen */
+  showSettings(isOpen) {
+    if (isOpen) this.#settings ??= new Settings(this.page, (...texts) => void this.#set(...texts));
     byId("settings").hidden = !isOpen;
     byId("more-settings").ariaExpanded = String(isOpen);
     byId("main").classList.toggle("with-settings", isOpen);
@@ -112,12 +106,11 @@ export class Controls {
     const { state, run, showsAll } = page.store;
     if (state === null || this.#unanswered > 0) return;
     if (state.run.words && this.#system === undefined) void this.#loadSystem();
-    if (programOf(state) && this.#program === undefined) this.#loadProgram();
+    if (programOf(state)) this.#program ??= new ProgramPanel(page);
     this.#system?.change();
     const { settings, nodes, clients, links, groups, leaders, operations, verdicts } = state;
     const shown = [settings, nodes, clients, links, groups, leaders, operations, verdicts, state.regions];
-    // The repairs of a search index come with the skins, which may load after the run has been paused.
-    const parts = [...shown, run, showsAll, page.selected, dialectOf(state).actorRepairs];
+    const parts = [...shown, run, showsAll, page.selected];
     if (parts.every((part, place) => part === this.#drawn[place])) return;
     this.#drawn = parts;
     drawChoices(page, state);
@@ -129,17 +122,9 @@ export class Controls {
     if (!byId("settings").hidden) this.#settings?.draw(state);
   }
 
-  #loadProgram() {
-    this.#program = null;
-    this.page.need(import("./program.js"), ({ ProgramPanel }) => {
-      this.#program = new ProgramPanel(this.page);
-      this.redraw();
-    });
-  }
-
   async #loadSystem() {
     this.#system = null;
-    this.#system = await (await import("../system/panel.js")).loadPanel(this.page);
+    this.#system = await loadPanel(this.page);
     this.redraw();
   }
 }

@@ -1,5 +1,5 @@
 /** Controls for heavy traffic: its rates and keys, what the nodes can take, and where reads go. */
-import { block, byId, loadStyles, make, makeButton, setText } from "../../core/dom.js";
+import { block, byId, make, makeButton, setText } from "../../core/dom.js";
 import { EXACT, number, outsideData, ownWords } from "../../core/phrases.js";
 import { FAST, KINDS, MANY_KEYS, perSecond } from "../../core/traffic.js";
 import { fill, READ_ROUTES } from "./fields.js";
@@ -20,8 +20,6 @@ const KEYS = [
 ];
 const KEY_WORDS = /(?<=\/s)( on \S+)?( hot \S+ \S+)?( zipf)?/;
 const ROUTE_WORDS = / from (\S+)/;
-
-await loadStyles(new URL("../../../css/panels/load.css", import.meta.url));
 
 /** Fill the panel's section. @param {Page} page */
 export function showLoad(page) {

@@ -1,11 +1,9 @@
 /** The dialog in which a person types an exercise's logs. */
 import { request } from "../../core/connection.js";
-import { loadStyles, make, makeButton, setText, showDialog } from "../../core/dom.js";
+import { make, makeButton, setText, showDialog } from "../../core/dom.js";
 import { kept } from "../../core/kept.js";
 import { LogsTable } from "./logs-table.js";
 import { startFromLogs } from "./restart.js";
-
-await loadStyles(new URL("../../../css/panels/given-logs.css", import.meta.url));
 
 const DRAFT = "given-logs";
 /** More than the server reads, so that it can name its limit. */

@@ -4,6 +4,7 @@ import { capital } from "../../core/phrases.js";
 import { programOf } from "../../core/state.js";
 import { skinOf, wordsOf } from "../../core/vocabulary.js";
 import { offer } from "./fields.js";
+import { editLogs } from "./logs-dialog.js";
 import { restartWith } from "./restart.js";
 
 const NODES_MIN = 2;
@@ -29,7 +30,7 @@ export class NodeCount {
     if (isFixed(state)) return void this.#restart(state, change);
     if (state.given && state.leaders[0] === null && !page.store.lesson) {
       const why = "Only a leader can add or remove a node. To start with more or fewer, add or remove a row.";
-      return page.need(import("./logs-dialog.js"), ({ editLogs }) => editLogs(page, why));
+      return editLogs(page, why);
     }
     this.#due += change;
     const waitsFor = changing(state);

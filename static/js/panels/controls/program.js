@@ -1,10 +1,8 @@
 /** The controls of a cluster whose nodes run one of our programs: all of them lead, or none does. */
-import { byId, loadStyles, make } from "../../core/dom.js";
+import { byId, make } from "../../core/dom.js";
 import { programOf } from "../../core/state.js";
 import { fill } from "./fields.js";
 import { restartWith } from "./restart.js";
-
-await loadStyles(new URL("../../../css/panels/program.css", import.meta.url));
 
 const QUORUMS = { "write-quorum": ["Write quorum", "W"], "read-quorum": ["Read quorum", "R"] };
 

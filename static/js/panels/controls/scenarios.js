@@ -1,9 +1,7 @@
 /** The menu of scenarios, and the progress of the one that's playing. */
 import { request } from "../../core/connection.js";
-import { byId, loadStyles, make, setText } from "../../core/dom.js";
-
-await loadStyles(new URL("../../../css/panels/script.css", import.meta.url));
-await loadStyles(new URL("../../../css/panels/scenarios.css", import.meta.url));
+import { byId, make, setText } from "../../core/dom.js";
+import { openMenu } from "../menus/menus.js";
 
 /** An item of the menu, and the heading that it stands under. @typedef {Action & { topic: string }} Listed */
 
@@ -37,9 +35,7 @@ function showGroups(page, listed, button) {
       columns.append(make("div", { role: "group", "aria-label": topic }, heading, ...own));
     }
   };
-  page.need(import("../menus/menus.js"), ({ openMenu }) =>
-    openMenu(page, "Start a scenario", listed, button, button, group),
-  );
+  openMenu(page, "Start a scenario", listed, button, button, group);
 }
 
 /** Return the scenarios as a menu: the present system's own, or else the textbook's. @param {Page} page @param {HTMLElement} button @returns {Promise<Listed[]>} */

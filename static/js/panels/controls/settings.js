@@ -7,8 +7,11 @@ import { dialectOf } from "../../core/vocabulary.js";
 import { fill, list, onChange } from "./fields.js";
 import { loadCommands, showLoadLevel } from "./load-level.js";
 import { layoutCommands, LAYOUTS } from "../menus/regions.js";
+import { showLoad } from "./load.js";
 import { restartWith } from "./restart.js";
 import { showNode } from "./selected-node.js";
+import { showSharding } from "./sharding.js";
+import { showSwitches } from "./switches.js";
 
 const LATENCIES_US = [20_000, 100_000, 300_000, 600_000, 1_500_000];
 /** For a run in real time: within a data centre, between zones, across a continent, between two, and worse. */
@@ -38,10 +41,9 @@ export class Settings {
       const { scenario, seed, settings } = store.start;
       void page.restart(scenario && scenario !== CALM ? { scenario } : { scenario, seed, settings });
     });
-    whenOpened("load-more", async () => (await import("./load.js")).showLoad(page));
-    whenOpened("sharding", async () => (await import("./sharding.js")).showSharding(page));
-    for (const id of ["switches", "read-rules", "log-rules"])
-      whenOpened(id, async () => (await import("./switches.js")).showSwitches(page));
+    whenOpened("load-more", () => showLoad(page));
+    whenOpened("sharding", () => showSharding(page));
+    for (const id of ["switches", "read-rules", "log-rules"]) whenOpened(id, () => showSwitches(page));
   }
 
   /** @param {ClusterState} state */

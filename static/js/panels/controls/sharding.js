@@ -1,5 +1,5 @@
 /** Controls for shards: how many there are, how keys find theirs, and a new run on more machines. */
-import { block, byId, loadStyles, make, makeButton, setText } from "../../core/dom.js";
+import { block, byId, make, makeButton, setText } from "../../core/dom.js";
 import { KINDS, MANY_KEYS } from "../../core/traffic.js";
 import { fill } from "./fields.js";
 import { LOAD_KEY } from "./load-level.js";
@@ -19,8 +19,6 @@ const METHODS = {
     "Each shard has a part of the alphabet. Similar keys stay together, and so does their load.",
   ],
 };
-
-await loadStyles(new URL("../../../css/panels/shards.css", import.meta.url));
 
 /** Fill the panel's section. @param {Page} page */
 export function showSharding(page) {

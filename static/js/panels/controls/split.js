@@ -1,10 +1,8 @@
 /** The options of *Split network*: who is cut off. They're sent as one command, because challenges count those. */
-import { block, byId, loadStyles, LOCKED, make, makeButton, setText } from "../../core/dom.js";
+import { block, byId, LOCKED, make, makeButton, setText } from "../../core/dom.js";
 import { capital } from "../../core/phrases.js";
 import { clientLabel, clientsShown } from "../../diagram/wording.js";
 import { partitionCommands } from "../menus/node-actions.js";
-
-await loadStyles(new URL("../../../css/panels/split.css", import.meta.url));
 
 /** The side of a client that reaches everyone. The others are 0, which is cut off, and 1. */
 const BOTH = 2;

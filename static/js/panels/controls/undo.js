@@ -1,6 +1,7 @@
 /** *Undo* and *Start over*. The server knows what can be taken back. */
 import { announce } from "../../core/announcer.js";
 import { block, byId } from "../../core/dom.js";
+import { toolsInUse } from "../system/menu.js";
 import { firstRunOf } from "./restart.js";
 
 /** Why neither works on this page, if it's one where they don't. */
@@ -38,7 +39,7 @@ export class Undo {
     if (page.store.lesson !== null) return byId("restore").click();
     const state = page.store.newest;
     const { scenario, settings } = firstRunOf(state);
-    const tools = state?.run.words && (await (await import("../system/menu.js")).toolsInUse(page));
+    const tools = state?.run.words && (await toolsInUse(page));
     await page.restart({ scenario, settings: { ...settings, ...tools } });
   }
 }

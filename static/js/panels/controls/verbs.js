@@ -2,9 +2,11 @@
 import { byId, makeButton, replaceKeepingFocus, setText } from "../../core/dom.js";
 import { isManaged, lastIndex, ofShard, programOf, replicaOf } from "../../core/state.js";
 import { dialectOf, skinOf, wordsOf } from "../../core/vocabulary.js";
+import { regionVerbs } from "../menus/regions.js";
 import { offer } from "./fields.js";
 import { isolationCommands } from "../menus/node-actions.js";
 import { isFixed } from "./node-count.js";
+import { chooseSides } from "./split.js";
 
 /** The kinds of node actions that become verbs when a node needs them, with their `data-verb`. */
 const REPAIRS = {
@@ -23,8 +25,6 @@ export class Verbs {
   #kill = /** @type {HTMLElement} */ (document.querySelector("[data-verb=kill]"));
   /** @type {Repair[]} */
   #repairs = [];
-  /** Loaded for the first run that has regions. @type {typeof import("../menus/regions.js") | undefined} */
-  #regions;
 
   /** @param {Page} page */
   constructor(page) {
@@ -50,9 +50,7 @@ export class Verbs {
       if (whole === null) return;
       void page.send(...isolationCommands(whole, [whole.leaders[shard] ?? Object.keys(whole.nodes)[0]]));
     });
-    byId("split-options").addEventListener("click", () =>
-      page.need(import("./split.js"), ({ chooseSides }) => chooseSides(page, byId("split-options"))),
-    );
+    byId("split-options").addEventListener("click", () => chooseSides(page, byId("split-options")));
   }
 
   /** @param {Action} action @param {HTMLElement} button */
@@ -81,12 +79,7 @@ export class Verbs {
   #drawRepairs(state) {
     const { page } = this;
     const host = byId("repairs");
-    if (state.regions && !this.#regions)
-      page.need(import("../menus/regions.js"), (module) => {
-        this.#regions = module;
-        this.#drawRepairs(page.store.state ?? state);
-      });
-    const ofRegions = this.#regions?.regionVerbs(state, leadersOf(page)[0]) ?? [];
+    const ofRegions = regionVerbs(state, leadersOf(page)[0]);
     const all = [...ofRegions, ...firstCopy(state), ...destruction(page), ...neededRepairs(page, state)];
     const hadFocus = host.contains(document.activeElement);
     const labels = `${innerWidth} ${all.map(({ label }) => label)}`;

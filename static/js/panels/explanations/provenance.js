@@ -3,13 +3,11 @@
  * cell or a message). It appears on hover and focus, and is the focused element's description for screen
  * readers.
  */
-import { loadStyles, make } from "../../core/dom.js";
+import { make } from "../../core/dom.js";
 import { duration, EXACT, spelled } from "../../core/phrases.js";
 import { awaitedWords, operationWords, positionWords, seconds, wordsOf } from "../../core/vocabulary.js";
 import { meaningsOf } from "../../diagram/legend/marks.js";
 import { numberedLabel } from "../../diagram/wording.js";
-
-await loadStyles(new URL("../../../css/panels/provenance.css", import.meta.url));
 
 const SESSION_PROMISES = [
   "read_your_writes",

@@ -3,7 +3,7 @@
  * policy says OK. Time doesn't pass here: the arrow keys lead from stop to stop. A mark switches to the run with
  * that policy.
  */
-import { isShortcut, loadStyles, make, makeButton, setText, showDialog } from "../../core/dom.js";
+import { isShortcut, make, makeButton, setText, showDialog } from "../../core/dom.js";
 import { light } from "../../diagram/emphasis/spotlight.js";
 import { Stage, stillness } from "../../diagram/stage.js";
 import { capital } from "../../core/phrases.js";
@@ -24,7 +24,6 @@ const ARROWS = {
   Home: -Infinity,
   End: Infinity,
 };
-await loadStyles(new URL("../../../css/panels/track.css", import.meta.url));
 
 /** @param {Page} page @param {number} operation */
 export async function openTrack(page, operation) {

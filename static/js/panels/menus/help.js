@@ -1,9 +1,7 @@
 /** Help: keys, diagram symbols, and the command language as the server describes it. */
 import { address, request } from "../../core/connection.js";
-import { loadStyles, make, makeButton, showDialog } from "../../core/dom.js";
+import { make, makeButton, showDialog } from "../../core/dom.js";
 import { MARKS, PLAIN_MARKS } from "../../diagram/legend/marks.js";
-
-await loadStyles(new URL("../../../css/panels/windows.css", import.meta.url));
 
 /** @param {Page} page @param {KeyHelp[]} keys @param {{ get(): boolean, set(isOn: boolean): void }} keysAreOn */
 export function openHelp(page, keys, keysAreOn) {

@@ -2,7 +2,7 @@
  * Context menus for nodes, links, messages, clients and regions. Actions are data; choosing one sends its commands.
  * The run pauses while a message's menu is open, because the message would arrive in the meantime.
  */
-import { loadStyles, LOCKED, make } from "../../core/dom.js";
+import { LOCKED, make } from "../../core/dom.js";
 import { capital, counted, duration, EXACT, quoted, spelled } from "../../core/phrases.js";
 import { groupOf, programOf, slowed } from "../../core/state.js";
 import {
@@ -19,8 +19,6 @@ import { list } from "../controls/fields.js";
 import { isolationCommands, addressOf, usualLatencyUs } from "./node-actions.js";
 import { foldRareActions, readActions } from "./node-menu.js";
 import { moveActions, regionActions } from "./regions.js";
-
-await loadStyles(new URL("../../../css/panels/windows.css", import.meta.url));
 
 /** Between a figure and its menu: a node's rings need it. */
 const CLEARANCE = 16;

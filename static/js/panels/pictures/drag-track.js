@@ -1,8 +1,6 @@
 /** The track of a `drag` block: what came of each value so far. A lesson, the wall and paper all show it. */
-import { loadStyles, make } from "../../core/dom.js";
+import { make } from "../../core/dom.js";
 import { words } from "../../core/word-marks.js";
-
-await loadStyles(new URL("../../../css/lessons/drag.css", import.meta.url));
 
 /** @type {Record<string, string>} */
 const MARKS = { good: "✓", bad: "✗", unknown: "?" };

@@ -2,7 +2,7 @@
  * Lets a visitor drag their own crash, split or read in the space-time figure. The server plays the run again for
  * each place of the handle, and letting go makes that run the room's.
  */
-import { loadStyles, make, replaceKeepingFocus } from "../../core/dom.js";
+import { make, replaceKeepingFocus } from "../../core/dom.js";
 import { DragAxis } from "../../diagram/spacetime/drag-axis.js";
 import { figureOfRun, modelOfRun } from "../../diagram/spacetime/dragged.js";
 import { modelOf } from "../../diagram/spacetime/model.js";
@@ -25,8 +25,6 @@ import { clamp } from "../../diagram/svg.js";
  * @property {number} shown
  * @property {boolean} isHeld true from a move until the pointer or the keys let go
  */
-
-await loadStyles(new URL("../../../css/diagram/own-drag.css", import.meta.url));
 
 /** Key presses that follow each other within this time are one drag. */
 const KEYS_REST_MS = 700;

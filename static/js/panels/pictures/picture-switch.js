@@ -1,4 +1,5 @@
 /** The switch between the stage's two pictures. The address keeps the choice, so links and frames have it too. */
+import { offerDrag } from "./own-drag.js";
 
 /** @param {Page} page */
 export function offerPictures(page) {
@@ -16,11 +17,7 @@ export function offerPictures(page) {
   stage.host.addEventListener("drawn", () => {
     const isPressed = String(stage.look.isSpaceTime);
     if (button.ariaPressed !== isPressed) button.ariaPressed = isPressed;
-    if (stage.picture && isOwnRun)
-      void import("./own-drag.js").then(
-        ({ offerDrag }) => offerDrag(page),
-        () => {},
-      );
+    if (stage.picture && isOwnRun) offerDrag(page);
   });
   document.addEventListener("page:act", () => stage.set({ operation: null }));
 }

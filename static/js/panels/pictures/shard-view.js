@@ -1,11 +1,9 @@
 /** Switches between the overview of all shards and the usual diagram of one. Loaded for the first run with shards. */
-import { byId, loadStyles, make, makeButton, setText } from "../../core/dom.js";
+import { byId, make, makeButton, setText } from "../../core/dom.js";
 import { capital } from "../../core/phrases.js";
 import { wordsOf } from "../../core/vocabulary.js";
 import "../../diagram/shards/overview.js"; // So that it arrives together with its controls.
 import { rolesOf } from "../../diagram/shards/words.js";
-
-await loadStyles(new URL("../../../css/panels/shards.css", import.meta.url));
 
 export class Shards {
   /** The newest operation that somebody asked for. */

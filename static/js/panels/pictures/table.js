@@ -1,13 +1,11 @@
 /** The diagram as tables: the same facts, for people who prefer reading them. */
-import { byId, loadStyles, make } from "../../core/dom.js";
+import { byId, make } from "../../core/dom.js";
 import { assignments, spelled } from "../../core/phrases.js";
 import { rolesOf } from "../../diagram/shards/words.js";
 import { apart, lastIndex, programOf, replicaOf } from "../../core/state.js";
 import { operationWords, roleLabels, seconds, skinOf } from "../../core/vocabulary.js";
 import { KINDS, perSecond, reasonWords, roughly, samplesOf, stalenessWords } from "../../core/traffic.js";
 import { indexWords } from "../../diagram/skin/search-index.js";
-
-await loadStyles(new URL("../../../css/panels/table.css", import.meta.url));
 
 const REFRESH_MS = 400;
 const OPERATIONS_SHOWN = 12;

@@ -8,6 +8,7 @@ import { byId, make } from "../../core/dom.js";
 import { aroundData } from "../../core/phrases.js";
 import { CALM } from "../../core/store.js";
 import { sentenceOf } from "../../diagram/wording.js";
+import { remedyButton } from "../card/offers.js";
 
 /** A screen reader can't keep up with a script, so summaries are announced at most this often. */
 const SPOKEN_EVERY_MS = 1500;
@@ -50,7 +51,7 @@ export class Narrator {
   #line = { text: "", tone: "info" };
   #isSlow = false;
   #isInBubble = false;
-  /** @type {Promise<void> | undefined} */
+  /** @type {HTMLElement | undefined} */
   #remedy;
   /** Other pages follow a script, so there's nothing to skip or to mend. */
   #isPlayground = document.body.dataset.page === "play";
@@ -141,9 +142,8 @@ export class Narrator {
   }
 
   /** Add the button that helps with heavy load. The card has it too, while that's open. */
-  async #offerRemedy() {
-    const offers = await import("../card/offers.js").catch(() => null); // The page already says that the server is gone.
-    if (offers !== null) byId("narration-remedy").append(offers.remedyButton(this.page));
+  #offerRemedy() {
+    return byId("narration-remedy").appendChild(remedyButton(this.page));
   }
 
   /** Show *Skip* in place of the other buttons, and keep the focus among them. @param {boolean} isSlow */

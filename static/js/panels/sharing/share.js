@@ -4,11 +4,10 @@
  */
 import { makeCopyButton } from "../../core/clipboard.js";
 import { address, request } from "../../core/connection.js";
-import { loadStyles, make, makeButton, saveFile, showDialog } from "../../core/dom.js";
+import { make, makeButton, saveFile, showDialog } from "../../core/dom.js";
 import { number } from "../../core/phrases.js";
 import { seconds } from "../../core/vocabulary.js";
-
-await loadStyles(new URL("../../../css/panels/share.css", import.meta.url));
+import { pngBlob, svgText } from "./snapshot.js";
 
 const FILE_BYTES_MAX = 200 * 1024;
 /** How the server was started, for hints. */
@@ -188,13 +187,10 @@ function downloadSection(page, fault) {
     list.append(make("li", start, words));
   };
   add("Picture (PNG)", "the diagram as you see it, in this theme", async () =>
-    saveFile("diagram.png", await (await import("./snapshot.js")).pngBlob(page)),
+    saveFile("diagram.png", await pngBlob(page)),
   );
   add("Picture (SVG)", "the same, but you can scale and edit it", async () =>
-    saveFile(
-      "diagram.svg",
-      new Blob([await (await import("./snapshot.js")).svgText(page)], { type: "image/svg+xml" }),
-    ),
+    saveFile("diagram.svg", new Blob([await svgText(page)], { type: "image/svg+xml" })),
   );
   for (const { name, label, about } of FILES) add(label, about, () => download(name));
   return make("section", make("h3", "Download"), list);
