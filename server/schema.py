@@ -539,6 +539,8 @@ class MessageState(TypedDict):
     """If it carries a snapshot: the last entry in it."""
     value: NotRequired[str]
     """The value that an OK to a read brings."""
+    version: NotRequired[int]
+    """The index of the entry that set that value."""
     routine: NotRequired[bool]
     """For a message that only one protocol knows: true if an idle cluster sends it, too."""
     success: bool | None

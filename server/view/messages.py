@@ -93,7 +93,7 @@ class MessageFold(Fold):
         elif type(message) is ClientReply:
             shown["success"] = shown["kind"] == "ok"
             if message.outcome == "ok" and message.value is not None:
-                shown["value"] = message.value
+                shown["value"], shown["version"] = message.value, message.version
             elif not shown["success"]:
                 shown["refusal"] = message.outcome
         links = self.state["links"]

@@ -122,7 +122,7 @@ const FOLLOWED_FROM_US = 50_000;
 /** Return whether a client's background traffic of one kind is too fast to draw each request. @param {ClusterState} state @param {string} client @param {"read" | "write"} kind */
 export function isFlow(state, client, kind) {
   const interval = state.clients[client]?.load[kind] ?? null;
-  return interval !== null && interval < FOLLOWED_FROM_US;
+  return interval !== null && (interval < FOLLOWED_FROM_US || Number(state.settings?.capacity) > 0);
 }
 
 /** Return the state without its lost marks, as it looks before anyone notices the loss. @param {ClusterState} state @returns {ClusterState} */

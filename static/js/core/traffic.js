@@ -50,3 +50,7 @@ export function stalenessWords({ read, stale, staleness_us }) {
   if (stale === 0) return "none";
   return `${Math.ceil((100 * stale) / read.answered)}%, by up to ${roughly(staleness_us)}`;
 }
+
+/** Return a `load` command with another rate. @param {string} line @param {(rate: number) => number} change */
+export const withRate = (line, change) =>
+  line.replace(/[\d.]+(?=\/s)/, (rate) => String(change(Number(rate))));

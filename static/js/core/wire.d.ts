@@ -1025,6 +1025,8 @@ interface MessageState {
   snapshot_index?: number;
   /** The value that an OK to a read brings. */
   value?: string;
+  /** The index of the entry that set that value. */
+  version?: number;
   /** For a message that only one protocol knows: true if an idle cluster sends it, too. */
   routine?: boolean;
   success: boolean | null;

@@ -27,6 +27,8 @@ import { hiddenBy } from "./look.js";
 import { throughStacks } from "./messages/chips.js";
 import { Messages } from "./messages/messages.js";
 import { Unsent } from "./messages/unsent.js";
+import { Answers } from "./reads/answers.js";
+import { hasReads } from "./reads/reading.js";
 import { Actors } from "./skin/actors.js";
 import { Positions } from "./skin/positions.js";
 import { Subjects } from "./subjects/subjects.js";
@@ -34,8 +36,9 @@ import { askForHeight, keepLegible, set, shape } from "./svg.js";
 import { Flows } from "./traffic/flows.js";
 import { Piles } from "./traffic/piles.js";
 import { showsWork } from "./traffic/rates.js";
+import { sourcesOf } from "./traffic/sources.js";
+import { Throughput } from "./traffic/throughput.js";
 import { Work } from "./traffic/work.js";
-import { clientsShown } from "./wording.js";
 
 /** @import { Box } from "./layout/box.js" */
 /** @import { Layout, LogStyle } from "./layout/layout.js" */
@@ -103,6 +106,8 @@ export class Diagram {
     this.clients = new Clients(links, clients);
     this.lanes = new Lanes(links, layer(above, "hubs"));
     this.unsent = new Unsent(layer(above, "send-queues"));
+    this.throughput = new Throughput(above);
+    this.answers = new Answers(layer(below, "read-answers"));
     this.sides = new Sides(sides);
     this.byRoads = new ByRoads(links);
     this.caption = new Caption(above);
@@ -162,11 +167,23 @@ export class Diagram {
     this.regions.draw(state, this.#regionFrame, look);
     this.nodes.draw(state, layout, selected, space);
     const { sides, byRoads, clients, lanes, readValues, actors, rings, flows, piles, logs } = this;
-    for (const figures of [sides, byRoads, clients, lanes, readValues, actors, rings, flows, piles])
+    for (const figures of [
+      sides,
+      byRoads,
+      clients,
+      lanes,
+      readValues,
+      actors,
+      rings,
+      flows,
+      piles,
+      this.throughput,
+    ])
       figures.draw(state, layout, space);
     this.unsent.draw(state, layout, space, Boolean(hold));
     logs.draw(state, layout, look.spot, space);
-    for (const figures of [this.positions, this.subjects]) figures.draw(state, layout, logs, space);
+    for (const figures of [this.answers, this.positions, this.subjects])
+      figures.draw(state, layout, logs, space);
     gauge?.reserve?.(layout, space);
     // The bands below the nodes arrange their own words.
     const y = layout.tops.regionNames + 2;
@@ -214,12 +231,13 @@ export class Diagram {
 
   /** @param {ClusterState} state @param {Look} look @param {number} width */
   #castOf(state, look, width, isExcerpt = false) {
-    const clients = clientsShown(state, look);
+    const clients = sourcesOf(state, look).map(({ id }) => id);
     const row = state.regions && rowOf(state, clients);
     return {
       nodes: Object.keys(row?.centres ?? state.nodes),
       row,
       clients,
+      hasReads: hasReads(state, look),
       others: this.actors.castOf(state, width),
       subjects: this.subjects.castOf(state, look, isExcerpt),
       positions: hiddenBy(look).includes("positions") ? 0 : skinOf(state)?.positionCount,
@@ -246,7 +264,10 @@ export class Diagram {
     const part = look.part ?? (!isExcerpt || isStacked ? "all" : hasRows && !isAboutNodes ? "rows" : "nodes");
     const given = state.given && logs === "rows" && castOfWhole(state, size.width);
     const cast = { ...this.#castOf(state, look, size.width, isExcerpt), part, logs, columns, ...given };
-    cast.lacksClients ||= isExcerpt && isStacked;
+    // The clients hold the evidence of a read, and the rates of traffic.
+    const needsClients = isStacked && (cast.hasReads || logs === "work");
+    this.host.classList.toggle("needs-clients", needsClients);
+    cast.lacksClients ||= isExcerpt && isStacked && !needsClients;
     const key = JSON.stringify(cast);
     if (this.layout && !isStale && key === this.#cast) return this.layout;
     this.#cast = key;

@@ -55,6 +55,8 @@ export const DEFAULT_LOOK = {
   dropsDetails: false,
   /** True if a region has buttons for its faults. */
   hasButtons: false,
+  /** True if the traffic's rates can be changed on the picture. The stage needs a listener that can `turn`. */
+  hasDials: false,
 
   /** Marks to leave out, by their names in `css/diagram/looks.css`. @type {string[]} */
   hides: [],

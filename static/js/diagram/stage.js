@@ -21,9 +21,10 @@ import { makeGauge } from "./gauges/gauges.js";
 import { attributesOf, DEFAULT_LOOK } from "./look.js";
 import { Painter } from "./painter.js";
 import { Overview } from "./shards/overview.js";
-import "./skin/skins.js";
 import { SpaceTimePicture } from "./spacetime/spacetime.js";
 import { inPrint } from "./svg.js";
+import { Dials } from "./traffic/dials.js";
+import "./skin/skins.js";
 
 /** @import { Look } from "./look.js" */
 /** @typedef {{ look: Look, size: import("./svg.js").Extent, isExcerpt: boolean, rowsMax: number }} Setup a new one draws everything again */
@@ -45,6 +46,7 @@ import { inPrint } from "./svg.js";
  * @property {(atMs: number) => void} [paint] is called in each frame, and calls `draw`; by default, the last view is drawn again
  * @property {(target: Target, at: Point, element: Element) => unknown} [choose] without it, nothing can be pressed
  * @property {(us: number) => void} [seek] goes to the moment of an arrow
+ * @property {import("./traffic/dials.js").Turn} [turn] gives a dial's command
  */
 
 /** Matches if the visitor has turned animations off. */
@@ -73,15 +75,17 @@ export class Stage {
     this.redraw();
   };
   #focus;
+  #dials;
   #sizes = new ResizeObserver(([entry]) => this.resize(entry.contentRect));
 
   /** @param {HTMLElement} host an empty `.diagram`, which dispatches `drawn` and `chosen` @param {Partial<Look>} [look] @param {Listener} [listener] */
-  constructor(host, look = {}, { paint, choose, seek } = {}) {
+  constructor(host, look = {}, { paint, choose, seek, turn } = {}) {
     this.#seek = seek;
     this.host = host;
     this.painter = new Painter(paint ?? (() => this.view && this.draw(this.view)));
     this.#diagram = new Diagram(host);
     this.#focus = new Focus(host, this.#diagram.above);
+    this.#dials = turn && new Dials(host, turn);
     this.#take({ ...DEFAULT_LOOK, ...look });
     this.#sizes.observe(host);
     stillness.addEventListener("change", this.#refresh);
@@ -155,6 +159,7 @@ export class Stage {
     if (view.isPlaying) this.redraw();
     this.onDraw();
     if (!isNew) return;
+    this.#dials?.draw(view.state, look.isOverview || look.isSpaceTime ? null : this.layout);
     this.#focus.draw(look, this.layout);
     for (const each of host.matches(".passive") ? host.querySelectorAll('[tabindex="0"]') : [])
       each.setAttribute("tabindex", "-1");
@@ -226,7 +231,7 @@ export class Stage {
     for (const kind of /** @type {const} */ (["click", "contextmenu"]))
       this.host.addEventListener(kind, (event) => choose(event, { x: event.clientX, y: event.clientY }));
     this.host.addEventListener("keydown", (event) => {
-      if (event.target === this.host || !["Enter", " ", "ContextMenu"].includes(event.key)) return;
+      if (event.target instanceof HTMLElement || !["Enter", " ", "ContextMenu"].includes(event.key)) return;
       event.stopPropagation();
       choose(event, null);
     });

@@ -16,7 +16,10 @@ export const drawsEachRequest = ({ traffic }, look) => look.isSketch && !traffic
 
 /** Return the clients to draw. While there's only "you", the others have no part yet. @param {ClusterState} state @param {Look} look */
 export function clientsShown({ clients, run }, look) {
-  if (run?.names?.[1] === YOU) return ["1"];
+  if (run?.names?.[1] === YOU)
+    return Object.keys(clients).filter(
+      (id) => id === "1" || clients[id].last !== null || clients[id].load?.write || clients[id].load?.read,
+    );
   const isBusy = (/** @type {ClientState} */ { last, load }) => last !== null || load.write || load.read;
   // A story names the clients that have a part in it.
   const hasPart = (/** @type {string} */ id) =>
@@ -61,5 +64,5 @@ export function messageWords({ kind, label, source, success, count, routine, fir
   if (kind === "vote-request") return `vote ${source}?`;
   if (kind === "vote") return `${source}: ${success ? "yes" : "no"}`;
   if (look.isPlain && first !== undefined) return `${first}, …`;
-  return look.isPlain && value !== undefined ? `it’s ${spelled(value)}` : label;
+  return label;
 }

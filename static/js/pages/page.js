@@ -47,9 +47,10 @@ const look = JSON.parse(document.body.dataset.diagram ?? "{}");
 const isPlayground = document.body.dataset.page === "play";
 const stage = new Stage(
   byId("diagram"),
-  { hasButtons: isPlayground, dropsDetails: isPlayground, ...look },
+  { hasButtons: isPlayground, hasDials: isPlayground, dropsDetails: isPlayground, ...look },
   {
     paint,
+    turn: (command) => page.send(command),
     seek: (us) => void page.jump(() => us),
     choose(target, at, element) {
       if (target.kind === "shard") return store.showShard(target.id);

@@ -1,20 +1,24 @@
 /** The clients: a box each, with the latest request and its outcome, and a link to the node it talks to. */
 import { duration, number, spelled, timestamp } from "../../core/phrases.js";
 import { isFlow } from "../../core/state.js";
+import { KINDS } from "../../core/traffic.js";
 import { awaitedWords, isMistaken, operationWords, seconds } from "../../core/vocabulary.js";
 import { centred } from "../layout/box.js";
 import { FACE_FROM } from "../layout/client-row.js";
-import { pathOf } from "../layout/paths.js";
+import { arrowheadOf, pathOf } from "../layout/paths.js";
 import { nextTo } from "../layout/placer.js";
 import { clientPath } from "../layout/wires.js";
 import { hiddenBy } from "../look.js";
-import { fit, Keyed, makeGrip, SANS, set, shape, textWidth, write } from "../svg.js";
+import { askedBy, readingOf, slotsOf } from "../reads/reading.js";
+import { Slots } from "../reads/slots.js";
+import { fit, Keyed, makeGrip, SANS, set, shape, show, textWidth, write } from "../svg.js";
+import { rateOf, sourcesOf } from "../traffic/sources.js";
 import { clientLabel, clientsShown, drawsEachRequest, numberedLabel } from "../wording.js";
 import { drawCut, isWalled, makeLink, troubleBetween } from "./lanes.js";
 
 /** @import { Space } from "../layout/space.js" */
 /** @import { Layout } from "../layout/layout.js" */
-/** @typedef {{ root: SVGElement, box: SVGElement, name: SVGElement, last: SVGElement, grip: SVGElement }} ClientFigure */
+/** @typedef {ReturnType<typeof makeClient>} ClientFigure */
 /** @import { LinkFigure } from "./lanes.js" */
 /** @typedef {{ client: string, node: string, look: string, isCut: boolean, tag: string }} ClientLink */
 
@@ -39,8 +43,10 @@ export class Clients {
       ({ client, node }) => `${client}-${node}`,
       (figure, link) => drawLink(figure, link, layout, space),
     );
-    this.boxes.update(clientsShown(state, layout.look), String, (figure, id) =>
-      drawClient(figure, id, state, layout),
+    this.boxes.update(
+      sourcesOf(state, layout.look),
+      ({ id }) => id,
+      (figure, source) => drawClient(figure, source.client, state, layout, source),
     );
   }
 }
@@ -86,6 +92,9 @@ export function linkOf(state, layout, client) {
   const node = isPending || hasRead || hasGivenUp || hasMovedOn(state, client) ? operation.target : knows;
   if (node === null || node === undefined || !layout.nodes[node]) return null;
   const { isCut, tag } = troubleBetween(state, layout.look, client, node);
+  // An answer has an arrow of its own, out of its node.
+  if (operation?.kind === "read" && tag === "" && !layout.look.isSketch && readingOf(state, client)?.answer)
+    return null;
   const isWrong = knows === node && isMistaken(state, knows);
   const belief =
     !isWrong || layout.look.isPlain ? "" : `${layout.isNarrow ? "" : "still "}pointed at ${node}`;
@@ -120,7 +129,6 @@ function addressWords(state, look, client) {
 function drawLink(figure, { client, node, look, isCut, tag }, layout, space) {
   const path = clientPath(layout, client, node);
   const d = pathOf(path);
-  const [before, end] = path.slice(-2);
   set(figure.root, {
     class: `link ${look}${isCut ? " broken" : ""}`,
     "data-id": `${client}-${node}`,
@@ -128,11 +136,7 @@ function drawLink(figure, { client, node, look, isCut, tag }, layout, space) {
   });
   set(figure.line, { d });
   set(figure.hit, { d });
-  const turn = -Math.atan2(end.x - before.x, end.y - before.y) * (180 / Math.PI);
-  set(figure.head, {
-    d: "M-5,-9h10l-5,9z",
-    transform: `translate(${end.x.toFixed(1)},${end.y.toFixed(1)}) rotate(${turn.toFixed(0)})`,
-  });
+  set(figure.head, arrowheadOf(path));
   // Clients' links run side by side near a node, so the mark stands on the way across, if there is one.
   const [from, to] =
     path.length > 3 && Math.abs(path[2].x - path[1].x) > CUT_ACROSS_FROM
@@ -155,7 +159,7 @@ function drawLink(figure, { client, node, look, isCut, tag }, layout, space) {
 
 // --- boxes ---------------------------------------------------------------------------------------
 
-/** @param {Element} layer @returns {ClientFigure} */
+/** @param {Element} layer */
 export function makeClient(layer) {
   const root = shape("g", {}, layer);
   return {
@@ -163,24 +167,30 @@ export function makeClient(layer) {
     box: shape("rect", { class: "box", rx: 9 }, root),
     name: shape("text", { class: "name" }, root),
     last: shape("text", { class: "last" }, root),
+    slots: new Slots(root),
     grip: makeGrip("rect", root, "client"),
   };
 }
 
-/** @param {ClientFigure} figure @param {string} id @param {ClusterState} state @param {Pick<Layout, "clients" | "isNarrow" | "look"> & Partial<Layout>} layout */
-export function drawClient(figure, id, state, layout) {
+/** @param {ClientFigure} figure @param {string} id @param {ClusterState} state @param {Pick<Layout, "clients" | "isNarrow" | "look"> & Partial<Layout>} layout @param {import("../traffic/sources.js").Source} [source] */
+export function drawClient(figure, id, state, layout, source = { id, client: id }) {
   const { look } = layout;
-  const { x, y, width, height } = layout.clients[id];
+  const { x, y, width, height } = layout.clients[source.id];
+  const { kind } = source;
   const { last, load } = state.clients[id];
-  const operation = last === null ? undefined : state.operations[last];
-  const words = trafficWords(state, id, operation) ?? lastWords(operation, state, look, last !== null);
+  // A client whose traffic has boxes of its own keeps this one for what a person asks of it.
+  const isApart = !kind && KINDS.some((each) => `${id}:${each}` in layout.clients);
+  const operation = isApart ? askedBy(state, id).at(-1) : state.operations[last ?? -1];
+  const words = trafficWords(state, id, operation, kind) ?? lastWords(operation, state, look, last !== null);
+  const isDial = kind !== undefined && look.hasDials;
   const font = `500 11px ${SANS}`;
-  const face = layout.subjects?.hasFaces && width >= FACE_FROM ? height - 6 : 0;
+  const face =
+    layout.subjects?.hasFaces && width >= FACE_FROM && !isDial && source.id === id ? height - 6 : 0;
   const room = width - 10 - face;
   const text =
     words.texts.find((candidate) => textWidth(candidate, font) <= room) ??
     fit(words.texts[words.texts.length - 1], room, font);
-  const isLoaded = load.write !== null || load.read !== null;
+  const isLoaded = !isApart && (load.write !== null || load.read !== null);
   set(figure.root, {
     class: `client ${words.class}${isLoaded ? " loaded" : ""}`,
     transform: `translate(${x},${Math.round(y)})`,
@@ -191,15 +201,32 @@ export function drawClient(figure, id, state, layout) {
     rx: 9,
     ...size,
     "data-id": id,
-    "data-operation": last ?? "",
+    "data-operation": (kind ? null : operation?.id) ?? "",
     "aria-label": `${clientLabel(state, look, id)}${isLoaded ? ", background load" : ""}, ${words.texts[0]}${belief(state, id)}`,
   });
   const numbered = numberedLabel(state, look, id);
   const hasNumber = look.hasNumbers && textWidth(numbered, `600 13px ${SANS}`) <= room;
   const name = hasNumber ? numbered : clientLabel(state, look, id);
   const isTight = layout.isNarrow && width < 62 && textWidth(name, `600 13px ${SANS}`) > width - 10;
-  write(figure.name, isTight ? `Cl. ${id}` : name);
-  set(figure.name, { x: face / 2, y: -height * 0.06, "font-size": 13 });
+  const slots = kind || operation?.background || !layout.hasReads ? [] : slotsOf(state, id, look);
+  const nameX = figure.slots.draw(slots, size, face, name);
+  const hasSlots = slots.length > 0;
+  show(figure.name, !hasSlots || nameX !== null);
+  write(
+    figure.name,
+    isDial
+      ? (words.texts.find((each) => textWidth(each, `600 13px ${SANS}`) <= room) ?? text)
+      : isTight
+        ? `Cl. ${id}`
+        : name,
+  );
+  set(figure.name, {
+    x: hasSlots ? (nameX ?? 0) : face / 2,
+    y: hasSlots ? 4.5 : -height * (isDial ? 0.1 : 0.06),
+    "font-size": 13,
+  });
+  show(figure.last, !hasSlots && !isDial);
+  show(figure.grip, !isDial);
   write(figure.last, text);
   set(figure.last, { x: face / 2, y: height * 0.31, "font-size": 11 });
 }
@@ -224,15 +251,12 @@ function belief(state, id) {
   return last === null || !isMistaken(state, knows) ? "" : `, still pointed at ${knows}`;
 }
 
-/** Describe a client's traffic if it's too fast to name each request; otherwise, return null. @param {ClusterState} state @param {string} id @param {Operation | undefined} operation */
-function trafficWords(state, id, operation) {
-  if (operation?.background === false) return null;
-  const kinds = /** @type {const} */ (["write", "read"]).filter((kind) => isFlow(state, id, kind));
+/** Describe a client's traffic if it's too fast to name each request; otherwise, return null. @param {ClusterState} state @param {string} id @param {Operation | undefined} operation @param {"write" | "read"} [only] */
+function trafficWords(state, id, operation, only) {
+  if (operation?.background === false && !only) return null;
+  const kinds = only ? [only] : KINDS.filter((kind) => isFlow(state, id, kind));
   if (kinds.length === 0) return null;
-  const rates = kinds.map((kind) => {
-    const rate = 1e6 / Number(state.clients[id].load[kind]);
-    return { kind, rate: number(Number(rate.toPrecision(3)), 3) };
-  });
+  const rates = kinds.map((kind) => ({ kind, rate: number(rateOf(state, id, kind), 3) }));
   // A client that waits for answers may not reach the rate it's set to.
   const limit = Number(state.settings.outstanding) > 0 ? "up to " : "";
   return {

@@ -9,7 +9,7 @@ import { hasClients } from "./bands.js";
 export const MARGIN = 10;
 /** The least width at which a face stands beside both lines of a client's box. */
 export const FACE_FROM = 140;
-const WIDTH = { usual: 156, withFace: 196, least: 80, leastOnSide: 90 };
+const WIDTH = { usual: 156, withFace: 196, forReads: 112, least: 80, leastOnSide: 90 };
 const GAP = 16;
 /** The boxes may spread this far, even above a shorter row of nodes. */
 const ROW_WIDTH_MIN = 660;
@@ -23,7 +23,9 @@ export const needsOthersRow = (width, cast) =>
   Boolean(cast.others?.length) && (boxesWidth(cast) > width || cast.row?.hasGuests === true);
 
 /** Return the most that a client's box needs. @param {NodeLayout} layout */
-export const clientWidth = ({ subjects }) => (subjects?.hasFaces ? WIDTH.withFace : WIDTH.usual);
+export const clientWidth = ({ subjects, hasReads, logs }) =>
+  (subjects?.hasFaces || logs === "work" ? WIDTH.withFace : WIDTH.usual) +
+  (hasReads && logs !== "work" ? WIDTH.forReads : 0);
 
 /** Return how far left of a node's centre the clients' links arrive. @param {NodeLayout} layout */
 export const clientPort = ({ radius }) => Math.round(radius * 0.7);
@@ -37,7 +39,11 @@ export function lineUp(names, x, end, top, height, start = MARGIN, widest = WIDT
   const room = end - start - (names.length - 1) * GAP;
   const width = Math.floor(Math.min(widest, room / names.length));
   const pitch = width + GAP;
-  const first = Math.max(start + width / 2, Math.min(x, end - width / 2 - (names.length - 1) * pitch));
+  // A box that's wider than usual grows to the right.
+  const first = Math.max(
+    start + width / 2,
+    Math.min(x + Math.max(0, width - WIDTH.usual) / 2, end - width / 2 - (names.length - 1) * pitch),
+  );
   return Object.fromEntries(
     names.map((name, place) => [
       name,
@@ -75,7 +81,7 @@ function onSides(layout, clients, sides) {
     const xs = side.flatMap((name) => nodes[name]?.x ?? []);
     const [first, last, half] = [Math.min(...xs), Math.max(...xs), column / 2 - MARGIN];
     if (xs.length === 0 || last - first > column * (xs.length - 0.5)) return null; // Its nodes aren't neighbours.
-    const own = clients.filter((client) => side.includes(client));
+    const own = clients.filter((client) => side.includes(client[0]));
     const port = first - clientPort(layout);
     Object.assign(
       places,

@@ -20,7 +20,8 @@ import { divideRows, NARROW_BELOW } from "./row-sizes.js";
  * Everything that needs a place on the diagram.
  * @typedef {object} Cast
  * @property {string[]} nodes letters in order
- * @property {string[]} clients digits in order
+ * @property {string[]} clients the ids of their boxes, each of which begins with its client's digit
+ * @property {boolean} [hasReads] true if those need room for what they've read
  * @property {string[]} [others] actors that are neither: a person, a controller, watchers, a store, a proxy
  * @property {number} lanes how many share the room above the circles
  * @property {boolean} [hasOwnLanes] true if no two speakers share a side of a partition
@@ -146,6 +147,7 @@ function placeNodes(room, cast) {
     /** The entries shown of each log. */
     columns: hasColumns(cast) ? form.count : table.columns,
     ...{ aside, rowsHead: rows.head, rowsFoot: rows.foot, rowPitch: logs === "rows" ? rows.pitch : 0 },
+    hasReads: cast.hasReads === true,
     meterPitch: form.meter,
   };
 }

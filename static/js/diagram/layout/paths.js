@@ -45,3 +45,13 @@ export function pathOf(path) {
   }
   return `${data}L${at(path[path.length - 1])}`;
 }
+
+/** Return the attributes of an arrowhead at a path's end. @param {Point[]} path */
+export function arrowheadOf(path) {
+  const [before, end] = path.slice(-2);
+  const turn = -Math.atan2(end.x - before.x, end.y - before.y) * (180 / Math.PI);
+  return {
+    d: "M-5,-9h10l-5,9z",
+    transform: `translate(${end.x.toFixed(1)},${end.y.toFixed(1)}) rotate(${turn.toFixed(0)})`,
+  };
+}

@@ -2,8 +2,10 @@
  * The wires, which all lie between the clients and the circles. Whoever addresses all others, a leader or a candidate,
  * has a lane past the whole row, with a drop to each node. Each client has a link to the node that it asks.
  */
+import { centreOf } from "./box.js";
 import { clientPort } from "./client-row.js";
 
+/** @import { Box } from "./box.js" */
 /** @import { Layout } from "./layout.js" */
 
 /** The offsets at which the lanes reach a circle, as multiples of the usual one. Further speakers share these lanes. */
@@ -56,4 +58,30 @@ export function clientPath(layout, client, node) {
   if (!isBelow) path.push({ x: from.x, y: busY(layout, place) }, { x, y: busY(layout, place) });
   if (centre - x > port + 1) path.push({ x, y: end.y - 16 });
   return [...path, end];
+}
+
+/**
+ * Return the path of a read's answer: out of an entry in a stack, or else out of the circle, and up to its client.
+ * It enters the client's box from the right if no other box is in the way.
+ * @param {Layout} layout @param {string} client @param {string} node @param {Box | null} [cell]
+ * @returns {Point[]}
+ */
+export function answerPath(layout, client, node, cell = null) {
+  const { radius, chip, column, clients, others } = layout;
+  const [to, centre] = [clients[client], layout.nodes[node]];
+  const place = Object.keys(clients).indexOf(client);
+  const x = centre.x + Math.min(column / 2, Math.max(radius, chip.width / 2) + 18 + 6 * place);
+  const start =
+    cell && layout.isStacked
+      ? { x: cell.x + cell.width + 3, y: centreOf(cell).y }
+      : { x: centre.x + radius + 2, y: centre.y };
+  const out = [start, { x, y: start.y }];
+  const [right, bottom] = [to.x + to.width / 2, to.y + to.height / 2 + 2];
+  if (Math.abs(x - to.x) < to.width / 2 - 10) return [...out, { x, y: bottom }];
+  const isBlocked = Object.values({ ...clients, ...others }).some(
+    (box) => box.y === to.y && box.x > to.x && box.x - box.width / 2 < x + 8,
+  );
+  if (x > right + 20 && !isBlocked && to.y > 0) return [...out, { x, y: to.y }, { x: right + 2, y: to.y }];
+  const [port, y] = [right - Math.min(50, to.width / 3), busY(layout, place + 1)];
+  return [...out, { x, y }, { x: port, y }, { x: port, y: bottom }];
 }

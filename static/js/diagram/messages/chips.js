@@ -5,8 +5,9 @@
 import { lastIndex, replicaOf } from "../../core/state.js";
 import { sharedCutX } from "../cluster/lanes.js";
 import { lengthOf } from "../layout/paths.js";
-import { isClient, landingY, laneY, portOf } from "../layout/wires.js";
-import { answerPlace, confirmationPlace, isForLog, WRITES } from "../logs/stack-rows.js";
+import { answerPath, isClient, landingY, laneY, portOf } from "../layout/wires.js";
+import { answerPlace, boxIn, confirmationPlace, isForLog, WRITES } from "../logs/stack-rows.js";
+import { readAnsweredBy } from "../reads/reading.js";
 import { EMPTY_ENTRY } from "../wording.js";
 
 /** @import { Layout } from "../layout/layout.js" */
@@ -89,6 +90,16 @@ export function throughStacks(shown, message, route, lane) {
       : isForLog(shown.state, message) && requestWay(shown, target, path, isStopped || isCut);
     return { ...route, ...way, isChip: true, isSubject: hasSubject(shown, message) };
   }
+  if (readAnsweredBy(shown.state, message) && source in nodes)
+    return {
+      ...route,
+      path: answerPath(
+        shown.layout,
+        target,
+        source,
+        boxIn(shown, { node: source, index: message.version ?? 0 }),
+      ),
+    };
   if (isCut || isStopped || !(source in nodes)) return route;
   return {
     ...route,

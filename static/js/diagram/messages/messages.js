@@ -7,6 +7,7 @@
 import { isFlow, isIdle, replicaOf } from "../../core/state.js";
 import { dialectOf } from "../../core/vocabulary.js";
 import { isClient } from "../layout/wires.js";
+import { foundWords, readAnsweredBy } from "../reads/reading.js";
 import { clamp, fitLabel, fitSize, Keyed, MONO, SANS, set, shape, show, textWidth, write } from "../svg.js";
 import { drawsEachRequest, messageWords } from "../wording.js";
 import { Crowd } from "./crowd.js";
@@ -39,6 +40,7 @@ import { DOT_SIZE, makeRoom, pointAt, textOf, thin } from "./spacing.js";
  * @property {number} wordsWidth
  * @property {string} font
  * @property {string} look its classes
+ * @property {boolean} [isFound] true for a read's answer
  * @property {boolean} isUnawaited
  * @property {string} name for screen readers
  * @property {number} order the number in that name, or 0
@@ -123,6 +125,7 @@ export class Messages {
         if (isStill) order = state.settings.delivery === "by-hand" ? message.id : order + 1;
         const setting = `${lane} ${order}`;
         if (isNew) token.isUnawaited = isUnawaited(state, message);
+        if (isNew) token.isFound = readAnsweredBy(state, message) !== undefined;
         if (isNew) token.root.toggleAttribute("data-unawaited", token.isUnawaited);
         const isChanged =
           isNew || message !== token.message || layout !== token.layout || setting !== token.setting;
@@ -210,8 +213,9 @@ export class Messages {
 // --- which messages, and with which words ---------------------------------------------------------
 
 /** Return whether a message is a part of a flow. @param {ClusterState} state @param {Layout} layout @param {MessageState} message */
-function isInFlow(state, { look }, { kind, source, target, operation, dropped_us }) {
-  if (dropped_us !== null) return false; // Lost messages are always drawn.
+function isInFlow(state, { look, logs }, { kind, source, target, operation, dropped_us }) {
+  // Lost messages are drawn, unless the columns show work: a dead node would be buried in them.
+  if (dropped_us !== null && logs !== "work") return false;
   if (drawsEachRequest(state, look)) return false;
   const client = [source, target].find(isClient);
   if (client === undefined) {
@@ -268,10 +272,12 @@ function withoutClutter(messages, isRealTime) {
 }
 
 /** Return a message's words, or nothing if it's to be as faint as a heartbeat. @param {ClusterState} state @param {MessageState} message @param {Layout} layout @param {boolean} isUnawaited */
-function wordsOn({ settings }, message, { look, isStacked }, isUnawaited) {
+function wordsOn(state, message, { look, isStacked }, isUnawaited) {
+  const read = readAnsweredBy(state, message);
+  if (read && !look.isSketch) return foundWords(read.key, message.value);
   if (isStacked && isUnawaited && message.success) return "";
   // If a pre-vote is shown as the start of its election, only a refusal is news. A yes comes again as the vote.
-  if (message.is_trial && settings["staggered-timeouts"] && message.success !== false) return "";
+  if (message.is_trial && state.settings["staggered-timeouts"] && message.success !== false) return "";
   return messageWords(message, look);
 }
 
@@ -321,14 +327,14 @@ function makeToken(layer) {
 
 /** @param {Token} token @param {MessageState} message @param {Route} route @param {Layout} layout @param {number} order its number if nothing moves; otherwise 0 @param {string} whole its words */
 function drawToken(token, message, route, layout, order, whole) {
-  const plain = { isChip: false, isSubject: false, isWhole: false, partAt: undefined };
+  const plain = { isChip: false, isSubject: false, isWhole: Boolean(token.isFound), partAt: undefined };
   const { path, isChip } = Object.assign(token, plain, route);
   const isDropped = message.dropped_us !== null;
   const { chip } = layout;
   const usual = layout.isNarrow ? 80 : 100;
   const room = isChip ? Math.max(chip.width - 6, message.more ? usual : 0) : usual;
   const isCompact = layout.box < 22;
-  const size = isChip ? fitSize(whole, room, chip.size) : isCompact ? 11 : 12.5;
+  const size = isChip || token.isFound ? fitSize(whole, room, chip.size) : isCompact ? 11 : 12.5;
   const font = `600 ${size}px ${ELECTION_KINDS.has(message.kind) || isAnswer(message) ? SANS : MONO}`;
   const words = fitLabel(whole, room, font);
   token.layout = layout;
@@ -346,19 +352,19 @@ function drawToken(token, message, route, layout, order, whole) {
       ? ` to ${message.target}`
       : "";
   token.wordsWidth = textWidth(token.words + token.address, font);
-  token.height = isChip ? chip.height : size + (isCompact ? 6 : 9);
+  token.height = isChip || token.isFound ? chip.height : size + (isCompact ? 6 : 9);
   const direction = path === null ? 0 : Math.sign(path[1].x - path[0].x);
   // Answers name their sender, so only questions can travel as one.
   token.way =
     isAnswer(message) || isDropped || isChip || words === "" ? "" : `${message.source} ${words} ${direction}`;
   show(token.root, path !== null);
-  token.look = `message ${message.kind}${message.source in layout.others || message.target in layout.others ? " control" : ""}${message.success === false ? " no" : ""}${isDropped ? " dropped" : ""}${words === "" ? " wordless" : ""}${message.more ? " more" : ""}${words === "" && order === 0 ? " faint" : ""}${isChip ? " entry" : ""}${token.isSubject ? " subject" : ""}`;
+  token.look = `message ${message.kind}${message.source in layout.others || message.target in layout.others ? " control" : ""}${message.success === false ? " no" : ""}${isDropped ? " dropped" : ""}${words === "" ? " wordless" : ""}${message.more ? " more" : ""}${words === "" && order === 0 ? " faint" : ""}${isChip ? " entry" : ""}${token.isFound ? " found" : ""}${token.isSubject ? " subject" : ""}`;
   set(token.root, {
     class: token.look,
     "data-id": message.id,
     "data-operation": message.operation ?? "",
   });
-  token.name = nameOf(message, layout, order);
+  token.name = nameOf(message, layout, order, token.isFound ? whole : "");
   token.order = order;
   set(token.text, { "font-size": size, y: (size * 0.36).toFixed(1) });
   show(token.cross, isDropped);
@@ -396,7 +402,7 @@ function locate(token, part, strength, isMoving) {
   token.strength = isMoving ? strength : Number(strength > FADED);
   token.count = 1;
   token.isDot = token.words === "" || token.strength === 0;
-  token.width = token.isDot ? DOT_SIZE : token.wordsWidth + 14;
+  token.width = token.isDot ? DOT_SIZE : token.wordsWidth + (token.isFound ? 28 : 14);
   if (token.isChip && !token.isDot)
     token.width = Math.max(token.wordsWidth + 8, token.layout?.chip.width ?? 0);
   token.isCovered = false;

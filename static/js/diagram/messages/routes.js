@@ -2,7 +2,8 @@
 import { replicaOf } from "../../core/state.js";
 import { dialectOf } from "../../core/vocabulary.js";
 import { sharedCutX } from "../cluster/lanes.js";
-import { clientPath, isClient, lanePath } from "../layout/wires.js";
+import { answerPath, clientPath, isClient, lanePath } from "../layout/wires.js";
+import { readAnsweredBy } from "../reads/reading.js";
 
 /** @import { Layout } from "../layout/layout.js" */
 /** @import { Route } from "./messages.js" */
@@ -23,7 +24,10 @@ export function laneOf(state, message) {
 }
 
 /** Return the path between a node and a client or actor, or null if either end has left. @param {ClusterState} state @param {Layout} layout @param {MessageState} message */
-function outsidePath(state, layout, { source, target }) {
+function outsidePath(state, layout, message) {
+  const { source, target } = message;
+  if (readAnsweredBy(state, message) && source in layout.nodes && !layout.look.isSketch)
+    return answerPath(layout, target, source);
   const [actor, node] = source in layout.others ? [source, target] : [target, source];
   if (actor in layout.others) {
     const path = dialectOf(state).actorPath?.(state, layout, actor, node) ?? null;

@@ -1,6 +1,8 @@
 /** A face for each client that's a person, and an icon for one that's a thing. */
 import { FACE_FROM } from "../layout/client-row.js";
+import { slotsOf } from "../reads/reading.js";
 import { Keyed, SANS, set, shape, show, textWidth } from "../svg.js";
+import { sourcesOf } from "../traffic/sources.js";
 import { clientLabel, clientName } from "../wording.js";
 import { ICONS, makeIcon, placeIcon } from "./icons.js";
 
@@ -49,8 +51,17 @@ export class People {
 
   /** @param {ClusterState} state @param {Layout} layout */
   draw(state, { clients, subjects, look }) {
+    // A dial takes its whole box, and so do the chips in a narrow one.
+    const faced = sourcesOf(state, look)
+      .filter(
+        ({ id, client, kind }) =>
+          id === client &&
+          !(kind && look.hasDials) &&
+          (clients[id].width >= FACE_FROM || slotsOf(state, id, look).length === 0),
+      )
+      .map(({ id }) => id);
     const people = Object.keys(clients).filter((id) => iconOf(clientName(state, look, id)) === "face");
-    this.figures.update(subjects?.hasFaces ? Object.keys(clients) : [], String, (figure, id) => {
+    this.figures.update(subjects?.hasFaces ? faced : [], String, (figure, id) => {
       const { x, y, width, height } = clients[id];
       // A narrow box needs its whole width for the request, so a small icon stands before the name.
       const isSmall = width < FACE_FROM;

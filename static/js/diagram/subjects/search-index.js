@@ -31,7 +31,7 @@ export class SearchIndex {
     const place = state.search_index && placeOf(layout);
     this.cards.update(place ? [place] : [], () => "index", drawCard.bind(null, state));
     const bookmarks = state.search_index && logs.indexes ? bookmarksOf(state, logs) : [];
-    const others = (place ? slotsOf(state, layout) : []).filter(
+    const others = (place ? slotBadgesOf(state, layout) : []).filter(
       ({ node }) => !bookmarks.some((each) => each.node === node),
     );
     this.bookmarks.update(bookmarks, ({ node }) => node, drawBadge.bind(null, space));
@@ -105,7 +105,7 @@ function bookmarksOf(state, logs) {
 }
 
 /** Return a badge for each slot, and for a leader that lacks one. It stands where the index's link arrives. @param {ClusterState} state @param {Layout} layout @returns {SlotBadge[]} */
-function slotsOf(state, { nodes, radius, column }) {
+function slotBadgesOf(state, { nodes, radius, column }) {
   const size = clamp(20, Math.round(radius * 0.56), 32);
   const reach = radius + 7;
   const port = Math.min(reach * 0.85, column / 2 - 2);

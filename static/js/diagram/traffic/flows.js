@@ -31,9 +31,10 @@ function flowsOf(state, layout) {
       return { key, kind, rate, d: pathOf([{ x: path[0].x, y: landingY(layout, lane) }, ...path]) };
     }
     if (!isFlow(state, source, kind) || !(source in layout.clients)) return [];
-    if (kind === "write") return { key, kind, rate, d: pathOf(clientPath(layout, source, target)) };
+    const box = `${source}:${kind}` in layout.clients ? `${source}:${kind}` : source;
+    if (kind === "write") return { key, kind, rate, d: pathOf(clientPath(layout, box, target)) };
     const answered = Math.min(1, servedBy(state, target).read / sentTo(state, target, kind));
-    return { key, kind, rate: rate * answered, d: curveTo(layout, target, layout.clients[source]) };
+    return { key, kind, rate: rate * answered, d: curveTo(layout, target, layout.clients[box]) };
   });
 }
 

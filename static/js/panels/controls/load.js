@@ -1,7 +1,7 @@
 /** Controls for heavy traffic: its rates and keys, what the nodes can take, and where reads go. */
 import { block, byId, make, makeButton, setText } from "../../core/dom.js";
 import { EXACT, number, outsideData, ownWords } from "../../core/phrases.js";
-import { FAST, KINDS, MANY_KEYS, perSecond } from "../../core/traffic.js";
+import { FAST, KINDS, MANY_KEYS, perSecond, withRate } from "../../core/traffic.js";
 import { fill, READ_ROUTES } from "./fields.js";
 import { LOAD_KEY } from "./load-level.js";
 
@@ -105,9 +105,6 @@ function keysOf(state) {
 
 /** Change the words of a `load` command, but never what's in a key's quotes. @param {string} line @param {RegExp} old @param {string} words */
 const replaced = (line, old, words) => outsideData(line, (own) => own.replace(old, words));
-
-/** Return a `load` command with another rate. @param {string} line @param {(rate: number) => number} change */
-const withRate = (line, change) => line.replace(/[\d.]+(?=\/s)/, (rate) => String(change(Number(rate))));
 
 /** @param {Kind} kind @param {Send} send @returns {Control} */
 function makeRate(kind, send) {

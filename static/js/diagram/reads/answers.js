@@ -1,0 +1,89 @@
+/**
+ * The answer to a read: a blue arrow out of the node, and a ring around the entry that set the value. A read doesn't
+ * search the log. It finds what has been applied, so a newer entry that it passed over says why.
+ */
+import { replicaOf } from "../../core/state.js";
+import { dialectOf } from "../../core/vocabulary.js";
+import { padded } from "../layout/box.js";
+import { columnOf } from "../layout/layout.js";
+import { arrowheadOf, pathOf } from "../layout/paths.js";
+import { nextTo } from "../layout/placer.js";
+import { answerPath } from "../layout/wires.js";
+import { isReadable } from "../logs/entries.js";
+import { subjectOf } from "../logs/stack-rows.js";
+import { Keyed, set, shape, show } from "../svg.js";
+import { readingOf } from "./reading.js";
+
+/** @import { Layout } from "../layout/layout.js" */
+/** @import { Space } from "../layout/space.js" */
+/** @import { LogDrawer } from "../diagram.js" */
+/** @import { Reading } from "./reading.js" */
+
+/** Return the reads whose answers are still news: no write has begun since. @param {ClusterState} state @param {Layout} layout */
+function answered(state, { look, clients, nodes, part }) {
+  const newest = subjectOf(state)?.id ?? 0;
+  return Object.keys(look.isSketch || part === "rows" ? {} : clients)
+    .flatMap((client) => readingOf(state, client) ?? [])
+    .filter(
+      ({ read, node, answer }) =>
+        answer && read.id > newest && node in nodes && state.nodes[node].state !== "dead",
+    );
+}
+
+export class Answers {
+  /** @param {Element} layer */
+  constructor(layer) {
+    this.figures = new Keyed(() => {
+      const root = shape("g", { class: "read-answer", role: "img" }, layer);
+      const [line, head] = [shape("path", { class: "line" }, root), shape("path", { class: "head" }, root)];
+      const [source, passed] = ["source", "passed"].map((name) => shape("rect", { class: name }, root));
+      return { root, line, head, source, passed, note: shape("text", { "font-size": 11 }, root) };
+    });
+  }
+
+  /** @param {ClusterState} state @param {Layout} layout @param {LogDrawer} logs @param {Space} space */
+  draw(state, layout, logs, space) {
+    const readings = answered(state, layout);
+    this.figures.update(
+      readings,
+      ({ read }) => read.client,
+      (figure, reading) => {
+        const { read, node, answer } = reading;
+        const { version, label } = /** @type {NonNullable<Reading["answer"]>} */ (answer);
+        const replica = replicaOf(state, node);
+        const entries = replica.log.filter(({ key }) => key === read.key);
+        // After a failover, another write may have taken the entry's place.
+        const isKept = entries.some(
+          (each) =>
+            each.index === version && (each.kind !== "write" || each.label === label || state.computed),
+        );
+        const cell = isKept ? logs.boxOf({ node, index: version }) : null;
+        const path = answerPath(layout, read.client, node, cell);
+        set(figure.line, { d: pathOf(path) });
+        set(figure.head, arrowheadOf(path));
+        space.reserve(path);
+        show(figure.source, cell !== null);
+        if (cell) set(figure.source, { ...padded(cell, 4, 2.5), rx: 9 });
+
+        const isNewest = reading === readings.findLast((each) => each.node === node);
+        const newer = isNewest ? entries.findLast(({ index }) => index > version) : undefined;
+        const isPassed = newer !== undefined && !isReadable(replica, newer);
+        const box = newer && (isPassed || read.stale) ? logs.boxOf({ node, index: newer.index }) : null;
+        const unseen = dialectOf(state).fetches
+          ? ["not readable yet", "unread"]
+          : ["not applied yet", "unapplied"];
+        const wordings = isPassed ? unseen : ["too late for the read", "too late"];
+        show(figure.passed, box !== null && isPassed);
+        if (box) set(figure.passed, { ...box, rx: 6 });
+        const anchors =
+          box && layout.isStacked
+            ? [...nextTo(box, ["left", "right"], 11), ...nextTo(columnOf(layout, node), ["below"], 4, 4)]
+            : [];
+        space.offer(figure.note, { kind: "fate", wordings, anchors });
+        set(figure.root, {
+          "aria-label": `${node} answered ${label}${box ? `. ${newer?.label}: ${wordings[0]}` : ""}`,
+        });
+      },
+    );
+  }
+}

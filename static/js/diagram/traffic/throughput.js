@@ -1,0 +1,72 @@
+/** Two figures about the whole cluster: how much of its traffic gets through, and how many reads were stale. */
+import { roundedRate, samplesOf } from "../../core/traffic.js";
+import { MARGIN } from "../layout/client-row.js";
+import { laneY } from "../layout/wires.js";
+import { bandOf } from "../logs/stack-rows.js";
+import { set, shape, show } from "../svg.js";
+
+/** @import { Layout } from "../layout/layout.js" */
+/** @import { Space } from "../layout/space.js" */
+
+const BAR_HEIGHT = 7;
+
+export class Throughput {
+  /** @param {Element} layer */
+  constructor(layer) {
+    this.root = shape("g", {}, layer);
+    this.bars = ["offered", "served"].map((name) =>
+      shape("rect", { class: name, height: BAR_HEIGHT, rx: BAR_HEIGHT / 2 }, this.root),
+    );
+    this.share = shape("text", { class: "through" }, this.root);
+    this.stale = shape("text", { class: "stale", "font-size": 11 }, this.root);
+  }
+
+  /** @param {ClusterState} state @param {Layout} layout @param {Space} space */
+  draw(state, layout, space) {
+    const { logs, look, width, tops, isNarrow } = layout;
+    const demand = logs === "work" && !look.isSketch ? state.traffic?.demand : null;
+    const sample = demand && samplesOf(state).at(-1);
+    show(this.root, Boolean(sample));
+    if (!demand || !sample) return;
+    const { offered } = demand;
+    const served = demand.served ?? Math.min(offered, sample.write.answered + sample.read.answered);
+    // Just after a change, the measured rate is still catching up, which is no shortfall.
+    const isShort =
+      served < offered && (demand.served !== null || sample.write.refused + sample.read.refused > 0);
+    set(this.root, { class: isShort ? "throughput short" : "throughput" });
+    const share = `${roundedRate(served)} of ${roundedRate(offered)}`;
+    const size = isNarrow ? 11 : 14;
+    const x = Math.min(width - MARGIN, bandOf(layout).x + Math.max(bandOf(layout).width, width * 0.8));
+    const rows = [tops.clients, tops.clients + 29, tops.wires + 2, tops.wires + 15, tops.wires + 30];
+    const corner = (/** @type {number} */ y, /** @type {number} */ rank) => ({
+      x,
+      y,
+      dx: -1,
+      dy: 1,
+      cost: rank / 2,
+    });
+    set(this.share, { "font-size": size });
+    space.offer(this.share, {
+      kind: "gauge",
+      wordings: [`${share} a second get through`, `${share}/s get through`].slice(isNarrow ? 1 : 0),
+      size,
+      anchors: [corner(rows[0], 0), corner(rows[2], 8)],
+      finish: (label) => {
+        const bar = label && { ...label, y: label.y + label.height + 3, height: BAR_HEIGHT };
+        const hasRoom = bar !== null && bar.y + 2 * BAR_HEIGHT < laneY(layout, 0) && space.isFree(bar);
+        for (const each of this.bars) show(each, hasRoom);
+        if (!hasRoom) return;
+        space.register("bar", bar);
+        [1, served / offered].forEach((part, place) =>
+          set(this.bars[place], { x: bar.x, y: bar.y, width: Math.round(bar.width * part) }),
+        );
+      },
+    });
+    const percent = Math.ceil((100 * sample.stale) / sample.read.answered);
+    space.offer(this.stale, {
+      kind: "count",
+      wordings: sample.read.answered > 0 ? [`${percent}% of reads are stale`, `${percent}% stale`] : [],
+      anchors: [...rows.slice(1), tops.sideNames + 3].map(corner),
+    });
+  }
+}
