@@ -1,6 +1,6 @@
 """Sends heavy traffic as the diagram draws it: a sample of the state ten times a second, not every event.
 
-The diagram shows fast traffic as ribbons, and only the ends of logs and stores. So a sampled run leaves out
+The diagram shows fast traffic as flows, and only the ends of logs and stores. So a sampled run leaves out
 the rest, and each of its steps has the net change since the one before. Its sequence numbers have gaps.
 
 Only a plain lesson is sampled, from its first heavy load or large resharding until *Explore freely*. The

@@ -1,6 +1,7 @@
 """Finds where a read at each node would get its answer, and whether writes still reach that node.
 
-No event says where a read goes, so this asks the replicas, which know their own rules. Asking changes nothing in them.
+No event says where a read goes, so this asks the replicas, which know their own rules.
+Asking changes nothing in them.
 """
 
 from __future__ import annotations

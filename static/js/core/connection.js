@@ -143,7 +143,12 @@ export function connect(listener, page = document.body.dataset.page) {
   /** @param {ConnectionStatus} next @param {string} says */
   const tell = (next, says) => listener.status((status = next), says);
   // Undo takes back everything that one press has sent.
-  for (const kind of ["click", "keydown", "change"]) addEventListener(kind, () => press++, true);
+  // A slider's press begins when it's grabbed, so that the whole drag is one.
+  const countPress = (/** @type {Event} */ { type, target }) => {
+    const isSlider = target instanceof HTMLInputElement && target.type === "range";
+    if (type === "keydown" || isSlider === (type === "pointerdown")) press++;
+  };
+  for (const kind of ["pointerdown", "click", "keydown", "change"]) addEventListener(kind, countPress, true);
   const tellOutage = () => tell("lost", outageWords());
   openSocket("/", auth, tellOutage).then(
     (opened) => (isClosed ? opened.disconnect() : listen((socket = opened))),

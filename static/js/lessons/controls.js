@@ -33,7 +33,9 @@ export class Limits {
   }
 
   /** @param {LessonState} lesson */
-  apply({ offers, rules }) {
+  apply({ offers, rules, place }) {
+    const isNamed = offers?.only?.some((entry) => entry.startsWith("load")) && isOffered(rules, "load reads");
+    this.page.stage.set({ hasDials: isNamed || place === "explore" });
     const asked = JSON.stringify([offers, rules]);
     if (asked === this.#applied) return;
     this.#applied = asked;

@@ -5,7 +5,7 @@ import { PageNumber } from "./page-number.js";
 
 /** How long the bar stays after the pointer has moved. */
 const BAR_MS = 5000;
-const PRESSABLE = "button, a, summary, select, [role=button], [type=checkbox], [type=radio]";
+const PRESSABLE = "button, a, summary, select, [role=button], [type=checkbox], [type=radio], .dial";
 
 /** Actions by key, in lower case. A clicker sends the first two, and often `.`. @type {Record<string, string>} */
 const ACTIONS = {

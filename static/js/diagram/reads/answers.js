@@ -63,7 +63,7 @@ export class Answers {
         set(figure.head, arrowheadOf(path));
         space.reserve(path);
         show(figure.source, cell !== null);
-        if (cell) set(figure.source, { ...padded(cell, 4, 2.5), rx: 9 });
+        if (cell) set(figure.source, { ...space.register("source", padded(cell, 4, 2.5)), rx: 9 });
 
         const isNewest = reading === readings.findLast((each) => each.node === node);
         const newer = isNewest ? entries.findLast(({ index }) => index > version) : undefined;

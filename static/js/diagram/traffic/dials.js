@@ -97,15 +97,7 @@ class Dial {
     this.#layout = layout;
     const box = layout.clients[id];
     const { x, y, width, height } = centred(box, box.width, box.height);
-    const sides = {
-      left: x,
-      top: y,
-      width,
-      height,
-      "padding-block": 0,
-      "padding-top": 15,
-      "padding-inline": 8,
-    };
+    const sides = { left: x + 8, top: y + height - 24, width: width - 16, height: 26 };
     for (const [name, units] of Object.entries(sides))
       input.style.setProperty(name, `${units * layout.scale}px`);
   }

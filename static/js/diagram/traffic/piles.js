@@ -26,7 +26,9 @@ export class Piles {
   /** @param {ClusterState} state @param {Layout} layout @param {Space} space */
   draw(state, layout, space) {
     const { look, logs, chip } = layout;
-    const isWanted = logs === "work" || (layout.isStacked && Boolean(state.traffic) && !look.isBare);
+    const isWanted =
+      logs === "work" ||
+      (layout.isStacked && Object.values(state.clients).some(({ load }) => load.write) && !look.isBare);
     const piles = Object.keys(isWanted ? layout.nodes : {}).flatMap((node) => {
       const isFollowing = state.nodes[node].state !== "dead" && replicaOf(state, node).role !== "leader";
       const count = isFollowing ? backlogOf(state, node) : 0;

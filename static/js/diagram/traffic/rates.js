@@ -14,9 +14,10 @@ export const hasFlow = (state, kinds = KINDS) =>
 
 /** Return whether the columns show work instead of logs. @param {ClusterState} state @param {Look["logs"]} logs */
 export const showsWork = (state, logs) =>
-  !state.given &&
-  (Object.keys(state.nodes).some((node) => capacityOf(state, node) > 0) ||
-    (logs === "auto" && hasFlow(state)));
+  logs === "work" ||
+  (!state.given &&
+    (Object.keys(state.nodes).some((node) => capacityOf(state, node) > 0) ||
+      (logs === "auto" && hasFlow(state))));
 
 /** Return how many requests or entries of a kind are sent to a node each second. @param {ClusterState} state @param {string} node @param {string} kind */
 export const sentTo = ({ traffic, links }, node, kind) =>

@@ -50,7 +50,7 @@ export class Throughput {
       kind: "gauge",
       wordings: [`${share} a second get through`, `${share}/s get through`].slice(isNarrow ? 1 : 0),
       size,
-      anchors: [corner(rows[0], 0), corner(rows[2], 8)],
+      anchors: [corner(rows[0], 0), corner(rows[2] + 2, 8)],
       finish: (label) => {
         const bar = label && { ...label, y: label.y + label.height + 3, height: BAR_HEIGHT };
         const hasRoom = bar !== null && bar.y + 2 * BAR_HEIGHT < laneY(layout, 0) && space.isFree(bar);
@@ -65,8 +65,11 @@ export class Throughput {
     const percent = Math.ceil((100 * sample.stale) / sample.read.answered);
     space.offer(this.stale, {
       kind: "count",
-      wordings: sample.read.answered > 0 ? [`${percent}% of reads are stale`, `${percent}% stale`] : [],
-      anchors: [...rows.slice(1), tops.sideNames + 3].map(corner),
+      wordings:
+        sample.read.answered > 0 && (!look.isGradual || percent > 0)
+          ? [`${percent}% of reads are stale`, `${percent}% stale`]
+          : [],
+      anchors: [rows[1], rows[3] + 2, rows[4], tops.sideNames + 3].map(corner),
     });
   }
 }

@@ -73,14 +73,14 @@ export class ClusterScene {
   }
 
   /** @param {number} timeUs */
-  draw(timeUs) {
+  draw(timeUs, isMoving = false) {
     const state = this.stateAt(timeUs);
     if (this.followsRun) addNeeded(this.fitter.stage, neededIn(state));
     // The next moment's command is given at the very instant at which this one rests.
     const earlyUs = Number(this.picture.is_moment === true && timeUs < (this.#figure.untilUs ?? 0));
     if (this.fitter.stage.look.isSpaceTime)
       this.fitter.drawSpaceTime({ state, timeUs: timeUs - earlyUs, ...this.#figure });
-    else this.fitter.draw(state, timeUs, null, null, this.showing.isPlaying && !this.picture.is_moment);
+    else this.fitter.draw(state, timeUs, { isMoving }, this.showing.isPlaying && !this.picture.is_moment);
     return captionOf(state, timeUs);
   }
 

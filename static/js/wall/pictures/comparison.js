@@ -41,10 +41,10 @@ export class ComparisonScene {
   }
 
   /** @param {number} timeUs */
-  draw(timeUs) {
+  draw(timeUs, isMoving = false) {
     const { lanes, figures, moment } = this.stateAt(timeUs);
     for (const { name, fitter, values } of this.lanes) {
-      fitter.draw(lanes[name], timeUs);
+      fitter.draw(lanes[name], timeUs, { isMoving });
       SHOWN.forEach(([, say, isBad], place) => {
         setText(values[place], say(figures[name], timeUs));
         values[place].classList.toggle("bad", Boolean(isBad?.(figures[name])));

@@ -77,7 +77,7 @@ export class Fitter {
 
   /** @param {ClusterState} state */
   #logsOf(state) {
-    return this.look.logs === "auto" ? logsOf(this.#partOf(state), this.look) : this.look.logs;
+    return logsOf(this.#partOf(state), this.look);
   }
 
   /** Return whether the rows are too large to stand beside a slide's words, under their cluster. @param {ClusterState} state */
@@ -97,6 +97,11 @@ export class Fitter {
       { logs: "none", part: "all" },
       { logs: "none", part: "nodes" },
     ];
+    if (logs === "work")
+      return [
+        { logs, part: "all" },
+        { logs, part: "all", lacksClients: true },
+      ];
     if (logs === "none" || this.#hasChart) return [{ logs, part: "all" }, ...bare];
     // Given logs are the subject, and their rows show the votes too.
     if (state.given) return [{ logs, part: "all" }, { logs, part: "rows" }, ...bare];
@@ -152,6 +157,7 @@ export class Fitter {
   #formsFor([last]) {
     const logs = this.#logsOf(last);
     if (last.given && logs !== "none" && !this.#hasChart) return [{ logs, part: "rows" }];
+    if (logs === "work") return [{ logs, part: "all" }];
     // These need the wall's width more than they need the clients.
     const isWide = this.stage.leastSize(this.#partOf(last), 0, { part: "nodes" }).width > NARROW_WIDTH;
     if (this.#hasChart || isWide) return [{ logs: "none", part: "nodes" }];
@@ -213,15 +219,15 @@ export class Fitter {
     this.#drawn = null;
   }
 
-  /** @param {ClusterState} state all shards @param {number} timeUs @param {string | null} [selected] a node @param {HoldFrame | null} [hold] @param {boolean} [hasCaption] */
-  draw(state, timeUs, selected = null, hold = null, hasCaption = false) {
-    // In the middle of a run, more candidates or clients may need more room.
+  /** @param {ClusterState} state all shards @param {number} timeUs @param {Pick<import("../../diagram/stage.js").View, "selected" | "hold" | "isMoving">} [view] */
+  draw(state, timeUs, view = {}, hasCaption = false) {
+    // In the middle of a run, more clients may need more room.
     if (state !== this.#drawn && this.#forms.length > 0 && !this.#fits(state, this.#forms[0]))
       this.#choose([state]);
     const shown = this.stage.look.isOverview ? withRow(state) : this.#partOf(state);
     const hasRoom = !isSharded(state) && this.look.gauge === ""; // A gauge has the place above the lanes.
-    const cue = hasCaption && hasRoom && !hold ? cueAt(state.moment, timeUs) : null;
-    this.stage.draw({ state: shown, timeUs, selected, hold, cue });
+    const cue = hasCaption && hasRoom && !view.hold ? cueAt(state.moment, timeUs) : null;
+    this.stage.draw({ ...view, state: shown, timeUs, cue });
     this.chart?.draw(state, timeUs);
     if (state === this.#drawn) return;
     this.#drawn = state;

@@ -13,8 +13,8 @@ import { KeyMoments } from "./moments.js";
 import { makeNameKey } from "./node-names.js";
 import { Outcomes } from "./outcomes.js";
 import { enlarge, sizeOf } from "./print.js";
-import { speakersOf } from "../../diagram/cluster/speakers.js";
 import { foldForFigure, menuOf, needsTime, shardVerbs, verbsOf } from "./verbs.js";
+import { showsWork } from "../../diagram/traffic/rates.js";
 
 /** How long a refusal, or the news that the run is slowed, takes the caption's place. */
 const REFUSAL_MS = 6000;
@@ -56,9 +56,10 @@ export class LiveScene {
     this.fitter = new Fitter(
       sheet,
       // A slide's proof and its chart are about the recorded run.
-      { ...look, targets: [], spot: null, losses: "shown" },
+      { ...look, targets: [], spot: null, losses: "shown", hasDials: true },
       {
         paint: (atMs) => sheet.isConnected && this.#paint(atMs),
+        turn: (command) => this.#act({ label: "", commands: [command] }),
         choose: (target) =>
           target.kind === "shard"
             ? store.showShard(target.id)
@@ -137,7 +138,7 @@ export class LiveScene {
     this.#drawCaption(whole, Math.min(timeUs, nowUs), atMs);
     if (whole === null) return;
     this.#drawRow();
-    const { nodes, shards, others, regions, traffic } = whole;
+    const { nodes, shards, others, regions } = whole;
     // As on a lesson's slides, clients that have names are there before they act.
     this.stage.set({ hidesIdleClients: whole.run.names?.[2] === undefined });
     const { showsAll, shard, state } = this.store;
@@ -152,13 +153,12 @@ export class LiveScene {
     this.fitter.shard = showsAll ? null : shard;
     const cast = JSON.stringify([
       this.fitter.shard,
-      state && speakersOf(state).some(({ lane }) => lane > 1), // The room of an outer lane comes back.
       Object.keys(nodes),
       shards?.length,
       whole.run.names,
       others,
       !regions,
-      !traffic,
+      state && showsWork(state, "auto"),
     ]);
     const shape = () => cast + JSON.stringify(sizeOf(this.fitter.root));
     if (shape() !== this.#laidOut) {
@@ -178,8 +178,7 @@ export class LiveScene {
       this.fitter.draw(
         whole,
         timeUs,
-        selected in nodes ? selected : null,
-        this.store.hold,
+        { selected: selected in nodes ? selected : null, hold: this.store.hold, isMoving: isPlaying },
         !this.outcomes?.isShown,
       );
     if (isPlaying) this.stage.redraw();

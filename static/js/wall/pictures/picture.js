@@ -15,7 +15,7 @@ import { recordingOf } from "./recordings.js";
  * @typedef {object} Scene
  * @property {(width: number, isWhole?: boolean) => number} heightFor the least height that shows its evidence, or all of it
  * @property {() => void} layOut choose what to show, once it's on the page
- * @property {(timeUs: number) => Caption | null} draw
+ * @property {(timeUs: number, isMoving?: boolean) => Caption | null} draw
  * @property {(timeUs: number) => string} sentenceAt with reduced motion, each gets one still
  * @property {() => void} close
  */
@@ -149,7 +149,7 @@ export class Picture {
         sentence = said;
       }
       this.#atUs = atUs;
-      const caption = scene.draw(this.#atUs);
+      const caption = scene.draw(this.#atUs, isMoving && positionMs < untilMs && !stillness.matches);
       if (hasCaptions) this.#tell(caption);
       if (!isMoving) return;
       if (positionMs < untilMs) return this.#painter.request();
