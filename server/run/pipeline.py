@@ -23,6 +23,7 @@ from server.language import (
     print_command,
 )
 from server.language.facts import Facts
+from server.mechanisms.context import Context
 from server.narration import Narrator, Telling
 from server.narration.client_names import YOU, involves_other_client
 from server.narration.words import joined
@@ -119,7 +120,8 @@ class Pipeline:
         )
         simulated = self.simulation if isinstance(self.simulation, Simulation) else None
         self.meter = Meter(self.projection, self.judges, Demand(self.state, simulated, self.system))
-        self._reads = ReadSurvey(self.projection, simulated) if simulated and is_drawn else None
+        context = Context(self.account, self.system, 0)
+        self._reads = ReadSurvey(self.projection, simulated, context) if simulated and is_drawn else None
         self._watched: list[Watcher] = []
         self._verdicts: dict[str, Verdict] = {}
         self._steps: list[StepFrame] = []
@@ -209,9 +211,7 @@ class Pipeline:
         self._seen += len(fresh)
         for event in fresh:
             self._watch_event(event)
-        patches = (
-            self._reads.observe(fresh, self.account.rules.has_upstreams) if self._reads and fresh else None
-        )
+        patches = self._reads.observe(fresh) if self._reads and fresh else None
         if patches and not self._is_fast_forwarding:
             self._steps[-1]["patches"] += patches
         if self._watched:

@@ -2,17 +2,17 @@
 
 from __future__ import annotations
 
+from server.mechanisms.context import Context
+from server.mechanisms.gaps import stoppage
 from server.schema import ClusterState
 
-_STOPPED_RECEIVER = ("diverged", "purged")
 
-
-def is_stranded(state: ClusterState, node: str, shard: int, has_upstreams: bool) -> bool:
+def is_stranded(state: ClusterState, node: str, shard: int, run: Context) -> bool:
     """Return whether a node gets none of its leader's writes until something is repaired.
 
-    With `has_upstreams`, a follower copies the node that it's pointed at, which may be another follower or a
+    In some families, a follower copies the node that it's pointed at, which may be another follower or a
     leader that has been replaced. Every node and link on the way from the leader has to work."""
-    leader = state["leaders"][shard]
+    leader, has_upstreams = state["leaders"][shard], run.account.rules.has_upstreams
     current: str | None = node
     for _ in state["nodes"]:  # Followers can be pointed at each other.
         if current is None or (machine := state["nodes"].get(current)) is None:
@@ -23,7 +23,7 @@ def is_stranded(state: ClusterState, node: str, shard: int, has_upstreams: bool)
         if current == leader:
             return False
         source = replica["leader"] if has_upstreams else leader
-        has_stopped = replica["role"] == "leader" or replica.get("stopped") in _STOPPED_RECEIVER
+        has_stopped = replica["role"] == "leader" or (has_upstreams and stoppage(run, current) is not None)
         links = (state["links"].get(ends) for ends in (f"{source}>{current}", f"{current}>{source}"))
         if has_stopped or any(link and (link["cut"] or link["loss_percent"] == 100) for link in links):
             break

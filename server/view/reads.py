@@ -10,6 +10,7 @@ from collections.abc import Sequence
 
 from server.cluster import Simulation, events
 from server.cluster.event_log import ROUTINE
+from server.mechanisms.context import Context
 from server.view.copying import is_stranded
 from server.view.document import Patch
 from server.view.state import StateProjection
@@ -21,11 +22,12 @@ _FREQUENT = ROUTINE | {events.CopiesQueued, events.CopiesReleased, events.NodeMe
 class ReadSurvey:
     """Keeps each replica's `read_sources` and `is_stranded` up to date."""
 
-    def __init__(self, projection: StateProjection, simulation: Simulation) -> None:
+    def __init__(self, projection: StateProjection, simulation: Simulation, run: Context) -> None:
+        self._run = run
         self._projection, self._simulation = projection, simulation
         self._is_catching_up = False
 
-    def observe(self, fresh: Sequence[events.Event], has_upstreams: bool = False) -> list[Patch]:
+    def observe(self, fresh: Sequence[events.Event]) -> list[Patch]:
         """Take in the newest events, after the projection has. Return the changes."""
         if not self._is_catching_up and _FREQUENT.issuperset(map(type, fresh)):
             return []
@@ -38,7 +40,7 @@ class ReadSurvey:
                 if shown is not None and new != shown.get("read_sources", [name]):
                     path = ["nodes", name, "replicas", shard, "read_sources"]
                     patches.append(self._projection.amend(path, new))
-                is_behind = is_stranded(self._projection.state, name, shard, has_upstreams)
+                is_behind = is_stranded(self._projection.state, name, shard, self._run)
                 if shown is not None and is_behind != shown.get("is_stranded", False):
                     path = ["nodes", name, "replicas", shard, "is_stranded"]
                     patches.append(self._projection.amend(path, is_behind))

@@ -127,7 +127,7 @@ def _repairs(run: PlaygroundRun) -> Iterator[tuple[str, list[str]]]:
         replica = run.state["nodes"][node]["replicas"][0]
         if account.state(node) == "dead":
             if can_rewind and is_offline and replica["role"] == "leader":
-                yield "rewind and restart", [f"rewind {node}", f"restart {node}"]
+                yield "rewind and restart", [f"rewind {node}", f"restart {node}", f"rejoin {node}"]
         elif is_offline and replica.get("stopped"):
             yield "rebuild", [f"rebuild {node}"]
         else:

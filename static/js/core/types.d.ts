@@ -102,6 +102,8 @@ interface Connection {
 /** A command that's dragged from `at_us` to `to_us`, or left out. The run is the same up to `from_us`. */
 interface Move {
   handle: import("../diagram/spacetime/dragged.js").Handle;
+  /** The node or client, to tell commands of one moment apart. */
+  lane?: string;
   from_us: number;
   at_us: number;
   to_us: number | null;

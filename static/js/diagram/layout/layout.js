@@ -95,7 +95,7 @@ function frameOf(room, cast) {
 /** Return the size of an entry in a stack, and of a write that travels. @param {Cast} cast @param {number} column @param {number} pitch */
 function chipOf(cast, column, pitch) {
   if (!hasColumns(cast)) return { width: 40, height: 20, pitch: 24, size: 12 };
-  const gap = column < 70 ? 6 : column < 100 ? 20 : column < 120 ? 28 : 42; // An OK stands there.
+  const gap = column < 70 ? 6 : column < 100 ? 20 : column < 120 || !cast.look?.isCloseUp ? 30 : 42; // An OK stands there.
   const width = Math.floor(Math.min(CELL_WIDTH + (cast.subjects?.keyWidth ?? 0), column - gap));
   const size = width < 72 || pitch < 24 ? 12 : pitch < 28 ? 13 : pitch < 32 ? 14 : 16;
   return { width, height: pitch - (pitch < 32 ? 4 : 6), pitch, size };

@@ -4,6 +4,7 @@ import { skinOf } from "../../core/vocabulary.js";
 import { tallyOf } from "../cluster/speakers.js";
 import { clamp } from "../svg.js";
 import { alignLogs, hasLoss, isLossPast } from "./aligned.js";
+import { askedBy, readingOf } from "../reads/reading.js";
 
 /** @import { Box } from "../layout/box.js" */
 /** @import { Aligned } from "./aligned.js" */
@@ -52,7 +53,9 @@ function confirmationsOf(state, subject, { isGradual, topics }) {
 
 /** Choose the rows: the newest entries, with room for a write on its way. @param {ClusterState} state @param {Layout} layout @param {Spot | null} spot @returns {Shown} */
 export function shownIn(state, layout, spot) {
-  const { columns: count, look } = layout;
+  const { columns: count } = layout;
+  // Two rows have no room for an entry without a write.
+  const look = count > 2 ? layout.look : { ...layout.look, hides: [...layout.look.hides, "bookkeeping"] };
   const subject = subjectOf(state);
   const coming = Object.values(state.messages).find(
     (each) => each.operation === subject?.id && isForLog(state, each) && subject.index === null,
@@ -62,8 +65,11 @@ export function shownIn(state, layout, spot) {
   // Without a spot, the first lost write stays in view. Under traffic, an old subject would only take a row away.
   const hasNews = Object.values(state.operations).some(({ lost }) => lost) && !isLossPast(state, look);
   const hasTraffic = Object.values(state.clients).some(({ load }) => load.write !== null);
+  // So does the entry that answered the newest read.
+  const newest = askedBy(state).at(-1);
+  const source = (newest && readingOf(state, newest.client)?.answer?.version) || Infinity;
   const kept =
-    (spot && "index" in spot) || hasNews || hasTraffic ? spot : { node: "", index: index ?? Infinity };
+    (spot && "index" in spot) || hasNews || hasTraffic ? spot : { node: "", index: Math.min(index ?? Infinity, source) };
   const rows = alignLogs(state, count, kept, look, isArriving ? index : 0);
   const isFull = isArriving && index === rows[count - 1].index;
   const hasMoved = isFull && alignLogs(state, count, kept, look)[count - 1].index !== index;

@@ -66,12 +66,12 @@ function readSlot({ read, node, answer, isWaiting }) {
     };
   if (read.outcome === "unknown") return { ...open, titles: ["no answer"], tone: "doubt" };
   if (answer === null) return { ...open, titles: ["read refused", "refused"], tone: "bad" };
-  const titles = read.stale ? ["read, stale", "stale"] : [`read at ${node}`, "read"];
+  const titles = read.stale ? ["read, stale", "stale"] : [`read at ${node}`, `at ${node}`];
   return { shape: "found", label: answer.label, titles, tone: read.stale ? "bad" : "" };
 }
 
 /**
- * Return the chips that a client holds: its read, after its own write of that key or else its previous read. A client
+ * Return the chips that a client holds: its read, after its own write of that key or else its previous reads. A client
  * that has only written holds its write while another one reads that key.
  * @param {ClusterState} state @param {string} client @param {Look} look @returns {Slot[]}
  */
@@ -87,16 +87,12 @@ export function slotsOf(state, client, look) {
   }
   const earlier = own.slice(0, -1).filter(({ key }) => key === last.key);
   const write = earlier.findLast(({ kind }) => kind !== "read");
-  const read = earlier.findLast(({ kind, outcome }) => kind === "read" && outcome === "ok");
-  if (read && (!write || look.shows.includes("reads")))
-    return [
-      {
-        shape: "found",
-        label: foundWords(read.key, read.result),
-        titles: ["read before", "before"],
-        tone: "",
-      },
-      readSlot(reading),
-    ];
+  const isSeries = look.shows.includes("reads");
+  /** @type {Slot[]} */
+  const reads = earlier
+    .filter(({ kind, outcome }) => kind === "read" && outcome === "ok")
+    .slice(isSeries ? -2 : -1)
+    .map((read) => readSlot({ read, node: read.node ?? "", answer: { label: foundWords(read.key, read.result), version: 0 }, isWaiting: false }));
+  if (reads.length > 0 && (isSeries || !write)) return [...reads, readSlot(reading)];
   return write ? [writtenSlot(write), readSlot(reading)] : [readSlot(reading)];
 }

@@ -3,7 +3,7 @@ import { fitLabel, fitSize, Keyed, MONO, SANS, set, shape, show, textWidth, writ
 
 /** @import { Slot } from "./reading.js" */
 
-const WIDTH = { least: 70, most: 104 };
+const WIDTH = { forValue: 44, least: 70, most: 104 };
 /** Between two chips, for the sign that they differ. */
 const GAP = 16;
 const PADDING = 7;
@@ -31,7 +31,7 @@ export class Slots {
   draw(slots, box, face, name) {
     const room = box.width - face - 2 * PADDING - GAP * (slots.length - 1);
     const besideName = (room - textWidth(name, `600 13px ${SANS}`) - 12) / slots.length;
-    const hasName = besideName >= WIDTH.least;
+    const hasName = besideName >= (slots.length > 2 ? WIDTH.forValue : WIDTH.least);
     const width = Math.min(WIDTH.most, hasName ? besideName : room / slots.length);
     const xOf = (/** @type {number} */ place) =>
       box.width / 2 - PADDING - width / 2 - (slots.length - 1 - place) * (width + GAP);
@@ -39,7 +39,9 @@ export class Slots {
     this.figures.update(slots.keys(), String, ({ root, chip, title, label }, place) => {
       const slot = slots[place];
       const named = hasName || place > 0 ? [] : [...slot.titles.map((each) => `${name}: ${each}`), name];
-      const size = fitSize(slot.label, width - 6, height < 20 ? 12 : 14);
+      // All chips have the same key, so a narrow one can do without it.
+      const words = textWidth(slot.label, `11px ${MONO}`) > width - 6 && slots.length > 1 ? slot.label.replace(/^[^="]+=/, "") : slot.label;
+      const size = fitSize(words, width - 6, height < 20 ? 12 : 14);
       set(root, {
         class: `held-chip ${slot.shape} ${slot.tone}`,
         transform: `translate(${xOf(place).toFixed(1)},0)`,
@@ -50,13 +52,13 @@ export class Slots {
         [...named, ...slot.titles].find((each) => textWidth(each, `600 11px ${SANS}`) <= width + 10) ?? "",
       );
       set(title, { y: top - 3.5 });
-      write(label, fitLabel(slot.label, width - 6, `${size}px ${MONO}`));
+      write(label, fitLabel(words, width - 6, `${size}px ${MONO}`));
       set(label, { y: top + height / 2 + size * 0.36, "font-size": size });
     });
     const [before, after] = slots;
     show(
       this.unlike,
-      after?.shape === "found" && [before.tone, after.tone].includes("bad") && before.label !== after.label,
+      slots.length === 2 && after.shape === "found" && [before.tone, after.tone].includes("bad") && before.label !== after.label,
     );
     set(this.unlike, {
       transform: `translate(${(xOf(0) + (width + GAP) / 2).toFixed(1)},${top + height / 2})`,

@@ -70,7 +70,7 @@ function repairs(state, node) {
       {
         kind: "rewind-and-restart",
         label: "Rewind and restart",
-        commands: [`rewind ${node}`, `restart ${node}`],
+        commands: [`rewind ${node}`, `restart ${node}`, `rejoin ${node}`],
       },
     ];
   if (condition !== "up") return [];
