@@ -21,6 +21,7 @@ Jobs:
 Tools:
     bench [PART …]    benchmarks on this machine, compared with similar software
     freeze [COMMIT]   keep what a release stores and offers, for later code to be held to
+    gallery [NAME …]  draw contact sheets of pages, lessons, questions or lectures; see gallery --help
     picture           record the pictures of the README and the tutorials
 
 A file or test that you name without a command runs whole, whatever its tier.
@@ -58,7 +59,12 @@ JOBS = {
     "release": ["Python"],
 }
 """The parts in which each job has tests."""
-TOOLS = {"bench": "tests.bench", "freeze": "tests.released.freeze", "picture": "tests.picture"}
+TOOLS = {
+    "bench": "tests.bench",
+    "freeze": "tests.released.freeze",
+    "gallery": "tests.gallery",
+    "picture": "tests.picture",
+}
 OWN_WORDS = ("help", *TIERS, *JOBS, *TOOLS)
 NOTHING_SELECTED = 5
 """One of pytest's exit codes."""
@@ -69,7 +75,7 @@ def main(words: list[str]) -> int:
     if sys.version_info < (3, 11):  # noqa: UP036 - people may run this file with an older Python.
         return refuse(f"Python 3.11 or later is needed; this is {sys.version.split()[0]}.")
     command, *rest = words if words and words[0] in (*TIERS, *JOBS, *TOOLS) else ["", *words]
-    if {"-h", "--help"} & set(rest):
+    if {"-h", "--help"} & set(rest) and command != "gallery":
         print(__doc__)
         return 0
     for option in rest if command not in TOOLS else ():

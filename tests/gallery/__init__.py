@@ -1,0 +1,1 @@
+"""Contact sheets of the app's screens, and the reference pictures. See docs/testing.md."""

@@ -1,0 +1,111 @@
+"""What the gallery can draw: each name leads to a tour, which yields at every screen."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import partial
+
+from playwright.sync_api import Page, expect
+
+from server.rooms.catalogue import ours
+from tests.support.browser import tours
+from tests.support.browser.learner import LONG_MS, Learner
+from tests.support.browser.visitor import Visitor
+from tests.support.browser.wall import Projector
+
+OTHER_PAGES = (
+    "/lessons/lost-after-ok/read",
+    "/lessons/lost-after-ok/print",
+    "/lessons/lost-after-ok?present&step=bet",
+    "/outages/github-2018",
+    "/embed/async-loss?look=6s",
+    "/embed/lost-after-ok/bet",
+    "/embed/lost-after-ok/bet?vote",
+    "/systems/vocabulary",
+)
+PAGES = {name: tour for name, tour in tours.TOURS.items() if name not in tours.WITH_STEPS} | {
+    path: tours.visit(path) for path in OTHER_PAGES
+}
+"""A tour of each kind of page."""
+
+
+def lesson(path: str, page: Page) -> Iterator[str]:
+    """Show each step as it opens, and again once it's worked through."""
+    learner = Learner(page).open(path)
+    for name in [step.get_attribute("data-step") for step in page.locator(".step").all()]:
+        link = page.locator(f'.steps [data-to="{name}"]')
+        if link.count():
+            link.dispatch_event("click")
+        else:  # An optional step isn't in the list.
+            learner.open(f"{path}?step={name}")
+        expect(learner.step).to_have_attribute("data-step", name, timeout=LONG_MS)
+        learner.visitor.settle()
+        yield name
+        words = learner.step.inner_text()
+        learner.work()
+        await_result(learner.visitor)
+        if learner.step.inner_text() != words:
+            yield f"{name} done"
+
+
+def question(path: str, page: Page) -> Iterator[str]:
+    """Show each screen, with each sentence at its result."""
+    learner = Learner(page).open(path)
+    while True:
+        await_result(learner.visitor)
+        address = page.url
+        name = f"{page.get_attribute('body', 'data-screen')} {address.partition('?')[2].rpartition('=')[2]}"
+        yield name
+        if page.locator("body[data-last-screen]").count():
+            return
+        if learner.step.locator(".experiment:not(.elsewhere)").count():
+            for block in learner.step.locator(".predict:visible").all():
+                learner.answer(block)
+            for block in learner.step.locator(".experiment:visible").all():
+                learner.run(block)
+            await_result(learner.visitor)
+            yield f"{name} done"
+        page.locator("#go-on").dispatch_event("click")
+        expect(page).not_to_have_url(address)
+
+
+def await_result(visitor: Visitor) -> None:
+    """Skip the film, if one is playing."""
+    visitor.settle()
+    visitor.page.evaluate("document.querySelector('[data-film] #skip-film')?.click()")
+    expect(visitor.page.locator("body[data-film]")).to_have_count(0, timeout=LONG_MS)
+    visitor.settle()
+
+
+def lecture(address: str, page: Page) -> Iterator[str]:
+    """Show each slide. A run stays at its first frame, and the next slide has its result."""
+    projector = Projector(page, address)
+    while projector.position != "ignored":
+        if projector.data("kind") == "playground":
+            expect(page.locator(".wall-live .node").first).to_be_visible()
+        yield projector.data("slide")
+        projector.press()
+
+
+def addresses() -> dict[str, str]:
+    """Return the address of each lesson, question, outage and lecture, by its id."""
+    library = ours().library
+    return {
+        **{name: f"/teach/{name}?present" for name in library.lecture_files},
+        **{
+            each.id: f"/{kind}/{each.id}"
+            for kind in ("outages", "interview", "lessons")
+            for each in getattr(library, kind).values()
+        },
+    }
+
+
+def tour_of(address: str) -> tours.Tour:
+    """Return the tour of a kind of page, or of any address."""
+    if address in PAGES:
+        return PAGES[address]
+    if address.endswith("?present"):
+        return partial(lecture, address)
+    if address in addresses().values():
+        return partial(question if address.startswith("/interview/") else lesson, address)
+    return tours.visit(address)
