@@ -52,10 +52,14 @@ const ENTRIES = [
   "js/site/main.js",
   "js/site/worker.js",
 ];
+/** A page whose script can reach one of these modules gets its sheet, in this order. */
+const SHEETS = {
+  "js/dock/dock.js": "css/panels/panels.css",
+  "js/wall/pictures/print.js": "css/wall/pictures.css",
+  "js/pdf/missing.js": "css/pdf/pdf.css",
+  "js/teach/preview.js": "css/wall/wall.css",
+};
 const OWN_ADDRESS = /new URL\("([^"]+)", import\.meta\.url\)/g;
-const AWAITS_STYLES = /^await(?= (Promise\.all\(\[\s*)?loadStyles\()/gm;
-/** An `import()` in code. One in a type is followed by the type's name. */
-const ON_DEMAND = /\bimport\("[^"]+"\)(?!\.[A-Z])/g;
 
 const nameOf = (file) => path.relative(STATIC, file).replaceAll(path.sep, "/");
 const fileOf = (name) => path.join(STATIC, name);
@@ -77,26 +81,38 @@ const addresses = (replacement) => ({
 });
 
 /**
- * A plugin that moves the wait for a module's styles to the `import()` that loads it. If a module is still in a
- * top-level `await`, Safari hands it to a second importer with its exports undefined (WebKit bug 242740).
+ * Return the file for a module that several pages share. Left to itself, the bundler
+ * makes one for each set of pages, and every six requests cost a round trip.
  */
-const stylesAtImport = {
-  name: "styles-at-import",
-  transform(source) {
-    const code = source.replace(ON_DEMAND, "$&.then(afterImport)");
-    const helper = `import { whenStyled as afterImport } from ${JSON.stringify(fileOf("js/core/dom.js"))};`;
-    return { code: code.replace(AWAITS_STYLES, "void ") + (code === source ? "" : helper), map: null };
-  },
-};
-
-/** Put all that the cluster's page imports into three files: other pages need only the first, or the first two. */
 function sharedFile(file, context) {
-  const [, ...importers] = reached(file, (each) => context.getModuleInfo(each)?.importers ?? []);
-  if (!importers.includes(fileOf("js/pages/page.js"))) return null;
-  const entries = ENTRIES.filter((entry) => importers.includes(fileOf(entry)));
-  if (entries.every((entry) => /pages\/(start|compare)/.test(entry))) return "page-parts";
-  return /^js\/(core|header)\//.test(nameOf(file)) ? "core" : "stage";
+  const importers = reached(file, (each) => context.getModuleInfo(each)?.importers ?? []);
+  const entries = ENTRIES.filter((entry) => importers.has(fileOf(entry)));
+  const isForPlayground = entries.includes("js/pages/start/play.js");
+  if (entries.length < 2) return null;
+  if (!isForPlayground && !entries.includes("js/pages/start/lesson.js")) {
+    const isForPhone = entries.includes("js/hall/phone/page.js");
+    return importers.has(fileOf("js/wall/pictures/picture.js")) && !isForPhone ? "pictures" : null;
+  }
+  if (/^js\/(core\/|header\/|links\/outside-link)/.test(nameOf(file))) return "core";
+  if (entries.every((entry) => entry.startsWith("js/pages/start/")))
+    return isForPlayground ? "cluster-page" : "lesson-panel";
+  return isForPlayground || /^js\/(diagram|panels)\//.test(nameOf(file)) ? "stage" : "learner";
 }
+
+/** A plugin that fills `found` with each entry's `SHEETS`. */
+const sheetFinder = (found) => ({
+  name: "sheet-finder",
+  buildEnd(problem) {
+    if (problem) return;
+    for (const [module, sheet] of Object.entries(SHEETS)) {
+      const users = reached(fileOf(module), (file) => {
+        const { importers, dynamicImporters } = this.getModuleInfo(file);
+        return [...importers, ...dynamicImporters];
+      });
+      for (const entry of ENTRIES) if (users.has(fileOf(entry))) (found[entry] ??= []).push(sheet);
+    }
+  },
+});
 
 function scripts(input, plugins, output) {
   // A warning such as an import that leads nowhere means a broken page.
@@ -117,7 +133,8 @@ async function pages() {
     if (name.endsWith(".js")) libraries.set(file, name);
     return `new URL("../${name}", import.meta.url)`;
   });
-  const { output } = await scripts(ENTRIES, [moved, stylesAtImport], {
+  const sheetsByEntry = {};
+  const { output } = await scripts(ENTRIES, [moved, sheetFinder(sheetsByEntry)], {
     chunkFileNames: "[name].js",
     codeSplitting: { groups: [{ name: sharedFile }], includeDependenciesRecursively: false },
     sourcemap: true,
@@ -144,6 +161,7 @@ async function pages() {
       ...Object.entries(await labWorker()),
       ["built/pdf-worker.js", PDF_WORKER],
     ]),
+    sheets: sheetsByEntry,
     modules: Object.fromEntries(
       [...chunks.values()].flatMap((chunk) =>
         chunk.facadeModuleId ? [[nameOf(chunk.facadeModuleId), needs(chunk)]] : [],
@@ -153,11 +171,6 @@ async function pages() {
 }
 
 async function replayPage() {
-  const sheets = new Set();
-  const inlined = addresses((name) => {
-    sheets.add(name);
-    return `new URL("data:text/css,/*${name}*/")`;
-  });
   const offline = {
     name: "offline",
     resolveId(to, from, { kind }) {
@@ -166,11 +179,11 @@ async function replayPage() {
       return kind === "dynamic-import" ? { id: name, external: true } : null;
     },
   };
-  const { output } = await scripts(["js/pages/start/replay.js"], [offline, inlined], {
+  const { output } = await scripts(["js/pages/start/replay.js"], [offline], {
     codeSplitting: false,
   });
-  const names = new Set(["css/core/page.css", "css/links/embed.css", "css/panels/panels.css"]);
-  const contents = [...names].map((name) => `@import "./${name}";`).join("");
+  const names = ["css/core/page.css", "css/links/embed.css", "css/panels/panels.css"];
+  const contents = names.map((name) => `@import "./${name}";`).join("");
   const [sheet] = await styles({
     stdin: { contents, loader: "css", resolveDir: STATIC },
     loader: { ".woff2": "dataurl" },

@@ -1,7 +1,7 @@
 """The scripts and styles of `static/`, joined and minified by `.build/bundle.js`.
 
 A wheel contains its bundle. A checkout builds one whenever a source has changed, and keeps it in one file
-that's replaced in one step, so several servers can share it. If the build fails, the bundle is empty: pages
+that's replaced in one step, so several servers can share it. If the build fails, it has no files: pages
 then load the sources themselves, and the browser names the faulty line.
 """
 
@@ -38,7 +38,9 @@ class Bundle:
     files: dict[str, str] = field(default_factory=dict)
     """Style sheets under their own names, scripts in `built/`, and the source maps of both."""
     modules: dict[str, list[str]] = field(default_factory=dict)
-    """For each module that a page starts with or loads on demand: its file, then the files that it needs."""
+    """For each module that a page starts with: its file, then the files that it needs."""
+    sheets: dict[str, list[str]] = field(default_factory=dict)
+    """For the same modules: the style sheets of their parts, which come after the page's own."""
     replay_script: str = ""
     replay_styles: str = ""
     sources: str = ""
@@ -81,7 +83,7 @@ def load(static: Path) -> Bundle:
         return build(static)
     except RuntimeError as problem:
         logging.getLogger(__name__).warning("%s", problem)
-        return Bundle()
+        return Bundle(sheets=stored.sheets)
 
 
 def build(static: Path) -> Bundle:

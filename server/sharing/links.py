@@ -56,7 +56,7 @@ LINK_CHARACTERS_MAX = 4_000
 SETTINGS_NAMED = 4
 """Settings that a description lists by name."""
 
-_FIELDS = ("v", "system", "seed", "set", "do", "end", "look", "digest")
+FIELDS = ("v", "system", "seed", "set", "do", "end", "look", "digest")
 _IGNORED = re.compile(r"utm_\w+|fbclid|gclid|picture")
 """Fields that trackers add, and one that only the page reads."""
 _QUOTED = re.compile(f"({QUOTED})")
@@ -251,8 +251,8 @@ def _version(values: Mapping[str, str]) -> int:
             f"it was made for {age} version of this page (v={int(version)}). This page reads v={VERSION}."
         )
     for name in values:
-        if name not in _FIELDS:
-            raise _refusal(f"there's no field {_shown(name)}. Fields: {', '.join(_FIELDS)}.")
+        if name not in FIELDS:
+            raise _refusal(f"there's no field {_shown(name)}. Fields: {', '.join(FIELDS)}.")
     return int(version)
 
 

@@ -40,8 +40,14 @@ def add_routes(app: flask.Flask) -> None:
         names = files.bundle.modules.get(f"js/{module}", [f"js/{module}"])
         return [flask.url_for("static", filename=name) for name in names]
 
+    def module_sheets(module: str) -> list[str]:
+        """Return the names of the style sheets that the parts of a page's script need."""
+        version()
+        return files.bundle.sheets.get(f"js/{module}", [])
+
     app.url_default_functions.setdefault(None, []).append(name_version)
     app.add_template_global(module_addresses)
+    app.add_template_global(module_sheets)
 
 
 class StaticFiles:

@@ -11,6 +11,7 @@ aren't tests: a missed target shows up as ✗ in the table and in the exit statu
 - `undoing.py`: how long *Undo* and a step take under the heaviest load.
 - `starting.py`: how soon a new server sends its first page, compared with bare Flask-SocketIO.
 - `checking.py`: how long the linearizability checker takes.
+- `arriving.py`: what a page fetches, and how soon a distant browser shows its picture.
 - `browser.py`: time from click to paint and frames per second, compared with the bare pages of `echo.py`.
 - `sweeping.py`: how long a sweep takes on two cores.
 - `explaining.py`: how long *Why?* takes.
@@ -43,6 +44,7 @@ import sys
 from collections.abc import Callable, Sequence
 
 from . import (
+    arriving,
     browser,
     cases,
     checking,
@@ -84,6 +86,7 @@ PARTS: dict[str, Callable[[], list[Row]]] = {
     "undo": undoing.undo,
     "start": starting.start,
     "check": checking.check,
+    "arrival": arriving.arrival,
     "page": lambda: [*browser.page(), *typing_ahead.find()],
     "rooms": crowd.rooms,
     "neighbours": neighbours.neighbours,

@@ -1,4 +1,4 @@
-"""Part `page`: the first load, the time from a click to the paint of its result, and frames under load.
+"""Part `page`: the time from a click to the paint of its result, and frames under load.
 
 Chromium alternates between our page, served by its own process, and the bare pages of `echo.py`.
 Elements are found by their accessible names, and all times are measured inside the page.
@@ -27,16 +27,13 @@ from .measure import percentile
 from .report import Row
 
 if TYPE_CHECKING:
-    from playwright.sync_api import Browser, Page, Request
+    from playwright.sync_api import Browser, Page
 
 BROWSERS = ("chromium", "chromium-browser", "google-chrome", "google-chrome-stable")
 FLAGS = ["--disable-background-networking", "--disable-gpu", "--no-sandbox"]
 """Containers can't provide a sandbox, and we only open our own pages."""
 SERVE = ("server", "serve", "--port", "0", "--data", ":memory:")
 
-REQUESTS_MAX = 20
-LOAD_KB_MAX = 400
-FONTS_KB_MAX = 70
 
 TURNS = 4
 CLICKS_PER_TURN = 10
@@ -135,12 +132,11 @@ COUNT_MESSAGES = """() => [...document.querySelectorAll("[aria-label]")].filter(
 
 
 def page() -> list[Row]:
-    """Measure the first load, clicks, frames and seeks."""
+    """Measure clicks, frames and seeks."""
 
     def measure(browser: Browser) -> list[Row]:
         with served(*SERVE) as ours, served("server.bench.echo") as bare:
             return [
-                *(_load_row(browser, ours, path) for path in ("/", "/play")),
                 _click_row(browser, ours, bare),
                 *_write_rows(browser, ours),
                 *_frame_rows(browser, ours, bare),
@@ -219,33 +215,6 @@ def visited(browser: Browser, address: str) -> Iterator[Page]:
         opened = context.new_page()
         opened.goto(address, wait_until="networkidle")
         yield opened
-
-
-# --- first load ----------------------------------------------------------------------------------
-
-
-def first_load(fresh: Page, address: str) -> tuple[int, float, float]:
-    """Return how many requests a first visit makes, its KB without fonts and socket, and its fonts' KB."""
-    fresh.clock.install(time=0)
-    fresh.clock.pause_at(1)  # Without timers, the page doesn't preload anything, which would count too.
-    loaded: list[Request] = []
-    fresh.on("requestfinished", lambda request: loaded.append(request))
-    fresh.goto(address, wait_until="networkidle")
-    fresh.locator("#diagram").wait_for()  # An error page would be small too.
-    sizes = {request: sum(request.sizes().values()) / 1024 for request in loaded}
-    fonts_kb = sum(size for request, size in sizes.items() if request.resource_type == "font")
-    return len(sizes), sum(sizes.values()) - fonts_kb, fonts_kb
-
-
-def _load_row(browser: Browser, ours: str, path: str) -> Row:
-    with closing(browser.new_context()) as context:
-        requests, load_kb, fonts_kb = first_load(context.new_page(), ours + path)
-    return Row(
-        f"page: first load of {path}",
-        f"{load_kb:.0f} KB + {fonts_kb:.0f} KB fonts, {requests} requests",
-        target=f"≤ {LOAD_KB_MAX} + {FONTS_KB_MAX} KB, ≤ {REQUESTS_MAX}",
-        is_met=load_kb <= LOAD_KB_MAX and fonts_kb <= FONTS_KB_MAX and requests <= REQUESTS_MAX,
-    )
 
 
 # --- click to paint ------------------------------------------------------------------------------

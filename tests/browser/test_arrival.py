@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import pytest
-from playwright.sync_api import Browser, Page, Route, expect
+from playwright.sync_api import Browser, Page, expect
 
-from tests.bench.browser import first_load
-from tests.support.browser.visitor import Visitor, until
+from tests.bench.arriving import LOAD_KB_MAX, PAGES, REQUESTS_MAX, fetched_kb
+from tests.support.browser.visitor import Visitor
 from tests.support.serving import Server
 
 
@@ -20,35 +20,64 @@ def test_a_page_loads_and_joins_its_room(page: Page, path: str) -> None:
 
 
 @pytest.mark.smoke
-@pytest.mark.parametrize("path", ["/", "/play"])
-def test_first_load_is_small(page: Page, path: str) -> None:
-    """The first load takes at most 20 requests, 400 KB and 70 KB of fonts, not counting the socket."""
-    requests, load_kb, fonts_kb = first_load(page, path)
-    assert requests <= 20
-    assert load_kb <= 400
-    assert 0 < fonts_kb <= 70
+@pytest.mark.parametrize("path", ["/", "/play", PAGES["a lesson"]])
+def test_an_untouched_page_fetches_little(page: Page, path: str) -> None:
+    sizes_kb = fetched_kb(page, path)
+    assert len(sizes_kb) <= REQUESTS_MAX
+    assert sum(sizes_kb) <= LOAD_KB_MAX
 
 
-def test_a_part_that_loads_on_demand_waits_for_its_styles(visitor: Visitor) -> None:
-    page = visitor.page
-    held: list[Route] = []
-    page.route("**/share.css", lambda route: held.append(route))
-    visitor.press("Share")
-    until(page, lambda: held)
-    visitor.settle()
-    assert page.get_by_role("dialog").count() == 0
-    held[0].continue_()
-    expect(page.get_by_role("dialog")).to_be_visible()
+HOLD_OPENING = """{
+  const send = WebSocket.prototype.send;
+  WebSocket.prototype.send = function (text) {
+    if (window.release || !/^\\d+\\["(open|restart|lesson)"/.test(text)) send.call(this, text);
+    else window.release = () => send.call(this, text);
+  };
+  window.pictures = [];
+  addEventListener("drawn", ({ target }) => pictures.push(target.querySelectorAll(".node").length), true);
+}"""
+"""JavaScript that holds back the request for a page's own run, and counts the nodes of every picture."""
+FIVE_NODES = "set=nodes:5&do=100:kill+A&end=2000"
 
 
-def test_a_part_that_has_loaded_waits_for_no_other_styles(visitor: Visitor) -> None:
-    page = visitor.page
-    held: list[Route] = []
-    page.route("**/share.css", lambda route: held.append(route))
-    visitor.say("write x 1")
-    visitor.press("Share")
-    until(page, lambda: held)
-    visitor.say("write x 2")
+@pytest.mark.parametrize(
+    ("path", "nodes"),
+    [
+        pytest.param(f"/play?{FIVE_NODES}", 5, marks=pytest.mark.smoke),
+        (f"/play?{FIVE_NODES}&from=projector", 5),
+        ("/play?scenario=ok-before-copies", 3),
+        (f"/embed?{FIVE_NODES}", 5),
+        (f"/embed?{FIVE_NODES}&size=wall", 5),
+        ("/embed/ok-before-copies", 3),
+        ("/embed/sample", 3),
+        ("/lessons/sample?step=fix", 3),
+    ],
+)
+def test_a_page_draws_no_run_but_its_own(page: Page, path: str, nodes: int) -> None:
+    page.add_init_script(HOLD_OPENING)
+    page.goto(path)
+    page.wait_for_function("() => 'release' in window")
+    page.evaluate("() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))")
+    assert page.evaluate("pictures") == []
+    page.evaluate("release()")
+    page.wait_for_function("() => pictures.length > 0")
+    assert set(page.evaluate("pictures")) == {nodes}
+
+
+@pytest.mark.parametrize("query", ["system=nothing", "scenario=nothing", "v=99"])
+def test_a_refused_address_leaves_the_playground_working(page: Page, query: str) -> None:
+    visitor = Visitor(page).open(f"/play?{query}")
+    expect(visitor.alert()).to_contain_text([query.partition("=")[2]])
+    page.evaluate("toastTimers.forEach((expire) => expire())")
+    expect(visitor.alert()).to_have_count(0)
+    expect(visitor.cell("A", "x=1")).to_be_visible()
+
+
+@pytest.mark.parametrize(("query", "writes"), [("system=postgresql", 1), ("v=1&system=postgresql", 0)])
+def test_a_system_alone_opens_a_new_playground(page: Page, query: str, writes: int) -> None:
+    visitor = Visitor(page).open(f"/play?{query}")
+    expect(page.locator("#system")).to_contain_text("PostgreSQL")
+    expect(visitor.cell("A", "x=1")).to_have_count(writes)
 
 
 def test_text_is_measured_in_the_shipped_typefaces(page: Page) -> None:

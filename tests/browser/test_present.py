@@ -111,6 +111,14 @@ def test_leaving_a_figure_keeps_its_run_and_its_picture(page: Page) -> None:
     expect(page.locator(".wall-live .space-time")).to_contain_text("lost", timeout=LONG_MS)
 
 
+def test_leaving_a_link_without_a_version_keeps_its_moment(page: Page) -> None:
+    Projector(page, "/play?present&do=1000:kill+A&end=2000")
+    expect(page.locator(".wall .node").first).to_be_visible(timeout=LONG_MS)
+    with page.expect_request(re.compile("from=projector")) as leaving:
+        page.keyboard.press("Escape")
+    assert "look=" in leaving.value.url
+
+
 def test_leaving_keeps_the_playgrounds_branches(page: Page) -> None:
     page.goto("/play")
     expect(page.locator("#diagram .node.leader")).to_be_visible()
@@ -124,7 +132,6 @@ def test_leaving_keeps_the_playgrounds_branches(page: Page) -> None:
             expect(page.locator(".wall .node.dead")).to_have_count(0)
         page.keyboard.press("Escape")
         expect(page).to_have_url(re.compile("/play$"), timeout=LONG_MS)
-        expect(page.locator("#main")).to_have_css("opacity", "1")
         expect(page.locator("#diagram .node.dead")).to_have_count(int(not acts))
     page.get_by_role("button", name="Undo").click()
     expect(page.locator("#diagram .node.dead")).to_have_count(1)

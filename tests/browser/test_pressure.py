@@ -1,4 +1,4 @@
-"""Browser tests for failures: a server that crashes and a panel that can't be loaded."""
+"""Browser tests for a server that crashes."""
 
 from __future__ import annotations
 
@@ -11,33 +11,8 @@ from playwright.sync_api import Browser, expect
 
 from tests.browser.conftest import Watcher
 from tests.support.browser.pacing import new_context
-from tests.support.browser.visitor import QUICKLY, Visitor, until
+from tests.support.browser.visitor import QUICKLY, Visitor
 from tests.support.serving import Server
-
-IS_AT_REST = """performance.getEntriesByType('resource')
-  .filter(({ name }) => /built.(preload|settings)[.]js|dock[.]css/.test(name)).length >= 3"""
-"""JavaScript that checks whether the page has finished prefetching."""
-
-
-def test_a_part_that_cannot_be_fetched_is_missed_in_words(chromium: Browser, server: Server) -> None:
-    """If a panel can't be loaded, an alert says so for a while, and the rest of the page still works."""
-    watcher = Watcher(server.url)
-    context = new_context(chromium, base_url=server.url)
-    context.on("page", watcher.watch)
-    context.route(re.compile(r"/built/help[.]js"), lambda route: route.abort())
-    visitor = Visitor(context.new_page()).open()
-    visitor.begin_quietly()
-    visitor.page.keyboard.press("?")
-    expect(visitor.alert()).to_contain_text(["Couldn’t load this panel"])
-    visitor.page.evaluate("toastTimers.forEach((expire) => expire())")
-    expect(visitor.alert()).to_have_count(0)
-    visitor.go_at(QUICKLY)
-    visitor.write("k", "1")
-    visitor.play()
-    expect(visitor.cell("A", "k=1")).to_have_count(1)
-    visitor.hold()
-    context.close()
-    assert [fault for fault in watcher.faults if "ERR_FAILED" not in fault] == []
 
 
 def test_the_server_goes_and_comes_back(chromium: Browser, tmp_path: Path) -> None:
@@ -48,7 +23,6 @@ def test_the_server_goes_and_comes_back(chromium: Browser, tmp_path: Path) -> No
     watcher = Watcher(first.url)
     context = new_context(chromium, base_url=first.url)
     context.on("page", watcher.watch)
-    context.add_init_script("window.preloads = true")
     try:
         visitor = Visitor(context.new_page()).open()
         visitor.begin_quietly()
@@ -57,7 +31,6 @@ def test_the_server_goes_and_comes_back(chromium: Browser, tmp_path: Path) -> No
         visitor.play()
         expect(visitor.cell("C", "k=7")).to_be_visible()
         visitor.hold()
-        until(visitor.page, lambda: visitor.page.evaluate(IS_AT_REST))
         # The page pauses at once; the answer to a step shows that the server has paused too.
         count = visitor.page.locator("#count").text_content() or ""
         visitor.tool("Step")

@@ -2,27 +2,14 @@
 
 from __future__ import annotations
 
-import re
-
 from playwright.sync_api import Locator, expect
 
-from tests.support.browser.visitor import Visitor, until
+from tests.support.browser.visitor import Visitor
 
 
 def region(visitor: Visitor, label: str) -> Locator:
     """Return the name of the region whose accessible name goes on like this."""
     return visitor.page.locator(f'[role=button][aria-label^="Region {label}"]')
-
-
-def test_the_old_picture_is_hidden_while_the_regions_load(quiet: Visitor) -> None:
-    page, held = quiet.page, []
-    page.route(re.compile(r"/regions[^/]*\.js"), lambda route: held.append(route))
-    quiet.command("place A in West")
-    picture = page.locator("#diagram > svg").first
-    expect(picture).to_have_css("opacity", "0")
-    until(page, lambda: held)
-    page.unroute_all()
-    expect(picture).to_have_css("opacity", "1")
 
 
 def test_one_press_kills_cuts_off_or_brings_back_a_region(quiet: Visitor) -> None:

@@ -5,10 +5,10 @@ from __future__ import annotations
 import re
 
 import pytest
-from playwright.sync_api import Locator, Page, Route, expect
+from playwright.sync_api import Locator, Page, expect
 
 from tests.support.browser.learner import LONG_MS, Learner
-from tests.support.browser.visitor import Visitor, until
+from tests.support.browser.visitor import Visitor
 from tests.support.browser.wall import Projector
 
 OPENINGS = {
@@ -147,16 +147,6 @@ def test_the_playground_has_keys_once_clients_retry(visitor: Visitor) -> None:
 
 
 INDEX_FAILOVER = "do=100:cut+A+followers;200:write+x+1;2000:kill+A;2100:promote+B"
-
-
-def test_a_paused_run_offers_its_indexs_repair_even_if_the_skins_come_late(page: Page) -> None:
-    held: list[Route] = []
-    page.route("**/built/skin.js", lambda route: held.append(route))
-    page.goto(f"/play?v=1&end=9000&look=9000&set={STREAMING},search-index:log&{INDEX_FAILOVER}")
-    expect(page.locator("#card")).to_contain_text("Told OK, then lost")
-    until(page, lambda: held)
-    held[0].continue_()
-    expect(page.get_by_role("button", name="Rebuild the index")).to_be_visible()
 
 
 def test_the_playground_repairs_a_search_index(page: Page) -> None:

@@ -2,14 +2,12 @@
 
 from __future__ import annotations
 
-import re
-
 import pytest
-from playwright.sync_api import Page, Route, expect
+from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import MakeContext
 from tests.support import tiers
-from tests.support.browser.visitor import QUICKLY, Visitor, until
+from tests.support.browser.visitor import QUICKLY, Visitor
 
 PHONES = [{"width": 390, "height": 844}, {"width": 360, "height": 640}]
 
@@ -110,23 +108,6 @@ def test_bad_command_is_explained_and_changes_nothing(quiet: Visitor) -> None:
     expect(quiet.page.locator("#count")).to_have_text(count)
     field.press("Enter")
     expect(quiet.node("A")).to_contain_text("dead")
-
-
-def test_the_palette_takes_what_is_typed_before_it_is_there(page: Page) -> None:
-    """Text typed while the command palette is still loading appears in it."""
-    held: list[Route] = []
-    page.route(re.compile(r"/palette[^/]*\.js"), lambda route: held.append(route))
-    visitor = Visitor(page)
-    page.goto("/play", wait_until="commit")
-    expect(page.locator("body[data-connection=open]")).to_be_attached()
-    page.keyboard.press("Control+k")
-    page.keyboard.type("kill B")
-    until(page, lambda: held)
-    held[0].continue_()
-    expect(page.get_by_role("combobox", name="Command")).to_have_value("kill B")
-    page.keyboard.press("Enter")
-    visitor.wait()
-    expect(page.locator(".node.dead")).to_have_count(1)
 
 
 def test_the_palette_completes(quiet: Visitor) -> None:

@@ -373,6 +373,12 @@ def test_a_bad_item_gets_a_sentence(item: Item, says: str) -> None:
         Decks(ours()).describe(item)
 
 
+def test_a_compared_link_needs_no_version() -> None:
+    text = "do=100:write+x+1&end=2000&runs=async,sync"
+    describe = Decks(ours()).describe
+    assert describe(Item("compare", text=text)) == describe(Item("compare", text=f"v=1&{text}"))
+
+
 # --- recordings ---
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gzip
 import json
 import re
 import shutil
@@ -61,10 +62,10 @@ def address(browser: FlaskClient, name: str) -> str:
 
 def test_an_edit_shows_on_reload(browser: FlaskClient, static: Path) -> None:
     """A reload brings an edited script and sheet, the map leads to the new line, and old scripts are gone."""
-    before = address(browser, "page.js")
+    before = address(browser, "cluster-page.js")
     number = append(static / "js/pages/page.js", 'console.log("just edited");')
     append(static / "css/core/base.css", ".just-edited { color: red; }")
-    after = address(browser, "page.js")
+    after = address(browser, "cluster-page.js")
     assert ".just-edited{color:red}" in browser.get(address(browser, "page.css")).text
     assert browser.get(after).cache_control.immutable
     assert browser.get(before).status_code == 404
@@ -86,7 +87,7 @@ def test_a_faulty_source_is_named_and_served(
 ) -> None:
     """If the build fails, the log names the line, and the page loads its sources instead of an old bundle."""
     number = append(static / "js/core/dom.js", line)
-    assert address(browser, "page.js").endswith("/js/pages/page.js")
+    assert address(browser, "play.js").endswith("/js/pages/start/play.js")
     assert f"dom.js:{number}:" in caplog.text
 
 
@@ -118,12 +119,19 @@ def test_no_module_that_loads_on_demand_has_a_top_level_await() -> None:
     command = ["--experimental-vm-modules", "-e", FIND_AWAITS]
     found = node(command, return_completed_process=True, input=scripts, capture_output=True, text=True)
     entries = re.findall(r'^  "(js/.*)",$', (ROOT / ".build/bundle.js").read_text("utf-8"), re.MULTILINE)
-    allowed = {f"../{name}" for name in [*entries, "js/diagram/fonts.js", "js/pages/preload.js"]}
+    allowed = {f"../{name}" for name in [*entries, "js/diagram/fonts.js"]}
     awaiting = str(found.stdout).split()
     assert awaiting
     assert [
         name for name in awaiting if allowed.isdisjoint(json.loads(files[f"{name}.map"])["sources"])
     ] == []
+
+
+@pytest.mark.parametrize("entry", ["hall/phone/page", "header/header", "lessons/index", "site/main"])
+def test_a_page_without_a_picture_has_light_scripts(entry: str) -> None:
+    built = bundle.load(ROOT / "static")
+    scripts = "".join(built.files.get(name, "") for name in built.modules[f"js/{entry}.js"])
+    assert len(gzip.compress(scripts.encode())) < 40_000
 
 
 def test_styles_have_the_prefix_that_safari_needs() -> None:

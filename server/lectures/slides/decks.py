@@ -177,7 +177,7 @@ class Decks:
         }
         words = fields.pop("runs", COMPARED[1]).replace("%2C", ",").split(",")
         name = fields.pop("scenario", None)
-        if fields and (name is not None or "v" not in fields):
+        if fields and (name is not None or fields.keys().isdisjoint(links.FIELDS)):
             raise CommandRefused(
                 "Write a comparison as scenario=ok-before-copies&runs=async,quorum, or add runs to a link."
             )

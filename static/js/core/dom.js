@@ -56,35 +56,12 @@ export function showDialog(dialog) {
   dialog.showModal();
 }
 
-/** Style sheets that modules have asked for, by address. @type {Map<string, Promise<unknown>>} */
-const styles = new Map();
+/** Return whether the page waits for its own run. The room still holds another, which mustn't be drawn. */
+export const isOpening = () => document.body.hasAttribute("data-opening");
 
-/**
- * Load a style sheet once. A module that awaits this at its top level is ready only when its styles are.
- * @param {URL} address @returns {Promise<unknown>} settled also if the file can't be loaded
- */
-export function loadStyles({ href }) {
-  const known = styles.get(href);
-  if (known) return known;
-  const link = make("link", { rel: "stylesheet", href });
-  const loading = new Promise((resolve) => (link.onload = link.onerror = resolve));
-  styles.set(href, loading);
-  document.head.append(link);
-  return loading;
-}
-
-/** @type {WeakMap<any, Promise<unknown>>} */
-const styled = new WeakMap();
-
-/**
- * Return a module once the style sheets that were asked for before its first import have loaded. Later ones may
- * hang on a server that's gone, and mustn't hold up what's here already.
- * @template T @param {T} module
- */
-export async function whenStyled(module) {
-  if (!styled.has(module)) styled.set(module, Promise.all(styles.values()));
-  await styled.get(module);
-  return module;
+/** @param {boolean} isWaiting */
+export function setOpening(isWaiting) {
+  document.body.toggleAttribute("data-opening", isWaiting);
 }
 
 /** Return whether a key is pressed together with Ctrl, Alt or Meta: those belong to the browser. @param {KeyboardEvent | MouseEvent} event */

@@ -116,7 +116,7 @@ export class Store {
   /** The branch that is shown. */
   branch = 1;
   /** The action that *Undo* would take back. @type {UndoFrame} */
-  undo = /** @type {UndoFrame} */ ({ what: "", why_not: "Nothing to undo yet." });
+  undo = { what: "", why_not: "There’s nothing to undo yet.", is_touched: false };
   /** True if playback skips stretches in which nothing is narrated. */
   skipsIdle = false;
   /** True if `steps` starts with the run's first event. */
@@ -171,6 +171,10 @@ export class Store {
     this.#listeners.add(listener);
   }
 
+  notify() {
+    for (const listener of this.#listeners) listener();
+  }
+
   /** The document of the moment shown, with only the shard that's looked at. */
   get state() {
     const { whole } = this;
@@ -217,7 +221,7 @@ export class Store {
   /** Show a moment of the past, or the latest one for null. @param {number | null} us */
   view(us) {
     this.viewUs = us === null || us >= this.nowUs ? null : Math.max(us, this.earliestUs);
-    for (const listener of this.#listeners) listener();
+    this.notify();
   }
 
   /** @param {RunKeyframe} keyframe */
@@ -272,7 +276,7 @@ export class Store {
     this.#sequenceBefore = (older[0]?.sequence ?? 0) - 1;
     this.lacksPast = false; // The server has nothing older.
     this.newest = this.#fold(state, [...older, ...known]);
-    for (const listener of this.#listeners) listener();
+    this.notify();
     return true;
   }
 
@@ -348,13 +352,13 @@ export class Store {
     this.undo = frame.undo ?? this.undo;
     this.#hurriedUntilUs = frame.hurried_until_us;
     this.#hold = frame.hold ? { frame: frame.hold, atMs: performance.now() } : null;
-    for (const listener of this.#listeners) listener();
+    this.notify();
   }
 
   /** Forget the hold. Without a connection, the page can't know whether the server has ended it. */
   dropHold() {
     this.#hold = null;
-    for (const listener of this.#listeners) listener();
+    this.notify();
   }
 
   /** The hold in which time stands still for a person to act, with the real time that it has left now. */

@@ -1,6 +1,7 @@
 /** The page on which a teacher sets homework. After `#change-` or `#again-`, its address names one to begin from. */
 import "../header/header.js";
 import { byId, isConfirmed, make, makeButton, setText } from "../core/dom.js";
+import { drawPractice } from "../teach/practice-preview.js";
 import { ask } from "./api.js";
 import { previewParts, questionCount } from "./check-answers.js";
 import { choicesOf, merged } from "./choices.js";
@@ -50,8 +51,7 @@ async function drawPreview() {
   }
 }
 
-async function previewPractice() {
-  const { drawPractice } = await import("../teach/practice-preview.js");
+function previewPractice() {
   const kind = /** @type {HTMLSelectElement} */ (byId("practice-kind")).value;
   const numbers = /** @type {HTMLInputElement} */ (byId("practice-numbers"));
   const isShown = kind !== "" && numbers.reportValidity();
@@ -128,7 +128,7 @@ async function change(base) {
 // A browser can't point at a field that's folded away.
 byId("practice-numbers").oninvalid = () =>
   byId("practice-numbers").closest("details")?.setAttribute("open", "");
-byId("practice-kind").onchange = byId("practice-numbers").onchange = saying("set-says", previewPractice);
+byId("practice-kind").onchange = byId("practice-numbers").onchange = previewPractice;
 form.oninput = draw;
 form.onsubmit = saying("set-says", async () => {
   setText(byId("total"), "Running the simulator to measure the right answers…");

@@ -23,8 +23,6 @@ export class Challenge {
       this.draw(/** @type {CustomEvent<LessonState>} */ (event).detail),
     );
     byId("restore").addEventListener("click", () => (this.#isClaimed = false));
-    const { lesson } = page.store;
-    if (lesson?.id === this.id) this.draw(lesson);
   }
 
   #claim() {

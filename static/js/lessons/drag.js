@@ -6,7 +6,7 @@ import { reveal } from "./reveal.js";
 import { words } from "../core/word-marks.js";
 
 /** @param {HTMLElement} root @param {string} _lesson @param {Page} page */
-export function start(root, _lesson, page) {
+export function startDrag(root, _lesson, page) {
   new Slider(root, page).follow();
 }
 

@@ -3,15 +3,20 @@
  * displays the result and turns clicks into requests. All steps are in the page from the start.
  */
 import { address } from "../core/connection.js";
-import { byId, isConfirmed } from "../core/dom.js";
+import { byId, isConfirmed, setOpening } from "../core/dom.js";
 import { keptInTab } from "../core/kept.js";
 import { Controls } from "../panels/controls/controls.js";
+import { Challenge } from "./challenge.js";
 import { Limits } from "./controls.js";
+import { startDrag } from "./drag.js";
 import { EarlierVisits } from "./earlier-visits.js";
 import { drawExperiments, drawPlayed } from "./experiments.js";
 import { drawExplains } from "./explains.js";
+import { lookOf, point, uncover } from "./focus.js";
+import { tellParent } from "./framed.js";
 import { drawItems } from "./items.js";
 import { placeMainAction } from "./main-action.js";
+import { offerPanes } from "./panes.js";
 import { followFilms, setPlain } from "./plain-mode.js";
 import { markAll, offerPointing } from "../core/word-marks.js";
 import { mayLeave, wouldReplaceWork } from "./own-run.js";
@@ -19,21 +24,24 @@ import { forgetOwnWords } from "./own-words.js";
 import { choosePicture } from "./picture-choice.js";
 import { followPath } from "./path.js";
 import { NEWER_VERSION, NOT_SAVED, fromNewerVersion } from "../learner/progress.js";
+import { Proof } from "./proof.js";
 import { Question, locale } from "./questions.js";
+import { startReflect } from "./reflect.js";
 import { remember, rememberVisit } from "./remember.js";
 import { reveal } from "./reveal.js";
 import { offerSkip } from "./skip.js";
 import { drawAbsence, drawBar, drawFoot, drawNotices } from "./surroundings.js";
 import { drawTask } from "./task.js";
 import { drawTools, offerTools } from "./tools.js";
+import { startTrack } from "./track.js";
 
 /** A step's plan, with its position from 0 and its element. @typedef {PlannedStep & { place: number, element: HTMLElement }} ShownStep */
 
-/** The script of each kind of block that has one. @type {Record<string, () => Promise<{ start(root: HTMLElement, lesson: string, page: Page): void }>>} */
+/** The script of each kind of block that has one. @type {Record<string, (root: HTMLElement, lesson: string, page: Page) => void>} */
 const BLOCK_SCRIPTS = {
-  drag: () => import("./drag.js"),
-  reflect: () => import("./reflect.js"),
-  track: () => import("./track.js"),
+  drag: startDrag,
+  reflect: startReflect,
+  track: startTrack,
 };
 
 const isConnected = () => document.body.dataset.connection === "open";
@@ -86,7 +94,7 @@ export class LessonPanel {
       const question = new Question(
         /** @type {HTMLElement} */ (root),
         (request) => this.act(request),
-        async (replay) => (await this.#theProof()).replay(replay),
+        (replay) => this.#theProof().replay(replay),
       );
       this.questions.set(question.id, question);
     }
@@ -99,18 +107,15 @@ export class LessonPanel {
     placeMainAction();
     offerTools();
     this.#listen();
-    this.#loadOptionalParts();
+    this.#startOptionalParts();
   }
 
-  #loadOptionalParts() {
-    if (isFramed) void import("./framed.js").then((module) => module.tellParent(this.id));
-    if (this.root.dataset.kind === "challenge")
-      void import("./challenge.js").then((module) => new module.Challenge(this.page, this.root));
-    else void import("./panes.js").then((module) => module.offerPanes());
+  #startOptionalParts() {
+    if (isFramed) tellParent(this.id);
+    if (this.root.dataset.kind === "challenge") new Challenge(this.page, this.root);
+    else offerPanes();
     for (const block of /** @type {NodeListOf<HTMLElement>} */ (this.root.querySelectorAll("[data-script]")))
-      void BLOCK_SCRIPTS[block.dataset.script ?? ""]().then((module) =>
-        module.start(block, this.id, this.page),
-      );
+      BLOCK_SCRIPTS[block.dataset.script ?? ""](block, this.id, this.page);
   }
 
   #listen() {
@@ -289,13 +294,13 @@ export class LessonPanel {
     const { store } = this.page;
     if (store.newest === null) return;
     if (this.#consent === "unknown" && isConnected()) void this.#getConsent();
-    if (this.#consent === "asking") return;
+    if (this.#consent === "asking") return setOpening(true);
     this.#proof?.change();
     const lesson = store.lesson?.id === this.id ? store.lesson : null;
     if (!this.#isAsked && isConnected()) this.#arrive(lesson);
     if (lesson === null && this.#drawn !== null) drawAbsence();
     const isElsewhere = lesson === null || lesson.step === this.#leftStep;
-    document.body.toggleAttribute("data-opening", isElsewhere && this.#drawn === null);
+    setOpening(isElsewhere && this.#drawn === null);
     if (isElsewhere || lesson === this.#drawn) return;
     if (isOutdated(lesson, this.root)) return;
     this.#show(lesson);
@@ -326,8 +331,10 @@ export class LessonPanel {
     if (this.remembersSteps) remember(this.id, this.rev, lesson, before, this.questions);
     document.dispatchEvent(new CustomEvent("lesson:changed", { detail: lesson }));
     choosePicture(this.page, this.current.element, lesson);
+    if (!isOpening || isInterview) return; // In an interview, the focus changes with each sentence.
     // In a step that's already done, each block has just asked to be in view. Only its verdict may scroll it.
-    if (isOpening && !isInterview) requestAnimationFrame(scrollToTop);
+    requestAnimationFrame(scrollToTop);
+    this.#pointAtFocus();
   }
 
   /** @param {LessonState | null} lesson */
@@ -386,7 +393,7 @@ export class LessonPanel {
     this.#focusAfterSolution(lesson, isOpening);
     this.drawMore(lesson);
     drawTools(element, lesson);
-    void this.#drawProof(element, lesson);
+    this.#drawProof(element, lesson);
     // A question that appears after a run may be below the fold, where *Skip* seems to be the only way on.
     const news = fresh ?? waiting.find((each) => !each.hasAttribute("hidden"));
     if (!isOpening && news) reveal(news);
@@ -406,23 +413,22 @@ export class LessonPanel {
     if (document.querySelector("#play:focus, #show-me:focus")) byId("go-on").focus({ preventScroll: true });
   }
 
-  /** Ties the words to the diagram; loaded for the first verdict that has a place there. @type {import("./proof.js").Proof | null} */
+  /** Ties the words to the diagram; created for the first verdict that has a place there. @type {Proof | null} */
   #proof = null;
 
-  async #theProof() {
-    const { Proof } = await import("./proof.js");
+  #theProof() {
     return (this.#proof ??= new Proof(this.page));
   }
 
   /** Pick out the place that proves the verdict. @param {HTMLElement} step @param {LessonState} lesson */
-  async #drawProof(step, { questions, playing }) {
+  #drawProof(step, { questions, playing }) {
     const [proved] = [...this.questions.values()].flatMap(({ id, outcome, echo }) => {
       const from = [outcome, echo].find((shown) => shown && !shown.hidden && step.contains(shown));
       const { proof, result } = questions[id];
       return from && proof !== null && result !== null && playing === null ? [proof] : [];
     });
     if (proved === undefined && this.#proof === null) return;
-    (await this.#theProof()).point(proved ?? null);
+    this.#theProof().point(proved ?? null);
   }
 
   /** @param {string} id */
@@ -441,13 +447,13 @@ export class LessonPanel {
     if (!isSaved && isFirst && "resumes" in this.root.dataset && !fromNewerVersion())
       this.page.say(NOT_SAVED);
     this.page.stage.set({ topics: this.current.topics });
-    if (isInterview) return; // There, the focus changes with each sentence.
+  }
+
+  #pointAtFocus() {
     const focus = this.current.element.querySelector("[data-focus]");
-    void import("./focus.js").then(({ lookOf, point, uncover }) => {
-      point(this.page.stage, lookOf(focus));
-      if (this.#drawn?.has_played) uncover();
-      requestAnimationFrame(() => this.#revealVerdict());
-    });
+    point(this.page.stage, lookOf(focus));
+    if (this.#drawn?.has_played) uncover();
+    requestAnimationFrame(() => this.#revealVerdict());
   }
 
   /** A finished step opens at its run's end, so the words about that end have to be in view. */

@@ -3,6 +3,7 @@ import { address, request } from "../core/connection.js";
 import { byId, make, makeButton, setText } from "../core/dom.js";
 import { masteryOf, nextNumber, noteAnswer } from "../learner/mastery.js";
 import { load, update } from "../learner/progress.js";
+import { writeProse } from "../wall/prose.js";
 import { LessonPanel } from "./lesson.js";
 import { reveal } from "./reveal.js";
 
@@ -120,7 +121,6 @@ async function openAddress() {
 
 /** Have a site's engine make the questions, or else say why not. @param {HTMLElement} making @param {string} query */
 async function fill(making, query) {
-  const { writeProse } = await import("../wall/prose.js");
   const response = await request(`practice/${kind}/steps.json${query}`);
   const answer = await response.json();
   if (!answer.ok) {

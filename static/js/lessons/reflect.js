@@ -6,7 +6,7 @@ import { keepOwnWords, ownWords } from "./own-words.js";
 import { reveal } from "./reveal.js";
 
 /** @param {HTMLElement} root @param {string} lesson @param {Page} page */
-export function start(root, lesson, page) {
+export function startReflect(root, lesson, page) {
   const step = /** @type {HTMLElement} */ (root.closest("[data-step]")).dataset.step ?? "";
   const name = `${lesson}/${step}`;
   const part = (/** @type {string} */ selector) => /** @type {HTMLElement} */ (root.querySelector(selector));

@@ -1,7 +1,7 @@
 /** The offer to go through one write step by step. It appears once the learner has finished its step. */
 
 /** @param {HTMLElement} root @param {string} _lesson @param {Page} page */
-export function start(root, _lesson, page) {
+export function startTrack(root, _lesson, page) {
   const step = /** @type {HTMLElement} */ (root.closest("[data-step]")).dataset.step ?? "";
   const show = () => {
     const wasHidden = root.hidden;

@@ -3,7 +3,7 @@
  * visible: a demo on a later slide waits for its slide.
  */
 import { isShortcut } from "../core/dom.js";
-import { openLink, whenReady } from "./opening.js";
+import { openLink, whenReady, openOwnRun } from "./opening.js";
 
 /** How much of the frame must be visible before it plays. */
 const SEEN = 0.3;
@@ -52,11 +52,15 @@ export function handBackKeys() {
 export async function begin(page) {
   const { link = "", scenario = "", look, start } = document.body.dataset;
   const isHeld = look !== undefined || /(^|&)look=/.test(link);
-  await whenReady(page);
-  if (scenario !== "") page.report(await page.connection.restart({ scenario, look_us: Number(look ?? 0) }));
-  else if (link !== "" && !(await openLink(page, isHeld ? link : `${link}&look=0`))) return;
-  if (link === "" && scenario === "" && start === "paused")
-    page.report(await page.connection.playback("pause"));
+  if (scenario !== "") {
+    const options = { scenario, look_us: Number(look ?? 0) };
+    await openOwnRun(page, async () => page.report(await page.connection.restart(options)));
+  } else if (link !== "") {
+    if (!(await openLink(page, isHeld ? link : `${link}&look=0`))) return;
+  } else {
+    await whenReady(page);
+    if (start === "paused") page.report(await page.connection.playback("pause"));
+  }
   if (isHeld || start === "paused") return;
   await seen();
   if (!page.store.isPlaying) page.report(await page.connection.playback("play"));

@@ -1,12 +1,16 @@
 /** Starts the run that a link describes. The server parses the link, not this page. */
-import { byId } from "../core/dom.js";
-import { mayReplaceRun } from "./outside-link.js";
+import { setOpening } from "../core/dom.js";
+import { CALM } from "../core/store.js";
+import { mayReplaceRun, isOutsideLink } from "./outside-link.js";
 
 /** @typedef {Pick<Page, "store" | "connection" | "report">} Opener */
 
 const LINK_FIELDS = ["v", "system", "seed", "set", "do", "end", "look", "digest"];
 /** Fields that the page reads itself, or that trackers add. */
 const OTHER_FIELD = /^(scenario|look|picture|from|route|utm_\w+|fbclid|gclid)$/;
+
+/** @param {URLSearchParams} query */
+export const hasLink = (query) => LINK_FIELDS.some((field) => query.has(field));
 
 /** Resolve once the first document has arrived. @param {Opener} page @returns {Promise<void>} */
 export function whenReady({ store }) {
@@ -16,30 +20,45 @@ export function whenReady({ store }) {
   });
 }
 
+/**
+ * Open the page's own run, and draw nothing until it's there or refused.
+ * @param {Opener} page
+ * @param {() => Promise<boolean>} open
+ */
+export async function openOwnRun(page, open) {
+  setOpening(true);
+  await whenReady(page);
+  return open().finally(() => showRun(page));
+}
+
+/** @param {Opener} page */
+function showRun({ store }) {
+  setOpening(false);
+  store.notify();
+}
+
 /** @param {Opener} page @param {string} link the query @returns {Promise<boolean>} whether it was a link */
 export async function openLink(page, link) {
-  await whenReady(page);
-  return page.report(await page.connection.open(link));
+  return openOwnRun(page, async () => page.report(await page.connection.open(link)));
 }
 
 /** Open the link or the `scenario` in the page's URL, if there is one. @param {Page} page */
 export async function openAddress(page) {
   const query = new URLSearchParams(location.search);
   const isBack = query.get("from") === "projector";
-  const { style } = byId("main");
-  const isLink = !query.has("scenario") && LINK_FIELDS.some((field) => query.has(field));
+  const isLink = !query.has("scenario") && hasLink(query);
   // In a link, it's the server that refuses an unknown field.
   const ignored = isLink ? [] : [...query.keys()].filter((field) => !OTHER_FIELD.test(field));
   if (ignored.length > 0) page.say(`Part of this address was ignored: ${ignored.join(", ").slice(0, 80)}.`);
   if (isLink || query.has("scenario")) {
-    await whenReady(page);
-    if (isBack) style.opacity = "0";
-    const isDone = (isBack && (await takeBack(page, query))) || (await replaceRun(page, query, isBack));
+    const isDone = await openOwnRun(
+      page,
+      async () => (isBack && (await takeBack(page, query))) || replaceRun(page, query, isBack),
+    );
     // Keep an invalid link in the URL, so that it can be corrected. Remove a valid one, so that a reload doesn't restart the run.
     const picture = page.stage.look.isSpaceTime ? "?picture=space-time" : "";
     if (isDone) history.replaceState(null, "", location.pathname + picture + location.hash);
   }
-  requestAnimationFrame(() => (style.opacity = "1"));
 }
 
 /** Return the address's query as it was written, without the field that `wall/leaving.js` adds. */
@@ -53,17 +72,30 @@ function lookUs(query) {
 
 /** Keep the room's run, with what was done on the projector as a branch. Resolve to whether that's possible. @param {Page} page @param {URLSearchParams} query */
 async function takeBack(page, query) {
-  if (!query.has("v") || !(await page.connection.open(ownLink(), { as_branch: true })).ok) return false;
+  if (!hasLink(query) || !(await page.connection.open(ownLink(), { as_branch: true })).ok) return false;
   const us = lookUs(query);
   if (us !== undefined && us < page.store.nowUs) await page.jump(() => us);
   return true;
+}
+
+/** Return the system of an address that names nothing else: it asks for a new playground. @param {URLSearchParams} query */
+function onlySystem(query) {
+  const fields = [...query.keys()].filter((field) => !OTHER_FIELD.test(field));
+  return fields.length === 1 && !query.has("scenario") && !query.has("look") ? query.get("system") : null;
 }
 
 /** Resolve to false if the address is invalid. @param {Page} page @param {URLSearchParams} query @param {boolean} isBack */
 async function replaceRun(page, query, isBack) {
   const { undo, branches } = page.store;
   const hasWork = branches.length > 1 || undo.is_touched;
-  if (hasWork && !(await mayReplaceRun(isBack))) return true;
+  if (hasWork && (isBack || isOutsideLink())) {
+    showRun(page); // The question is about this run.
+    if (!(await mayReplaceRun(isBack))) return true;
+  }
+  const system = onlySystem(query);
+  if (system !== null)
+    return page.restart({ scenario: CALM, settings: system === "textbook" ? {} : { system } });
   const scenario = query.get("scenario");
-  return scenario === null ? openLink(page, ownLink()) : page.restart({ scenario, look_us: lookUs(query) });
+  if (scenario !== null) return page.restart({ scenario, look_us: lookUs(query) });
+  return page.report(await page.connection.open(ownLink()));
 }

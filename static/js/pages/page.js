@@ -3,7 +3,7 @@
  * and the theme. Each kind of page has a module in `start/` that adds its own panels.
  */
 import { hush, startAnnouncer } from "../core/announcer.js";
-import { byId, make, makeButton, offerTheme } from "../core/dom.js";
+import { byId, make, makeButton, offerTheme, isOpening } from "../core/dom.js";
 import { keepFocus } from "../core/lost-focus.js";
 import { connect } from "../core/connection.js";
 import { light } from "../diagram/emphasis/spotlight.js";
@@ -270,7 +270,8 @@ store.subscribe(() => {
 /** Update every panel now, and the diagram at the next paint. */
 function refresh() {
   if (page.selected !== null && store.whole && !store.whole.nodes[page.selected]) page.selected = null;
-  for (const panel of panels) panel.change();
+  // A lesson's panel has to see the room, because it opens the run itself.
+  if (!isOpening() || document.body.dataset.page === "lesson") for (const panel of panels) panel.change();
   showBanner();
   stage.redraw();
 }
@@ -310,7 +311,7 @@ const stillView = ({ state, ...rest }) => ({
 
 /** @param {number} atMs */
 function paint(atMs) {
-  if (store.newest === null) return;
+  if (store.newest === null || isOpening()) return;
   const timeUs = playback.read(atMs);
   // In the playground, a person is waiting to see what their click did.
   const { whole, cue } = store.paintedAt(store.lesson ? timeUs : Math.max(timeUs, store.shownUs));

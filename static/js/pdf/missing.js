@@ -1,14 +1,12 @@
 /** A bar at the top of the page that asks for the PDFs which a lecture needs and this browser lacks. */
 import { announce } from "../core/announcer.js";
-import { byId, loadStyles, make, makeButton, setText } from "../core/dom.js";
+import { byId, make, makeButton, setText } from "../core/dom.js";
 import { counted } from "../core/phrases.js";
 import { checkPdf, chooseFile, sentenceOf } from "./reader.js";
 import { onPdfChange, storePdf, storedPdfs } from "./stored.js";
 
 /** @import { CheckedPdf } from "./reader.js" */
 /** @typedef {(wanted: PdfFile, other: CheckedPdf) => Promise<unknown>} UseOtherPdf */
-
-await loadStyles(new URL("../../css/pdf/pdf.css", import.meta.url));
 
 const bar = make("section.pdf-missing.no-print", { "aria-label": "Missing PDF", hidden: true });
 /** @type {PdfFile[]} */

@@ -1,6 +1,7 @@
 /** The standard figures on Teach: their thumbnails, which are also the pictures to save. */
 import { request } from "../core/connection.js";
 import { make, saveFile } from "../core/dom.js";
+import { rasterize, standalone } from "../panels/sharing/snapshot.js";
 import { Picture } from "../wall/pictures/picture.js";
 
 /** @type {Promise<Record<string, SlidePicture>> | undefined} */
@@ -46,10 +47,7 @@ export function drawThumbnails(cards) {
 
 /** Download a card's figure as a PNG. @param {Element} card */
 export async function savePicture(card) {
-  const [{ standalone, rasterize }] = await Promise.all([
-    import("../panels/sharing/snapshot.js"),
-    drawOnce(card),
-  ]);
+  await drawOnce(card);
   const kind = card.querySelector("svg.space-time") ? ".space-time" : ":not(.overview)";
   const layers = /** @type {SVGSVGElement[]} */ ([...card.querySelectorAll(`.diagram > svg${kind}`)]);
   const title = card.querySelector("h3")?.textContent ?? "";

@@ -2,6 +2,7 @@
 import { byId, offerTheme, setText } from "../core/dom.js";
 import { offerPalette } from "../header/palette-key.js";
 import { Figure } from "./figure.js";
+import { fillSheet } from "./own-sheet.js";
 
 /** Draw the pictures that are missing, one at a time because the server may have to play their runs. */
 async function drawAll() {
@@ -19,7 +20,7 @@ async function drawAll() {
 }
 
 async function begin() {
-  if (document.getElementById("making") && !(await (await import("./own-sheet.js")).fillSheet())) return;
+  if (document.getElementById("making") && !(await fillSheet())) return;
   const figures = [.../** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll(".sheet-pdf"))];
   const pdfs = figures.length > 0 ? await import("../pdf/handout.js") : undefined;
   pdfs?.drawPdfs(figures);

@@ -1,6 +1,8 @@
 /** The kinds of item in a running order, and the form fields that each needs. */
 import { byId, make, makeButton } from "../core/dom.js";
 import { FIRST, ownPickerFor } from "./own-items.js";
+import { drawPractice, nextNumbers } from "./practice-preview.js";
+import { drawStep } from "./step-preview.js";
 
 /** @import { Fields } from "./draft.js" */
 /** @typedef {{id: string, title: string, group?: string, numbers?: string, terms?: string, steps?: {id: string, title: string, terms: string, has_vote: boolean}[]}} Offer */
@@ -106,20 +108,20 @@ function practiceFor(fields, changed) {
   const select = selectOf(OFFERED.practice, name);
   const input = make("input", { value: numbers, required: true, pattern: "\\d+(-\\d+)?" });
   const preview = make("div.step-preview.practice-preview");
-  const show = async () => (await import("./practice-preview.js")).drawPractice(preview, fields);
+  const show = () => drawPractice(preview, fields);
   const choose = () => {
     if (!input.reportValidity()) return;
     fields.lesson = `${select.value}-${input.value}`;
     delete fields.steps;
     changed();
-    if (preview.hasChildNodes()) void show();
+    if (preview.hasChildNodes()) show();
   };
   select.onchange = input.onchange = choose;
-  const tryAnother = async () => {
-    input.value = (await import("./practice-preview.js")).nextNumbers(input.value);
+  const tryAnother = () => {
+    input.value = nextNumbers(input.value);
     const wasOpen = preview.hasChildNodes();
     choose();
-    if (!wasOpen) void show();
+    if (!wasOpen) show();
   };
   return [
     make("label.field", "Which kind", select),
@@ -170,8 +172,7 @@ function stepsFor(fields, changed) {
   );
   const preview = make("div.step-preview");
   const rows = steps.map(({ id, title, has_vote: hasVote }, place) => {
-    const show = async () =>
-      (await import("./step-preview.js")).drawStep(preview, { ...fields, steps: [id] }, title);
+    const show = () => drawStep(preview, { ...fields, steps: [id] }, title);
     boxes[place].onchange = () => boxes[place].checked && show();
     const keepOnly = () => {
       for (const box of boxes) box.checked = box.value === id;

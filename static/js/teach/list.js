@@ -7,6 +7,7 @@ import { byId, isShortcut, make, makeButton, setText } from "../core/dom.js";
 import { kept } from "../core/kept.js";
 import { counted } from "../core/phrases.js";
 import { copyOf, described, editorOf, nameOf, reasonOf, saveAsFile, textOf } from "./draft.js";
+import { drawThumbnails, savePicture } from "./gallery.js";
 import { startLecture } from "./start.js";
 import { NO_ROOM, deleteDraft, freshId, onDraftsChange, storeDraft, storedDrafts } from "./stored.js";
 
@@ -120,9 +121,7 @@ function offerFigure(card) {
   card
     .querySelector("[data-do=save]")
     ?.addEventListener("click", () =>
-      import("./gallery.js")
-        .then(({ savePicture }) => savePicture(card))
-        .catch(() => say("Couldn’t save this picture. Check your connection, and try again.")),
+      savePicture(card).catch(() => say("Couldn’t save this picture. Check your connection, and try again.")),
     );
   card.querySelector("[data-do=embed]")?.addEventListener("click", () => {
     const fields = [
@@ -168,13 +167,5 @@ if (document.getElementById("drafts")) {
   byId("open-pdf").onclick = openPdf;
   const cards = [...byId("figures").children];
   cards.forEach(offerFigure);
-  // The page is painted and works before the pictures' scripts are fetched.
-  requestAnimationFrame(() =>
-    setTimeout(() =>
-      import("./gallery.js").then(
-        ({ drawThumbnails }) => drawThumbnails(cards),
-        () => {},
-      ),
-    ),
-  );
+  drawThumbnails(cards);
 }

@@ -1,8 +1,8 @@
 /** The form fields of a lecturer's own slide or poll, and its preview. */
 import { byId, make } from "../core/dom.js";
+import { drawPreview } from "./preview.js";
 
 /** @import { Fields } from "./draft.js" */
-/** @import * as previewModule from "./preview.js" */
 
 /** What a new item of each kind starts as. @type {Record<string, Fields>} */
 export const FIRST = {
@@ -17,8 +17,6 @@ const TEXT_CHARACTERS_MAX = 6000;
 const MARKDOWN =
   "# Title, - list, `code`, ``` code block, | table |, and --- after an empty line for the next slide. " +
   "For a picture, put its file into pictures/ in your lessons folder, and write ![what it shows](pictures/name.png).";
-/** Imported once: it waits for the fonts, and Safari doesn't make a second importer wait. @type {Promise<typeof previewModule> | undefined} */
-let previews;
 
 /**
  * Return the fields of a slide or a poll. They write to `fields` at once, and call `changed` after a pause.
@@ -27,7 +25,7 @@ let previews;
 export function ownPickerFor(kind, fields, changed) {
   const preview = make("div.preview", { role: "img", "aria-label": "Preview of the slide" });
   const host = make("div.picker", ...(kind === "slide" ? slideFields(fields) : pollFields(fields)), preview);
-  const draw = async () => (await (previews ??= import("./preview.js"))).drawPreview(preview, fields);
+  const draw = () => drawPreview(preview, fields);
   let timer = 0;
   host.addEventListener("input", () => {
     clearTimeout(timer);

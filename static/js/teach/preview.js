@@ -1,10 +1,8 @@
 /** Draws a slide or a poll in the editor with the wall's own component. */
-import { loadStyles, make } from "../core/dom.js";
+import { make } from "../core/dom.js";
 import { counted } from "../core/phrases.js";
 import { SlideView } from "../wall/slide.js";
 import { post, textOf } from "./draft.js";
-
-await loadStyles(new URL("../../css/wall/wall.css", import.meta.url));
 
 /** The views in each preview, and the text that it has asked for last. @type {WeakMap<HTMLElement, {views: SlideView[], asked: string}>} */
 const previews = new WeakMap();

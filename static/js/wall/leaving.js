@@ -1,5 +1,6 @@
 /** Works out where *Leave* leads: to what the audience saw last, or else to the page that was presented. */
 import { address } from "../core/connection.js";
+import { hasLink } from "../links/opening.js";
 
 /** @param {import("./wall.js").Wall} wall @returns {Promise<string>} */
 export async function addressAfter(wall) {
@@ -27,7 +28,7 @@ async function liveLink({ live, isInLecture }) {
 /** Return the link to a slide's run at the moment shown. @param {Slide} slide @param {URLSearchParams} presented @param {number} atUs */
 function slideLink({ link }, presented, atUs) {
   const query = new URLSearchParams(link?.split("?")[1] ?? presented);
-  if (!query.has("v") && !query.has("scenario")) return null;
+  if (!hasLink(query) && !query.has("scenario")) return null;
   for (const field of ["present", "picture", "name"]) query.delete(field);
   query.set("look", String(Math.min(atUs / 1000, Number(query.get("end")) || Infinity)));
   return String(query);

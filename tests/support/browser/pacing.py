@@ -51,7 +51,7 @@ The next frame comes at once if playback stops or anything else asks for one, as
 updates the elements without waiting for the browser to draw them."""
 
 NO_TIMERS = f"""{{
-  const [later, repeat] = [setTimeout, setInterval].map((each) => each.bind(window));
+  const later = setTimeout.bind(window);
   window.toastTimers = [];
   window.setTimeout = (act, ms, ...rest) => {{
     if (ms !== {TOAST_MS}) return later(act, ms, ...rest);

@@ -1,4 +1,4 @@
-/** Switches between the overview of all shards and the usual diagram of one. Loaded for the first run with shards. */
+/** Switches between the overview of all shards and the usual diagram of one. */
 import { byId, make, makeButton, setText } from "../../core/dom.js";
 import { capital } from "../../core/phrases.js";
 import { wordsOf } from "../../core/vocabulary.js";

@@ -4,6 +4,7 @@ import { neededIn } from "../../diagram/legend/needs.js";
 import { spotOf } from "../../diagram/emphasis/spots.js";
 import { sentenceOf } from "../../diagram/wording.js";
 import { sentenceLook } from "../../diagram/emphasis/sentence-marks.js";
+import { makeTrack } from "../../panels/pictures/drag-track.js";
 import { choice } from "./choice.js";
 import { Fitter, plainLook } from "./fitter.js";
 import { recordingOf, statesOf } from "./recordings.js";
@@ -26,7 +27,6 @@ export class ClusterScene {
     document.addEventListener("wall:picture", scene.#switch);
     if (recording.figure) scene.trackHeight = TRACK_HEIGHT * (recording.figure.sides.length - 1);
     else if (picture.track) {
-      const { makeTrack } = await import("../../panels/pictures/drag-track.js");
       sheet.append(makeTrack(picture.track, picture.track.found.length - 1));
       scene.trackHeight = TRACK_HEIGHT;
     }

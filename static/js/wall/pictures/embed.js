@@ -2,12 +2,11 @@
 import { byId } from "../../core/dom.js";
 import { begin, handBackKeys } from "../../links/embed.js";
 import { LiveScene } from "./live.js";
-import { isReady, makeSheet, ZOOM } from "./print.js";
+import { makeSheet, ZOOM } from "./print.js";
 
 /** The frame stands for a wall of at least this size. */
 const WALL = { width: 1760, height: 900 };
 
-await isReady;
 const sheet = byId("main").appendChild(makeSheet());
 const hasRun = Boolean(document.body.dataset.link || document.body.dataset.scenario);
 const replay = () => [{ label: "Start over", run: () => void begin(scene) }];

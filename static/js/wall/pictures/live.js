@@ -1,6 +1,6 @@
 /** A live cluster in large print: its picture, one caption, and a row of verbs. Pressing a node puts its actions in that row. */
 import { connect } from "../../core/connection.js";
-import { make, makeButton, replaceKeepingFocus, setText } from "../../core/dom.js";
+import { make, makeButton, replaceKeepingFocus, setText, isOpening } from "../../core/dom.js";
 import { Clock, Playback } from "../../core/playback.js";
 import { Store } from "../../core/store.js";
 import { needsOf } from "../../diagram/legend/needs.js";
@@ -61,9 +61,7 @@ export class LiveScene {
         paint: (atMs) => sheet.isConnected && this.#paint(atMs),
         turn: (command) => this.#act({ label: "", commands: [command] }),
         choose: (target) =>
-          target.kind === "shard"
-            ? store.showShard(target.id)
-            : void menuOf(store, target).then((menu) => this.#open(menu)),
+          target.kind === "shard" ? store.showShard(target.id) : this.#open(menuOf(store, target)),
       },
     );
     this.stage = this.fitter.stage;
@@ -134,7 +132,7 @@ export class LiveScene {
   #paint(atMs) {
     const timeUs = this.playback.read(atMs);
     const [{ isPlaying }, { nowUs }] = [this.playback, this.store];
-    const { whole } = this.store.paintedAt(timeUs);
+    const whole = isOpening() ? null : this.store.paintedAt(timeUs).whole;
     this.#drawCaption(whole, Math.min(timeUs, nowUs), atMs);
     if (whole === null) return;
     this.#drawRow();

@@ -3,8 +3,11 @@ import { Painter } from "../../diagram/painter.js";
 import { stillness } from "../../diagram/stage.js";
 import { convert, STEP_MS_MAX } from "../../systems/film.js";
 import { ClusterScene } from "./cluster.js";
-import { enlarge, isReady, makeSheet, ZOOM } from "./print.js";
+import { ComparisonScene } from "./comparison.js";
+import { LiveScene } from "./live.js";
+import { enlarge, makeSheet, ZOOM } from "./print.js";
 import { recordingOf } from "./recordings.js";
+import { StoryScene } from "./story.js";
 
 /** @typedef {{ kind: "live", page: string, from: SlidePicture | null, isWhatIf?: boolean }} LiveRoom `from` is the picture that it continues */
 /** @typedef {{ text: string, tone: string }} Caption */
@@ -42,10 +45,9 @@ export async function heightFor(picture, width) {
 
 /** @param {HTMLElement} sheet @param {SlidePicture} picture @param {Showing} showing @returns {Promise<Scene>} */
 async function sceneOf(sheet, picture, showing) {
-  const [recording] = await Promise.all([recordingOf(picture.recording), isReady]);
-  if (picture.kind === "story") return new (await import("./story.js")).StoryScene(sheet, recording, showing);
-  const Kind =
-    picture.kind === "comparison" ? (await import("./comparison.js")).ComparisonScene : ClusterScene;
+  const recording = await recordingOf(picture.recording);
+  if (picture.kind === "story") return new StoryScene(sheet, recording, showing);
+  const Kind = picture.kind === "comparison" ? ComparisonScene : ClusterScene;
   return Kind.of(sheet, recording, picture, showing);
 }
 
@@ -58,7 +60,7 @@ export class Picture {
   #turn = 0;
   #isPaused = false;
   #caption = "";
-  /** The live cluster, while one is shown. @type {import("./live.js").LiveScene | null} */
+  /** The live cluster, while one is shown. @type {LiveScene | null} */
   live = null;
   /** Draws the next frame of what's shown. @type {(atMs: number) => void} */
   #paint = () => {};
@@ -98,7 +100,7 @@ export class Picture {
   async show(picture, { still = false, isAsked = false, playedMs = 0 } = {}) {
     const turn = ++this.#turn;
     if (picture === null) return this.#replace(null);
-    if (picture.kind === "live") return this.#showLive(picture, turn);
+    if (picture.kind === "live") return this.#showLive(picture);
     const sheet = makeSheet();
     const scene = await sceneOf(sheet, picture, {
       isPlaying: !still,
@@ -116,10 +118,8 @@ export class Picture {
     this.#play(scene, beats, still ? untilMs : (picture.from_ms ?? beats[0].position_ms), untilMs, !still);
   }
 
-  /** @param {LiveRoom} room @param {number} turn */
-  async #showLive({ page, from, isWhatIf }, turn) {
-    const [{ LiveScene }] = await Promise.all([import("./live.js"), isReady]);
-    if (turn !== this.#turn) return;
+  /** @param {LiveRoom} room */
+  #showLive({ page, from, isWhatIf }) {
     const sheet = makeSheet();
     this.#replace(null);
     this.box.append(sheet);

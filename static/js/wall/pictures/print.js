@@ -2,16 +2,10 @@
  * Large print. A picture is laid out like a small diagram, in which no text is smaller than `PRINT_SIZE`, and then
  * enlarged as a whole. What doesn't fit at that size is left out.
  */
-import { loadStyles, make, whenStyled } from "../../core/dom.js";
-import { MONO, PRINT_SIZE, SANS } from "../../diagram/svg.js";
+import { make } from "../../core/dom.js";
 
 /** Wall pixels per unit: enough to make every text 28 px. */
 export const ZOOM = 2.34;
-
-/** Resolves once a picture can be measured. */
-export const isReady = loadStyles(new URL("../../../css/wall/pictures.css", import.meta.url))
-  .then(whenStyled)
-  .then(() => Promise.allSettled([SANS, MONO].map((face) => document.fonts.load(`${PRINT_SIZE}px ${face}`))));
 
 /** Create the element that a picture is laid out in. It's enlarged to fill its box. */
 export function makeSheet() {

@@ -1,6 +1,7 @@
 /** The few verbs of a live cluster on the wall. */
 import { programOf } from "../../core/state.js";
 import { skinOf, wordsOf } from "../../core/vocabulary.js";
+import { linkActions } from "../../panels/menus/menus.js";
 import { actionsOf, isolationCommands } from "../../panels/menus/node-actions.js";
 import { foldRareActions, readActions } from "../../panels/menus/node-menu.js";
 import { actingLeadersOf, isCut, leadersOf, neededRepairs, promotions } from "../../panels/controls/verbs.js";
@@ -121,8 +122,8 @@ export function shardVerbs(store) {
   return [{ label: `Show ${words.shard}`, more }];
 }
 
-/** Return what can be done to a part of the picture. @param {Store} store @param {Target} target @returns {Promise<Action | null>} */
-export async function menuOf(store, target) {
+/** Return what can be done to a part of the picture. @param {Store} store @param {Target} target @returns {Action | null} */
+export function menuOf(store, target) {
   const { state } = store;
   if (state === null) return null;
   if (target.kind === "node") {
@@ -131,7 +132,6 @@ export async function menuOf(store, target) {
   }
   if (target.kind === "actor") return { label: "", more: skinOf(state)?.actorActions?.(state, target.id) };
   if (target.kind !== "link") return null;
-  const { linkActions } = await import("../../panels/menus/menus.js");
   return { label: `${target.source}–${target.target}`, more: linkActions(target, state) };
 }
 
