@@ -37,7 +37,6 @@ const ENTRIES = [
   "js/header/header.js",
   "js/wall/page.js",
   "js/hall/console/page.js",
-  "js/hall/phone/page.js",
   "js/hall/framed.js",
   "js/homework/item.js",
   "js/homework/lab.js",
@@ -52,6 +51,8 @@ const ENTRIES = [
   "js/site/main.js",
   "js/site/worker.js",
 ];
+/** A whole hall loads the voting page at once, and no other, so it shares no file. */
+const PHONE = "js/hall/phone/page.js";
 /** A page whose script can reach one of these modules gets its sheet, in this order. */
 const SHEETS = {
   "js/dock/dock.js": "css/panels/panels.css",
@@ -85,18 +86,19 @@ const addresses = (replacement) => ({
  * makes one for each set of pages, and every six requests cost a round trip.
  */
 function sharedFile(file, context) {
-  const importers = reached(file, (each) => context.getModuleInfo(each)?.importers ?? []);
-  const entries = ENTRIES.filter((entry) => importers.has(fileOf(entry)));
-  const isForPlayground = entries.includes("js/pages/start/play.js");
+  const importersOf = (start) => reached(start, (each) => context.getModuleInfo(each)?.importers ?? []);
+  const [importers, drawing] = [file, fileOf("js/diagram/svg.js")].map(importersOf);
+  const isUsedBy = (name) => importers.has(fileOf(name));
+  const entries = ENTRIES.filter(isUsedBy);
   if (entries.length < 2) return null;
-  if (!isForPlayground && !entries.includes("js/pages/start/lesson.js")) {
-    const isForPhone = entries.includes("js/hall/phone/page.js");
-    return importers.has(fileOf("js/wall/pictures/picture.js")) && !isForPhone ? "pictures" : null;
-  }
-  if (/^js\/(core\/|header\/|links\/outside-link)/.test(nameOf(file))) return "core";
-  if (entries.every((entry) => entry.startsWith("js/pages/start/")))
-    return isForPlayground ? "cluster-page" : "lesson-panel";
-  return isForPlayground || /^js\/(diagram|panels)\//.test(nameOf(file)) ? "stage" : "learner";
+  const isForPlayground = isUsedBy("js/pages/start/play.js");
+  // Pages without a picture don't load the diagram.
+  const isForLightPage = entries.some((entry) => !drawing.has(fileOf(entry)));
+  if (!isForPlayground && !isUsedBy("js/pages/start/lesson.js"))
+    return isUsedBy("js/wall/pictures/picture.js") && !isForLightPage ? "pictures" : null;
+  if (isForLightPage) return isForPlayground ? "core" : "learner";
+  if (entries.some((entry) => !entry.startsWith("js/pages/start/"))) return "stage";
+  return isForPlayground ? "cluster-page" : "lesson-panel";
 }
 
 /** A plugin that fills `found` with each entry's `SHEETS`. */
@@ -134,12 +136,14 @@ async function pages() {
     return `new URL("../${name}", import.meta.url)`;
   });
   const sheetsByEntry = {};
-  const { output } = await scripts(ENTRIES, [moved, sheetFinder(sheetsByEntry)], {
+  const maps = { sourcemap: true, sourcemapExcludeSources: true };
+  const shared = await scripts(ENTRIES, [moved, sheetFinder(sheetsByEntry)], {
     chunkFileNames: "[name].js",
     codeSplitting: { groups: [{ name: sharedFile }], includeDependenciesRecursively: false },
-    sourcemap: true,
-    sourcemapExcludeSources: true,
+    ...maps,
   });
+  const phone = await scripts([PHONE], [moved], { entryFileNames: "phone.js", ...maps });
+  const output = [...shared.output, ...phone.output];
   const sheets = await styles({
     entryPoints: globSync("css/**/*.css", { cwd: STATIC }),
     external: ["*.woff2"],

@@ -127,7 +127,7 @@ def test_no_module_that_loads_on_demand_has_a_top_level_await() -> None:
     ] == []
 
 
-@pytest.mark.parametrize("entry", ["hall/phone/page", "header/header", "lessons/index", "site/main"])
+@pytest.mark.parametrize("entry", ["header/header", "lessons/index", "site/main"])
 def test_a_page_without_a_picture_has_light_scripts(entry: str) -> None:
     built = bundle.load(ROOT / "static")
     scripts = "".join(built.files.get(name, "") for name in built.modules[f"js/{entry}.js"])
