@@ -1,0 +1,94 @@
+"""The states that have a reference picture. Each is at rest, at a moment that no clock decides."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from pathlib import Path
+from typing import NamedTuple
+
+from tests.support.browser.dragging import LOST
+from tests.support.browser.lab import LabPage
+from tests.support.browser.visitor import Visitor
+
+REFERENCES = Path(__file__).with_name("references")
+WINDOWS = {"laptop": (1366, 657, "light"), "phone": (390, 664, "dark"), "projector": (1280, 720, "light")}
+BOTH = ("laptop", "phone")
+
+
+class State(NamedTuple):
+    address: str
+    ready: str = ".node"
+    """A selector for a part of the diagram that shows once the state is reached."""
+    windows: tuple[str, ...] = ("laptop",)
+    act: Callable[[Visitor], object] | None = None
+    diagrams: str = ".diagram"
+    is_calm: bool = False
+    """Whether to ask for reduced motion, with which a page that plays by itself shows a still."""
+
+
+def link(settings: str, commands: str, at_ms: int, path: str = "/play") -> str:
+    """Return the address of a run that's paused at a moment."""
+    return f"{path}?v=1&{settings}&do={commands.replace(' ', '+')}&end={at_ms}&look={at_ms}"
+
+
+def pause(visitor: Visitor) -> None:
+    """Pause at the server's moment. The page's own clock runs a little ahead of it."""
+    visitor.page.locator("body[data-connection=open] .diagram .node").first.wait_for()
+    visitor.settle()
+    visitor.request("playback", action="pause")
+
+
+def step_ahead(visitor: Visitor) -> None:
+    pause(visitor)
+    for _ in range(6):
+        visitor.request("playback", action="step")
+
+
+def skip_to_the_crash(visitor: Visitor) -> None:
+    for name in ["Skip ahead"] * 3 + ["Just show me"]:
+        visitor.button(name).press("Enter")
+    visitor.page.locator("[data-playing=false] .node.dead").first.wait_for()
+
+
+def go_to_the_end(visitor: Visitor) -> None:
+    visitor.page.locator(".diagram .node").first.wait_for()
+    visitor.page.get_by_role("slider", name="Time").press("End")
+
+
+ASYNC = "set=replication:async,send-delay:500ms"
+WRITES = "0:write x 1;3000:write city Oslo"
+STALE = "0:write x 1;3000:latency A C 4s;3000:write x 2;4500:read x from C"
+SPLIT = "0:write x 1;3000:partition A B client 1;3100:write x 2"
+REGIONS = "0:place A,B,client 1 in West;0:place C in East;0:latency region West region East 40ms"
+
+STATES = {
+    "home": State("/", windows=BOTH, act=pause),
+    "told-ok": State(link(ASYNC, WRITES, 3700), windows=BOTH),
+    "lost-write": State(f"/play?{LOST}", ".node.dead", BOTH),
+    "stale-read": State(link(ASYNC, STALE, 5500), windows=BOTH),
+    "traffic": State(link("set=capacity:10/s", "0:load writes 4/s;0:load reads 9/s", 5000), windows=BOTH),
+    "split": State(link("set=nodes:5,replication:quorum", SPLIT, 12000), windows=BOTH),
+    "postgresql": State(
+        link("system=postgresql", f"{REGIONS};{WRITES};4000:kill A;5000:promote B", 7000), ".node.dead", BOTH
+    ),
+    "embedded-kafka": State(link("system=kafka", WRITES, 5000, "/embed")),
+    "shards": State(
+        link("set=nodes:4,shards:4,replication-factor:3", f"{WRITES};4000:kill A", 4500), ".shard", BOTH
+    ),
+    "compare": State("/compare", act=step_ahead),
+    "lesson": State("/lessons/lost-after-ok?step=bet", windows=BOTH),
+    "space-time": State("/lessons/lost-after-ok?step=timing", "[data-stroke=handle]", BOTH),
+    "outage": State("/outages/github-2018?step=home"),
+    "challenge": State("/challenges/two-leaders", act=pause),
+    "practice": State("/practice/surviving-entries?n=8"),
+    "question": State("/interview/handle-failover?step=bet"),
+    "case": State("/interview/cases/ticket-shop", windows=BOTH, act=skip_to_the_crash, is_calm=True),
+    "systems": State("/systems", act=go_to_the_end, is_calm=True),
+    "wall": State("/lessons/lost-after-ok?present&step=bet", ".cell", windows=("projector",)),
+    "live-wall": State(f"/play?present=live&{LOST}", ".node.dead", ("projector",)),
+    "article": State(
+        "/lessons/one-writer/read#step-roles", diagrams="#step-roles .article-answer .diagram", is_calm=True
+    ),
+    "handout": State("/practice/surviving-entries/print?n=8", ".cell"),
+    "lab": State("/lab/wait", act=lambda visitor: LabPage(visitor.page).wait(), is_calm=True),
+}
