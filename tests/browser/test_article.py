@@ -26,7 +26,6 @@ def expect_rest(page: Page) -> None:
     until(page, lambda: page.evaluate(COUNT_DRAWING, 0.5) == 0)
 
 
-@pytest.mark.smoke
 def test_only_the_picture_in_view_plays(page: Page) -> None:
     sockets: list[object] = []
     page.on("websocket", lambda socket: sockets.append(socket))

@@ -148,7 +148,6 @@ def test_the_obvious_design_of_the_ticket_shop_is_run_broken_and_debriefed(make_
     expect(candidate.ticks).to_have_count(3, timeout=PATIENCE_MS)
 
 
-@pytest.mark.smoke
 def test_the_crash_plays_by_itself_and_can_be_paged_back(make_context: MakeContext) -> None:
     """Someone who skips the choices is told so, and gets the design that holds."""
     page = make_context().new_page()

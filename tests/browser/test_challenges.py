@@ -35,7 +35,6 @@ def reached(learner: Learner, says: str) -> None:
     expect(learner.page.locator(".tally")).to_have_text("1 of 1 done")
 
 
-@pytest.mark.smoke
 def test_a_challenge_is_completed_by_keyboard_and_the_best_stays(learner: Learner) -> None:
     """A challenge can be completed by keyboard, and its best score survives a restart and a reload."""
     learner.open("/challenges/two-leaders")

@@ -64,7 +64,6 @@ def test_swap_and_delete(quiet: Visitor) -> None:
 test_killing_the_leader_makes_another = journeys.test_killing_the_leader_makes_another
 
 
-@pytest.mark.smoke
 def test_manual_failover_waits_for_a_person(quiet: Visitor) -> None:
     """With manual failover, the node that the user promotes becomes the leader."""
     quiet.settings()

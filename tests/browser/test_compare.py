@@ -59,7 +59,6 @@ def test_a_persons_own_failure_ends_in_a_verdict(page: Page) -> None:
     expect(page.locator(".lane .node.dead")).to_have_count(3)
 
 
-@pytest.mark.smoke
 @pytest.mark.parametrize(
     "size", [(1366, 768), pytest.param((390, 844), marks=pytest.mark.night)], ids=lambda size: f"{size[0]}"
 )

@@ -8,7 +8,6 @@ from playwright.sync_api import Page, expect
 PICTURES = ".sheet-picture"
 
 
-@pytest.mark.smoke
 def test_a_handout_prints_its_pictures_and_shows_answers_on_request(page: Page) -> None:
     page.goto("/lessons/lost-after-ok/print")
     expect(page.locator(".right")).to_have_count(0)

@@ -159,7 +159,6 @@ def test_a_question_leads_back_to_the_plan_if_there_is_one(page: Page) -> None:
     expect(page.locator("#plan-body")).to_be_visible()
 
 
-@pytest.mark.smoke
 def test_play_is_stepped_with_one_button_or_skipped(page: Page) -> None:
     Learner(page).open("/interview/usual?step=say&at=compare")
     button(page, "Skip Play").click()

@@ -47,7 +47,6 @@ def point_at(page: Page, selector: str) -> None:
     page.mouse.move(box["x"] + box["width"] / 2, box["y"] + box["height"] / 2)
 
 
-@pytest.mark.smoke
 def test_a_mistake_plays_and_leads_to_its_lines(page: Page, axe: str) -> None:
     lab = LabPage(page).open()
     expect(page).to_have_url("/lab/copy")

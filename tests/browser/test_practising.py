@@ -10,7 +10,6 @@ from tests.support.browser import editor, practice
 from tests.support.browser.learner import Learner
 
 
-@pytest.mark.smoke
 def test_mastery(learner: Learner) -> None:
     practice.test_three_right_in_a_row_master_a_kind(learner)
 

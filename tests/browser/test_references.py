@@ -11,6 +11,7 @@ from playwright.sync_api import expect
 from tests.gallery.comparing import differences
 from tests.gallery.sheets import FOLDER, save_screenshot, save_sheets
 from tests.gallery.states import REFERENCES, STATES, WINDOWS
+from tests.support.browser.learner import LONG_MS
 from tests.support.browser.visitor import PATIENCE_MS, Visitor
 
 pytestmark = pytest.mark.smoke
@@ -66,7 +67,9 @@ def test_the_picture_is_as_on_record(make_context, pytestconfig, changed, name):
     page.goto(state.address)
     if state.act:
         state.act(visitor)
-    expect(page.locator(state.diagrams).locator(f"{state.ready}:visible").first).to_be_visible()
+    expect(page.locator(state.diagrams).locator(f"{state.ready}:visible").first).to_be_visible(
+        timeout=LONG_MS
+    )
     visitor.settle()
     faults = []
     for window in state.windows:

@@ -26,7 +26,6 @@ def expect_outcomes(figure, *outcomes):
     expect(headlines).to_have_text([re.compile(f"{each}$") for each in outcomes])
 
 
-@pytest.mark.smoke
 def test_a_crash_loses_the_write_exactly_where_it_is_shaded(page):
     figure = figure_of(page, CRASH)
     shade, handles = figure.locator("[data-stroke=shade]"), figure.locator("[data-stroke=handle]")

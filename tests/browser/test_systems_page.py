@@ -2,14 +2,12 @@
 
 from __future__ import annotations
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import MakeContext
 from tests.support.browser.looks import VIOLATIONS, sideways
 
 
-@pytest.mark.smoke
 def test_a_story_by_keyboard(make_context: MakeContext, axe: str) -> None:
     """With reduced motion, nothing starts by itself. Keys move all panels and the table together."""
     page = make_context(reduced_motion="reduce", permissions=["clipboard-read", "clipboard-write"]).new_page()
