@@ -220,7 +220,7 @@ def is_set(value: ast.expr) -> bool:
 # --- the tests themselves ------------------------------------------------------------------------
 
 TESTS = ROOT / "tests"
-OTHER_TESTS = {"browser", "page", "project"}
+OTHER_TESTS = {"browser", "gallery", "page", "project"}
 """The folders of tests that aren't about one package of the server."""
 
 
