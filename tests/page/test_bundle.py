@@ -109,7 +109,8 @@ def test_every_module_is_in_the_bundle() -> None:
     maps = [json.loads(text) for name, text in files.items() if name.endswith(".js.map")]
     bundled = {source.removeprefix("../") for each in maps for source in each["sources"]}
     modules = {path.relative_to(ROOT / "static").as_posix() for path in (ROOT / "static/js").rglob("*.js")}
-    assert modules - bundled == {"js/core/replay-connection.js"}
+    only_in_replay_html = {"js/core/replay-connection.js", "js/pages/replay.js", "js/pages/start/replay.js"}
+    assert modules - bundled == only_in_replay_html
 
 
 def test_no_module_that_loads_on_demand_has_a_top_level_await() -> None:
