@@ -609,6 +609,13 @@ class OfferState(TypedDict):
     """Why it can't be done now; empty if it can."""
 
 
+class GuideState(TypedDict):
+    """A step of *Share the reads*."""
+
+    says: str
+    action: OfferState | None
+
+
 class DemandState(TypedDict):
     """The background traffic that the clients were asked to send, and how much of it gets through."""
 
@@ -626,6 +633,7 @@ class DemandState(TypedDict):
     remedy: OfferState | None
     offers: list[OfferState]
     """Other things to try: one more shard, and other keys."""
+    guide: GuideState | None
 
 
 class TrafficState(TypedDict):
@@ -638,6 +646,8 @@ class TrafficState(TypedDict):
     """By node."""
     demand: DemandState | None
     """`None` while there's no background traffic."""
+    restore: list[str]
+    """The commands that bring back the settings from before a command gave the nodes a capacity."""
 
 
 class VerdictState(TypedDict):

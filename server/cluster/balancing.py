@@ -1,7 +1,7 @@
 """How a client chooses the node that answers a read.
 
 A client knows only what it has seen itself: which of its own requests are still unanswered, and which nodes
-didn't answer in time.
+didn't answer in time. With `healthy-reads`, it also has a balancer's health checks, which take no time here.
 """
 
 from __future__ import annotations
@@ -37,33 +37,50 @@ class Balancer:
         if route in self._nodes(shard):
             return route
         choose = _ROUTES.get(route)
-        return self.next_in_turn(shard) if choose is None else choose(self, shard)
+        return self._round_robin(shard) if choose is None else choose(self, shard)
 
     def next_in_turn(self, shard: int) -> NodeId:
-        """Return the next node in turn. A client that knows no leader also asks one after the other."""
-        names = self._nodes(shard)
+        """Return the next node to ask, for a client that knows no leader."""
+        return self._take_turn(self._nodes(shard), shard)
+
+    def _round_robin(self, shard: int) -> NodeId:
+        return self._take_turn(self._candidates(shard), shard)
+
+    def _take_turn(self, names: list[NodeId], shard: int) -> NodeId:
         turn = self._last_in_turn[shard] = (self._last_in_turn.get(shard, -1) + 1) % len(names)
         return names[turn]
 
     def _nodes(self, shard: int) -> list[NodeId]:
         return list(self.simulation.placements[shard].nodes)
 
+    def _candidates(self, shard: int) -> list[NodeId]:
+        """Return the nodes that a read may go to. If none is healthy, all are tried."""
+        names = self._nodes(shard)
+        if not self.simulation.settings.healthy_reads:
+            return names
+        return [name for name in names if self._is_healthy(name, shard)] or names
+
+    def _is_healthy(self, name: NodeId, shard: int) -> bool:
+        node, network = self.simulation.nodes[name], self.simulation.network
+        is_cut = name in network.fenced or any(link.is_cut for link in network.both_ways(self.client, name))
+        return node.state == "up" and not is_cut and node.replicas[shard].check_health()
+
     def _pick(self, names: list[NodeId]) -> NodeId:
         return names[int(self._stream.random() * len(names))]
 
     def _random(self, shard: int) -> NodeId:
-        return self._pick(self._nodes(shard))
+        return self._pick(self._candidates(shard))
 
     def _least_busy(self, shard: int) -> NodeId:
         """Return the node with the fewest unanswered requests of this client."""
-        names = self._nodes(shard)
+        names = self._candidates(shard)
         unanswered = [self.unanswered.get(name, 0) for name in names]
         fewest = min(unanswered)
         return self._pick([name for name, count in zip(names, unanswered, strict=True) if count == fewest])
 
     def _best_of_two(self, shard: int) -> NodeId:
         """Return the less busy of two random nodes (Mitzenmacher 2001)."""
-        names = self._nodes(shard)
+        names = self._candidates(shard)
         first = names.pop(int(self._stream.random() * len(names)))
         second = self._pick(names or [first])
         return first if self.unanswered.get(first, 0) <= self.unanswered.get(second, 0) else second
@@ -86,7 +103,7 @@ class Balancer:
 
     def _answering(self, shard: int) -> list[NodeId]:
         """Return the nodes that haven't been silent lately, or all if there are none."""
-        names, now_us = self._nodes(shard), self.simulation.now_us
+        names, now_us = self._candidates(shard), self.simulation.now_us
         return [name for name in names if self._silent_until_us.get(name, 0) <= now_us] or names
 
     # --- what the client sees -----------------------------------------------------------------------
@@ -110,7 +127,7 @@ class Balancer:
 
 _ROUTES: dict[str, Callable[[Balancer, int], NodeId]] = {
     "any": Balancer._random,
-    "round-robin": Balancer.next_in_turn,
+    "round-robin": Balancer._round_robin,
     "least-busy": Balancer._least_busy,
     "best-of-two": Balancer._best_of_two,
     "nearest": Balancer._nearest,

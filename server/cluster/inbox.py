@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections import deque
 from collections.abc import Callable
 from functools import partial
+from itertools import islice
 from typing import TYPE_CHECKING
 
 from server.cluster.chance import draw_exponential
@@ -16,6 +17,7 @@ from server.cluster.events import NodeMeasured
 from server.cluster.messages import ClientRequest
 from server.cluster.network import Envelope
 from server.cluster.settings import LIMITS, MILLISECOND, SECOND
+from server.cluster.shedding import ARRIVALS_KEPT, Shedder
 
 if TYPE_CHECKING:
     from server.cluster.machine import Node
@@ -34,7 +36,8 @@ class Inbox:
 
     __slots__ = (
         "_action", "_end", "_ends_at_us", "_is_strained", "_is_writing", "_left_us", "_measures", "_recorded",
-        "_service_stream", "_work_us", "_write_us", "machine", "requests_waiting", "simulation", "waiting",
+        "_service_stream", "_shedder", "_work_us", "_write_us", "machine", "requests_waiting", "simulation",
+        "waiting",
     )  # fmt: skip
 
     def __init__(self, machine: Node) -> None:
@@ -58,6 +61,7 @@ class Inbox:
         """`_worked_us()` at each of the latest measures; empty while nothing is measured."""
         self._recorded = (0, 0, 0)
         self._is_strained = False
+        self._shedder = Shedder()
 
     # --- the queue ----------------------------------------------------------------------------------
 
@@ -74,12 +78,35 @@ class Inbox:
             self.waiting.append(item)
         elif not isinstance(item.message, ClientRequest):
             self._enqueue(item)
-        elif self.requests_waiting < (self.machine.settings.queue or LIMITS.requests_queued_max):
-            self.requests_waiting += 1
-            self._enqueue(item)
         else:
-            self.simulation.network.deliver(item)
-            self.machine.replicas[item.shard].refuse_for_overload(item.link.source, item.message)
+            self._admit(item)
+
+    def _admit(self, request: Envelope) -> None:
+        """Let a client's request wait. If the queue is full, refuse it or another one."""
+        settings, refused = self.machine.settings, request
+        if settings.fair_queue:
+            self._shedder.count(request)
+        if self.requests_waiting < (settings.queue or LIMITS.requests_queued_max):
+            self.requests_waiting += 1
+            self._enqueue(request)
+            return
+        if settings.fair_queue:
+            refused = self._shedder.choose([request, *self._newest_requests()])
+        if refused is not request:
+            self.waiting.remove(refused)
+            self._enqueue(request)
+        assert isinstance(refused.message, ClientRequest)
+        self.simulation.network.deliver(refused)
+        self.machine.replicas[refused.shard].refuse_for_overload(refused.link.source, refused.message)
+
+    def _newest_requests(self) -> list[Envelope]:
+        return [
+            each
+            for each in islice(reversed(self.waiting), ARRIVALS_KEPT)
+            if isinstance(each, Envelope)
+            and isinstance(each.message, ClientRequest)
+            and each.shard in self.machine.replicas
+        ]
 
     def _enqueue(self, envelope: Envelope) -> None:
         self.simulation.network.enqueue(envelope)

@@ -81,6 +81,8 @@ class LoadGenerator:
     def _draw_delay_us(self, load: StartLoad) -> int:
         if self.simulation.settings.arrivals == "poisson":
             return int(draw_exponential(self._stream) * load.interval_us) or 1
+        if self.simulation.settings.arrivals == "regular":
+            return load.interval_us
         return load.interval_us // 2 + floor(self._stream.random() * (load.interval_us + 1)) or 1
 
     def _start_operation(self, load: StartLoad) -> None:

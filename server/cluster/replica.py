@@ -75,7 +75,7 @@ class Replica:
         "_apply", "_applying_count", "_evaluator", "_snapshot", "_tries", "_waiting_reads", "applied_index",
         "commit_index", "deleted", "is_closed", "is_rebuilding", "is_voter", "leader", "led_term", "log",
         "machine", "majority", "members", "members_index", "placement", "refused_cas", "role", "round",
-        "shard", "store", "term", "voting_peers",
+        "shard", "store", "term", "voting_peers", "_backup_index", "_catch_up_index",
     )  # fmt: skip
 
     needs_majority = True
@@ -127,6 +127,10 @@ class Replica:
         self.role = Role(self)
         self._apply: Timer | None = None
         self._applying_count = 0
+        self._backup_index = 0
+        """Entries up to here count as restored from a backup, so they take none of the capacity."""
+        self._catch_up_index = 0
+        """How far its leader had applied when this replica started; 0 once it has passed a health check."""
         self._waiting_reads: list[tuple[Address, ClientRequest]] = []
         """Reads waiting until this replica has applied enough, or can prove that it's fresh enough."""
 
@@ -361,7 +365,24 @@ class Replica:
         """Return whether applying an entry takes this machine as long as a write. It doesn't if a client's
         request has already taken it that long, or if no client asked for the entry."""
         entry = self.log.entry(index)
-        return entry.operation is not None and entry.term != self.led_term
+        return entry.operation is not None and entry.term != self.led_term and index > self._backup_index
+
+    def begin_catch_up(self) -> None:
+        """Note how much a new or restarted replica has to apply."""
+        leader, backup_lag = self.placement.leader(), self.machine.settings.backup_lag
+        self._catch_up_index = 0 if leader is None else leader.applied_index
+        if backup_lag and not self.applied_index:
+            self._backup_index = self._catch_up_index - backup_lag
+
+    def check_health(self) -> bool:
+        """Return whether a balancer may send reads here. Once it has caught up, lag no longer counts."""
+        if self._catch_up_index:
+            leader = self.placement.leader() or self
+            has_backlog = self.applied_index + 1 < min(self.log.last_index, self.role.readable_index())
+            if has_backlog or self.applied_index < min(self._catch_up_index, leader.log.last_index):
+                return False
+            self._catch_up_index = 0
+        return not self.is_closed
 
     def _on_apply_done(self) -> None:
         self._apply = None
@@ -575,6 +596,7 @@ class Replica:
         if self.is_rebuilding:
             self.record(RebuildStarted)
         self.leader = None
+        self.begin_catch_up()
         self.resume()
         self.apply()
 

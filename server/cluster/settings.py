@@ -203,6 +203,9 @@ class Settings:
     pinned_reads: bool = False
     leader_wait_us: int = 0
     staggered_timeouts: bool = False
+    healthy_reads: bool = False
+    fair_queue: bool = False
+    backup_lag: int = 0
 
     @property
     def routing(self) -> Routing:
@@ -612,6 +615,16 @@ _TABLE = (
     Setting("reads", "reads", "choice",
             "The node that reads go to when the command doesn't name one.",
             choices=(*READ_ROUTES, *NODE_LETTERS)),
+    Setting("healthy-reads", "healthy_reads", "switch",
+            "Balanced reads skip a node that's down or out of the client's reach. A new or restarted node "
+            "gets reads once it has applied the log."),
+    Setting("fair-queue", "fair_queue", "switch",
+            "A full queue refuses requests of its busiest client, and equal shares of the writes and the "
+            "reads. Otherwise, it refuses the newest request."),
+    Setting("backup-lag", "backup_lag", "number",
+            "With a capacity, a new follower starts as if from a backup that lacks this many entries. Only "
+            "those take time to apply. With none, all do.",
+            minimum=1, maximum=LIMITS.log_entries_kept_max, zero="none"),
     Setting("leader-reads", "leader_reads", "choice",
             "How a leader makes sure that it still leads before it answers a read: not at all (plain), with "
             "a round of heartbeats (read-index), or by relying on a recent round (lease). Once it has "
@@ -776,8 +789,9 @@ _TABLE = (
             "answers before it asks again.",
             minimum=1, maximum=LIMITS.operations_pending_max, zero="none"),
     Setting("arrivals", "arrivals", "choice",
-            "How regular background operations are: about equally far apart (even), or at random (poisson).",
-            choices=("even", "poisson")),
+            "How regular background operations are: about equally far apart (even), at random (poisson), or "
+            "exactly equally far apart (regular).",
+            choices=("even", "poisson", "regular")),
     Setting("keys", "keys", "number", "How many different keys background operations use.",
             minimum=1, maximum=100_000),
 )  # fmt: skip

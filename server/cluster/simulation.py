@@ -353,6 +353,7 @@ class Simulation(EventLog):
         if (region := regions.of(self.leadership.leader(0) or next(iter(self.nodes)))) is not None:
             regions.place((name,), region)
         for shard, replica in node.replicas.items():
+            replica.begin_catch_up()
             replica.join(self.leadership.leader(shard))
             replica.placement.ask_leader()
 

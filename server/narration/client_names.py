@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 from itertools import chain
 from typing import NamedTuple
 
-from server.cluster.commands import Command, PlaceInRegion
+from server.cluster.commands import Command, PlaceInRegion, StartLoad, StopLoad
 from server.cluster.phrases import capital, conjugated
 
 YOU = "you"
@@ -56,7 +56,9 @@ def spellings(sentence: Sentence, names: Mapping[str, str]) -> dict[str, str]:
 
 
 def involves_other_client(command: Command) -> bool:
-    """Return whether a command names any client but the first."""
+    """Return whether a command names any client but the first. Background traffic is nobody in person."""
+    if isinstance(command, StartLoad | StopLoad):
+        return False
     ends = [getattr(command, field, None) for field in ("client", "source", "target")]
     if isinstance(command, PlaceInRegion) and all(end.isdigit() for end in command.ends):
         ends += command.ends  # Along with nodes, a client is only put in place for later.

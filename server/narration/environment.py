@@ -160,13 +160,16 @@ def _added(memory: Memory, event: events.NodeAdded) -> Telling | None:
 
 
 def _admitted(memory: Memory, event: events.NodeAdmitted) -> Telling:
+    # Under load, applying the log can take much longer than copying it.
+    is_loaded = memory.settings.get("capacity") or memory.is_traffic_heavy
+    done = "has copied the log" if is_loaded else "has caught up"
     if not memory.family.has_elections:
-        return good(f"{event.node} has caught up, and is now a follower like the others.")
+        return good(f"{event.node} {done}, and is now a follower like the others.")
     count = memory.voter_count + 1
     majority = f"A majority is now {majority_of(count)} of {count}."
     if memory.settings.get("catch-up-first") is False:
         return info(f"{event.node} counts as a voter from now on. {majority}")
-    return good(f"{event.node} has caught up and can vote from now on. {majority}")
+    return good(f"{event.node} {done} and can vote from now on. {majority}")
 
 
 def _dismissed(memory: Memory, event: events.NodeDismissed) -> Telling | None:

@@ -297,6 +297,8 @@ class Results(PartOfRun):
         kind = "outage" if result.kind in OUTAGES else result.kind
         if not is_loss and demand_of(self.run.state):
             return False  # Under heavy load, the card is about the load.
+        if not result.operations[-1].is_mutation and not self.is_story:
+            return False
         if self.shown is not None and self.shown.rank >= result.rank + is_loss:
             return False
         if kind in self._from_load and (self._from_load[kind] == commands or result.rank in (2, 3)):

@@ -36,7 +36,7 @@ def _added(chosen: Values, variant: Variant | None) -> dict[str, Value]:
     if PEERS.chosen_by in chosen:
         return {}
     system = system_named(chosen.get("system", variant.system if variant else TEXTBOOK.name))
-    settings: dict[str, Value] = {}
+    settings: dict[str, Value] = {"healthy-reads": True}
     if system is TEXTBOOK and "protocol" not in chosen:
         settings["discovery"] = "connections"  # Or the first write after a failover goes to the dead leader.
         settings["staggered-timeouts"] = True  # Or the first failover may be a split vote.

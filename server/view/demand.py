@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import Any
 
 from server.cluster import Simulation, events
-from server.cluster.commands import AddShard, CommandRefused, StartLoad
+from server.cluster.commands import AddShard, CommandRefused, SetSetting, StartLoad
 from server.cluster.inbox import AVERAGE_US
 from server.cluster.load import FIRST_KEYS
 from server.cluster.phrases import counted, number
@@ -15,6 +15,7 @@ from server.cluster.settings import SECOND, Settings
 from server.language import print_command
 from server.schema import ClusterState, DemandState, OfferState, TrafficSample, by_name
 from server.systems import System
+from server.view.scaling import guide
 from server.view.shortfalls import HOT_SHARE, Measures, Shortfall, explain, no_leader, offer
 
 SETTLING_US = AVERAGE_US + SECOND
@@ -31,11 +32,17 @@ SMOOTHED_SHARE = 0.15
 """A sample that's this far from that average is shown as it is."""
 MANY_KEYS = 300
 HOT_PERCENT = 90
+RESTORED = (
+    "keys", "arrivals", "reads", "healthy-reads", "backup-lag", "fair-queue", "queue", "outstanding", "flush",
+    "apply", "send-delay", "latency", "client-latency", "capacity",
+)  # fmt: skip
+"""The settings that the playground changes for heavy traffic. It sets the capacity first."""
 
 CHANGES = frozenset({
     events.LoadChanged, events.SettingChanged, events.ReshardingStarted, events.ReshardingEnded,
     events.LeaderStarted, events.NodeKilled, events.NodePaused, events.NodeRestarted, events.NodeResumed,
     events.LinkCut, events.LinkHealed, events.NodeAdmitted, events.ReplicaAdded, events.ReplicaRemoved,
+    events.NodeAdded,
 })  # fmt: skip
 """Events after which earlier measurements no longer describe the cluster."""
 NOTED = CHANGES | {events.CommandAccepted}
@@ -57,6 +64,8 @@ class Demand:
         """How requests were failing in the newest sample."""
         self._answered: deque[float] = deque(maxlen=SMOOTHED_SAMPLES)
         """Answers a second in the newest samples; empty until the rates have settled."""
+        self._earlier: dict[str, Any] = {}
+        """The values of `RESTORED` when the nodes last had no capacity."""
 
     def observe(self, event: events.Event) -> bool:
         """Take in an event. Return whether it's one of the `CHANGES`."""
@@ -64,10 +73,19 @@ class Demand:
             self._changed_us = event.at_us
             self._answered.clear()
             return True
-        load = event.command if type(event) is events.CommandAccepted else None
-        if isinstance(load, StartLoad) and load.burst_us is None:
-            self._loads[load.client, load.operation_kind] = load
+        command = event.command if type(event) is events.CommandAccepted else None
+        settings = self._state["settings"]
+        if isinstance(command, StartLoad) and command.burst_us is None:
+            self._loads[command.client, command.operation_kind] = command
+        elif isinstance(command, SetSetting) and not settings.get("capacity"):
+            self._earlier = {name: settings[name] for name in RESTORED if name in settings}
         return False
+
+    def restoring_commands(self) -> list[str]:
+        """Return the commands that bring back the settings from before the nodes got a capacity."""
+        settings = self._state["settings"]
+        earlier = self._earlier.items() if settings.get("capacity") else ()
+        return [print_command(SetSetting(name, value)) for name, value in earlier if value != settings[name]]
 
     def describe(self, sample: TrafficSample | None, keys: Counter[str]) -> DemandState | None:
         """Return the demand, given the newest sample and its requests by key. None without any traffic."""
@@ -98,9 +116,12 @@ class Demand:
             "says": self._system.wording.say(self._sentence(asked, served, shortfall)),
             "headline": "" if no_leader(self._state) else self._failures,  # That has its own verdict.
             "remedy": shortfall.remedy if shortfall else None,
-            "offers": [add_shard, spread if is_hot else self._heat_key(loads)],
+            "offers": [add_shard, spread if is_hot else self._heat_key(loads)], "guide": None,
         }  # fmt: skip
-        for each in filter(None, (demand["remedy"], *demand["offers"])):
+        step = demand["guide"] = guide(self._state, demand, rates, loads)
+        if step is not None:
+            step["says"] = self._system.wording.say(step["says"])
+        for each in filter(None, (demand["remedy"], *demand["offers"], step and step["action"])):
             each["label"] = self._system.wording.say(each["label"])
         return demand
 

@@ -22,6 +22,8 @@ class OperationFold(Fold):
         """Sequence number of the newest command, if it asked a client for an operation."""
         self._oldest: deque[str] = deque()
         """The first operations. A dictionary finds its first item only after all that were deleted."""
+        self._last_own: dict[tuple[str, bool], int] = {}
+        """The last read and the last write that a command asked of each client."""
 
     @on(events.CommandAccepted)
     def _on_command(self, event: events.CommandAccepted) -> None:
@@ -47,15 +49,16 @@ class OperationFold(Fold):
         self.document.add("operations", name, operation)
         if not operation["background"]:
             self.document.asked.add(event.operation)
+            self._last_own[event.client, event.operation_kind == "read"] = event.operation
         self.document.set_field("clients", event.client, "last", event.operation)
 
     def _spare_operation(self) -> str:
-        """Return the oldest operation. Heavy traffic mustn't push out one that somebody is waiting for."""
-        operations, asked = self.state["operations"], self.document.asked
-        if len(self._oldest) <= len(asked):
-            self._oldest = deque(islice(operations, len(asked) + _LOOKED_AHEAD))
+        """Return the oldest operation, except for those that a person is waiting for or has made last."""
+        operations, kept = self.state["operations"], self.document.asked.union(self._last_own.values())
+        if len(self._oldest) <= len(kept):
+            self._oldest = deque(islice(operations, len(kept) + _LOOKED_AHEAD))
         for name in self._oldest:
-            if operations[name]["id"] not in asked:
+            if operations[name]["id"] not in kept:
                 self._oldest.remove(name)
                 return name
         return self._oldest.popleft()

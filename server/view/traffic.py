@@ -80,13 +80,19 @@ class Meter:
         patches = self._take_samples(due_us, event.at_us) if event.at_us >= due_us else []
         if kind in _COUNTERS:
             _COUNTERS[kind](self, event, self._recent[-1])
-        return patches + self._show_demand(None) if is_change else patches
+        return patches + self._show_demand(None) + self._show_restore() if is_change else patches
 
     def _begin(self, at_us: int) -> list[Patch]:
         self.due_us, self.kinds = at_us + SAMPLE_US, NOTED.union(_COUNTERS)
-        demand = self._demand.describe(None, Counter())
-        traffic: TrafficState = {"samples": {}, "flows": [], "refusals": {}, "demand": demand}
+        demand, restore = self._demand.describe(None, Counter()), self._demand.restoring_commands()
+        traffic: TrafficState = {"samples": {}, "flows": [], "refusals": {}, "demand": demand, "restore": restore}
         return [self._projection.amend(["traffic"], traffic)]
+
+    def _show_restore(self) -> list[Patch]:
+        restore = self._demand.restoring_commands()
+        if restore == by_name(self._projection.state["traffic"] or {}, "restore"):
+            return []
+        return [self._projection.amend(["traffic", "restore"], restore)]
 
     def _show_demand(self, sample: TrafficSample | None) -> list[Patch]:
         keys = _total(each.keys for each in self._recent)

@@ -25,6 +25,7 @@ aren't tests: a missed target shows up as ✗ in the table and in the exit statu
 - `engine.py`: whether lessons keep up under Pyodide. `walk.py` does them there and here.
 - `static_site.py`: how soon a lesson from plain files shows and answers, compared with bare Pyodide.
 - `dragging.py`: how soon the picture follows a lesson's slider, and a visitor's own crash.
+- `dialling.py`: how soon the columns follow a dial, and how long a class that turns them waits for answers.
 - `slow_phone.py`: the frames of a task and of an article on a slow phone.
 - `typing_ahead.py`: how soon the results of a search follow a key, compared with MiniSearch alone.
 - `lecture.py`: how fast a full hall votes and hears of a press, compared with `bare_hall.py`; its phones are
@@ -51,6 +52,7 @@ from . import (
     classroom,
     core,
     crowd,
+    dialling,
     dragging,
     engine,
     explaining,
@@ -101,6 +103,7 @@ PARTS: dict[str, Callable[[], list[Row]]] = {
     "engine": engine.engine,
     "site": static_site.site,
     "drag": dragging.drag,
+    "traffic": dialling.traffic,
     "phone": slow_phone.phone,
     "lecture": lecture.lecture,
     "present": presenting.present,

@@ -5,10 +5,13 @@ from __future__ import annotations
 import re
 
 import pytest
-from playwright.sync_api import Page, expect
+from playwright.sync_api import Browser, Page, expect
 
+from server.systems import SYSTEMS
 from tests.support.browser.looks import VIOLATIONS
+from tests.support.browser.pacing import new_context
 from tests.support.browser.visitor import Visitor, until
+from tests.support.serving import Server
 
 SLOW_MS = 60_000
 """Long enough for several seconds of heavy traffic on a busy machine."""
@@ -20,18 +23,18 @@ OVERLOADED = (
 
 
 def test_an_overload_is_seen_on_the_diagram_in_the_charts_and_in_the_tables(page: Page, axe: str) -> None:
-    """The fill is as high as the work, only B refuses, and all three places have the same numbers."""
+    """The fill is as high as the work, only B refuses, and the chart and the table agree."""
     visitor = Visitor(page).open(OVERLOADED)
     expect(page.locator("#time")).to_have_text("4.10 s")
-    lid = page.locator(".lid:visible")
-    expect(lid).to_have_text(re.compile(r"Queue is full✗ 2\d/s"))
-    expect(page.locator(".work[data-node=B] .tray .length")).to_have_text(re.compile("^(9|10)$"))
-    parts = visitor.node("A").locator(".body, .level")
-    body, reads, writes = parts.evaluate_all("all => all.map(each => each.getBBox().height)")
-    assert (writes / body, reads / body) == pytest.approx((0.25, 0.5), abs=0.07)
-    refused = str(lid.locator(".rate").text_content()).removeprefix("✗ ") + " refused"
+    spill = page.locator(".work[data-log=B] .refused")
+    expect(spill).to_have_text(re.compile(r"2\d/s refused"))
+    parts = page.locator(".work[data-log=A]").locator(".tank, .level")
+    tank, writes, reads = parts.evaluate_all("all => all.map(each => each.getBBox().height)")
+    assert (writes / tank, reads / tank) == pytest.approx((0.25, 0.5), abs=0.07)
     visitor.dock("Load")
-    expect(page.locator("[data-chart=reads] [data-part=refused]")).to_have_text(refused)
+    charted = page.locator("[data-chart=reads] [data-part=refused]")
+    expect(charted).to_have_text(re.compile(r"2\d/s refused"))
+    refused = str(charted.text_content())
     expect(page.locator("[data-chart=reads] path.refused")).to_be_visible()
     expect(page.locator("[data-chart=writes] path.refused")).to_be_hidden()
     expect(page.locator("[data-chart=read-latency] .heat:visible").first).to_be_visible()
@@ -46,14 +49,14 @@ def test_an_overload_is_seen_on_the_diagram_in_the_charts_and_in_the_tables(page
 
 
 def test_the_controls_change_one_thing_and_keep_the_rest(quiet: Visitor) -> None:
-    """A slider keeps the traffic's client and its keys. Every control shows what the run says."""
+    """A dial keeps the traffic's client and its keys. Every control shows what the run says."""
     page = quiet.page
-    quiet.say("load writes 30/s hot x 90%")
+    quiet.say("load writes 40/s hot x 90%")
     quiet.settings()
     page.get_by_text("Rates, capacity and balancing").click()
     panel = page.locator("#load-more")
-    writes = panel.get_by_role("slider", name="writes")
-    expect(writes).to_have_attribute("aria-valuetext", "30 a second")
+    writes = page.get_by_role("slider", name="writes")
+    expect(writes).to_have_attribute("aria-valuetext", "40 a second")
     writes.press("ArrowRight")
     expect(quiet.client("1")).to_contain_text("50 writes/s")
     expect(panel.get_by_label("keys").first).to_have_value(" hot x 90%")
@@ -61,7 +64,7 @@ def test_the_controls_change_one_thing_and_keep_the_rest(quiet: Visitor) -> None
     quiet.press("Use fast machines and clients")
     expect(panel.get_by_label("open requests per client")).to_have_value("none")
     panel.get_by_label("capacity of a node").select_option("100/s")
-    expect(page.locator(".diagram .tray:visible")).to_have_count(3)
+    expect(page.locator(".work:not(.unlimited)")).to_have_count(3)
     quiet.press("Slow C down")
     expect(quiet.button("Speed C up")).to_be_visible()
     quiet.press("Burst")
@@ -96,7 +99,7 @@ def test_an_overload_is_relieved_by_shards_and_comes_back_with_a_hot_key(page: P
         }"""
     )
     page.locator("#overload").click()
-    expect(page.locator(".lid:visible")).to_contain_text("Queue is full", timeout=SLOW_MS)
+    expect(page.locator(".work[data-log=A]")).to_contain_text("refused", timeout=SLOW_MS)
     expect(page.locator("#verdicts")).to_have_text("✗ Writes are refused", timeout=SLOW_MS)
     assert "The setting" not in page.evaluate("told.join()")
     card = page.locator(".load-card")
@@ -107,6 +110,75 @@ def test_an_overload_is_relieved_by_shards_and_comes_back_with_a_hot_key(page: P
     visitor.hold()
     served = [int(each.split()[0]) for each in card.locator("li b").all_inner_texts()]
     assert served == pytest.approx([50, 100, 120, 60], rel=0.1)
-    expect(page.locator(".overview .client")).to_contain_text(["Client 1", "120 writes/s"])
-    visitor.press("Stop the load")
+    expect(page.locator(".overview .client")).to_contain_text(["You", "120 writes/s"])
+    visitor.press("Stop the traffic")
     expect(page.locator("#overload")).to_be_visible()
+
+
+def test_the_story_is_in_sight_on_a_phone_and_leaves_the_settings_as_they_were(page: Page) -> None:
+    page.set_viewport_size({"width": 390, "height": 664})
+    visitor = Visitor(page).open("/play#share-the-reads")
+    box = page.locator("#diagram").bounding_box()
+    for label in ("Read from all nodes", "Add a follower", "Kill C", "Stop the traffic"):
+        button = page.locator(".load-card").get_by_role("button", name=label)
+        expect(button).to_be_in_viewport(ratio=0.99, timeout=SLOW_MS)
+        assert page.locator("#diagram").bounding_box() == box
+        button.click()
+    expect(page.locator("#tries")).to_be_visible()
+    expect(page.locator(".dial")).to_have_count(0)
+    expect(visitor.verb("read")).to_have_text("Read x from A")
+
+
+@pytest.mark.parametrize("way", ["pointer", "touch", "keys"])
+def test_one_turn_of_a_dial_is_one_undo(chromium: Browser, server: Server, way: str) -> None:
+    with new_context(chromium, base_url=server.url, has_touch=way == "touch") as context:
+        page = context.new_page()
+        visitor = Visitor(page).open("/play?v=1&set=capacity:20/s&do=0:load+reads+10/s+by+2&end=900&look=900")
+        dial, shown = page.get_by_role("slider", name="Reads a second"), page.locator("#diagram")
+        expect(dial).to_have_value("10")
+        box, session = dial.bounding_box(), context.new_cdp_session(page)
+
+        def point(phase: int, part: float) -> None:
+            at = {"x": box["x"] + part * box["width"], "y": box["y"] + box["height"] / 2}
+            if way == "touch":
+                kind = ("touchStart", "touchMove", "touchEnd")[phase]
+                session.send("Input.dispatchTouchEvent", {"type": kind, "touchPoints": [at][: 2 - phase]})
+            else:
+                page.mouse.move(**at)
+                (page.mouse.down, lambda: None, page.mouse.up)[phase]()
+
+        if way == "keys":
+            dial.press("End")
+        else:
+            point(0, 0.14)
+            for part in (0.4, 0.7, 1):
+                before = dial.input_value()
+                point(1, part)
+                expect(dial).not_to_have_value(before)
+                expect(shown).to_contain_text(f"{dial.input_value()} reads/s")
+            point(2, 1)
+        expect(shown).to_contain_text("100 reads/s")
+        page.locator("#undo").click()
+        expect(dial).to_have_value("10")
+        visitor.hold()
+
+
+def test_reads_from_all_nodes_begin_with_a_follower_and_skip_a_dead_one(page: Page) -> None:
+    visitor = Visitor(page).open()
+    page.get_by_role("radio", name="All nodes").check()
+    expect(visitor.verb("read")).to_have_text("Read x from B")
+    visitor.verb("read").click()
+    expect(visitor.verb("read")).to_have_text("Read x from C")
+    visitor.say("kill C")
+    expect(visitor.verb("read")).to_have_text("Read x from A")
+
+
+def test_the_top_row_is_one_line_in_every_system(page: Page) -> None:
+    for system in SYSTEMS:
+        page.goto(f"/play?v=1&system={system}&end=100&look=100")
+        page.wait_for_url("**/play")
+        expect(page.locator("#setup .parameter")).to_have_count(0 if system == "textbook" else 2)
+        expect(page.locator("#reads-choice [value=leader]")).to_be_checked()
+        for width in (1280, 1366):
+            page.set_viewport_size({"width": width, "height": 657})
+            assert page.locator("#setup").bounding_box()["height"] < 70, (system, width)

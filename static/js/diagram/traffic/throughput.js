@@ -1,9 +1,10 @@
 /** Two figures about the whole cluster: how much of its traffic gets through, and how many reads were stale. */
-import { roundedRate, samplesOf } from "../../core/traffic.js";
+import { roundedRate } from "../../core/traffic.js";
 import { MARGIN } from "../layout/client-row.js";
 import { laneY } from "../layout/wires.js";
 import { bandOf } from "../logs/stack-rows.js";
 import { set, shape, show } from "../svg.js";
+import { throughputOf } from "./rates.js";
 
 /** @import { Layout } from "../layout/layout.js" */
 /** @import { Space } from "../layout/space.js" */
@@ -24,15 +25,13 @@ export class Throughput {
   /** @param {ClusterState} state @param {Layout} layout @param {Space} space */
   draw(state, layout, space) {
     const { logs, look, width, tops, isNarrow } = layout;
-    const demand = logs === "work" && !look.isSketch ? state.traffic?.demand : null;
-    const sample = demand && samplesOf(state).at(-1);
-    show(this.root, Boolean(sample));
-    if (!demand || !sample) return;
-    const { offered } = demand;
-    const served = demand.served ?? Math.min(offered, sample.write.answered + sample.read.answered);
+    const through = logs === "work" && !look.isSketch ? throughputOf(state) : null;
+    show(this.root, through !== null);
+    if (through === null) return;
+    const { offered, served, sample, isSettled } = through;
     // Just after a change, the measured rate is still catching up, which is no shortfall.
     const isShort =
-      served < offered && (demand.served !== null || sample.write.refused + sample.read.refused > 0);
+      served < offered && (isSettled || sample.write.refused + sample.read.refused > 0);
     set(this.root, { class: isShort ? "throughput short" : "throughput" });
     const share = `${roundedRate(served)} of ${roundedRate(offered)}`;
     const size = isNarrow ? 11 : 14;

@@ -8,7 +8,7 @@ import { KINDS, perSecond, reasonWords } from "../../core/traffic.js";
 import { nextTo } from "../layout/placer.js";
 import { drawBack } from "../logs/stacks.js";
 import { clamp, Keyed, SANS, set, shape, show, textWidth, write } from "../svg.js";
-import { capacityOf, fullRateOf, servedBy } from "./rates.js";
+import { capacityOf, fullRateOf, refusalOf, servedBy } from "./rates.js";
 
 /** @import { Box } from "../layout/box.js" */
 /** @import { Layout } from "../layout/layout.js" */
@@ -35,7 +35,7 @@ export class Work {
       const column = drawBack(figure.back, layout, node, space);
       const [capacity, served] = [capacityOf(state, node), servedBy(state, node)];
       const isDead = state.nodes[node].state === "dead";
-      const refusal = isDead ? undefined : state.traffic?.refusals[node];
+      const refusal = isDead ? undefined : refusalOf(state, node);
       // All columns have one scale, so a weaker node's is shorter.
       const height = (column.height * (capacity || fullRate)) / fullRate;
       const tank = { ...column, y: column.y + column.height - height, height };

@@ -2,14 +2,16 @@
 import { byId, setText } from "../../core/dom.js";
 import { kept } from "../../core/kept.js";
 import { programOf } from "../../core/state.js";
+import { whenReady } from "../../links/opening.js";
 import { editLogs } from "../controls/logs-dialog.js";
 import { chooseScenario, Progress } from "../controls/scenarios.js";
 import { GivenCard } from "./given-logs.js";
-import { LoadCard, startOverload } from "./overload.js";
+import { LoadCard, shareReads, startOverload } from "./overload.js";
 import { PreviewCard } from "./preview.js";
 import { Result } from "./result.js";
 
 const CLOSED = "card-closed";
+const SHARE = "share-the-reads";
 
 /** Return what tells a result from others, also after an undo. @param {ResultState | null | undefined} result */
 const keyOf = (result) => (result ? `${result.id}@${result.at_us}` : "");
@@ -48,6 +50,12 @@ export class Card {
     press("close-card", () => this.#setOpen(false, byId("open-card")));
     press("open-card", () => this.#setOpen(true, byId("close-card")));
     this.#setOpen(kept.get(CLOSED) !== "yes");
+    if (location.hash === `#${SHARE}`)
+      void whenReady(page).then(() => {
+        history.replaceState(null, "", location.pathname + location.search); // A reload mustn't start again.
+        this.#setOpen(true);
+        return this.#start(SHARE);
+      });
   }
 
   #dismiss() {
@@ -70,6 +78,7 @@ export class Card {
     if (recipe === undefined) return startOverload(page);
     const systems = systemsOf(this.#items.find(({ dataset }) => dataset.recipe === recipe));
     const system = systems.includes(this.#system) ? this.#system : systems[0];
+    if (recipe === SHARE) return shareReads(page, system);
     await page.restart({ scenario: `try-${recipe}-${system}` });
   }
 
@@ -96,7 +105,7 @@ export class Card {
     const recipe = whole.recipe ?? null;
     const isOld = hasPreview && (whole.result?.at_us ?? 0) < preview.from_us;
     const hasResult = recipe === null && !isOld && !["", this.#dismissed].includes(keyOf(whole.result));
-    const hasLoad = recipe === null && Boolean(whole.traffic?.demand);
+    const hasLoad = recipe === null && Boolean(whole.traffic?.demand ?? whole.traffic?.restore.length);
     // A script without expectations only gives commands, so it has nothing left to tell once they're given.
     const isTelling = script?.lines.some(({ text, done }) => !done || text.startsWith("expect ")) ?? false;
     this.#show("result", hasResult, () => new Result(this.page, (id) => this.#start(id)));

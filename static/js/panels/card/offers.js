@@ -4,7 +4,7 @@ import { block, makeButton, setText } from "../../core/dom.js";
 /** True while an offer is being carried out: a second press would repeat it. */
 let isTaking = false;
 
-/** Carry out an offer, and let time pass, so that its effect shows. @param {Page} page @param {OfferState} offer */
+/** Carry out an offer, and let time pass, so that its effect shows. @param {Page} page @param {Pick<OfferState, "settings" | "commands">} offer */
 export async function take(page, { settings, commands }) {
   if (isTaking) return page.say("Still working on your last request.");
   isTaking = true;

@@ -1,82 +1,114 @@
-/** The card for heavy traffic: how much of it gets through in each setup tried so far, and what to try next. */
-import { make, makeButton, setText } from "../../core/dom.js";
+/** The card for heavy traffic: what the picture shows, what to try next, and how much each number of shards took. */
+import { address } from "../../core/connection.js";
+import { announce } from "../../core/announcer.js";
+import { byId, make, makeButton, setText } from "../../core/dom.js";
 import { CALM } from "../../core/store.js";
 import { countedAs } from "../../core/vocabulary.js";
-import { OVERLOAD, perSecond, roundedRate } from "../../core/traffic.js";
+import { canShareReads, OVERLOAD, perSecond, roundedRate, SHARE_THE_READS, stopCommands } from "../../core/traffic.js";
 import { makeOfferButton, take } from "./offers.js";
 
-export { remedyButton } from "./offers.js";
-
 const ROWS_MAX = 5;
+/** Holds the main button's place, and so the focus, until there's a next step. */
+const MEASURING = { label: "Measuring…", commands: [], settings: null, refusal: "" };
+
+/**
+ * Start a calm cluster.
+ * @param {Page} page
+ * @param {string} system
+ */
+const startCalm = (page, system) => page.restart({ scenario: CALM, settings: system === "textbook" ? {} : { system } });
 
 /** Start a run in which the leader gets more writes than it can handle. @param {Page} page */
 export async function startOverload(page) {
-  const system = page.store.newest?.run.system ?? "textbook";
-  // With the playground's wait before sending, the card would measure that instead of the leader.
-  const settings = { ...(system !== "textbook" && { system }), "send-delay": 0 };
-  if (!(await page.restart({ scenario: CALM, settings }))) return;
   const commands = [...OVERLOAD.settings, `load writes ${OVERLOAD.rate}/s by 2`];
-  await take(page, { label: "", settings: null, commands, refusal: "" });
+  if (await startCalm(page, page.store.newest?.run.system ?? "textbook")) await take(page, { settings: null, commands });
+}
+
+/**
+ * Send the leader too many reads: in the visitor's own cluster if it's fit for that, or else in a new one.
+ * @param {Page} page
+ * @param {string} system
+ */
+export async function shareReads(page, system) {
+  const { whole, start } = page.store;
+  const isFit = start.scenario === CALM && whole?.run.system === system && canShareReads(whole);
+  if (isFit || (await startCalm(page, system))) await take(page, { settings: null, commands: SHARE_THE_READS });
 }
 
 export class LoadCard {
   /** The setups that have been measured, oldest first, by their description. @type {Map<string, ReturnType<typeof makeRow>>} */
   #rows = new Map();
   #run = -1;
+  /** The rate at which the rows were measured. */
+  #offered = 0;
   /** True from an offer that starts a new run until that run has traffic: its rows belong with the others. */
   #isContinued = false;
-  /** The remedy that was just pressed, until the run shows its effect. */
-  #remedy = "";
-  /** The present setup, and its row's name: the remedy that led to it, if that's all that has changed. */
-  #present = { setup: "", name: "" };
 
   /** @param {Page} page */
   constructor(page) {
     this.page = page;
     this.list = make("ol");
+    this.title = make("h2", { tabIndex: -1 });
+    this.says = make("p.guide");
     this.limit = make("p.hint");
-    this.reason = make("p.hint");
-    this.buttons = [0, 1, 2].map(() => makeOfferButton((offer) => this.#take(offer)));
-    const stop = makeButton("Stop the load", () => page.send("load stop"));
+    this.buttons = [0, 1].map(() => makeOfferButton((offer) => this.#take(offer)));
+    this.buttons[0].root.classList.add("primary");
+    this.lesson = make("a.button", { href: address("lessons/sharding") }, "Learn about shards");
+    const stop = makeButton("Stop the traffic", () => take(page, { settings: null, commands: stopCommands(page.store.whole) }));
     this.root = make(
       "section.load-card",
-      make("h2", { tabIndex: -1 }, "How much gets through"),
-      make("div.offers", ...this.buttons.map(({ root }) => root), stop),
+      this.title,
+      this.says,
+      make("div.offers", ...this.buttons.map(({ root }) => root), this.lesson, stop),
       this.limit,
       this.list,
-      this.reason,
     );
   }
 
   /** @param {OfferState} offer */
   #take(offer) {
-    const { whole } = this.page.store;
     this.#isContinued = offer.settings !== null;
-    this.#remedy = whole?.traffic?.demand?.offers.some(({ label }) => label === offer.label)
-      ? ""
-      : offer.label;
     void take(this.page, offer);
   }
 
   change() {
     const { whole, run, branches } = this.page.store;
-    const demand = whole?.traffic?.demand;
-    if (!whole || !demand) return;
+    if (!whole) return;
+    const demand = whole.traffic?.demand ?? null;
+    const hasShards = Number(whole.settings.shards) > 1;
+    const hasReads = Object.values(whole.clients).some(({ load }) => load.read);
+    setText(this.title, !whole.settings.capacity || !demand ? "Traffic" : `Share the ${hasReads ? "reads" : "writes"}`);
+    this.#drawWords(whole, demand);
+    this.#drawOffers(demand, hasShards);
+    // With one shard, the picture has the figure.
+    this.list.hidden = !hasShards;
+    if (!demand) return;
     if (run !== this.#run) {
       if (branches.length < 2 && !this.#isContinued) this.#rows.clear();
-      [this.#run, this.#isContinued, this.#present] = [run, false, { setup: "", name: "" }];
+      [this.#run, this.#isContinued] = [run, false];
     }
     this.#drawRows(describe(whole), demand);
-    // The narrator gives the reason, unless it's following something that the person did.
-    setText(this.reason, demand.cause && whole.summary?.is_aside === false ? demand.says : "");
-    this.#drawOffers(demand, Number(whole.settings.shards));
   }
 
-  /** @param {string} setup @param {DemandState} demand */
-  #drawRows(setup, { offered, served }) {
-    if (setup !== this.#present.setup) this.#present = { setup, name: setup };
-    if (this.#remedy && served === null) [this.#present.name, this.#remedy] = [`After “${this.#remedy}”`, ""];
-    const { name } = this.#present;
+  /**
+   * @param {ClusterState} state
+   * @param {DemandState | null} demand
+   */
+  #drawWords({ summary, shards }, demand) {
+    if (demand === null) return setText(this.says, "No requests are being sent.");
+    const { guide, cause, says } = demand;
+    // The narrator gives the reason, unless it's following something that the person did, or has no room.
+    const isUntold = () => summary?.is_aside === false || !byId("narration").checkVisibility({ visibilityProperty: true });
+    const hint = shards.length > 1 ? "" : "Watch the columns, or turn the dials above them.";
+    const words = guide?.says ?? (cause && isUntold() ? says : hint);
+    if (guide?.action && words !== this.says.textContent) announce(words);
+    setText(this.says, words);
+  }
+
+  /** @param {string} name @param {DemandState} demand */
+  #drawRows(name, { offered, served }) {
+    if (offered !== this.#offered) this.#rows.clear();
+    this.#offered = offered;
     const row = this.#rows.get(name) ?? makeRow(name);
     this.#rows.set(name, row);
     for (const [other, { root, isMeasured }] of this.#rows) {
@@ -93,21 +125,23 @@ export class LoadCard {
     setText(row.amount, served === null ? "measuring…" : `${roundedRate(served)} of ${perSecond(offered)}`);
   }
 
-  /** @param {DemandState} demand @param {number} shards */
-  #drawOffers({ served, offered, remedy, offers: [addShard, keys] }, shards) {
-    const wait = this.page.isPlaying
-      ? "Still measuring. Try again in a moment."
-      : "Press Play to measure this first.";
-    const isExtra = remedy !== null && remedy.label !== addShard.label && remedy.label !== keys.label;
+  /**
+   * @param {DemandState | null} demand
+   * @param {boolean} hasShards
+   */
+  #drawOffers(demand, hasShards) {
+    const { guide, remedy, cause, served, offers = [] } = demand ?? {};
+    const [addShard = null, keys = null] = offers;
+    const wait = this.page.isPlaying ? "Still measuring. Try again in a moment." : "Press Play to measure this first.";
+    const advised = guide ? guide.action : remedy;
     // A hot key only shows something where there are shards to defeat.
-    const hasKeys = shards > 1 || remedy?.label === keys.label;
-    const next = remedy ?? (served === offered && hasKeys ? keys : null);
-    [isExtra ? remedy : null, addShard, hasKeys ? keys : null].forEach((offer, place) => {
-      const { root, show } = this.buttons[place];
-      show(offer, served === null && offer !== remedy ? wait : "");
-      root.classList.toggle("primary", offer?.label === next?.label);
-    });
-    setText(this.limit, shards === 1 ? addShard.refusal : "");
+    const next = advised ?? (served === null ? MEASURING : hasShards ? keys : null);
+    const other = hasShards && served !== null ? offers.find(({ label, refusal }) => label !== next?.label && !refusal) : null;
+    this.buttons[0].show(next, next === MEASURING ? wait : "");
+    this.buttons[1].show(other ?? null);
+    const limit = next === null && cause === "capacity" ? (addShard?.refusal ?? "") : "";
+    setText(this.limit, limit);
+    this.lesson.hidden = limit === "";
   }
 }
 

@@ -2,8 +2,10 @@
  * The controls of a cluster: the setup row, the verbs, and the drawer behind *More settings*. Every action is a
  * command, and everything shown is read back from the run.
  */
-import { byId } from "../../core/dom.js";
+import { byId, setText } from "../../core/dom.js";
+import { capital } from "../../core/phrases.js";
 import { programOf } from "../../core/state.js";
+import { wordsOf } from "../../core/vocabulary.js";
 import { whenReady } from "../../links/opening.js";
 import { chooseSystem } from "../system/menu.js";
 import { loadPanel } from "../system/panel.js";
@@ -114,6 +116,7 @@ export class Controls {
     if (parts.every((part, place) => part === this.#drawn[place])) return;
     this.#drawn = parts;
     drawChoices(page, state);
+    drawReads(state);
     this.#program?.draw(state);
     this.operations.draw();
     this.verbs.draw(state);
@@ -140,6 +143,16 @@ function drawChoices(page, { settings }) {
     }
     group.hidden = radios.every((radio) => radio.hasAttribute("data-kept"));
   }
+}
+
+/** Show where reads go. The drawer has further routes, and then neither choice is marked. @param {ClusterState} state */
+function drawReads(state) {
+  const group = document.getElementById("reads-choice");
+  if (group === null) return;
+  group.hidden = programOf(state) !== "";
+  for (const radio of group.querySelectorAll("input")) radio.checked = radio.value === state.settings.reads;
+  setText(byId("reads-leader"), capital(wordsOf(state).leader));
+  setText(byId("reads-all"), `All ${wordsOf(state).nodes}`);
 }
 
 /** Mark the switch that the home page has spoken of, until it's first used. */

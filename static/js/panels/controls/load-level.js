@@ -2,7 +2,7 @@
 import { byId, setText } from "../../core/dom.js";
 import { capital, withArticle } from "../../core/phrases.js";
 import { wordsOf } from "../../core/vocabulary.js";
-import { KINDS, MANY_KEYS, OVERLOAD } from "../../core/traffic.js";
+import { KINDS, MANY_KEYS, OVERLOAD, stopCommands } from "../../core/traffic.js";
 
 /** The key of light traffic in one shard, so that the visitor's own keys stay untouched. */
 export const LOAD_KEY = "y";
@@ -12,10 +12,12 @@ const RATES = { gentle: 0.5, busy: 8 };
 const BUSY_CAPACITY = 20;
 
 /** Return the commands that set the load to a level. @param {ClusterState} state @param {string} level */
-export function loadCommands({ clients, settings }, level) {
-  if (level === "off") return ["load stop"];
+export function loadCommands(state, level) {
+  const { clients, settings } = state;
   // A lesson's text relies on its own settings.
-  const ifFree = (/** @type {string[]} */ lines) => (document.body.dataset.page === "play" ? lines : []);
+  const isFree = document.body.dataset.page === "play";
+  if (level === "off") return isFree ? stopCommands(state) : ["load stop"];
+  const ifFree = (/** @type {string[]} */ lines) => (isFree ? lines : []);
   // Background traffic uses the last client, and leaves the others to the visitor.
   const client = Object.keys(clients).at(-1);
   if (level === "overload")
@@ -24,8 +26,8 @@ export function loadCommands({ clients, settings }, level) {
   const isSpread = isBusy || settings.shards !== 1;
   // Without a capacity, no machine would ever look busy.
   const wanted = [
-    ...(isSpread && Number(settings.keys) < MANY_KEYS ? [`set keys ${MANY_KEYS}`] : []),
     ...(isBusy && !settings.capacity ? [`set capacity ${BUSY_CAPACITY}/s`, "set outstanding none"] : []),
+    ...(isSpread && Number(settings.keys) < MANY_KEYS ? [`set keys ${MANY_KEYS}`] : []),
   ];
   const traffic = `${RATES[isBusy ? "busy" : "gentle"]}/s${isSpread ? "" : ` on ${LOAD_KEY}`} by ${client}`;
   return [...ifFree(wanted), ...KINDS.map((kind) => `load ${kind}s ${traffic}`)];

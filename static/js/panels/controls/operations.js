@@ -1,7 +1,7 @@
 /** *Write* and *Read*, and the options behind their arrows: key, value, client and node. */
 import { byId, placeBeside, setText } from "../../core/dom.js";
 import { quoted, spelled } from "../../core/phrases.js";
-import { programOf } from "../../core/state.js";
+import { programOf, replicaOf } from "../../core/state.js";
 import { wordsOf } from "../../core/vocabulary.js";
 import { numberedLabel } from "../../diagram/wording.js";
 import { field, fill, list, offer, readRoutes } from "./fields.js";
@@ -72,7 +72,10 @@ export class Operations {
   /** Return the command for `write`, `read` or `delete`, with the chosen options. @param {string} verb */
   #command(verb) {
     const [key, value, expected] = ["key", "value", "expected"].map(typed);
-    const node = list(verb === "read" ? "reads" : "write-to").value;
+    const { whole } = this.page.store;
+    // A read for the leader stays free to follow it elsewhere.
+    const inTurn = whole?.settings.reads === "round-robin" ? nextReader(whole) : "";
+    const node = verb === "read" ? list("reads").value || inTurn : list("write-to").value;
     const route = `by ${list("clients").value}${node && ` ${verb === "read" ? "from" : "to"} ${node}`}`;
     if (verb !== "write") return `${verb} ${quoted(key)} ${route}`;
     if (list("function").value) return `compute ${quoted(key)} ${list("function").value} ${route}`;
@@ -110,7 +113,7 @@ export class Operations {
     field("value").disabled = field("expected").disabled = call !== "";
     const [key, ...own] = ["key", "value", "expected"].map((id) => typed(id) && spelled(typed(id)));
     const [value, expected] = call ? [call, ""] : own;
-    const [clients, to, from] = [list("clients"), list("write-to").value, list("reads").value];
+    const [clients, to, from] = [list("clients"), list("write-to").value, list("reads").value || nextReader(state)];
     const by = clients.selectedIndex > 0 ? ` as client ${clients.value}` : "";
     setText(
       buttonOf("write"),
@@ -134,6 +137,22 @@ export class Operations {
     }
     byId("cas-form").hidden = !page.offers("cas x 1 2");
   }
+}
+
+/** Return the node that the playground's next read asks, or "" if that's open. Followers have the first turns. @param {ClusterState} state */
+function nextReader(state) {
+  const { nodes, clients, leaders, links, operations, settings } = state;
+  if (document.body.dataset.page !== "play" || leaders.length > 1 || programOf(state)) return "";
+  const client = list("clients").value;
+  const running = Object.keys(nodes).filter((node) => nodes[node].state === "up" && nodes[node].replicas[0]);
+  const leading = running.filter((node) => replicaOf(state, node).role === "leader");
+  if (settings.reads === "leader") return leading.find((node) => node === clients[client]?.knows[0]) ?? leaders[0] ?? "";
+  if (settings.reads !== "round-robin") return "";
+  const turns = [...running.filter((node) => !leading.includes(node)), ...leading].filter(
+    (node) => replicaOf(state, node).voter && !links[`${client}>${node}`]?.cut,
+  );
+  const last = Object.values(operations).findLast(({ kind, background }) => kind === "read" && !background);
+  return turns[(turns.indexOf(last?.target ?? "") + 1) % turns.length] ?? "";
 }
 
 /** Return the `key`, `client` or `value` that *Write* has in a lesson's task. @param {string} part */

@@ -13,7 +13,7 @@ import { KeyMoments } from "./moments.js";
 import { makeNameKey } from "./node-names.js";
 import { Outcomes } from "./outcomes.js";
 import { enlarge, sizeOf } from "./print.js";
-import { foldForFigure, menuOf, needsTime, shardVerbs, verbsOf } from "./verbs.js";
+import { foldForFigure, menuOf, needsTime, shardVerbs, verbsOf, withTraffic } from "./verbs.js";
 import { showsWork } from "../../diagram/traffic/rates.js";
 
 /** How long a refusal, or the news that the run is slowed, takes the caption's place. */
@@ -47,8 +47,10 @@ export class LiveScene {
   constructor(sheet, page, verbs = verbsOf, from = null, isWhatIf = false) {
     const { store } = this;
     this.sheet = sheet;
-    this.verbs = () =>
-      isWhatIf && from?.is_moment ? foldForFigure(verbs(store, from.offers)) : verbs(store);
+    this.verbs = () => {
+      if (isWhatIf && from?.is_moment) return foldForFigure(verbs(store, from.offers));
+      return verbs === verbsOf && !isWhatIf ? withTraffic(store, verbs(store)) : verbs(store);
+    };
     /** The picture to show unless the speaker chooses the other. */
     this.isSpaceTime = isWhatIf && from?.is_space_time === true;
     this.followsRun = from?.topics === undefined;
@@ -189,7 +191,9 @@ export class LiveScene {
     if (slowed === undefined) this.#slowedAtMs = atMs;
     const isNews = atMs - this.#slowedAtMs < REFUSAL_MS;
     const trouble = (atMs < this.#trouble.untilMs && this.#trouble.says) || (isNews ? notice : "");
-    const between = { text: state?.summary ? sentenceOf(state.summary) : "", tone: "info" };
+    const demand = state?.traffic?.restore.length && !this.outcomes ? state.traffic.demand : null;
+    const news = demand?.guide?.says ?? (state?.summary?.is_aside ? demand?.says : null);
+    const between = { text: news ?? (state?.summary ? sentenceOf(state.summary) : ""), tone: "info" };
     const said = state && !this.outcomes?.isShown ? captionOf(state, timeUs) : null;
     const caption = hold ? { text: hold.says, tone: "info" } : said;
     const { text, tone } = trouble ? { text: trouble, tone: "bad" } : (caption ?? between);

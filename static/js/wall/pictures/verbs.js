@@ -1,5 +1,6 @@
 /** The few verbs of a live cluster on the wall. */
 import { programOf } from "../../core/state.js";
+import { canShareReads, SHARE_THE_READS, stopCommands } from "../../core/traffic.js";
 import { skinOf, wordsOf } from "../../core/vocabulary.js";
 import { linkActions } from "../../panels/menus/menus.js";
 import { actionsOf, isolationCommands } from "../../panels/menus/node-actions.js";
@@ -9,6 +10,7 @@ import { actingLeadersOf, isCut, leadersOf, neededRepairs, promotions } from "..
 /** @import { Store } from "../../core/store.js" */
 
 const KEY = "x";
+const READ = `Read ${KEY}`;
 const REPLICATIONS = ["async", "semi-sync", "quorum", "sync"];
 
 /**
@@ -34,7 +36,7 @@ export function verbsOf(store, offers) {
     ...(move ? [move] : []),
     ...(move?.skip ? [{ ...sends("Skip that", move.skip), kind: "skip", isEarly: move.isEarly }] : []),
     sends(`Write ${KEY}=${value}`, `write ${KEY} ${value}`),
-    { label: `Read ${KEY}`, more: reads },
+    { label: READ, more: reads },
   ];
   const kill = (/** @type {string} */ label, /** @type {string} */ node) =>
     /** @type {Action} */ ({ ...sends(label, `kill ${node}`), tone: "danger" });
@@ -79,6 +81,30 @@ export function verbsOf(store, offers) {
       more: REPLICATIONS.map((name) => sends(name, `set replication ${name}`)),
     });
   return verbs;
+}
+
+/**
+ * Add *Share the reads* to a playground's reads. While it runs, its next step leads, and the rarer verbs fold away.
+ * @param {Store} store
+ * @param {Action[]} verbs
+ * @returns {Action[]}
+ */
+export function withTraffic({ whole }, verbs) {
+  if (whole === null) return verbs;
+  if (!whole.traffic?.restore.length) {
+    const start = canShareReads(whole) ? [{ label: "Share the reads", commands: SHARE_THE_READS }] : [];
+    return verbs.map((verb) => (verb.label === READ ? { ...verb, more: [...(verb.more ?? []), ...start] } : verb));
+  }
+  const { guide, remedy, served } = whole.traffic.demand ?? {};
+  const next = guide ? guide.action : remedy;
+  const waiting = served === null ? [{ label: "Measuring…", isEarly: true }] : [];
+  const steps = next && !next.settings ? [{ label: next.label, commands: next.commands }] : waiting;
+  return [
+    ...steps.map((step) => ({ ...step, kind: "move" })),
+    ...verbs.slice(0, 2),
+    { label: "More…", more: verbs.slice(2) },
+    { label: "Stop the traffic", commands: stopCommands(whole) },
+  ];
 }
 
 /** Put all verbs into one menu, except a figure's own move and settings. @param {Action[]} verbs @returns {Action[]} */
@@ -140,8 +166,8 @@ const sends = (label, command) => ({ label, commands: [command] });
 
 /** Return a number that hasn't been written to the key yet. @param {ClusterState} state */
 function nextValue({ operations }) {
-  const written = Object.values(operations).map(({ key, value }) =>
-    key === KEY && /^\d{1,8}$/.test(value ?? "") ? Number(value) : 0,
+  const written = Object.values(operations).map(({ key, value, background }) =>
+    !background && key === KEY && /^\d{1,8}$/.test(value ?? "") ? Number(value) : 0,
   );
   return Math.max(0, ...written) + 1;
 }

@@ -1,0 +1,104 @@
+"""Part `traffic`: how soon the columns follow a dial in *Share the reads*, alone and for a class.
+
+The class gives the commands that the page has sent to start the story.
+"""
+
+from __future__ import annotations
+
+import json
+from contextlib import closing
+from statistics import median
+from time import perf_counter
+from typing import TYPE_CHECKING
+
+from .browser import COLLECT_FRAMES, FRAME_SECONDS, FRAMES_PER_SECOND, SERVE, in_chromium, served, visited
+from .measure import percentile
+from .neighbours import Tab, Visitor
+from .report import Row
+from .websockets import Clients
+
+if TYPE_CHECKING:
+    from playwright.sync_api import Browser
+
+FOLLOW_MS_MAX, SETTLE_MS_MAX, ANSWER_MS_MAX = 300, 4000, 250
+VISITORS, TURNS, TURN_SECONDS = 30, 20, 0.5
+RATES = (6, 42, 12, 36, 6)
+"""Reads a second. Three nodes share each of them evenly."""
+
+TURN = """async (rate) => {
+  const dial = document.querySelector(".dial[name=read]");
+  const columns = [...document.querySelectorAll(".work")];
+  const heightOf = (column) => Number(column.querySelector(".level.reads").getAttribute("height"));
+  const height = () => columns.reduce((sum, column) => sum + heightOf(column), 0);
+  const [before, direction, began] = [height(), Math.sign(rate - dial.value), performance.now()];
+  dial.value = rate;
+  dial.dispatchEvent(new Event("input"));
+  let [followed, settled] = [Infinity, 0];
+  for (let ms = 0; ms < 6000; ms = performance.now() - began) {
+    if ((height() - before) * direction >= columns.length) followed = Math.min(followed, ms);
+    if (!columns.every((column) => column.ariaLabel.includes(` ${rate / 3} reads`))) settled = ms;
+    await new Promise((go) => requestAnimationFrame(() => setTimeout(go)));
+  }
+  return [followed, settled];
+}"""
+"""Turns the dial. Times the columns' first pixel in that direction, and their last wrong figure."""
+
+
+def traffic() -> list[Row]:
+    """Measure one page, and then a class on the same server."""
+
+    def measure(browser: Browser) -> list[Row]:
+        with served(*SERVE) as server:
+            rows, commands = _page_rows(browser, server)
+            alone, together = (_answers_p99_ms(server, commands, count) for count in (1, VISITORS))
+        cells = f"{together:.0f} ms", f"{alone:.0f} ms, alone", together / alone
+        name = f"traffic: answers to {VISITORS} visitors' dials, p99"
+        return [*rows, Row(name, *cells, f"< {ANSWER_MS_MAX} ms", together < ANSWER_MS_MAX)]
+
+    return in_chromium("traffic", measure)
+
+
+def _page_rows(browser: Browser, server: str) -> tuple[list[Row], list[str]]:
+    sent: list[str] = []
+    with visited(browser, "about:blank") as page:
+        page.on("websocket", lambda socket: socket.on("framesent", lambda frame: sent.append(str(frame))))
+        page.goto(f"{server}/play", wait_until="networkidle")
+        calm = 1000 / median(page.evaluate(COLLECT_FRAMES, FRAME_SECONDS))
+        for name in ("Share the reads", "Read from all nodes"):
+            page.get_by_role("button", name=name).click()
+        page.get_by_role("button", name="Add a follower").wait_for()
+        commands = [json.loads(each[each.index("[") :])[1]["text"] for each in sent if '["command"' in each]
+        rate = 1000 / median(page.evaluate(COLLECT_FRAMES, FRAME_SECONDS))
+        followed, settled = map(median, zip(*(page.evaluate(TURN, each) for each in RATES), strict=True))
+        page.get_by_role("button", name="Pause playback").click()
+    rows = [
+        Row(f"traffic: {what}, median", f"{ms:.0f} ms", target=f"< {most} ms", is_met=ms < most)
+        for what, ms, most in (
+            ("a dial to the columns' first move", followed, FOLLOW_MS_MAX),
+            ("… until they've settled", settled, SETTLE_MS_MAX),
+        )
+    ]
+    cells = f"{rate:.0f} fps median", f"{calm:.0f} fps, without traffic", calm / rate
+    rows.append(Row("traffic: frames", *cells, f"≥ {FRAMES_PER_SECOND:g} fps", rate >= FRAMES_PER_SECOND))
+    return rows, commands
+
+
+def _answers_p99_ms(server: str, commands: list[str], count: int) -> float:
+    """Let visitors start the story, and then turn a dial twice a second each."""
+    tabs: list[Tab] = []
+    with closing(Clients()) as clients:
+        for _ in range(count):
+            with closing(Visitor(server)) as visitor:
+                tabs += clients.add([Tab(server, visitor.token)])
+        sent_at: dict[tuple[Tab, int], float] = {}
+        turns = [f"load reads {30 + 2 * (turn % 8)}/s by 2" for turn in range(TURNS)]
+        for number, text in enumerate([*commands, *turns], 1):
+            for tab in tabs:
+                sent_at[tab, number] = perf_counter()
+                tab.emit("command", {"text": text}, number)
+                clients.rest(TURN_SECONDS / count)
+        for tab in tabs:
+            tab.emit("playback", {"action": "pause"}, number + 1)
+        clients.wait(tabs, lambda tab: len(tab.answers) > number)
+    assert commands and all(answer["ok"] for tab in tabs for _, answer in tab.answers.values())
+    return percentile([(tab.answers[each][0] - at) * 1000 for (tab, each), at in sent_at.items()], 99)

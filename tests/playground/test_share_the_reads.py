@@ -1,0 +1,102 @@
+"""*Share the reads*: its steps, and the balancer, queue and backup that they rest on."""
+
+from collections import Counter
+
+import pytest
+
+from server.cluster import events
+from tests.support import tiers
+from tests.support.playground import Player
+from tests.support.traffic import play, playground, story_commands
+
+SPREAD = "set reads round-robin"
+
+
+def story(*lines, system="textbook", seconds=4):
+    return play(playground(system), *story_commands(), *lines, seconds=seconds)
+
+
+def demand(run):
+    return run.state["traffic"]["demand"]
+
+
+def reads_after(run, *lines, seconds):
+    first = run.event_count
+    play(run, *lines, seconds=seconds)
+    return Counter(each.node for each in run.simulation.trace[first:] if type(each) is events.ReadAnswered)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "system",
+    tiers.cases(["textbook", "postgresql", "mysql", "mariadb", "redis", "raft"], by_day=["textbook", "mysql"]),
+)
+def test_the_steps_show_that_followers_share_reads_but_not_writes(system):
+    run, served = story(system=system), []
+    for _ in range(7):
+        served.append(round(demand(run)["served"]))
+        if (action := demand(run)["guide"]["action"]) is None:
+            break
+        play(run, *action["commands"], seconds=12 if system == "redis" else 7)
+    assert served == [20, 40, 40, 40, 20, 20] + [30] * (system == "textbook")
+    assert "shards" in demand(run)["guide"]["says"]
+    assert not run.state.get("result")
+
+
+@pytest.mark.parametrize("fault", ["kill C", "pause C", "cut client 2 C"])
+def test_a_missing_followers_share_is_spread_evenly(fault):
+    run = play(story(SPREAD, "add D", seconds=1), fault, seconds=0.5)
+    assert reads_after(run, seconds=2) == pytest.approx({"A": 24, "B": 24, "D": 24}, abs=1)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("system", ["textbook", "postgresql", "mysql"])
+def test_a_late_follower_gets_no_reads_until_it_has_applied_the_log_and_then_helps(system):
+    run = story(SPREAD, system=system, seconds=60)
+    assert "D" not in reads_after(run, "add D", seconds=1.5)
+    assert "caught up" not in run.state["summary"]["text"]
+    assert demand(run)["guide"]["says"].startswith("D answers no reads yet. It still has")
+    assert reads_after(play(run, seconds=2), seconds=2)["D"] == pytest.approx(18, abs=1)
+    play(run, "kill C", seconds=20)
+    assert "C" not in reads_after(run, "restart C", seconds=3)
+    assert "C" in reads_after(run, seconds=10)
+
+
+def test_a_full_leader_takes_half_of_each_kind_and_all_of_your_own():
+    run = story()
+    assert run.state["nodes"]["A"]["write_percent"] == pytest.approx(10, abs=2)
+    for value in range(5):
+        play(run, f"write mine {value}", "read mine", seconds=0.61)
+    own = [each for each in run.state["operations"].values() if each["key"] == "mine"]
+    assert {each["outcome"] for each in own} == {"ok"}
+    play(run, "load reads 100/s by 2", seconds=3)
+    assert [each for each in run.state["operations"].values() if each["key"] == "mine"] == own[-2:]
+    assert run.state["run"]["names"] == {"1": "you"}
+
+
+@pytest.mark.parametrize("system", ["textbook", "postgresql"])
+def test_stopping_restores_your_own_settings(system):
+    run = play(playground(system), "set latency 70ms", "set reads any", seconds=0)
+    before = run.simulation.settings
+    play(run, *story_commands(), SPREAD, "set capacity 40/s", seconds=0.5)
+    play(run, "load stop", *run.state["traffic"]["restore"], seconds=0)
+    assert (run.simulation.settings, run.state["traffic"]["restore"]) == (before, [])
+
+
+def test_stale_reads_of_light_traffic_leave_the_card_alone():
+    run = play(playground(), SPREAD, "load writes 2/s on y by 2", "load reads 3/s on y by 2")
+    assert any(each["stale"] for each in run.state["operations"].values())
+    assert not run.state.get("result")
+
+
+@pytest.mark.night
+def test_ten_minutes_reach_no_limit():
+    player = Player()
+    player.give(*story_commands(), SPREAD)
+    for second in range(600):
+        player.give(f"load reads {30 + second % 10}/s by 2")
+        player.wait(1)
+    player.give("add D", "wait 8")
+    assert player.run.now_us > 590e6
+    assert demand(player.run)["guide"]["action"]["label"] == "Kill C"
+    assert not any(type(each) is events.LimitReached for each in player.run.simulation.trace)
