@@ -72,10 +72,10 @@ class Replica:
     """One replica of one shard."""
 
     __slots__ = (
-        "_apply", "_applying_count", "_evaluator", "_snapshot", "_tries", "_waiting_reads", "applied_index",
-        "commit_index", "deleted", "is_closed", "is_rebuilding", "is_voter", "leader", "led_term", "log",
-        "machine", "majority", "members", "members_index", "placement", "refused_cas", "role", "round",
-        "shard", "store", "term", "voting_peers", "_backup_index", "_catch_up_index",
+        "_apply", "_applying_count", "_backup_index", "_catch_up_index", "_evaluator", "_snapshot", "_tries",
+        "_waiting_reads", "applied_index", "commit_index", "deleted", "is_closed", "is_rebuilding",
+        "is_voter", "leader", "led_term", "log", "machine", "majority", "members", "members_index",
+        "placement", "refused_cas", "role", "round", "shard", "store", "term", "voting_peers",
     )  # fmt: skip
 
     needs_majority = True

@@ -85,7 +85,13 @@ class Meter:
     def _begin(self, at_us: int) -> list[Patch]:
         self.due_us, self.kinds = at_us + SAMPLE_US, NOTED.union(_COUNTERS)
         demand, restore = self._demand.describe(None, Counter()), self._demand.restoring_commands()
-        traffic: TrafficState = {"samples": {}, "flows": [], "refusals": {}, "demand": demand, "restore": restore}
+        traffic: TrafficState = {
+            "samples": {},
+            "flows": [],
+            "refusals": {},
+            "demand": demand,
+            "restore": restore,
+        }
         return [self._projection.amend(["traffic"], traffic)]
 
     def _show_restore(self) -> list[Patch]:

@@ -100,5 +100,6 @@ def _answers_p99_ms(server: str, commands: list[str], count: int) -> float:
         for tab in tabs:
             tab.emit("playback", {"action": "pause"}, number + 1)
         clients.wait(tabs, lambda tab: len(tab.answers) > number)
-    assert commands and all(answer["ok"] for tab in tabs for _, answer in tab.answers.values())
+    assert commands
+    assert all(answer["ok"] for tab in tabs for _, answer in tab.answers.values())
     return percentile([(tab.answers[each][0] - at) * 1000 for (tab, each), at in sent_at.items()], 99)

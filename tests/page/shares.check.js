@@ -17,7 +17,10 @@ test("each share is as high as the work that was done", () => {
       for (const kind of ["writes", "reads"]) {
         const drawn = (view.state.settings.capacity * height(`.level.${kind}`)) / height(".tank");
         const counted = served[`${node} ${kind}`] ?? 0;
-        assert.ok(Math.abs(drawn - counted) <= (isRegular ? 0.6 : 1.4), `${node} ${kind}: ${drawn}, ${counted}`);
+        assert.ok(
+          Math.abs(drawn - counted) <= (isRegular ? 0.6 : 1.4),
+          `${node} ${kind}: ${drawn}, ${counted}`,
+        );
       }
     }
   }

@@ -169,3 +169,16 @@ test("a past that begins after the page's own isn't asked for again", () => {
   assert.ok(store.takeHistory({ run: 1, state: {}, steps: [{ sequence: 70, at_us: 70, patches: [] }] }));
   assert.equal(store.lacksPast, false);
 });
+
+test("under heavy traffic, only a person's own stale read gets a mark", () => {
+  const operations = { 1: { background: true }, 2: { background: false } };
+  const store = storeAt({ operations, traffic: { demand: {} } }, 0, 0);
+  const steps = [1, 2].map((id) => ({
+    sequence: id,
+    at_us: id,
+    name: "read.answered",
+    patches: [["=", ["operations", id, "stale"], true]],
+  }));
+  store.takeFrame({ number: 1, now_us: 2, playing: false, speed: 1, sequence: 2, steps });
+  assert.deepEqual(store.marks, [{ kind: "stale", at_us: 2, sequence: 2 }]);
+});

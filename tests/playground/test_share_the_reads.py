@@ -29,7 +29,9 @@ def reads_after(run, *lines, seconds):
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "system",
-    tiers.cases(["textbook", "postgresql", "mysql", "mariadb", "redis", "raft"], by_day=["textbook", "mysql"]),
+    tiers.cases(
+        ["textbook", "postgresql", "mysql", "mariadb", "redis", "raft"], by_day=["textbook", "mysql"]
+    ),
 )
 def test_the_steps_show_that_followers_share_reads_but_not_writes(system):
     run, served = story(system=system), []

@@ -103,7 +103,8 @@ const isRoutine = ({ name, patches }, { traffic, operations }) =>
   Boolean(traffic?.demand) &&
   ROUTINE.includes(name) &&
   !patches.some(
-    ([, [holder, id, field]]) => holder === "operations" && (field === "lost" || operations[id]?.background === false),
+    ([, [holder, id, field]]) =>
+      holder === "operations" && (field === "lost" || operations[id]?.background === false),
   );
 
 /** @type {Record<string, MarkKind>} marks for events whose name alone decides the kind */
@@ -331,7 +332,8 @@ export class Store {
       for (const patch of step.patches) state = applyPatch(state, patch, fresh);
       this.steps.push(step);
       this.sequence = step.sequence;
-      for (const kind of isRoutine(step, state) ? [] : marksOf(step)) this.marks.push({ kind, at_us: step.at_us, sequence: step.sequence });
+      for (const kind of isRoutine(step, state) ? [] : marksOf(step))
+        this.marks.push({ kind, at_us: step.at_us, sequence: step.sequence });
       if (this.steps.length - this.#keyframes[this.#keyframes.length - 1].position >= STEPS_PER_KEYFRAME) {
         this.#keyframes.push({ position: this.steps.length, state });
         fresh = new Set(); // The saved document must not change in place.

@@ -1089,6 +1089,12 @@ interface OfferState {
   refusal: string;
 }
 
+/** A step of *Share the reads*. */
+interface GuideState {
+  says: string;
+  action: OfferState | null;
+}
+
 /** The background traffic that the clients were asked to send, and how much of it gets through. */
 interface DemandState {
   /** Requests a second. */
@@ -1105,6 +1111,7 @@ interface DemandState {
   remedy: OfferState | null;
   /** Other things to try: one more shard, and other keys. */
   offers: OfferState[];
+  guide: GuideState | null;
 }
 
 /** Measurements of all operations, however many there are. */
@@ -1116,6 +1123,8 @@ interface TrafficState {
   refusals: Record<string, RefusalState>;
   /** `None` while there's no background traffic. */
   demand: DemandState | null;
+  /** The commands that bring back the settings from before a command gave the nodes a capacity. */
+  restore: string[];
 }
 
 /** The judges' verdict on one promise. */

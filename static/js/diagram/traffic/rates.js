@@ -32,7 +32,8 @@ export const sentTo = ({ traffic, links }, node, kind) =>
     .reduce((sum, { rate }) => sum + rate, 0);
 
 /** @param {ClusterState} state @param {"write" | "read"} kind */
-const offeredOf = ({ clients }, kind) => total(Object.values(clients).map(({ load }) => 1e6 / (load[kind] ?? Infinity)));
+const offeredOf = ({ clients }, kind) =>
+  total(Object.values(clients).map(({ load }) => 1e6 / (load[kind] ?? Infinity)));
 
 /**
  * Return the writes and reads that a node serves each second. While everything gets through, the chance in the
@@ -71,7 +72,9 @@ export function refusalOf(state, node) {
   const refusal = /** @type {RefusalState | undefined} */ (refusals[node]);
   const through = refusal?.reason === "queue full" && demand ? throughputOf(state) : null;
   if (!refusal || !through) return refusal;
-  const refused = total(Object.values(refusals).map(({ reason, rate }) => (reason === refusal.reason ? rate : 0)));
+  const refused = total(
+    Object.values(refusals).map(({ reason, rate }) => (reason === refusal.reason ? rate : 0)),
+  );
   const missing = through.offered - Math.round(through.served);
   // Other requests may be waiting, or lost.
   if (missing - refused > STRAY * Math.sqrt(through.offered)) return refusal;

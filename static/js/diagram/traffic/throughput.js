@@ -1,5 +1,6 @@
 /** Two figures about the whole cluster: how much of its traffic gets through, and how many reads were stale. */
 import { roundedRate } from "../../core/traffic.js";
+import { padded } from "../layout/box.js";
 import { MARGIN } from "../layout/client-row.js";
 import { laneY } from "../layout/wires.js";
 import { bandOf } from "../logs/stack-rows.js";
@@ -15,6 +16,8 @@ export class Throughput {
   /** @param {Element} layer */
   constructor(layer) {
     this.root = shape("g", {}, layer);
+    // In a narrow picture, the reads flow behind the words.
+    this.back = shape("rect", { class: "backing", rx: 4 }, this.root);
     this.bars = ["offered", "served"].map((name) =>
       shape("rect", { class: name, height: BAR_HEIGHT, rx: BAR_HEIGHT / 2 }, this.root),
     );
@@ -30,8 +33,7 @@ export class Throughput {
     if (through === null) return;
     const { offered, served, sample, isSettled } = through;
     // Just after a change, the measured rate is still catching up, which is no shortfall.
-    const isShort =
-      served < offered && (isSettled || sample.write.refused + sample.read.refused > 0);
+    const isShort = served < offered && (isSettled || sample.write.refused + sample.read.refused > 0);
     set(this.root, { class: isShort ? "throughput short" : "throughput" });
     const share = `${roundedRate(served)} of ${roundedRate(offered)}`;
     const size = isNarrow ? 11 : 14;
@@ -51,6 +53,8 @@ export class Throughput {
       size,
       anchors: [corner(rows[0], 0), corner(rows[2] + 2, 8)],
       finish: (label) => {
+        show(this.back, label !== null);
+        if (label) set(this.back, padded(label, 2));
         const bar = label && { ...label, y: label.y + label.height + 3, height: BAR_HEIGHT };
         const hasRoom = bar !== null && bar.y + 2 * BAR_HEIGHT < laneY(layout, 0) && space.isFree(bar);
         for (const each of this.bars) show(each, hasRoom);

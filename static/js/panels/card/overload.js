@@ -4,7 +4,14 @@ import { announce } from "../../core/announcer.js";
 import { byId, make, makeButton, setText } from "../../core/dom.js";
 import { CALM } from "../../core/store.js";
 import { countedAs } from "../../core/vocabulary.js";
-import { canShareReads, OVERLOAD, perSecond, roundedRate, SHARE_THE_READS, stopCommands } from "../../core/traffic.js";
+import {
+  canShareReads,
+  OVERLOAD,
+  perSecond,
+  roundedRate,
+  SHARE_THE_READS,
+  stopCommands,
+} from "../../core/traffic.js";
 import { makeOfferButton, take } from "./offers.js";
 
 const ROWS_MAX = 5;
@@ -16,12 +23,14 @@ const MEASURING = { label: "Measuring…", commands: [], settings: null, refusal
  * @param {Page} page
  * @param {string} system
  */
-const startCalm = (page, system) => page.restart({ scenario: CALM, settings: system === "textbook" ? {} : { system } });
+const startCalm = (page, system) =>
+  page.restart({ scenario: CALM, settings: system === "textbook" ? {} : { system } });
 
 /** Start a run in which the leader gets more writes than it can handle. @param {Page} page */
 export async function startOverload(page) {
   const commands = [...OVERLOAD.settings, `load writes ${OVERLOAD.rate}/s by 2`];
-  if (await startCalm(page, page.store.newest?.run.system ?? "textbook")) await take(page, { settings: null, commands });
+  if (await startCalm(page, page.store.newest?.run.system ?? "textbook"))
+    await take(page, { settings: null, commands });
 }
 
 /**
@@ -32,7 +41,8 @@ export async function startOverload(page) {
 export async function shareReads(page, system) {
   const { whole, start } = page.store;
   const isFit = start.scenario === CALM && whole?.run.system === system && canShareReads(whole);
-  if (isFit || (await startCalm(page, system))) await take(page, { settings: null, commands: SHARE_THE_READS });
+  if (isFit || (await startCalm(page, system)))
+    await take(page, { settings: null, commands: SHARE_THE_READS });
 }
 
 export class LoadCard {
@@ -54,7 +64,9 @@ export class LoadCard {
     this.buttons = [0, 1].map(() => makeOfferButton((offer) => this.#take(offer)));
     this.buttons[0].root.classList.add("primary");
     this.lesson = make("a.button", { href: address("lessons/sharding") }, "Learn about shards");
-    const stop = makeButton("Stop the traffic", () => take(page, { settings: null, commands: stopCommands(page.store.whole) }));
+    const stop = makeButton("Stop the traffic", () =>
+      take(page, { settings: null, commands: stopCommands(page.store.whole) }),
+    );
     this.root = make(
       "section.load-card",
       this.title,
@@ -77,7 +89,10 @@ export class LoadCard {
     const demand = whole.traffic?.demand ?? null;
     const hasShards = Number(whole.settings.shards) > 1;
     const hasReads = Object.values(whole.clients).some(({ load }) => load.read);
-    setText(this.title, !whole.settings.capacity || !demand ? "Traffic" : `Share the ${hasReads ? "reads" : "writes"}`);
+    setText(
+      this.title,
+      !whole.settings.capacity || !demand ? "Traffic" : `Share the ${hasReads ? "reads" : "writes"}`,
+    );
     this.#drawWords(whole, demand);
     this.#drawOffers(demand, hasShards);
     // With one shard, the picture has the figure.
@@ -98,7 +113,8 @@ export class LoadCard {
     if (demand === null) return setText(this.says, "No requests are being sent.");
     const { guide, cause, says } = demand;
     // The narrator gives the reason, unless it's following something that the person did, or has no room.
-    const isUntold = () => summary?.is_aside === false || !byId("narration").checkVisibility({ visibilityProperty: true });
+    const isUntold = () =>
+      summary?.is_aside === false || !byId("narration").checkVisibility({ visibilityProperty: true });
     const hint = shards.length > 1 ? "" : "Watch the columns, or turn the dials above them.";
     const words = guide?.says ?? (cause && isUntold() ? says : hint);
     if (guide?.action && words !== this.says.textContent) announce(words);
@@ -132,11 +148,16 @@ export class LoadCard {
   #drawOffers(demand, hasShards) {
     const { guide, remedy, cause, served, offers = [] } = demand ?? {};
     const [addShard = null, keys = null] = offers;
-    const wait = this.page.isPlaying ? "Still measuring. Try again in a moment." : "Press Play to measure this first.";
+    const wait = this.page.isPlaying
+      ? "Still measuring. Try again in a moment."
+      : "Press Play to measure this first.";
     const advised = guide ? guide.action : remedy;
     // A hot key only shows something where there are shards to defeat.
     const next = advised ?? (served === null ? MEASURING : hasShards ? keys : null);
-    const other = hasShards && served !== null ? offers.find(({ label, refusal }) => label !== next?.label && !refusal) : null;
+    const other =
+      hasShards && served !== null
+        ? offers.find(({ label, refusal }) => label !== next?.label && !refusal)
+        : null;
     this.buttons[0].show(next, next === MEASURING ? wait : "");
     this.buttons[1].show(other ?? null);
     const limit = next === null && cause === "capacity" ? (addShard?.refusal ?? "") : "";

@@ -113,7 +113,11 @@ export class Operations {
     field("value").disabled = field("expected").disabled = call !== "";
     const [key, ...own] = ["key", "value", "expected"].map((id) => typed(id) && spelled(typed(id)));
     const [value, expected] = call ? [call, ""] : own;
-    const [clients, to, from] = [list("clients"), list("write-to").value, list("reads").value || nextReader(state)];
+    const [clients, to, from] = [
+      list("clients"),
+      list("write-to").value,
+      list("reads").value || nextReader(state),
+    ];
     const by = clients.selectedIndex > 0 ? ` as client ${clients.value}` : "";
     setText(
       buttonOf("write"),
@@ -146,7 +150,8 @@ function nextReader(state) {
   const client = list("clients").value;
   const running = Object.keys(nodes).filter((node) => nodes[node].state === "up" && nodes[node].replicas[0]);
   const leading = running.filter((node) => replicaOf(state, node).role === "leader");
-  if (settings.reads === "leader") return leading.find((node) => node === clients[client]?.knows[0]) ?? leaders[0] ?? "";
+  if (settings.reads === "leader")
+    return leading.find((node) => node === clients[client]?.knows[0]) ?? leaders[0] ?? "";
   if (settings.reads !== "round-robin") return "";
   const turns = [...running.filter((node) => !leading.includes(node)), ...leading].filter(
     (node) => replicaOf(state, node).voter && !links[`${client}>${node}`]?.cut,

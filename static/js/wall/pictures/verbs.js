@@ -93,7 +93,9 @@ export function withTraffic({ whole }, verbs) {
   if (whole === null) return verbs;
   if (!whole.traffic?.restore.length) {
     const start = canShareReads(whole) ? [{ label: "Share the reads", commands: SHARE_THE_READS }] : [];
-    return verbs.map((verb) => (verb.label === READ ? { ...verb, more: [...(verb.more ?? []), ...start] } : verb));
+    return verbs.map((verb) =>
+      verb.label === READ ? { ...verb, more: [...(verb.more ?? []), ...start] } : verb,
+    );
   }
   const { guide, remedy, served } = whole.traffic.demand ?? {};
   const next = guide ? guide.action : remedy;
