@@ -133,7 +133,8 @@ def test_a_real_system_keeps_its_own_times(system: str, switch: str) -> None:
         ours().start_run(new_playground(compared)).lanes[0].run,
     ):
         assert 0 <= write_latency_us(run, switch) - preset_us <= 2_000
-        assert run.state["settings"] | {"send-delay": 0, "leader-wait": 0} == preset.state["settings"]
+        plain = {"send-delay": 0, "leader-wait": 0, "healthy-reads": False}
+        assert run.state["settings"] | plain == preset.state["settings"]
 
 
 def test_a_healthy_wait_gets_its_replica() -> None:

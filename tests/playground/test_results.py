@@ -266,12 +266,12 @@ def test_a_loss_stays_on_the_card_while_its_consequences_follow() -> None:
     assert player.state["result"]["kind"] == "lost"
 
 
-def test_background_load_doesnt_repeat_its_result() -> None:
+def test_stale_reads_of_background_load_get_no_card() -> None:
     player = played(
         ["set apply 1s on C", "set reads C", "load writes 1/s on y", "load reads 2/s on y", "wait 8"]
     )
     assert player.run.judges.stale_reads > 3
-    assert [each.kind for each in player.run.card.kept.values()] == ["stale"]
+    assert not list(player.run.card.kept.values())
 
 
 def test_a_link_and_a_checkpoint_show_the_same_result() -> None:

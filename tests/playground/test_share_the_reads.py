@@ -85,12 +85,6 @@ def test_stopping_restores_your_own_settings(system):
     assert (run.simulation.settings, run.state["traffic"]["restore"]) == (before, [])
 
 
-def test_stale_reads_of_light_traffic_leave_the_card_alone():
-    run = play(playground(), SPREAD, "load writes 2/s on y by 2", "load reads 3/s on y by 2")
-    assert any(each["stale"] for each in run.state["operations"].values())
-    assert not run.state.get("result")
-
-
 @pytest.mark.night
 def test_ten_minutes_reach_no_limit():
     player = Player()
