@@ -46,7 +46,7 @@ OVERLAPS = """async (moments) => {
   for (let moment = 1; moment <= moments; moment++) {
     scrub.value = String(Number(scrub.max) * moment / moments);
     scrub.dispatchEvent(new Event('input', { bubbles: true }));
-    // Drawing costs more than the rest. Now and then, let the page load parts and follow changes of size.
+    // Drawing costs more than the rest. Now and then, let the page follow changes of size.
     if (moment % 15 === 1) await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
     paintNow();
     for (const animation of document.getAnimations()) animation.finish();
@@ -55,11 +55,6 @@ OVERLAPS = """async (moments) => {
         && text.checkVisibility({ opacityProperty: true, visibilityProperty: true })
         && text.getBoundingClientRect().width > 0 && !text.closest('.dropped')).map((text) => [text, box(text)]);
     for (const [position, [one, a]] of texts.entries()) for (const [other, b] of texts.slice(position + 1)) {
-      const kinds = [one, other].map((text) => text.parentElement.closest('.message, .hub')?.classList[0]);
-      if (kinds.includes('message') && kinds.includes('hub')) continue;  // Messages come out from behind a hub.
-      // A write and its answers pass in front of a node on their way into its stack, and out of it.
-      const isPassing = (text) => text.closest('[data-stacked] .message:is(.entry, .ok, .reply, .fetch)');
-      if (kinds.includes(undefined) && [one, other].some(isPassing)) continue;
       if (a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom)
         found.add(`${scrub.value}: ${words(one)} / ${words(other)}`);
     }
