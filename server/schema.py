@@ -466,6 +466,8 @@ class Operation(TypedDict):
     """True if it's background traffic and not the result of a single command."""
     waits_for: AwaitedState | None
     """The followers that keep its OK waiting; only set for the newest few pending writes."""
+    routing: NotRequired[KeyRouting]
+    """How its key chose one of several shards, unless it's background traffic."""
     ok_under: NotRequired[str]
     """The replication mode under which it got its OK, if the mode has been changed since."""
     survived_on: NotRequired[str]
@@ -821,6 +823,23 @@ class ShardState(TypedDict):
     """The start of its range, if keys are sharded by range."""
 
 
+class KeyRouting(TypedDict):
+    """The rule that was in force when an operation began."""
+
+    sharding: str
+    shards: int
+    position: float
+    """Its key's place on the ring, from 0 to 1."""
+
+
+class KeyMoves(TypedDict):
+    """The keys that have gone from one shard to another."""
+
+    source: int
+    target: int
+    count: int
+
+
 class ReshardingState(TypedDict):
     """The latest change of the routing."""
 
@@ -830,6 +849,7 @@ class ReshardingState(TypedDict):
     keys: int
     """How many keys there were when it ended; 0 until then."""
     is_done: bool
+    moves: NotRequired[list[KeyMoves]]
 
 
 class BeliefState(TypedDict):

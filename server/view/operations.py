@@ -7,7 +7,8 @@ from itertools import islice
 
 from server.cluster import commands, events
 from server.cluster.functions import FunctionCall
-from server.view.document import StateDocument
+from server.cluster.shards.routing import Routing, ring_position
+from server.view.document import Document, StateDocument
 from server.view.fold import Fold, on
 
 _LOOKED_AHEAD = 200
@@ -35,7 +36,7 @@ class OperationFold(Fold):
         if len(operations) >= self.document.operations_shown:
             self.document.remove("operations", self._spare_operation())
         name = str(event.operation)
-        operation = {
+        operation: Document = {
             "id": event.operation, "client": event.client, "kind": event.operation_kind, "key": event.key,
             "value": event.value, "expected": event.expected, "target": event.target, "attempts": 1,
             "replication": event.replication, "background": event.cause != self._asked_for,
@@ -46,6 +47,15 @@ class OperationFold(Fold):
         }  # fmt: skip
         if type(event.value) is FunctionCall:
             operation["is_call"] = True
+        if not operation["background"] and self.state["settings"].get("shards", 1) > 1:
+            rule = Routing.of(self.state["settings"])
+            if rule.shard_of(event.key) == event.shard:  # While keys move, a client may have the old rule.
+                position = round(ring_position(event.key), 2)
+                operation["routing"] = {
+                    "sharding": rule.sharding,
+                    "shards": rule.shards,
+                    "position": position,
+                }
         self.document.add("operations", name, operation)
         if not operation["background"]:
             self.document.asked.add(event.operation)

@@ -12,7 +12,7 @@ from server.cluster.events import Event
 from server.cluster.settings import MILLISECOND, SECOND
 from server.cluster.shards.routing import Routing
 from server.language.facts import key_count, replicas_of
-from server.schema import ClusterState, ReshardingState, ShardState
+from server.schema import ClusterState, KeyMoves, ReshardingState, ShardState
 
 MEASURE_US = 500 * MILLISECOND
 MEASURES = 5
@@ -44,6 +44,7 @@ class ShardSurvey:
         """The sum of `_requests`, by shard. Resharding shows the shards a hundred times in one measure."""
         self._measure_at_us = MEASURE_US
         self._arrived: Counter[int] = Counter()
+        self._moves: dict[tuple[int, int], KeyMoves] = {}
         self._uneven_until_us: float = 0
         """Until then, the rates include requests from before keys had moved, so they can't be compared."""
 
@@ -74,11 +75,20 @@ class ShardSurvey:
     def _note_moves(self, event: Event) -> None:
         if isinstance(event, events.ReshardingStarted):
             self._arrived.clear()
+            self._moves.clear()
             self._uneven_until_us = inf
             self.resharding = {"shards_before": event.shards_before, "moved": 0, "keys": 0, "is_done": False}
         elif self.resharding is not None and isinstance(event, events.KeysMoved):
             self._arrived[event.target_shard] += len(event.keys)
-            self.resharding = {**self.resharding, "moved": self._arrived.total()}
+            if event.keys:
+                way = source, target = event.source_shard, event.target_shard
+                count = len(event.keys) + (self._moves[way]["count"] if way in self._moves else 0)
+                self._moves[way] = {"source": source, "target": target, "count": count}
+            self.resharding = {
+                **self.resharding,
+                "moved": self._arrived.total(),
+                "moves": [*self._moves.values()],
+            }
         elif self.resharding is not None and isinstance(event, events.ReshardingEnded):
             keys = sum(key_count(self._state, shard) for shard in range(event.shards))
             self.resharding = {**self.resharding, "keys": keys, "is_done": True}

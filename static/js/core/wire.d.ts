@@ -981,6 +981,8 @@ interface Operation {
   background: boolean;
   /** The followers that keep its OK waiting; only set for the newest few pending writes. */
   waits_for: AwaitedFollowers | null;
+  /** How its key chose one of several shards, unless it's background traffic. */
+  routing?: KeyRouting;
   /** The replication mode under which it got its OK, if the mode has been changed since. */
   ok_under?: string;
   /** For the newest write, once the node that said OK has died: the new leader, which has it. */
@@ -1287,6 +1289,21 @@ interface ShardState {
   first_key: string | null;
 }
 
+/** The rule that was in force when an operation began. */
+interface KeyRouting {
+  sharding: string;
+  shards: number;
+  /** Its key's place on the ring, from 0 to 1. */
+  position: number;
+}
+
+/** The keys that have gone from one shard to another. */
+interface KeyMoves {
+  source: number;
+  target: number;
+  count: number;
+}
+
 /** The latest change of the routing. */
 interface ReshardingState {
   shards_before: number;
@@ -1295,6 +1312,7 @@ interface ReshardingState {
   /** How many keys there were when it ended; 0 until then. */
   keys: number;
   is_done: boolean;
+  moves?: KeyMoves[];
 }
 
 /** A real server's view of the cluster. */

@@ -4,9 +4,9 @@
  * only that. It knows nothing about the socket, the panels or the rules of replication. Only `Stage` makes one.
  */
 import { lastIndex, replicaOf, withoutLosses } from "../core/state.js";
-import { dialectOf, skinOf } from "../core/vocabulary.js";
+import { dialectOf, skinOf, wordsOf } from "../core/vocabulary.js";
 import { ByRoads } from "./cluster/by-roads.js";
-import { Clients } from "./cluster/clients.js";
+import { ClientLinks, Clients } from "./cluster/clients.js";
 import { isWalled, Lanes } from "./cluster/lanes.js";
 import { hasWriters, Nodes } from "./cluster/nodes.js";
 import { ReadValues } from "./cluster/read-values.js";
@@ -17,6 +17,7 @@ import { speakersOf } from "./cluster/speakers.js";
 import { Caption } from "./emphasis/caption.js";
 import { Pointer } from "./emphasis/spots.js";
 import { fittingCast, layOut, leastHeight, leastWidth } from "./layout/layout.js";
+import { nextTo } from "./layout/placer.js";
 import { rowOf, standInRegions } from "./layout/region-row.js";
 import { COLUMNS_MIN } from "./layout/row-sizes.js";
 import { Space } from "./layout/space.js";
@@ -103,11 +104,13 @@ export class Diagram {
     this.messages = new Messages(layer(above, "messages"), (node) =>
       circles.element(node)?.focus({ preventScroll: true }),
     );
-    this.clients = new Clients(links, clients);
+    this.clients = new Clients(clients);
+    this.links = new ClientLinks(links);
     this.lanes = new Lanes(links, layer(above, "hubs"));
     this.unsent = new Unsent(layer(above, "send-queues"));
     this.throughput = new Throughput(above);
     this.answers = new Answers(layer(below, "read-answers"));
+    this.topic = shape("text", { class: "topic-name", "font-size": 11 }, below);
     this.sides = new Sides(sides);
     this.byRoads = new ByRoads(links);
     this.caption = new Caption(above);
@@ -166,10 +169,11 @@ export class Diagram {
     this.host.classList.toggle("skinned", skinOf(state) !== undefined);
     this.regions.draw(state, this.#regionFrame, look);
     this.nodes.draw(state, layout, selected, space);
-    const { sides, byRoads, clients, lanes, readValues, actors, rings, flows, piles, logs } = this;
+    const { sides, byRoads, links, clients, lanes, readValues, actors, rings, flows, piles, logs } = this;
     for (const figures of [
       sides,
       byRoads,
+      links,
       clients,
       lanes,
       readValues,
@@ -184,9 +188,16 @@ export class Diagram {
     logs.draw(state, layout, look.spot, space);
     for (const figures of [this.answers, this.positions, this.subjects])
       figures.draw(state, layout, logs, space);
+    const isTopic = dialectOf(state).fetches && skinOf(state) && layout.isStacked && state.shards.length < 2;
+    const anchors = nextTo({ x: layout.width / 2, y: layout.tops.sideNames }, ["below"], 3);
+    space.offer(this.topic, {
+      kind: "note",
+      wordings: isTopic ? [`a topic with one ${wordsOf(state).shard}`] : [],
+      anchors,
+    });
     gauge?.reserve?.(layout, space);
     // The bands below the nodes arrange their own words.
-    const y = layout.tops.regionNames + 2;
+    const y = layout.tops.regionNames + 3;
     if (layout.part !== "rows")
       space.register("foot", { x: 0, y, width: layout.width, height: layout.height - y });
     space.placeLabels();

@@ -25,6 +25,7 @@ import { SpaceTimePicture } from "./spacetime/spacetime.js";
 import { inPrint } from "./svg.js";
 import { Dials } from "./traffic/dials.js";
 import "./skin/skins.js";
+import { ShardedDiagram } from "./shards/sharded.js";
 
 /** @import { Look } from "./look.js" */
 /** @typedef {{ look: Look, size: import("./svg.js").Extent, isExcerpt: boolean, rowsMax: number }} Setup a new one draws everything again */
@@ -74,6 +75,7 @@ export class Stage {
     this.#setup = null;
     this.redraw();
   };
+  #sharded;
   #focus;
   #dials;
   #sizes = new ResizeObserver(([entry]) => this.resize(entry.contentRect));
@@ -84,6 +86,7 @@ export class Stage {
     this.host = host;
     this.painter = new Painter(paint ?? (() => this.view && this.draw(this.view)));
     this.#diagram = new Diagram(host);
+    this.#sharded = new ShardedDiagram(host, [this.#diagram.below, this.#diagram.above]);
     this.#focus = new Focus(host, this.#diagram.above);
     this.#dials = turn && new Dials(host, turn);
     this.#take({ ...DEFAULT_LOOK, ...look });
@@ -140,6 +143,7 @@ export class Stage {
       rowsMax: Number(getComputedStyle(host).getPropertyValue("--rows-max")) || Infinity,
     });
     if (!look.isOverview) {
+      this.#sharded.clear();
       this.#overview?.root.remove();
       this.#overview = null;
     }
@@ -151,7 +155,7 @@ export class Stage {
       if (look.isSpaceTime)
         return (this.#spaceTime ??= new SpaceTimePicture(host, this.#seek)).draw(view, setup);
       const isDrawn = look.isOverview
-        ? (this.#overview ??= new Overview(host)).draw(view.state, setup)
+        ? this.#drawShards(view, setup)
         : this.#diagram.draw(view, setup, stillness.matches, this.#gauge);
       this.drawGauge(view);
       return isDrawn;
@@ -159,11 +163,21 @@ export class Stage {
     if (view.isPlaying) this.redraw();
     this.onDraw();
     if (!isNew) return;
-    this.#dials?.draw(view.state, look.isOverview || look.isSpaceTime ? null : this.layout);
+    this.#dials?.draw(view.state, this.#overview || look.isSpaceTime ? null : this.layout);
     this.#focus.draw(look, this.layout);
     for (const each of host.matches(".passive") ? host.querySelectorAll('[tabindex="0"]') : [])
       each.setAttribute("tabindex", "-1");
     host.dispatchEvent(new Event("drawn"));
+  }
+
+  /** Draw all shards with their data or, without room for that, as dots. Return whether anything new was drawn. @param {View} view @param {Setup} setup */
+  #drawShards(view, setup) {
+    const isNew = this.#sharded.draw(view, setup, stillness.matches);
+    if (this.#sharded.layout === null)
+      return (this.#overview ??= new Overview(this.host)).draw(view.state, setup);
+    this.#overview?.root.remove();
+    this.#overview = null;
+    return isNew;
   }
 
   #placeGauge() {
@@ -183,7 +197,7 @@ export class Stage {
 
   /** The layout that was drawn last. */
   get layout() {
-    return this.#diagram.layout;
+    return this.#sharded.layout ?? this.#diagram.layout;
   }
 
   /** The marks and labels that were drawn last. */
@@ -209,7 +223,7 @@ export class Stage {
    */
   anchor(spot) {
     if (this.look.isSpaceTime) return null;
-    return this.#overview ? this.#overview.anchor() : this.#diagram.anchor(spot);
+    return this.look.isOverview ? (this.#overview ?? this.#sharded).anchor() : this.#diagram.anchor(spot);
   }
 
   /** Return the least size at which a look is drawn without being reduced. @param {ClusterState} state @param {number} width @param {Partial<Look>} changes */

@@ -8,7 +8,7 @@ import { byId, makeButton, setText } from "../core/dom.js";
 const REFRESH_MS = 400;
 /** The figures that tell something, in the order in which they're described. */
 const FIGURES = [
-  ".node .grip, .overview .grip, .grip:is([data-kind=region], [data-kind=actor]):not([data-action])",
+  ".node .grip, .overview .grip, .map-part .grip, .grip:is([data-kind=region], [data-kind=actor]):not([data-action])",
   ".link.broken, .link.beyond, .link:has(.tag:not(:empty, [display=none]))",
   "[role=img], .stopwatch",
   ".client:not(.idle) .grip",

@@ -327,7 +327,8 @@ function paint(atMs) {
   else if (stage.look.isSpaceTime) {
     void playback.recall();
     stage.draw({ ...shown, cue: told, isPlaying, history: store, untilUs: store.nowUs });
-  } else if (store.showsAll) stage.draw({ state: /** @type {ClusterState} */ (whole), timeUs, isPlaying });
+  } else if (store.showsAll)
+    stage.draw({ state: /** @type {ClusterState} */ (whole), timeUs, isPlaying, selected, hold });
   else stage.draw({ ...shown, selected, cue: told, isPlaying, hold });
   narrator.tell(state, caption);
   if (!page.isPlaying || atMs - wordsAtMs >= WORDS_EVERY_MS) {

@@ -25,25 +25,33 @@ import { drawCut, isWalled, makeLink, troubleBetween } from "./lanes.js";
 /** The way across needs this length for the mark of a cut. */
 const CUT_ACROSS_FROM = 60;
 
+export class ClientLinks {
+  /** @param {Element} layer */
+  constructor(layer) {
+    this.figures = new Keyed(() => makeLink(layer));
+  }
+
+  /** @param {ClusterState} state @param {Layout} layout @param {Space} space */
+  draw(state, layout, space, clients = clientsShown(state, layout.look)) {
+    this.figures.update(
+      clients.flatMap((client) => linksOf(state, layout, client)),
+      ({ client, node }) => `${client}-${node}`,
+      (figure, link) => drawLink(figure, link, layout, space),
+    );
+  }
+}
+
 export class Clients {
-  /** @param {Element} links @param {Element} boxes a layer above all links */
-  constructor(links, boxes) {
-    /** @type {Keyed<LinkFigure>} */
-    this.links = new Keyed(() => makeLink(links));
-    /** @type {Keyed<ClientFigure>} */
-    this.boxes = new Keyed(() => makeClient(boxes));
+  /** @param {Element} layer one above all links */
+  constructor(layer) {
+    this.figures = new Keyed(() => makeClient(layer));
   }
 
   /** @param {ClusterState} state @param {Layout} layout @param {Space} space */
   draw(state, layout, space) {
     for (const box of Object.values({ ...layout.clients, ...layout.others }))
       space.register("box", centred(box, box.width + 12, box.height));
-    this.links.update(
-      clientsShown(state, layout.look).flatMap((client) => linksOf(state, layout, client)),
-      ({ client, node }) => `${client}-${node}`,
-      (figure, link) => drawLink(figure, link, layout, space),
-    );
-    this.boxes.update(
+    this.figures.update(
       sourcesOf(state, layout.look),
       ({ id }) => id,
       (figure, source) => drawClient(figure, source.client, state, layout, source),
@@ -172,7 +180,7 @@ export function makeClient(layer) {
   };
 }
 
-/** @param {ClientFigure} figure @param {string} id @param {ClusterState} state @param {Pick<Layout, "clients" | "isNarrow" | "look"> & Partial<Layout>} layout @param {import("../traffic/sources.js").Source} [source] */
+/** @param {ClientFigure} figure @param {string} id @param {ClusterState} state @param {Pick<Layout, "clients" | "isNarrow" | "look"> & Partial<Pick<Layout, "subjects" | "hasReads">>} layout @param {import("../traffic/sources.js").Source} [source] */
 export function drawClient(figure, id, state, layout, source = { id, client: id }) {
   const { look } = layout;
   const { x, y, width, height } = layout.clients[source.id];

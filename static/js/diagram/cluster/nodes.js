@@ -1,7 +1,7 @@
 /** The nodes: a circle each, with letter, role and term. */
-import { counted } from "../../core/phrases.js";
+import { capital, counted } from "../../core/phrases.js";
 import { hasMixedElections, lastIndex, majority, replicaOf } from "../../core/state.js";
-import { dialectOf, roleLabels, skinOf } from "../../core/vocabulary.js";
+import { dialectOf, roleLabels, skinOf, wordsOf } from "../../core/vocabulary.js";
 import { centred, padded } from "../layout/box.js";
 import { circleOf } from "../layout/layout.js";
 import { nextTo } from "../layout/placer.js";
@@ -36,7 +36,11 @@ export class Nodes {
     // In a lesson about several leaders, none of them has replaced another.
     const isMultiLeader = (isGradual && topics.includes("multi-leader")) || dialectOf(state).hasEquals;
     const areWriters = hasWriters(state, layout.look);
-    const common = layout.look.shows.includes("machines") ? "Node" : areWriters ? "Writer" : null;
+    const common = layout.look.shows.includes("machines")
+      ? capital(wordsOf(state).node)
+      : areWriters
+        ? "Writer"
+        : null;
     const [leader] = state.leaders;
     this.figures.update(Object.keys(state.nodes), String, (figure, node) => {
       const isRival =

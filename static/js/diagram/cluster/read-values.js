@@ -16,10 +16,12 @@ const EYE = "M-6,0Q0,-7 6,0Q0,7 -6,0zM-1,0a1,1 0 1 0 2,0a1,1 0 1 0 -2,0";
 const EYE_WIDTH = 14;
 
 /** Return whether the nodes get tags. One at work is about its load, and a card or a sentence has its own subject. @param {import("../layout/layout.js").Layout} layout */
-export function hasReadValues({ look, logs, radius, column, isStacked, heights }) {
+export function hasReadValues({ look, logs, radius, column, isStacked, heights, shards }) {
   const isKnown =
     isStacked && heights.cards === 0 && !look.isAsked && !look.marks && !hiddenBy(look).includes("replay");
-  return (look.isCloseUp || isKnown) && logs !== "work" && radius >= RADIUS_MIN && column >= COLUMN_MIN;
+  return (
+    (look.isCloseUp || isKnown) && !shards && logs !== "work" && radius >= RADIUS_MIN && column >= COLUMN_MIN
+  );
 }
 
 /** Return whether a read at a node would find the value that the node itself has stored. @param {ClusterState} state @param {string} node @param {string} key */

@@ -68,7 +68,7 @@ function boxesOf(state, layout) {
       const isAlive = voters.filter((member) => state.nodes[member].state === "up").length >= needed;
       const clients = (groups[group] ?? []).filter((member) => clientsShown(state, look).includes(member));
       const words = [
-        ...(dialectOf(state).needsMajority
+        ...(dialectOf(state).needsMajority && !layout.shards
           ? [voters.length < needed ? "no majority" : isAlive ? "majority" : "majority, too few up"]
           : []),
         ...state.others

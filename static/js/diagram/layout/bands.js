@@ -22,6 +22,11 @@ const COUNT_MAX = 5;
 const HEAD_HEIGHT = 15;
 /** Below a circle: for its value, for a role that doesn't fit inside, and for the status below that. */
 const LABELS_HEIGHT = { value: 9, role: 24, status: 36 };
+/** The map of the shards, above their groups. */
+const MAP_HEIGHT = 36;
+/** A node that holds several shards has no role of its own to show. */
+const MACHINE_RADIUS = 25;
+const SHARD_PITCH = { belowWork: 19, least: 28, most: 68 };
 const SIDE_NAME_HEIGHT = 14;
 const INSIDE_HEIGHT_MIN = 52;
 /** Without clients, their links need no room above the lanes. */
@@ -55,22 +60,36 @@ const needsStatus = ({ positions, look }) =>
 const headroom = ({ look }) =>
   (look?.isLargePrint ? 26 : 8) + (["wait", "leaderless"].includes(look?.gauge ?? "") ? 22 : 0);
 
+/** Return whether nodes hold several shards, each in a row of its own. @param {Pick<Cast, "shards">} cast */
+export const hasShardRows = ({ shards }) => shards?.isGrouped === false;
+
+/** Return what shards change in a form. Groups have the map in place of the clients' links, and rows need no lanes. @param {(typeof FORMS)[number]} form @param {Cast} cast @param {NonNullable<Cast["shards"]>} shards */
+function withShards(form, { logs }, { isGrouped }) {
+  if (isGrouped) return { wires: form.wires - 14 };
+  if (logs === "work") return { wires: form.wires - 20, shardPitch: SHARD_PITCH.belowWork };
+  return { wires: 20, count: 0, shardPitch: SHARD_PITCH.least + 2 * (form.meter - 22) };
+}
+
 /** Fit a form to a cast and a column's width. @param {(typeof FORMS)[number]} form @param {Cast} cast @param {Frame} frame */
 function fitted(form, cast, { column, radiusMax }) {
   // Once its labels fit inside, a circle leaves the rest of its column to captions.
   const modest = Math.max(LABELS_INSIDE_FROM + 2, column * (hasColumns(cast) ? 0.17 : 0.24));
-  const radius = Math.floor(Math.min(form.radius, radiusMax, modest));
+  const radius = Math.floor(Math.min(form.radius, radiusMax, hasShardRows(cast) ? MACHINE_RADIUS : modest));
   const hasRoleBelow = radius < LABELS_INSIDE_FROM && column >= LABELS_BELOW_FROM;
   return {
     ...form,
     radius,
     hasRoleBelow,
-    hasStatusBelow: hasRoleBelow && (form.radius > 30 || needsStatus(cast)),
+    hasStatusBelow:
+      hasRoleBelow &&
+      (cast.shards ? cast.logs === "work" && form.count > 2 : form.radius > 30 || needsStatus(cast)),
     count: hasColumns(cast) ? Math.min(form.count, cast.columns ?? COUNT_MAX) : 0,
     wires: form.wires - (hasClients(cast) ? 0 : CLIENT_LINKS_HEIGHT - headroom(cast)),
     /** From a circle to the first lane. */
     drop: Math.max(21, Math.round(form.wires * 0.42)),
     rows: { ...rowsOf(cast, form.radius < FORMS[0].radius) },
+    shardPitch: 0,
+    ...(cast.shards && withShards(form, cast, cast.shards)),
   };
 }
 
@@ -81,12 +100,15 @@ function bandsOf(form, cast, { hasOthersRow }) {
   return {
     others: hasOthersRow ? form.client + EDGE : 0,
     clients: form.client,
+    map: cast.shards?.isGrouped ? MAP_HEIGHT : 0,
     wires: form.wires,
     circles: 2 * form.radius,
     labels: LABELS_HEIGHT[form.hasStatusBelow ? "status" : form.hasRoleBelow ? "role" : "value"],
     cards: subjects?.hasCards ? Math.round((meter * 4) / 3) + (subjects.hasStamps ? 2 * STAMP_HEIGHT : 0) : 0,
-    heads: hasColumns(cast) ? HEAD_HEIGHT : 4,
+    heads: hasColumns(cast) && (logs === "work" || !hasShardRows(cast)) ? HEAD_HEIGHT : 4,
     columns: form.count * form.pitch,
+    spills: logs === "work" && hasShardRows(cast) ? HEAD_HEIGHT : 0,
+    shardRows: (cast.shards?.count ?? 0) * form.shardPitch,
     sideNames: SIDE_NAME_HEIGHT,
     regionNames: row?.foot ?? 0,
     meters: (subjects?.meters ?? 0) * meter,
@@ -121,6 +143,7 @@ export function heightRange(cast, hasOthersRow) {
   const frame = { column: Infinity, radiusMax: Infinity, isNarrow: false, hasOthersRow };
   const small = fitted(FORMS[FORMS.length - 1], cast, frame);
   const large = fitted(FORMS[hasColumns(cast) ? 2 : 0], { ...cast, columns: COUNT_MAX }, frame);
+  if (cast.shards && large.count === 0) large.shardPitch = SHARD_PITCH.most;
   large.rows.pitch = rowPitchFor(rowCount(cast));
   return { least: stackBands(small, cast, frame).height, roomy: stackBands(large, cast, frame).height + 16 };
 }
@@ -132,7 +155,8 @@ export function divideHeight(height, cast, frame) {
   const form = forms.find((each) => spareOf(each) >= 0) ?? forms[forms.length - 1];
   /** Return how many times a height still fits, up to a limit. @param {number} step @param {number} most */
   const affordable = (step, most) => clamp(0, Math.floor(spareOf(form) / step), most);
-  if (hasColumns(cast))
+  if (cast.shards && form.count === 0) form.shardPitch += affordable(cast.shards.count, SHARD_PITCH.most - form.shardPitch);
+  else if (hasColumns(cast))
     form.count += affordable(form.pitch, Math.min(COUNT_MAX, cast.columns ?? COUNT_MAX) - form.count);
   const pitchMax = form.rows.pitch < ROW_PITCH.least ? ROW_PITCH.least : rowPitchFor(rowCount(cast));
   form.rows.pitch += affordable(rowCount(cast), pitchMax - form.rows.pitch);

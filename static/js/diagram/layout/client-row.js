@@ -59,10 +59,14 @@ export function placeBoxes(layout, cast) {
   const wanted = (clientWidth(layout) + GAP) * (clients.length + others.length);
   const edge = Math.min(
     width - MARGIN,
-    (width + Math.max((row?.span ?? nodes.length) * column, ROW_WIDTH_MIN, wanted)) / 2,
+    (width +
+      Math.max(((row ?? cast.shards)?.span ?? nodes.length) * column + layout.inset, ROW_WIDTH_MIN, wanted)) /
+      2,
   );
   const end = edge - (heights.others > 0 ? 0 : others.length * (WIDTH.usual + GAP));
-  const port = (layout.nodes[nodes[0]]?.x ?? 0) - clientPort(layout);
+  const port =
+    (layout.nodes[nodes[0]]?.x ?? 0) -
+    (layout.inset ? layout.inset + column / 2 - WIDTH.usual / 2 : clientPort(layout));
   const apart =
     sides && !row && others.length === 0 && hasClients(cast) ? onSides(layout, clients, sides) : null;
   return {

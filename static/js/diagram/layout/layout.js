@@ -10,7 +10,7 @@
  */
 import { DEFAULT_LOOK } from "../look.js";
 import { SCALE_MIN, scaleToFit } from "../svg.js";
-import { divideHeight, hasColumns, heightRange, LABELS_INSIDE_FROM } from "./bands.js";
+import { divideHeight, hasColumns, hasShardRows, heightRange, LABELS_INSIDE_FROM } from "./bands.js";
 import { centred } from "./box.js";
 import { boxesWidth, MARGIN, needsOthersRow, placeBoxes } from "./client-row.js";
 import { divideRows, NARROW_BELOW } from "./row-sizes.js";
@@ -27,6 +27,7 @@ import { divideRows, NARROW_BELOW } from "./row-sizes.js";
  * @property {boolean} [hasOwnLanes] true if no two speakers share a side of a partition
  * @property {string[][] | null} [sides] the nodes and clients on each side of a partition
  * @property {import("./region-row.js").Row} [row] the nodes' places, if there are regions
+ * @property {{ count: number, isGrouped: boolean, centres: Record<string, number>, span: number }} [shards] with the nodes' places, in columns; `isGrouped` if each shard has nodes of its own
  * @property {number} [positions] how many of a real system's positions each log has
  * @property {SubjectCast} [subjects]
  * @property {import("../look.js").Look} [look]
@@ -43,15 +44,17 @@ import { divideRows, NARROW_BELOW } from "./row-sizes.js";
 /** @typedef {NodeLayout & import("./client-row.js").Boxes} Layout */
 
 const COLUMN_MAX = 290;
+/** The map of the shards, beside their rows. */
+const MAP_WIDTH = { narrow: 84, wide: 150 };
 /** Enough for `city=Oslo` in the largest type, and for `status=shipped` in a small one. */
 const CELL_WIDTH = 108;
 /** The widths that a picture needs before it's enlarged. */
-const ROOMY = { column: 124, width: 660, cell: 32, withColumns: 760 };
+const ROOMY = { column: 124, width: 660, cell: 32, shardRow: 320, withColumns: 760 };
 /** The least widths in large print: of a node's column, of one with its work, and of a client with its gap. */
 const PRINT_MIN = { column: 42, work: 48, client: 74 };
 
 /** Return the width of the row of nodes, in columns. @param {Cast} cast */
-const spanOf = ({ row, nodes }) => Math.max(1, row?.span ?? nodes.length);
+const spanOf = ({ row, shards, nodes }) => Math.max(1, (row ?? shards)?.span ?? nodes.length);
 
 /** Return the height of a picture's most compact form. In a lower box, it's reduced. @param {number} width @param {Cast} cast */
 export const leastHeight = (width, cast) => heightRange(cast, needsOthersRow(width, cast)).least;
@@ -79,22 +82,25 @@ function frameOf(room, cast) {
   const { least, roomy } = heightRange(cast, hasOthersRow);
   const roomyWidth = Math.max(
     hasColumns(cast) && cast.nodes.length > 2 ? ROOMY.withColumns : ROOMY.width,
-    cast.part === "rows" ? 0 : spanOf(cast) * ROOMY.column,
+    cast.part === "rows" ? 0 : spanOf(cast) * (hasShardRows(cast) ? ROOMY.shardRow : ROOMY.column),
     cast.others?.length ? boxesWidth(cast) : 0,
     cast.aside ? cast.aside + Number(cast.columns) * ROOMY.cell : 0,
   );
   const scale = scaleToFit(room, { width: roomyWidth, height: roomy }, least);
   const [width, height] = [room.width / scale, room.height / scale];
   const isNarrow = width < NARROW_BELOW;
-  const column = Math.min((width - 2 * MARGIN) / spanOf(cast), COLUMN_MAX);
+  const inset = hasShardRows(cast) ? MAP_WIDTH[isNarrow ? "narrow" : "wide"] : 0;
+  const column = Math.min((width - inset - 2 * MARGIN) / spanOf(cast), COLUMN_MAX);
   const share = column < 70 ? 0.42 : isNarrow ? 0.33 : 0.37;
   const radiusMax = Math.min(column * share, cast.row ? column / 2 - 6 : Infinity);
-  return { scale, width, height, isNarrow, column, radiusMax, hasOthersRow };
+  return { scale, width, height, isNarrow, inset, column, radiusMax, hasOthersRow };
 }
 
 /** Return the size of an entry in a stack, and of a write that travels. @param {Cast} cast @param {number} column @param {number} pitch */
 function chipOf(cast, column, pitch) {
   if (!hasColumns(cast)) return { width: 40, height: 20, pitch: 24, size: 12 };
+  if (hasShardRows(cast) && cast.logs !== "work")
+    return { width: column < 200 ? 52 : 58, height: pitch < 44 ? 18 : 22, pitch, size: 13 };
   const gap = column < 70 ? 6 : column < 100 ? 20 : column < 120 || !cast.look?.isCloseUp ? 30 : 42; // An OK stands there.
   const width = Math.floor(Math.min(CELL_WIDTH + (cast.subjects?.keyWidth ?? 0), column - gap));
   const size = width < 72 || pitch < 24 ? 12 : pitch < 28 ? 13 : pitch < 32 ? 14 : 16;
@@ -114,13 +120,16 @@ function placeNodes(room, cast) {
     aside = 0,
   } = cast;
   const frame = frameOf(room, cast);
-  const { width, height, scale, isNarrow, column } = frame;
+  const { width, height, scale, isNarrow, inset, column } = frame;
   const { form, tops, heights } = divideHeight(height, cast, frame);
   const { radius, drop, rows } = form;
   const y = tops.circles + radius;
   const table = divideRows(room.width, cast, width);
   const xOf = (/** @type {string} */ node) =>
-    Math.round(width / 2 + ((row?.centres[node] ?? nodes.indexOf(node) + 0.5) - spanOf(cast) / 2) * column);
+    Math.round(
+      (width + inset) / 2 +
+        (((row ?? cast.shards)?.centres[node] ?? nodes.indexOf(node) + 0.5) - spanOf(cast) / 2) * column,
+    );
   return {
     ...{ look, part, logs, subjects, width, height, scale, isNarrow },
     /** The top and the height of each band. */
@@ -140,7 +149,7 @@ function placeNodes(room, cast) {
       : Math.min(26, (form.wires - drop - 10) / Math.max(1, Math.min(4, lanes) - 1)),
     /** True if each node has a column below it. */
     isStacked: hasColumns(cast),
-    chip: chipOf(cast, column, form.pitch),
+    chip: chipOf(cast, column, form.count > 0 ? form.pitch : form.shardPitch),
     /** The top of the first entries, or of the table. */
     logY: hasColumns(cast) ? tops.columns : tops.table,
     ...table,
@@ -148,6 +157,8 @@ function placeNodes(room, cast) {
     columns: hasColumns(cast) ? form.count : table.columns,
     ...{ aside, rowsHead: rows.head, rowsFoot: rows.foot, rowPitch: logs === "rows" ? rows.pitch : 0 },
     hasReads: cast.hasReads === true,
+    /** The shards, the height of their rows, and the width of their map on the left. */
+    ...{ shards: cast.shards, shardPitch: form.shardPitch, inset },
     meterPitch: form.meter,
   };
 }

@@ -32,7 +32,8 @@ export const rimY = ({ y, radius }, port) =>
 export const landingY = (layout, lane) => rimY(layout, portOf(layout, lane));
 
 /** Return the height at which a link from the boxes turns towards its node. @param {Layout} layout @param {number} place of its box */
-export const busY = ({ tops, heights }, place) => tops.clients + heights.clients + 12 + 4 * place;
+export const busY = ({ tops, heights }, place) =>
+  tops.clients + heights.clients + (heights.map > 0 ? 16 : 12) + 4 * place;
 
 /** Return the path along a speaker's lane to another node. @param {Layout} layout @param {number} lane @param {string} speaker @param {string} node @returns {Point[]} */
 export function lanePath(layout, lane, speaker, node) {

@@ -69,7 +69,9 @@ export function shownIn(state, layout, spot) {
   const newest = askedBy(state).at(-1);
   const source = (newest && readingOf(state, newest.client)?.answer?.version) || Infinity;
   const kept =
-    (spot && "index" in spot) || hasNews || hasTraffic ? spot : { node: "", index: Math.min(index ?? Infinity, source) };
+    (spot && "index" in spot) || hasNews || hasTraffic
+      ? spot
+      : { node: "", index: Math.min(index ?? Infinity, source) };
   const rows = alignLogs(state, count, kept, look, isArriving ? index : 0);
   const isFull = isArriving && index === rows[count - 1].index;
   const hasMoved = isFull && alignLogs(state, count, kept, look)[count - 1].index !== index;
@@ -130,8 +132,9 @@ export function answerPlace({ nodes, chip, column }, node) {
 }
 
 /** Return the left edge and the width of a row. @param {Layout} layout */
-export function bandOf({ nodes, column, width }) {
+export function bandOf({ nodes, column, width, shards }) {
+  const reach = column / 2 + (shards ? 2 : 8);
   const xs = Object.values(nodes).map(({ x }) => x);
-  const x = Math.max(1, Math.min(...xs) - column / 2 - 8);
-  return { x, width: Math.min(width - 1, Math.max(...xs) + column / 2 + 8) - x };
+  const x = Math.max(1, Math.min(...xs) - reach);
+  return { x, width: Math.min(width - 1, Math.max(...xs) + reach) - x };
 }

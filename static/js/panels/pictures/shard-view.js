@@ -2,7 +2,6 @@
 import { byId, make, makeButton, setText } from "../../core/dom.js";
 import { capital } from "../../core/phrases.js";
 import { wordsOf } from "../../core/vocabulary.js";
-import "../../diagram/shards/overview.js"; // So that it arrives together with its controls.
 import { rolesOf } from "../../diagram/shards/words.js";
 
 export class Shards {
@@ -26,7 +25,7 @@ export class Shards {
 
   #close() {
     const { store, stage } = this.page;
-    const row = `[data-kind="shard"][data-id="${store.shard}"]`;
+    const row = `.grip[data-kind="shard"][data-id="${store.shard}"]`;
     store.showShard(null);
     requestAnimationFrame(() =>
       /** @type {SVGElement | null} */ (stage.host.querySelector(row))?.focus({ preventScroll: true }),
@@ -37,7 +36,7 @@ export class Shards {
     const { store } = this.page;
     const { whole, shard, showsAll } = store;
     if (whole === null || this.#follow(whole)) return;
-    const hadFocus = document.activeElement?.closest("svg.overview");
+    const hadFocus = document.activeElement?.closest("svg.overview, .sharded");
     document.body.toggleAttribute("data-overview", showsAll);
     this.bar.hidden = showsAll || whole.shards.length < 2;
     setText(this.note, `This panel shows shard ${shard}. To see another one, select it in the picture.`);

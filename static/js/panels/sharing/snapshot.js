@@ -38,7 +38,7 @@ const CAPTION_HEIGHT = 64;
 /** @param {Page} page @returns {SVGElement} */
 export function drawing(page) {
   const { isSpaceTime } = page.stage.look;
-  const cluster = page.store.showsAll ? ".overview" : ":not(.overview)";
+  const cluster = document.querySelector("#diagram > .overview") ? ".overview" : ":not(.overview)";
   const layers = /** @type {SVGSVGElement[]} */ ([
     ...document.querySelectorAll(`#diagram > svg${isSpaceTime ? ".space-time" : cluster}`),
   ]);

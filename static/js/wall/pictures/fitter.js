@@ -10,6 +10,8 @@ import { actorName, reportWords } from "../../diagram/skin/actors.js";
 import { chartOf } from "./charts.js";
 import { sizeOf } from "./print.js";
 import { COLUMNS } from "../../diagram/layout/row-sizes.js";
+import { canShowData, castOfShards } from "../../diagram/shards/arrangement.js";
+import { leastHeight } from "../../diagram/layout/layout.js";
 
 /** @import { Look } from "../../diagram/look.js" */
 /** @typedef {{ logs: Look["logs"], hasTightRows?: boolean, lacksClients?: boolean, part: import("../../diagram/layout/layout.js").Part }} Form */
@@ -24,6 +26,8 @@ const NARROW_ROWS_MAX = 3;
 const NARROW_WIDTH = 444;
 /** An overview that needs more height than this has dense rows rather than the words beside it. */
 const OVERVIEW_HEIGHT_MAX = 420;
+/** Up to this many shards get the room to show their data. */
+const SHARDS_WITH_DATA_MAX = 4;
 /** The whole picture with its lowest rows, and what a form has unless it says otherwise. @type {Form} */
 const TIGHT = { logs: "rows", part: "all", hasTightRows: true };
 const ROOMY = { hasTightRows: false, lacksClients: false };
@@ -182,6 +186,8 @@ export class Fitter {
     const forms = isWhole ? this.#formsOf(states[0]).slice(0, 1) : this.#formsFor(states);
     const own = states.some(isSharded)
       ? states.map((state) => {
+          if (canShowData(state) && state.shards.length <= SHARDS_WITH_DATA_MAX)
+            return leastHeight(width, castOfShards(state, this.look)) + (isWhole ? 60 : 0);
           const usual = overviewHeight(state, isWhole);
           return usual > OVERVIEW_HEIGHT_MAX && !isWhole ? denseHeight(state) : usual;
         })
