@@ -240,21 +240,21 @@ def test_a_person_chooses_the_sides(visitor: Visitor) -> None:
 
 
 def test_fast_traffic_flows_and_a_visitors_own_write_stays_a_message(visitor: Visitor) -> None:
-    """Background reads are one ribbon instead of many messages, and the machine's level rises with them."""
+    """Background reads are one flow instead of many messages, and the machine's level rises with them."""
     page = visitor.page
     visitor.begin_quietly()
     visitor.command("set capacity 60/s", "set outstanding none", "load reads 100/s by 2")
     visitor.play()
     expect(page.locator(".diagram .flow.read")).to_have_count(1)
-    expect(visitor.client("2")).to_contain_text("100 reads/s")
+    expect(page.locator(".client.reading")).to_contain_text("100 reads/s")
     expect(visitor.node("A")).to_have_class(re.compile(r"\bbusy\b"))
-    expect(visitor.node("A")).to_contain_text("% busy")
+    expect(visitor.node("A")).to_contain_text("%")
     expect(page.locator(".message.read:visible")).to_have_count(0)
     visitor.hold()
     visitor.write("x", "7")
     expect(page.locator(".message.write:visible")).to_contain_text("x=7")
     visitor.say("set outstanding 5")
-    expect(visitor.client("2")).to_contain_text("up to 100 reads/s")
+    expect(page.locator(".client.reading")).to_contain_text("up to 100 reads/s")
 
 
 def test_the_keyboard_reaches_a_copy_that_another_stands_for(page: Page) -> None:
@@ -279,7 +279,7 @@ BOX = (
 
 
 def test_the_chip_that_travels_is_the_entry_that_is_stored(page: Page) -> None:
-    """Just before it arrives, a copy has the size, colour and place of its entry. Going back undoes it."""
+    """Just before it arrives, a copy rests above its node, and looks like its entry. Going back undoes it."""
     visitor = Visitor(page).open("/play?v=1&do=0:write+x+1;3000:write+x+2&end=5000&look=5000")
     chips = page.locator(".message.entry.subject:visible")
     expect(visitor.cell("C", "x=2")).to_be_visible()
@@ -299,15 +299,13 @@ def test_the_chip_that_travels_is_the_entry_that_is_stored(page: Page) -> None:
     )  # The timeline loads a moment later.
     expect(due).to_have_text("not yet")
     chip = page.locator(f'.message[data-id="{copy["id"]}"] .pill')
-    until(
-        page,
-        lambda: abs(chip.evaluate(BOX)[1] - page.locator('.due[data-log="C"] .box').evaluate(BOX)[1]) < 10,
-    )
     flying, fill = chip.evaluate(BOX), chip.evaluate("(each) => getComputedStyle(each).fill")
     look_at(copy["arrives_us"] + 1000)
     entry = visitor.cell("C", "x=2").locator(".box")
     expect(entry).to_have_css("fill", fill)
-    assert entry.evaluate(BOX) == pytest.approx(flying, abs=10)
+    x, y, *size = entry.evaluate(BOX)
+    assert [x, *size] == pytest.approx([flying[0], *flying[2:]], abs=10)
+    assert flying[1] + flying[3] < visitor.node("C").locator(".letter").evaluate(BOX)[1] < y
     expect(visitor.cell("C", "x=1").locator(".box")).not_to_have_css("fill", fill)
     look_at(3_400_000)
     expect(chips).to_have_count(2)

@@ -66,3 +66,10 @@ export function messageWords({ kind, label, source, success, count, routine, fir
   if (look.isPlain && first !== undefined) return `${first}, …`;
   return label;
 }
+
+/** Return ` under async` if writes got their OK before the mode was changed, or else nothing. @param {ClusterState} state @param {Operation[]} writes */
+export function earlierMode({ run, settings }, writes) {
+  const [mode, ...others] = new Set(writes.map(({ ok_under }) => ok_under));
+  if (mode === undefined || others.length > 0 || mode === settings.replication) return "";
+  return run.words ? " under the earlier settings" : ` under ${mode}`;
+}

@@ -119,7 +119,7 @@ function drawNode(figure, node, state, label, layout, selected, isOld) {
   show(figure.crown, isLeading);
   const scale = radius / 64; // Scale of everything inside the circle.
   set(figure.crown, {
-    transform: `translate(0,${isInside ? -radius * 0.63 : -radius * 0.36}) scale(${isInside ? Math.min(1.15, scale).toFixed(2) : 0.72})`,
+    transform: `translate(0,${isInside ? -radius * 0.63 : -radius * 0.36}) scale(${isInside ? Math.min(1.15, scale).toFixed(2) : Math.min(0.72, radius / 32).toFixed(2)})`,
   });
 }
 

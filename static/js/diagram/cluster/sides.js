@@ -34,7 +34,7 @@ export class Sides {
 function drawSide(figure, box, space) {
   set(figure.root, { class: `network-side group-${(box.group % 3) + 1}` });
   set(figure.area, { x: box.x, y: box.y, width: box.width, height: box.height });
-  const y = box.y + box.height - 1;
+  const y = box.y + box.height - 2.5;
   space.offer(figure.name, {
     kind: "side",
     wordings: [fit(box.name, box.width - 16, `600 11px ${SANS}`)],
@@ -94,7 +94,7 @@ function boxesOf(state, layout) {
         x: x - layout.column / 2 + inset,
         y: top,
         width: layout.column - 2 * inset,
-        height: layout.tops.regionNames + 2 - top,
+        height: layout.tops.regionNames + 4 - top,
       });
     }
   }

@@ -155,7 +155,8 @@ export function divideHeight(height, cast, frame) {
   const form = forms.find((each) => spareOf(each) >= 0) ?? forms[forms.length - 1];
   /** Return how many times a height still fits, up to a limit. @param {number} step @param {number} most */
   const affordable = (step, most) => clamp(0, Math.floor(spareOf(form) / step), most);
-  if (cast.shards && form.count === 0) form.shardPitch += affordable(cast.shards.count, SHARD_PITCH.most - form.shardPitch);
+  if (cast.shards && form.count === 0)
+    form.shardPitch += affordable(cast.shards.count, SHARD_PITCH.most - form.shardPitch);
   else if (hasColumns(cast))
     form.count += affordable(form.pitch, Math.min(COUNT_MAX, cast.columns ?? COUNT_MAX) - form.count);
   const pitchMax = form.rows.pitch < ROW_PITCH.least ? ROW_PITCH.least : rowPitchFor(rowCount(cast));

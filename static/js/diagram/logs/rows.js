@@ -9,7 +9,7 @@ import { ANSWERS_HEIGHT, rowCount } from "../layout/row-sizes.js";
 import { clamp, Keyed, SANS, set, shape, show, textWidth, write } from "../svg.js";
 import { alignedName, alignLogs, hasLoss, isLossPast, namesTerms } from "./aligned.js";
 import { drawAnswer, drawCell, makeAnswer, makeCell } from "./cells.js";
-import { earlierMode } from "./earlier-mode.js";
+import { earlierMode } from "../wording.js";
 import { survivorOf } from "./entries.js";
 import { RowDetails } from "./row-details.js";
 import { Beside, drawTerm } from "./whole-logs.js";

@@ -65,7 +65,7 @@ export function makeRoom(tokens, space, { isMoving, isStill }) {
     const isMark = token.isChip || token.isWhole;
     if (!isMoving) {
       const isTwin = (/** @type {Token} */ other) =>
-        other.words === token.words && overlaps(extentOf(other), extentOf(token));
+        !isStill && other.words === token.words && overlaps(extentOf(other), extentOf(token));
       if (
         token.isChip &&
         worded.slice(0, worded.indexOf(token)).some((other) => other.count > 0 && isTwin(other))

@@ -92,7 +92,14 @@ export function slotsOf(state, client, look) {
   const reads = earlier
     .filter(({ kind, outcome }) => kind === "read" && outcome === "ok")
     .slice(isSeries ? -2 : -1)
-    .map((read) => readSlot({ read, node: read.node ?? "", answer: { label: foundWords(read.key, read.result), version: 0 }, isWaiting: false }));
+    .map((read) =>
+      readSlot({
+        read,
+        node: read.node ?? "",
+        answer: { label: foundWords(read.key, read.result), version: 0 },
+        isWaiting: false,
+      }),
+    );
   if (reads.length > 0 && (isSeries || !write)) return [...reads, readSlot(reading)];
   return write ? [writtenSlot(write), readSlot(reading)] : [readSlot(reading)];
 }

@@ -40,7 +40,10 @@ export class Slots {
       const slot = slots[place];
       const named = hasName || place > 0 ? [] : [...slot.titles.map((each) => `${name}: ${each}`), name];
       // All chips have the same key, so a narrow one can do without it.
-      const words = textWidth(slot.label, `11px ${MONO}`) > width - 6 && slots.length > 1 ? slot.label.replace(/^[^="]+=/, "") : slot.label;
+      const words =
+        textWidth(slot.label, `11px ${MONO}`) > width - 6 && slots.length > 1
+          ? slot.label.replace(/^[^="]+=/, "")
+          : slot.label;
       const size = fitSize(words, width - 6, height < 20 ? 12 : 14);
       set(root, {
         class: `held-chip ${slot.shape} ${slot.tone}`,
@@ -58,7 +61,10 @@ export class Slots {
     const [before, after] = slots;
     show(
       this.unlike,
-      slots.length === 2 && after.shape === "found" && [before.tone, after.tone].includes("bad") && before.label !== after.label,
+      slots.length === 2 &&
+        after.shape === "found" &&
+        [before.tone, after.tone].includes("bad") &&
+        before.label !== after.label,
     );
     set(this.unlike, {
       transform: `translate(${(xOf(0) + (width + GAP) / 2).toFixed(1)},${top + height / 2})`,

@@ -118,6 +118,7 @@ export function areaOf(state, layout, shard) {
 /** Return the request that the picture follows. After a change of the rule, an older key's way would no longer hold. @param {ClusterState} state */
 export function newestRequest(state) {
   const asked = askedBy(state).at(-1);
-  const isCurrent = asked?.routing?.shards === state.shards.length && asked.routing.sharding === state.settings.sharding;
+  const isCurrent =
+    asked?.routing?.shards === state.shards.length && asked.routing.sharding === state.settings.sharding;
   return isCurrent || asked?.outcome === "pending" ? asked : undefined;
 }

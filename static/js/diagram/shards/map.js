@@ -64,7 +64,13 @@ export class ShardMap {
     this.moves = new Keyed(() => {
       const root = shape("g", { role: "img" }, arrows);
       const [line, head] = ["line", "head"].map((name) => shape("path", { class: name }, root));
-      return { root, line, head, frame: shape("rect", { rx: 5 }, root), words: shape("text", { "font-size": 11 }, root) };
+      return {
+        root,
+        line,
+        head,
+        frame: shape("rect", { rx: 5 }, root),
+        words: shape("text", { "font-size": 11 }, root),
+      };
     });
   }
 
@@ -99,10 +105,16 @@ export class ShardMap {
         .filter(Boolean)
         .join(", ");
       set(grip, { ...segment, "data-id": shard, "aria-label": `${title}: ${says}` });
-      if (segment.height < 42 && chosen) wordings[isStopped(state, shard) ? 1 : 2] = []; // There's room for two lines.
+      if (segment.height < 46 && chosen) wordings[isStopped(state, shard) ? 1 : 2] = []; // There's room for two lines.
       if (segment.height < 24) {
         const news = [...wordings[1], ...wordings[2]];
-        wordings.splice(0, 3, [], [], [title, shard].flatMap((name) => news.map((words) => `${name}: ${words}`)));
+        wordings.splice(
+          0,
+          3,
+          [],
+          [],
+          [title, shard].flatMap((name) => news.map((words) => `${name}: ${words}`)),
+        );
       }
       const texts = wordings.map(
         (each, line) =>
@@ -111,7 +123,7 @@ export class ShardMap {
       const [{ x, y }, count, pitch] = [
         centreOf(segment),
         texts.filter(Boolean).length,
-        segment.height < 42 ? 12 : 14,
+        segment.height < 46 ? 12 : 14,
       ];
       lines.forEach((line, place) => {
         write(line, texts[place]);
@@ -143,7 +155,12 @@ export class ShardMap {
           kind: "subject",
           wordings: [counted(count, "key"), String(count)],
           padding: 2,
-          anchors: Array.from({ length: 18 }, (_, step) => ({ ...pointOn(path, (step + 1) / 20), dx: 0, dy: 0, cost: Math.abs(step - 5) / 10 })),
+          anchors: Array.from({ length: 18 }, (_, step) => ({
+            ...pointOn(path, (step + 1) / 20),
+            dx: 0,
+            dy: 0,
+            cost: Math.abs(step - 5) / 10,
+          })),
           finish(label) {
             show(frame, label !== null);
             if (label) set(frame, padded(label, 0));
@@ -165,10 +182,17 @@ function movePath(state, layout, source, target) {
   const [steps, isRow] = [target - source, hasShardRows(layout)];
   const [from, to] = [source, target].map((shard, end) => {
     const box = segmentOf(state, layout, shard);
-    if (!isRow) return { x: box.x + box.width * (0.5 + ((end ? -1 : 1) * (steps < 0 ? 0.3 : 0.4)) / steps), y: box.y + box.height };
+    if (!isRow)
+      return {
+        x: box.x + box.width * (0.5 + ((end ? -1 : 1) * (steps < 0 ? 0.3 : 0.4)) / steps),
+        y: box.y + box.height,
+      };
     const { x } = layout.nodes[state.leaders[shard] ?? ""] ?? centreOf(box);
     const isBelow = steps > 0 !== Boolean(end);
-    return { x: x + (steps * layout.column) / 10, y: box.y + box.height - 5 - (isBelow ? 0 : Math.min(box.height - 6, layout.chip.height + 10)) };
+    return {
+      x: x + (steps * layout.column) / 10,
+      y: box.y + box.height - 5 - (isBelow ? 0 : Math.min(box.height - 6, layout.chip.height + 10)),
+    };
   });
   const y = from.y + 6 + 7 * Math.abs(steps) + (steps < 0 ? 3 : 0);
   return isRow ? [from, to] : [from, { x: from.x, y }, { x: to.x, y }, to];

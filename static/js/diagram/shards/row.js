@@ -33,7 +33,10 @@ const OFFSET_WIDTH = 14;
 /** Return where a shard's replicas and entries stand. @param {ClusterState} state one shard @param {Layout} layout @param {Box} segment its part of the map */
 function gridOf(state, layout, segment) {
   const { column, chip, nodes, shardPitch, logs } = layout;
-  const [width, height] = [logs === "work" ? chip.width : column - (column < 120 ? 10 : 22), Math.min(shardPitch - 4, chip.height + 8)];
+  const [width, height] = [
+    logs === "work" ? chip.width : column - (column < 120 ? 10 : 22),
+    Math.min(shardPitch - 4, chip.height + 8),
+  ];
   const y = segment.y + segment.height - height - Math.min(6, (shardPitch - height) / 4);
   const pitch = chip.width + 3 + (dialectOf(state).fetches ? OFFSET_WIDTH : 0);
   // Below a column of work, a replica only shows its role.
@@ -294,7 +297,7 @@ function drawReplica(figure, node, state, layout, { rows, subject, hasEntries, b
   const counts = [countedAs(state, length, "entry"), number(length)];
   write(
     figure.count,
-    hasEntries
+    hasEntries || layout.logs === "work"
       ? ""
       : (counts.find((each) => textWidth(each, `11px ${SANS}`) <= box.width - CROWN_WIDTH - 2) ?? ""),
   );

@@ -1,7 +1,7 @@
 /** The labels of a space-time figure, in the words of the system that its run imitates. */
 import { assignment, capital, counted, duration, plural, spelled } from "../../core/phrases.js";
 import { operationWords, termWords, wordsOf } from "../../core/vocabulary.js";
-import { earlierMode } from "../logs/earlier-mode.js";
+import { earlierMode } from "../wording.js";
 import { isVote } from "./leadership.js";
 import { operationAt } from "./model.js";
 

@@ -95,8 +95,9 @@ export class Verbs {
   /** Show some buttons for the repairs. If they're too few, the last one opens a menu of the rest. @param {Repair[]} all @param {number} count @param {boolean} areNew */
   #showRepairs(all, count, areNew) {
     const host = byId("repairs");
-    // Without a leader, nothing matters more than a promotion.
-    const ranked = all.toSorted((a, b) => Number(b.verb === "promote") - Number(a.verb === "promote"));
+    // A node's own menu has its repairs too, so those give way first.
+    const isOfNode = (/** @type {Repair} */ { verb }) => Object.values(REPAIRS).includes(verb);
+    const ranked = all.toSorted((a, b) => Number(isOfNode(a)) - Number(isOfNode(b)));
     const rest = count < all.length ? ranked.slice(count - 1) : [];
     this.#repairs = all.filter((each) => !rest.includes(each));
     if (rest.length > 0)
