@@ -231,7 +231,8 @@ def share_runs(corpus: Corpus, client: Client, filled: dict[str, Any]) -> tuple[
         if room["page"] is None:
             with Tab(Client(client.url, room["cookie"])) as tab:
                 links[name] = f"/play?{tab.call('share')['link']}"
-                links[f"{name}, embedded"] = f"/embed?{tab.call('share', look_us=3_000_000)['link']}"
+                look_us = min(3_000_000, tab.look()["now_us"])  # A short run may not have come that far.
+                links[f"{name}, embedded"] = f"/embed?{tab.call('share', look_us=look_us)['link']}"
                 scenarios.append(f"files/{name.replace(' ', '-')}.yaml")
                 write(corpus, scenarios[-1], tab.export("scenario.yaml"))
     return links, scenarios

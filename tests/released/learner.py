@@ -72,6 +72,12 @@ def take_lesson(page: Page, client: Client, address: str, *, is_whole: bool) -> 
             take_step(tab, step)
             done = tab.look()["lesson"]["done"]
             if address.startswith("/lessons/"):
+                shown = page.locator(".step:not([hidden])")
+                expect(shown).to_have_attribute("data-step", step["id"])
+                for slider in shown.locator(".drag input").all():  # Only the page knows that one was moved.
+                    expect(slider).to_be_enabled()
+                    for key in ("End", "Home"):
+                        slider.press(key)
                 expect(page.locator("[data-to].done")).to_have_count(
                     len(set(done) - set(lesson.get("optional", ())))
                 )
