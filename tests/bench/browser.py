@@ -54,6 +54,14 @@ CROWD = (
 )  # fmt: skip
 """With nine nodes at the default latency, these commands put about a hundred messages in flight. A single
 client's traffic would be drawn as a flow if it were any faster."""
+PICTURES = {
+    "five stacks": "set=nodes:5,replication:quorum&do=0:load+writes+2/s",
+    "3 shards on 9 nodes under traffic": (
+        "set=nodes:9,shards:3,replication-factor:3,placement:even,capacity:20/s,queue:8,keys:300,"
+        "latency:1ms,client-latency:1ms,flush:0ms,apply:0ms,outstanding:none"
+        "&do=0:load+writes+30/s+by+2;0:load+reads+20/s+by+2"
+    ),
+}
 
 WATCH_FRAMES = """() => {
   const ask = window.requestAnimationFrame.bind(window);
@@ -291,6 +299,20 @@ def _shard_rows(browser: Browser, ours: str, bare_rate: float) -> Iterator[Row]:
         opened.get_by_role("button", name="Pause playback").click()  # It would keep the server busy.
 
 
+def _picture_rows(browser: Browser, ours: str, bare_rate: float) -> Iterator[Row]:
+    """Measure the mean frame rate of each of `PICTURES`."""
+    for name, link in PICTURES.items():
+        with visited(browser, f"{ours}/play?v=1&{link}&end=0") as opened:
+            opened.wait_for_timeout(3000)
+            lengths = opened.evaluate(COLLECT_FRAMES, FRAME_SECONDS)
+            opened.get_by_role("button", name="Pause playback").click()
+        rate = 1000 * len(lengths) / sum(lengths)
+        figures = f"{rate:.0f} fps mean", f"{bare_rate:.0f} fps, 100 bare groups", bare_rate / rate
+        yield Row(
+            f"page: frames, {name}", *figures, f"≥ {FRAMES_PER_SECOND:g} fps", rate >= FRAMES_PER_SECOND
+        )
+
+
 def _frame_rows(browser: Browser, ours: str, bare: str) -> list[Row]:
     lengths: list[float] = []
     bare_lengths: list[float] = []
@@ -319,6 +341,7 @@ def _frame_rows(browser: Browser, ours: str, bare: str) -> list[Row]:
             f"{max(bare_lengths):.0f} ms, 100 bare groups",
             max(lengths) / max(bare_lengths),
         ),
+        *_picture_rows(browser, ours, bare_rate),
         *_shard_rows(browser, ours, bare_rate),
     ]
 

@@ -73,7 +73,13 @@ STATES = {
     ),
     "embedded-kafka": State(link("system=kafka", WRITES, 5000, "/embed")),
     "shards": State(
-        link("set=nodes:4,shards:4,replication-factor:3", f"{WRITES};4000:kill A", 4500), ".shard", BOTH
+        link("set=nodes:4,shards:4,replication-factor:3", f"{WRITES};4000:kill A", 4500),
+        ".map-part, .shard",
+        BOTH,
+    ),
+    "topic": State(link("system=kafka&set=shards:3", f"{WRITES};4000:kill B", 30_000), ".map-part"),
+    "groups": State(
+        link("set=nodes:9,shards:3,replication-factor:3,placement:even", WRITES, 3500), ".map-part"
     ),
     "compare": State("/compare", act=step_ahead),
     "lesson": State("/lessons/lost-after-ok?step=bet", windows=BOTH),

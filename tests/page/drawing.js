@@ -5,6 +5,7 @@ import { Diagram } from "../../static/js/diagram/diagram.js";
 import { DEFAULT_LOOK } from "../../static/js/diagram/look.js";
 import "../../static/js/diagram/skin/skins.js";
 import { inPrint } from "../../static/js/diagram/svg.js";
+import { ShardedDiagram } from "../../static/js/diagram/shards/sharded.js";
 
 const { parseHTML } = createRequire(new URL("../../.build/", import.meta.url))("linkedom");
 const { document, Node, Text, HTMLCanvasElement } = parseHTML("<html><body></body></html>");
@@ -37,6 +38,17 @@ export function drawerFor([width, height], look = PLAYGROUND) {
   return (view) => {
     inPrint(false, () => diagram.draw(view, setup, false));
     return diagram;
+  };
+}
+
+/** Return a function that draws all shards of a view, and returns their picture. */
+export function shardDrawerFor([width, height]) {
+  const { host, below, above } = new Diagram(document.createElement("div"));
+  const picture = new ShardedDiagram(host, [below, above]);
+  const setup = { look: { ...DEFAULT_LOOK, ...PLAYGROUND }, size: { width, height } };
+  return (view) => {
+    inPrint(false, () => picture.draw(view, setup, false));
+    return picture;
   };
 }
 

@@ -118,3 +118,20 @@ test("a node that keeps an errant write isn't missing it", () => {
     "x=2",
   ]);
 });
+
+test("a read's answer leaves its entry, and is still plainly stale after the follower has caught up", () => {
+  const draw = drawerFor(LAPTOP);
+  const held = (view) => wordsIn(draw(view), ".held-chip text");
+  assert.deepEqual(wordsIn(draw(RUNS.stale[4]), ".message.found text"), ["x=1"]);
+  assert.deepEqual(held(RUNS.stale[5]), ["wrote, OK", "x=2", "read, stale", "x=1"]);
+  const { space, logs } = draw(RUNS.stale[5]);
+  assert.ok(
+    collide(
+      space.marks.find(({ kind }) => kind === "source"),
+      logs.boxOf({ node: "C", index: 1 }),
+    ),
+  );
+  assert.deepEqual(held(RUNS.stale[7]), ["read at B", "no y"]);
+  assert.deepEqual(held(RUNS.waiting.at(-1)).slice(2), ["waiting for A", "x?"]);
+  assert.deepEqual(wordsIn(draw(RUNS.unapplied.at(-1)), ".read-answer text"), ["not applied yet"]);
+});

@@ -41,10 +41,11 @@ RUNS: list[tuple[str, dict[str, Any]]] = [
     ("settings: {log-format: statements}\nscript: [compute id uuid(), wait 3s]", {}),
     ("system: postgresql\nsettings: {search-index: log}\nscript: [write x 1, wait 1s]", {}),
     ("system: mysql\nscript: [write x 1 to B, wait 1s]", {}),
+    ("script: [write x 1, wait 2s, read x, wait 1s]", {}),
     ("system: kafka\nscript: [write x 1, wait 2s, pause C, write x 2, wait 1s]", {}),
     (
-        "settings: {capacity: 40/s, outstanding: none, client-latency: 10ms, latency: 10ms}\n"
-        "script: [load writes 20/s, load reads 30/s, wait 2s]",
+        "settings: {capacity: 40/s, queue: 8, outstanding: none, client-latency: 10ms, latency: 10ms}\n"
+        "script: [load writes 20/s, load reads 60/s, wait 2s]",
         {"logs": "rows"},
     ),
 ]  # fmt: skip

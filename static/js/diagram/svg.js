@@ -191,7 +191,10 @@ export function fitLabel(label, room, font) {
   const [, key, value] = label.match(/^("(?:[^"\\]|\\.)*"|[^=]+)=(.*)$/su) ?? [];
   if (key === undefined) return fitMiddle(label, room, font);
   const short = fitMiddle(key, room * KEY_SHARE, font);
-  const start = short !== key && textWidth(short, font) > room * KEY_SHARE ? "…=" : `${short}=`;
+  const start =
+    short !== key && textWidth(short, font) > room * KEY_SHARE
+      ? `${shortened(lettersOf(key), 0, Infinity)}=`
+      : `${short}=`;
   return start + fitMiddle(value, Math.max(room - textWidth(start, font), textWidth("00", font)), font);
 }
 

@@ -424,7 +424,7 @@ function drawHub({ root, box, sum }, { node, lane, role, tally }, layout, state,
   const due = hasMixedElections(state) ? `in term ${replicaOf(state, node).term}` : `${needed} to win`;
   const wordings = {
     quorum: [`${share}, ${what}`, share],
-    copies: [`${share} confirm ${what}`, share],
+    copies: [`${share} confirm ${what}`, `${share} confirm`, share],
     votes: [`${votes}, ${isMet ? "elected" : due}`, votes],
   }[kind];
   const junction = centred(

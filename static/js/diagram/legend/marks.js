@@ -48,6 +48,7 @@ export const PLAIN_MARKS = Object.entries({
   ".node.dead": "Cross: a dead node, or a lost message.",
   ".read-value": "Eye: the value that this node’s readers see.",
   ".cell.subject": "Filled entry: the newest write. It looks the same while it travels.",
+  ".held-chip.found": "Round blue chip: what a read found. A blue ring marks the entry that set it.",
   ".answer": "OK beside an entry: this node told the client that the write is done.",
   ".confirmation.counted": "Letter beside the leader’s entry: that follower has confirmed it.",
   ".stack-row.survived": "Green row: the client was told OK, the leader died, and the new one has the write.",

@@ -71,13 +71,12 @@ export function makeRoom(tokens, space, { isMoving, isStill }) {
         worded.slice(0, worded.indexOf(token)).some((other) => other.count > 0 && isTwin(other))
       )
         token.count = 0;
-      else if (!settle(token, (box) => isClear(box) && space.isFree(box, 0)))
-        token.isDot =
-          !(isMark || isStill) ||
-          !settle(
-            token,
-            (box) => isClear(box) && box.y + box.height <= Number(token.layout?.tops.circles) + GAP,
-          );
+      else if (!settle(token, (box) => isClear(box) && space.isFree(box, 0))) {
+        // A write matters more than a label, and a numbered one keeps its words wherever it stands.
+        const top = Number(token.layout?.tops.circles) + GAP;
+        const isAbove = (/** @type {Box} */ box) => isClear(box) && box.y + box.height <= top;
+        token.isDot = !(isMark && settle(token, isAbove)) && !(isStill && token.isChip);
+      }
     } else if (isMark) {
       // Chips keep their shape, and overlap like a deck of cards.
       token.isCovered = !isClear(centred(token.at, token.wordsWidth, token.height / 2));
