@@ -104,7 +104,10 @@ export class Card {
     const hadFocus = byId("card").contains(document.activeElement);
     const recipe = whole.recipe ?? null;
     const isOld = hasPreview && (whole.result?.at_us ?? 0) < preview.from_us;
-    const hasResult = recipe === null && !isOld && !["", this.#dismissed].includes(keyOf(whole.result));
+    // A near miss would push the traffic's next step out of sight.
+    const isAside = !whole.result?.is_broken && Boolean(whole.traffic?.restore.length);
+    const hasResult =
+      recipe === null && !isOld && !isAside && !["", this.#dismissed].includes(keyOf(whole.result));
     const hasLoad = recipe === null && Boolean(whole.traffic?.demand ?? whole.traffic?.restore.length);
     // A script without expectations only gives commands, so it has nothing left to tell once they're given.
     const isTelling = script?.lines.some(({ text, done }) => !done || text.startsWith("expect ")) ?? false;

@@ -63,7 +63,7 @@ export class LoadCard {
     this.limit = make("p.hint");
     this.buttons = [0, 1].map(() => makeOfferButton((offer) => this.#take(offer)));
     this.buttons[0].root.classList.add("primary");
-    this.lesson = make("a.button", { href: address("lessons/sharding") }, "Learn about shards");
+    this.lesson = make("a.button.primary", { href: address("lessons/sharding") }, "Learn about shards");
     const stop = makeButton("Stop the traffic", () =>
       take(page, { settings: null, commands: stopCommands(page.store.whole) }),
     );
