@@ -28,6 +28,8 @@ class Balancer:
         self._own_nodes: dict[int, NodeId] = {}
         """The node that the client stays with under `sticky`, by shard."""
         self._last_in_turn: dict[int, int] = {}
+        self._read_counts: dict[int, int] = {}
+        """By shard. Healthy reads take turns of their own, so a search for the leader can't skew them."""
         self._stream = simulation.stream(f"route/{client}")
 
     # --- choosing -----------------------------------------------------------------------------------
@@ -41,14 +43,16 @@ class Balancer:
 
     def next_in_turn(self, shard: int) -> NodeId:
         """Return the next node to ask, for a client that knows no leader."""
-        return self._take_turn(self._nodes(shard), shard)
-
-    def _round_robin(self, shard: int) -> NodeId:
-        return self._take_turn(self._candidates(shard), shard)
-
-    def _take_turn(self, names: list[NodeId], shard: int) -> NodeId:
+        names = self._nodes(shard)
         turn = self._last_in_turn[shard] = (self._last_in_turn.get(shard, -1) + 1) % len(names)
         return names[turn]
+
+    def _round_robin(self, shard: int) -> NodeId:
+        if not self.simulation.settings.healthy_reads:
+            return self.next_in_turn(shard)
+        names = self._candidates(shard)
+        count = self._read_counts[shard] = self._read_counts.get(shard, 0) + 1
+        return names[count % len(names)]
 
     def _nodes(self, shard: int) -> list[NodeId]:
         return list(self.simulation.placements[shard].nodes)

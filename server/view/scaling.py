@@ -36,7 +36,7 @@ def guide(
         is_split = is_served and rates["write"] > settings["capacity"]
         says = "Each shard takes only part of the writes. Followers share the reads; shards share the writes."
         return _step(says) if is_split else None
-    if (leader := state["leaders"][0]) is None:
+    if (leader := state["leaders"][0]) is None or _is_divided(state):
         return None
     if rates["write"] >= settings["capacity"]:
         return _too_many_writes(state, demand) if cause == "capacity" else None
@@ -48,12 +48,19 @@ def guide(
     if (behind := _catching_up(state, leader)) is not None:
         return behind
     if cause == "capacity":
-        return _step("The writes leave too little room for this many reads.", _more_followers(state))
+        return _step("There are too few running nodes for this many reads.", _more_followers(state))
     return _shared(state, leader, loads) if is_served else None
 
 
 def _step(says: str, action: OfferState | None = None) -> GuideState:
     return {"says": says, "action": action}
+
+
+def _is_divided(state: ClusterState) -> bool:
+    """Return whether a cut link or a second leader may explain the columns better than the traffic does."""
+    running = (each for name, each in replicas_of(state, 0).items() if state["nodes"][name]["state"] == "up")
+    has_rivals = sum(each["role"] == "leader" for each in running) > 1
+    return has_rivals or any(link["cut"] for link in state["links"].values())
 
 
 def _dead(state: ClusterState) -> str | None:

@@ -64,6 +64,12 @@ def test_a_late_follower_gets_no_reads_until_it_has_applied_the_log_and_then_hel
     assert "C" in reads_after(run, seconds=10)
 
 
+def test_reads_stay_even_without_a_leader_and_two_leaders_get_no_advice():
+    run = play(story(SPREAD, system="mysql", seconds=1), "kill A", seconds=1)
+    assert reads_after(run, seconds=3) == pytest.approx({"B": 54, "C": 54}, abs=1)
+    assert demand(play(run, "promote B", "restart A", seconds=1))["guide"] is None
+
+
 def test_a_full_leader_takes_half_of_each_kind_and_all_of_your_own():
     run = story()
     assert run.state["nodes"]["A"]["write_percent"] == pytest.approx(10, abs=2)
