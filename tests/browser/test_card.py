@@ -11,7 +11,7 @@ from tests.support.browser.visitor import QUICKLY, WHOLE, Visitor
 
 def follow(visitor: Visitor, item: str, *verbs: str) -> None:
     """Start an item under *Try this*, and press each button once the card points at it."""
-    visitor.page.locator("#tries").get_by_role("button", name=item).click()
+    visitor.page.locator("#tries button:visible, .menu button:visible").filter(has_text=item).click()
     for verb in verbs:
         visitor.page.locator(f"[data-verb={verb}][data-pointed]").click()
 
@@ -44,9 +44,10 @@ def test_a_lost_write_is_named_shared_and_cured(make_context: MakeContext) -> No
     expect(page.locator("#result")).to_be_hidden()
 
 
-def test_a_phone_reads_the_past_in_three_taps(make_context: MakeContext) -> None:
+def test_a_phone_reads_the_past_from_the_menu(make_context: MakeContext) -> None:
     page = make_context(viewport={"width": 390, "height": 844}, has_touch=True).new_page()
     visitor = Visitor(page).open()
+    visitor.press("More things to try")
     follow(visitor, "Read the past", "write", "read")
     expect(page.locator("#result-title")).to_have_text("A read from the past")
     visitor.press("Details")

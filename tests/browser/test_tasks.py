@@ -117,6 +117,13 @@ def kafka_failover(person: Newcomer) -> None:
     person.sees('.cell[data-log="B"]', "x=1")
 
 
+def share_reads(person: Newcomer) -> None:
+    person.click("Share the reads")
+    person.sees(".load-card", "Read from all nodes")
+    person.click("Read from all nodes")
+    person.sees(".throughput", "40 of 40")
+
+
 def overload(person: Newcomer) -> None:
     person.click("Overload the leader")
     person.sees(".throughput.short", re.compile(r"\d+ of \d+"))
@@ -130,8 +137,8 @@ def add_shards(person: Newcomer) -> None:
     expect(person.verb("write")).to_have_text("Write x=2")  # The load's values aren't the person's.
 
 
-ON_A_PHONE = [write, stale_read, failover, bring_it_back, async_and_sync, lose_a_write]
-ON_A_LAPTOP = [*ON_A_PHONE, partition, five_nodes, undo_and_start_over]
+ON_A_PHONE = [write, share_reads, failover, bring_it_back, async_and_sync, lose_a_write]
+ON_A_LAPTOP = [*ON_A_PHONE, stale_read, partition, five_nodes, undo_and_start_over]
 ON_A_LAPTOP += [postgresql_failover, kafka_failover, overload, add_shards]
 BY_DAY = [(LAPTOP, stale_read), (LAPTOP, five_nodes), (LAPTOP, overload), (PHONE, lose_a_write)]
 """Other tests walk the paths of the rest, so those only run at night."""

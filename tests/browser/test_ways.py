@@ -143,7 +143,7 @@ def test_on_a_phone_everything_is_within_reach(make_context: MakeContext, size: 
     page.get_by_label("Value", exact=True).fill("7")
     visitor.button("Write").tap()
     expect(visitor.client("1")).to_contain_text("k=7")
-    for name in ("Write k=8", "Read k", "Kill leader"):
+    for name in ("Write k=8", "Read k from A", "Kill leader"):
         box = visitor.button(name).bounding_box()
         assert box is not None
         assert min(box["width"], box["height"]) >= 24
