@@ -821,6 +821,8 @@ class ShardState(TypedDict):
     """How many keys came from other shards in the latest resharding."""
     first_key: str | None
     """The start of its range, if keys are sharded by range."""
+    example_key: NotRequired[str]
+    """A key that belongs here, for *Write*. A single shard has none."""
 
 
 class KeyRouting(TypedDict):

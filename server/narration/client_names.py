@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 from itertools import chain
 from typing import NamedTuple
 
-from server.cluster.commands import Command, PlaceInRegion, StartLoad, StopLoad
+from server.cluster.commands import Command, PlaceInRegion, Read, StartLoad, StopLoad
 from server.cluster.phrases import capital, conjugated
 
 YOU = "you"
@@ -53,6 +53,15 @@ def spellings(sentence: Sentence, names: Mapping[str, str]) -> dict[str, str]:
         return {"text": sentence}
     text, named = sentence(naming({})), sentence(naming(names))
     return {"text": text} if named == text else {"text": text, "named": named}
+
+
+def fits_roles(command: object) -> bool:
+    """Return whether a command leaves the writing to client 1, and the reading to client 2."""
+    if isinstance(command, StartLoad):
+        return command.client == ("2" if command.operation_kind == "read" else "1")
+    if isinstance(command, Read):
+        return command.client == "2"
+    return not hasattr(command, "key") or getattr(command, "client", "1") == "1"
 
 
 def involves_other_client(command: Command) -> bool:

@@ -10,7 +10,7 @@ from server.cluster import events
 from server.cluster.commands import CommandRefused
 from server.guarantees import Finding
 from server.language import Expect, Expression, compile_condition, parse
-from server.narration.client_names import YOU
+from server.narration.client_names import YOU, fits_roles
 from server.playground.recipes import VERBS, RecipeStep, Variant
 from server.playground.results import WATCHED, Results
 from server.run.calm import SETTLING_EVENTS_MAX
@@ -82,7 +82,13 @@ class PlaygroundRun(Run):
         return UnsentOk(write.noun, node, max(leaves_us, unsent["leaves_us"]) - now_us, unsent["is_long"])
 
     def _first_names(self) -> dict[str, str]:
-        return super()._first_names() if self._client_names is None else dict(self._client_names)
+        if self._client_names is not None:
+            return dict(self._client_names)
+        roles = self.system.client_roles
+        can_have_roles = self.simulation.settings.clients == len(roles) and not self.card.is_story
+        if can_have_roles and all(fits_roles(line.action) for line in self.scenario.script):
+            return roles
+        return super()._first_names()
 
     def _additions(self, event: events.Event, findings: list[Finding]) -> list[Patch]:
         """Update the card after an event, and return the changes."""
@@ -123,7 +129,9 @@ class RecipeRun(PlaygroundRun):
         super().__init__(scenario, variant.name)
 
     def _first_names(self) -> dict[str, str]:
-        return {"1": YOU}
+        # The other recipes speak of "your write", in words that all systems share.
+        has_shards = self.simulation.settings.shards > 1
+        return super()._first_names() if has_shards else {"1": YOU}
 
     @property
     def script_frame(self) -> ScriptFrame | None:

@@ -106,6 +106,8 @@ class Recipe:
     """By system. Any other system switches to the first one."""
     is_in_menu: bool = False
     """True if it's listed with the scenarios, because the card has no room for another button."""
+    first_in: str = ""
+    """The system in which it leaves that menu, and comes first on the card."""
 
     @property
     def first_system(self) -> str:
@@ -125,7 +127,9 @@ def _load(path: Path) -> Recipe:
         for row in file["variants"]
         for system in row["systems"]
     }  # fmt: skip
-    return Recipe(name, file["title"], file["about"], variants, file.get("is_in_menu", False))
+    return Recipe(
+        name, file["title"], file["about"], variants, file.get("is_in_menu", False), file.get("first_in", "")
+    )
 
 
 RECIPES = [_load(path) for path in sorted(Path(__file__).with_suffix("").glob("*.toml"))]

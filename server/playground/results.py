@@ -34,7 +34,7 @@ KEPT_MAX = 50
 AT_RISK = "Told OK, but at risk"
 """The title of a loss by the judges' rule, while a running node still has the write and nobody leads."""
 
-_UNBROKEN = ("survived", "fresh", "rivals", "failed_over", "split_vote", "disrupted")
+_UNBROKEN = ("survived", "fresh", "rivals", "failed_over", "leadership_moved", "split_vote", "disrupted")
 LOSSES = ("lost", "two_leaders")
 _PLAIN = (*LOSSES, "stale")
 """The results that have sentences of their own. The other judges often report the same thing again."""

@@ -25,7 +25,7 @@ from server.language import (
 from server.language.facts import Facts
 from server.mechanisms.context import Context
 from server.narration import Narrator, Telling
-from server.narration.client_names import YOU, involves_other_client
+from server.narration.client_names import YOU, fits_roles, involves_other_client
 from server.narration.words import joined
 from server.run.calm import begins_calmly
 from server.run.frames import StepFrame
@@ -395,6 +395,10 @@ class Pipeline:
         patches = []
         if type(event) is events.CommandAccepted:
             patches.append(self.projection.amend(["command"], print_command(event.command)))
+            roles = self.system.client_roles
+            if roles and self.state["run"].get("names") == roles and not fits_roles(event.command):
+                is_alone = self.state["clients"]["2"]["last"] is None
+                patches.append(self.projection.amend(["run", "names"], {"1": YOU} if is_alone else {}))
             if self.state["run"].get("names") == {"1": YOU} and involves_other_client(event.command):
                 patches.append(self.projection.amend(["run", "names"], {}))
             if isinstance(load := event.command, StartLoad) and load.burst_us is None:

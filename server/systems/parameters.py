@@ -92,6 +92,8 @@ class Parameter(ABC):
     """True if running servers refuse to change it. It stands for one general setting, which still can."""
     is_main: bool = False
     """True if it comes first on the page. A tool's parameter does so only while that tool is on."""
+    meanings: Mapping[str, str] = field(default_factory=dict)
+    """For the main setting: the plain words that its menu puts before each value. `*` is any other value."""
 
     @abstractmethod
     def to_settings(self, text: str) -> dict[str, Value]:
@@ -119,8 +121,6 @@ class ChoiceParameter(Parameter):
     choices: Mapping[str, Values]
     aliases: Mapping[str, str] = field(default_factory=dict)
     """Other spellings of the choices: `-1` for `all`."""
-    meanings: Mapping[str, str] = field(default_factory=dict)
-    """A word for each choice that doesn't explain itself. Menus show it."""
 
     def to_settings(self, text: str) -> dict[str, Value]:
         """Return the settings of a choice, in any spelling."""

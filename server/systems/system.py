@@ -149,6 +149,11 @@ class System:
             values |= parameter.to_settings(parameter.initial or parameter.default)
         return Settings().with_values(values)
 
+    @property
+    def client_roles(self) -> dict[str, str]:
+        """Its names for client 1, which writes, and client 2, which reads. Most systems have none."""
+        return {"1": self.labels["writer"], "2": self.labels["reader"]} if "writer" in self.labels else {}
+
     def configure(self, values: Values) -> Settings:
         """Return the defaults with some settings and parameters changed. Raises `CommandRefused`."""
         changes: dict[str, Value] = {}
@@ -294,7 +299,7 @@ class System:
                 },
                 "initial": each.initial or each.default,
                 "unit": getattr(each, "unit", ""),
-                "meanings": getattr(each, "meanings", {}),
+                "meanings": each.meanings,
                 "needs": self.files[each.file].switch,
                 "examples": each.examples,
                 "per_node": all(SETTINGS[name].per_node for name in each.settings),

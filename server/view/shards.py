@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict, deque
+from functools import lru_cache
 from math import inf
 from operator import itemgetter
 from typing import NamedTuple
@@ -21,6 +22,7 @@ HOT_FACTOR = 1.3
 """A hot shard gets this many times the requests of any shard that isn't hot …"""
 HOT_DEVIATIONS = 3
 """… and is this many standard deviations ahead, so that chance doesn't make it hot."""
+_NAMES = "ann bob cy dee eve fay gus hal ivy jo kim lee max ned oli pat quin ray sam tom uma vic wes xia zoe"
 
 
 class Requests(NamedTuple):
@@ -121,7 +123,7 @@ class ShardSurvey:
         seconds = MEASURES * MEASURE_US / SECOND
         routing = Routing.of(self._state["settings"])
         starts = ["a", *routing.boundaries()] if routing.sharding == "range" else []
-        return {
+        shown: ShardState = {
             "rate": requests.total / seconds,
             "top_key": requests.top_key,
             "top_rate": requests.top_count / seconds,
@@ -130,6 +132,20 @@ class ShardSurvey:
             "arrived": self._arrived[shard],
             "first_key": starts[shard] if shard < len(starts) else None,
         }
+        if routing.shards > 1 and (key := example_keys(routing).get(shard)):
+            shown["example_key"] = key
+        return shown
+
+
+@lru_cache(maxsize=64)
+def example_keys(routing: Routing) -> dict[int, str]:
+    """Return a short key for each shard: a name if one belongs there. A tiny part of a ring may get none."""
+    names = _NAMES.split()
+    numbered = [f"{name}{number}" for number in range(2, 10) for name in names]
+    keys: dict[int, str] = {}
+    for key in (*names, *routing.boundaries(), *numbered):
+        keys.setdefault(routing.shard_of(key), key)
+    return keys
 
 
 def _hot_from(counts: list[int]) -> float:

@@ -66,7 +66,7 @@ class PresetParameter(TypedDict):
     source: str
     examples: list[str]
     meanings: dict[str, str]
-    """A word for each value that doesn't explain itself."""
+    """The plain words for each value. `*` is any other value."""
     needs: str
     """The parameter that switches on the tool that this one belongs to, or empty if it's the system's own."""
     per_node: bool

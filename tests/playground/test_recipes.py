@@ -23,6 +23,7 @@ MEASURED = {
     "get-two-leaders": "leaders == 2 and op(2).acked and op(3).acked and op(2).node != op(3).node",
     "lose-a-region": "lost == 1 and last_write.acked and running(West) == 0 and store(leader).x == 1",
     "fail-over-postgresql": "leader == B and store(B).x == 1 and lost == 0",
+    "spread-a-topic": "node(A).up and node(A).leads == 0 and leader(1) == B and leader(2) == C and lost == 0",
     "split-vote": "leader != none and node(leader).term > 2 and node(A).up",
     "returning-node": "node(A).term > 2 and node(A).up and lost == 0",
 }
@@ -70,6 +71,37 @@ def test_a_step_that_takes_time_says_what_to_wait_for(name: str) -> None:
         player.press(step.press)
         if (recipe := player.state["recipe"]) is not None and recipe["press"] is None:
             assert re.fullmatch(r"(Follow|Wait|Watch) [^.]+\.", recipe["says"])
+
+
+@pytest.mark.parametrize("broker", "ABC")
+def test_a_topic_outlives_whichever_broker_is_killed(broker: str) -> None:
+    player = Player("try-spread-a-topic-kafka")
+    writes = [f"write {shard['example_key']} 1" for shard in player.state["shards"]]
+    player.give(*writes, "read bob by 2", f"kill {broker}", f"restart {broker}")
+    player.wait_until(lambda: player.state["recipe"] is None)
+    assert not player.state["result"]["is_broken"]
+    assert [shard["keys"] for shard in player.state["shards"]] == [1, 1, 1]
+    assert [now != first for now, first in zip(player.state["leaders"], "ABC", strict=True)] == [
+        each == broker for each in "ABC"
+    ]
+
+
+@pytest.mark.parametrize(
+    ("lines", "names"),
+    [
+        (["write x 2", "read x by 2", "cut A B"], {"1": "the producer", "2": "the consumer"}),
+        (["read x"], {"1": "you"}),
+        (["load writes 2/s by 2"], {"1": "you"}),
+        (["write x 2 by 2"], {}),
+        (["read x by 2", "read x"], {}),
+    ],
+)
+def test_kafkas_clients_keep_their_names_while_they_keep_their_jobs(
+    lines: list[str], names: dict[str, str]
+) -> None:
+    player = Player(system="kafka")
+    player.give(*lines)
+    assert player.state["run"]["names"] == names
 
 
 def test_two_presses_are_enough_in_the_textbook() -> None:

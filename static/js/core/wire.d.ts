@@ -114,7 +114,7 @@ interface PresetParameter {
   says: string;
   source: string;
   examples: string[];
-  /** A word for each value that doesn't explain itself. */
+  /** The plain words for each value. `*` is any other value. */
   meanings: Record<string, string>;
   /** The parameter that switches on the tool that this one belongs to, or empty if it's the system's own. */
   needs: string;
@@ -1287,6 +1287,8 @@ interface ShardState {
   arrived: number;
   /** The start of its range, if keys are sharded by range. */
   first_key: string | null;
+  /** A key that belongs here, for *Write*. A single shard has none. */
+  example_key?: string;
 }
 
 /** The rule that was in force when an operation began. */

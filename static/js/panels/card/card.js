@@ -16,10 +16,13 @@ const SHARE = "share-the-reads";
 /** Return what tells a result from others, also after an undo. @param {ResultState | null | undefined} result */
 const keyOf = (result) => (result ? `${result.id}@${result.at_us}` : "");
 
+const listItems = () =>
+  /** @type {HTMLElement[]} */ ([...document.querySelectorAll("#tries [data-recipe], #overload, #own-logs")]);
+
 export class Card {
-  #items = /** @type {HTMLElement[]} */ ([
-    ...document.querySelectorAll("#tries [data-recipe], #overload, #own-logs"),
-  ]);
+  #items = listItems();
+  /** It makes room when a system has an item of its own. */
+  #lastItem = /** @type {HTMLElement} */ (this.#items.findLast(({ hidden }) => !hidden));
   /** The parts that have been needed so far. @type {Record<string, { root: HTMLElement, change(): void }>} */
   #parts = {};
   /** The newest result; null until the run has arrived. @type {string | null} */
@@ -44,9 +47,9 @@ export class Card {
     press("repeat-recipe", () => this.#start(page.store.whole?.recipe?.id));
     for (const id of ["end-recipe", "end-script"]) press(id, () => page.startOver());
     press("dismiss-result", () => this.#dismiss());
-    const unlisted = this.#items.filter(({ hidden }) => hidden);
-    for (const id of ["scenarios", "other-scenarios"]) press(id, () => this.#showMenu(unlisted, byId(id)));
-    press("more-tries", () => this.#showMenu(this.#items.slice(2), byId("more-tries")));
+    const unlisted = () => this.#items.filter(({ hidden }) => hidden);
+    for (const id of ["scenarios", "other-scenarios"]) press(id, () => this.#showMenu(unlisted(), byId(id)));
+    press("more-tries", () => this.#showMenu(listItems().slice(2), byId("more-tries")));
     press("close-card", () => this.#setOpen(false, byId("open-card")));
     press("open-card", () => this.#setOpen(true, byId("close-card")));
     this.#setOpen(kept.get(CLOSED) !== "yes");
@@ -75,9 +78,9 @@ export class Card {
   /** Set up a recipe, or the overload if there's none. @param {string | undefined} recipe */
   async #start(recipe) {
     const { page } = this;
-    if (recipe === undefined) return startOverload(page);
     const systems = systemsOf(this.#items.find(({ dataset }) => dataset.recipe === recipe));
     const system = systems.includes(this.#system) ? this.#system : systems[0];
+    if (recipe === undefined) return startOverload(page, system);
     if (recipe === SHARE) return shareReads(page, system);
     await page.restart({ scenario: `try-${recipe}-${system}` });
   }
@@ -150,6 +153,11 @@ export class Card {
   #drawItems(system) {
     if (system === this.#system) return;
     this.#system = system;
+    for (const item of this.#items.filter(({ dataset }) => dataset.firstIn)) {
+      item.hidden = item.dataset.firstIn !== system;
+      (item.hidden ? this.#lastItem : byId("tries-title")).after(item);
+    }
+    this.#lastItem.hidden = this.#items.some(({ dataset }) => dataset.firstIn === system);
     for (const item of this.#items) {
       for (const line of /** @type {HTMLCollectionOf<HTMLElement>} */ (item.children)) {
         if (line.className === "switches") line.hidden = systemsOf(item).includes(system);

@@ -26,11 +26,10 @@ const MEASURING = { label: "Measuring…", commands: [], settings: null, refusal
 const startCalm = (page, system) =>
   page.restart({ scenario: CALM, settings: system === "textbook" ? {} : { system } });
 
-/** Start a run in which the leader gets more writes than it can handle. @param {Page} page */
-export async function startOverload(page) {
+/** Start a run in which the leader gets more writes than it can handle. @param {Page} page @param {string} system */
+export async function startOverload(page, system) {
   const commands = [...OVERLOAD.settings, `load writes ${OVERLOAD.rate}/s by 2`];
-  if (await startCalm(page, page.store.newest?.run.system ?? "textbook"))
-    await take(page, { settings: null, commands });
+  if (await startCalm(page, system)) await take(page, { settings: null, commands });
 }
 
 /**

@@ -15,6 +15,7 @@ import { NodeCount } from "./node-count.js";
 import { Operations } from "./operations.js";
 import { ProgramPanel } from "./program.js";
 import { Settings } from "./settings.js";
+import { drawShardCount } from "./shard-count.js";
 import { Verbs } from "./verbs.js";
 
 export class Controls {
@@ -117,6 +118,7 @@ export class Controls {
     this.#drawn = parts;
     drawChoices(page, state);
     drawReads(state);
+    drawShardCount(page, page.store.whole ?? state);
     this.#program?.draw(state);
     this.operations.draw();
     this.verbs.draw(state);

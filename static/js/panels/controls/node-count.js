@@ -45,7 +45,9 @@ export class NodeCount {
   async #restart(state, change) {
     const { page } = this;
     const nodes = Object.keys(state.nodes).length + change;
-    if (await restartWith(page, { nodes }))
+    const parameter = state.run.labels?.shard_count;
+    const shards = parameter ? { [parameter]: String(state.settings.shards) } : {};
+    if (await restartWith(page, { nodes, ...shards }))
       page.say(
         `This is a new cluster: resizing a running one isn’t modelled for ${state.run.title ?? "this program"}.`,
       );

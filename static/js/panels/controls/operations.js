@@ -17,6 +17,10 @@ const typed = (id) => field(id).value.trim();
 export class Operations {
   /** True once the person has typed a value. Until then, it's the next unused number. */
   #hasOwnValue = false;
+  #hasOwnKey = false;
+  #hasOwnClient = false;
+  /** The key of the newest write that wasn't traffic. */
+  #lastKey = "";
   /** The highest number written to each key. Heavy traffic pushes old operations out of the state. @type {Map<string, number>} */
   #highest = new Map();
   #run = -1;
@@ -38,6 +42,8 @@ export class Operations {
     });
     form.addEventListener("input", ({ target }) => {
       if (target === field("value")) this.#hasOwnValue = true;
+      if (target === field("key")) this.#hasOwnKey = true;
+      if (target === list("clients")) this.#hasOwnClient = true;
       this.draw();
     });
     byId("delete").addEventListener("click", () => this.#send("delete"));
@@ -54,6 +60,8 @@ export class Operations {
   /** Choose options for the person. @param {{ verb: string, key?: string, client?: string, node?: string }} options */
   #aim({ verb, key, client, node }) {
     this.draw(); // A new run resets the options, so let it do that first.
+    this.#hasOwnKey ||= key !== undefined;
+    this.#hasOwnClient ||= client !== undefined;
     if (key !== undefined) field("key").value = key;
     if (client !== undefined) list("clients").value = client;
     if (node !== undefined) list(verb === "read" ? "reads" : "write-to").value = node;
@@ -61,22 +69,42 @@ export class Operations {
   }
 
   #reset() {
-    this.#hasOwnValue = false;
+    this.#hasOwnValue = this.#hasOwnKey = this.#hasOwnClient = false;
+    this.#lastKey = "";
     this.#highest.clear();
-    field("key").value = ofTask("key") ?? field("key").defaultValue;
     field("expected").value = list("reads").value = list("write-to").value = list("function").value = "";
-    list("clients").selectedIndex = Number(ofTask("client") ?? 1) - 1;
     this.draw();
+  }
+
+  /** Return a verb's key. Writes visit the shards in view in turn, and a read follows the last one. @param {string} verb */
+  #keyFor(verb) {
+    if (this.#hasOwnKey) return typed("key");
+    const { whole, showsAll, shard } = this.page.store;
+    const inView = whole?.shards.filter((_, each) => showsAll || each === shard) ?? [];
+    const keys = inView.flatMap(({ example_key }) => example_key ?? []);
+    const first = ofTask("key") ?? keys[0] ?? field("key").defaultValue;
+    if (first !== keys[0]) return first;
+    if (verb === "read") return this.#lastKey || first;
+    return keys[(keys.indexOf(this.#lastKey) + 1) % keys.length];
+  }
+
+  /** Return a verb's client. A system may have one that only reads, such as a consumer. @param {string} verb */
+  #clientFor(verb) {
+    if (this.#hasOwnClient) return list("clients").value;
+    const { labels, names } = this.page.store.whole?.run ?? {};
+    if (verb === "read" && labels?.reader && names?.[2] === labels.reader) return "2";
+    return ofTask("client") ?? "1";
   }
 
   /** Return the command for `write`, `read` or `delete`, with the chosen options. @param {string} verb */
   #command(verb) {
-    const [key, value, expected] = ["key", "value", "expected"].map(typed);
+    const [key, client] = [this.#keyFor(verb), this.#clientFor(verb)];
+    const [value, expected] = ["value", "expected"].map(typed);
     const { whole } = this.page.store;
     // A read for the leader stays free to follow it elsewhere.
-    const inTurn = whole?.settings.reads === "round-robin" ? nextReader(whole) : "";
+    const inTurn = whole?.settings.reads === "round-robin" ? nextReader(whole, client) : "";
     const node = verb === "read" ? list("reads").value || inTurn : list("write-to").value;
-    const route = `by ${list("clients").value}${node && ` ${verb === "read" ? "from" : "to"} ${node}`}`;
+    const route = `by ${client}${node && ` ${verb === "read" ? "from" : "to"} ${node}`}`;
     if (verb !== "write") return `${verb} ${quoted(key)} ${route}`;
     if (list("function").value) return `compute ${quoted(key)} ${list("function").value} ${route}`;
     if (expected === "") return `write ${quoted(key)} ${quoted(value)} ${route}`;
@@ -106,28 +134,35 @@ export class Operations {
     for (const { key, value, background } of Object.values(state.operations))
       if (!background && NUMBER.test(value ?? ""))
         this.#highest.set(key, Math.max(Number(value), this.#highest.get(key) ?? 0));
+    const written = Object.values(state.operations).findLast(
+      ({ kind, background }) => kind !== "read" && !background,
+    );
+    this.#lastKey = written?.key ?? this.#lastKey;
+    const shown = byId("operations").dataset.shows ?? "write";
+    if (!this.#hasOwnKey) field("key").value = this.#keyFor(shown);
+    if (!this.#hasOwnClient) list("clients").value = this.#clientFor(shown);
     if (!this.#hasOwnValue)
-      field("value").value = ofTask("value") ?? String((this.#highest.get(typed("key")) ?? 0) + 1);
+      field("value").value = ofTask("value") ?? String((this.#highest.get(this.#keyFor("write")) ?? 0) + 1);
     byId("function-form").hidden = !page.offers("compute x uuid()");
     const call = list("function").value;
     field("value").disabled = field("expected").disabled = call !== "";
-    const [key, ...own] = ["key", "value", "expected"].map((id) => typed(id) && spelled(typed(id)));
+    const texts = [this.#keyFor("write"), this.#keyFor("read"), typed("value"), typed("expected")];
+    const [key, readKey, ...own] = texts.map((text) => text && spelled(text));
     const [value, expected] = call ? [call, ""] : own;
-    const [clients, to, from] = [
-      list("clients"),
+    const [client, to, from] = [
+      this.#clientFor("write"),
       list("write-to").value,
-      list("reads").value || nextReader(state),
+      list("reads").value || nextReader(state, this.#clientFor("read")),
     ];
-    const by = clients.selectedIndex > 0 ? ` as client ${clients.value}` : "";
+    const by = client === "1" ? "" : ` as client ${client}`;
     setText(
       buttonOf("write"),
       `Write ${key}=${value}${expected && ` if ${expected}`}${to && ` to ${to}`}${by}`,
     );
     setText(
       buttonOf("read"),
-      `Read ${key}${from && ` from ${readRoutes(wordsOf(this.page.store.newest))[from] ?? from}`}${by}`,
+      `Read ${readKey}${from && ` from ${readRoutes(wordsOf(this.page.store.newest))[from] ?? from}`}${by}`,
     );
-    const shown = byId("operations").dataset.shows ?? "write";
     setText(byId("send-operation"), shown === "read" ? "Read" : "Write");
     setText(byId("delete"), `Delete ${key}`);
     for (const [verb, button] of /** @type {const} */ ([
@@ -143,11 +178,10 @@ export class Operations {
   }
 }
 
-/** Return the node that the playground's next read asks, or "" if that's open. Followers have the first turns. @param {ClusterState} state */
-function nextReader(state) {
+/** Return the node that the playground's next read asks, or "" if that's open. Followers have the first turns. @param {ClusterState} state @param {string} client */
+function nextReader(state, client) {
   const { nodes, clients, leaders, links, operations, settings } = state;
   if (document.body.dataset.page !== "play" || leaders.length > 1 || programOf(state)) return "";
-  const client = list("clients").value;
   const running = Object.keys(nodes).filter((node) => nodes[node].state === "up" && nodes[node].replicas[0]);
   const leading = running.filter((node) => replicaOf(state, node).role === "leader");
   if (settings.reads === "leader")

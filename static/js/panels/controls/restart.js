@@ -27,11 +27,15 @@ export const firstRunOf = (state) =>
     settings: state?.run.words ? { system: state.run.system } : {},
   };
 
-/** Start again with the settings that this run began with, except for some. @param {Page} page @param {Record<string, SettingValue>} changes @param {number} [seed] */
+/** Start again with the settings that this run began with, except for some. @param {Page} page @param {Record<string, SettingValue | undefined>} changes `undefined` drops a setting @param {number} [seed] */
 export function restartWith(page, changes, seed) {
   const { newest: state, start } = page.store;
   const first = firstRunOf(state);
-  const settings = { ...first.settings, ...start.settings, ...changes };
+  const settings = { ...first.settings, ...start.settings };
+  for (const [name, value] of Object.entries(changes)) {
+    if (value === undefined) delete settings[name];
+    else settings[name] = value;
+  }
   if (state && programOf(state) === "quorums") {
     const nodes = Number((settings.nodes ??= state.settings.nodes));
     for (const name of ["write-quorum", "read-quorum"])

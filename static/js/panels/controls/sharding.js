@@ -4,7 +4,7 @@ import { KINDS, MANY_KEYS } from "../../core/traffic.js";
 import { fill } from "./fields.js";
 import { LOAD_KEY } from "./load-level.js";
 
-const SHARDS_MAX = 12;
+export const SHARDS_MAX = 12;
 const ONE_KEY = ` on ${LOAD_KEY} by `;
 
 /** The words for each way of sharding, and what it does. @type {Record<string, string[]>} */

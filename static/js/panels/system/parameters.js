@@ -35,14 +35,12 @@ export class Parameters {
 
   /** @param {PresetParameter} parameter */
   #makeField(parameter) {
-    const { name, kind, unit, says, source, examples, is_fixed, meanings } = parameter;
-    const titled = (/** @type {string} */ value) =>
-      shown(value) + (meanings[value] ? ` (${meanings[value]})` : "");
+    const { name, kind, unit, says, source, examples, is_fixed } = parameter;
     const id = `parameter-${name}`;
     const input =
       kind === "amount" || kind === "size"
         ? make("input", { id, spellcheck: false, autocomplete: "off", maxLength: 20 })
-        : make("select", { id }, ...examples.map((value) => new Option(titled(value), value)));
+        : make("select", { id }, ...examples.map((value) => new Option(shown(value), value)));
     input.setAttribute("aria-describedby", `${id}-says`);
     input.addEventListener("change", () => void this.#set(parameter, input.value.trim()));
     const usual = `default ${shown(parameter.default)}${unit && /\d$/.test(parameter.default) ? `\u00a0${unit}` : ""}`;
@@ -104,6 +102,12 @@ export class Parameters {
       const value = values[parameter.name] ?? "";
       if (input instanceof HTMLSelectElement && ![...input.options].some((option) => option.value === value))
         input.add(new Option(shown(value), value));
+      // Once a tool manages replication, the system's own setting no longer says whether it's synchronous.
+      const meanings = field === offered[0] ? parameter.meanings : {};
+      for (const option of input.querySelectorAll("option")) {
+        const meaning = meanings[option.value] ?? meanings["*"];
+        setText(option, meaning ? `${meaning}: ${option.value || "empty"}` : shown(option.value));
+      }
       if (value !== field.value) input.value = field.value = value;
       input.disabled = scope.value !== "all" && !parameter.per_node;
       block(input, page.allows(`set ${parameter.name} ${value}`) ? "" : LOCKED);
