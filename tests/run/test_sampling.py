@@ -84,11 +84,22 @@ def check_drawn(shown: dict[str, Any], whole: dict[str, Any]) -> None:
 @pytest.mark.slow
 def test_samples_show_what_every_event_would() -> None:
     """That's true through a write of one's own, a failover and a resharding, and captions are all there."""
-    sampled, exact = runs = [opened("sharding", "split", is_sampled=each) for each in (True, False)]
+    sampled, exact = runs = [opened("sharding", "keys", is_sampled=each) for each in (True, False)]
     shown, sizes, captions = as_json(sampled.page_state()[1]), [0, 0], [list[Any](), list[Any]()]
     for run in runs:
         run.take_steps()
         run.session.is_home = False  # Any command is allowed.
+        for setting in (
+            "latency 1ms",
+            "client-latency 1ms",
+            "flush 0ms",
+            "apply 0ms",
+            "failover manual",
+            "keys 1000",
+            "capacity 100/s",
+            "outstanding none",
+        ):
+            run.command(f"set {setting}")
         run.command("load writes 60/s")
     last_us = 0
     for at_us, command in COMMANDS.items():
@@ -115,9 +126,9 @@ def test_samples_show_what_every_event_would() -> None:
 
 def test_an_experiment_ends_with_a_sample() -> None:
     """Time may stop between two samples, and the picture must be the one that the text speaks of."""
-    run = opened("sharding", "split", is_sampled=True)
+    run = opened("sharding", "keys", is_sampled=True)
     texts = ("load writes 90/s", "wait 550ms")
-    run.perform(Act("setup", "split", tuple(ScriptLine(each, parse_saved(each), 1) for each in texts)))
+    run.perform(Act("setup", "keys", tuple(ScriptLine(each, parse_saved(each), 1) for each in texts)))
     assert run.is_sampled
     check_drawn(dict(run.page_state()[1]), run.state)
 
@@ -141,7 +152,7 @@ def test_a_history_fits_the_samples_until_the_learner_explores(name: str) -> Non
     """From then on, the timeline and Inspect are in view, and they get every event of the past too."""
     school = Classroom(RoomLimits(shared_seconds_per_tick=0))
     for each in dict.fromkeys((LEARNERS[0], name)):
-        school.send(each, "lesson", action="open", lesson="sharding", still=True)
+        school.send(each, "lesson", action="open", lesson="sharding", step="full", still=True)
     school.got.clear()
     school.send(name, "lesson", action="run", run="full")
     school.tick(0.5, times=20)
