@@ -33,7 +33,7 @@ def choose(learner: Learner, option: str) -> None:
         ("lessons/failover?step=night", ".column .index", "12"),
         ("lessons/make-sure-its-dead?step=lease", ".network-side text", "with Patroni’s store"),
         ("lessons/new-replica?step=slot", ".stretch text", "ends earlier, at entry 20"),
-        ("lessons/sharding?step=hot", ".headline", "A refuses"),
+        ("lessons/sharding?step=hot", ".map-part", "hot key x"),
         ("outages/github-2018?step=home", ".rows .note", "2 other writes"),
         ("outages/kafka-truncation?step=crash", ".watermark-name", "B’s high watermark"),
     ],

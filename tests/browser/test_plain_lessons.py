@@ -154,7 +154,7 @@ def test_the_ring_agrees_with_the_verdict(page: Page) -> None:
     expect(page.locator(".overview")).to_be_hidden()
     lesson_tool(page, "Explore freely").click()
     expect(held).to_be_hidden()
-    expect(page.locator(".overview")).to_be_visible()
+    expect(page.locator(".map-part").first).to_be_visible()
 
 
 def test_a_long_wait_has_a_stopwatch(page: Page) -> None:
