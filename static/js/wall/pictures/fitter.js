@@ -52,6 +52,8 @@ export class Fitter {
   #drawn = null;
   /** The form that's shown, and the smaller ones after it. Without any, the overview is shown. @type {Form[]} */
   #forms = [];
+  /** True if they were chosen for several shards. */
+  #isForShards = false;
   /** The shard to show by itself; null for all. @type {number | null} */
   shard = null;
 
@@ -206,7 +208,8 @@ export class Fitter {
     // A table takes its room first.
     this.#drawPromises(last);
     if (stage.look.gauge === "status") stage.drawGauge({ state: ofShard(last, 0), timeUs: 0 });
-    this.#forms = this.shard === null && states.some(isSharded) ? [] : this.#formsOf(this.#partOf(last));
+    this.#isForShards = states.some(isSharded);
+    this.#forms = this.shard === null && this.#isForShards ? [] : this.#formsOf(this.#partOf(last));
     this.#choose(states);
   }
 
@@ -227,6 +230,8 @@ export class Fitter {
 
   /** @param {ClusterState} state all shards @param {number} timeUs @param {Pick<import("../../diagram/stage.js").View, "selected" | "hold" | "isMoving">} [view] */
   draw(state, timeUs, view = {}, hasCaption = false) {
+    // A cluster keeps its usual picture until it's split.
+    if (isSharded(state) !== this.#isForShards) this.layOut([state]);
     // In the middle of a run, more clients may need more room.
     if (state !== this.#drawn && this.#forms.length > 0 && !this.#fits(state, this.#forms[0]))
       this.#choose([state]);
