@@ -24,6 +24,8 @@ class Rules:
 
     has_upstreams = False
     """True if a follower copies the node that it was pointed at, rather than whichever leads."""
+    erases_on_rejoin = True
+    """False if a node keeps the entries that its new leader lacks until somebody rewinds it."""
 
     def __init__(self, history: History) -> None:
         self.history = history
@@ -176,6 +178,8 @@ class Rules:
 class PrimaryRules(Rules):
     """A follower copies the node that it was pointed at, until their logs differ."""
 
+    erases_on_rejoin = False
+
     def trouble(self, leader: NodeId, follower: Address, shard: int) -> Trouble | None:
         history = self.history
         if (trouble := history.trouble(leader, follower)) or follower not in history.placed[shard]:
@@ -312,6 +316,8 @@ class FetchRules(Rules):
 class BacklogRules(UpstreamRules):
     """A majority of the Sentinels lets one of them promote a replica."""
 
+    erases_on_rejoin = True
+
     @property
     def chooser(self) -> VacancyReason:
         return "sentinels" if self.history.actors else "manual"
@@ -355,6 +361,8 @@ _GIVING_UP = ("not elected", "no replica", "times out")
 
 class PeerRules(Rules):
     """Every node takes requests, and a program decides whom it asks."""
+
+    erases_on_rejoin = False
 
     def lacks_answers(self, node: NodeId, operation: Life) -> bool:
         history = self.history

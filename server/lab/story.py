@@ -50,6 +50,7 @@ class LabRun(Run):
     """A drawn run of a learner's code. Every sentence is a caption, and lasts as long as a message flies."""
 
     _has_captions = False
+    _surveys_reads = False
     _added_to = None
     is_over = False
     """True once its verdict has been recorded."""

@@ -203,7 +203,7 @@ def prospect(run: Context, write: Life, leader: str) -> Clause | None:
         reason, fate = "undecided", "so it comes back if the Sentinels undo that promotion"
     elif run.chooser == "sentinels":
         reason, fate = "erased", f"but it will be erased once the Sentinels make {names} copy {leader}"
-    elif run.account.family.protocol != "primary":
+    elif run.account.rules.erases_on_rejoin:
         reason = "erased"
         fate = f"but it will be erased as soon as {names} {verb_for('follow', having)} {leader}"
     elif run.chooser == "agents" and all(run.account.setting("auto-rewind", node) for node in having):

@@ -97,7 +97,8 @@ def _inherited(run: Context, write: Life, leader: str) -> str:
         return ""
     kept = f"{leader} kept {write.noun} when it took over"
     # Counting copies commits no entry of an earlier term (Raft §5.4.2, figure 8).
-    if run.account.family.protocol == "votes" and run.account.setting("commit-only-own-term"):
+    family, rule = run.account.family, "commit-only-own-term"
+    if family.has_elections and rule not in family.unused_settings and run.account.setting(rule):
         if record.committed_us is None:
             return f"{kept}, and can only commit it with an entry of its own term"
         if record.committed_us >= started.at_us:

@@ -78,6 +78,8 @@ class Pipeline:
     then `_captions` sees them all, too."""
     _has_captions = True
     """False for a kind of run without key moments and a summary."""
+    _surveys_reads = True
+    """False if the nodes don't follow our rules, which say where reads and writes go."""
     _explains_jargon = False
     """True if captions and the summary explain a real system's jargon. In a lesson, the text does that."""
     keeps_summary = False
@@ -121,7 +123,8 @@ class Pipeline:
         simulated = self.simulation if isinstance(self.simulation, Simulation) else None
         self.meter = Meter(self.projection, self.judges, Demand(self.state, simulated, self.system))
         context = Context(self.account, self.system, 0)
-        self._reads = ReadSurvey(self.projection, simulated, context) if simulated and is_drawn else None
+        is_surveyed = is_drawn and self._surveys_reads
+        self._reads = ReadSurvey(self.projection, simulated, context) if simulated and is_surveyed else None
         self._watched: list[Watcher] = []
         self._verdicts: dict[str, Verdict] = {}
         self._steps: list[StepFrame] = []

@@ -12,7 +12,7 @@ from tests.gallery.comparing import differences
 from tests.gallery.sheets import FOLDER, save_screenshot, save_sheets
 from tests.gallery.states import REFERENCES, STATES, WINDOWS
 from tests.support.browser.learner import LONG_MS
-from tests.support.browser.visitor import PATIENCE_MS, Visitor
+from tests.support.browser.visitor import PATIENCE_MS, Visitor, until
 
 pytestmark = pytest.mark.smoke
 
@@ -35,17 +35,18 @@ def changed(pytestconfig):
 
 def await_drawing(visitor, state, expected, rest_seconds):
     """Return the picture once it's as expected, or has rested as something else."""
-    before, changed_at, began = None, monotonic(), monotonic()
-    while True:
+    drawn, changed_at = None, monotonic()
+
+    def is_expected_or_at_rest():
+        nonlocal drawn, changed_at
+        before = drawn
         drawn = visitor.page.evaluate("(selector) => describeDiagrams(selector)", state.diagrams)
-        if drawn and not differences(expected, drawn):
-            return drawn
         if drawn != before or visitor.wire.unanswered:
-            before, changed_at = drawn, monotonic()
-        elif monotonic() - changed_at > rest_seconds:
-            return drawn
-        assert monotonic() - began < 3 * PATIENCE_MS / 1000, "The picture never came to rest."
-        visitor.page.wait_for_timeout(100)
+            changed_at = monotonic()
+        return (drawn and not differences(expected, drawn)) or monotonic() - changed_at > rest_seconds
+
+    until(visitor.page, is_expected_or_at_rest, 3 * PATIENCE_MS)
+    return drawn
 
 
 def use_window(page, window):

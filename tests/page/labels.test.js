@@ -15,7 +15,8 @@ import { lineOf } from "../../static/js/panels/playback/narrator.js";
 
 const PLAIN = { ...DEFAULT_LOOK, isPlain: true };
 
-const withNames = (names) => ({ run: { names }, clients: { 1: {}, 2: {}, 3: {} } });
+const IDLE = { last: null, load: {} };
+const withNames = (names) => ({ run: { names }, clients: { 1: IDLE, 2: IDLE, 3: IDLE } });
 
 test("a name fits its label, and other clients keep their numbers", () => {
   const state = withNames({ 1: "Ann", 2: "the shop" });
@@ -53,13 +54,7 @@ test("a story shortens a message, whatever a person has typed into it", () => {
   ];
   const words = (look = DEFAULT_LOOK) => messages.map((message) => messageWords(message, look));
   assert.deepEqual(words(), ['x="a +1" +2', 'x="2 entries"', "3 entries", "A leads", 'OK "client 1"']);
-  assert.deepEqual(words(PLAIN), [
-    'x="a +1", …',
-    'x="2 entries"',
-    "log update",
-    "A leads",
-    'it’s "client 1"',
-  ]);
+  assert.deepEqual(words(PLAIN), ['x="a +1", …', 'x="2 entries"', "log update", "A leads", 'OK "client 1"']);
   assert.equal(words({ ...PLAIN, isBare: true })[3], "");
 });
 

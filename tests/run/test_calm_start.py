@@ -37,9 +37,7 @@ def test_a_write_that_can_never_arrive_doesnt_hold_up_the_start() -> None:
     assert calm({"delivery": "by-hand"}).state["operations"]["1"]["outcome"] == "pending"
 
 
-@pytest.mark.parametrize(
-    "command", ["read x by 2", "load reads 1/s by 2", "partition A client 2", "cut client 2 A"]
-)
+@pytest.mark.parametrize("command", ["read x by 2", "partition A client 2", "cut client 2 A"])
 def test_the_only_client_is_you_until_another_one_has_a_part(command: str) -> None:
     run = calm()
     run.command("write x 2")

@@ -90,6 +90,9 @@ class HandMachine:
     def next_term(self, term: int) -> int:
         return term + 1
 
+    def leader(self) -> None:
+        return None
+
     def placement(self, shard: int) -> HandMachine:
         return self
 

@@ -1,5 +1,6 @@
 /** The server's measurements of heavy traffic, in the words that the diagram, the charts and the tables share. */
 import { capital, duration, number } from "./phrases.js";
+import { skinOf } from "./vocabulary.js";
 
 export const KINDS = /** @type {const} */ (["write", "read"]);
 
@@ -40,17 +41,21 @@ export const SHARE_THE_READS = [
 ];
 
 /** Return whether a cluster can take that traffic as it is: three healthy nodes, with room for a fourth. @param {ClusterState} state */
-export const canShareReads = ({ nodes, clients, links, leaders, settings, next_node, regions }) =>
-  Object.values(nodes).filter(({ state }) => state === "up").length === 3 &&
-  next_node === "D" &&
-  leaders.length === 1 &&
-  leaders[0] !== null &&
-  "2" in clients &&
-  Object.values(clients).every(({ load }) => !load.write && !load.read) &&
-  Object.values(links).every(({ cut, loss_percent }) => !cut && !loss_percent) &&
-  settings.protocol !== "fetch" &&
-  (settings.program ?? "none") === "none" &&
-  !regions;
+export function canShareReads(state) {
+  const { nodes, clients, links, leaders, settings, next_node, regions } = state;
+  return (
+    Object.values(nodes).filter(({ state }) => state === "up").length === 3 &&
+    next_node === "D" &&
+    leaders.length === 1 &&
+    leaders[0] !== null &&
+    "2" in clients &&
+    Object.values(clients).every(({ load }) => !load.write && !load.read) &&
+    Object.values(links).every(({ cut, loss_percent }) => !cut && !loss_percent) &&
+    !skinOf(state)?.fetches &&
+    (settings.program ?? "none") === "none" &&
+    !regions
+  );
+}
 
 /** Return the commands that stop all traffic, and restore the settings from before it. @param {ClusterState | null} state */
 export const stopCommands = (state) => ["load stop", ...(state?.traffic?.restore ?? [])];

@@ -29,6 +29,7 @@ const NEARER = 60;
 const KEPT_CLEAR = [
   ".node, .ring, .client, .actor, .unsent, .cell:not(.blank *), .rows, .answer, .confirmation",
   ".hub, .link .box, .wire, .message:not(.wordless), .still text, .click-hint span",
+  ".work, .pile, .throughput, .map-part, .row-replica",
 ].join();
 /** The least distance from a tip to anything else. */
 const MARGIN = 3;

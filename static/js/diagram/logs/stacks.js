@@ -229,7 +229,8 @@ function drawLog(figure, node, { state, layout, rows }, space) {
   const column = drawBack(figure.back, layout, node, space);
   const end = lastIndex(replica);
   const drawn = rows.filter(({ index }) => index <= end).map(({ index }) => index);
-  const skipped = hiddenBy(look).includes("bookkeeping") || rows.length <= 2 ? replica.log.filter(isBookkeeping) : [];
+  const skipped =
+    hiddenBy(look).includes("bookkeeping") || rows.length <= 2 ? replica.log.filter(isBookkeeping) : [];
   const count = end - drawn.length - skipped.filter(({ index }) => !drawn.includes(index)).length;
   const earlier = count > 0 ? `${count} ${rows[0].isApart ? "more" : "earlier"}` : "";
   // The rows show a small lag by themselves.
