@@ -100,7 +100,7 @@ function frameOf(room, cast) {
 function chipOf(cast, column, pitch) {
   if (!hasColumns(cast)) return { width: 40, height: 20, pitch: 24, size: 12 };
   if (hasShardRows(cast) && cast.logs !== "work")
-    return { width: column < 200 ? 52 : 58, height: pitch < 44 ? 18 : 22, pitch, size: 13 };
+    return { width: column < 200 ? 54 : 58, height: pitch < 44 ? 18 : 22, pitch, size: 13 };
   const gap = column < 70 ? 6 : column < 100 ? 20 : column < 120 || !cast.look?.isCloseUp ? 30 : 42; // An OK stands there.
   const width = Math.floor(Math.min(CELL_WIDTH + (cast.subjects?.keyWidth ?? 0), column - gap));
   const size = width < 72 || pitch < 24 ? 12 : pitch < 28 ? 13 : pitch < 32 ? 14 : 16;

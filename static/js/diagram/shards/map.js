@@ -6,7 +6,7 @@ import { capital, counted, isolated, spelled } from "../../core/phrases.js";
 import { perSecond } from "../../core/traffic.js";
 import { wordsOf } from "../../core/vocabulary.js";
 import { hasShardRows } from "../layout/bands.js";
-import { centreOf, padded } from "../layout/box.js";
+import { centred, centreOf, padded } from "../layout/box.js";
 import { arrowheadOf, pathOf, pointOn } from "../layout/paths.js";
 import { clamp, fitLabel, Keyed, makeGrip, MONO, SANS, set, shape, show, textWidth, write } from "../svg.js";
 import { areaOf, newestRequest, segmentOf } from "./arrangement.js";
@@ -14,6 +14,8 @@ import { isStopped, rolesOf } from "./words.js";
 
 /** @import { Layout } from "../layout/layout.js" */
 /** @import { Space } from "../layout/space.js" */
+
+const DIAGONAL_MOVES_MAX = 2;
 
 /** Say how a key chose its shard, longest version first. @param {Operation} operation */
 export function routingWords({ key, shard, routing }) {
@@ -47,6 +49,9 @@ function factsOf(state, layout, shard) {
 }
 
 export class ShardMap {
+  /** True while the arrows of moving keys take the place of the replicas. */
+  coversRows = false;
+
   /** @param {Element} layer above the flows, and below the messages @param {Element} behind below everything */
   constructor(layer, behind) {
     const [parts, arrows] = [shape("g", {}, layer), shape("g", {}, layer)];
@@ -130,27 +135,48 @@ export class ShardMap {
         set(line, { x, y: y + 4 + (texts.slice(0, place).filter(Boolean).length - (count - 1) / 2) * pitch });
       });
     });
-    this.#drawMoves(state, layout, asked !== undefined, space);
+    const hasFault =
+      Object.values(state.nodes).some((node) => node.state !== "up") ||
+      Object.values(state.links).some(({ cut }) => cut);
+    this.#drawMoves(state, layout, asked !== undefined || hasFault, space);
   }
 
-  /** Draw an arrow for each way that keys took, the wider the more. They stay until the next request. @param {ClusterState} state @param {Layout} layout @param {boolean} isOld @param {Space} space */
+  /** Draw an arrow for each way that keys took, the wider the more. They stay until the next request or fault. @param {ClusterState} state @param {Layout} layout @param {boolean} isOld @param {Space} space */
   #drawMoves(state, layout, isOld, space) {
     const { moves = [], is_done: isDone } = state.resharding ?? {};
     const shown =
       isDone && (isOld || layout.logs === "work")
         ? []
         : moves.filter(({ source, target }) => Math.max(source, target) < state.shards.length);
+    // Leaders stand on a diagonal, where more arrows would cover each other. So each gets a lane across the rows.
+    this.coversRows = hasShardRows(layout) && shown.length > DIAGONAL_MOVES_MAX;
+    const laneWidth = (Object.keys(layout.nodes).length * layout.column) / shown.length;
     this.moves.update(
       shown,
       ({ source, target }) => `${source} ${target}`,
-      ({ root, line, head, frame, words }, { source, target, count }) => {
-        const path = movePath(state, layout, source, target);
+      ({ root, line, head, frame, words }, move) => {
+        const { source, target, count } = move;
+        const inLane = (/** @type {number} */ shard) => {
+          const segment = segmentOf(state, layout, shard);
+          return {
+            x: segment.x + layout.inset + (shown.indexOf(move) + 0.5) * laneWidth,
+            y: centreOf(segment).y,
+          };
+        };
+        const path = this.coversRows ? [source, target].map(inLane) : movePath(state, layout, source, target);
         set(root, {
           class: isDone ? "key-move" : "key-move going",
           "aria-label": `${counted(count, "key")} moved from ${source} to ${target}`,
         });
         set(line, { d: pathOf(path), "stroke-width": clamp(1.5, Math.sqrt(count), 4).toFixed(1) });
         set(head, arrowheadOf(path));
+        if (this.coversRows) {
+          const isRoomy = laneWidth >= 56;
+          write(words, isRoomy ? counted(count, "key") : String(count));
+          set(words, { x: path[0].x, y: path[0].y + 4 });
+          show(frame, true);
+          return set(frame, centred(path[0], isRoomy ? 53 : Math.min(26, laneWidth - 1), 18));
+        }
         space.offer(words, {
           kind: "subject",
           wordings: [counted(count, "key"), String(count)],

@@ -34,7 +34,7 @@ const OFFSET_WIDTH = 14;
 function gridOf(state, layout, segment) {
   const { column, chip, nodes, shardPitch, logs } = layout;
   const [width, height] = [
-    logs === "work" ? chip.width : column - (column < 120 ? 10 : 22),
+    logs === "work" ? chip.width : column - (column < 120 ? 10 : 18),
     Math.min(shardPitch - 4, chip.height + 8),
   ];
   const y = segment.y + segment.height - height - Math.min(6, (shardPitch - height) / 4);

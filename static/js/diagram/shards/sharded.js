@@ -139,6 +139,7 @@ export class ShardedDiagram {
 
     const machines = machinesOf(state);
     figures.map.draw(state, layout, space);
+    this.roots[0].classList.toggle("moving-keys", figures.map.coversRows);
     for (const each of figures.common) each.draw(machines, layout, space);
     if (hasShardRows(layout)) drawMachines(figures, machines, layout, selected, space);
     const finishers = figures.parts.map((part, shard) => {

@@ -44,6 +44,7 @@ export class Outcomes {
       ending.is_moment || summary?.text === store.whole?.summary?.text,
     );
     sheet.prepend(root);
+    sheet.toggleAttribute("data-has-original", true);
     this.#original = { root, scene, run: store.run };
     stage.redraw();
     return true;
@@ -59,6 +60,7 @@ export class Outcomes {
     this.#original?.scene.close();
     this.#original?.root.remove();
     this.#original = null;
+    this.live.sheet.removeAttribute("data-has-original");
     this.live.stage.redraw();
   }
 }
