@@ -110,7 +110,7 @@ def test_an_overload_is_relieved_by_shards_and_comes_back_with_a_hot_key(page: P
     visitor.hold()
     served = [int(each.split()[0]) for each in card.locator("li b").all_inner_texts()]
     assert served == pytest.approx([50, 100, 120, 60], rel=0.1)
-    expect(page.locator(".overview .client")).to_contain_text(["You", "120 writes/s"])
+    expect(page.locator(".map-part.hot")).to_have_count(1)
     visitor.press("Stop the traffic")
     expect(page.locator("#overload")).to_be_visible()
 

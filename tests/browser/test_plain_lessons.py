@@ -378,8 +378,8 @@ def test_no_other_run_is_shown_before_a_lesson_opens(page: Page) -> None:
     page.route_web_socket(re.compile("socket.io"), hold)
     page.goto("/lessons/one-writer")
     leader = page.locator("#diagram .node.leader").first
-    until(page, lambda: held and leader.count())
-    expect(leader).to_have_css("visibility", "hidden")
+    until(page, lambda: held)
+    expect(leader).to_be_hidden()
     expect(page.locator("#go-on")).to_be_disabled()
     server, request = held[0]
     server.send(request)

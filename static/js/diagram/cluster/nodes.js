@@ -206,7 +206,8 @@ function termLine(state, node, layout) {
   const { needed, voters } = majority(state);
   // Beside a leader, a candidate with only its own vote matters for its rising term.
   const isAlone = replica.votes.length === 1 && state.leaders[0] !== null;
-  if (isAlone || hasMixedElections(state)) return statusOf(state, node);
+  if (isAlone || (layout.isNarrow && !layout.hasLabelsInside) || hasMixedElections(state))
+    return statusOf(state, node);
   // The lane's votes have the count, and a small circle has no room for both.
   if (layout.hasLabelsInside && layout.radius < 48) return `${needed} to win`;
   const isShort = layout.hasLabelsInside || layout.column < 150;

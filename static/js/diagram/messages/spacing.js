@@ -27,6 +27,9 @@ export const textOf = ({ words, address, count, layout }) =>
 /** @param {Token} token */
 const isLost = ({ message }) => message?.dropped_us !== null;
 
+/** Return whether a message has left the lane that it shared with its copies. @param {Token} token */
+const hasTurnedOff = ({ at, path }) => at.x === path?.at(-1)?.x;
+
 /** Return a message's box, with its cross. @param {Token} token */
 export function extentOf(token, at = token.at) {
   const box = centred(at, token.width * token.size, token.height * token.size);
@@ -50,7 +53,7 @@ export function pointAt(token, part) {
  * @param {{ isMoving: boolean, isStill: boolean }} time `isStill` if each message has a number instead of motion
  */
 export function makeRoom(tokens, space, { isMoving, isStill }) {
-  if (!isStill) join(tokens);
+  if (!isStill) join(isMoving ? tokens : tokens.filter((token) => !hasTurnedOff(token)));
   if (isMoving) queue(tokens);
   /** @type {Box[]} */
   const taken = [];
@@ -92,9 +95,13 @@ export function makeRoom(tokens, space, { isMoving, isStill }) {
   }
 }
 
-/** A client's message is soon gone, while a slow copy can be read before and after. @param {Token} token */
-const rankOf = ({ isChip, isWhole, message }) =>
-  isChip || isWhole ? 0 : message?.operation === null ? 2 : 1;
+/** Return who gets room first. @param {Token} token */
+function rankOf({ isChip, isWhole, isUnawaited, message }) {
+  if (isChip || isWhole) return 0;
+  if (isUnawaited) return 3; // A story hides it, so it mustn't push a copy away.
+  // A client's message is soon gone, while a slow copy can be read before and after.
+  return message?.operation === null ? 2 : 1;
+}
 
 /** Sort the most important first, and then the newest. @param {Token} a @param {Token} b */
 const byImportance = (a, b) =>
@@ -114,7 +121,8 @@ function settle(token, hasRoom) {
   for (let shift = 0; shift <= Math.min(length, SHIFT.most); shift += SHIFT.step)
     for (const way of [-1, 1]) {
       const at = pointAt(token, clamp(0, token.part + (way * shift) / length, 1));
-      if (!hasRoom(extentOf(token, at))) continue;
+      const leavesOthers = token.count > 1 && at.y > token.at.y + token.height / 2; // Only one copy turns off there.
+      if (leavesOthers || !hasRoom(extentOf(token, at))) continue;
       token.at = at;
       return true;
     }

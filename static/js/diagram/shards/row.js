@@ -16,7 +16,7 @@ import { apartWords } from "../logs/lag.js";
 import { shownIn } from "../logs/stack-rows.js";
 import { Messages } from "../messages/messages.js";
 import { askedBy, readingOf } from "../reads/reading.js";
-import { Keyed, SANS, set, shape, show, textWidth, write } from "../svg.js";
+import { Keyed, MONO, SANS, set, shape, show, textWidth, write } from "../svg.js";
 import { areaOf, segmentOf } from "./arrangement.js";
 import { isStopped } from "./words.js";
 
@@ -30,11 +30,25 @@ const CROWN_WIDTH = 27;
 /** Before an entry, for its offset. */
 const OFFSET_WIDTH = 14;
 
+/** @param {number} column */
+const replicaWidth = (column) => column - (column < 120 ? 10 : 18);
+
+/** Return a layout whose entries fit the row's newest labels, as long as two have room. @param {ClusterState} state @param {Layout} layout @returns {Layout} */
+function widenChips(state, layout) {
+  if (layout.logs === "work") return layout;
+  const newest = Object.keys(state.nodes).flatMap((node) => replicaOf(state, node).log.slice(-4));
+  const wanted = Math.max(0, ...newest.map(({ label }) => Math.ceil(textWidth(label, `11px ${MONO}`)) + 7));
+  const most =
+    (replicaWidth(layout.column) - CROWN_WIDTH - 1) / 2 - 3 - (dialectOf(state).fetches ? OFFSET_WIDTH : 0);
+  const width = Math.max(layout.chip.width, Math.min(wanted, Math.floor(most)));
+  return { ...layout, chip: { ...layout.chip, width } };
+}
+
 /** Return where a shard's replicas and entries stand. @param {ClusterState} state one shard @param {Layout} layout @param {Box} segment its part of the map */
 function gridOf(state, layout, segment) {
   const { column, chip, nodes, shardPitch, logs } = layout;
   const [width, height] = [
-    logs === "work" ? chip.width : column - (column < 120 ? 10 : 18),
+    logs === "work" ? chip.width : replicaWidth(column),
     Math.min(shardPitch - 4, chip.height + 8),
   ];
   const y = segment.y + segment.height - height - Math.min(6, (shardPitch - height) / 4);
@@ -105,8 +119,9 @@ export class ShardRow {
     this.messages = new Messages(shape("g", { class: "messages" }, above), () => {});
   }
 
-  /** Draw all but the messages, and return the function that draws those. @param {ClusterState} state one shard @param {Layout} layout @param {Space} space @param {import("../stage.js").View} view */
-  draw(state, layout, space, view) {
+  /** Draw all but the messages, and return the function that draws those. @param {ClusterState} state one shard @param {Layout} given @param {Space} space @param {import("../stage.js").View} view */
+  draw(state, given, space, view) {
+    const layout = widenChips(state, given);
     const grid = gridOf(state, layout, segmentOf(view.state, layout, this.shard));
     const [nodes, [leader]] = [Object.keys(state.nodes), state.leaders];
     this.replicas.update(nodes, String, (figure, node) =>
