@@ -308,7 +308,7 @@ def test_the_chip_that_travels_is_the_entry_that_is_stored(page: Page) -> None:
     assert flying[1] + flying[3] < visitor.node("C").locator(".letter").evaluate(BOX)[1] < y
     expect(visitor.cell("C", "x=1").locator(".box")).not_to_have_css("fill", fill)
     look_at(3_400_000)
-    expect(chips).to_have_count(2)
+    expect(chips).to_have_text(["x=2"])  # The two copies are still in one place.
     expect(visitor.cell("C", "x=2")).to_have_count(0)
 
 

@@ -156,6 +156,7 @@ def test_the_playground_repairs_a_search_index(page: Page) -> None:
     expect(index).to_have_accessible_name("Search index, x=1 unlike B; no slot on B", timeout=LONG_MS)
     expect(figure(page, "A has a slot for the index")).to_be_visible()
     expect(figure(page, "B has no slot for the index")).to_be_visible()
-    expect(page.get_by_role("button", name="Rebuild the index")).to_be_visible()
+    page.locator("#repairs").get_by_role("button", name="More…").click()
+    expect(page.get_by_role("menuitem", name="Rebuild the index")).to_be_visible()
     Visitor(page).open(f"{link};7000:rebuild+index")
     expect(index).to_have_accessible_name("Search index, empty; reads B’s log", timeout=LONG_MS)

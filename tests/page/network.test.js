@@ -50,6 +50,20 @@ test("overdue requests open one new connection, which names the old one", async 
   assert.deepEqual([socket.id, socket.io.opts.query.replaces], [2, 1]);
 });
 
+test("a late answer doesn't cost a connection that still delivers", async ({ mock }) => {
+  mock.timers.enable({ apis: ["setTimeout", "Date"] });
+  const socket = open();
+  for (const [silenceMs, id] of [
+    [100, 1],
+    [2000, 2],
+  ]) {
+    socket.io.emit("packet");
+    mock.timers.tick(silenceMs);
+    await askOnce(socket, "command", {}, 1);
+    assert.equal(socket.id, id);
+  }
+});
+
 test("a connection is replaced when a ping is overdue", ({ mock }) => {
   mock.timers.enable({ apis: ["setTimeout"] });
   const socket = open();

@@ -9,6 +9,11 @@ const QUICK_TRY_MS = 3000;
 const PATIENT_TRY_MS = 20_000;
 /** The server pings every 10 s. */
 const SILENCE_MS_MAX = 15_000;
+/** A connection that has delivered something this recently is alive, however late an answer is. */
+const ALIVE_MS = 1500;
+
+/** When each socket last heard from the server. @type {WeakMap<ClientSocket, number>} */
+const heardAtMs = new WeakMap();
 
 /**
  * Connect a socket. When a try times out, the next one begins with the other transport.
@@ -37,6 +42,7 @@ export function keepConnected(socket, onUnreachable, closeDeadConnections) {
   }
 
   manager.on("open", restartSilence).on("ping", restartSilence).on("packet", restartSilence);
+  manager.on("packet", () => heardAtMs.set(socket, Date.now()));
   manager.on("close", () => {
     clearTimeout(silence);
     timeouts = 0;
@@ -57,7 +63,7 @@ export function keepConnected(socket, onUnreachable, closeDeadConnections) {
 }
 
 /**
- * Send a request once, and return its acknowledgement or null. If that's overdue, open a new connection.
+ * Send a request once, and return its acknowledgement or null. If that's overdue on a silent connection, open a new one.
  * @param {ClientSocket} socket
  * @param {string} event
  * @param {object} payload
@@ -68,7 +74,8 @@ export async function askOnce(socket, event, payload, timeoutMs) {
   try {
     return await socket.timeout(timeoutMs).emitWithAck(event, payload);
   } catch {
-    if (socket.connected && socket.id === id) socket.disconnect().connect();
+    const isSilent = Date.now() - (heardAtMs.get(socket) ?? -Infinity) > ALIVE_MS;
+    if (isSilent && socket.connected && socket.id === id) socket.disconnect().connect();
     return null;
   }
 }

@@ -147,7 +147,9 @@ export class ShardMap {
     const shown =
       isDone && (isOld || layout.logs === "work")
         ? []
-        : moves.filter(({ source, target }) => Math.max(source, target) < state.shards.length);
+        : moves
+            .filter(({ source, target }) => Math.max(source, target) < state.shards.length)
+            .sort((a, b) => a.source - b.source || a.target - b.target);
     // Leaders stand on a diagonal, where more arrows would cover each other. So each gets a lane across the rows.
     this.coversRows = hasShardRows(layout) && shown.length > DIAGONAL_MOVES_MAX;
     const laneWidth = (Object.keys(layout.nodes).length * layout.column) / shown.length;

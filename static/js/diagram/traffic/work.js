@@ -126,7 +126,7 @@ function drawShares({ levels, shares }, served, tank, unit, space) {
 /** @param {WorkFigure} figure @param {number} waiting @param {number} limit 0 for none @param {Box} tank @param {Space} space */
 function drawQueue(figure, waiting, limit, tank, space) {
   const isShown = waiting > 1; // A single request only waits for the one before it.
-  const box = { ...tank, y: tank.y - 12, height: 8 };
+  const box = { ...tank, y: tank.y - 12, height: 9 };
   show(figure.queue, isShown);
   const anchors = nextTo(box, ["right", "left"], 10);
   space.offer(figure.waiting, {
