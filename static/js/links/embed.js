@@ -3,7 +3,7 @@
  * visible: a demo on a later slide waits for its slide.
  */
 import { isShortcut } from "../core/dom.js";
-import { openLink, whenReady, openOwnRun } from "./opening.js";
+import { awaitNewRun, openLink, whenReady, openOwnRun } from "./opening.js";
 
 /** How much of the frame must be visible before it plays. */
 const SEEN = 0.3;
@@ -54,7 +54,8 @@ export async function begin(page) {
   const isHeld = look !== undefined || /(^|&)look=/.test(link);
   if (scenario !== "") {
     const options = { scenario, look_us: Number(look ?? 0) };
-    await openOwnRun(page, async () => page.report(await page.connection.restart(options)));
+    const restart = async () => page.report(await page.connection.restart(options));
+    await openOwnRun(page, () => awaitNewRun(page, restart));
   } else if (link !== "") {
     if (!(await openLink(page, isHeld ? link : `${link}&look=0`))) return;
   } else {

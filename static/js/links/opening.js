@@ -31,6 +31,23 @@ export async function openOwnRun(page, open) {
   return open().finally(() => showRun(page));
 }
 
+/**
+ * Ask for a new run, and resolve once it has arrived. The server answers first if it has a long way to replay.
+ * @param {Opener} page
+ * @param {() => Promise<boolean>} ask resolves to false if it's refused
+ * @returns {Promise<boolean>}
+ */
+export async function awaitNewRun({ store }, ask) {
+  const before = store.run;
+  if (!(await ask())) return false;
+  if (store.run !== before) return true;
+  return new Promise((resolve) => store.subscribe(() => store.run !== before && resolve(true)));
+}
+
+/** @param {Opener} page @param {string} link */
+const startLink = (page, link) =>
+  awaitNewRun(page, async () => page.report(await page.connection.open(link)));
+
 /** @param {Opener} page */
 function showRun({ store }) {
   setOpening(false);
@@ -39,7 +56,7 @@ function showRun({ store }) {
 
 /** @param {Opener} page @param {string} link the query @returns {Promise<boolean>} whether it was a link */
 export async function openLink(page, link) {
-  return openOwnRun(page, async () => page.report(await page.connection.open(link)));
+  return openOwnRun(page, () => startLink(page, link));
 }
 
 /** Open the link or the `scenario` in the page's URL, if there is one. @param {Page} page */
@@ -96,6 +113,6 @@ async function replaceRun(page, query, isBack) {
   if (system !== null)
     return page.restart({ scenario: CALM, settings: system === "textbook" ? {} : { system } });
   const scenario = query.get("scenario");
-  if (scenario !== null) return page.restart({ scenario, look_us: lookUs(query) });
-  return page.report(await page.connection.open(ownLink()));
+  if (scenario !== null) return awaitNewRun(page, () => page.restart({ scenario, look_us: lookUs(query) }));
+  return startLink(page, ownLink());
 }
