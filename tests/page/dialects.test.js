@@ -83,13 +83,18 @@ test("an unknown dialect gets neutral labels, whatever the family", () => {
     }
 });
 
+/** The top row and the server read these labels. */
+const OUTSIDE_SKINS = ["<shard_count>", "<writer>", "<reader>"];
+
 test("each label of a preset is shown, so a misspelled key can’t hide", () => {
   for (const name of shipped) {
     const { labels, dialect } = runs[name][0].run;
     const family = bare.map((each) => runs[each]).filter(([state]) => state.run.dialect === dialect);
     const marked = Object.fromEntries(Object.keys(labels).map((key) => [key, `<${key}>`]));
     const shown = everythingShown(changed([runs[name], ...family].flat(), { labels: marked }));
-    const unused = Object.values(marked).filter((mark) => !shown.includes(mark));
+    const unused = Object.values(marked).filter(
+      (mark) => !shown.includes(mark) && !OUTSIDE_SKINS.includes(mark),
+    );
     assert.deepEqual(unused, [], name);
   }
 });

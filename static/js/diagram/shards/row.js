@@ -29,6 +29,8 @@ import { isStopped } from "./words.js";
 const CROWN_WIDTH = 27;
 /** Before an entry, for its offset. */
 const OFFSET_WIDTH = 14;
+/** A request's line is this far above the middle of the way, and its copies' line this far below. */
+const LINE_OFFSET = 4;
 
 /** @param {number} column */
 const replicaWidth = (column) => column - (column < 120 ? 10 : 18);
@@ -166,10 +168,10 @@ export class ShardRow {
   #wiresOf(state, layout, grid) {
     const { cellOf, boxOf, wireY, subject } = grid;
     const [nodes, [leader], asked] = [Object.keys(state.nodes), state.leaders, askedBy(state).at(-1)];
-    const across = (/** @type {Point} */ from, /** @type {Point} */ to) => [
+    const across = (/** @type {Point} */ from, /** @type {Point} */ to, y = wireY) => [
       from,
-      { x: from.x, y: wireY },
-      { x: to.x, y: wireY },
+      { x: from.x, y },
+      { x: to.x, y },
       to,
     ];
     const node = asked?.node ?? asked?.target ?? "";
@@ -189,18 +191,25 @@ export class ShardRow {
       return ends ? [{ key: "crown", kind: "election", path: across(ends[0], ends[1]) }] : [];
     }
     const index = indexOf(state, asked, node, answer?.version);
-    const path = requestPath(layout, grid, asked.client, topOf(cellOf(node, index)));
+    const path = requestPath(
+      layout,
+      { ...grid, wireY: wireY - LINE_OFFSET },
+      asked.client,
+      topOf(cellOf(node, index)),
+    );
     set(this.source, padded(cellOf(node, index), 2.5));
     if (asked !== subject) return [{ key: "request", kind: "reading", path: answer ? path.reverse() : path }];
     const followers = nodes.filter(
       (each) =>
         node === leader && asked.index !== null && each !== node && !replicaOf(state, each).is_stranded,
     );
-    const copies = followers.map((each) => ({
-      key: each,
-      kind: "copying",
-      path: across(topOf(cellOf(node, index)), topOf(cellOf(each, index))).slice(1),
-    }));
+    // The copies leave the leader's entry on a line of their own, or the client would seem to write to every node.
+    const stored = topOf(cellOf(node, index));
+    const copies = followers.map((each) => {
+      const to = topOf(cellOf(each, index));
+      const from = { ...stored, x: stored.x + (Math.sign(to.x - stored.x) * layout.chip.width) / 3 };
+      return { key: each, kind: "copying", path: across(from, to, wireY + LINE_OFFSET) };
+    });
     return [...copies, { key: "request", kind: "writing", path }];
   }
 
