@@ -93,7 +93,10 @@ def campus(chromium: Browser, tmp_path: Path) -> Iterator[Campus]:
 
 
 def press(page: Page, name: str, role: str = "button") -> None:
-    page.get_by_role(role, name=re.compile(f"^{name}")).first.press("Enter")
+    control = page.get_by_role(role, name=re.compile(f"^{name}")).first
+    control.wait_for(state="attached")
+    page.wait_for_load_state("domcontentloaded")  # After a link, the page is there before its script.
+    control.press("Enter")
 
 
 def tick(page: Page, *choices: str) -> None:

@@ -44,6 +44,13 @@ def test_no_style_makes_each_message_restyle_the_page() -> None:
     assert [path.name for path in sheets if re.search(r":has\(.*\[display", path.read_text("utf-8"))] == []
 
 
+def test_no_form_loses_its_text_before_its_script_has_come() -> None:
+    """Without a handler, a form reloads its page. With `method="dialog"`, it stays as it is."""
+    forms = re.findall(r"<form\b[^>]*>", words_in("templates/**/*.html"))
+    assert forms
+    assert [form for form in forms if not re.search("action=|method=", form)] == []
+
+
 def words_in(*patterns: str) -> str:
     """Return the text of some files on one line, without Markdown's marks."""
     text = " ".join(path.read_text("utf-8") for pattern in patterns for path in ROOT.glob(pattern))
