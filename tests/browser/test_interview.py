@@ -305,7 +305,7 @@ def test_a_translated_question_can_be_embedded_and_printed(page: Page, folder: P
 
 def test_the_picture_of_all_shards_shows_a_sentences_lag_or_load(page: Page) -> None:
     Learner(page).open("/interview/shards?step=answer")
-    lags = page.locator(".overview .lag:visible").filter(has_text="behind")
+    lags = page.locator(":is(.overview .lag, .row-replica .remark):visible").filter(has_text="behind")
     result_of(page, "One shard can lag.")
     expect(lags).to_have_text(["1 behind"])
     button(page, "Next sentence").click()

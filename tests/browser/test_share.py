@@ -342,10 +342,10 @@ def test_a_recording_plays_from_a_disk(page: Page, offline: BrowserContext, tmp_
 
 
 def test_a_recording_has_all_shards(page: Page, offline: BrowserContext, tmp_path: Path) -> None:
-    """The overview and each shard's diagram work offline, too."""
+    """The picture of all shards and each shard's diagram work offline, too."""
     visitor = Visitor(page)
     page.goto("/play?v=1&set=nodes:4,shards:2,replication-factor:3&do=0:write+y+1&end=900&look=900")
-    expect(visitor.page.locator(".overview .pill.ok")).to_be_visible()
+    expect(page.locator(".map-part.writing")).to_contain_text("hash(y)")
     dialog(visitor)
     path = downloaded(visitor, "Replay (HTML)", tmp_path)
     page = offline.new_page()

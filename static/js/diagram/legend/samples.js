@@ -78,7 +78,7 @@ function pictureOf(host, parts, others) {
   set(svg, { viewBox: `${box.x - MARGIN} ${box.y - MARGIN} ${width} ${height}` });
   picture.style.maxWidth = `${Math.round(width * 1.2)}px`;
   picture.style.aspectRatio = `${width} / ${height}`;
-  picture.classList.toggle("wide", width > WIDE_FROM * height && width > 150);
+  picture.classList.toggle("wide", width > WIDE_FROM * height && width > 100);
   picture.remove();
   return picture;
 }

@@ -14,6 +14,7 @@ import { Crowd } from "./crowd.js";
 import { isAnswer, laneOf, routeOf } from "./routes.js";
 import { DOT_SIZE, makeRoom, pointAt, textOf, thin } from "./spacing.js";
 
+/** @import { Box } from "../layout/box.js" */
 /** @import { Space } from "../layout/space.js" */
 /** @import { Layout } from "../layout/layout.js" */
 /** @typedef {Pick<Token, "path" | "isCut" | "isChip" | "isSubject" | "isWhole" | "partAt">} Route */
@@ -169,8 +170,8 @@ export class Messages {
     set(this.layer, { "aria-hidden": String(!areStaying && !this.layer.contains(document.activeElement)) });
   }
 
-  /** Move every message to its position at `timeUs`. @param {number} timeUs @param {boolean} isPlaying @param {boolean} isMoving */
-  move(timeUs, isPlaying, isMoving) {
+  /** Move every message to its position at `timeUs`. @param {number} timeUs @param {boolean} isPlaying @param {boolean} isMoving @param {Box[]} [taken] as in `makeRoom` */
+  move(timeUs, isPlaying, isMoving, taken) {
     this.#offerToKeyboard(!isPlaying || this.#isByHand);
     if (this.isStill) return;
     for (const token of this.tokens.used.values()) {
@@ -189,15 +190,15 @@ export class Messages {
       const age = message.dropped_us === null ? 0 : clamp(0, (timeUs - message.dropped_us) / fade, 1);
       locate(token, clamp(0, part, 1), 1 - age ** 2, isMoving);
     }
-    this.#place(isPlaying, isMoving);
+    this.#place(isPlaying, isMoving, taken);
   }
 
-  /** @param {boolean} isPlaying @param {boolean} isMoving */
-  #place(isPlaying, isMoving) {
+  /** @param {boolean} isPlaying @param {boolean} isMoving @param {Box[]} [taken] */
+  #place(isPlaying, isMoving, taken) {
     const tokens = [...this.tokens.used.values()].filter(({ path }) => path !== null);
     this.isCrowded = !this.isStill && tokens.length > (this.isCrowded ? CROWD_UNTIL : CROWD_FROM);
     if (this.isCrowded) thin(tokens);
-    else if (this.#space) makeRoom(tokens, this.#space, { isMoving, isStill: this.isStill });
+    else if (this.#space) makeRoom(tokens, this.#space, { isMoving, isStill: this.isStill }, taken);
     this.#drawCrowd(this.isCrowded && isPlaying ? tokens : []);
     for (const token of tokens) place(token);
   }

@@ -51,12 +51,11 @@ export function pointAt(token, part) {
  * @param {Token[]} tokens
  * @param {Space} space
  * @param {{ isMoving: boolean, isStill: boolean }} time `isStill` if each message has a number instead of motion
+ * @param {Box[]} taken the places of other shards' messages, to which it adds its own
  */
-export function makeRoom(tokens, space, { isMoving, isStill }) {
+export function makeRoom(tokens, space, { isMoving, isStill }, taken = []) {
   if (!isStill) join(isMoving ? tokens : tokens.filter((token) => !hasTurnedOff(token)));
   if (isMoving) queue(tokens);
-  /** @type {Box[]} */
-  const taken = [];
   const isClear = (/** @type {Box} */ box) => !taken.some((each) => overlaps(each, box));
   const fixed = [
     ...space.placed,

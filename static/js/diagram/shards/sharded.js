@@ -94,9 +94,11 @@ export class ShardedDiagram {
     if (this.#figures === null) return false;
     const { parts, flows, map } = this.#figures;
     for (const each of isCalm ? [] : [flows, map]) each.move(timeUs);
+    /** The shards share the wires to their clients. @type {import("../layout/box.js").Box[]} */
+    const taken = [];
     for (const part of parts) {
       part.move(view, isCalm);
-      part.messages.move(timeUs, isPlaying, isMoving);
+      part.messages.move(timeUs, isPlaying, isMoving, taken);
     }
     return isDue;
   }
