@@ -84,7 +84,7 @@ def test_crowded_pictures_on_a_phone(make_context: MakeContext) -> None:
         for _ in range(8):
             walker.request("playback", action="step")
     walker.check()
-    assert page.locator("#repairs button").count() >= 4
+    expect(page.locator("#repairs button").last).to_have_text("More…")
     expect(page.locator(".node .role:visible")).to_have_text(["Old primary", "Primary", "dead"])
     walker.request("restart", scenario="no-leader", settings={"nodes": 9}, look_us=3_000_000)
     expect(page.locator(".value-card:visible")).to_have_count(9)
