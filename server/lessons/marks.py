@@ -26,7 +26,7 @@ MARKS = {
     "term": DiagramMark("terms", "term", r"(?<!-)(?<!long )(?<!short )terms?(?! of)|epochs?"),
     "heartbeat": DiagramMark("heartbeats", "heartbeat", "heartbeats?"),
     "timer": DiagramMark("election timers", "timer", "(?<!watchdog )timers?"),
-    "replay": DiagramMark("the line under applied entries", "underline", "underlined?s?"),
+    "replay": DiagramMark("the stripes on unapplied entries", "striped", "stripe[ds]|underlined?s?"),
     "address": DiagramMark("the address that a client remembers", "address", "address|dns"),
     "watermark": DiagramMark("the high watermark", "watermark", "watermarks?"),
     "positions": DiagramMark("log positions", "LSN", r"(\w+_)?lsns?|gtid\w*|(relay|binary) logs?|offsets?"),

@@ -29,7 +29,7 @@ def check_marks(page: Page) -> None:
     expect(rows.first.locator(".sample .crown")).to_be_visible(timeout=LONG_MS)
     assert rows.evaluate_all(UNDRAWN) == [], "Add a run that has them to tests/page/test_samples.py."
     expect(page.locator(".sample[inert]")).to_have_count(rows.count())
-    expect(rows.filter(has_text="Tick").locator(".tick, .applied")).to_have_count(1)
+    expect(rows.filter(has_text="Tick").locator(".tick")).to_have_count(1)
     page.keyboard.press("Escape")
     expect(page.locator(".diagram")).to_have_count(1)
 

@@ -53,8 +53,8 @@ test("memory decides when a write waits for a disk, and applying when a read mis
   assert.ok(isDeciding(".cell.received", cluster({ C: { flushed_index: 0 } }, [WAITING])));
   assert.ok(!isDeciding(".cell.received", cluster({ C: { flushed_index: 0 } })));
   const read = { kind: "read", key: "x", node: "C", shard: 0, outcome: "ok" };
-  assert.ok(isDeciding(".cell .applied", cluster({ C: { applied_index: 0 } }, [read])));
-  assert.ok(!isDeciding(".cell .applied", cluster({ B: { applied_index: 0 } }, [read])));
+  assert.ok(isDeciding(".cell.unreadable", cluster({ C: { applied_index: 0 } }, [read])));
+  assert.ok(!isDeciding(".cell.unreadable", cluster({ B: { applied_index: 0 } }, [read])));
 });
 
 test("not being waited for decides once a follower lacks a write with an OK", () => {

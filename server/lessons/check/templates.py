@@ -47,7 +47,7 @@ A is the `leader`. Write something, and watch it reach each `follower`.
 This text is Markdown: at most 120 words in a step.
 
 ```focus
-logs: rows
+logs: columns
 ```
 ```scene
 use: three-nodes
@@ -71,7 +71,7 @@ nudges:
 You're about to send `y=1` to A.
 
 ```focus
-logs: rows
+logs: columns
 ```
 ```scene
 use: three-nodes

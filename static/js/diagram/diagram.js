@@ -46,14 +46,13 @@ import { Work } from "./traffic/work.js";
 /** @import { Gauge } from "./gauges/gauges.js" */
 /** @import { Look } from "./look.js" */
 /** @import { Setup, View } from "./stage.js" */
-/** @typedef {{ draw(state: ClusterState, layout: Layout, spot: Spot | null, space: Space): void, boxOf(spot: Spot): Box | null, indexes?: number[], besideOf?: Stacks["besideOf"] }} LogDrawer only rows have `indexes`, and only stacks `besideOf` */
+/** @typedef {{ draw(state: ClusterState, layout: Layout, spot: Spot | null, space: Space): void, boxOf(spot: Spot): Box | null, indexes?: number[], besideOf?: Stacks["besideOf"] }} LogDrawer only stacks have `besideOf` */
 
 /** With more messages in flight, a playing picture takes a new state only in every other frame. */
 const CROWDED_FROM = 40;
 
 /** The most nodes whose logs are stacks, unless a lesson asks for them or rows don't fit. */
 const STACKS_MAX = 5;
-const EXCERPT_ENTRIES_MAX = 3;
 
 /** Stands in for the logs where they aren't drawn. */
 const NO_LOGS = { draw() {}, boxOf: () => null };
@@ -262,7 +261,7 @@ export class Diagram {
   /** @param {ClusterState} state @param {Setup} setup @param {boolean} isStale @returns {Layout} */
   #layoutFor(state, setup, isStale) {
     const { look, size, isExcerpt } = setup;
-    const logs = logsIn(state, setup);
+    const logs = logsOf(state, look, setup.rowsMax);
     const columns = logs === "work" ? undefined : look.entries;
     const replicas = Object.keys(state.nodes).map((id) => replicaOf(state, id));
     const hasRows = logs === "rows" && replicas.some((each) => lastIndex(each) + each.discarded.length > 0);
@@ -326,13 +325,6 @@ export function logsOf(state, { logs }, rowsMax = Infinity) {
   if (nodes.length > rowsMax) return "columns";
   if (logs !== "auto") return logs;
   return nodes.length > STACKS_MAX || state.search_index ? "rows" : "columns";
-}
-
-/** Return how to draw the logs in a box. An excerpt is too low for a step that needs many entries in a stack. @param {ClusterState} state @param {Setup} setup */
-function logsIn(state, { look, isExcerpt, rowsMax }) {
-  const logs = logsOf(state, look, rowsMax);
-  const isTooLow = isExcerpt && look.part === null && (look.entries ?? 0) > EXCERPT_ENTRIES_MAX;
-  return logs === "columns" && isTooLow ? "rows" : logs;
 }
 
 /** Return whether several speakers each have a side of a partition, whose nodes are neighbours. @param {ClusterState} state */

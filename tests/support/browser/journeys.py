@@ -105,8 +105,8 @@ def test_a_write_is_seen_on_every_log(quiet: Visitor) -> None:
     for node in NODES:
         cell = quiet.cell(node, "k=7")
         expect(cell).to_have_class(re.compile(r"\bflushed\b"))
-        for mark in (".tick", ".applied"):
-            expect(cell.locator(mark)).to_be_visible()
+        expect(cell.locator(".tick")).to_be_visible()
+        expect(cell).not_to_have_class(re.compile(r"\bunreadable\b"))
         expect(quiet.stored(node)).to_contain_text("k=7")
     expect(quiet.page.locator("#diagram .answer:visible")).to_have_count(1)
     expect(quiet.client("1")).to_contain_text(re.compile(r"k=7 OK"))

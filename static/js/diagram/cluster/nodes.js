@@ -47,6 +47,7 @@ export class Nodes {
         node !== leader && state.nodes[node].state !== "dead" && replicaOf(state, node).role === "leader";
       const label = common ?? labels[isRival && isMultiLeader ? (leader ?? node) : node];
       drawNode(figure, node, state, label, layout, selected, isRival && !isMultiLeader && !areWriters);
+      if (common) for (const mark of [figure.crown, figure.halo]) show(mark, false);
       drawLabels(figure, node, state, label, layout, space);
     });
   }

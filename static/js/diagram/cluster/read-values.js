@@ -1,8 +1,9 @@
-/** A tag on each running node, with the value that its readers see. */
+/** A small card on each running node, with the value that its readers see. */
 import { assignment, spelled } from "../../core/phrases.js";
 import { replicaOf } from "../../core/state.js";
 import { centred } from "../layout/box.js";
 import { hiddenBy } from "../look.js";
+import { makeIcon, placeIcon } from "../subjects/icons.js";
 import { fitLabel, Keyed, MONO, set, shape, textWidth, write } from "../svg.js";
 
 /** @import { Space } from "../layout/space.js" */
@@ -11,9 +12,8 @@ import { fitLabel, Keyed, MONO, set, shape, textWidth, write } from "../svg.js";
 const RADIUS_MIN = 20;
 /** In a narrower column, not even `no x` would be whole. */
 const COLUMN_MIN = 56;
-/** Tells a value from an entry of the log, which may have the same label. It's 12 units wide. */
-const EYE = "M-6,0Q0,-7 6,0Q0,7 -6,0zM-1,0a1,1 0 1 0 2,0a1,1 0 1 0 -2,0";
-const EYE_WIDTH = 14;
+/** The icon tells a value from an entry of the log, which may have the same label. */
+const ICON_WIDTH = 14;
 
 /** Return whether the nodes get tags. One at work is about its load, and a card or a sentence has its own subject. @param {import("../layout/layout.js").Layout} layout */
 export function hasReadValues({ look, logs, radius, column, isStacked, heights, shards }) {
@@ -49,7 +49,7 @@ export class ReadValues {
       return {
         root,
         box: shape("rect", {}, root),
-        eye: shape("path", { d: EYE }, root),
+        icon: makeIcon(root, "data"),
         words: shape("text", {}, root),
       };
     });
@@ -61,18 +61,18 @@ export class ReadValues {
     const shown = Object.keys(nodes).filter((node) => hasReadValues(layout) && readValueOf(state, node));
     const [size, height] = hasLabelsInside ? [13, 19] : [11, 15];
     const font = `700 ${size}px ${MONO}`;
-    this.figures.update(shown, String, ({ root, box, eye, words }, node) => {
-      const label = fitLabel(readValueOf(state, node), Math.min(column - 14 - EYE_WIDTH, 4 * radius), font);
-      const width = textWidth(label, font) + size + EYE_WIDTH;
+    this.figures.update(shown, String, ({ root, box, icon, words }, node) => {
+      const label = fitLabel(readValueOf(state, node), Math.min(column - 14 - ICON_WIDTH, 4 * radius), font);
+      const width = textWidth(label, font) + size + ICON_WIDTH;
       set(root, {
         "data-node": node,
         transform: `translate(${nodes[node].x},${nodes[node].y + radius - 1})`,
       });
       space.register("value", centred({ x: nodes[node].x, y: nodes[node].y + radius - 1 }, width, height));
-      set(box, { x: -width / 2, y: -height / 2, width, height, rx: height / 2 });
-      set(eye, { transform: `translate(${(size + 10 - width) / 2},0)` });
+      set(box, { x: -width / 2, y: -height / 2, width, height, rx: 4 });
+      placeIcon(icon, (size + 10 - width) / 2, 0, size);
       write(words, label);
-      set(words, { x: EYE_WIDTH / 2, y: size * 0.36, "font-size": size });
+      set(words, { x: ICON_WIDTH / 2, y: size * 0.36, "font-size": size });
     });
   }
 }

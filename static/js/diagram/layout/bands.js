@@ -17,6 +17,7 @@ export const LABELS_BELOW_FROM = 64;
 export const STAMP_HEIGHT = 17;
 /** Above and below the picture. */
 const EDGE = 5;
+/** The most entries in a stack, unless a step asks for more. */
 const COUNT_MAX = 5;
 /** The line above a column, for its earlier entries or its queue. */
 const HEAD_HEIGHT = 15;
@@ -144,6 +145,7 @@ export function heightRange(cast, hasOthersRow) {
   const small = fitted(FORMS[FORMS.length - 1], cast, frame);
   const large = fitted(FORMS[hasColumns(cast) ? 2 : 0], { ...cast, columns: COUNT_MAX }, frame);
   if (cast.shards && large.count === 0) large.shardPitch = SHARD_PITCH.most;
+  else if (hasColumns(cast)) large.count = Math.max(large.count, (cast.columns ?? 0) - 1);
   large.rows.pitch = rowPitchFor(rowCount(cast));
   return { least: stackBands(small, cast, frame).height, roomy: stackBands(large, cast, frame).height + 16 };
 }
@@ -152,13 +154,15 @@ export function heightRange(cast, hasOthersRow) {
 export function divideHeight(height, cast, frame) {
   const spareOf = (/** @type {Form} */ each) => height + 0.01 - stackBands(each, cast, frame).height;
   const forms = FORMS.slice(frame.isNarrow ? 1 : 0).map((each) => fitted(each, cast, frame));
-  const form = forms.find((each) => spareOf(each) >= 0) ?? forms[forms.length - 1];
+  // The entries that a step asks for matter more than their size.
+  const count = hasColumns(cast) && !cast.shards ? (cast.columns ?? 0) : 0;
+  const full = forms.map((each) => ({ ...each, count: Math.max(each.count, count) }));
+  const form = [...full, ...forms.slice(-2)].find((each) => spareOf(each) >= 0) ?? forms[forms.length - 1];
   /** Return how many times a height still fits, up to a limit. @param {number} step @param {number} most */
   const affordable = (step, most) => clamp(0, Math.floor(spareOf(form) / step), most);
   if (cast.shards && form.count === 0)
     form.shardPitch += affordable(cast.shards.count, SHARD_PITCH.most - form.shardPitch);
-  else if (hasColumns(cast))
-    form.count += affordable(form.pitch, Math.min(COUNT_MAX, cast.columns ?? COUNT_MAX) - form.count);
+  else if (hasColumns(cast)) form.count += affordable(form.pitch, (cast.columns ?? COUNT_MAX) - form.count);
   const pitchMax = form.rows.pitch < ROW_PITCH.least ? ROW_PITCH.least : rowPitchFor(rowCount(cast));
   form.rows.pitch += affordable(rowCount(cast), pitchMax - form.rows.pitch);
   form.wires += affordable(1, hasClients(cast) ? 36 : 10);

@@ -66,7 +66,7 @@ export function placeBoxes(layout, cast) {
   const end = edge - (heights.others > 0 ? 0 : others.length * (WIDTH.usual + GAP));
   const port =
     (layout.nodes[nodes[0]]?.x ?? 0) -
-    (layout.inset ? layout.inset + column / 2 - WIDTH.usual / 2 : clientPort(layout));
+    (cast.shards && layout.inset ? layout.inset + column / 2 - WIDTH.usual / 2 : clientPort(layout));
   const apart =
     sides && !row && others.length === 0 && hasClients(cast) ? onSides(layout, clients, sides) : null;
   return {

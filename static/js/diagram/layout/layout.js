@@ -46,6 +46,10 @@ import { divideRows, NARROW_BELOW } from "./row-sizes.js";
 const COLUMN_MAX = 290;
 /** The map of the shards, beside their rows. */
 const MAP_WIDTH = { narrow: 84, wide: 150 };
+/** The entries' numbers, on the left of the stacks. */
+export const INDEX_WIDTH = 22;
+/** Wider columns have room for those numbers anyway, and narrower ones can't spare any. */
+const INDEX_INSET = { from: 100, until: 200 };
 /** Enough for `city=Oslo` in the largest type, and for `status=shipped` in a small one. */
 const CELL_WIDTH = 108;
 /** The widths that a picture needs before it's enlarged. */
@@ -54,7 +58,16 @@ const ROOMY = { column: 124, width: 660, cell: 32, shardRow: 320, withColumns: 7
 const PRINT_MIN = { column: 42, work: 48, client: 74 };
 
 /** Return the width of the row of nodes, in columns. @param {Cast} cast */
-const spanOf = ({ row, shards, nodes }) => Math.max(1, (row ?? shards)?.span ?? nodes.length);
+const spanOf = ({ row, shards, nodes, subjects, logs }) =>
+  Math.max(1, (row ?? shards)?.span ?? nodes.length) + (subjects?.hasIndex && logs === "columns" ? 1 : 0);
+
+/** Return the width on the left of the nodes, for the shards' map or the numbers of a lesson's entries. @param {Cast} cast @param {number} width */
+function insetOf(cast, width) {
+  if (hasShardRows(cast)) return MAP_WIDTH[width < NARROW_BELOW ? "narrow" : "wide"];
+  const column = (width - 2 * MARGIN) / spanOf(cast);
+  const isNumbered = cast.logs === "columns" && cast.look?.isGradual && !cast.shards && !cast.row;
+  return isNumbered && column >= INDEX_INSET.from && column < INDEX_INSET.until ? INDEX_WIDTH + 4 : 0;
+}
 
 /** Return the height of a picture's most compact form. In a lower box, it's reduced. @param {number} width @param {Cast} cast */
 export const leastHeight = (width, cast) => heightRange(cast, needsOthersRow(width, cast)).least;
@@ -89,7 +102,7 @@ function frameOf(room, cast) {
   const scale = scaleToFit(room, { width: roomyWidth, height: roomy }, least);
   const [width, height] = [room.width / scale, room.height / scale];
   const isNarrow = width < NARROW_BELOW;
-  const inset = hasShardRows(cast) ? MAP_WIDTH[isNarrow ? "narrow" : "wide"] : 0;
+  const inset = insetOf(cast, width);
   const column = Math.min((width - inset - 2 * MARGIN) / spanOf(cast), COLUMN_MAX);
   const share = column < 70 ? 0.42 : isNarrow ? 0.33 : 0.37;
   const radiusMax = Math.min(column * share, cast.row ? column / 2 - 6 : Infinity);

@@ -1,7 +1,7 @@
 /** The nodes' logs, aligned by index. The stacks draw each index as a row, and the table as a column. */
 import { lastIndex, replicaOf } from "../../core/state.js";
 import { operationWords } from "../../core/vocabulary.js";
-import { entryWords, hasTicks, isReadable, isRecycled, survivorOf } from "./entries.js";
+import { entryWords, hasStripes, hasTicks, isReadable, isRecycled, survivorOf } from "./entries.js";
 import { DEFAULT_LOOK, hiddenBy } from "../look.js";
 
 /** @import { Look } from "../look.js" */
@@ -17,7 +17,7 @@ import { DEFAULT_LOOK, hiddenBy } from "../look.js";
  * @property {boolean} isRecycled whether `entry` has left the log, and only its effect remains
  * @property {boolean} isStalled whether its node has stopped replicating before it
  * @property {boolean} isFlushed
- * @property {boolean} isApplied
+ * @property {boolean} isStriped whether the picture shows that `entry` isn't applied yet
  * @property {boolean} isCommitted as far as this node knows
  */
 
@@ -44,10 +44,14 @@ export function filledIndexes(state, count, look, end = 0) {
   const nodes = Object.keys(state.nodes);
   const lost = Object.values(state.operations).flatMap(({ lost, index }) => (lost && index) || []);
   const hidesBookkeeping = hiddenBy(look).includes("bookkeeping") && !look.spot;
+  /** @type {number[]} */
   const indexes = [];
+  // Until a lesson speaks of terms, an empty entry at the end isn't worth the place of a write.
+  const skipsEnd = look.isGradual && hiddenBy(look).includes("term") && endOf(state) > count;
   for (let index = Math.max(endOf(state), end, ...lost); index > 0 && indexes.length < count; index--) {
+    const maySkip = hidesBookkeeping || (skipsEnd && indexes.length === 0);
     const cells =
-      hidesBookkeeping && !lost.includes(index) ? nodes.map((node) => cellOf(state, node, index)) : [];
+      maySkip && !lost.includes(index) ? nodes.map((node) => cellOf(state, node, index, look)) : [];
     const hasWrite = cells.some(({ entry, gone }) => gone || (entry && !isBookkeeping(entry)));
     if (hasWrite || cells.every(({ entry }) => !entry)) indexes.unshift(index);
   }
@@ -92,13 +96,15 @@ export function alignLogs(state, count, spot = null, look = DEFAULT_LOOK, end = 
           hasSurvived: operation === survivor,
         }))
         .sort((a, b) => Number(b.isLost) - Number(a.isLost)),
-      cells: Object.fromEntries(Object.keys(state.nodes).map((node) => [node, cellOf(state, node, index)])),
+      cells: Object.fromEntries(
+        Object.keys(state.nodes).map((node) => [node, cellOf(state, node, index, look)]),
+      ),
     };
   });
 }
 
-/** @param {ClusterState} state @param {string} node @param {number} index @returns {Cell} */
-function cellOf(state, node, index) {
+/** @param {ClusterState} state @param {string} node @param {number} index @param {Look} look @returns {Cell} */
+function cellOf(state, node, index, look) {
   const { log, discarded, flushed_index, commit_index, errant } = replicaOf(state, node);
   // An errant write has left the log, but the node still has it.
   const entry = log[index - (log[0]?.index ?? 1)] ?? errant?.find((each) => each.index === index) ?? null;
@@ -118,7 +124,7 @@ function cellOf(state, node, index) {
     isRecycled: entry !== null && isRecycled(replicaOf(state, node), index),
     isStalled: index >= stoppedAt(replicaOf(state, node)),
     isFlushed: index <= flushed_index,
-    isApplied: entry !== null && isReadable(replicaOf(state, node), entry),
+    isStriped: entry !== null && !isReadable(replicaOf(state, node), entry) && hasStripes(state, look),
     isCommitted: entry !== null && index <= commit_index && hasTicks(state),
   };
 }
@@ -140,7 +146,7 @@ export function namesTerms({ run, given }, aligned, look) {
       entry === null || (entry.kind === "noop" && hasLoss(each)) ? [] : entry.term,
     ),
   );
-  return given !== undefined || new Set(shown).size > 1;
+  return given !== undefined || (new Set(shown).size > 1 && !hiddenBy(look).includes("term"));
 }
 
 /** Return whether a loss is old news. A lesson's text may still be about it after later writes. @param {ClusterState} state @param {Look} look */
@@ -159,13 +165,12 @@ function hasMovedOn({ operations }) {
 export function alignedName({ index, writes, cells }, hasTerms, look) {
   /** @type {Map<string, string[]>} */
   const holders = new Map();
-  const hasApplied = look.hasRowDetails && !look.isAsked && !hiddenBy(look).includes("replay");
-  for (const [node, { entry, gone, isLost, isRecycled, isFlushed, isApplied }] of Object.entries(cells)) {
+  for (const [node, { entry, gone, isLost, isRecycled, isFlushed, isStriped }] of Object.entries(cells)) {
     const has = entry && `${entryWords(entry)}${hasTerms ? ` of term ${entry.term}` : ""}`;
     const notes = [
       isRecycled && "recycled",
       entry && look.hasRowDetails && !isFlushed && "not on disk",
-      entry && hasApplied && !isApplied && "not applied",
+      isStriped && "not applied",
       isLost && "lost",
     ].filter(Boolean);
     const what = has ?? (gone === null ? "nothing" : `${gone} dropped`);

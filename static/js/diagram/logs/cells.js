@@ -2,7 +2,7 @@
  * A log's cells, and the clients' answers beside them. The stacks and the table both draw these.
  *
  * A cell doesn't rely on colour. A dashed outline means that the entry is only in memory, and a solid one that it's
- * flushed. A bar means applied, and a tick committed. A write that was lost has its OK struck out.
+ * flushed. Stripes mean not applied, and a tick committed. A write that was lost has its OK struck out.
  */
 import { COLUMNS } from "../layout/row-sizes.js";
 import { hiddenBy } from "../look.js";
@@ -13,7 +13,7 @@ import { makeTick, termColour } from "./entries.js";
 /** @import { Cell, Write } from "./aligned.js" */
 /** @import { Layout } from "../layout/layout.js" */
 /** @typedef {Record<"root" | "pill" | "words" | "strike", SVGElement>} AnswerFigure */
-/** @typedef {Record<"root" | "box" | "label" | "term" | "gone" | "applied" | "tick", SVGElement>} CellFigure */
+/** @typedef {Record<"root" | "box" | "label" | "term" | "gone" | "tick", SVGElement>} CellFigure */
 
 /** From this width, a cell has room for a word such as “missing”. */
 const NAMED_FROM = 50;
@@ -55,7 +55,6 @@ export function makeCell(layer) {
     label: shape("text", { class: "label" }, root),
     term: shape("text", { class: "of-term", x: 4 }, root),
     gone: shape("text", { class: "gone" }, root),
-    applied: shape("rect", { class: "applied", height: 3, rx: 1.5 }, root),
     tick: makeTick(root),
   };
 }
@@ -66,7 +65,7 @@ export function makeCell(layer) {
  * @param {{ isSubject?: boolean, isDue?: boolean }} [subject] whether it holds the write that the picture follows, or waits for it
  */
 export function drawCell(figure, cell, { width, height }, layout, isInLoss, areMixed, subject = {}) {
-  const { entry, gone, isLost, isFlushed, isApplied, isCommitted } = cell;
+  const { entry, gone, isLost, isFlushed, isStriped, isCommitted } = cell;
   const leads = layout.look.isBare ? "" : cell.leads;
   const leadsSize = width >= 72 ? 12 : 11;
   const isNamed =
@@ -82,7 +81,7 @@ export function drawCell(figure, cell, { width, height }, layout, isInLoss, areM
   const isEmpty = entry === null || isHidden || (isInLoss && entry.kind === "noop" && isInTheWay);
   const look = isEmpty
     ? `cell ${gone === null ? "empty" : "dropped"}${isInLoss ? " lost" : ""}`
-    : `cell ${entry.kind} term-${termColour(entry.term)} ${isFlushed ? "flushed" : "received"}${isLost ? " lost" : ""}${isApplied ? "" : " unreadable"}${cell.isRecycled ? " recycled" : ""}`;
+    : `cell ${entry.kind} term-${termColour(entry.term)} ${isFlushed ? "flushed" : "received"}${isLost ? " lost" : ""}${isStriped ? " unreadable" : ""}${cell.isRecycled ? " recycled" : ""}`;
   set(figure.root, {
     class: `${look}${cell.isStalled ? " stalled" : ""}${subject.isSubject ? " subject" : ""}${subject.isDue ? " due" : ""}`,
     "data-operation": entry?.operation ?? "",
@@ -119,8 +118,6 @@ export function drawCell(figure, cell, { width, height }, layout, isInLoss, areM
   show(figure.gone, isReplaced);
   write(figure.gone, isReplaced ? fitLabel(gone, width - (layout.isNarrow ? 10 : 34), `11px ${MONO}`) : "");
   set(figure.gone, { x: width / 2, y: 10 });
-  show(figure.applied, !isEmpty && isApplied);
-  set(figure.applied, { x: 5, y: height - 2, width: width - 10 });
   show(figure.tick, !isEmpty && isCommitted);
   set(figure.tick, { transform: `translate(${width - 5},3) scale(0.8)` });
 }

@@ -145,7 +145,6 @@ export class Rows {
       class: layout.aside ? "rows whole" : isBlank ? "rows unwritten" : "rows",
       transform: `translate(0,${layout.logY})`,
     });
-    this.root.toggleAttribute("data-partial", columns[1].index > 2);
     const middle = grid.x - (layout.isNarrow ? 19 : 28);
     write(this.title, layout.aside ? "index" : "Logs");
     set(this.title, { x: middle, y: layout.aside ? ANSWERS_HEIGHT - 8 : answerY(layout) + 4 });

@@ -132,9 +132,9 @@ export function answerPlace({ nodes, chip, column }, node) {
 }
 
 /** Return the left edge and the width of a row. @param {Layout} layout */
-export function bandOf({ nodes, column, width, shards }) {
+export function bandOf({ nodes, column, width, shards, inset }) {
   const reach = column / 2 + (shards ? 2 : 8);
   const xs = Object.values(nodes).map(({ x }) => x);
-  const x = Math.max(1, Math.min(...xs) - reach);
+  const x = Math.max(1, Math.min(...xs) - reach - (shards ? 0 : inset));
   return { x, width: Math.min(width - 1, Math.max(...xs) + reach) - x };
 }

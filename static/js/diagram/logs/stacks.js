@@ -5,8 +5,9 @@
 import { counted } from "../../core/phrases.js";
 import { lastIndex, replicaOf } from "../../core/state.js";
 import { skinOf } from "../../core/vocabulary.js";
+import { hasWriters } from "../cluster/nodes.js";
 import { centred } from "../layout/box.js";
-import { columnOf } from "../layout/layout.js";
+import { columnOf, INDEX_WIDTH } from "../layout/layout.js";
 import { nextTo } from "../layout/placer.js";
 import { hiddenBy } from "../look.js";
 import { clamp, fitLabel, Keyed, SANS, set, shape, show, write } from "../svg.js";
@@ -32,7 +33,6 @@ import {
 
 /** The rows have made room once a write has come this part of its way. */
 const SLIDE_PART = 0.4;
-const INDEX_WIDTH = 22;
 const WORDS_FONT = `600 11px ${SANS}`;
 
 export class Stacks {
@@ -64,7 +64,6 @@ export class Stacks {
     const { rows } = shown;
     const areMixed = namesTerms(state, rows, layout.look);
     this.root.toggleAttribute("data-loss-is-past", isLossPast(state, layout.look));
-    this.root.toggleAttribute("data-partial", rows[1].index > 2);
     this.logs.update(Object.keys(state.nodes), String, (figure, node) => drawLog(figure, node, shown, space));
     this.#drawConfirmations(shown, space);
     this.rows.update(
@@ -107,7 +106,8 @@ export class Stacks {
     const band = bandOf(layout);
     set(figure.band, { ...band, y: (chip.height - chip.pitch) / 2, height: chip.pitch });
     const { x: answerX, width: answerWidth } = answerPlace(layout, Object.keys(nodes)[0]);
-    const hasIndex = !isBlank && answerX - answerWidth / 2 > band.x + INDEX_WIDTH;
+    const hasIndex =
+      !isBlank && !hasWriters(state, layout.look) && answerX - answerWidth / 2 >= band.x + INDEX_WIDTH - 2;
     write(figure.index, hasIndex ? String(skinOf(state)?.fetches ? index - 1 : index) : ""); // Offsets count from 0.
     set(figure.index, { x: band.x + INDEX_WIDTH / 2, y: chip.height / 2 + 4 });
     if (hasIndex) space.register("index", { x: band.x, y, width: INDEX_WIDTH, height: chip.height });
@@ -182,6 +182,10 @@ export class Stacks {
     return Array.from({ length }, (_, step) => nextTo(cell, ["right"], 10 + 12 * step, step / 10)).flat();
   }
 
+  get indexes() {
+    return this.shown?.rows.map(({ index }) => index);
+  }
+
   /** @param {Spot} spot */
   boxOf(spot) {
     return this.shown && boxIn(this.shown, spot);
@@ -227,11 +231,12 @@ function drawLog(figure, node, { state, layout, rows }, space) {
   const { look } = layout;
   const replica = replicaOf(state, node);
   const column = drawBack(figure.back, layout, node, space);
-  const end = lastIndex(replica);
+  const end = Math.min(lastIndex(replica), rows[rows.length - 1].index);
   const drawn = rows.filter(({ index }) => index <= end).map(({ index }) => index);
   const skipped =
     hiddenBy(look).includes("bookkeeping") || rows.length <= 2 ? replica.log.filter(isBookkeeping) : [];
-  const count = end - drawn.length - skipped.filter(({ index }) => !drawn.includes(index)).length;
+  const count =
+    end - drawn.length - skipped.filter(({ index }) => index <= end && !drawn.includes(index)).length;
   const earlier = count > 0 ? `${count} ${rows[0].isApart ? "more" : "earlier"}` : "";
   // The rows show a small lag by themselves.
   const lags = look.isBare || look.marks?.includes("lag") === false ? [] : lagsOf(state, node, look.isPlain);

@@ -70,7 +70,7 @@ export function drawTerm(figure, { entry, goneTerm, isLost, isFlushed, isCommitt
   figure.strike ??= shape("path", { class: "struck" }, figure.root);
   set(figure.strike, { d: struck ? `M${struck / 2 - 5},${height / 2 - 5}l10,10` : "" });
   offerWhole(figure.root, "", entry && entry.kind !== "given" ? `${entryWords(entry)}, of term ${term}` : "");
-  for (const unused of [figure.term, figure.applied]) show(unused, false);
+  show(figure.term, false);
   show(figure.tick, isCommitted);
   set(figure.tick, { transform: `translate(${width - 3},2) scale(${width < 30 ? 0.55 : 0.75})` });
 }

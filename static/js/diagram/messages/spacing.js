@@ -89,7 +89,8 @@ export function makeRoom(tokens, space, { isMoving, isStill }, taken = []) {
   // Dots pass behind words. Without motion, one would never come out again, so only lost ones hide.
   for (const token of tokens.filter((each) => each.isDot && (!isStill || isLost(each)))) {
     const box = centred(token.at, DOT_SIZE);
-    if (!isClear(box) || isOnLabel(box)) token.count = 0;
+    const isStray = !isMoving && !isStill && (token.isChip || !space.isFree(box, 0));
+    if (isStray || !isClear(box) || isOnLabel(box)) token.count = 0;
     else if (isLost(token)) taken.push(box);
   }
 }

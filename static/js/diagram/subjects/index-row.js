@@ -1,4 +1,4 @@
-/** The changes that the search index has taken, as one more row below the nodes' logs. */
+/** The changes that the search index has taken, as one more log after the nodes'. */
 import { replicaOf } from "../../core/state.js";
 import { fitLabel, Keyed, MONO, set, shape, write } from "../svg.js";
 import { makeIcon } from "./icons.js";
@@ -38,16 +38,19 @@ export class IndexRow {
   }
 
   /** @param {ClusterState} state @param {import("../layout/layout.js").Layout} layout @param {import("../diagram.js").LogDrawer} logs */
-  draw(state, { rowPitch, isNarrow }, logs) {
+  draw(state, { rowPitch, isNarrow, isStacked, column }, logs) {
     const node = Object.keys(state.nodes).at(-1) ?? "";
     const copied = state.search_index?.snapshot_index ?? 0;
     const places = (state.search_index ? (logs.indexes ?? []) : []).flatMap((index) => {
-      const above = logs.boxOf({ node, index });
-      return above ? { ...above, y: above.y + rowPitch, index } : [];
+      const before = logs.boxOf({ node, index });
+      return before
+        ? { ...before, x: before.x + (isStacked ? column : 0), y: before.y + rowPitch, index }
+        : [];
     });
     const [first] = places;
     write(this.name, first ? "Index" : "");
-    if (first) set(this.name, { x: first.x - (isNarrow ? 20 : 28), y: first.y + first.height / 2 + 4 });
+    if (first && isStacked) set(this.name, { x: first.x + first.width / 2, y: first.y - 8 });
+    else if (first) set(this.name, { x: first.x - (isNarrow ? 20 : 28), y: first.y + first.height / 2 + 4 });
     this.cells.update(
       places.filter(({ index }) => index > copied),
       ({ index }) => String(index),
@@ -67,7 +70,7 @@ export class IndexRow {
     );
     const stretch = first && stretchOf(logs, node, 1, copied);
     this.snapshots.update(
-      stretch ? [{ ...stretch, y: first.y }] : [],
+      stretch ? [{ ...stretch, x: first.x, y: first.y }] : [],
       () => "index",
       (figure, box) =>
         drawStretch(figure, box, "snapshot", "The index", [`snapshot up to entry ${copied}`, "snapshot"]),

@@ -1,6 +1,5 @@
-/** The old end of a log's row, where entries were recycled or came as a snapshot. Only the data has them now. */
+/** The old end of a log, where entries were recycled or came as a snapshot. Only the data has them now. */
 import { lastIndex, replicaOf } from "../../core/state.js";
-import { snapshotEnd } from "../logs/entries.js";
 import { Keyed } from "../svg.js";
 import { makeIcon } from "./icons.js";
 import { drawStretch, makeStretch, stretchOf } from "./stretch.js";
@@ -25,18 +24,6 @@ export function recycledWords({ log, recycled_index: index = 0, snapshot_index }
 }
 
 /**
- * Return the box over the cells that came as a snapshot, in a stack. Recycled cells
- * have a look of their own there.
- * @param {import("../diagram.js").LogDrawer} logs @param {string} node @param {Replica} replica
- */
-function snapshotOf(logs, node, replica) {
-  const end = snapshotEnd(replica);
-  const boxes = replica.log.flatMap(({ index }) => (index <= end && logs.boxOf({ node, index })) || []);
-  const [first, last] = [boxes[0], boxes.at(-1)];
-  return last ? { ...first, height: last.y + last.height - first.y } : null;
-}
-
-/**
  * Return the words for a log that ends before the first column. Its row would look as if it had no data.
  * @param {Replica} replica @param {number} first the first column's index
  */
@@ -56,18 +43,16 @@ export class Recycled {
     });
   }
 
-  /** @param {ClusterState} state @param {unknown} _layout @param {import("../diagram.js").LogDrawer} logs */
-  draw(state, _layout, logs) {
+  /** @param {ClusterState} state @param {import("../layout/layout.js").Layout} layout @param {import("../diagram.js").LogDrawer} logs */
+  draw(state, { isStacked }, logs) {
     // In the columns of a loss, each row says what it's missing.
     const hasLoss = Object.values(state.operations).some(
       ({ lost, index }) => lost && logs.indexes?.includes(index ?? 0),
     );
     const ends = Object.keys(state.nodes).flatMap((node) => {
       const replica = replicaOf(state, node);
-      const early = hasLoss ? null : endWords(replica, logs.indexes?.[0] ?? 0);
-      const box = logs.indexes
-        ? stretchOf(logs, node, 1, early ? Infinity : (replica.recycled_index ?? 0))
-        : snapshotOf(logs, node, replica);
+      const early = hasLoss || isStacked ? null : endWords(replica, logs.indexes?.[0] ?? 0);
+      const box = stretchOf(logs, node, 1, early ? Infinity : (replica.recycled_index ?? 0));
       return box ? { node, replica, box, early } : [];
     });
     this.figures.update(

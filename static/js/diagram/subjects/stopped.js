@@ -42,7 +42,7 @@ export class Stopped {
   }
 
   /** @param {ClusterState} state @param {Layout} layout @param {import("../diagram.js").LogDrawer} logs @param {Space} space */
-  draw(state, { nodes, radius, hasLabelsInside }, logs, space) {
+  draw(state, { nodes, radius, hasLabelsInside, isStacked }, logs, space) {
     const stopped = Object.keys(state.nodes).filter((node) => stoppedAt(replicaOf(state, node)) < Infinity);
     const running = stopped.filter((node) => state.nodes[node].state !== "dead");
     this.signs.update(running, String, ({ root, sign, words }, node) => {
@@ -54,7 +54,8 @@ export class Stopped {
       const anchors = nextTo(space.register("badge", centred({ x, y }, size)), ["left"]);
       space.offer(words, { kind: "subject", wordings: ["stopped"], size: 12, anchors });
     });
-    const barriers = stopped.flatMap((node) => {
+    // In a stack, a barrier would hide the entries that are stuck.
+    const barriers = (isStacked ? [] : stopped).flatMap((node) => {
       const box = stretchOf(logs, node, stoppedAt(replicaOf(state, node)), Infinity);
       return box ? { node, box } : [];
     });

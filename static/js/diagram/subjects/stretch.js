@@ -1,17 +1,19 @@
-/** A stretch of a log's row that's drawn as one box, with an icon and a few words. */
+/** A stretch of a log that's drawn as one box, with an icon and a few words. */
 import { SANS, set, shape, textWidth, write } from "../svg.js";
 import { placeIcon } from "./icons.js";
 
 /** @import { Box } from "../layout/box.js" */
 /** @import { LogDrawer } from "../diagram.js" */
 
-/** Return the box around a row's cells from one index to another; null if none of them is drawn. @param {LogDrawer} logs @param {string} node @param {number} from @param {number} to @returns {Box | null} */
+/** Return the box around a log's cells from one index to another; null if none of them is drawn. @param {LogDrawer} logs @param {string} node @param {number} from @param {number} to @returns {Box | null} */
 export function stretchOf(logs, node, from, to) {
   const boxes = (logs.indexes ?? []).flatMap((index) =>
     index >= from && index <= to ? (logs.boxOf({ node, index }) ?? []) : [],
   );
   const [first, last] = [boxes[0], boxes[boxes.length - 1]];
-  return first ? { ...first, width: last.x + last.width - first.x } : null;
+  return first
+    ? { ...first, width: last.x + last.width - first.x, height: last.y + last.height - first.y }
+    : null;
 }
 
 /** @template {Element} Icon @param {Element} layer @param {(root: Element) => Icon} makeIcon */
