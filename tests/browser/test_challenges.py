@@ -152,6 +152,7 @@ def test_the_better_score_is_kept_when_progress_is_taken_along(learner: Learner,
     page.evaluate("text => localStorage.setItem('progress', text)", json.dumps(kept))
     page.reload()
     expect(page.locator('[data-entry="two-leaders"]')).to_contain_text("your best 3")
+    page.locator("#keep-title").press("Enter")
     says = page.locator("#import-says")
     file = tmp_path / "progress.json"
     for best in (0, 2.5, "1", -1, 1e9, None):

@@ -58,6 +58,7 @@ def test_progress_is_typed_on_another_device(make_context: MakeContext, axe: str
         {"lag/one@1": step(False, 5000, tries=1), "the-log/one@1": step(True, 2000)},
         {"lag/one@1#q": quiz(1), "lag/two@1#q": quiz(2)},
     )
+    desk.locator("#keep-title").press("Enter")
     desk.get_by_role("button", name="Get a transfer code").focus()
     desk.keyboard.press("Enter")
     given = desk.locator("#code-given")
@@ -66,6 +67,7 @@ def test_progress_is_typed_on_another_device(make_context: MakeContext, axe: str
     assert re.fullmatch(r"[2-9A-HJ-NP-Z]{4} [2-9A-HJ-NP-Z]{4}", code)
 
     before = remembered(phone)
+    phone.locator("#keep-title").press("Enter")
     field = phone.get_by_label("Code from another device")
     says = phone.locator("#code-says")
     for typed, told in (("ABC", "8 letters and digits"), ("ABCD EFGH", "no progress under this code")):
@@ -97,6 +99,7 @@ def test_without_progress_there_is_no_code(page: Page) -> None:
     asked: list[str] = []
     page.on("request", lambda request: asked.append(request.url) if "/progress" in request.url else None)
     page.goto("/lessons")
+    page.locator("#keep-title").press("Enter")
     page.get_by_role("button", name="Get a transfer code").click()
     expect(page.locator("#code-given")).to_contain_text("You have no progress to transfer yet")
     assert [url for url in asked if url.endswith("/progress")] == []

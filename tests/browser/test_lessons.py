@@ -233,11 +233,13 @@ def test_progress_can_be_taken_along(learner: Learner, tmp_path: Path, make_cont
     until(learner.page, lambda: learner.is_done(learner.number()))
     learner.page.goto("/lessons")
     with learner.page.expect_download() as saving:
+        learner.page.locator("#keep-title").press("Enter")
         learner.press(learner.page.get_by_role("button", name="Save to a file"))
     file = tmp_path / "progress.json"
     saving.value.save_as(file)
     other = make_context().new_page()
     other.goto("/lessons")
+    other.locator("#keep-title").press("Enter")
     says = other.locator("#import-says")
     for text, told in {
         "no JSON": "it isn’t JSON",

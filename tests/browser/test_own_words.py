@@ -64,6 +64,7 @@ def test_the_list_of_lessons_removes_all_answers(page: Page) -> None:
       localStorage["own-words/failover/emergency"] = "{damaged";
     }""")
     page.reload()
+    page.locator("#keep-title").click()
     expect(box).to_contain_text("1 answer in your own words")
     box.get_by_role("button").dblclick()
     expect(box).to_have_text("Your own words are removed.")

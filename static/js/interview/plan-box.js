@@ -101,6 +101,7 @@ function show() {
   const plan = unsaved ?? progress.plans.interview;
   const state = JSON.stringify([plan?.date, plan?.at, today, tasks, tasks.map(missingOf), progress.drills]);
   showRows(progress, tasks);
+  offerNextQuestion(tasks);
   if (state === shown) return;
   shown = state;
   const date = plan?.date ?? null;
@@ -153,6 +154,16 @@ function fillForm({ minutes, level, stack }, dayCount) {
   select(hours, String(minutes), timeFor(minutes));
   select(levels, level ?? "");
   select(stacks, stack ?? "");
+}
+
+/** Lead the main button to the first open question, beginning with the essential ones. @param {Task[]} tasks */
+function offerNextQuestion(tasks) {
+  const open = tasks.filter(({ kind, isDone }) => kind === "question" && !isDone);
+  const next = open.find(({ isFirst }) => isFirst) ?? open[0];
+  const link = document.getElementById("start-first");
+  if (!link || !next || !tasks.some((task) => task.isDone || missingOf(task).length > 0)) return;
+  link.setAttribute("href", addressOf(next, []));
+  link.textContent = `Continue: ${linkOf(next).dataset.title}`;
 }
 
 /** Show the cases' progress, and the questions' in the list of those to do first. @param {Progress} progress @param {Task[]} tasks */
