@@ -9,6 +9,12 @@ opening: >-
   behind it: how it's replicated, and what happens when something breaks.
 first_turn: Before you draw anything, what do you need to know?
 
+today:
+  clients: [buyers, the seat map]
+  set: { nodes: 1, capacity: 40/s, latency: 1ms, client-latency: 2ms, flush: 1ms, apply: 0ms, outstanding: none }
+  do: [load writes 10/s by 1, load reads 70/s by 2, wait 6s]
+  say: A small model of a sale on one machine. It's full, and it has the only copy.
+
 facts:
   - id: size
     ask: How much data is it?

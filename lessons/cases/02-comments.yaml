@@ -8,6 +8,12 @@ opening: >-
   People comment on our articles, all over the world. We've grown out of one server. Design the database for the
   comments.
 
+today:
+  clients: [commenters, readers]
+  set: { nodes: 1, capacity: 40/s, latency: 1ms, client-latency: 2ms, flush: 1ms, apply: 0ms, outstanding: none }
+  do: [load writes 6/s by 1, load reads 60/s by 2, wait 6s]
+  say: A small model of today's server. More requests arrive than it can answer.
+
 facts:
   - id: own
     ask: Do people have to see their own comment at once?

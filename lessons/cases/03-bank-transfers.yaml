@@ -9,6 +9,12 @@ opening: >-
   told we can't lose anything. The auditors would like to hear that from you.
 first_turn: Where do you start?
 
+today:
+  clients: [transfers, balances]
+  set: { system: postgresql, capacity: 60/s, outstanding: none }
+  do: [load writes 15/s by 1, load reads 20/s by 2, wait 6s]
+  say: A small model of a normal day. The primary takes each transfer, and both standbys copy it.
+
 facts:
   - id: load
     ask: How many transfers do you get at the peak?

@@ -76,6 +76,7 @@ class Pipeline:
     _added_to: frozenset[type[Event]] | None = frozenset()
     """The kinds of event that `_additions` sees, besides any with a finding. None stands for all, and
     then `_captions` sees them all, too."""
+    _meter_class = Meter
     _has_captions = True
     """False for a kind of run without key moments and a summary."""
     _surveys_reads = True
@@ -121,7 +122,9 @@ class Pipeline:
             self.state, self.judges, self._wording, self.account
         )
         simulated = self.simulation if isinstance(self.simulation, Simulation) else None
-        self.meter = Meter(self.projection, self.judges, Demand(self.state, simulated, self.system))
+        self.meter = self._meter_class(
+            self.projection, self.judges, Demand(self.state, simulated, self.system)
+        )
         context = Context(self.account, self.system, 0)
         is_surveyed = is_drawn and self._surveys_reads
         self._reads = ReadSurvey(self.projection, simulated, context) if simulated and is_surveyed else None

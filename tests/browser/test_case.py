@@ -84,7 +84,8 @@ def test_the_obvious_design_of_the_ticket_shop_is_run_broken_and_debriefed(make_
     candidate = Candidate(page)
     facts = candidate.case["facts"]
     candidate.answer(WORDS, "Go on")
-    expect(page.locator("#board-picture")).to_have_attribute("data-reveals", "nothing")
+    expect(page.locator("#board-picture")).to_have_attribute("data-reveals", "cluster")
+    expect(page.locator("#diagram .work")).to_have_count(1)
     places = next(fact for fact in facts if fact["id"] == candidate.case["choices"][0]["needs"])
     candidate.press(places["ask"])
     expect(candidate.says).to_have_text(places["say"])

@@ -25,6 +25,7 @@ def document(library: Library, case: DesignCase) -> CaseDocument:
         "revision": case.revision,
         "opening": case.opening,
         "first_turn": case.first_turn,
+        "has_today": case.today is not None,
         "stages": [
             {"id": name, "title": title, "minutes": max(1, round(minutes * share))}
             for name, (title, minutes) in STAGES.items()

@@ -31,6 +31,7 @@ from server.lessons.cases.records import (
     Skill,
     Text,
     TextVariant,
+    Today,
 )
 from server.lessons.cases.search import worst_name
 from server.lessons.cases.tally import KINDS
@@ -79,6 +80,7 @@ class _CaseReader:
         facts = fields.records("facts", _fact, at_least=1)
         fields.unique("facts", [each.id for each in facts])
         self.facts = {each.id: each for each in facts}
+        today = self._today(fields.mapping("today"))
         self._name_choices(fields)
         choices = fields.records("choices", self._choice, at_least=1)
         setup = CaseStep(self._script(fields), fields.at("do"))
@@ -122,6 +124,7 @@ class _CaseReader:
             skills=skills,
             claims=fields.records("expect", self._claim),
             search=search,
+            today=today,
             write_rate=fields.number("write_rate", 1, 1_000_000),
         )
         crash.end()
@@ -193,6 +196,14 @@ class _CaseReader:
             measures=self._measures(fields),
             say=self._text(fields, "say"),
         )
+
+    def _today(self, fields: Fields | None) -> Today | None:
+        if fields is None:
+            return None
+        today = Today(fields.settings(), fields.words("clients"), self._step(fields))
+        fields.end()
+        self.names = {}  # The designs' runs don't have its measurements.
+        return today
 
     def _break_step(self, fields: Fields, *, has_run: bool = False) -> CaseStep:
         when = self._condition(fields, "when", has_run=has_run)

@@ -16,6 +16,7 @@ from server.cluster.commands import CommandRefused, StartLoad
 from server.cluster.events import Event
 from server.cluster.settings import SECOND
 from server.language import Directive, Expect, Wait, WaitUntil, parse
+from server.lessons.cases.meter import EarlyMeter
 from server.lessons.cases.records import CaseStep, Design, DesignCase, Probe
 from server.lessons.cases.reports import Fault, Reporter, scale
 from server.lessons.cases.requests import CaseRequest
@@ -34,6 +35,7 @@ FIRST_BREAK = 2
 """The position of the break's first step: it follows the setup and the estimate, or a trial's idle time."""
 CARRIED = {
     "design": ("estimate", "steps", "outcome"),
+    "today": ("estimate", "steps", "outcome"),
     "probe": ("estimate", "steps", "outcome"),
     "trial": ("estimate", "outcome"),
 }
@@ -65,6 +67,7 @@ def search_of(case: DesignCase, design: Design) -> DesignSearch:
 class CaseRun(Run):
     """One design of one case."""
 
+    _meter_class = EarlyMeter
     _has_captions = False  # A case has its own, and nothing else may slow it down.
 
     def __init__(
@@ -89,6 +92,9 @@ class CaseRun(Run):
         self._broken_us = 0
         self._estimated: CaseResult | None = None
         self._trial = self._find_trial()
+        self._today = case.today if request.part == "today" else None
+        if request.part == "today" and case.today is None:
+            raise CommandRefused("This case has no part called today.")
         super().__init__(scenario=self._scenario(), is_drawn=is_drawn)
         assert isinstance(self.simulation, Simulation)
         self.pacer = None  # Each step has its own speed.
@@ -117,6 +123,8 @@ class CaseRun(Run):
             settings |= option.settings
         if probe is not None and probe.experiment is not None:
             settings |= probe.experiment.settings
+        if self._today is not None:
+            settings = dict(self._today.settings)
         seed = case.seed if self._trial is None else self._trial.seed
         return Scenario(title=case.title, seed=seed, settings=settings, version=case.version)
 
@@ -138,6 +146,8 @@ class CaseRun(Run):
 
     def _steps_to_play(self, breaking: list[CaseStep]) -> list[CaseStep]:
         case, probe = self.case, self._probe()
+        if self._today is not None:
+            return [CaseStep((), case.setup.place), self._today.step]
         chosen = tuple(line for option in case.options(self.design) for line in option.script)
         setup = replace(case.setup, script=case.setup.script + chosen)
         if probe is not None and probe.experiment is not None:
@@ -171,7 +181,7 @@ class CaseRun(Run):
             step=max(0, self._target - FIRST_BREAK),
             probe=request.probe if request.part == "probe" else None,
             trial=request.trial if request.part == "trial" else None,
-            caption=" ".join(filter(None, captions)),
+            caption=self._report["caption"] if self._today else " ".join(filter(None, captions)),
         )
         if self._has_ended and self._position < self._target and self._report["problem"] is None:
             self._position += 1
@@ -331,6 +341,9 @@ class CaseRun(Run):
     def _tell(self, step: CaseStep, reporter: Reporter) -> None:
         """Add what a step has shown to the report."""
         case, probe = self.case, self._probe()
+        if self._today is not None:
+            self._update(caption=reporter.text(step.say))
+            return
         if probe is not None:
             self._update(experiment=reporter.experiment(probe))
             return
@@ -381,5 +394,6 @@ class CaseRun(Run):
 
     def _first_names(self) -> dict[str, str]:
         probe = self._probe()
-        names = (probe and probe.experiment and probe.experiment.clients) or self.case.clients
+        own_run = self._today or (probe and probe.experiment)
+        names = (own_run and own_run.clients) or self.case.clients
         return {str(number): name for number, name in enumerate(names, 1)}

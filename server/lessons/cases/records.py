@@ -160,6 +160,14 @@ class Probe:
     place: Place
 
 
+class Today(NamedTuple):
+    """The database before it's designed. Its run shares nothing with the designs, so it gives none away."""
+
+    settings: Values
+    clients: tuple[str, ...]
+    step: CaseStep
+
+
 class NamedFault(NamedTuple):
     """Something that the search lets go wrong."""
 
@@ -245,6 +253,7 @@ class DesignCase:
     """Each design's `DesignSearch`. Its result depends on nothing else, so all candidates share it."""
     write_rate: float | None = None
     """The writes a second in the story. Losses under a lighter load are scaled up to it."""
+    today: Today | None = None
 
     @property
     def limited(self) -> list[Figure]:

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import Literal, NotRequired, TypedDict
 
-CasePart = Literal["design", "estimate", "break", "probe", "trial"]
+CasePart = Literal["design", "estimate", "break", "probe", "trial", "today"]
 
 
 class CaseStage(TypedDict):
@@ -267,6 +267,7 @@ class CaseDocument(_Break):
     revision: str
     opening: str
     first_turn: str
+    has_today: bool
     stages: list[CaseStage]
     questions_max: int
     facts: list[CaseFact]

@@ -52,6 +52,8 @@ class CaseCheck:
 
     def _play_design(self, design: Design) -> None:
         case = self.case
+        if case.today is not None and self.runs_count == 0:
+            self._played(design, "today")
         self._played(design, "design")
         run = self._played(design, "break")
         outcome, reporter = run.report["outcome"], run.reporter()

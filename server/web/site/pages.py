@@ -218,7 +218,7 @@ class Pages:
             lesson, language = self._library.find(name), dict(address.fields).get("language")
             asked = preludes.openings(self._library, lesson, language)
         elif page == "case":
-            asked, seconds = {"": preludes.designing(name)}, 0  # Its first stage shows no traffic.
+            asked, seconds = {"": preludes.designing(self._library.design_cases[name])}, 0
         elif page == "embed" and name:
             asked = {"": preludes.playing(name)}
         return {

@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from server.engine import Engine
+from server.lessons.cases.records import DesignCase
 from server.lessons.documents import page_plan
 from server.lessons.library import Library
 from server.lessons.records import Lesson
@@ -34,9 +35,10 @@ def openings(library: Library, lesson: Lesson, language: str | None) -> dict[str
     return {step: [("lesson", each) for each in requests] for step, requests in found.items()}
 
 
-def designing(case: str) -> list[Request]:
+def designing(case: DesignCase) -> list[Request]:
     """Return what `static/js/interview/case/run.js` asks for in a new attempt."""
-    return [("case", {"case": case, "part": "design", "design": {}})]
+    today: list[Request] = [("case", {"case": case.id, "part": "today", "design": {}, "finish": True})]
+    return [*(today if case.today else []), ("case", {"case": case.id, "part": "design", "design": {}})]
 
 
 def playing(scenario: str) -> list[Request]:

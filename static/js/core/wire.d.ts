@@ -2335,7 +2335,7 @@ interface CaseReport {
   case: string;
   revision: string;
   design: Record<string, string>;
-  part: "design" | "estimate" | "break" | "probe" | "trial";
+  part: "design" | "estimate" | "break" | "probe" | "trial" | "today";
   step: number;
   probe: string | null;
   trial: number | null;
@@ -2368,6 +2368,7 @@ interface CaseDocument {
   revision: string;
   opening: string;
   first_turn: string;
+  has_today: boolean;
   stages: CaseStage[];
   questions_max: number;
   facts: CaseFact[];
@@ -3405,7 +3406,7 @@ interface StartOptions {
 /** Show one part of a case for a design. The room continues its run if it can, or else starts another. */
 interface CaseRequest {
   case: string;
-  part: "design" | "estimate" | "break" | "probe" | "trial";
+  part: "design" | "estimate" | "break" | "probe" | "trial" | "today";
   /** The chosen options by choice. An open choice has its default. */
   design?: Record<string, string>;
   /** The step of the break or the trial. Without one, that's the first, or the last with `finish`. */

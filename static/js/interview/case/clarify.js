@@ -13,11 +13,15 @@ export function clarify(interview) {
   );
   const { text } = interview.said("questions");
   const own = section("own-questions", "Your own questions", make("p", text));
+  const isToday = interview.case.has_today && !knowsPlaces;
+  const shown = interview.run.store.case;
   return {
-    wish: { part: "design", design },
+    wish: isToday ? { part: "today", design, finish: true } : { part: "design", design },
+    caption:
+      isToday && shown?.part === "today" && shown.case === interview.case.id ? words(shown.caption) : [],
     turn: hasQuestions ? `asked ${asked.length}` : "opening",
     talk: () => (hasQuestions ? picking(interview) : opening(interview)),
-    reveals: knowsPlaces ? "regions" : "nothing",
+    reveals: knowsPlaces ? "regions" : isToday ? "cluster" : "nothing",
     board: [knownFacts(interview, "known large"), hasQuestions && text ? own : ""],
   };
 }

@@ -21,7 +21,7 @@ export class Crash {
     const { ask, before } = interview.case.break;
     if (attempt.step < 0)
       return {
-        wish: { part: "design", design },
+        wish: { part: "estimate", design, finish: true },
         turn: "asking",
         talk: () => [filledIn(interview), ...parts.interviewer(ask), this.#answer().element],
         caption: parts.words(before),

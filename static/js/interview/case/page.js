@@ -51,7 +51,7 @@ function show() {
   const closed = interview.case.stages.slice(reached + 1).map(({ id }) => id);
   bar.show(stage, done, closed);
   skip.hidden = stage === "debrief";
-  room.dataset.stage = stage;
+  Object.assign(room.dataset, { stage, part: screen.wish.part });
   room.classList.toggle("picture-first", screen.isPictureFirst === true);
   room.classList.toggle("talk-only", screen.isWide === true);
   showBoard(screen);
@@ -63,10 +63,13 @@ function show() {
 function showBoard({ wish, caption = [], board = [], reveals = "cluster", isCaptionPast }) {
   const { report } = interview;
   // If a design couldn't be run, the cluster still shows the one before it.
-  const isOwn = run.store.case?.case === interview.case.id && (report !== null || !run.problem);
+  const isOwn =
+    run.store.case?.case === interview.case.id &&
+    (run.store.case.part === "today") === (wish.part === "today") &&
+    (report !== null || !run.problem);
   const holders =
     (["links", "cluster"].includes(reveals) &&
-      !["probe", "trial"].includes(wish.part) &&
+      !["probe", "trial", "today"].includes(wish.part) &&
       !run.problem &&
       report?.holders) ||
     [];

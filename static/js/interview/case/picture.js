@@ -26,7 +26,7 @@ export class Picture {
   /** @param {import("../../core/store.js").Store} store */
   constructor(store) {
     this.store = store;
-    const look = { isPlain: true, isBare: true, isSketch: true, logs: /** @type {const} */ ("none") };
+    const look = { isPlain: true, isBare: true, isSketch: true };
     this.stage = new Stage(byId("diagram"), look, { paint: (atMs) => this.#paint(atMs) });
     this.stage.host.addEventListener("drawn", () => this.#mark());
     store.subscribe(() => {
@@ -56,7 +56,9 @@ export class Picture {
     const reveals = hasNothing ? "nothing" : this.#view.reveals;
     const frame = byId("board-picture");
     set(frame, { "data-reveals": reveals, "data-playing": String(this.store.case?.is_playing) });
-    this.stage.set({ hides: UNEARNED[reveals], holders });
+    // After a fault, a case sends only a few requests, so columns of work would say nothing about its load.
+    const hasLoad = ["today", "estimate"].includes(this.store.case?.part ?? "");
+    this.stage.set({ hides: UNEARNED[reveals], holders, logs: hasLoad ? "work" : "none" });
     if (state === null || !this.store.case) return;
     setText(
       byId("picture-clients"),
