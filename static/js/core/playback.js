@@ -154,13 +154,14 @@ export class Playback {
 
   /**
    * Play the latest key moment again from its first cue, and return to what was shown before.
+   * @param {{ fromUs: number, untilUs: number }} [span] a part of the run to play instead
    * @returns {Promise<boolean>} whether there is one
    */
-  async replayMoment() {
+  async replayMoment(span) {
     const { store } = this;
-    if (store.lacksPast) await this.recall();
+    if (store.lacksPast && !span) await this.recall();
     const { viewUs } = store;
-    const chain = chainAt(store.steps, store.shownUs - 1); // One that begins right now has nothing to show yet.
+    const chain = span ?? chainAt(store.steps, store.shownUs - 1); // One that begins right now has nothing to show yet.
     if (chain === null) return false;
     const endsUs = Math.min(chain.untilUs, viewUs ?? Infinity);
     const moment = this.#moment ?? { endsUs, viewUs, isPlaying: this.isPlaying };

@@ -146,8 +146,8 @@ interface Page {
   jump(find: () => number | undefined): Promise<boolean>;
   /** Load the events from before this page connected, if the server still has them. */
   recall(): Promise<void>;
-  /** Play the latest key moment again, and return to what was shown before. */
-  replayMoment(): Promise<void>;
+  /** Play the latest key moment or another span again, and return to what was shown before. */
+  replayMoment(span?: { fromUs: number; untilUs: number }): Promise<void>;
   /** Play from the moment shown: first the recording, then live. */
   play(): void;
   pause(): void;

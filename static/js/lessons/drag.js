@@ -13,7 +13,8 @@ export function startDrag(root, _lesson, page) {
 class Slider {
   /** @type {DragRuns | null} */
   #runs = null;
-  #isAsked = false;
+  /** @type {Promise<void> | null} */
+  #loading = null;
   #isReported = false;
   /** The first and the last of the values that the learner has been through. */
   #explored = [Infinity, 0];
@@ -34,6 +35,7 @@ class Slider {
       if (this.#part(".drag-why").hasChildNodes()) [this.input, this.#part(".drag-why")].forEach(reveal);
     });
     this.#part("button").addEventListener("click", () => void this.#watch());
+    root.addEventListener("lesson:conclude", () => void this.#conclude());
     document.addEventListener("lesson:changed", () => this.follow());
   }
 
@@ -49,7 +51,7 @@ class Slider {
     const isNear = [step, step?.previousElementSibling].some(
       (each) => each?.getAttribute("data-step") === now,
     );
-    if (isNear && !this.#isAsked) void this.#load();
+    if (isNear) this.#loading ??= this.#load();
     void this.#report();
     this.#stage();
   }
@@ -63,7 +65,7 @@ class Slider {
   }
 
   async #load() {
-    this.#isAsked = true;
+    this.root.dataset.asking = "Show the answer";
     const says = this.#part(".drag-says");
     says.replaceChildren("Running every value once…");
     const answer = await request(/** @type {`drags/${string}`} */ (this.root.dataset.runs))
@@ -73,9 +75,10 @@ class Slider {
       this.#runs = answer;
       return this.#draw();
     }
+    delete this.root.dataset.asking;
     const again = () => {
       this.input.focus();
-      void this.#load();
+      this.#loading = this.#load();
     };
     const problem = answer?.error?.says ?? "Couldn’t load these runs.";
     says.replaceChildren(`${problem} `, makeButton("Try again", again));
@@ -92,22 +95,43 @@ class Slider {
     this.#part(".drag-value").replaceChildren(...words(label));
     this.input.ariaValueText = label;
     if (this.#runs === null) return;
-    const { track, why } = this.#runs;
-    const { says, outcome } = track.found[place];
+    const { track } = this.#runs;
+    const { says } = track.found[place];
     this.root.querySelector(".drag-track")?.remove();
     const hasFigure = "handle" in this.root.dataset;
     if (!hasFigure) this.input.before(makeTrack(track, place, this.#explored[1] + 1));
     this.#part(".drag-says").replaceChildren(...words(says));
     this.input.ariaValueText = `${this.#part(".drag-value").textContent}. ${this.#part(".drag-says").textContent}`;
-    const conclusion = this.#part(".drag-why");
-    // A figure opens on its last value, and is dragged back until its band is whole.
-    const isHarmful = (/** @type {DragResult} */ each) =>
-      track.outcomes[each.outcome ?? -1]?.is_good === false;
-    const isFound = hasFigure
-      ? place <= track.found.findIndex(isHarmful)
-      : outcome === track.outcomes.length - 1;
-    if (isFound && !conclusion.hasChildNodes()) conclusion.append(...words(why));
+    if (this.#decidingPlaces(track).includes(place)) this.#showWhy();
     this.#stage();
+  }
+
+  /** Return the places that show the answer, beginning with the first that a learner comes to. @param {DragRuns["track"]} track */
+  #decidingPlaces({ found, outcomes }) {
+    const places = [...found.keys()];
+    if (!("handle" in this.root.dataset))
+      return places.filter((each) => found[each].outcome === outcomes.length - 1);
+    // A figure opens on its last value, and is dragged back until its band is whole.
+    const harmful = found.findIndex(({ outcome }) => outcomes[outcome ?? -1]?.is_good === false);
+    return places.slice(0, harmful + 1).reverse();
+  }
+
+  #showWhy() {
+    if (!("asking" in this.root.dataset)) return;
+    delete this.root.dataset.asking;
+    this.#part(".drag-why").append(...words(this.#runs?.why ?? ""));
+  }
+
+  /** Move the handle to the answer for the learner. */
+  async #conclude() {
+    await this.#loading;
+    if (this.#runs === null) return;
+    this.input.valueAsNumber = this.#decidingPlaces(this.#runs.track)[0] ?? this.values.length - 1;
+    this.root.dataset.dragged = "";
+    void this.#report();
+    this.#draw();
+    this.#showWhy();
+    reveal(this.#part(".drag-why"));
   }
 
   /** Show the value's run as it ends, unless the stage is needed for a live one. */

@@ -12,6 +12,7 @@ import { startDrag } from "./drag.js";
 import { EarlierVisits } from "./earlier-visits.js";
 import { drawExperiments, drawPlayed } from "./experiments.js";
 import { drawExplains } from "./explains.js";
+import { offerReplay, offerSkip } from "./film.js";
 import { lookOf, point, uncover } from "./focus.js";
 import { tellParent } from "./framed.js";
 import { drawItems } from "./items.js";
@@ -29,11 +30,11 @@ import { Question, locale } from "./questions.js";
 import { startReflect } from "./reflect.js";
 import { remember, rememberVisit } from "./remember.js";
 import { reveal } from "./reveal.js";
-import { offerSkip } from "./skip.js";
 import { drawAbsence, drawBar, drawFoot, drawNotices } from "./surroundings.js";
 import { drawTask } from "./task.js";
 import { drawTools, offerTools } from "./tools.js";
 import { startTrack } from "./track.js";
+import { showUnread } from "./unread.js";
 
 /** A step's plan, with its position from 0 and its element. @typedef {PlannedStep & { place: number, element: HTMLElement }} ShownStep */
 
@@ -67,6 +68,8 @@ export class LessonPanel {
   /** @type {Map<string, Question>} */
   questions = new Map();
   #step = "";
+  /** The button that the next request comes from. @type {Element | null} */
+  #pressed = null;
   /** The room's step while the one in the address is being opened. It must not flash up. @type {string | undefined} */
   #leftStep;
   /** The step that the browser's Back or Forward has asked for, until it's shown. @type {string | undefined} */
@@ -104,6 +107,7 @@ export class LessonPanel {
     setPlain(page, this.isPlain);
     if (this.isPlain) followFilms(page);
     if (this.isPlain) offerSkip(page);
+    if (this.isPlain && !isInterview) offerReplay(page, this.#theProof());
     placeMainAction();
     offerTools();
     this.#listen();
@@ -119,10 +123,16 @@ export class LessonPanel {
   }
 
   #listen() {
+    // Safari doesn't focus a button that's clicked, so the focus can't say which one is waiting.
+    const notePress = (/** @type {Event} */ { target }) =>
+      (this.#pressed = /** @type {Element} */ (target).closest("button"));
+    this.root.addEventListener("click", notePress, { capture: true });
     byId("go-back").addEventListener("click", () => void this.back());
     let isLeaving = false;
     byId("go-on").addEventListener("click", async () => {
       if (isLeaving) return; // A second press on a slow connection would skip a step.
+      if (this.isReplaying) this.page.seek(null);
+      if (showUnread()) return;
       isLeaving = true;
       await this.next().finally(() => (isLeaving = false));
     });
@@ -163,7 +173,12 @@ export class LessonPanel {
     const place = Math.max(0, this.#place);
     const entered = { again: 0, restore: place, next: place + 1 }[String(request.action)] ?? -1;
     const still = request.still ?? this.plan.steps[entered]?.open.still;
-    if (!page.report(await page.connection.lesson({ ...request, still }))) return false;
+    const pressed = this.#pressed;
+    this.#pressed = null;
+    pressed?.setAttribute("aria-busy", "true");
+    const answer = await page.connection.lesson({ ...request, still });
+    pressed?.removeAttribute("aria-busy");
+    if (!page.report(answer)) return false;
     if (PLAYED.includes(request.action)) document.dispatchEvent(new CustomEvent("lesson:watch"));
     return true;
   }

@@ -5,6 +5,7 @@
  */
 import { byId, setText } from "../core/dom.js";
 import { counted } from "../core/phrases.js";
+import { unreadLabel, unreadPx } from "./unread.js";
 
 const ACTIONS = ".answer-buttons > .primary, .run-it.primary, .check, #claim";
 const OPTIONS = ".option, .tries li";
@@ -94,7 +95,9 @@ function optionsToCome() {
 function offerMore() {
   const button = byId("more-below");
   const options = optionsToCome().length;
-  const isHidden = options === 0 && hiddenWords().length === 0;
+  const label = unreadLabel() ?? byId("go-on").dataset.onward;
+  if (label) setText(byId("go-on"), label);
+  const isHidden = unreadPx() > 0 || (options === 0 && hiddenWords().length === 0);
   if (button.hidden !== isHidden) button.hidden = isHidden;
   setText(button, options > 0 ? `${counted(options, "more option")} ↓` : "More ↓");
 }

@@ -43,8 +43,7 @@ export class Proof {
     const ended = new Promise((resolve) => (this.#replay = { endUs: end_us, over: () => resolve(null) }));
     document.body.toggleAttribute("data-film", true);
     this.#ring();
-    page.seek(start_us);
-    page.play();
+    void page.replayMoment({ fromUs: start_us, untilUs: Infinity });
     await ended;
   }
 

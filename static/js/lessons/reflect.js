@@ -1,4 +1,4 @@
-/** Asks a learner to explain a step's run, and holds our explanations back until they've answered or skipped. */
+/** Asks a learner to explain a step's run, and holds our explanations back until they've answered or asked for them. */
 import { announceElement, announceUncovered } from "../core/announcer.js";
 import { make, makeButton } from "../core/dom.js";
 import { Answer, ownAnswer } from "../learner/answer.js";
@@ -15,12 +15,12 @@ export function startReflect(root, lesson, page) {
   const answer = new Answer({
     done: ({ text }) => finish(text),
     submit: "Compare with ours",
-    pass: "Just show ours",
+    pass: "",
     placeholder: "A sentence or two. Nobody marks it, and it stays in this browser.",
     rows: 3,
     canRecord: false,
   });
-  answer.element.querySelector(".primary")?.classList.remove("primary"); // *Next* keeps its place.
+  answer.element.querySelector(".primary")?.classList.remove("primary"); // Writing is only an offer.
   answer.field.value = words.text;
   answer.field.setAttribute("aria-labelledby", part("h3").id);
   answer.field.addEventListener("input", () =>
@@ -36,7 +36,8 @@ export function startReflect(root, lesson, page) {
   }
 
   function draw() {
-    root.toggleAttribute("data-asking", !words.isOver);
+    if (words.isOver) delete root.dataset.asking;
+    else root.dataset.asking = "Explain why";
     const remove = makeButton("Remove my answer", () => finish(""), { className: "as-link" });
     const own = words.text === "" ? make("div") : ownAnswer("h4", make("p", words.text), remove);
     part(".reflect-own").replaceChildren(words.isOver ? own : answer.element);
@@ -55,5 +56,6 @@ export function startReflect(root, lesson, page) {
 
   draw();
   follow();
+  root.addEventListener("lesson:conclude", () => finish(answer.text));
   document.addEventListener("lesson:changed", follow);
 }

@@ -12,19 +12,25 @@ export function reveal(element) {
 
 document.addEventListener("lesson:played", () => requestAnimationFrame(scroll));
 
+/** Return the height of what stays above the words on a phone. */
+function coveredPx() {
+  const covers = [...document.querySelectorAll(".stage-bar, main :is(.stage, .verbs, .dock)")].filter(
+    (each) => getComputedStyle(each).position === "sticky" && getComputedStyle(each).top !== "auto",
+  );
+  return covers.reduce((sum, each) => sum + each.clientHeight, GAP_PX);
+}
+
+/** Return the highest place in the window where words can be read. */
+export const wordsTop = () =>
+  Math.max(coveredPx(), document.querySelector(".lesson-body")?.getBoundingClientRect().top ?? 0);
+
 function scroll() {
   if (document.body.matches("[data-plain][data-film]")) return; // A phone hides the words meanwhile.
   const shown = /** @type {HTMLElement[]} */ ([...waiting].filter((each) => each.checkVisibility()));
   waiting.clear();
-  // On a phone, these stay above the words.
-  const covers = [...document.querySelectorAll(".stage-bar, main :is(.stage, .verbs, .dock)")].filter(
-    (each) => getComputedStyle(each).position === "sticky" && getComputedStyle(each).top !== "auto",
-  );
-  const coveredPx = covers.reduce((sum, each) => sum + each.clientHeight, GAP_PX);
   for (const element of shown.sort((a, b) => b.getBoundingClientRect().top - a.getBoundingClientRect().top)) {
-    element.style.scrollMarginTop = `${coveredPx}px`;
+    element.style.scrollMarginTop = `${coveredPx()}px`;
     element.scrollIntoView({ block: "nearest" });
-    const top = Math.max(coveredPx, element.closest(".lesson-body")?.getBoundingClientRect().top ?? 0);
-    if (element.getBoundingClientRect().top < top - 1) element.scrollIntoView({ block: "start" });
+    if (element.getBoundingClientRect().top < wordsTop() - 1) element.scrollIntoView({ block: "start" });
   }
 }

@@ -65,6 +65,7 @@ export function drawFoot({ current, plan, root, isNew }, lesson, ticks, isOpenin
   go.classList.toggle("primary", isDone);
   if (!isLast) go.textContent = ticks.done.includes(current.id) ? "Next →" : "Skip →";
   else go.textContent = root.dataset.next ? `Next ${kind === "interview" ? "question" : kind} →` : "Finish";
+  if (kind === "lesson" || kind === "outage") go.dataset.onward = go.textContent;
   const isAgain = challenge !== null && challenge.par !== null && goal?.reached !== true;
   const isOver = isLast && !isAgain && ticks.isFinished;
   // A summary is read from the top, and so is the report that ends an outage.

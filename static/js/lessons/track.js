@@ -1,4 +1,5 @@
 /** The offer to go through one write step by step. It appears once the learner has finished its step. */
+import { reveal } from "./reveal.js";
 
 /** @param {HTMLElement} root @param {string} _lesson @param {Page} page */
 export function startTrack(root, _lesson, page) {
@@ -6,7 +7,7 @@ export function startTrack(root, _lesson, page) {
   const show = () => {
     const wasHidden = root.hidden;
     root.hidden = page.store.lesson?.done.includes(step) !== true;
-    if (wasHidden) requestAnimationFrame(() => root.scrollIntoView({ block: "nearest" }));
+    if (wasHidden) reveal(root);
   };
   document.addEventListener("lesson:changed", show);
   show();

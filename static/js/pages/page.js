@@ -122,8 +122,8 @@ export const page = {
   stepBy: (direction) => playback.stepBy(direction),
   jump: (find) => playback.jump(find),
   recall: () => playback.recall(),
-  async replayMoment() {
-    if (!(await playback.replayMoment())) say("There’s nothing to replay yet: write a value first.");
+  async replayMoment(span) {
+    if (!(await playback.replayMoment(span))) say("There’s nothing to replay yet: write a value first.");
   },
   play: () => playback.play(),
   pause: () => playback.pause(),

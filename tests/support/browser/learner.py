@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 import pytest
-from playwright.sync_api import Locator, Page, expect
+from playwright.sync_api import FrameLocator, Locator, Page, expect
 
 from tests.support.browser.visitor import Visitor, hurry, until
 from tests.support.serving import ROOT
@@ -25,6 +25,17 @@ def explain(page: Page, words: str = "") -> None:
     field.fill(words)
     field.press("Control+Enter")
     expect(field).to_be_hidden()
+
+
+def read_on(page: Page | FrameLocator) -> None:
+    """Press the main button until it has shown the step's explanations, so that its next press leaves."""
+    page.locator("#go-on").evaluate("""async (button) => {
+      for (;;) {
+        for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
+        if (button.textContent === (button.dataset.onward ?? button.textContent)) return;
+        button.click();
+      }
+    }""")
 
 
 def lesson_tool(page: Page, name: str) -> Locator:
@@ -88,6 +99,7 @@ class Learner:
     def go_on(self) -> None:
         """Go to the next step."""
         number = self.number()
+        read_on(self.page)
         self.press(self.page.locator("#go-on"))
         link = self.page.locator(".steps a").nth(number + 1)
         expect(link).to_have_attribute("aria-current", "step", timeout=LONG_MS)  # Its scene is played first.

@@ -211,7 +211,8 @@ class Student:
 
     def _words(self) -> str:
         return self.frame.evaluate(
-            "() => location.search + document.body.hasAttribute('data-film') + lesson.innerText"
+            """() => location.search + document.body.hasAttribute('data-film') + lesson.innerText
+              + (lesson.innerText.includes('Read on ↓') ? lesson.querySelector('.step:not([hidden])').getBoundingClientRect().top : '')"""
         )
 
     def _let_page_settle(self) -> None:

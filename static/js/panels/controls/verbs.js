@@ -73,6 +73,9 @@ export class Verbs {
     offer(page, split, heals ? "heal" : "partition A | B", isAlone ? "A split needs two nodes." : "");
     offer(page, byId("split-options"), "partition A | B");
     this.#drawRepairs(state);
+    const verbs = [...byId("verbs").querySelectorAll("[data-verb]")];
+    const usable = verbs.filter((each) => !each.closest("[data-kept], [aria-disabled=true]"));
+    for (const each of verbs) each.toggleAttribute("data-only", usable.length === 1 && each === usable[0]);
   }
 
   /** @param {ClusterState} state */
