@@ -82,7 +82,7 @@ def test_a_bare_machine_gets_only_what_a_command_needs(words, code, installed, m
 
     monkeypatch.setattr(installing, "VENV", tmp_path)
     monkeypatch.setattr(installing, "PYTHON", Path(sys.executable))
-    monkeypatch.setattr(installing, "install_with_apt", lambda *names: packages.extend(names) or True)
+    monkeypatch.setattr(installing, "install_with_apt", lambda *names, **_: packages.extend(names) or True)
     with monkeypatch.context() as patch:
         patch.setattr(os, "environ", {"PATH": ""})
         patch.setattr(shutil, "which", lambda name: None)
@@ -95,6 +95,21 @@ def test_an_installation_is_announced_and_shows_why_it_failed(capsys):
     said = capsys.readouterr()
     assert said.out == "Installing a tool …\n"
     assert "ZeroDivisionError" in said.err
+
+
+@pytest.mark.parametrize("has_apt", [True, False])
+def test_a_failed_download_takes_one_line_if_there_is_another_way(has_apt, monkeypatch, capsys):
+    monkeypatch.delenv(installing.CHROMIUM, raising=False)
+    monkeypatch.setattr(installing, "installed_browser", lambda: None)
+    monkeypatch.setattr(installing, "can_use_apt", lambda: has_apt)
+    monkeypatch.setattr(installing, "install_with_apt", lambda *names: has_apt)
+    monkeypatch.setattr(
+        subprocess, "run", lambda call, **_: subprocess.CompletedProcess(call, 1, "", "no route")
+    )
+    assert installing.provide_chromium() == has_apt
+    said = capsys.readouterr()
+    assert len(said.out.splitlines()) == 1 + has_apt
+    assert ("no route" in said.err) != has_apt
 
 
 NAMED_PYTHONS = re.findall(
