@@ -20,7 +20,7 @@ from server.lessons.check import command
 from server.lessons.check.cases import CaseCheck, check_case
 from server.lessons.library import Library
 from server.rooms.catalogue import ours
-from tests.support.cases import SMALL_CASE, write_case
+from tests.support.cases import SMALL_CASE, finished, write_case
 from tests.support.web_client import browser_of
 from tests.support.wire_types import misfits
 
@@ -170,3 +170,20 @@ def test_the_default_design_of_a_shipped_case_holds(name: str) -> None:
 def test_every_design_of_a_shipped_case_passes_the_check(name: str) -> None:
     out, library = io.StringIO(), ours().library
     assert check_case(library, library.find_case(name), out, is_strict=True)[1] == 0, out.getvalue()
+
+
+@pytest.mark.parametrize(
+    ("name", "is_full"), [("ticket-shop", True), ("comments", True), ("bank-transfers", False)]
+)
+def test_a_case_opens_on_traffic_that_gives_no_design_away(name: str, is_full: bool) -> None:
+    run = finished(ours().library.design_cases[name], "today", {})
+    assert run.report["caption"]
+    assert not run.state["regions"]
+    assert {each["kind"] for each in run.state["traffic"]["flows"]} == {"write", "read"}
+    assert (run.state["nodes"]["A"]["requests_waiting"] > 50) == is_full
+
+
+def test_a_short_estimate_has_measured_flows() -> None:
+    traffic = finished(ours().library.design_cases["ticket-shop"], "estimate", {}).state["traffic"]
+    assert not traffic["samples"]
+    assert [each["rate"] for each in traffic["flows"]] == pytest.approx([2000] * 5, rel=0.15)

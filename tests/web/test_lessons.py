@@ -154,6 +154,22 @@ def test_paths_are_true_to_their_names(browser: FlaskClient) -> None:
     assert f"{len(found.lessons)} lessons, {hours} h" + f" {minutes} min" * (minutes > 0) in page
 
 
+@pytest.mark.parametrize("path", ["quick", "pattern", "hour"])
+def test_a_path_asks_only_about_what_it_has_taught(path: str) -> None:
+    """A question may name one of the course's concepts only once the path's own text has."""
+    library, said, untaught = ours().library, "", []
+    concepts = {each.replace("-", " ") for lesson in library.lessons.values() for each in lesson.concepts}
+    for lesson in (library.lessons[each] for each in library.learning_paths[path].lessons):
+        said += " ".join(lesson.concepts).replace("-", " ")
+        for step in lesson.steps:
+            said += " ".join(str(block.page().get("html", "")) for block in step.blocks).lower()
+            for question in step.questions:
+                asked = " ".join([question.ask, *(each.text for each in question.options)]).lower()
+                named = (each for each in concepts if re.search(rf"\b{each}s?\b", asked))
+                untaught += [(lesson.id, step.id, each) for each in named if each not in said]
+    assert untaught == []
+
+
 def test_the_hour_covers_the_pattern() -> None:
     library = ours().library
     taught = {
