@@ -57,7 +57,7 @@ def committed_count(simulation: Simulation) -> int:
 
 
 def core() -> list[Row]:
-    """Measure events per second under write load, compared with the same protocol on SimPy."""
+    """Measure the cost of an event under write load, compared with the same protocol on SimPy."""
     probe = loaded()
     queue_events = 0
     while (next_us := probe.next_at_us()) is not None and next_us <= RUN_US:
@@ -72,14 +72,14 @@ def core() -> list[Row]:
     peer = simpy_seconds()
     if peer is None:
         (seconds,) = take_turns(ours)
-        return [Row(CORE, f"{events / seconds:,.0f} events/s", SIMPY_MISSING)]
+        return [Row(CORE, f"{seconds / events * 1e6:.2f} µs an event", SIMPY_MISSING)]
     seconds, peer_seconds = take_turns(ours, peer, rounds=CLOSE_ROUNDS)
-    speed, peer_speed, ratio = events / seconds, events / peer_seconds, peer_seconds / seconds
+    ratio = peer_seconds / seconds
     return [
         Row(
             CORE,
-            f"{speed:,.0f} events/s",
-            f"{peer_speed:,.0f} events/s, SimPy",
+            f"{seconds / events * 1e6:.2f} µs an event",
+            f"{peer_seconds / events * 1e6:.2f} µs, SimPy",
             1 / ratio,
             f"≤ {1 / CORE_RATIO:.2f}×",
             ratio >= CORE_RATIO,

@@ -24,6 +24,9 @@ HEADER_HEIGHT = 52
 SCALE = 1.3
 """Gives two pixels for each one of the manual's column."""
 SETTLE_MS = 1_200
+KEYS = ("ann", "bob", "cy", "dee", "eve", "flo")
+WRITES = ";".join(f"{500 * number}:write+{key}+{number}" for number, key in enumerate(KEYS, 1))
+TOPIC = f"/play?v=1&system=kafka&set=shards:3&do={WRITES}&end=9000&look=9000"
 
 
 def press(app: SteppedApp, label: str, until: str) -> None:
@@ -68,8 +71,21 @@ def first_lesson(app: SteppedApp) -> Iterator[str]:
     yield "lesson-task"
 
 
+def share_reads(app: SteppedApp) -> None:
+    """Follow docs/load.md until all nodes answer reads."""
+    app.advance(SETTLE_MS)
+    press(app, "Share the reads", until="Read from all nodes")
+    press(app, "Read from all nodes", until="Add a follower")
+    app.advance(4 * SETTLE_MS)
+
+
+def show_topic(app: SteppedApp) -> None:
+    app.advance_until(app.page.locator(".map-part"))
+    app.advance(SETTLE_MS)
+
+
 def record(folder: Path = STILLS) -> None:
-    """Save both tutorials' pictures in a folder."""
+    """Save the pictures of both tutorials and of docs/load.md in a folder."""
     tutorial = (paths.folder("docs") / "first-lesson.md").read_text("utf-8")
     (lesson,) = re.findall(r"````markdown\n(.*?)````", tutorial, re.DOTALL)
     with TemporaryDirectory() as mine:
@@ -79,7 +95,15 @@ def record(folder: Path = STILLS) -> None:
             crop: FloatRect = {"x": 0, "y": HEADER_HEIGHT, "width": WIDTH, "height": height - HEADER_HEIGHT}
             with stepped_app(path, {"width": WIDTH, "height": height}, SCALE, catalogue) as app:
                 for name in follow(app):
-                    shot = Image.open(io.BytesIO(app.page.screenshot(clip=crop, animations="disabled")))
-                    small = shot.convert("RGB").quantize(128, Image.Quantize.MAXCOVERAGE, kmeans=1)
-                    small.save(folder / f"{name}.png", optimize=True)
-                    print(f"Wrote {folder / name}.png.")
+                    save(app.page.screenshot(clip=crop, animations="disabled"), folder / f"{name}.png")
+    for name, path, prepare in (("traffic", "/play", share_reads), ("topic", TOPIC, show_topic)):
+        with stepped_app(path, {"width": WIDTH, "height": 720}, SCALE) as app:
+            prepare(app)
+            box = app.page.locator("#diagram").bounding_box()
+            save(app.page.screenshot(clip=box, animations="disabled"), folder / f"{name}.png")
+
+
+def save(screenshot: bytes, file: Path) -> None:
+    image = Image.open(io.BytesIO(screenshot)).convert("RGB")
+    image.quantize(128, Image.Quantize.MAXCOVERAGE, kmeans=1).save(file, optimize=True)
+    print(f"Wrote {file}.")
