@@ -7,7 +7,7 @@ import re
 from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.conftest import MakeContext
-from tests.support.browser.learner import LONG_MS
+from tests.support.browser.learner import LONG_MS, read_on
 from tests.support.browser.looks import sideways
 from tests.support.browser.visitor import hurry
 
@@ -37,6 +37,7 @@ def test_the_words_the_track_and_the_picture_follow_the_keys(page: Page) -> None
     expect(marks).to_have_text(list("✗✗✗✗✗✓???"))
     expect(page.locator(".step:visible .drag-says")).to_contain_text("1 is lost")
     expect(loss).to_be_visible()
+    read_on(page)
     page.locator("#go-on").click()
     expect(slider).to_be_hidden()
     expect(loss).to_be_hidden()  # The next step has the stage again.

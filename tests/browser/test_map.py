@@ -9,7 +9,7 @@ from playwright.sync_api import Browser, Page, expect
 
 from server.rooms.catalogue import ours
 from tests.support.browser import journeys
-from tests.support.browser.learner import Learner
+from tests.support.browser.learner import Learner, read_on
 from tests.support.serving import Server
 
 test_back_goes_a_step_back = journeys.test_back_goes_a_step_back_and_changes_no_answer
@@ -28,10 +28,14 @@ def test_a_path_leads_to_its_own_next_lesson_and_the_list_says_where_you_are(lea
     page.get_by_role("link", name="Start with the first lesson").click()
     expect(page.locator(".steps [aria-current]")).to_have_count(1)
     page.locator(".steps a").last.click()
+    expect(page.locator(".steps a").last).to_have_attribute("aria-current", "step")
+    read_on(page)
     page.get_by_role("button", name="Next lesson").click()
     expect(page.locator(".crumb")).to_contain_text("15 minutes: 2 of 2")
     expect(page.locator(".steps [aria-current]")).to_have_count(1)
     page.locator(".steps a").last.click()
+    expect(page.locator(".steps a").last).to_have_attribute("aria-current", "step")
+    read_on(page)
     page.get_by_role("button", name="Finish").click()
     expect(page).to_have_url("/lessons?path=quick")
     page.goto("/lessons")

@@ -9,7 +9,7 @@ from playwright.sync_api import Locator, Page, WebSocketRoute, expect
 
 from tests.browser.conftest import MakeContext
 from tests.support.browser.course import as_shown, shipped
-from tests.support.browser.learner import explain, lesson_tool
+from tests.support.browser.learner import explain, lesson_tool, read_on
 from tests.support.browser.looks import sideways
 from tests.support.browser.visitor import QUICKLY, WHOLE, hurry, until
 
@@ -197,6 +197,7 @@ def test_a_split_vote_is_labelled_on_a_phone(page: Page) -> None:
 
 def test_a_second_press_on_next_does_not_skip_a_step(page: Page) -> None:
     run_option(page, "one-writer?step=bet")
+    read_on(page)
     page.locator("#go-on").evaluate("button => { button.click(); button.click(); }")
     expect(page.locator("#title-read")).to_be_focused()
     # Requests are answered in order, so a second step would have opened before this one is.

@@ -7,7 +7,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.support.browser.dragging import centre_of
-from tests.support.browser.learner import LONG_MS
+from tests.support.browser.learner import LONG_MS, read_on
 from tests.support.browser.visitor import hurry
 
 CRASH = "/lessons/lost-after-ok?step=timing"
@@ -49,6 +49,7 @@ def test_a_crash_loses_the_write_exactly_where_it_is_shaded(page):
     page.mouse.move(**centre_of(shade), steps=3)
     expect_outcomes(figure, "is lost", "never acknowledged")
     page.mouse.up()
+    read_on(page)
     page.locator("#go-on").click()
     expect(page.locator("#diagram .node").first).to_be_visible()
 

@@ -129,10 +129,13 @@ export class LessonPanel {
     this.root.addEventListener("click", notePress, { capture: true });
     byId("go-back").addEventListener("click", () => void this.back());
     let isLeaving = false;
-    byId("go-on").addEventListener("click", async () => {
+    let hasExplained = false;
+    byId("go-on").addEventListener("click", async ({ detail: clicks }) => {
+      if (hasExplained && clicks === 2) return; // A double click would skip what it has just shown.
       if (isLeaving) return; // A second press on a slow connection would skip a step.
       if (this.isReplaying) this.page.seek(null);
-      if (showUnread()) return;
+      hasExplained = showUnread();
+      if (hasExplained) return;
       isLeaving = true;
       await this.next().finally(() => (isLeaving = false));
     });
