@@ -470,6 +470,8 @@ class Operation(TypedDict):
     """How its key chose one of several shards, unless it's background traffic."""
     ok_under: NotRequired[str]
     """The replication mode under which it got its OK, if the mode has been changed since."""
+    redirected_by: NotRequired[str]
+    """The last node that sent its client on to the leader, unless it's background traffic."""
     survived_on: NotRequired[str]
     """For the newest write, once the node that said OK has died: the new leader, which has it."""
     is_call: NotRequired[bool]

@@ -118,10 +118,10 @@ texts:
     base: "3f2c562076"
     text: "Das Gate zweimal ändern"
 
-  # Neither node knows which gate is right. The usual fix is to let only one node accept writes: the `leader`. The other nodes are `followers`. They copy its writes, in the same order.
+  # Neither node knows which gate is right. If each copied the other's write, they'd just swap gates. The usual fix is to let only one node accept writes: the `leader`. The other nodes are `followers`. They copy its writes, in the same order.
   step.meet.explain.1:
-    base: "b62cc45478"
-    text: "Keiner der beiden Knoten weiß, welches Gate stimmt. Die übliche Lösung: Nur ein Knoten nimmt Schreibvorgänge an, der `Leader`. Die anderen sind `Follower`. Sie kopieren seine Schreibvorgänge in derselben Reihenfolge."
+    base: "0f1360a414"
+    text: "Keiner der beiden Knoten weiß, welches Gate stimmt. Würde jeder vom anderen kopieren, hätten sie nur die Gates getauscht. Die übliche Lösung: Nur ein Knoten nimmt Schreibvorgänge an, der `Leader`. Die anderen sind `Follower`. Sie kopieren seine Schreibvorgänge in derselben Reihenfolge."
 
   # Try it with a leader
   run.change.text:

@@ -87,7 +87,9 @@ class OperationFold(Fold):
     @on(events.OperationRetried)
     def _on_retried(self, event: events.OperationRetried) -> None:
         name = str(event.operation)
-        if name in self.state["operations"]:
+        if operation := self.state["operations"].get(name):
+            if event.reason == "redirected" and not operation["background"]:
+                self.document.set(["operations", name, "redirected_by"], operation["target"])
             self.document.set(["operations", name, "attempts"], event.attempt)
             self.document.set(["operations", name, "target"], event.target)
             self.document.set(["operations", name, "shard"], event.shard)

@@ -17,7 +17,7 @@ OTHER_PAGES = (
     "/lessons/lost-after-ok/read",
     "/lessons/lost-after-ok/print",
     "/lessons/lost-after-ok?present&step=bet",
-    "/outages/github-2018",
+    "/outages/github-2018?step=decide",
     "/embed/async-loss?look=6s",
     "/embed/lost-after-ok/bet",
     "/embed/lost-after-ok/bet?vote",
@@ -88,10 +88,11 @@ def lecture(address: str, page: Page) -> Iterator[str]:
 
 
 def addresses() -> dict[str, str]:
-    """Return the address of each lesson, question, outage and lecture, by its id."""
+    """Return the address of each lesson, question, challenge, outage and lecture, by its id."""
     library = ours().library
     return {
         **{name: f"/teach/{name}?present" for name in library.lecture_files},
+        **{name: f"/lessons/{name}" for name in library.challenges},
         **{
             each.id: f"/{kind}/{each.id}"
             for kind in ("outages", "interview", "lessons")

@@ -21,6 +21,7 @@ SUBJECTS = (
     "reads",
     "clients",
     "slowness",
+    "usage",
 )
 """The things that a run's state can't ask for, because only the text makes them matter."""
 VALUES_MAX = 2

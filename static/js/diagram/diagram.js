@@ -148,7 +148,7 @@ export class Diagram {
     if (this.space && this.layout && (isDue || cue !== this.#cue))
       this.caption.draw(this.space, this.layout, cue);
     this.#cue = cue;
-    this.#stacks?.move(timeUs, isStill);
+    this.#stacks?.move(timeUs, isStill || !isMoving);
     this.messages.move(timeUs, isPlaying, isMoving);
     if (!isStill) this.flows.move(timeUs);
     this.subjects.move(timeUs);

@@ -67,7 +67,7 @@ const waitWords = (us) => (us >= 1e5 && us < 1e6 ? `${number(us / 1e6, 2)} s` : 
 
 // --- links ---------------------------------------------------------------------------------------
 
-/** Return the link that a client uses, and those that are cut. For a partition, it's enough that the client stands on its side, or else one link. @param {ClusterState} state @param {Layout} layout @param {string} client @returns {ClientLink[]} */
+/** Return the link that a client uses, the one on which it was turned away, and those that are cut. For a partition, it's enough that the client stands on its side, or else one link. @param {ClusterState} state @param {Layout} layout @param {string} client @returns {ClientLink[]} */
 function linksOf(state, layout, client) {
   const used = linkOf(state, layout, client);
   const cut = Object.keys(layout.nodes).filter(
@@ -77,7 +77,13 @@ function linksOf(state, layout, client) {
       (!isWalled(state, client, node) ||
         (used === null && !layout.sidesY && node === state.clients[client].knows[0])),
   );
+  const refuser = state.operations[state.clients[client].last ?? -1]?.redirected_by ?? "";
+  const showsRefusal =
+    layout.look.isGradual && refuser in layout.nodes && ![used?.node, ...cut].includes(refuser);
   return [
+    ...(showsRefusal
+      ? [{ client, node: refuser, look: "redirected", isCut: false, tag: `${refuser} refused` }]
+      : []),
     ...cut.map((node) => ({ client, node, look: "idle", isCut: true, tag: "" })),
     ...(used ? [used] : []),
   ];
@@ -152,8 +158,9 @@ function drawLink(figure, { client, node, look, isCut, tag }, layout, space) {
       : path.slice(path.length > 3 ? 2 : 0);
   drawCut(figure, isCut, (from.x + to.x) / 2, (from.y + to.y) / 2, space);
   if (path[0].y <= 3) return write(figure.tag, ""); // The clients lie outside the box.
-  space.reserve(path, look !== "idle");
-  const start = { x: path[0].x, y: path[0].y + 6 };
+  space.reserve(path, look === "reading" || look === "writing");
+  const beside = look === "redirected" ? path[path.length - 2] : path[0];
+  const start = { x: beside.x, y: beside.y + 6 };
   space.offer(figure.tag, {
     kind: "address",
     wordings: hiddenBy(layout.look).includes("tags") ? [] : [tag],

@@ -75,7 +75,10 @@ export class Lanes {
     );
     this.hubs.update(
       speakers.filter(
-        ({ tally }) => tally !== null && !layout.isStacked && !hiddenBy(layout.look).includes("counts"),
+        ({ tally }) =>
+          tally !== null &&
+          (!layout.isStacked || layout.look.isGradual) &&
+          !hiddenBy(layout.look).includes("counts"),
       ),
       ({ node }) => node,
       (figure, speaker) => drawHub(figure, speaker, layout, state, space),
@@ -213,9 +216,11 @@ export function troubleBetween(state, look, a, b, room = DIRECTION_WIDTH) {
   const [from, to] = onUs > backUs ? [a, b] : [b, a];
   const isBrief = look.isPlain && !isClient(from);
   const oneWay = isBrief ? `${latency} from ${from}` : `${from} → ${to} ${latency}`;
+  // After a failover, the same place on the lane stands for another link.
+  const bothWays = isClient(a) || a === Object.keys(state.nodes)[0] ? " each way" : ` to and from ${a}`;
   const slow =
     onUs === backUs
-      ? `${latency}${room >= EACH_WAY_WIDTH ? " each way" : ""}`
+      ? `${latency}${room >= EACH_WAY_WIDTH ? bothWays : ""}`
       : room < DIRECTION_WIDTH
         ? latency
         : oneWay;
@@ -337,7 +342,9 @@ function drawDrop(wire, drop, layout, state, space) {
   const [y, end] = [laneY(layout, lane), landingY(layout, lane)];
   const isOwn = node === speaker.node;
   const isSilenced =
-    role === "silent" || (!isOwn && skinOf(state)?.isConnected(state, speaker.node, node) === false);
+    role === "silent" ||
+    state.nodes[node].state === "dead" ||
+    (!isOwn && skinOf(state)?.isConnected(state, speaker.node, node) === false);
   // Arrows point the way requests go: followers that fetch ask their leader.
   const isFetched = dialectOf(state).fetches === true;
   // If only the answers are lost, the label says so, and the arrow stays.

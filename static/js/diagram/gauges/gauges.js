@@ -91,7 +91,8 @@ function outageBar(host) {
       PARTS.forEach((name, place) => {
         const lengthUs = at(place + 1) - at(place);
         bars[place].style.width = `${(100 * lengthUs) / longestUs}%`;
-        setText(labels[place], lengthUs > 0 ? `${name} ${duration(lengthUs)}` : "");
+        const length = place + 1 < marks.length ? duration(lengthUs) : "… not over yet";
+        setText(labels[place], lengthUs > 0 ? `${name} ${length}` : "");
       });
     },
   };

@@ -48,8 +48,8 @@ const COLUMN_MAX = 290;
 const MAP_WIDTH = { narrow: 84, wide: 150 };
 /** The entries' numbers, on the left of the stacks. */
 export const INDEX_WIDTH = 22;
-/** Wider columns have room for those numbers anyway, and narrower ones can't spare any. */
-const INDEX_INSET = { from: 100, until: 200 };
+/** Narrower columns can't spare that width. */
+const NUMBERED_FROM = 100;
 /** Enough for `city=Oslo` in the largest type, and for `status=shipped` in a small one. */
 const CELL_WIDTH = 108;
 /** The widths that a picture needs before it's enlarged. */
@@ -65,8 +65,8 @@ const spanOf = ({ row, shards, nodes, subjects, logs }) =>
 function insetOf(cast, width) {
   if (hasShardRows(cast)) return MAP_WIDTH[width < NARROW_BELOW ? "narrow" : "wide"];
   const column = (width - 2 * MARGIN) / spanOf(cast);
-  const isNumbered = cast.logs === "columns" && cast.look?.isGradual && !cast.shards && !cast.row;
-  return isNumbered && column >= INDEX_INSET.from && column < INDEX_INSET.until ? INDEX_WIDTH + 4 : 0;
+  const isNumbered = cast.logs === "columns" && cast.look?.isGradual && !cast.shards;
+  return isNumbered && column >= NUMBERED_FROM ? INDEX_WIDTH + 4 : 0;
 }
 
 /** Return the height of a picture's most compact form. In a lower box, it's reduced. @param {number} width @param {Cast} cast */

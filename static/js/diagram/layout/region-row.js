@@ -82,7 +82,7 @@ export function rowOf(state, clients) {
 export function standInRegions(layout, row) {
   const { span, blocks, hasGuests } = row;
   const { column, clients, others } = layout;
-  const left = (layout.width - span * column) / 2;
+  const left = (layout.width + layout.inset - span * column) / 2;
   const { y, height } = Object.values(clients)[0];
   const aboveNodes = layout.tops.circles - 19;
   const tops = blocks.map((block, place) => {

@@ -9,7 +9,6 @@ export const MARKS = Object.entries({
   ".cell.lost": "Red entry: the client was told OK, but the write is lost.",
   ".node .term.usual": "Term: the number of the latest election that this node knows of.",
   ".cell.noop": "Empty entry: a new leader begins with one. It holds no write.",
-  ".cell.recycled": "No outline: recycled. The data is still there, but no follower can get this entry.",
   ".cell.received": "Dashed outline: only in memory.",
   ".cell.flushed:not(.recycled)": "Solid outline: on disk.",
   ".cell .tick": "Tick: committed.",

@@ -146,7 +146,8 @@ export function namesTerms({ run, given }, aligned, look) {
       entry === null || (entry.kind === "noop" && hasLoss(each)) ? [] : entry.term,
     ),
   );
-  return given !== undefined || (new Set(shown).size > 1 && !hiddenBy(look).includes("term"));
+  const isWanted = look.isGradual ? look.marks?.includes("terms") === true : !hiddenBy(look).includes("term");
+  return given !== undefined || (isWanted && new Set(shown).size > 1);
 }
 
 /** Return whether a loss is old news. A lesson's text may still be about it after later writes. @param {ClusterState} state @param {Look} look */

@@ -88,7 +88,9 @@ export function drawCell(figure, cell, { width, height }, layout, isInLoss, areM
   });
   set(figure.box, { width, height, rx: 6 });
   const isLow = height < 28;
-  const sizeMax = layout.isStacked ? layout.chip.size : layout.isNarrow || isLow ? 12 : 14;
+  // A replaced entry stands above the one that replaced it.
+  const isReplaced = !isEmpty && gone !== null && !isLow;
+  const sizeMax = layout.isStacked && !isReplaced ? layout.chip.size : layout.isNarrow || isLow ? 12 : 14;
   const hasTerm = !isEmpty && areMixed && !(layout.isNarrow && (isLow || gone !== null));
   show(figure.term, hasTerm);
   write(figure.term, hasTerm ? `t${entry.term}` : "");
@@ -103,8 +105,6 @@ export function drawCell(figure, cell, { width, height }, layout, isInLoss, areM
   const room = centred + 2 * shift;
   const size = isNamed ? sizeMax : fitSize(isEmpty ? (gone ?? "") : label, room, sizeMax);
   const fitted = (/** @type {string} */ label) => fitLabel(label, room, `${size}px ${MONO}`);
-  // A replaced entry stands above the one that replaced it.
-  const isReplaced = !isEmpty && gone !== null && !isLow;
   const [long, short] = isInLoss ? ["missing", "–"] : subject.isDue ? ["not yet", "…"] : ["", ""];
   if (!isEmpty) write(figure.label, isNamed ? leads : fitted(entry.label));
   else write(figure.label, gone === null ? (width >= NAMED_FROM ? long : short) : fitted(gone));

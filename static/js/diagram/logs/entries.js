@@ -16,10 +16,6 @@ export const isReadable = ({ applied_index, store }, { index, key }) =>
 /** Return whether a node has removed an entry from its log to make room. @param {Replica} replica @param {number} index */
 export const isRecycled = ({ recycled_index = 0 }, index) => index <= recycled_index;
 
-/** Return the last entry that's drawn as a snapshot, or 0. @param {Replica} replica */
-export const snapshotEnd = ({ recycled_index, snapshot_index = 0 }) =>
-  recycled_index === snapshot_index ? snapshot_index : 0;
-
 /** Return whether committed entries get a tick. A real system without votes has other marks. @param {ClusterState} state */
 export const hasTicks = (state) => !skinOf(state) || skinOf(state)?.showsCommits === true;
 

@@ -56,7 +56,10 @@ export function shownIn(state, layout, spot) {
   const { columns: count } = layout;
   // Two rows have no room for an entry without a write.
   const look = count > 2 ? layout.look : { ...layout.look, hides: [...layout.look.hides, "bookkeeping"] };
-  const subject = subjectOf(state);
+  // In a lesson, orange is the newest write, so one that traffic has overtaken loses it.
+  const isOvertaken =
+    look.isGradual && Object.values(state.operations).findLast(({ kind }) => kind !== "read")?.background;
+  const subject = isOvertaken ? undefined : subjectOf(state);
   const coming = Object.values(state.messages).find(
     (each) => each.operation === subject?.id && isForLog(state, each) && subject.index === null,
   );

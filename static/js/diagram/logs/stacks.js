@@ -13,7 +13,6 @@ import { hiddenBy } from "../look.js";
 import { clamp, fitLabel, Keyed, SANS, set, shape, show, write } from "../svg.js";
 import { alignedName, hasLoss, isBookkeeping, isLossPast, namesTerms } from "./aligned.js";
 import { drawAnswer, drawCell, makeAnswer, makeCell } from "./cells.js";
-import { snapshotEnd } from "./entries.js";
 import { lagsOf, lagWords } from "./lag.js";
 import {
   ANSWER_WIDTH,
@@ -124,7 +123,6 @@ export class Stacks {
         isDue: isDue && !cells[node].entry && !cells[node].isStalled && !replicaOf(state, node).is_stranded,
       };
       drawCell(cell, cells[node], chip, layout, hasLoss(row), areMixed, follows);
-      cell.root.toggleAttribute("data-in-snapshot", index <= snapshotEnd(replicaOf(state, node)));
     });
     // An OK stands beside the node that gave it. One node gives only one for an index.
     const nodeOf = (/** @type {number} */ id) => state.operations[id].node ?? "";
@@ -241,12 +239,14 @@ function drawLog(figure, node, { state, layout, rows }, space) {
   // The rows show a small lag by themselves.
   const lags = look.isBare || look.marks?.includes("lag") === false ? [] : lagsOf(state, node, look.isPlain);
   const lag = lagWords(lags.filter(({ count, what }) => count >= rows.length || what === "not applied"));
+  const isRinged = look.spot && "node" in look.spot && look.spot.node === node && !look.spot.index;
   set(figure.head, { class: lag ? "lag" : "title" });
   space.offer(figure.head, {
     kind: "lag",
     wordings: lag ? [lag, ...lags.map((each) => lagWords([each]))] : [earlier, count > 0 ? `+${count}` : ""],
     widthMax: layout.column - 4,
-    anchors: [...nextTo(column, ["above"], 1.5), ...nextTo(column, ["aboveRight"], 2, 1)],
+    anchors:
+      isRinged && !lag ? [] : [...nextTo(column, ["above"], 1.5), ...nextTo(column, ["aboveRight"], 2, 1)],
   });
   const name = `${node}’s ${skinOf(state)?.logName(state, node) ?? "log"}`;
   set(figure.root, {

@@ -16,7 +16,7 @@ import { EMPTY_ENTRY } from "../wording.js";
 
 /** The part of its time that a message spends on the wires. It drops into a log, or leaves one, in the rest. */
 const ON_WIRE_PART = 0.75;
-/** A slow copy drops no longer than a usual one, but for at least this part of its time. */
+/** A slow copy may yet be lost, so it stays on the wire until the last moment: this part of its time, at least. */
 const DROP_PART_MIN = 0.02;
 /** An OK is quick to pass the earlier ones, which it would seem to belong to. */
 const PAST_ANSWERS_PART = 0.12;
@@ -142,7 +142,7 @@ function copyWay(shown, { source, target, sent_us, arrives_us }, { path, isCut }
   const wire = [...start, corner, landing];
   const drop = [{ x: corner.x, y: layout.y }, cellAt(shown, target, index)];
   const usualPart = Math.min(1, Number(state.settings.latency) / Math.max(1, arrives_us - sent_us));
-  const wirePart = 1 - Math.max(DROP_PART_MIN, (1 - ON_WIRE_PART) * usualPart);
+  const wirePart = 1 - Math.max(DROP_PART_MIN, (1 - ON_WIRE_PART) * usualPart ** 3);
   const { partAt, ...way } = inTwoLegs(wire, drop, wirePart, isStopped ? lengthOf(wire) : Infinity);
   // A nearer node's copy is first to reach its drop, and takes the rest of the time to come down it.
   const [cornerPart, share] = [

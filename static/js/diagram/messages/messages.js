@@ -63,7 +63,7 @@ const FADE_US = 1_800_000;
 const FADE_AT_DEAD_US = 900_000;
 /** In real time, it stays for this many times its flight. Otherwise it would outlast several writes. */
 const FADE_FLIGHTS = 4;
-/** The most lost messages to show on one path. */
+/** The most lost messages to show on one path. A lesson shows one, because more would rest above other nodes. */
 const DROPPED_MAX = 4;
 const ELECTION_KINDS = new Set(["vote-request", "vote", "hand-over"]);
 /** With reduced motion, messages stay at these points of their path, before the middle so that answers stay apart. */
@@ -111,7 +111,7 @@ export class Messages {
         !isMoot(state, message) &&
         !hidesCut(message),
     );
-    const messages = withoutClutter(single, this.isRealTime);
+    const messages = withoutClutter(single, this.isRealTime, layout.look.isGradual ? 1 : DROPPED_MAX);
     const { activeElement } = document;
     const focused = [...this.tokens.used.values()].find(({ root }) => root === activeElement)?.message;
     /** @type {Map<string, number>} */
@@ -142,6 +142,10 @@ export class Messages {
             order,
             words,
           );
+          if (token.isChip && token.address && messages.some((other) => isTwin(message, other))) {
+            token.address = "";
+            token.wordsWidth = textWidth(token.words, token.font);
+          }
           subjects?.load(token);
         }
         token.setting = setting;
@@ -213,6 +217,9 @@ export class Messages {
 
 // --- which messages, and with which words ---------------------------------------------------------
 
+/** Return whether two messages carry one write to different nodes. One chip may stand for both. @param {MessageState} a @param {MessageState} b */
+const isTwin = (a, b) => a.source === b.source && a.label === b.label && a.target !== b.target;
+
 /** Return whether a message is a part of a flow. @param {ClusterState} state @param {Layout} layout @param {MessageState} message */
 function isInFlow(state, { look, logs }, { kind, source, target, operation, dropped_us }) {
   // Lost messages are drawn, unless the columns show work: a dead node would be buried in them.
@@ -244,18 +251,19 @@ const isRepaired = ({ links, nodes }, { reason, source, target }) =>
 /** Return whether a lost heartbeat would only cover the mark of the cut that ended it. @param {MessageState} message */
 const hidesCut = (message) => message.reason === "cut" && isIdle(message);
 
-/** Return whether a lost message about an election adds nothing: its target is dead, or the race is over. @param {ClusterState} state @param {MessageState} message */
-function isMoot(state, { kind, label, reason, source, dropped_us }) {
+/** Return whether a lost message about an election adds nothing: it only announces the winner, its target is dead, or the race is over. @param {ClusterState} state @param {MessageState} message */
+function isMoot(state, { kind, label, first = label, reason, source, dropped_us }) {
   if (dropped_us === null) return false;
-  if (reason === "dead") return kind === "vote-request" || (kind === "append" && label === "–");
+  if (kind === "append" && first === "–") return true;
+  if (reason === "dead") return kind === "vote-request";
   return kind === "vote-request" && source in state.nodes && replicaOf(state, source).role === "leader";
 }
 
 /**
  * Leave out lost messages that say nothing new: heartbeats to a dead node, and all but the newest on a path.
- * @param {MessageState[]} messages oldest first @param {boolean} isRealTime
+ * @param {MessageState[]} messages oldest first @param {boolean} isRealTime @param {number} lostMax
  */
-function withoutClutter(messages, isRealTime) {
+function withoutClutter(messages, isRealTime, lostMax) {
   /** @type {Map<string, number>} */
   const lost = new Map();
   return messages
@@ -267,7 +275,7 @@ function withoutClutter(messages, isRealTime) {
       const way = `${source}>${target}`;
       const newer = lost.get(way) ?? 0;
       lost.set(way, newer + (isIdle(message) ? 0 : 1));
-      return reason === "dead" ? !isIdle(message) && newer === 0 : newer < DROPPED_MAX;
+      return reason === "dead" ? !isIdle(message) && newer === 0 : newer < lostMax;
     })
     .reverse();
 }
@@ -277,6 +285,12 @@ function wordsOn(state, message, { look, isStacked }, isUnawaited) {
   const read = readAnsweredBy(state, message);
   if (read && !look.isSketch) return foundWords(read.key, message.value);
   if (isStacked && isUnawaited && message.success) return "";
+  // In a lesson, only requests and copies are worth reading in a frozen node's inbox, or beside a question.
+  const isControl = message.operation === null && (message.last_index === undefined || message.label === "–");
+  const target = state.nodes[message.target];
+  const isAside =
+    target?.state === "paused" || (target && look.isAsking && !ELECTION_KINDS.has(message.kind));
+  if (look.isGradual && isControl && isAside) return "";
   // If a pre-vote is shown as the start of its election, only a refusal is news. A yes comes again as the vote.
   if (message.is_trial && state.settings["staggered-timeouts"] && message.success !== false) return "";
   return messageWords(message, look);

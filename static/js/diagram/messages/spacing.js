@@ -15,10 +15,11 @@ export const DOT_SIZE = 9;
 /** How far the cross of a lost message reaches beyond it. */
 const CROSS_REACH = 10;
 const GAP = 3;
+const CHIPS_MAX = 3;
 /** The most answers that queue: one from each other node. More would be pushed out of the picture. */
 const QUEUE_MAX = 8;
 /** Between two places that a message at rest tries, and the furthest that it goes along its path. */
-const SHIFT = { step: 4, most: 200 };
+const SHIFT = { step: 4, most: 400 };
 
 /** @param {Token} token */
 export const textOf = ({ words, address, count, layout }) =>
@@ -63,11 +64,13 @@ export function makeRoom(tokens, space, { isMoving, isStill }, taken = []) {
   ];
   const isOnLabel = (/** @type {Box} */ box) => fixed.some((each) => overlaps(each, box));
   const worded = tokens.filter(({ isDot, count }) => !isDot && count > 0);
+  // A full lane has room for each write once, and that chip stands for all its copies.
+  const isFull = worded.filter(({ isChip }) => isChip).length > CHIPS_MAX;
   for (const token of worded.sort(isMoving ? byLayer : byImportance)) {
     const isMark = token.isChip || token.isWhole;
     if (!isMoving) {
       const isTwin = (/** @type {Token} */ other) =>
-        !isStill && other.words === token.words && overlaps(extentOf(other), extentOf(token));
+        !isStill && other.words === token.words && (isFull || overlaps(extentOf(other), extentOf(token)));
       if (
         token.isChip &&
         worded.slice(0, worded.indexOf(token)).some((other) => other.count > 0 && isTwin(other))
@@ -89,7 +92,10 @@ export function makeRoom(tokens, space, { isMoving, isStill }, taken = []) {
   // Dots pass behind words. Without motion, one would never come out again, so only lost ones hide.
   for (const token of tokens.filter((each) => each.isDot && (!isStill || isLost(each)))) {
     const box = centred(token.at, DOT_SIZE);
-    const isStray = !isMoving && !isStill && (token.isChip || !space.isFree(box, 0));
+    const isStray =
+      !isMoving &&
+      !isStill &&
+      (token.isChip || (isLost(token) && token.layout?.look.isGradual) || !space.isFree(box, 0));
     if (isStray || !isClear(box) || isOnLabel(box)) token.count = 0;
     else if (isLost(token)) taken.push(box);
   }

@@ -40,7 +40,8 @@ export class Disks {
 
   /** @param {ClusterState} state @param {Layout} layout */
   draw(state, layout) {
-    const disks = disksOf(state);
+    const hidesSlots = layout.look.shows.includes("usage");
+    const disks = disksOf(state).map((disk) => (hidesSlots ? { ...disk, held: 0, holder: "" } : disk));
     const first = leaseMeters(state);
     this.figures.update(
       disks,

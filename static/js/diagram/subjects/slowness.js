@@ -44,7 +44,7 @@ export class Slowness {
         set(root, { "aria-label": `${node}: ${text}` });
         space.offer(words, {
           kind: "subject",
-          wordings: [text],
+          wordings: [`${node}: ${text}`, text],
           size: FONT_PX,
           padding: 3,
           anchors: [

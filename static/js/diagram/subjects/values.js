@@ -48,14 +48,14 @@ export class Cards {
       const more = [stamp && `with the timestamp ${timeOf(stamp)}`, notes[0], differs && `unlike ${before}`];
       set(figure.root, {
         class: `value-card ${state.nodes[node].state} ${tone}`,
-        transform: `translate(${nodes[node].x},${tops.cards + 3 + height / 2})`,
+        transform: `translate(${nodes[node].x},${tops.cards + height / 2})`,
         "aria-label": [`${node} has ${words.join(" and ")}`, ...more.filter(Boolean)].join(", "),
       });
       space.register("card", {
         x: nodes[node].x - width / 2,
-        y: tops.cards + 3,
+        y: tops.cards,
         width,
-        height: heights.cards - 3,
+        height: heights.cards,
       });
       drawCard(figure, values, width, height);
       set(figure.box, { height: height + line });
