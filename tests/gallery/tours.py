@@ -92,10 +92,9 @@ def addresses() -> dict[str, str]:
     library = ours().library
     return {
         **{name: f"/teach/{name}?present" for name in library.lecture_files},
-        **{name: f"/lessons/{name}" for name in library.challenges},
         **{
             each.id: f"/{kind}/{each.id}"
-            for kind in ("outages", "interview", "lessons")
+            for kind in ("challenges", "outages", "interview", "lessons")
             for each in getattr(library, kind).values()
         },
     }

@@ -6,7 +6,7 @@ import test from "node:test";
 import { place } from "../../static/js/diagram/emphasis/caption.js";
 import { centred, padded } from "../../static/js/diagram/layout/box.js";
 import { extentOf } from "../../static/js/diagram/messages/spacing.js";
-import { drawerFor, PLAYGROUND, wordsIn } from "./drawing.js";
+import { drawerFor, PLAYGROUND, shownIn, wordsIn } from "./drawing.js";
 
 const RUNS = JSON.parse(readFileSync(process.env.RUNS, "utf8"));
 const [PHONE, LAPTOP] = [
@@ -134,4 +134,26 @@ test("a read's answer leaves its entry, and is still plainly stale after the fol
   assert.deepEqual(held(RUNS.stale[7]), ["read at B", "no y"]);
   assert.deepEqual(held(RUNS.waiting.at(-1)).slice(2), ["waiting for A", "x?"]);
   assert.deepEqual(wordsIn(draw(RUNS.unapplied.at(-1)), ".read-answer text"), ["not applied yet"]);
+});
+
+const inLesson = (name, look) =>
+  drawerFor([750, 560], { isPlain: true, isGradual: true, ...look })(RUNS[name].at(-1));
+
+test("a lesson's stacks number all eight writes, and a new leader's empty entry pushes none out", () => {
+  assert.equal(wordsIn(inLesson("eight", { entries: 8 }), ".stack-row .index").join(""), "12345678");
+});
+
+test("stripes wait for their introduction, and give no answer away", () => {
+  const striped = (look) => wordsIn(inLesson("unapplied", look), ".cell.unreadable .label");
+  for (const logs of ["columns", "rows"]) {
+    assert.deepEqual(striped({ logs }), []);
+    assert.deepEqual(striped({ logs, topics: ["replay"] }), ["x=2"]);
+    assert.deepEqual(striped({ logs, topics: ["replay"], isAsked: true }), []);
+    assert.deepEqual(striped({ logs, shows: ["unapplied"], isAsked: true }), ["x=2"]);
+  }
+});
+
+test("a refusal keeps its arrow, and a dead node gets none", () => {
+  assert.deepEqual(wordsIn(inLesson("refused"), ".link.redirected .tag"), ["B refused"]);
+  assert.equal(shownIn(inLesson("eight"), ".wire .head").length, 1);
 });

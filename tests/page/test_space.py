@@ -24,6 +24,8 @@ SCRIPTS = {
     "promotion": ("postgresql", "kill A; 1; promote B; 1; write x 2 to B; 120"),
     "stale": ("textbook", "latency A C 2s; write x 2; 1; read x from C; 0.45; 5; read y from B; 2"),
     "unapplied": ("textbook", "set apply 5s on B; write x 2; 2; read x from B; 1"),
+    "refused": ("textbook", "write x 2 to B; 3"),
+    "eight": ("textbook", "; ".join(f"write x {n}" for n in range(2, 9)) + "; 3; kill A; 10"),
     "waiting": ("etcd", "kill B; kill C; read x; 0.2"),
     "errant": ("mysql", "partition A client 1; promote B; 1; write x 2; 15; heal; rejoin A; 5"),
 }

@@ -985,6 +985,8 @@ interface Operation {
   routing?: KeyRouting;
   /** The replication mode under which it got its OK, if the mode has been changed since. */
   ok_under?: string;
+  /** The last node that sent its client on to the leader, unless it's background traffic. */
+  redirected_by?: string;
   /** For the newest write, once the node that said OK has died: the new leader, which has it. */
   survived_on?: string;
   /** True if `value` names a function, such as `uuid()`. */

@@ -273,9 +273,15 @@ export class Diagram {
     const isStacked = ["columns", "work"].includes(logs) && look.part === null && !state.computed;
     const part = look.part ?? (!isExcerpt || isStacked ? "all" : hasRows && !isAboutNodes ? "rows" : "nodes");
     const given = state.given && logs === "rows" && castOfWhole(state, size.width);
-    const cast = { ...this.#castOf(state, look, size.width, isExcerpt), part, logs, columns, ...given };
-    // The clients hold the evidence of a read, and the rates of traffic.
-    const needsClients = isStacked && (cast.hasReads || logs === "work");
+    const cast = {
+      ...this.#castOf(state, look, size.width, isExcerpt && !isStacked),
+      part,
+      logs,
+      columns,
+      ...given,
+    };
+    // The clients hold the evidence of a read, and the rates of traffic. A search index stands among them.
+    const needsClients = isStacked && (cast.hasReads || logs === "work" || cast.subjects.hasIndex);
     this.host.classList.toggle("needs-clients", needsClients);
     cast.lacksClients ||= isExcerpt && isStacked && !needsClients;
     const key = JSON.stringify(cast);

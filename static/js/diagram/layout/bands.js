@@ -45,6 +45,8 @@ const FORMS = [
   { radius: 22, count: 3, pitch: 22, wires: 50, client: 34, meter: 22, box: 16 },
   { radius: 22, count: 2, pitch: 24, wires: 50, client: 34, meter: 22, box: 16 },
 ];
+/** For a low box and a step about many entries. Its circles have no labels. */
+const DENSE = { radius: 17, count: 3, pitch: 19, wires: 48, client: 34, meter: 22, box: 16 };
 
 /** Return whether each node has a column below it, for its log or its work. @param {Cast} cast */
 export const hasColumns = ({ logs = "columns", part = "all" }) =>
@@ -76,7 +78,7 @@ function fitted(form, cast, { column, radiusMax }) {
   // Once its labels fit inside, a circle leaves the rest of its column to captions.
   const modest = Math.max(LABELS_INSIDE_FROM + 2, column * (hasColumns(cast) ? 0.17 : 0.24));
   const radius = Math.floor(Math.min(form.radius, radiusMax, hasShardRows(cast) ? MACHINE_RADIUS : modest));
-  const hasRoleBelow = radius < LABELS_INSIDE_FROM && column >= LABELS_BELOW_FROM;
+  const hasRoleBelow = form !== DENSE && radius < LABELS_INSIDE_FROM && column >= LABELS_BELOW_FROM;
   return {
     ...form,
     radius,
@@ -104,7 +106,10 @@ function bandsOf(form, cast, { hasOthersRow }) {
     map: cast.shards?.isGrouped ? MAP_HEIGHT : 0,
     wires: form.wires,
     circles: 2 * form.radius,
-    labels: LABELS_HEIGHT[form.hasStatusBelow ? "status" : form.hasRoleBelow ? "role" : "value"],
+    labels:
+      form.pitch === DENSE.pitch
+        ? 2
+        : LABELS_HEIGHT[form.hasStatusBelow ? "status" : form.hasRoleBelow ? "role" : "value"],
     cards: subjects?.hasCards ? Math.round((meter * 4) / 3) + (subjects.hasStamps ? 2 * STAMP_HEIGHT : 0) : 0,
     heads: hasColumns(cast) && (logs === "work" || !hasShardRows(cast)) ? HEAD_HEIGHT : 4,
     columns: form.count * form.pitch,
@@ -157,6 +162,7 @@ export function divideHeight(height, cast, frame) {
   // The entries that a step asks for matter more than their size.
   const count = hasColumns(cast) && !cast.shards ? (cast.columns ?? 0) : 0;
   const full = forms.map((each) => ({ ...each, count: Math.max(each.count, count) }));
+  if (count >= DENSE.count) full.push(fitted(DENSE, cast, frame));
   const form = [...full, ...forms.slice(-2)].find((each) => spareOf(each) >= 0) ?? forms[forms.length - 1];
   /** Return how many times a height still fits, up to a limit. @param {number} step @param {number} most */
   const affordable = (step, most) => clamp(0, Math.floor(spareOf(form) / step), most);
