@@ -217,7 +217,7 @@ export function troubleBetween(state, look, a, b, room = DIRECTION_WIDTH) {
   const isBrief = look.isPlain && !isClient(from);
   const oneWay = isBrief ? `${latency} from ${from}` : `${from} → ${to} ${latency}`;
   // After a failover, the same place on the lane stands for another link.
-  const bothWays = isClient(a) || a === Object.keys(state.nodes)[0] ? " each way" : ` to and from ${a}`;
+  const bothWays = isClient(a) || a === "A" ? " each way" : ` to and from ${a}`;
   const slow =
     onUs === backUs
       ? `${latency}${room >= EACH_WAY_WIDTH ? bothWays : ""}`

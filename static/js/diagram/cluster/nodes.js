@@ -109,7 +109,7 @@ function drawNode(figure, node, state, label, layout, selected, isOld) {
   set(figure.body, { r: radius });
   set(figure.halo, { r: radius + 9 });
   set(figure.chosen, { r: radius + 14 });
-  show(figure.halo, isLeading);
+  show(figure.halo, isLeading && (layout.hasRole || !layout.isStacked)); // It would cross the stack's head.
   show(figure.chosen, node === selected);
   show(figure.stripes, condition === "paused");
   set(figure.stripes, { r: radius - 2 });

@@ -69,6 +69,10 @@ export function makeRoom(tokens, space, { isMoving, isStill }, taken = []) {
   for (const token of worded.sort(isMoving ? byLayer : byImportance)) {
     const isMark = token.isChip || token.isWhole;
     if (!isMoving) {
+      const top = Number(token.layout?.tops.circles) + GAP;
+      const isAbove = (/** @type {Box} */ box) => isClear(box) && box.y + box.height <= top;
+      // Below its node's circle, a write would seem to have arrived.
+      const mayRest = token.isChip ? isAbove : isClear;
       const isTwin = (/** @type {Token} */ other) =>
         !isStill && other.words === token.words && (isFull || overlaps(extentOf(other), extentOf(token)));
       if (
@@ -76,10 +80,8 @@ export function makeRoom(tokens, space, { isMoving, isStill }, taken = []) {
         worded.slice(0, worded.indexOf(token)).some((other) => other.count > 0 && isTwin(other))
       )
         token.count = 0;
-      else if (!settle(token, (box) => isClear(box) && space.isFree(box, 0))) {
+      else if (!settle(token, (box) => mayRest(box) && space.isFree(box, 0))) {
         // A write matters more than a label, and a numbered one keeps its words wherever it stands.
-        const top = Number(token.layout?.tops.circles) + GAP;
-        const isAbove = (/** @type {Box} */ box) => isClear(box) && box.y + box.height <= top;
         token.isDot = !(isMark && settle(token, isAbove)) && !(isStill && token.isChip);
       }
     } else if (isMark) {
