@@ -23,7 +23,11 @@ def slider_of(page: Page) -> Locator:
 
 
 def test_the_words_the_track_and_the_picture_follow_the_keys(page: Page) -> None:
-    slider, marks, loss = slider_of(page), page.locator(".drag-cells b"), page.locator(".diagram .loss")
+    slider, marks, loss = (
+        slider_of(page),
+        page.locator(".drag-cells b"),
+        page.locator(".diagram .stack-row.lost >> nth=0"),
+    )
     expect(marks).to_have_text(list("✗????????"))
     expect(loss).to_be_visible()
     expect(page.locator(".step:visible .drag-why")).to_be_empty()
@@ -52,7 +56,7 @@ def test_the_chosen_run_can_be_watched(page: Page) -> None:
     hurry(page)
     expect(slider).to_be_enabled(timeout=LONG_MS)
     slider.press("Home")
-    expect(page.locator(".diagram .loss")).to_be_visible()
+    expect(page.locator(".diagram .stack-row.lost >> nth=0")).to_be_visible()
 
 
 def test_a_finger_moves_it_while_the_picture_is_in_view(make_context: MakeContext) -> None:
@@ -64,7 +68,11 @@ def test_a_finger_moves_it_while_the_picture_is_in_view(make_context: MakeContex
         point = {"x": box["x"] + share * box["width"], "y": box["y"] + box["height"] / 2}
         touch.send("Input.dispatchTouchEvent", {"type": kind, "touchPoints": [point]})
     expect(page.locator(".step:visible .drag-says")).to_contain_text("1 is lost")  # The finger is still down.
-    for part in (".diagram .loss", ".step:visible .drag-says", ".step:visible .drag input"):
+    for part in (
+        ".diagram .stack-row.lost >> nth=0",
+        ".step:visible .drag-says",
+        ".step:visible .drag input",
+    ):
         expect(page.locator(part)).to_be_in_viewport(ratio=0.9)
     assert not sideways(page)
 

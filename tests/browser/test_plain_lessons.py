@@ -70,7 +70,7 @@ def test_the_verdict_repeats_the_option_and_points_at_its_proof(page: Page, numb
     expect(page.locator(".outcome .truth")).to_have_attribute("data-number", "3")
     assert BET.measure is not None
     expect(page.locator(".outcome .detail")).to_have_text(as_shown(BET.measure.means).format(x=3))
-    expect(page.locator("#diagram .loss")).to_be_visible()
+    expect(page.locator("#diagram .stack-row.lost").first).to_be_visible()
 
 
 def test_a_wrong_answer_is_explained_and_can_be_replayed(page: Page) -> None:
@@ -304,19 +304,19 @@ def test_pointing_at_a_word_picks_out_what_it_means(page: Page) -> None:
     """Pointing at `leader` or at an entry in the text highlights it on the diagram."""
     page.goto("/lessons/lost-after-ok?step=bet")
     question = page.locator(".step:not([hidden]) .question")
-    expect(page.locator("#diagram .rows")).to_contain_text("x=7")
+    expect(page.locator("#diagram .stacks")).to_contain_text("x=7")
     question.locator("code", has_text="leader").hover()
     expect(page.locator("#diagram .node.follower").first).to_have_css("opacity", "0.25")
     expect(page.locator("#diagram .node.leader")).to_have_css("opacity", "1")
     question.locator("code", has_text="x=8").first.hover()
-    expect(page.locator("#diagram .rows [data-pointed]").first).to_contain_text("x=8")
+    expect(page.locator("#diagram .stacks [data-pointed]").first).to_contain_text("x=8")
 
 
 def test_a_phone_keeps_the_logs_in_view(make_context: MakeContext) -> None:
     """On a phone, the logs stay above the question, the run has the whole screen, and the verdict follows."""
     page = make_context(viewport={"width": 390, "height": 844}, has_touch=True).new_page()
     page.goto("/lessons/lost-after-ok?step=bet")
-    logs, option = page.locator("#diagram .rows"), page.locator(".step:not([hidden]) .option").last
+    logs, option = page.locator("#diagram .stacks"), page.locator(".step:not([hidden]) .option").last
     option.tap()
     expect(logs).to_be_in_viewport(ratio=0.9)
     expect(option).to_be_in_viewport()
@@ -348,22 +348,22 @@ def test_a_phone_shows_every_option_and_no_empty_logs(make_context: MakeContext)
     expect(step.locator(".run-it")).to_be_visible()
     until(page, lambda: bottom_of(step.locator(".option").last) <= top_of(step.locator(".run-it")))
     page.goto("/lessons/split-brain?step=promote")
-    expect(page.locator("#diagram .rows")).to_be_attached()
+    expect(page.locator("#diagram .stacks")).to_be_attached()
     expect(page.locator("#diagram .node.old .letter")).to_be_in_viewport(ratio=WHOLE)
 
 
 def test_a_phone_has_room_for_five_logs(make_context: MakeContext) -> None:
-    """On a phone, a question about five nodes shows all their logs and what the client was told. Its run has the whole screen."""
+    """On a phone, a question about five nodes shows all their logs. Its run has the whole screen."""
     page = make_context(viewport={"width": 390, "height": 844}, has_touch=True).new_page()
     page.goto("/lessons/partitions?step=split")
-    stage, rows = page.locator(".stage"), page.locator("#diagram .rows")
-    expect(rows.locator(".badge")).to_have_count(5)
-    until(page, lambda: top_of(stage) <= top_of(rows.locator(".answer").first))
-    assert bottom_of(rows.locator(".badge").last) <= bottom_of(stage)
+    stage, rows = page.locator(".stage"), page.locator("#diagram .stacks")
+    expect(rows.locator(".log")).to_have_count(5)
+    until(page, lambda: top_of(stage) <= top_of(rows.locator(".cell:visible").first))
+    assert bottom_of(rows.locator(".cell:visible").last) <= bottom_of(stage)
     page.locator(".step:not([hidden]) .option").last.tap()
     page.locator(".run-it:visible").tap()
     expect(page.locator("#lesson")).to_be_hidden()
-    assert abs(bottom_of(stage) - top_of(page.locator("#narration"))) < 2
+    assert 0 <= top_of(page.locator("#skip-film")) - bottom_of(stage) < 16
 
 
 def test_no_other_run_is_shown_before_a_lesson_opens(page: Page) -> None:
