@@ -28,14 +28,14 @@ def choose(learner: Learner, option: str) -> None:
     ("address", "part", "words"),
     [
         ("lessons/what-ok-promises?step=race", ".space-time text", "OK after 1.1 s"),
-        ("lessons/what-ok-promises?step=all", ".hub text", "confirm"),
+        ("lessons/what-ok-promises?step=all", ".confirmation:not(.counted)", "E"),
         ("lessons/my-own-write?step=designs", ".space-time text", "posts=7, stale"),
-        ("lessons/failover?step=night", ".column .index", "12"),
+        ("lessons/failover?step=night", ".stacks .index", "12"),
         ("lessons/make-sure-its-dead?step=lease", ".network-side text", "with Patroni’s store"),
-        ("lessons/new-replica?step=slot", ".stretch text", "ends earlier, at entry 20"),
+        ("lessons/new-replica?step=slot", ".log .title", "20 earlier"),
         ("lessons/sharding?step=hot", ".map-part", "hot key x"),
-        ("outages/github-2018?step=home", ".rows .note", "2 other writes"),
-        ("outages/kafka-truncation?step=crash", ".watermark-name", "B’s high watermark"),
+        ("outages/github-2018?step=home", ".stacks .note", "i3=E is lost"),
+        ("outages/kafka-truncation?step=crash", ".watermark-name", "high watermark"),
     ],
 )
 def test_the_picture_shows_what_the_text_speaks_of(page: Page, address: str, part: str, words: str) -> None:

@@ -126,7 +126,7 @@ def test_a_gauge_belongs_to_its_step(page: Page) -> None:
     expect(page.locator(".outage")).to_be_visible()
     hurry(page)
     expect(page.locator(".try-says:visible")).to_contain_text("Right", timeout=LONG_MS)
-    expect(page.locator(".outage span")).to_contain_text(["Noticing 2.", "Electing 6", "Reconnecting"])
+    expect(page.locator(".outage span")).to_contain_text(["Noticing 2.", "Electing 6", "Reconnecting 9"])
     page.locator("[data-to=keep]").click()
     expect(page.locator(".outage")).to_have_count(0)
 

@@ -33,10 +33,10 @@ OPENINGS = {
 """Steps, and the names of the figures that they open with."""
 RESULTS = {
     "snapshot": ("lessons/new-replica?step=join", "", "D’s log: snapshot up to entry 16"),
-    "gone": ("lessons/new-replica?step=gap", "", "D’s log: stopped: it needs entry 21"),
+    "gone": ("lessons/new-replica?step=gap", "", "D has stopped: it needs entry 21"),
     "full": ("lessons/new-replica?step=slot", "", "A’s disk: full, 12 of 12, 12 kept for D"),
     "watchdog": ("lessons/make-sure-its-dead?step=watchdog", "watchdog", "A’s watchdog, has reset it"),
-    "conflict": ("outages/github-2018?step=decide", "merge", "A’s log: stopped at i2=W"),
+    "conflict": ("outages/github-2018?step=decide", "merge", "A has stopped at i2=W"),
     "dropped": (
         "lessons/one-many-none?step=tickets",
         "many",
@@ -61,7 +61,7 @@ def test_a_step_opens_on_its_subject(page: Page, name: str) -> None:
         expect(figure(page, each)).to_be_visible()
     expect(page.locator(".person:visible")).to_have_count(page.locator(".client:visible").count())
     if name == "recycled":  # The text says that A keeps four. So do B and C, and D shows its last one.
-        expect(page.locator(".column .cell .label:visible")).to_have_count(3 * 4 + 1)
+        expect(page.locator(".stacks .cell .label:visible")).to_have_count(3 * 4 + 1)
 
 
 @pytest.mark.parametrize("name", RESULTS)

@@ -41,6 +41,8 @@ def lesson(path: str, page: Page) -> Iterator[str]:
         expect(learner.step).to_have_attribute("data-step", name, timeout=LONG_MS)
         learner.visitor.settle()
         yield name
+        if path.startswith("/challenges/") and page.locator("#show-me").is_hidden():
+            return  # It's impossible, so it has no solution to play.
         words = learner.step.inner_text()
         learner.work()
         await_result(learner.visitor)

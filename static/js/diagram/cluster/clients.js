@@ -77,7 +77,8 @@ function linksOf(state, layout, client) {
       (!isWalled(state, client, node) ||
         (used === null && !layout.sidesY && node === state.clients[client].knows[0])),
   );
-  const refuser = state.operations[state.clients[client].last ?? -1]?.redirected_by ?? "";
+  const { redirected_by = "", target } = state.operations[state.clients[client].last ?? -1] ?? {};
+  const refuser = target === state.leaders[0] ? redirected_by : "";
   const showsRefusal =
     layout.look.isGradual && refuser in layout.nodes && ![used?.node, ...cut].includes(refuser);
   return [

@@ -72,6 +72,12 @@ export class Positions {
       figure.name.classList.toggle("flipped", isFlipped);
       const bottom = layout.logY + layout.rowsHead + Object.keys(state.nodes).length * layout.rowPitch;
       if (edge) set(figure.name, { x: edge.x + edge.width + (isFlipped ? 4 : -4), y: bottom + 12 });
+      if (skin?.fetches && edge && node === subject && hidesPositions && logs.besideOf)
+        space.offer(figure.name, {
+          kind: "position",
+          wordings: ["← high watermark", "← watermark"],
+          anchors: logs.besideOf(node, edge.index).map((at) => ({ ...at, y: at.y + drop })),
+        });
       drawCascade(figure.cascade, (hasCircles && skin?.cascade?.(state, node)) || null, node, layout);
       const errant = (hasCircles && replica.errant?.map(({ label }) => label).join(" ")) || "";
       show(figure.errant, errant !== "");
