@@ -66,7 +66,7 @@ function insetOf(cast, width) {
   if (hasShardRows(cast)) return MAP_WIDTH[width < NARROW_BELOW ? "narrow" : "wide"];
   const column = (width - 2 * MARGIN) / spanOf(cast);
   const isNumbered = cast.logs === "columns" && cast.look?.isGradual && !cast.shards;
-  return isNumbered && column >= NUMBERED_FROM ? INDEX_WIDTH + 4 : 0;
+  return isNumbered && column >= NUMBERED_FROM + (cast.subjects?.keyWidth ?? 0) ? INDEX_WIDTH + 4 : 0;
 }
 
 /** Return the height of a picture's most compact form. In a lower box, it's reduced. @param {number} width @param {Cast} cast */
@@ -115,7 +115,8 @@ function chipOf(cast, column, pitch) {
   if (hasShardRows(cast) && cast.logs !== "work")
     return { width: column < 200 ? 54 : 58, height: pitch < 44 ? 18 : 22, pitch, size: 13 };
   const gap = column < 70 ? 6 : column < 100 ? 20 : column < 120 || !cast.look?.isCloseUp ? 30 : 42; // An OK stands there.
-  const width = Math.floor(Math.min(CELL_WIDTH + (cast.subjects?.keyWidth ?? 0), column - gap));
+  const { keyWidth = 0 } = cast.subjects ?? {};
+  const width = Math.floor(Math.min(CELL_WIDTH + keyWidth, column - (keyWidth ? Math.min(gap, 20) : gap)));
   const size = width < 72 || pitch < 24 ? 12 : pitch < 28 ? 13 : pitch < 32 ? 14 : 16;
   return { width, height: pitch - (pitch < 32 ? 4 : 6), pitch, size };
 }
