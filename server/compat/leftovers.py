@@ -9,6 +9,7 @@ from server.language import compile_condition
 from server.language.facts import Facts
 
 SAVE_SECONDS = 10.0
+REMOVED_SHOWN_US = 1_400_000
 NOT_IN_FETCH = FAMILIES["fetch"].unused_settings
 """Settings that every run records, but that the protocol `fetch` has no use for."""
 

@@ -24,7 +24,7 @@ from server.lessons.stories.film import (
     FilmPanel,
 )
 from server.lessons.stories.findings import COLUMNS, NOTICEABLE_US, TOPICS, RunObserver, label
-from server.lessons.stories.sketch import REMOVED_SHOWN_US, sketch
+from server.lessons.stories.sketch import sketch
 from server.lessons.stories.story import StoryPanel, SystemsStory
 from server.run.run import Run
 from server.sharing.links import shared_run, write_link
@@ -89,8 +89,6 @@ class FrameRecorder:
         match event:
             case events.OperationStarted():
                 self._looks_us.append(event.at_us + NOTICEABLE_US)
-            case events.LogTruncated():
-                self._looks_us.append(event.at_us + REMOVED_SHOWN_US)
             case events.MessageSent() if event.at_us >= self.story.begins_us:
                 self._follow(event)
             case events.StandbyDiverged():  # The entries that reveal the fork never reach its log.

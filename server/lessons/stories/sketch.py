@@ -9,10 +9,6 @@ from server.cluster.phrases import capital
 from server.lessons.stories.film import FilmBox, FilmCell, FilmLink, FilmNode, FilmSketch
 from server.lessons.stories.findings import FIRST, RunObserver, label, summary
 from server.narration.words import listed
-from server.schema import EntryState
-
-REMOVED_SHOWN_US = 1_400_000
-"""How long a removed write stays in the picture, struck through."""
 
 
 def sketch(seen: RunObserver, has_boxes: bool) -> FilmSketch:
@@ -50,8 +46,8 @@ def _node(seen: RunObserver, name: str) -> FilmNode:
 
 def _cells(seen: RunObserver, name: str) -> list[FilmCell]:
     replica, errant = seen.replica(name), seen.errant(name)
-    is_recent = name in seen.removed_us and seen.run.now_us < seen.removed_us[name] + REMOVED_SHOWN_US
-    removed: list[EntryState] = [*replica["discarded"]] if is_recent else []
+    held = {entry["operation"] for entry in (*replica["log"], *errant)}
+    removed = [entry for entry in replica["discarded"] if entry["operation"] not in held]
     writes = [entry for entry in (*replica["log"], *errant, *removed) if entry["operation"] is not None]
     cells: list[FilmCell] = []
     for entry in sorted(writes, key=lambda entry: entry["operation"] or 0):
@@ -64,7 +60,7 @@ def _cells(seen: RunObserver, name: str) -> list[FilmCell]:
             "mark": "errant"
             if entry in errant
             else "removed"
-            if entry in removed
+            if entry in removed and not (is_lost and seen.is_dead(name))
             else "lost"
             if is_lost
             else "",

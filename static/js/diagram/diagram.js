@@ -33,7 +33,7 @@ import { hasReads } from "./reads/reading.js";
 import { Actors } from "./skin/actors.js";
 import { Positions } from "./skin/positions.js";
 import { Subjects } from "./subjects/subjects.js";
-import { askForHeight, keepLegible, set, shape } from "./svg.js";
+import { addDefinitions, askForHeight, keepLegible, set, shape } from "./svg.js";
 import { Flows } from "./traffic/flows.js";
 import { Piles } from "./traffic/piles.js";
 import { showsWork } from "./traffic/rates.js";
@@ -272,7 +272,7 @@ export class Diagram {
     // Stacks belong to their nodes, so their excerpt leaves out only the clients.
     const isStacked = ["columns", "work"].includes(logs) && look.part === null && !state.computed;
     const part = look.part ?? (!isExcerpt || isStacked ? "all" : hasRows && !isAboutNodes ? "rows" : "nodes");
-    const given = state.given && logs === "rows" && castOfWhole(state, size.width);
+    const given = state.given && logs === "rows" && castOfWhole(state, size.width, look);
     const cast = {
       ...this.#castOf(state, look, size.width, isExcerpt && !isStacked),
       part,
@@ -366,18 +366,4 @@ function asEquals(state) {
     return [id, { ...node, replicas: [{ ...replica, log, lane: null }] }];
   });
   return { ...state, nodes: Object.fromEntries(nodes), operations: {}, messages: {} };
-}
-
-/** Add the stripes of a paused node and of an entry that can't be read yet. @param {Element} svg */
-function addDefinitions(svg) {
-  const definitions = shape("defs", {}, svg);
-  const stripes = shape(
-    "pattern",
-    { id: "stripes", width: 8, height: 8, patternUnits: "userSpaceOnUse", patternTransform: "rotate(45)" },
-    definitions,
-  );
-  shape("rect", { width: 3, height: 8, class: "stripe" }, stripes);
-  const filled = /** @type {SVGElement} */ (definitions.appendChild(stripes.cloneNode(true)));
-  filled.id = "subject-stripes";
-  filled.prepend(shape("rect", { width: 8, height: 8, class: "subject-fill" }));
 }

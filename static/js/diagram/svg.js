@@ -253,3 +253,17 @@ export class Keyed {
     for (const { root } of this.spare) show(root, false);
   }
 }
+
+/** Add the stripes of a paused node and of an entry that can't be read yet. @param {Element} svg */
+export function addDefinitions(svg) {
+  const definitions = shape("defs", {}, svg);
+  const stripes = shape(
+    "pattern",
+    { id: "stripes", width: 8, height: 8, patternUnits: "userSpaceOnUse", patternTransform: "rotate(45)" },
+    definitions,
+  );
+  shape("rect", { width: 3, height: 8, class: "stripe" }, stripes);
+  const filled = /** @type {SVGElement} */ (definitions.appendChild(stripes.cloneNode(true)));
+  filled.id = "subject-stripes";
+  filled.prepend(shape("rect", { width: 8, height: 8, class: "subject-fill" }));
+}

@@ -1,11 +1,25 @@
 /** A diagram that's small enough to stand beside three others. It shares the large diagram's styles. */
 import { cross, CROWN } from "../diagram/cluster/nodes.js";
-import { clamp, Keyed, scaleToFit, MONO, print, SANS, set, shape, textWidth, write } from "../diagram/svg.js";
+import {
+  addDefinitions,
+  clamp,
+  Keyed,
+  scaleToFit,
+  MONO,
+  print,
+  SANS,
+  set,
+  shape,
+  textWidth,
+  write,
+} from "../diagram/svg.js";
 import { frameAt, reducedMotion } from "./film.js";
 
 const BOX_HEIGHT = 42;
-const CELL_HEIGHT = 27;
-const LOG_HEIGHT = 72;
+const CELL_PITCH = 22;
+const CELL_WIDTH_MAX = 76;
+/** The gap above a log's entries, and the word below them. */
+const AROUND_LOG = 26;
 const MARGIN = 12;
 /** In more space than this, the picture is enlarged. */
 const NATURAL = { width: 400, height: 250 };
@@ -21,11 +35,14 @@ export class Sketch {
   #size = { width: 0, height: 0 };
   #radius = 0;
   #column = 0;
+  /** The most entries that a log has in this film. */
+  #slots = 0;
 
   /** @param {HTMLElement} host @param {() => void} redraw */
   constructor(host, redraw) {
     this.host = host;
     const svg = (this.svg = shape("svg", { "aria-hidden": "true" }, host));
+    addDefinitions(svg);
     this.still = shape("g", {}, svg);
     /** @type {Keyed<Record<"pill" | "label", SVGElement>>} */
     this.messages = new Keyed(() => {
@@ -51,7 +68,7 @@ export class Sketch {
   draw(panel, timeUs) {
     if (this.#size.width === 0) return;
     const { sketch } = frameAt(panel, timeUs);
-    if (sketch !== this.#drawn) this.#drawStill(sketch);
+    if (sketch !== this.#drawn) this.#drawStill(sketch, panel);
     const flights = panel.flights.filter(
       ({ source, target, from_us, until_us }) =>
         from_us < timeUs && timeUs < until_us && source in this.#places && target in this.#places,
@@ -75,15 +92,24 @@ export class Sketch {
     );
   }
 
-  /** @param {FilmSketch} sketch */
-  #drawStill(sketch) {
+  /**
+   * @param {FilmSketch} sketch
+   * @param {FilmPanel} panel
+   */
+  #drawStill(sketch, { frames }) {
+    // Most films need no more than this, so the sketches in a row are level.
+    const usual = sketch.boxes.length > 0 ? 2 : 3;
+    this.#slots = Math.max(
+      usual,
+      ...frames.flatMap((each) => each.sketch.nodes.map(({ cells }) => cells.length)),
+    );
     this.#drawn = sketch;
     this.host.ariaLabel = sketch.says;
     this.still.replaceChildren();
     const { nodes, boxes, links } = sketch;
     const { width, height } = this.#size;
     const top = boxes.length > 0 ? BOX_HEIGHT + (height < NATURAL.height - 40 ? 18 : 30) : 8;
-    const room = height - top - LOG_HEIGHT;
+    const room = height - top - AROUND_LOG - this.#slots * CELL_PITCH;
     const edge = nodes.length > 2 ? 0.18 : print.leastSize > 0 ? 0.25 : 0.23;
     this.#column = (width * (1 - 2 * edge)) / (nodes.length - 1);
     this.#radius = Math.min(46, this.#column * 0.33, room / 2);
@@ -98,11 +124,9 @@ export class Sketch {
       const isClient = /^\d/.test(box.address);
       this.#drawBox(box, isClient ? margin + number * (boxWidth + 6) : width - margin - boxWidth, boxWidth);
     });
+    for (const node of nodes) this.#drawLog(node);
     for (const link of links) this.#drawLink(link);
-    for (const node of nodes) {
-      this.#drawNode(node);
-      this.#drawLog(node);
-    }
+    for (const node of nodes) this.#drawNode(node);
   }
 
   /**
@@ -180,29 +204,23 @@ export class Sketch {
   }
 
   /** @param {FilmNode} node */
-  #drawLog({ name, log, cells }) {
-    const slots = Math.max(this.#column < 130 ? 2 : 3, cells.length);
+  #drawLog({ name, look, log, cells }) {
     const { x, y } = this.#places[name];
-    const { width } = this.#size;
-    const pitch = Math.min(44, (Math.min(this.#column, 2 * x, 2 * (width - x)) - 4) / slots);
-    const transform = `translate(${x - (slots * pitch) / 2},${y + this.#radius + 24})`;
-    const root = shape("g", { transform }, this.still);
-    text(root, log, "sketch-log", 1, -6, 12);
-    for (let slot = 0; slot < slots; slot++) {
-      const cell = cells.at(slot);
-      const group = shape("g", { class: cell ? `cell term-${cell.term} ${cell.mark}` : "cell empty" }, root);
-      const across = { x: slot * pitch + 1.5, width: pitch - 3 };
-      shape("rect", { class: "box", ...across, height: CELL_HEIGHT, rx: 5 }, group);
-      if (cell === undefined) continue;
-      const middle = (slot + 0.5) * pitch;
-      condense(text(group, cell.label, "label", middle, 18, 12), across.width - 2, 12);
-      if (cell.is_readable)
-        shape("rect", { class: "applied", ...across, y: CELL_HEIGHT + 3, height: 3, rx: 1.5 }, group);
-      if (cell.mark === "" || cells[slot - 1]?.mark === cell.mark) continue;
-      // A word is wider than a cell, so neighbours with the same mark share it.
-      const last = cells.slice(slot).findIndex((_, more) => cells[slot + more + 1]?.mark !== cell.mark);
-      text(group, MARKS[cell.mark], "sketch-mark", middle + (last * pitch) / 2, CELL_HEIGHT + 17, 11.5);
+    const width = Math.min(CELL_WIDTH_MAX, this.#column - 14);
+    const root = shape("g", { class: `log ${look}`, transform: `translate(${x},${y})` }, this.still);
+    const top = this.#radius + 8;
+    const bottom = top + this.#slots * CELL_PITCH;
+    shape("rect", { class: "back", x: -width / 2 - 3, width: width + 6, height: bottom, rx: 7 }, root);
+    for (const [slot, { term, mark, label, is_readable }] of cells.entries()) {
+      const applied = is_readable || look === "dead" || mark !== "" ? "" : "unreadable";
+      const group = shape("g", { class: `cell term-${term} ${mark} ${applied}` }, root);
+      const box = { x: -width / 2, y: top + slot * CELL_PITCH, width, height: CELL_PITCH - 3 };
+      shape("rect", { class: "box", ...box, rx: 5 }, group);
+      condense(text(group, label, "label", 0, box.y + 14, 12), width - 2, 12);
     }
+    const mark = cells.findLast((cell) => cell.mark !== "")?.mark;
+    if (mark) text(root, MARKS[mark], `sketch-mark ${mark}`, 0, bottom + 13, 11.5);
+    else text(root, log, "sketch-log", 0, bottom + 13, 12);
   }
 }
 
