@@ -18,16 +18,16 @@ script:
   - kill A
   - wait 1s
   - stop: A dies before its copies leave.
+  - ask
   - promote B
   - wait 1s
   - stop: An operator makes B the leader.
-  - ask
   - read x from B
   - wait until last_read.ok
   - expect lost == 1
 predict:
-  premise: "A says `OK` to `x=1`, and dies before its copies leave. B is promoted."
-  ask: "You read x from B. What do you get?"
+  premise: "A says `OK` to `x=1`, and dies before its copies leave."
+  ask: "B is promoted, and you read x from it. What do you get?"
   measure: { probe: "last_read.value" }
   options:
     - { id: a, text: "The value 1, since you had an OK", match: "x == 1", why: "Only A had the write." }

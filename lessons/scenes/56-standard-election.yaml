@@ -1,21 +1,22 @@
 title: Leader election
 about: >-
-  B stops hearing from A, starts a new term and asks for votes. Its own vote and C's make two of three, which is a
-  majority.
+  Without A's heartbeats, B's timer runs out. B starts a new term and asks for votes. Its own vote and C's make two
+  of three, which is a majority.
 figure:
   source: Raft paper, 5.2 · Cambridge, 7.2
   also: failover vote term timeout
   offers: { failover: [automatic, manual] }
-  focus: { entries: 2, picture: space-time }
+  focus: { logs: none }
 settings: { clients: 1, replication: quorum, jitter: 0 }
 script:
   - set election-timeout-max 9s on C
   - set election-timeout-min 9s on C
-  - wait 1500ms
-  - stop: A leads. B and C each have a timer, which every message from A resets.
+  - wait 1150ms
+  - stop: A leads. The dots are its heartbeats, and each resets a follower's timer, drawn as a ring.
+  - wait 350ms
   - kill A
-  - wait 1s
-  - stop: A dies, and nobody tells B or C.
+  - wait 2800ms
+  - stop: A dies. No more heartbeats come, so the timers run down.
   - ask
   - wait until node(B).role == candidate
   - wait 100ms

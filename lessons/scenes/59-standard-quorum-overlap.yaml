@@ -1,12 +1,11 @@
 title: Quorum overlap
 about: >-
   A and B took the write, and B and C answer the read. With W + R > N, the two groups share a node. Here that's B,
-  whose newer value wins.
+  whose newer value wins. C keeps it too.
 figure:
   source: DDIA, chapter 5 (1st edition) or 6 (2nd) · Cambridge, 5.2
   also: leaderless read and write quorums
   offers: { write-quorum: [1, 2, 3], read-quorum: [1, 2, 3] }
-  moment: 3
   focus: { logs: none, values: [x], shows: [quorums] }
 settings: { protocol: primary, failover: manual, program: quorums, latency: 100ms, client-latency: 100ms, apply: 0ms, jitter: 0 }
 script:

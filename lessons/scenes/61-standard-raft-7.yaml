@@ -27,8 +27,9 @@ script:
   - wait until log(C) == log(G) and log(D) == log(G)
   - stop: G's log wins. C loses its entry of term 6, and D its two of term 7.
   - wait until log(E) == log(G) and log(F) == log(G)
+  - wait 500ms
   - stop: E and F agree with G only further back, so G backs up, and replaces the rest.
-  - wait 1500ms
+  - wait 1s
   - expect term == 8 and log(D).kept == 10
 predict:
   ask: "G leads term 8. How many of its 12 entries does D keep?"

@@ -51,7 +51,7 @@ def main() -> int:
         path = os.environ.get(CHROMIUM) or installed_browser()
         gallery = Gallery(playwright.chromium.launch(executable_path=path, args=FLAGS), server.url)
         for title, names in groups.items():
-            usual = parse_sizes("projector" if names[0].endswith("?present") else "laptop,phone")
+            usual = parse_sizes("projector" if names[0].endswith("present") else "laptop,phone")
             gallery.draw(title, names, list(product(options.size or usual, THEMES[options.theme])))
     return int(gallery.has_failed)
 
@@ -63,8 +63,8 @@ def parse_options() -> argparse.Namespace:
         nargs="*",
         metavar="NAME",
         type=parse_name,
-        help="the id of a lesson, question, outage or lecture; an address, which gives every slide if it "
-        f"ends with ?present; or one of {', '.join(KINDS)}",
+        help="the id of a lesson, question, outage, figure or lecture; an address, which gives every slide "
+        f"if it ends with ?present; or one of {', '.join(KINDS)}",
     )
     parser.add_argument(
         "--size",

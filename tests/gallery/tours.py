@@ -90,10 +90,11 @@ def lecture(address: str, page: Page) -> Iterator[str]:
 
 
 def addresses() -> dict[str, str]:
-    """Return the address of each lesson, question, challenge, outage and lecture, by its id."""
+    """Return the address of each lesson, question, challenge, outage, figure and lecture, by its id."""
     library = ours().library
     return {
         **{name: f"/teach/{name}?present" for name in library.lecture_files},
+        **{name: f"/play?scenario={name}&present" for name in library.scenes_with("figure")},
         **{
             each.id: f"/{kind}/{each.id}"
             for kind in ("challenges", "outages", "interview", "lessons")
@@ -106,7 +107,7 @@ def tour_of(address: str) -> tours.Tour:
     """Return the tour of a kind of page, or of any address."""
     if address in PAGES:
         return PAGES[address]
-    if address.endswith("?present"):
+    if address.endswith(("?present", "&present")):
         return partial(lecture, address)
     if address in addresses().values():
         return partial(question if address.startswith("/interview/") else lesson, address)

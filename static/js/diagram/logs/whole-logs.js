@@ -17,19 +17,27 @@ const ASIDE = { next: 38, reason: 128, sign: 20 };
 const AROUND = 52;
 /** The reasons give way if they'd leave a column less than this. */
 const PITCH_ROOMY = 19;
+/** The same on a slide once a node has won, when a cell may have to hold a struck entry too. */
+const PITCH_REPAIRED = 50;
 /** Logs that grow stay whole up to this length, if there's room. */
 const GROWN_MAX = 24;
 
 const NO_VOTE = { tone: "", why: "", says: "" };
 
-/** Return how many columns to draw, and the width beside them. @param {ClusterState} state @param {number} width */
-export function castOfWhole(state, width) {
+/**
+ * Return how many columns to draw, and the width beside them.
+ * @param {ClusterState} state
+ * @param {number} width
+ * @param {Partial<import("../look.js").Look>} [look]
+ */
+export function castOfWhole(state, width, { isFilm, isLargePrint } = {}) {
   const logs = String(state.settings.logs)
     .split("/")
     .map((log) => log.split(","));
   // A winner adds an entry of its own.
   const given = 1 + Math.max(2, ...logs.map(({ length }) => length));
-  const hasRoom = (/** @type {number} */ aside) => width - AROUND - aside >= given * PITCH_ROOMY;
+  const pitchMin = isFilm && isLargePrint && state.leaders[0] !== null ? PITCH_REPAIRED : PITCH_ROOMY;
+  const hasRoom = (/** @type {number} */ aside) => width - AROUND - aside >= given * pitchMin;
   const aside = [ASIDE.next + ASIDE.reason, ASIDE.reason].find(hasRoom) ?? ASIDE.sign;
   const fitting = (/** @type {number} */ pitch) => Math.floor((width - AROUND - aside) / pitch);
   const digits = Math.max(...logs.flat().map(({ length }) => length));

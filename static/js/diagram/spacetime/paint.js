@@ -36,7 +36,7 @@ export function paintStroke({ shape: kind, tone, line: [a, b], item }, parent) {
 /** Return the moment that stands for an item: for a message, the middle of its way. @param {import("./figure.js").Item} item */
 export const momentOf = ({ fromUs, toUs, target }) => (target ? Math.round((fromUs + toUs) / 2) : fromUs);
 
-/** @param {import("./labels.js").Label} label @param {Element} parent */
+/** @param {Omit<import("./labels.js").Label, "text" | "atUs">} label @param {Element} parent */
 export function paintLabel({ x, y, width, height, lines, size, tone, isOnLine }, parent) {
   const group = shape("g", { "data-ink": tone }, parent);
   if (tone === "write") shape("rect", { x: x - 3, y, width: width + 6, height, rx: 4 }, group);

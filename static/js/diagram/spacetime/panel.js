@@ -60,7 +60,7 @@ export class Panel {
     this.labels = new Labels({ ...box, y: this.top, height: box.height - 2 * (this.top - box.y) }, measure);
     this.#addLifelines();
     this.#addCuts();
-    for (const item of figure.items) this.#add(item.shape, item.tone, this.#lineOf(item), item);
+    for (const item of figure.items) this.#add(this.#shapeOf(item), item.tone, this.#lineOf(item), item);
     for (const { handle, lane, fromUs } of figure.items)
       if (handle) this.keepClear(this.pointOf({ lane, us: fromUs }), RING_ROOM[handle]);
   }
@@ -149,6 +149,16 @@ export class Panel {
         );
         this.#add("cut", "bad", line);
       }
+  }
+
+  /**
+   * Return an item's shape. A message that's on its way to a dead node is already crossed out.
+   * @param {Item} item
+   */
+  #shapeOf({ shape, target, toUs }) {
+    const { parties, story } = this.figure;
+    const isDead = parties.find(({ id }) => id === target)?.spans.at(-1)?.condition === "dead";
+    return isDead && toUs > story.untilUs ? "dropped" : shape;
   }
 
   /** @param {Item} item @returns {Line} */

@@ -41,6 +41,7 @@ export class SpaceTimePicture {
   /** The lifelines ahead of the cursor. A film's veil is opaque. */
   #guides = shape("path", { "data-stroke": "guides" });
   #cursor = shape("path", { "data-stroke": "cursor" });
+  #destinations = shape("g", { "aria-hidden": "true" });
   /** @type {Panel[]} */
   #panels = [];
   /** The labels and sentences, each with the moment from which it's true, and its place along the time axis. @type {[Element, number, number?][]} */
@@ -223,7 +224,7 @@ export class SpaceTimePicture {
       }
       for (const text of [figure.headline.text, figure.note]) list(text, figure.story.untilUs);
     }
-    this.#root.replaceChildren(lines, this.#veil, this.#guides, this.#cursor, labels);
+    this.#root.replaceChildren(lines, this.#veil, this.#guides, this.#cursor, labels, this.#destinations);
     this.#root.toggleAttribute("data-dragged", Boolean(dragging?.move));
     set(this.#root, { viewBox: `0 0 ${width} ${height}` });
     this.#placeToggle({ width, height });
@@ -256,6 +257,7 @@ export class SpaceTimePicture {
     set(this.#veil, { d: `${edge}L${corner(panel.end + 2, last)}L${corner(panel.end + 2, first)}z` });
     this.#root.toggleAttribute("data-at-end", timeUs >= panel.figure.story.untilUs && !this.#view?.isPlaying);
     for (const each of [this.#veil, this.#guides, this.#cursor]) show(each, !isOver);
+    this.#nameDestinations(panel, timeUs);
     for (const [element, us, from = -Infinity] of this.#timed) {
       const isAhead = this.#isFilm && us > 0 && from > now; // It would stand beside an arrow that isn't there yet.
       element.toggleAttribute("data-coming", !isOver && (us > timeUs || isAhead));
@@ -271,6 +273,29 @@ export class SpaceTimePicture {
       "aria-valuenow": dragging?.place ?? place + 1,
       "aria-valuetext": dragging?.says ?? (place < 0 ? "The start" : describe(moments[place], panel.figure)),
     });
+  }
+
+  /**
+   * Label the tip of each arrow that a film's veil cuts off, since it may end on another node's line.
+   * @param {Panel} panel
+   * @param {number} timeUs
+   */
+  #nameDestinations(panel, timeUs) {
+    this.#destinations.replaceChildren();
+    if (!this.#isFilm || panel.style.isDownward) return;
+    const [x, { size }] = [panel.along(timeUs), panel.style];
+    /** @type {number[]} */
+    const taken = [];
+    for (const { item, tone, line } of panel.strokes) {
+      const target = panel.figure.parties.find(({ id }) => id === item?.target);
+      const [a, b] = line;
+      if (!target?.isNode || x <= a.x + size || x >= b.x - 1) continue;
+      const [text, y] = [`to ${target.name}`, a.y + ((b.y - a.y) * (x - a.x)) / (b.x - a.x) - 0.6 * size];
+      if (taken.some((other) => Math.abs(other - y) < size)) continue;
+      taken.push(y);
+      const box = { x: x + 4, y, width: measure(text, size), height: 1.2 * size };
+      paintLabel({ ...box, lines: [text], size, tone, isOnLine: true }, this.#destinations);
+    }
   }
 
   /** A handle that's taken by its edge must not jump to the pointer. @param {PointerEvent} event */
