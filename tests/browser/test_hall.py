@@ -327,3 +327,20 @@ def test_votes_in_a_deck(server: Server, device: Devices, course_of: Callable[[s
     with deck.expect_download() as download:
         deck.frame_locator("#two").get_by_role("button", name="Save the counts").click()
     assert "How many writes" in download.value.path().read_text()
+
+
+def test_a_small_phone_shows_all_four_options(device: Devices) -> None:
+    """These votes have the longest premises and options of our lectures."""
+    with Server() as server:
+        laptop = device(server.url, **CONSOLE)
+        small = device(server.url, **PHONE | {"viewport": {"width": 390, "height": 664}})
+        for lesson, step in (
+            ("failover", "emergency"),
+            ("what-ok-promises", "race"),
+            ("lost-after-ok", "fix"),
+        ):
+            phone = Phone(small, Console(laptop, f"lessons/{lesson}?notes&step={step}").code)
+            expect(phone.option(4)).to_be_in_viewport(ratio=1)
+            phone.vote(1)
+            last = phone.option(4).bounding_box()
+            assert last["y"] + last["height"] <= phone.receipt.bounding_box()["y"]
