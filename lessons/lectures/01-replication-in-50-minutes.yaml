@@ -1,7 +1,7 @@
 version: 1
 title: Replication in 50 minutes
 about: >-
-  A first lecture on leaders and followers, built on one question: what does it mean when a database says OK?
+  A first lecture on leaders and followers: why databases keep copies, and what it means when one says OK.
   It has six predictions, and assumes only that you've used a database.
 minutes: 50
 order:
@@ -9,17 +9,25 @@ order:
     minutes: 2
     notes: |
       Leave this up while people sit down. Anyone can vote by holding up fingers, even the whole class.
-      Say: “One copy of your data is one accident away from none. So we make copies, and today is about what goes wrong next.”
+      Say: “One copy of your data is one accident away from none. Today is about what copies give us, and what they cost.”
       Say: “You'll predict, and then we'll run it.” If they vote by phone, add: “Nobody sees who voted for what.”
 
   - lesson: one-writer
-    steps: [meet, bet]
-    title: One writer, many copies
-    minutes: 6
+    steps: [alone, copy, meet]
+    title: Why keep copies?
+    minutes: 4
     notes: |
-      Teach the picture first: each row is one machine's log, and the crown marks the leader.
-      The first vote is practice. Give it half a minute, and don't vote twice.
+      Ask who has ever lost a phone or a disk. That's the first reason for copies: the data outlives a machine.
+      Teach the picture: each circle is a machine, its log is stacked below it, and the crown marks the leader.
       Write three words on the board, and leave them there: leader, follower, log.
+      To move on, say: “Copies also earn their keep on days when nothing breaks.”
+
+  - scenario: standard-read-replicas
+    title: Copies share the reads
+    minutes: 4
+    notes: |
+      That's the second reason. Here, the column below a machine shows how busy it is.
+      The first vote is practice. Give it half a minute, and don't vote twice.
       To move on, say: “Copying takes time. What can happen in the meantime?”
 
   - lesson: lag
@@ -50,12 +58,13 @@ order:
     minutes: 6
     notes: |
       Waiting for nobody loses orders. Waiting for everybody is synchronous replication, and it stops the shop. The compromise is a majority, or quorum.
+      The run is drawn as a space-time diagram: each node has a line, time runs to the right, and an arrow is a message.
       After the result, ask: “Can two groups of three, out of five nodes, have nobody in common?” They can't, and that's why a majority works.
-      You should be 33 minutes in at the end of this. If you're late, skip the next item.
+      You should be 35 minutes in at the end of this. If you're late, skip the next item.
 
   - scenario: quorum-survives
     title: With a majority, a crash loses nothing
-    minutes: 3
+    minutes: 2
     notes: |
       There's no vote here. Ask the class to follow x=1: which nodes have it when A dies?
       The new leader needs a majority of the votes, and every confirmed write is on a majority. So some voter has it, and won't vote for a node that doesn't.
@@ -64,7 +73,7 @@ order:
   - lesson: split-brain
     steps: [cut, promote]
     title: Two leaders at once
-    minutes: 7
+    minutes: 6
     notes: |
       The picture has one new mark: the moving dots are heartbeats, by which a leader says that it's alive.
       They didn't know. From the outside, a dead node and an unreachable one look the same.

@@ -24,7 +24,7 @@ order:
     title: When the second copy is gone
     minutes: 14
     notes: |
-      Teach the picture first: each row is one machine's log, and the moving dots are heartbeats.
+      Teach the picture first: each machine's log is stacked below it, and the moving dots are heartbeats. A striped entry can't be read yet.
       A system that can't make its second copy has three choices: go on, wait or refuse. Don't list them yet.
       MySQL comes first, to show one of them. Two votes bring out the others, and a third compares them.
       Fill in the second row. Then ask which choice people would want for payments, and which for page views.
@@ -40,17 +40,18 @@ order:
       script:
         - kill B
         - wait 1s
-        - stop
+        - stop: B is A's only synchronous standby, and it's down.
         - write x 1
         - wait 3s
         - expect last_write.outcome == pending
-        - stop
+        - stop: A has the commit on its disk, and waits for B.
         - cancel operation 1
         - wait until last_write.outcome == ok within 5s
-        - stop
+        - stop: The client cancels, and A reports the commit as done.
         - read x by 2 from A
         - wait until last_read.outcome == ok within 5s
         - expect last_read.value == 1 and node(B).last_index == 0
+        - stop: Another client reads `x=1` from A.
     title: "PostgreSQL: cancelling doesn't undo a commit"
     minutes: 3
     notes: |

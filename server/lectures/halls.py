@@ -133,7 +133,8 @@ class Halls:
         elif step is not None:
             hall.position.live_item = None  # A live run begins again too.
             yield from self._presses.go(hall, 0, step)
-        if hall.order != order:  # Its notes or minutes were edited.
+        # A hall that has begun an earlier edition of this lecture finishes that one.
+        if hall.order != order and (_source(hall.order) == source or not hall.stopped_at):
             hall.order, hall.is_stored = order, False
         self._stop_forgotten_clock(hall)
         self._publish(hall)

@@ -142,7 +142,26 @@ def _sections(decks: Decks, entry: Entry, has_answers: bool) -> Work[list[Sectio
             part.heading = deck.heading(part.slide["id"])
             part.film = films.get((part.result or part.slide)["id"])
         sections += [section] if section.parts else []
+    if not has_answers:
+        results = [each["id"] for each in answers.values() if each["id"] in films]
+        yield from _omit_extra_pictures(deck, sections, results)
     return sections
+
+
+def _omit_extra_pictures(deck: Deck, sections: list[Section], results: list[str]) -> Work[None]:
+    """Take out each picture that the next question repeats, and each that shows a prediction's result.
+
+    A question keeps such a result if it's about that picture. A `try` starts a run of its own."""
+    endings, before, run_before = [], None, None
+    for name in results:
+        endings.append((yield from deck.run_shown(name)))
+    for part in (each for section in sections for each in section.parts if each.picture):
+        run = yield from deck.run_shown(part.slide["id"])
+        if run in endings and (part.slide["kind"] == "words" or "/try" in part.slide["id"]):
+            part.picture = None
+        elif before and run == run_before and part.slide["question"] and not before.slide["question"]:
+            before.picture = None
+        before, run_before = part, run
 
 
 def _unanswered(deck: Deck, slides: list[Slide]) -> list[Slide]:

@@ -12,6 +12,7 @@ from server.cluster.commands import CommandRefused
 from server.lectures.hall import ENDED, Hall, LectureTimer
 from server.lectures.requests import ActRequest
 from server.lectures.slides import Deck, Decks, Slide, address_of, following
+from server.lectures.slides.stepping import stepped_slide
 from server.lectures.votes import Vote
 from server.rooms.first_runs import new_playground
 from server.run.start import CALM, Start
@@ -25,7 +26,7 @@ Choice = Callable[[Deck], str]
 
 FIRST: Choice = attrgetter("first")
 LAST: Choice = attrgetter("last")
-SLIDES_AHEAD = 4
+SLIDES_AHEAD = 8
 COMMANDS_NAMED = 3
 """How many of its commands are in the title of a live run."""
 LEFT_OUT = "left-out"
@@ -168,7 +169,7 @@ class Presses:
         if name is None or name == LEFT_OUT:
             return (yield from self._move(hall, item, FIRST))
         deck = yield from self._deck(hall, item)
-        if name not in deck.ids and all(name != step for step, *_ in deck.steps):
+        if name != deck.find(name) and all(name != step for step, *_ in deck.steps):
             raise CommandRefused(f"There's no step called {name[:60]} in {deck.title}.")
         return (yield from self._move(hall, item, lambda deck: deck.find(name)))
 
@@ -321,7 +322,7 @@ class Presses:
         """Return a slide. An item that has broken is one slide that says so, so the clicker gets past it."""
         try:
             deck = yield from self._deck(hall, item)
-            return (yield from deck.slide(choose(deck)))
+            return (yield from stepped_slide(deck, choose(deck)))
         except CommandRefused as problem:
             return left_out(hall.order.entries[item].title, str(problem))
 

@@ -16,6 +16,19 @@ from server.rooms.limits import HallLimits
 
 SWEEP_SECONDS = 60.0
 """How often to look for unused halls."""
+EARLIER_SOURCES = {
+    # replication-in-50-minutes
+    "9002647e0fbdb5b0c03129080f6bbe952e7e481266f319cfc00c3f9119277d55": (
+        "5f45eb66f982eda5ed51a2c0da6463a7d1a4eea279082bab1faadb417b3aa889",
+        "bcbf7d3591fa93120cc710d3dfba16b3628354a2565a6cc1c15fd549addeb68b",
+    ),
+    # kafka-and-postgresql-in-45-minutes
+    "592d887d28f0dfd92991aa44a6fb5cc66caa739e5c8b8cd366370359e6dfbe42": (
+        "bcd4b9c869fcbaa52882c3d3591935cef80d43c7b75e3c679560be290ef37d95",
+        "18b87ae2ef73de47bada6f42ced7820f2ed1992081d4b0ee25e9387bb397d521",
+    ),
+}
+"""For each of our lectures whose items have changed: the sources under which releases stored its halls."""
 RECENT_MAX = 30
 """How many of a speaker's halls are looked at for their list."""
 
@@ -76,7 +89,9 @@ class HallTable:
 
     def stored_code(self, speaker: str, source: str) -> str | None:
         """Return the code of that hall according to the store. Raises `CommandRefused`."""
-        return self._leases.call(lambda: self._store.find(speaker, source))
+        sources = (source, *EARLIER_SOURCES.get(source, ()))
+        codes = self._leases.call(lambda: [self._store.find(speaker, each) for each in sources])
+        return next(filter(None, codes), None)
 
     def given_by(self, speaker: str) -> list[HallSummary]:
         """Return the speaker's whole lectures, and any other hall with counts. Raises `CommandRefused`."""

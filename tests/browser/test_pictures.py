@@ -112,6 +112,7 @@ def test_a_question_about_kafka_shows_who_is_in_sync(page: Page) -> None:
     in_sync, leader = page.locator(".actor .member.marked:visible"), page.locator(".node[data-id=A] .body")
     press_until(projector, "ask")
     expect(in_sync).to_have_text(["A"])
+    press_until(projector, "run")
     place = leader.bounding_box()
     press_until(projector, "result")
     expect(in_sync).to_have_text(["A"])

@@ -104,7 +104,7 @@ def test_the_complaint_in_one_writer_shows_two_that_come_to_disagree(page: Page)
     expect(page.locator(".wall .node .role")).to_have_text(["Writer"] * 2)
     expect(figure(page, "B has no gate")).to_be_visible()
     projector.press()
-    projector.press()  # Skips the film.
+    projector.press()  # Skips to the first key moment.
     expect(figure(page, "B has gate 9, unlike A")).to_be_visible()
 
 

@@ -19,18 +19,21 @@ ACT = """([action, fields, number]) => socket.send(`42/hall,${JSON.stringify(["a
 
 @pytest.mark.smoke
 def test_a_clicker_alone_reaches_the_explained_result(page: Page) -> None:
-    """Next skips a run to its result, where nothing has moved. A reload resumes, and Back skips the run."""
+    """Next skips a run to each key moment, and then to its result. A reload resumes, and Back skips runs."""
     projector = Projector(page, QUESTION)
     title, right = page.locator(".wall-title"), page.locator('.wall-options [data-mark="right"]')
     expect(page.locator(".wall-foot")).to_have_text("Hold up one to four fingers.")
     expect(right).to_have_count(0)
-    asked, places = title.inner_text(), page.evaluate(PLACES)
-    projector.press()
-    assert projector.data("kind") == "run"
-    projector.press("Space")
+    asked = title.inner_text()
+    for _ in range(3):
+        projector.press()
+        assert projector.data("kind") == "run"
+        places = page.evaluate(PLACES)
+        projector.press("Space")
+        assert page.evaluate(PLACES) == places or projector.data("phase") == "told"
     expect(right).to_have_count(1)
     told = title.inner_text()
-    assert (told != asked, page.evaluate(PLACES)) == (True, places)
+    assert told != asked
     expect(page.locator("#spoken")).to_contain_text(told)
     page.reload()
     expect(title).to_have_text(told)
@@ -39,7 +42,7 @@ def test_a_clicker_alone_reaches_the_explained_result(page: Page) -> None:
     page.keyboard.press(".")
     expect(page.locator(".wall-blank")).to_be_hidden()
     projector.press("PageUp")
-    assert projector.data("slide") == "bet/ask/bet"
+    assert projector.data("slide") == "bet/run/crash/moment/2"
     page.keyboard.press("r")
     expect(page.get_by_role("button", name="Clear all answers?")).to_be_visible()
     projector.press("r")
@@ -48,7 +51,7 @@ def test_a_clicker_alone_reaches_the_explained_result(page: Page) -> None:
 
 def test_a_reload_resumes_a_run_where_it_was_paused(page: Page) -> None:
     """The wall comes back with the same caption, and so does the console's small copy of it."""
-    projector = Projector(page, QUESTION)
+    projector = Projector(page, "/play?present&scenario=quorum-survives")
     projector.press()
     console = page.context.new_page()
     console.goto(f"/hall/{page.locator('body').get_attribute('data-hall')}/console")
@@ -79,14 +82,15 @@ def test_a_reload_after_a_run_has_ended_shows_its_end(page: Page) -> None:
     )
     page.wait_for_function("() => window.hasEnded", timeout=4 * LONG_MS)
     page.reload()
-    expect(projector.wall).to_have_attribute("data-phase", "told", timeout=LONG_MS)
+    expect(projector.wall).to_have_attribute("data-slide", "bet/run/crash/moment/1", timeout=LONG_MS)
 
 
-def test_a_run_has_a_caption_and_ends_by_itself(page: Page) -> None:
+def test_a_run_rests_with_a_sentence_and_play_goes_on_to_the_answer(page: Page) -> None:
     projector = Projector(page, QUESTION)
     projector.press()
     page.evaluate("window.plays = true")
-    expect(page.locator(".wall-caption")).not_to_be_empty(timeout=LONG_MS)
+    expect(page.locator(".wall-text")).not_to_be_empty(timeout=LONG_MS)
+    page.keyboard.press("a")
     expect(projector.wall).to_have_attribute("data-phase", "told", timeout=4 * LONG_MS)
     expect(page.locator(".wall-caption")).to_be_hidden()
 
@@ -157,7 +161,8 @@ def test_the_clicker_goes_on_without_the_server(page: Page) -> None:
     assert projector.wall.bounding_box() == frame
     projector.press()
     assert (projector.data("kind"), projector.faults()) == ("run", [])
-    projector.press()
+    for _ in range(5):
+        projector.press()
     assert projector.data("slide") == "bet/answer/bet"
     expect(page.locator('[data-mark="right"]')).to_have_count(0)
     page.unroute("**/recordings/*")
@@ -193,8 +198,7 @@ def test_a_what_if_needs_no_console(page: Page) -> None:
     for label in ("Cut A off and kill A", "Promote…", "Promote C"):
         live.get_by_role("button", name=label).click()
     page.evaluate("window.plays = true")
-    expect(live.locator(".rows .answer.lost:visible")).to_have_count(5)
-    expect(live.locator(".log")).to_have_count(0)
+    expect(live.locator(".answer.lost:visible")).to_have_count(5)
     page.keyboard.press("w")
     expect(live).to_be_hidden()
     assert projector.data("kind") == "run"

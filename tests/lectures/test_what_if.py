@@ -88,7 +88,9 @@ def test_the_slides_own_buttons_give_the_slides_own_result(lecture: str) -> None
                     shown = read_link((slide["speaker"]["runs"][side]["link"] or "").partition("?")[2])
                     assert shared_run(run).digest == shown.digest is not None, slide["id"]
                     continue
-                state, own = recording_of(decks(), slide)["state"], json.loads(json.dumps(run.state))
+                # A figure's "what if" goes on to the figure's end.
+                end = {"picture": slide["speaker"]["endings"][0]} if "is_moment" in picture else {}
+                state, own = recording_of(decks(), slide | end)["state"], json.loads(json.dumps(run.state))
                 for part in ("operations", "leaders", "nodes"):
                     assert own[part] == state[part], (item, slide["id"], part)
                 drawn += 1
@@ -198,6 +200,8 @@ def test_a_read_after_the_ok_waits_for_the_slower_ok() -> None:
         ("retried-write", "idempotent-retries on", "log(A).writes == 1"),
         ("election", "failover manual", "leader == none"),
         ("quorum-overlap", "read-quorum 1", "last_read.value == 1"),
+        ("read-replicas", "capacity 40/s", "refused == 0"),
+        ("partitioned-topic", "shards 1", "node(C).leads == 0"),
         ("read-repair", "read-quorum 3", "last_read.latency > 500ms"),
         ("raft-7", "truncate-on-rejoin off", "log(D).kept == 12"),
         ("raft-8", "truncate-on-rejoin off", "log(B).kept == 2"),

@@ -31,6 +31,8 @@ from server.work import Work
 SKIP = "Skip to the result"
 WRONG = "Wrong: "
 """Marks the title of a slide that refutes an option."""
+MOMENT = "/moment/"
+"""Joins the id of a run to the number of one of its key moments."""
 AHEAD = 4
 """How many slides are prepared beyond the one shown."""
 DETOUR_SHARE_MIN = 0.1
@@ -85,6 +87,8 @@ class Draft:
     """A line above it on paper, where a result has no kicker."""
     has_own_scene: bool = False
     """True for the result of a run that doesn't start from its step's picture."""
+    told_by: Sequence[str] = ()
+    """For a run: the ids of the slides that tell its story before it plays."""
 
     @property
     def step(self) -> str:
@@ -147,7 +151,7 @@ class Deck:
 
     def find(self, name: str) -> str:
         """Return the slide with this id or, failing that, the first one of its step or of the item."""
-        if name in self._drafts:
+        if name.partition(MOMENT)[0] in self._drafts:
             return name
         step, firsts = name.partition("/")[0], {each.id: each.first for each in self.steps}
         return firsts.get(step) or firsts.get(self._former_steps.get(step, ""), self.first)
@@ -177,9 +181,30 @@ class Deck:
             return "answer"
         return draft.paper or "text"
 
+    def _draft(self, name: str) -> Draft:
+        return self._drafts[self.find(name).partition(MOMENT)[0]]
+
+    def run_around(self, name: str) -> Work[tuple[Draft, ClipSpan] | None]:
+        """Return the run with key moments that a slide announces, plays or follows, if there is one."""
+        draft = self._draft(name)
+        for run in self._drafts.values():
+            is_near = draft is run or draft is self._next[run.id] or draft.id in run.told_by
+            # A sentence's run has that sentence for its words, and takes one press.
+            if run.kind == "run" and run.shot and is_near and not run.id.startswith(f"{run.step}/say/"):
+                span = _span((yield from self._clips.clip(run.shot.recipe)), run.shot)
+                return (run, span) if span and span.moments else None
+        return None
+
+    def run_shown(self, name: str) -> Work[SharedRun | None]:
+        """Return the run in a slide's picture, up to the moment shown."""
+        shot = self._draft(name).shot
+        if shot is None or (span := _span((yield from self._clips.clip(shot.recipe)), shot)) is None:
+            return None
+        return (span.first if shot.part == "before" else span.last)[0].run
+
     def slide(self, name: str) -> Work[Slide]:
         """Return a slide, playing the runs that it needs. If one fails, the speaker's notes say why."""
-        draft = self._drafts[self.find(name)]
+        draft = self._draft(name)
         crumb = "" if draft.fields.get("title") == self.title else self.title
         fields = {**_BLANK, "crumb": crumb, "id": draft.id, "kind": draft.kind, **draft.fields}
         notes, runs, sides = list(draft.notes), list[SlideRun](), list[str]()
@@ -250,7 +275,7 @@ class Deck:
 
     def prepare(self, name: str) -> Work[None]:
         """Play the runs of the slides that come after one, detours last."""
-        draft = self._drafts[self.find(name)]
+        draft = self._draft(name)
         coming = list(self._coming(draft))
         detours = [detour[0] for each in (draft, *coming[:1]) for detour in each.detours.values()]
         for each in (*coming, *detours):
@@ -262,7 +287,7 @@ class Deck:
         That's just before the slide's fault. Until the hall has seen the fault, it's the moment shown: a
         later one could give the result away. `side` picks one of several runs. Returns `None` if the slide
         shows none. Raises `CommandRefused`."""
-        shot = self._drafts[self.find(name)].shot
+        shot = self._draft(name).shot
         shot = shot and (shot.whole or shot)
         clip = None if shot is None else (yield from self._clips.clip(shot.recipe))
         if shot is None or clip is None or (span := _span(clip, shot)) is None:

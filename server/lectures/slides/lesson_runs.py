@@ -7,8 +7,9 @@ from functools import partial
 from itertools import chain, takewhile
 
 from server.lectures.slides.clips import Clip, ClipRecipe, fingerprint
+from server.lectures.slides.key_moments import key_moments
 from server.lectures.slides.lag import CHARTS, LagSampler
-from server.lectures.slides.recorder import Recorder, skip, steps_until
+from server.lectures.slides.recorder import EXACT_STEPS_MAX, Recorder, skip, steps_until
 from server.lessons.blocks.declarations import Act
 from server.lessons.blocks.questions import Option, Question
 from server.lessons.library import Library, scenes_of
@@ -79,7 +80,12 @@ class LessonRuns:
         yield from skip(play, opening)
         # A sentence of an answer has its own timing.
         speed = play.session.plan.speed if play.sentence is None else 1.0
-        span = yield from Recorder(play, speed, lag).record(_playing(play, act))
+        recorder = Recorder(play, speed, lag)
+        span = yield from recorder.record(_playing(play, act))
+        has_traffic = any(each["background"] for each in play.state["operations"].values())
+        if act and play.sentence is None and not has_traffic and len(recorder.steps) <= EXACT_STEPS_MAX:
+            moments = key_moments(recorder.steps, play.now_us, {line.caption for line in act.lines})
+            span = yield from recorder.add_moments(span, moments)
         memory = play.session.memory
         item = self._lesson.sentence(act.name) if act and act.kind == "sentence" else None
         facts = {"measured": memory.measured, "sentence": item and sentence_result(item, memory)}

@@ -152,7 +152,10 @@ class LessonLayout:
         shot = Shot(self._runs.stage(stage), "playing", self._look)
         self._shot = self._played[stage] = shot.at("after")
         name, title = stage.replace(":", "/"), title or self.step.title
+        own = [each for each in self.drafts if each.step == self.step.id]
         run = self._add(name, "run", press, shot, title=title, kicker=kicker)
+        if own and own[0].id.endswith("/poster") and {each.kind for each in own[1:]} == {"words"}:
+            run.told_by = [each.id for each in own[1:]]
         asked = next((each for each in self._due() if not each.question.is_observation), None)
         if asked is None:
             result = self._add(f"{name}/result", "result", SKIP, self._shot, title=title, kicker=kicker)

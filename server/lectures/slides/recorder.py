@@ -5,15 +5,16 @@ from __future__ import annotations
 import hashlib
 import zlib
 from bisect import bisect_right
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from copy import deepcopy
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import accumulate, groupby, pairwise
 from typing import Any, Literal, NamedTuple
 
 from server.captions.cues import cue_at
 from server.captions.pacing import playback_cue, playback_rate
 from server.cluster.commands import CommandRefused
+from server.lectures.slides.key_moments import KeyMoment
 from server.lectures.slides.lag import LagSampler
 from server.lectures.slides.merging import merged
 from server.lectures.slides.schema import SlideBeat
@@ -24,7 +25,7 @@ from server.sharing.links import SharedRun, shared_run
 from server.sharing.pieces import json_pieces
 from server.work import Work
 
-Part = Literal["before", "playing", "after"]
+Part = Literal["before", "playing", "after", "stepped"]
 
 EVENTS_MAX = 80_000
 """The longest run that slides are made of."""
@@ -39,6 +40,8 @@ REST_MS = 700
 """How long the last moment stays before the result takes its place."""
 BRISK_SLOWER = 3
 """A brisk span plays this many times more slowly than real time, within the three limits below."""
+REAL_TIME_SLOWER = 3_000
+"""The same for a real system, whose messages take less than a millisecond."""
 BRISK_GAP_MS_MAX = 1_000
 """From one narrated event to the next."""
 BRISK_TAIL_MS_MAX = 500
@@ -73,6 +76,9 @@ class ClipSpan:
     """Its runs, up to its beginning."""
     last: tuple[Side, ...]
     """Its runs, up to its end."""
+    moments: Sequence[KeyMoment] = ()
+    stops_ms: Sequence[int] = ()
+    """The positions in its `stepped` part of its beginning, each of those moments and its end."""
 
 
 def packed(document: Mapping[str, Any]) -> Work[Packed]:
@@ -116,6 +122,7 @@ class Recorder:
         self._speed = speed
         self._lag = lag
         self._at_us = run.now_us
+        self._first_state: Mapping[str, Any] = {}
         self._rate = 0.0
         self._beats: list[SlideBeat] = []
         self._cue = playback_cue(run.state, run.moment, run.now_us, speed)
@@ -126,7 +133,8 @@ class Recorder:
         A brisk span leaves no time to read captions: the speaker talks once it has come to rest."""
         run = self.run
         run.take_steps()
-        state, first = deepcopy(run.state), _sides(run)
+        state = self._first_state = deepcopy(run.state)
+        first = _sides(run)
         before = yield from self._packed(state, [], self._still())
         for _ in _bounded(work):
             self._catch_up()
@@ -136,25 +144,36 @@ class Recorder:
         self.position_ms += REST_MS
         self._add_beat()
         if is_brisk:
-            self._beats = self._brisk_beats()
+            self._beats = self._brisk_beats(self._beats[0], run.now_us)
         steps = self.steps if len(self.steps) <= EXACT_STEPS_MAX else (yield from self._frames())
         playing = yield from self._packed(state, steps, self._beats)
         after = yield from self._packed(run.state, [], self._still())
         return ClipSpan({"before": before, "playing": playing, "after": after}, first, _sides(run))
 
-    def _brisk_beats(self) -> list[SlideBeat]:
-        told_us = sorted({self._beats[0]["at_us"], *(step["at_us"] for step in self.steps if step["text"])})
-        times_us = [*told_us, self.run.now_us]
+    def add_moments(self, span: ClipSpan, moments: Sequence[KeyMoment]) -> Work[ClipSpan]:
+        """Return the recorded span with a part that goes briskly from each moment to the next."""
+        beats, stops_ms = self._beats[:1], [0]
+        for until_us in (*(each.at_us for each in moments), self.run.now_us):
+            beats += self._brisk_beats(beats[-1], until_us)[1:]
+            stops_ms.append(beats[-1]["position_ms"])
+        stepped = yield from self._packed(self._first_state, self.steps, beats)
+        return replace(span, parts={**span.parts, "stepped": stepped}, moments=moments, stops_ms=stops_ms)
+
+    def _brisk_beats(self, first: SlideBeat, until_us: int) -> list[SlideBeat]:
+        from_us, narrated_us = first["at_us"], (step["at_us"] for step in self.steps if step["text"])
+        told_us = sorted({from_us, *(us for us in narrated_us if from_us < us <= until_us)})
+        times_us = [*told_us, until_us]
+        slower = REAL_TIME_SLOWER if "pace" in self.run.state else BRISK_SLOWER
         limits_ms = [*[BRISK_GAP_MS_MAX] * (len(told_us) - 1), BRISK_TAIL_MS_MAX]
         gaps_ms = [
-            min(limit_ms, BRISK_SLOWER * (late - early) / 1000) + 1
+            min(limit_ms, slower * (late - early) / 1000) + 1
             for (early, late), limit_ms in zip(pairwise(times_us), limits_ms, strict=True)
         ]
         share = min(1.0, BRISK_MS_MAX / sum(gaps_ms))
         beats = {
             round(share * ms): us for us, ms in zip(times_us, accumulate(gaps_ms, initial=0), strict=True)
         }
-        return [{"at_us": us, "position_ms": ms} for ms, us in beats.items()]
+        return [{"at_us": us, "position_ms": first["position_ms"] + ms} for ms, us in beats.items()]
 
     def _still(self) -> list[SlideBeat]:
         return [{"at_us": self.run.now_us, "position_ms": 0}]

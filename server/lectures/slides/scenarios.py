@@ -145,6 +145,7 @@ def scenario_drafts(
     for number, html in enumerate(prose.paragraphs(scenario.about, prose.WITH_PICTURE), 1):
         fields = {"title": title, "html": html}
         drafts.append(Draft(f"{STEP}/about/{number}", "words", "Explain it", fields, shot.at("after")))
+        drafts[-1].paper = "answer" if asked else None
     for draft in drafts:
         draft.notes = [{"label": "About", "lines": [scenario.about]}] if scenario.about else []
     return drafts

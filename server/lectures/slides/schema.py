@@ -135,7 +135,7 @@ class SlidePicture(TypedDict):
     track: NotRequired[DragTrack]
     """Stands under the diagram, for a slider."""
     from_ms: NotRequired[int]
-    """The part of a story's film to show. A still has the same position twice."""
+    """The part of a story's film, or of a lesson's run, to show. A still has the same position twice."""
     until_ms: NotRequired[int]
     question: NotRequired[str]
     """The question that each frame of a story answers, such as `The client was told`."""

@@ -83,7 +83,8 @@ def _laid_out(
             )
 
     scene = found[0] if (found := _EMPHASIS.match(story.about)) else ""
-    yield from words("start", story.about if is_tour else scene, f"Show “{title}”", 0)
+    opening = f"Coming up: {scene}" if scene.startswith("**") else scene
+    yield from words("start", story.about if is_tour else opening, f"Show “{title}”", 0)
     beats, position_ms = clock["beats"], 0
     rests = [
         (each["name"], each["note"], each["rest_ms"])

@@ -2491,7 +2491,7 @@ interface SlidePicture {
   proof?: string;
   /** Stands under the diagram, for a slider. */
   track?: DragTrack;
-  /** The part of a story's film to show. A still has the same position twice. */
+  /** The part of a story's film, or of a lesson's run, to show. A still has the same position twice. */
   from_ms?: number;
   until_ms?: number;
   /** The question that each frame of a story answers, such as `The client was told`. */

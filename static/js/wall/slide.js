@@ -38,9 +38,20 @@ const CAPTION = /** @type {TextBudget} */ ([44, 130]);
 /** The type of a premise without options. With them, it has their largest. */
 const PREMISE_PX = 34;
 
+/**
+ * Return whether a slide plays a run, or rests on the way to its result.
+ * @param {Slide} slide
+ */
+const isMidway = ({ kind, picture, answer }) =>
+  kind === "run" || (kind === "result" && picture?.is_moment && answer === null);
+
 /** @param {Slide} slide */
-function layoutOf({ kind, question, picture, html, number }) {
-  if (kind !== "run" && question?.options.length) {
+const isOutcome = ({ kind, picture, kicker }) => kind === "result" && picture !== null && kicker !== "";
+
+/** @param {Slide} slide */
+function layoutOf(slide) {
+  const { kind, question, picture, html, number } = slide;
+  if (!isMidway(slide) && question?.options.length) {
     if (picture) return "question";
     return question.premise ? "quiz-premise" : "quiz";
   }
@@ -52,8 +63,9 @@ function layoutOf({ kind, question, picture, html, number }) {
 }
 
 /** Return the small and the large line above a slide. @param {Slide} slide */
-function headingsOf({ kind, kicker, crumb, title, question, chosen, picture }) {
-  if (!question?.options.length || (kind === "run" && picture?.is_moment))
+function headingsOf(slide) {
+  const { kind, kicker, crumb, title, question, chosen, picture } = slide;
+  if (!question?.options.length || (isMidway(slide) && picture?.is_moment))
     return [kicker || (crumb === title ? "" : crumb), title];
   if (kind !== "run") return ["", title];
   // The hall has just read the question, so its run gets the room.
@@ -84,7 +96,7 @@ export class SlideView {
   #resizing = new ResizeObserver(([{ contentRect }]) => this.#scale(contentRect.width));
   /** Counts the calls of `show`, so that a later one wins. */
   #calls = 0;
-  /** The last question that had its picture beside it. Its result keeps that layout. */
+  /** The last question that had its picture beside it. Its answer needs that room too. */
   #besideAsk = "";
   #drawVotes = () => {};
   /** How many times higher than 1080 the wall is. Type grows with it, as far as it fits. */
@@ -115,6 +127,7 @@ export class SlideView {
     const drawing = pdf && this.pdfView().then((view) => view?.draw(pdf));
     const [neededPx, page] = await Promise.all([heightFor(slide.picture), drawing, fontsLoaded()]);
     if (call !== this.#calls) return true;
+    this.picture.close(); // Or each measurement of the words would restyle it.
     this.#write(slide);
     this.#pdf?.show(pdf, page);
     if (page?.language) this.root.lang = page.language;
@@ -168,8 +181,8 @@ export class SlideView {
     Object.assign(this.root.dataset, { kind: slide.kind, slide: slide.id });
     this.root.lang = slide.language ?? "en";
     this.#box.hidden = slide.picture === null;
-    // It stays for the result, so that nothing moves.
-    const premise = slide.kind === "run" ? "" : (slide.question?.premise ?? "");
+    // A quiz keeps it for its answer, so that nothing moves. After a run, the picture gets its room.
+    const premise = isMidway(slide) || isOutcome(slide) ? "" : (slide.question?.premise ?? "");
     this.#premise.replaceChildren(...(premise === "" ? [] : words(premise)));
     headingsOf(slide).forEach((text, place) => {
       const line = [this.#kicker, this.#title][place];
@@ -191,12 +204,18 @@ export class SlideView {
     const beside = `${layout}-beside`;
     this.#fit(layout);
     if (layout === "image") return this.#text.offsetHeight > BELOW_IMAGE_PX ? this.#fit(beside) : undefined;
-    if (!(beside in LAYOUTS)) return;
-    const ask = slide.question?.ask;
+    // A slider's values have its question as their kicker.
+    const ask = slide.question?.ask ?? (slide.picture?.track && slide.kicker);
     const isTight = this.#box.clientHeight < neededPx;
+    if (layout === "moment" && isTight && slide.picture?.until_ms !== undefined)
+      this.#kicker.hidden = this.#title.hidden = true;
+    if (!(beside in LAYOUTS)) return;
     // Time runs across the wall, so a space-time figure keeps the width, and the words give way.
     const { is_space_time: isSpaceTime, is_moment: isMoment } = slide.picture ?? {};
-    if ((isSpaceTime || isMoment) && slide.answer?.right.length === 1 && isTight) return this.#fit("result");
+    if ((isSpaceTime || isOutcome(slide)) && slide.answer?.right.length === 1) {
+      if (isTight || ask === this.#besideAsk) this.#fit("result");
+      if (isSpaceTime || isMoment || this.#box.clientHeight >= neededPx) return;
+    }
     if (isSpaceTime && isMoment) return;
     if (!isTight && ask !== this.#besideAsk) return;
     this.#besideAsk = ask ?? this.#besideAsk;
@@ -227,7 +246,7 @@ export class SlideView {
   /** @param {string} text */
   #say(text) {
     this.#caption.replaceChildren(...(text === "" ? [] : words(text)));
-    if (text !== "") fitText(this.#caption, ...CAPTION);
+    if (text !== "" && this.root.dataset.layout !== "moment") fitText(this.#caption, ...CAPTION);
   }
 }
 

@@ -118,10 +118,11 @@ export class Wall {
     let [rested, restedMs] = [first?.id, 0];
     if (first?.kind !== "run") void this.presses.press("next");
     this.#playTimer = setInterval(() => {
-      const { kind, id, question, picture } = this.#position.shown?.slide ?? {};
+      const { kind, id, question, answer, picture } = this.#position.shown?.slide ?? {};
       [rested, restedMs] = [id, id === rested ? restedMs + REPORT_MS : 0];
       if (kind === "run" || (id === first?.id && restedMs < READ_MS)) return;
-      if (kind !== "result" || !picture || question || restedMs > 2 * READ_MS) this.#stopPlaying();
+      const isAnswer = answer || (question && !picture?.is_moment);
+      if (kind !== "result" || !picture || isAnswer || restedMs > 2 * READ_MS) this.#stopPlaying();
       else if (restedMs === READ_MS) void this.presses.press("next");
     }, REPORT_MS);
   }

@@ -77,7 +77,8 @@ export class ClusterScene {
     const state = this.stateAt(timeUs);
     if (this.followsRun) addNeeded(this.fitter.stage, neededIn(state));
     // The next moment's command is given at the very instant at which this one rests.
-    const earlyUs = Number(this.picture.is_moment === true && timeUs < (this.#figure.untilUs ?? 0));
+    const endsAtCommand = this.picture.is_moment === true && this.picture.until_ms === undefined;
+    const earlyUs = Number(endsAtCommand && timeUs < (this.#figure.untilUs ?? 0));
     if (this.fitter.stage.look.isSpaceTime)
       this.fitter.drawSpaceTime({ state, timeUs: timeUs - earlyUs, ...this.#figure });
     else this.fitter.draw(state, timeUs, { isMoving }, this.showing.isPlaying && !this.picture.is_moment);
@@ -110,6 +111,7 @@ export function lookOf(picture, state, { isPlaying = false, isAsked = false }) {
   const { is_plain = false, is_moment = false, topics = [], focus, marks, below = "", proof } = picture;
   // A key moment is a film that has been stopped.
   const isFilm = isPlaying || is_moment;
+  const isFigure = is_moment && picture.until_ms === undefined;
   const spot = proof ? spotOf(proof) : null;
   /** @type {Partial<Look>} */
   const step = {
@@ -117,7 +119,7 @@ export function lookOf(picture, state, { isPlaying = false, isAsked = false }) {
     isFilm,
     isAsked,
     topics,
-    hidesIdleClients: !is_moment && (!is_plain || marks !== undefined || state?.run.names?.[2] === undefined),
+    hidesIdleClients: !isFigure && (!is_plain || marks !== undefined || state?.run.names?.[2] === undefined),
     losses: is_plain && isPlaying && !is_moment ? "delayed" : "shown",
     logs: /** @type {Look["logs"]} */ (focus?.logs ?? "auto"),
     // As in the playground, unless a lesson says what to show.

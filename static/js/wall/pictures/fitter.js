@@ -17,7 +17,9 @@ import { leastHeight } from "../../diagram/layout/layout.js";
 /** @typedef {{ logs: Look["logs"], hasTightRows?: boolean, lacksClients?: boolean, part: import("../../diagram/layout/layout.js").Part }} Form */
 
 /** The heights that gauges and lines of text need. */
-const HEIGHTS = { ring: 260, outage: 44, chart: 180, line: 20, lane: 42, figure: 90 };
+const HEIGHTS = { ring: 260, outage: 44, chart: 180, line: 20, lane: 42, figure: 90, entry: 22 };
+/** The entries in a stack of the least height. */
+const LOWEST_STACK = 2;
 /** From this width, a chart stands beside the diagram. */
 const BESIDE_FROM = 600;
 /** Up to these sizes, the cluster and its rows fit beside a slide's words. */
@@ -197,7 +199,17 @@ export class Fitter {
     const isChartBelow = this.#hasChart && isWhole && width < BESIDE_FROM;
     const below = isChartBelow ? HEIGHTS.chart : gauge === "outage" ? HEIGHTS.outage : 0;
     const promises = marks?.includes("promises") ? 2 * HEIGHTS.line : 0;
-    return Math.max(...own, this.#hasChart ? HEIGHTS.chart : 0) + below + promises;
+    const entries = forms[0].logs === "columns" ? this.#moreEntries(states[0]) * HEIGHTS.entry : 0;
+    return Math.max(...own, this.#hasChart ? HEIGHTS.chart : 0) + below + promises + entries;
+  }
+
+  /**
+   * Return how many of the entries that a step asks for would be left out of the lowest stacks.
+   * @param {ClusterState} state
+   */
+  #moreEntries({ nodes }) {
+    const lengths = Object.values(nodes).map(({ replicas: [own] }) => (own ? lastIndex(own) : 0));
+    return Math.max(0, Math.min(this.look.entries ?? 0, Math.max(...lengths)) - LOWEST_STACK);
   }
 
   /** Choose the form that fits all these states. @param {ClusterState[]} states the last one first */

@@ -48,7 +48,8 @@ export class LiveScene {
     const { store } = this;
     this.sheet = sheet;
     this.verbs = () => {
-      if (isWhatIf && from?.is_moment) return foldForFigure(verbs(store, from.offers));
+      if (isWhatIf && from?.is_moment && from.until_ms === undefined)
+        return foldForFigure(verbs(store, from.offers));
       return verbs === verbsOf && !isWhatIf ? withTraffic(store, verbs(store)) : verbs(store);
     };
     /** The picture to show unless the speaker chooses the other. */

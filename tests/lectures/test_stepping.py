@@ -1,0 +1,91 @@
+"""A lesson's run takes one press for each key moment, and our lectures resume and print as they should."""
+
+from __future__ import annotations
+
+from functools import cache
+from pathlib import Path
+
+import pytest
+
+from server.lectures.halls import _source
+from server.lectures.handout import handout
+from server.lectures.order import Entry, parse_order
+from server.lectures.slides import Deck, Decks, Item, Slide
+from server.lectures.slides.stepping import stepped_slide
+from server.lectures.table import EARLIER_SOURCES
+from server.rooms.catalogue import ours
+from server.work import finish
+from tests.support.halls import ORDER, Lecture
+from tests.support.slides import end_of, recording_of
+
+
+@cache
+def decks() -> Decks:
+    return Decks(ours())
+
+
+def pressed(lesson: str, step: str) -> tuple[Deck, list[Slide]]:
+    deck = finish(decks().deck(Item("lesson", lesson, (step,))))
+    slides = [finish(stepped_slide(deck, deck.first))]
+    while press := slides[-1]["speaker"]["next"]:
+        slides.append(finish(stepped_slide(deck, deck.find(press["to"]))))
+    return deck, slides
+
+
+def state_of(slide: Slide) -> dict:
+    recording, until_ms = recording_of(decks(), slide), slide["picture"]["until_ms"]
+    at_us = next(beat["at_us"] for beat in recording["beats"] if beat["position_ms"] == until_ms)
+    return end_of(recording | {"steps": [step for step in recording["steps"] if step["at_us"] <= at_us]})
+
+
+def test_a_crash_and_its_failover_take_a_press_each() -> None:
+    deck, slides = pressed("lost-after-ok", "bet")
+    rests = [each for each in slides if each["kind"] != "run"]
+    ask, crash, promotion, answer, _ = rests
+    assert [state_of(each)["leaders"] for each in (crash, promotion)] == [[None], ["B"]]
+    assert "A loses power" in crash["html"]
+    assert (crash["question"], crash["answer"], crash["link"]) == (ask["question"], None, None)
+    assert [each["speaker"]["back"] for each in rests[1:]] == [each["id"] for each in rests[:-1]]
+    runs = [each["picture"] for each in slides if each["kind"] == "run"]
+    assert [each["from_ms"] for each in runs] == [0, *(each["until_ms"] for each in runs[:-1])]
+    assert all(each["until_ms"] - each["from_ms"] <= 3_000 for each in runs)
+    assert state_of(slides[slides.index(answer) - 1]) == recording_of(decks(), answer)["state"]
+    assert finish(deck.live(crash["id"])) == finish(deck.live(ask["id"]))
+    assert finish(stepped_slide(deck, "bet/run/crash/moment/99"))["id"] == "bet/run/crash"
+
+
+def test_a_story_that_tells_of_a_fault_shows_it() -> None:
+    _, slides = pressed("what-ok-promises", "all")
+    assert (slides[1]["kind"], state_of(slides[1])["nodes"]["E"]["state"]) == ("words", "dead")
+
+
+def test_a_hall_resumes_on_its_slide_after_its_lecture_has_changed(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    lecture = Lecture(tmp_path)
+    lecture.console.act("go", item=1, slide="bet/answer/bet")
+    newer = ORDER.replace("- show: join", "- show: join\n  - slide: New")
+    monkeypatch.setitem(EARLIER_SOURCES, _source(parse_order(newer)), (_source(parse_order(ORDER)),))
+    assert lecture.start(order=newer)["code"] == lecture.code
+    lecture.crash()
+    assert lecture.wall.last()["slide"]["id"] == "bet/answer/bet"
+
+
+def test_earlier_editions_lead_to_todays_lectures() -> None:
+    """If you change a lecture's items, its new source becomes the key, and a released one joins the list."""
+    files = ours().library.lecture_files.values()
+    assert EARLIER_SOURCES.keys() <= {_source(parse_order(each.read_text("utf-8"))) for each in files}
+
+
+def test_a_students_handout_has_a_picture_once_and_no_result() -> None:
+    entry = Entry(Item("lesson", "lost-after-ok", ("orders", "bet", "fix")))
+    (chapter,) = finish(handout(decks(), [entry], has_answers=False))
+    pictured = [part.slide["id"] for section in chapter.sections for part in section.parts if part.picture]
+    assert pictured == ["bet/ask/bet"]
+
+
+def test_every_system_that_loses_a_write_still_shows_it() -> None:
+    deck = finish(decks().deck(Item("story", "leader-dies")))
+    panels = recording_of(decks(), finish(deck.slide(deck.last)))["panels"]
+    marks = [each["frames"][-1]["sketch"]["nodes"][0]["cells"][-1]["mark"] for each in panels]
+    assert marks == ["lost", "lost", "lost", "", ""]
