@@ -14,7 +14,6 @@ from server.lectures.slides import Item
 from server.lectures.slides.schema import AnswerPicture
 from server.lessons import documents, lookup
 from server.lessons.answers import details_of
-from server.lessons.blocks.focus import SPACE_TIME
 from server.lessons.fields import LessonError
 from server.lessons.library import Library
 from server.lessons.records import Lesson
@@ -57,9 +56,9 @@ def answer_pictures(service: Service, language: str | None) -> Work[dict[str, An
 
 
 def _has_picture(question: Lesson) -> bool:
-    """Return True for the essentials, and for answers about the order of events."""
-    answer = question.short_answer
-    return bool(answer) and (question.is_first or any(each.picture == SPACE_TIME for each in answer))
+    """Return True for the essentials, and for other answers with a sketch to redraw."""
+    sketch = question.sketch
+    return sketch is not None and (question.is_first or bool(sketch.callouts))
 
 
 def practice_sheet(

@@ -12,7 +12,6 @@ from server.lectures.order import Entry
 from server.lectures.presses import left_out
 from server.lectures.slides import Deck, Decks, Item, Slide
 from server.lectures.slides.schema import SlidePicture
-from server.lessons.blocks.focus import SPACE_TIME
 from server.lessons.blocks.reflection import ASK
 from server.lessons.blocks.sentences import Sentence
 from server.lessons.records import Lesson
@@ -214,9 +213,9 @@ def _section(deck: Deck, title: str, slides: list[Slide], answers: dict[str, Sli
 
 
 def pictured_sentence(question: Lesson) -> Sentence:
-    """Return the sentence of an answer that has a space-time figure, or else its first one."""
-    sentences = question.short_answer
-    return next((each for each in sentences if each.picture == SPACE_TIME), sentences[0])
+    """Return the sentence whose picture an answer ends on."""
+    sketch = question.sketch
+    return next(each for each in question.short_answer if sketch and each.id == sketch.sentence)
 
 
 def answer_picture(decks: Decks, question: Lesson) -> Work[Printed]:
@@ -225,4 +224,7 @@ def answer_picture(decks: Decks, question: Lesson) -> Work[Printed]:
     deck = yield from decks.deck(Item("question", question.id, language=question.language))
     name = next(each for each in deck.path if each.endswith(f"/say/{sentence.id}"))
     end, run = (yield from deck.slide(name)), (yield from deck.slide(f"{name}/run"))
-    return Printed(end, False, end["picture"], film=run["picture"])
+    still = end["picture"]
+    if still and question.sketch and question.sketch.callouts:
+        still = still | {"callouts": list(question.sketch.callouts), "is_space_time": False}
+    return Printed(end, False, still, film=run["picture"])

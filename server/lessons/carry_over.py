@@ -126,8 +126,10 @@ def _unchanged(now: dict[str, str], lesson: Lesson, stored: Mapping[str, Any]) -
     """Return the questions and items that are still measured the way they were for this record."""
     if "values" not in stored:  # Only c73e251 left this out, and its simulator played runs differently.
         return set()
-    # 2c5d221 stored no digests. Its sentences had no `number`, so one that has a number has been rewritten.
+    # 2c5d221 stored no digests. Its sentences had no `number` or `heading`, so those mean a rewrite.
     rewritten = {f"item:{item.id}" for step in lesson.steps for item in step.sentences if item.number}
+    if any(item.heading for item in lesson.said):
+        rewritten |= {f"item:{item.id}" for item in lesson.said}
     then = stored.get("digests", {name: digest for name, digest in now.items() if name not in rewritten})
     return {name for name, digest in now.items() if then.get(name) == digest}
 

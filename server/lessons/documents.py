@@ -183,7 +183,7 @@ def _planned_step(plan: StepPlan, screens: list[QuestionScreen]) -> PlannedStep:
     own = (
         place
         for place, each in enumerate(screens)
-        if each["step"] == step.id and each["kind"] not in ("ask", "compare")
+        if each["step"] == step.id and each["kind"] not in ("start", "ask", "compare")
     )
     return {
         "id": step.id,
@@ -292,9 +292,10 @@ def _interview_fields(lesson: Lesson) -> dict[str, Any]:
         "first": lesson.is_first,
         "system": lesson.settings.get("system"),
         "paragraph": lesson.paragraph,
-        "stages": list(dict.fromkeys((each["step"], each["stage"]) for each in screens_of(lesson))),
+        "stages": list(dict.fromkeys((each["step"], each["stage"]) for each in screens_of(lesson)[1:])),
         "sentences": [
-            {"id": item.id, "say": item.say, "covers": list(item.covers)} for item in lesson.short_answer
+            {"id": item.id, "say": item.say, "heading": item.heading, "covers": list(item.covers)}
+            for item in lesson.short_answer
         ],
         "rubric": list(lesson.rubric.points) if lesson.rubric else [],
         "follow_ups": list(lesson.follow_ups.questions) if lesson.follow_ups else [],

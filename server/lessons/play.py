@@ -62,10 +62,10 @@ class LessonPlay(LessonPosition, SampledRun):
         self._ended = ended_act(lesson, step, start.place)
         self._place = self._ended.place if self._ended else start.place
         self.opening: Opening = open_place(library.scenes, lesson, step, self._place, start.seed)
-        kind, _, name = (start.place or "").partition(":")
+        kind, _, name = (self._place or "").partition(":")
         self.sentence = next((each for each in lesson.said if (kind, name) == ("item", each.id)), None)
         """The sentence of an interview answer that this run is for, if any."""
-        self.digest = self._digests.get(start.place or "")
+        self.digest = self._digests.get(self._place or "")
         """Changes with that sentence's scene and commands."""
         self._gauges = GaugeReader(
             lesson, self.sentence.picture if self.sentence else None, is_sentence=self.sentence is not None
@@ -120,7 +120,7 @@ class LessonPlay(LessonPosition, SampledRun):
     @property
     def is_busy(self) -> bool:
         """True if the sentence is about heavy traffic, in which no single message can be followed."""
-        is_about_load = self.sentence is not None and self.sentence.picture == "load"
+        is_about_load = self.sentence is not None and self.sentence.picture in ("load", "traffic")
         return is_about_load or (self.sentence_events > BUSY_EVENTS and self.state["traffic"] is not None)
 
     def rehearsed(self, end_us: int) -> Timing:

@@ -18,6 +18,7 @@ from server.lessons.blocks.rubric import Rubric
 from server.lessons.blocks.run import Experiment
 from server.lessons.blocks.scene import Setup
 from server.lessons.blocks.sentences import Sentence, Sentences
+from server.lessons.blocks.sketch import Sketch
 from server.lessons.blocks.task import Task
 from server.lessons.blocks.texts import Explain, Prose
 from server.lessons.marks import topics_by_step
@@ -202,6 +203,12 @@ class Lesson:
         """The sentences of an interview question's paragraph."""
         blocks = (each for each in self.blocks() if isinstance(each, Sentences))
         return [item for each in blocks if each.block == "short_answer" for item in each.items]
+
+    @property
+    def sketch(self) -> Sketch | None:
+        """The picture that the short answer ends on."""
+        sketches = [each.sketch for each in self.blocks() if isinstance(each, Sentences) and each.sketch]
+        return sketches[-1] if sketches else None
 
     @property
     def said(self) -> list[Sentence]:

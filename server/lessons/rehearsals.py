@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from server.language import Wait, WaitUntil
+from server.lessons.opening import END
 from server.lessons.play import LessonPlay
 from server.lessons.timing import Timing
 from server.work import BoundedCache, Work
@@ -21,7 +22,7 @@ class Rehearsals:
     def opening(self, play: LessonPlay, before: Iterator[None]) -> Iterator[None]:
         """Play `before`, then give the run its timing if it's a sentence's. Yields after each event."""
         yield from before
-        if play.sentence is None:
+        if play.sentence is None or (play.lesson_start.place or "").startswith(END):
             return
         key = (play.session.lesson.revision, play.scenario.seed, play.sentence.id, play.digest)
         timing = self._kept.get(key) or (yield from _rehearsed(play))

@@ -43,6 +43,7 @@ class LessonRequest:
         "show",
         "refute",
         "sentence",
+        "result",
         "restore",
         "explore",
         "again",
@@ -116,6 +117,9 @@ def plan(library: Library, request: LessonRequest, run: object, kept: Mapping[st
             return _refute(run, _needed(request.question, "question"), _needed(request.option, "option"))
         case "sentence":
             return _sentence(run, _needed(request.item, "item"))
+        case "result":
+            place = END + run.act_of("sentence", _needed(request.item, "item")).stage
+            return Plan(start_of(run.session.lesson, run.session.step, run.memory, place), holds=True)
         case _:
             return Plan(leaves=True)
 

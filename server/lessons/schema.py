@@ -11,7 +11,17 @@ LessonAnswer = Annotated[str | list[str] | int | float, "LessonAnswer"]
 """The id of an option, several of them, or a number."""
 PlannedRequest = Annotated[dict[str, Any], "LessonRequest"]
 """A `lesson` message that a page sends as it is."""
-ScreenKind = Literal["ask", "compare", "sentence", "follow-up", "senior", "quiz", "cluster"]
+ScreenKind = Literal[
+    "start", "ask", "compare", "sentence", "sketch", "follow-up", "senior", "quiz", "cluster"
+]
+
+
+class Callout(TypedDict):
+    """A few words on a picture, numbered like the point of an outline that they stand for."""
+
+    at: str
+    """The place that it points at, such as `node:A` or `log:B:2`."""
+    text: str
 
 
 class Line(TypedDict):

@@ -14,7 +14,7 @@ WRAP_UP = "Wrap-up"
 
 
 def screens_of(lesson: Lesson) -> list[QuestionScreen]:
-    """Return all screens in order, beginning with the bare question.
+    """Return all screens in order, beginning with the choice of a way in.
 
     The comparison shows the model answer, so it waits for the predictions that stand above that answer."""
     first, parts = lesson.steps[0], _parts(lesson.steps[0])
@@ -27,7 +27,14 @@ def screens_of(lesson: Lesson) -> list[QuestionScreen]:
     above = stages[: stages.index("Play")] if "Play" in stages else []
     place = max((place for place, stage in enumerate(above, 1) if stage == "Predict"), default=1)
     screens.insert(place, _screen(first, "compare", "compare", "Compare", []))
-    return screens
+    if lesson.sketch is not None:
+        last = max(place for place, each in enumerate(screens) if each["stage"] == "Play")
+        ending = screens[last].copy()
+        # No sentence's id can have a dot.
+        ending["kind"], ending["id"] = "sketch", "answer.sketch"
+        ending["request"] = {"action": "result", "item": lesson.sketch.sentence}
+        screens.insert(last + 1, ending)
+    return [_screen(first, "start", "start", "Start", []), *screens]
 
 
 def _parts(step: Step) -> list[ScreenPart]:

@@ -179,6 +179,8 @@ class ModelSentence(TypedDict):
 
     id: str
     say: str
+    heading: str
+    """The point of the outline that begins here; may be empty."""
     covers: list[str]
 
 

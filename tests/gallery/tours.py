@@ -1,4 +1,4 @@
-"""What the gallery can draw: each name leads to a tour, which yields at every screen."""
+"""The gallery's tours. A tour goes through a page, and yields at each screen to draw."""
 
 from __future__ import annotations
 
@@ -71,6 +71,23 @@ def question(path: str, page: Page) -> Iterator[str]:
         expect(page).not_to_have_url(address)
 
 
+def answer(path: str, page: Page) -> Iterator[str]:
+    """Show only the sentences, each at its result, and the picture to redraw."""
+    visitor = Learner(page).open(path).visitor
+    page.get_by_role("button", name="Walk me through it").click()
+    expect(page.locator("body")).to_have_attribute("data-screen", "sentence")
+    onward = page.locator("#go-on")
+    while page.get_attribute("body", "data-screen") in ("sentence", "sketch"):
+        visitor.settle()
+        onward.evaluate("(button) => 'film' in document.body.dataset && button.click()")
+        expect(page.locator("body[data-film]")).to_have_count(0, timeout=LONG_MS)
+        visitor.settle()
+        address = page.url
+        yield address.rpartition("=")[2]
+        onward.click()
+        expect(page).not_to_have_url(address)
+
+
 def await_result(visitor: Visitor) -> None:
     """Skip the film, if one is playing."""
     visitor.settle()
@@ -109,6 +126,8 @@ def tour_of(address: str) -> tours.Tour:
         return PAGES[address]
     if address.endswith(("?present", "&present")):
         return partial(lecture, address)
+    if address.endswith("?answer"):
+        return partial(answer, address.removesuffix("?answer"))
     if address in addresses().values():
         return partial(question if address.startswith("/interview/") else lesson, address)
     return tours.visit(address)

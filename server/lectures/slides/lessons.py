@@ -234,7 +234,7 @@ class LessonLayout:
     def sentence(
         self, item: Sentence, press: str, kicker: str, *, has_marks: bool, heading: str = ""
     ) -> None:
-        look = {**self._look, "marks": list(item.marks)} if has_marks else self._look
+        look = {**self._look, "marks": list(item.marks), "is_plain": True} if has_marks else self._look
         if item.picture == SPACE_TIME:
             look = {**look, "ends_in_space_time": True}
         elif item.picture:

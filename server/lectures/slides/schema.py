@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from typing import Literal, NotRequired, TypedDict
 
+from server.lessons.schema import Callout
 from server.run.frames import StartFrame, State, StepFrame
 
 SlideKind = Literal["poster", "words", "ask", "run", "result", "playground", "join", "end", "pdf"]
@@ -128,6 +129,8 @@ class SlidePicture(TypedDict):
     """The settings that its "what if" offers. Each has its values as they're typed, and as they're stored."""
     marks: NotRequired[list[str]]
     """The marks on the diagram, for a sentence of an interview answer."""
+    callouts: NotRequired[list[Callout]]
+    """The points of an interview answer, on the picture that it ends on."""
     below: NotRequired[str]
     """The picture that goes under the diagram, for such a sentence."""
     proof: NotRequired[str]

@@ -3,20 +3,23 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from typing import Any, ClassVar, Self
 
 from server.lessons.blocks.block import Block, Translate
 from server.lessons.blocks.declarations import Act, Paper, ScreenPart, Wall
+from server.lessons.blocks.focus import SPACE_TIME, SUBJECTS
 from server.lessons.blocks.scene import Setup, opening
+from server.lessons.blocks.sketch import Sketch
 from server.lessons.fields import Commands, Fields, as_saved, check_expression
 from server.lessons.marks import NAMED_BY_SENTENCE, named_in
 from server.lessons.measured import VALUE
 
-MARKS = ("logs", "terms", "lag", "votes", "promises")
+MARKS = ("logs", "terms", "lag", "votes", "promises", "values", "table", *SUBJECTS)
 """The marks that the diagram can show for a sentence."""
-PICTURES = ("outage", "load", "lease", "ring", "status", "space-time")
-"""The pictures that can go under the diagram. The last one replaces it once the sentence has played."""
+PICTURES = ("outage", "load", "lease", "ring", "status", "wait", "leaderless", "traffic", SPACE_TIME)
+"""The gauges that can go with the diagram, and two other pictures: `traffic` fills the nodes' columns with
+their work, and `space-time` replaces the diagram once the sentence has played."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,7 +44,7 @@ class Sentence:
     before: Commands = ()
     """Commands that are played unseen, so that `script` starts just before the point."""
     number: str = ""
-    """The one measured value that's shown large, with its unit. `measured` continues it."""
+    """A measured value that's the sentence's point, with its unit. `measured` continues it."""
     covers: tuple[str, ...] = ()
     """The ids of the rubric's points that it makes."""
     marks: tuple[str, ...] = ("logs",)
@@ -50,6 +53,8 @@ class Sentence:
     """True if it continues the run that its step begins with, whatever `setup` says."""
     is_best: bool = False
     """True for the best choice of a decision."""
+    heading: str = ""
+    """The point of the answer's outline that begins with this sentence, if one does."""
 
     @property
     def act(self) -> Act:
@@ -62,6 +67,8 @@ class Sentences(Block):
     """The short answer, or what it hides."""
 
     items: tuple[Sentence, ...]
+    sketch: Sketch | None = field(default=None, kw_only=True)
+    """The picture that a short answer ends on."""
 
     paper: ClassVar[Paper] = "text"
     once_per = "step"
@@ -69,8 +76,16 @@ class Sentences(Block):
     @classmethod
     def read(cls, fields: Fields, step: str, number: int) -> Self:
         """Read the sentences, each with the commands that prove it."""
-        name = "points" if fields.called == "hides" else "sentences"
-        return cls(fields.records(name, read_sentence, at_least=1))
+        items: list[Sentence] = []
+        is_answer = fields.called != "hides"
+        name = "sentences" if is_answer else "points"
+        fields.records(name, lambda each: items.append(_read_next(each, items)), at_least=1)
+        if not is_answer:
+            return cls(tuple(items))
+        # Without a `sketch`, the answer ends on its first space-time figure, or else on its first picture.
+        candidates = sorted(items, key=lambda item: item.picture != SPACE_TIME)
+        point_count = sum(bool(item.heading) for item in items)
+        return cls(tuple(items), sketch=Sketch.read(fields, [item.id for item in candidates], point_count))
 
     def slides(self, wall: Wall) -> None:
         """Play each sentence."""
@@ -95,9 +110,12 @@ class Sentences(Block):
             why = None if item.why is None else translate(f"{own}.why", item.why)
             measured = item.measured and translate(f"{own}.measured", item.measured)
             number = item.number and translate(f"{own}.number", item.number)
-            return replace(item, say=translate(own, item.say), number=number, measured=measured, why=why)
+            heading = item.heading and translate(f"{own}.heading", item.heading)
+            say = translate(own, item.say)
+            return replace(item, say=say, number=number, measured=measured, why=why, heading=heading)
 
-        return replace(self, items=tuple(map(translated, self.items)))
+        items = tuple(map(translated, self.items))
+        return replace(self, items=items, sketch=self.sketch and self.sketch.translated(translate, key))
 
     def page(self) -> dict[str, Any]:
         """Return the sentences with their commands as text."""
@@ -105,6 +123,7 @@ class Sentences(Block):
             {
                 "id": item.id,
                 "say": item.say,
+                "heading": item.heading,
                 "lines": [line.text for line in item.script],
                 "expect": item.expect,
                 "covers": list(item.covers),
@@ -113,7 +132,8 @@ class Sentences(Block):
             }
             for item in self.items
         ]
-        return {"kind": self.block, "items": items}
+        callouts = {"callouts": list(self.sketch.callouts)} if self.sketch else {}
+        return {"kind": self.block, "items": items, **callouts}
 
     def is_done(self, played: Mapping[str, bool]) -> bool:
         """Return whether the learner has played every sentence; `played` says whether each one held."""
@@ -143,6 +163,22 @@ class Answers(Sentences):
     def page(self) -> dict[str, Any]:
         """Return the question and the sentences, without what they lead to."""
         return {**Sentences.page(self), "ask": self.ask}
+
+
+def _read_next(fields: Fields, earlier: list[Sentence]) -> Sentence:
+    """Read a sentence that may begin a point, or continue the previous sentence's run."""
+    item = replace(read_sentence(fields), heading=fields.optional_text("heading") or "")
+    if not fields.flag("continues", False):
+        return item
+    if not earlier:
+        raise fields.error("continues", "the first sentence has no run to continue.")
+    if item.setup.use or item.setup.settings:
+        raise fields.error(
+            "continues", "leave out `use` and `set`. To change a setting, use a `set` command."
+        )
+    # Replaying the earlier commands reaches the same moment, and lets a link open any sentence.
+    previous = earlier[-1]
+    return replace(item, setup=previous.setup, before=(*previous.before, *previous.script, *item.before))
 
 
 def read_sentence(fields: Fields) -> Sentence:

@@ -93,5 +93,6 @@ def _measured(lesson: Lesson) -> Iterator[tuple[int, str]]:
     says = 'say what the run `measured`, with a value in braces: "It took {last_write.latency}."'
     for step in lesson.steps:
         for item in step.sentences:
-            if not item.values:
+            # An answer's picture is its evidence, so words without a value are enough there.
+            if not (item.measured if item in lesson.said else item.values):
                 yield item.line, f"{item.id}: {says}"

@@ -17,6 +17,8 @@ from server.lessons.timing import NEEDED_SECONDS_MAX, SHOWN_SECONDS
 
 PARAGRAPH_WORDS_MAX = 200
 """The most words that can be said calmly in the 90 s that a question gets."""
+POINTS_MAX = 5
+HEADING_WORDS_MAX = 6
 EVENTS_MAX = 100_000
 """The most events that a room plays in the time of a sentence."""
 _ENTRIES_AS_WRITES = re.compile(
@@ -29,6 +31,7 @@ _PLURAL_AFTER_ONE = re.compile(
 _PICTURES = {
     "outage": ("outage_us", "no leader crashes, freezes or is cut off by a partition"),
     "load": ("load", "no client sends at least 5 requests a second"),
+    "traffic": ("load", "no client sends at least 5 requests a second"),
     "ring": ("ring_points", "the keys aren't sharded by consistent hashing"),
 }
 """For each picture: the gauge that it draws, and what the run lacks if that's empty."""
@@ -44,13 +47,24 @@ def written_faults(lesson: Lesson) -> Iterator[tuple[int, str]]:
     if (words := len(lesson.paragraph.split())) > PARAGRAPH_WORDS_MAX:
         says = f"the short answer has {words} words; at most {PARAGRAPH_WORDS_MAX} can be said in 90 s."
         yield lesson.short_answer[0].line, says
-    # One without any value is told so by `advice`.
-    if bare := [item for item in lesson.said if item.values and not item.number]:
-        says = 'give each sentence the one `number` to show large, such as "{lost} writes".'
-        yield bare[0].line, f"{', '.join(item.id for item in bare)}: {says}"
+    yield from _outline(lesson.short_answer)
     for item in lesson.said:
         for says in _sentence(item):
             yield item.line, f"{item.id}: {says}"
+
+
+def _outline(answer: Sequence[Sentence]) -> Iterator[tuple[int, str]]:
+    points = [item for item in answer if item.heading]
+    if points and not answer[0].heading:
+        yield answer[0].line, f"{answer[0].id}: give the first sentence a `heading` too."
+    if len(points) > POINTS_MAX:
+        yield (
+            points[-1].line,
+            f"the outline has {len(points)} points; at most {POINTS_MAX} are easy to remember.",
+        )
+    for item in points:
+        if len(item.heading.split()) > HEADING_WORDS_MAX:
+            yield item.line, f"{item.id}: shorten the `heading` to at most {HEADING_WORDS_MAX} words."
 
 
 def _rubric(lesson: Lesson) -> Iterator[tuple[int, str]]:

@@ -218,6 +218,8 @@ interface Quizzes {
 interface ModelSentence {
   id: string;
   say: string;
+  /** The point of the outline that begins here; may be empty. */
+  heading: string;
   covers: string[];
 }
 
@@ -1759,6 +1761,13 @@ interface ComparisonVerdict {
   is_bad: boolean;
 }
 
+/** A few words on a picture, numbered like the point of an outline that they stand for. */
+interface Callout {
+  /** The place that it points at, such as `node:A` or `log:B:2`. */
+  at: string;
+  text: string;
+}
+
 /** One command of what is being played. */
 interface Line {
   text: string;
@@ -1916,7 +1925,7 @@ interface ScreenNeed {
 
 /** A screen of an interview question. A `quiz` has no cluster until a run refutes an answer. */
 interface QuestionScreen {
-  kind: "ask" | "compare" | "sentence" | "follow-up" | "senior" | "quiz" | "cluster";
+  kind: "start" | "ask" | "compare" | "sentence" | "sketch" | "follow-up" | "senior" | "quiz" | "cluster";
   step: string;
   /** Unique within its step. */
   id: string;
@@ -2485,6 +2494,8 @@ interface SlidePicture {
   offers?: Record<string, Record<string, string | number | boolean>>;
   /** The marks on the diagram, for a sentence of an interview answer. */
   marks?: string[];
+  /** The points of an interview answer, on the picture that it ends on. */
+  callouts?: Callout[];
   /** The picture that goes under the diagram, for such a sentence. */
   below?: string;
   /** The place that shows what happened, such as `lost` or `log:B:6`. */
@@ -3379,7 +3390,7 @@ interface LabVerdict {
 
 /** Something a learner wants to do in a lesson. */
 interface LessonRequest {
-  action: "open" | "next" | "answer" | "run" | "hint" | "drag" | "show" | "refute" | "sentence" | "restore" | "explore" | "again" | "leave";
+  action: "open" | "next" | "answer" | "run" | "hint" | "drag" | "show" | "refute" | "sentence" | "result" | "restore" | "explore" | "again" | "leave";
   lesson?: string | null;
   step?: string | null;
   question?: string | null;

@@ -89,6 +89,8 @@ export const DEFAULT_LOOK = {
   pointed: null,
   /** Nodes that get a tick. @type {string[]} */
   holders: [],
+  /** The numbered points of an outline, each at its place. @type {Callout[]} */
+  callouts: [],
 };
 
 /** The marks that mean nothing until they've been introduced, by topic. */

@@ -16,13 +16,14 @@
  * makes each message restyle much of the page.
  */
 import { Diagram } from "./diagram.js";
+import { drawCallouts } from "./emphasis/callouts.js";
 import { Focus } from "./emphasis/focus.js";
 import { makeGauge } from "./gauges/gauges.js";
 import { attributesOf, DEFAULT_LOOK } from "./look.js";
 import { Painter } from "./painter.js";
 import { Overview } from "./shards/overview.js";
 import { SpaceTimePicture } from "./spacetime/spacetime.js";
-import { inPrint } from "./svg.js";
+import { inPrint, shape } from "./svg.js";
 import { Dials } from "./traffic/dials.js";
 import "./skin/skins.js";
 import { ShardedDiagram } from "./shards/sharded.js";
@@ -78,6 +79,7 @@ export class Stage {
   #sharded;
   #focus;
   #dials;
+  #callouts = shape("g", { class: "callouts" });
   #sizes = new ResizeObserver(([entry]) => this.resize(entry.contentRect));
 
   /** @param {HTMLElement} host an empty `.diagram`, which dispatches `drawn` and `chosen` @param {Partial<Look>} [look] @param {Listener} [listener] */
@@ -165,6 +167,7 @@ export class Stage {
     if (!isNew) return;
     this.#dials?.draw(view.state, this.#overview || look.isSpaceTime ? null : this.layout);
     this.#focus.draw(look, this.layout);
+    this.#drawCallouts();
     for (const each of host.matches(".passive") ? host.querySelectorAll('[tabindex="0"]') : [])
       each.setAttribute("tabindex", "-1");
     host.dispatchEvent(new Event("drawn"));
@@ -178,6 +181,17 @@ export class Stage {
     this.#overview?.root.remove();
     this.#overview = null;
     return isNew;
+  }
+
+  #drawCallouts() {
+    const { look, layout } = this;
+    const { space } = look.isOverview ? this.#sharded : this.#diagram;
+    this.#callouts.remove();
+    if (look.callouts.length === 0 || look.isSpaceTime || this.#overview || !layout || !space) return;
+    this.#callouts.replaceChildren();
+    this.#diagram.above.append(this.#callouts);
+    const findSpot = look.isOverview ? () => null : this.#diagram.pointer.boxOf;
+    drawCallouts(this.#callouts, look.callouts, layout, space, findSpot);
   }
 
   #placeGauge() {

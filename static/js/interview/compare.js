@@ -1,8 +1,7 @@
-/** A person's answer beside the model paragraph, with the checklist that they tick themselves. */
+/** A person's answer beside the model answer's outline, with the checklist that they tick themselves. */
 import { make } from "../core/dom.js";
 import { answerScorer } from "../learner/progress.js";
 import { told } from "../lessons/questions.js";
-import { strongAnswer } from "../learner/answer.js";
 import { keepNote, keptNote } from "../learner/notes.js";
 import { mentions, sentencesOf, touching } from "./overlap.js";
 
@@ -16,15 +15,16 @@ const TYPED = "p:not(.nothing)";
  */
 export function comparison({ id, sentences, rubric, terms, synonyms, language, english }, own, key) {
   const locale = { language: language ?? "", english };
-  const number = (/** @type {number} */ place) =>
-    make("span.point-number", { "aria-hidden": "true" }, String(place + 1));
+  // The checklist has letters, because the outline has the numbers.
+  const letter = (/** @type {number} */ place) =>
+    make("span.point-letter", { "aria-hidden": "true" }, (place + 10).toString(36));
   const spans = sentences.map(({ id: name, say, covers }) => {
-    const span = told(make("span", { id: `said-${name}` }), say, locale);
-    span.append(...rubric.flatMap((point, place) => (covers.includes(point.id) ? [number(place)] : [])));
+    const span = told(make("p", { id: `said-${name}` }), say, locale);
+    span.append(...rubric.flatMap((point, place) => (covers.includes(point.id) ? [letter(place)] : [])));
     return span;
   });
   const listenedFor = termList(terms, own.querySelector(TYPED)?.textContent ?? "");
-  const touched = markOwn(own, rubric, synonyms, number);
+  const touched = markOwn(own, rubric, synonyms, letter);
   let ticked = key === undefined ? undefined : keptNote(key)?.split(" ");
   const rows = rubric.map((point, place) => {
     const covering = spans.filter((_, at) => sentences[at].covers.includes(point.id));
@@ -37,7 +37,7 @@ export function comparison({ id, sentences, rubric, terms, synonyms, language, e
     const described = [quote ?? [], covering].flat();
     if (described.length > 0) box.setAttribute("aria-describedby", described.map(({ id }) => id).join(" "));
     const text = told(make("span"), point.text, locale);
-    const row = make("label", box, text, described.length > 0 ? number(place) : "");
+    const row = make("label", box, text, described.length > 0 ? letter(place) : "");
     const light = (/** @type {(HTMLElement | undefined)[]} */ lit) => () =>
       [...spans, ...touched].forEach((span) => span?.classList.toggle("lit", lit.includes(span)));
     for (const kind of ["pointerenter", "focusin"]) row.addEventListener(kind, light([mark, ...covering]));
@@ -64,11 +64,14 @@ export function comparison({ id, sentences, rubric, terms, synonyms, language, e
   };
   checklist.addEventListener("change", save);
   const model = make("div.whiteboard.model-answer");
-  if (terms.length > 0) model.append(listenedFor);
+  const outline = sentences.flatMap(({ heading }, at) =>
+    heading ? [told(make("h4.outline-point"), heading, locale), spans[at]] : [spans[at]],
+  );
   if (spans.length > 0)
-    model.append(strongAnswer("An answer you could give tomorrow", ...spans.flatMap((span) => [span, " "])));
-  if (model.querySelector(".point-number"))
-    model.append(make("p.hint", "The numbers show where it covers each point of the checklist."));
+    model.append(make("div.strong-answer.outline", make("h3", "An answer you could give tomorrow"), ...outline));
+  if (model.querySelector(".point-letter"))
+    model.append(make("p.hint", "The letters show where it covers each point of the checklist."));
+  if (terms.length > 0) model.append(listenedFor);
   return {
     element: make("div.comparison", own, model, checklist),
     checklist,
@@ -105,16 +108,16 @@ function grouped(rubric, rows) {
 /**
  * Mark the typed sentences that seem to touch a point, and return each point's mark.
  * @param {HTMLElement} own @param {ModelAnswer["rubric"]} rubric @param {string[][]} synonyms
- * @param {(place: number) => HTMLElement} number
+ * @param {(place: number) => HTMLElement} letter
  * @returns {(HTMLElement | undefined)[]}
  */
-function markOwn(own, rubric, synonyms, number) {
+function markOwn(own, rubric, synonyms, letter) {
   const typed = own.querySelector(TYPED);
   const said = sentencesOf(typed?.textContent ?? "");
   const found = touching(said, rubric, synonyms);
   if (typed === null || found.every((at) => at < 0)) return [];
   const marks = said.map((sentence) => make("mark", sentence.trimEnd()));
-  found.forEach((at, place) => marks[at]?.append(number(place)));
+  found.forEach((at, place) => marks[at]?.append(letter(place)));
   typed.replaceChildren(
     ...said.flatMap((sentence, at) =>
       found.includes(at) ? [marks[at], sentence.slice(sentence.trimEnd().length)] : sentence,

@@ -56,7 +56,7 @@ function fillPicture(box, { picture, run, number, html }) {
   if (number) words.prepend(make("b", number), " ");
   words.classList.toggle("measured-words", Boolean(number));
   markAll(words);
-  box.append(words);
+  if (!picture?.callouts) box.append(words);
   if (!picture) return [];
   figure.dataset.picture = JSON.stringify(picture);
   if (run) figure.dataset.run = JSON.stringify(run);

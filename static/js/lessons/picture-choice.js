@@ -8,7 +8,8 @@ export function choosePicture({ stage, still }, step, { place, playing, has_play
   const sentence = step.querySelector(`[data-sentence="${CSS.escape(item)}"][data-gauge="space-time"]`);
   const when = sentence ? "result" : step.querySelector("[data-space-time]")?.getAttribute("data-space-time");
   const isOver = playing === null && Boolean(item ? items[item] : has_played);
-  const isSpaceTime = place !== "explore" && (when === "always" || (when === "result" && isOver));
+  const needsCluster = place === "explore" || stage.look.callouts.length > 0;
+  const isSpaceTime = !needsCluster && (when === "always" || (when === "result" && isOver));
   document.body.toggleAttribute("data-two-pictures", isSpaceTime && !sentence);
   const next = [step.dataset.step, place, isSpaceTime].join();
   if (next !== situation && still === null) stage.set({ isSpaceTime, operation: null });

@@ -1,7 +1,7 @@
 /** Turns the marks of a sentence, such as `logs` or `votes`, into parts of the diagram. */
 
 /** The topics of a plain lesson that bring the same marks, if their names differ. @type {Record<string, string | string[]>} */
-const TOPICS = { terms: "term", votes: ["heartbeat", "majority"], lag: "replay" };
+const TOPICS = { terms: "term", votes: ["heartbeat", "majority"], lag: "replay", values: "replay" };
 /** More logs than this don't fit as rows. */
 export const ROWS_MAX = 5;
 
@@ -12,20 +12,23 @@ export const ROWS_MAX = 5;
  */
 export const sentenceLook = (marks, gauge, state, step) => ({
   ...step,
-  ...(gauge === "" || gauge === "space-time" ? {} : { gauge, targets: [] }),
+  ...(["", "space-time", "traffic"].includes(gauge) ? {} : { gauge, targets: [] }),
   ...(marks && {
     marks,
     topics: marks.flatMap((mark) => TOPICS[mark] ?? mark),
-    logs: logStyleOf(marks, state, step.logs),
+    shows: [...(step.shows ?? []), ...marks],
+    logs: gauge === "traffic" ? "work" : logStyleOf(marks, state, step.logs),
     hasRowDetails: marks.includes("lag"),
   }),
   dims: false,
 });
 
 /** @param {string[]} marks @param {ClusterState | null} state @param {string} [usual] the step's style */
-export function logStyleOf(marks, state, usual) {
+function logStyleOf(marks, state, usual) {
+  if (marks.includes("table")) return "rows";
   if (!marks.includes("lag") && (!marks.includes("logs") || usual === "none")) return "none";
-  return Object.keys(state?.nodes ?? {}).length > ROWS_MAX ? "columns" : "rows";
+  const isTable = usual === "rows" || state?.search_index !== undefined;
+  return isTable && Object.keys(state?.nodes ?? {}).length <= ROWS_MAX ? "rows" : "columns";
 }
 
 /** List the broken promises. If there are none, say that the two everyday ones hold. @param {ClusterState | null} state */

@@ -1,15 +1,12 @@
-/**
- * Shows a sentence with the run that proves it: the sentence as the caption over the cluster, the measured number
- * under it, and only the marks that the sentence names.
- */
+/** Puts a sentence's run on the stage, with only the marks that it names, and says below it what the run showed. */
 import { announce, watch } from "../../core/announcer.js";
-import { byId, make } from "../../core/dom.js";
+import { address } from "../../core/connection.js";
+import { byId, make, makeButton } from "../../core/dom.js";
 import { lookOf, point } from "../../lessons/focus.js";
-import { withLanguage, told } from "../../lessons/questions.js";
-import { logStyleOf, promiseLines, sentenceLook } from "../../diagram/emphasis/sentence-marks.js";
+import { told } from "../../lessons/questions.js";
+import { promiseLines, sentenceLook } from "../../diagram/emphasis/sentence-marks.js";
 
 export class Evidence {
-  #caption = make("p.sentence-caption");
   #result = watch(make("p.sentence-result"));
   #promises = make("ul.sentence-promises", { "aria-label": "Promises" });
   /** The sentence that the cluster is about, or else the step. @type {HTMLElement | null} */
@@ -21,38 +18,47 @@ export class Evidence {
   constructor(page, topics) {
     this.topics = topics;
     this.page = page;
-    byId("diagram").before(this.#caption);
-    byId("narration").after(this.#result, this.#promises);
+    const open = makeButton("Open in the playground", () => void this.#openPlayground(), {
+      id: "to-playground",
+      className: "quiet-button",
+    });
+    byId("narration").after(make("div.sentence-foot", make("div", this.#result, this.#promises), open));
     byId("diagram").addEventListener("drawn", () => this.#drawPromises());
   }
 
-  /** @param {LessonState} lesson @param {HTMLElement} step */
-  draw({ place, playing, items }, step) {
+  /** @param {LessonState} lesson @param {HTMLElement} step @param {string} [sketched] the sentence that the answer ends on */
+  draw({ place, playing, items }, step, sketched) {
     const id = place?.startsWith("item:") ? place.slice("item:".length) : "";
     /** @type {HTMLElement | null} */
     const sentence = document.querySelector(`.sentences [data-sentence="${CSS.escape(id)}"]`);
-    this.page.stage.set({ hidesIdleClients: this.page.stage.look.isPlain });
+    const isSketch = document.body.dataset.screen === "sketch" && id === sketched && playing === null;
+    const callouts = JSON.parse((isSketch && sentence?.parentElement?.dataset.callouts) || "[]");
+    this.page.stage.set({ hidesIdleClients: this.page.stage.look.isPlain, callouts });
     if ((sentence ?? step) !== this.#subject) this.#show(sentence, step);
-    this.#drawResult(sentence !== null && playing === null ? items[id] : null);
+    this.#drawResult(sentence !== null && playing === null && callouts.length === 0 ? items[id] : null);
   }
 
   /** @param {HTMLElement | null} sentence @param {HTMLElement} step */
   #show(sentence, step) {
     this.#subject = sentence ?? step;
     const { stage, store } = this.page;
-    this.#caption.replaceChildren(...(sentence?.cloneNode(true).childNodes ?? []));
-    withLanguage(this.#caption, sentence?.lang ?? "");
     const focus = step.querySelector("[data-focus]");
     const look = lookOf(focus);
     if (sentence !== null) {
-      announce(sentence.textContent ?? "", sentence.lang);
+      if (document.body.dataset.screen !== "sketch") announce(sentence.textContent ?? "", sentence.lang);
       const { marks = "", gauge = "" } = sentence.dataset;
       document.body.dataset.marks = marks;
       return point(stage, sentenceLook(marks.split(" "), gauge, store.state, look));
     }
     delete document.body.dataset.marks;
-    if (focus === null) look.logs = logStyleOf(["logs"], store.state);
     point(stage, { ...look, topics: this.topics(), marks: null, hasRowDetails: false });
+  }
+
+  async #openPlayground() {
+    const { connection, store, stage } = this.page;
+    const { link, error, says } = await connection.share(store.shownUs);
+    if (!link) return this.page.say(`Couldn’t open this run. ${error?.says ?? says ?? ""}`);
+    location.assign(address(`play?${link}${stage.look.isSpaceTime ? "&picture=space-time" : ""}`));
   }
 
   /** @param {LessonItem | null} item */

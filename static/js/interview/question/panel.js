@@ -40,7 +40,8 @@ export class QuestionPanel extends LessonPanel {
   /** @param {LessonState} lesson */
   drawMore(lesson) {
     this.walkthrough.draw(lesson);
-    this.evidence.draw(lesson, this.current.element);
+    const sketch = this.plan.screens.find(({ kind }) => kind === "sketch");
+    this.evidence.draw(lesson, this.current.element, sketch?.request?.item ?? undefined);
   }
 
   forgetAnswers() {

@@ -19,11 +19,14 @@ const IS_MET = {
   step: (id, { done }) => done.includes(id),
 };
 
+/** The stage that each of these buttons opens. */
+const WAYS_IN = { "walk-through": "Play", "try-first": "Answer", "try-now": "Answer" };
+
 export class Walkthrough {
   /** @type {Screen | null} */
   #screen = null;
-  /** The sentence whose run is hurrying to its result. @type {Screen | null} */
-  #skipped = null;
+  /** True if the candidate went from the start straight to the answer, so that *Back* returns there. */
+  #isWatchingFirst = false;
   /** The screen to show once the server has opened its step. @type {Screen | undefined} */
   #wanted;
   /** The request for another step, until the server has answered it. @type {Promise<void> | null} */
@@ -58,9 +61,15 @@ export class Walkthrough {
       this.#named(root.dataset.step ?? "") ??
       (host.hasAttribute("data-fresh") ? this.screens[0] : this.#firstOf(root.dataset.step ?? ""));
     for (const screen of this.screens)
-      linkTo(screen)?.addEventListener("click", (event) => {
-        event.preventDefault();
-        void this.#open(screen);
+      for (const link of [linkTo(screen), linkTo(screen, "point")])
+        link?.addEventListener("click", (event) => {
+          event.preventDefault();
+          void this.#open(screen);
+        });
+    for (const [id, stage] of Object.entries(WAYS_IN))
+      document.getElementById(id)?.addEventListener("click", () => {
+        this.#isWatchingFirst = stage === "Play";
+        void this.#open(this.screens.find((each) => each.stage === stage) ?? this.screens[0]);
       });
     byId("play-again").addEventListener("click", () => void this.playAgain());
     byId("skip-play").addEventListener("click", () => {
@@ -72,11 +81,8 @@ export class Walkthrough {
   /** Do what the onward button says, and return false if the question is over. */
   async goOn() {
     const way = this.#lesson && this.#wayOn(this.#lesson);
-    if (way?.kind === "result") {
-      this.#skipped = this.#screen;
-      byId("skip-film").click();
-      this.panel.redraw();
-    } else if (way?.kind === "screen") await this.#open(way.screen);
+    if (way?.kind === "result") await this.panel.act({ action: "result", item: this.#screen?.id });
+ else if (way?.kind === "screen") await this.#open(way.screen);
     else return false;
     return true;
   }
@@ -90,7 +96,7 @@ export class Walkthrough {
   #wayOn(lesson) {
     const screen = this.#screen;
     if (screen === null) return null;
-    const isWatching = screen.kind === "sentence" && lesson.playing !== null && this.#skipped !== screen;
+    const isWatching = screen.kind === "sentence" && lesson.playing !== null;
     if (isWatching && "plain" in document.body.dataset) return { kind: "result", words: "Show the result" };
     const later = this.screens.slice(this.screens.indexOf(screen) + 1);
     if (later.length === 0) return null;
@@ -109,7 +115,8 @@ export class Walkthrough {
   /** Go to the next or the previous screen, and return whether there is one. @param {1 | -1} by */
   async move(by) {
     const screen = this.#screen && this.screens[this.screens.indexOf(this.#screen) + by];
-    if (screen) await this.#open(screen);
+    const isToStart = by < 0 && screen?.kind === "compare" && this.#isWatchingFirst;
+    if (screen) await this.#open(isToStart ? this.screens[0] : screen);
     return Boolean(screen);
   }
 
@@ -180,14 +187,13 @@ export class Walkthrough {
 
   /** Put the run that a screen is about on the stage. @param {Screen} screen */
   async #play({ request }) {
-    this.#skipped = null;
     if (request) await this.panel.act(request);
     else if (this.#lesson?.place) await this.panel.act({ action: "restore" });
   }
 
   /** @param {Screen} screen @param {boolean} [takesFocus] */
   #enter(screen, takesFocus = true) {
-    const isSameText = screen.kind === "sentence" && this.#screen?.elements[0] === screen.elements[0];
+    const isSameText = screen.request !== null && this.#screen?.elements[0] === screen.elements[0];
     // Another step has got its entry in the history from the panel.
     const isMove = this.#screen?.step === screen.step;
     this.#screen = screen;
@@ -198,6 +204,7 @@ export class Walkthrough {
       const link = linkTo(each);
       if (link) link.ariaCurrent = each === screen ? "true" : null;
     }
+    markPoint(linkTo(screen));
     this.turns.show(screen);
     const asked = new URLSearchParams(location.search);
     if (screen === this.#firstOf(screen.step)) asked.delete("at");
@@ -212,7 +219,7 @@ export class Walkthrough {
 
   /** @param {Screen} screen @returns {HTMLElement | null | undefined} */
   #headingOf({ kind, step, elements }) {
-    if (kind === "ask" || kind === "compare") return byId("lesson-title");
+    if (["start", "ask", "compare"].includes(kind)) return byId("lesson-title");
     return elements.find((part) => part.matches(".follow-up"))?.querySelector("h3") ?? byId(`title-${step}`);
   }
 
@@ -243,8 +250,8 @@ export class Walkthrough {
     /** @type {HTMLButtonElement} */ (byId("go-back")).disabled = place === 0;
     const go = byId("go-on");
     const isPlaying = lesson.playing !== null;
-    const isReady = !isPlaying && (screen.kind === "compare" || this.#isDone(screen, lesson));
-    go.classList.toggle("primary", isReady);
+    const isReady = screen.kind === "compare" || this.#isDone(screen, lesson);
+    go.classList.toggle("primary", screen.kind === "sentence" || (isReady && !isPlaying));
     byId("skip-play").hidden = screen.kind !== "compare" || this.#afterPlay() === undefined;
     const way = this.#wayOn(lesson);
     if (way === null) {
@@ -264,17 +271,25 @@ export const hasPlan = () =>
 const isTurn = ({ kind }) => kind === "ask" || kind === "follow-up";
 
 /** @param {Screen} screen */
-const isReading = ({ kind, needs }) => ["senior", "cluster"].includes(kind) && needs.length === 0;
+const isReading = ({ kind, needs }) => ["start", "senior", "cluster"].includes(kind) && needs.length === 0;
 
 /** Return the words on the button that leads from one screen to the next. @param {Screen} screen @param {Screen} next */
 function onward(screen, next) {
   if (screen.stage !== next.stage) return next.stage === "Play" ? "Play this answer" : `Next: ${next.stage}`;
-  return { sentence: "Next sentence", "follow-up": "Next follow-up" }[String(next.kind)] ?? "Next";
+  return { sentence: "Next sentence", sketch: "Sum it up", "follow-up": "Next follow-up" }[String(next.kind)] ?? "Next";
 }
 
-/** Return the sentence that a screen plays. @param {Screen} screen @returns {HTMLElement | null} */
-const linkTo = ({ kind, id }) =>
-  kind === "sentence" ? document.querySelector(`.sentences [data-sentence="${CSS.escape(id)}"]`) : null;
+/** Return the sentence that a screen plays, or the heading above it. @param {Screen} screen @param {"sentence" | "point"} part @returns {HTMLElement | null} */
+const linkTo = ({ kind, id }, part = "sentence") =>
+  kind === "sentence" ? document.querySelector(`.sentences [data-${part}="${CSS.escape(id)}"]`) : null;
+
+/** Mark the point of the outline that a sentence belongs to. @param {Element | null} sentence */
+function markPoint(sentence) {
+  let point = sentence;
+  while (point !== null && !point.matches(".outline-point")) point = point.previousElementSibling;
+  for (const each of document.querySelectorAll(".sentences .outline-point"))
+    each.classList.toggle("current", each === point);
+}
 
 /** Return the elements of each part of a step. Its HTML has a comment before each part. @param {HTMLElement} step */
 function partsOf(step) {
