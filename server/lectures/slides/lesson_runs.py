@@ -111,8 +111,9 @@ class LessonRuns:
 
 
 def _sampler(play: LessonPlay, step: Step) -> LagSampler | None:
-    """Start sampling a run's lag, if the step shows it."""
-    if step.focus is None or CHARTS.isdisjoint(step.focus.targets):
+    """Start sampling a run's lag, if the step or the sentence shows it."""
+    is_in_step = step.focus is not None and not CHARTS.isdisjoint(step.focus.targets)
+    if not is_in_step and (play.sentence is None or play.sentence.picture != "behind"):
         return None
     play.attach(sampler := LagSampler())
     return sampler

@@ -15,11 +15,11 @@ from server.lessons.fields import Commands, Fields, as_saved, check_expression
 from server.lessons.marks import NAMED_BY_SENTENCE, named_in
 from server.lessons.measured import VALUE
 
-MARKS = ("logs", "terms", "lag", "votes", "promises", "values", "table", *SUBJECTS)
+MARKS = ("logs", "terms", "lag", "votes", "promises", *SUBJECTS)
 """The marks that the diagram can show for a sentence."""
-PICTURES = ("outage", "load", "lease", "ring", "status", "wait", "leaderless", "traffic", SPACE_TIME)
-"""The gauges that can go with the diagram, and two other pictures: `traffic` fills the nodes' columns with
-their work, and `space-time` replaces the diagram once the sentence has played."""
+PICTURES = ("outage", "load", "lease", "ring", "status", "wait", "leaderless", "behind", "traffic", SPACE_TIME)
+"""The gauges and charts that can go with the diagram, and two other pictures: `traffic` fills the nodes'
+columns with their work, and `space-time` replaces the diagram once the sentence has played."""
 
 
 @dataclass(frozen=True, slots=True)

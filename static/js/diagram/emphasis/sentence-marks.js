@@ -1,7 +1,7 @@
 /** Turns the marks of a sentence, such as `logs` or `votes`, into parts of the diagram. */
 
 /** The topics of a plain lesson that bring the same marks, if their names differ. @type {Record<string, string | string[]>} */
-const TOPICS = { terms: "term", votes: ["heartbeat", "majority"], lag: "replay", values: "replay" };
+const TOPICS = { terms: "term", votes: ["heartbeat", "majority"], lag: "replay" };
 /** More logs than this don't fit as rows. */
 export const ROWS_MAX = 5;
 
@@ -13,6 +13,7 @@ export const ROWS_MAX = 5;
 export const sentenceLook = (marks, gauge, state, step) => ({
   ...step,
   ...(["", "space-time", "traffic"].includes(gauge) ? {} : { gauge, targets: [] }),
+  ...(gauge === "behind" && { gauge: "", targets: ["chart:behind"] }),
   ...(marks && {
     marks,
     topics: marks.flatMap((mark) => TOPICS[mark] ?? mark),
@@ -25,10 +26,8 @@ export const sentenceLook = (marks, gauge, state, step) => ({
 
 /** @param {string[]} marks @param {ClusterState | null} state @param {string} [usual] the step's style */
 function logStyleOf(marks, state, usual) {
-  if (marks.includes("table")) return "rows";
   if (!marks.includes("lag") && (!marks.includes("logs") || usual === "none")) return "none";
-  const isTable = usual === "rows" || state?.search_index !== undefined;
-  return isTable && Object.keys(state?.nodes ?? {}).length <= ROWS_MAX ? "rows" : "columns";
+  return usual === "rows" && Object.keys(state?.nodes ?? {}).length <= ROWS_MAX ? "rows" : "columns";
 }
 
 /** List the broken promises. If there are none, say that the two everyday ones hold. @param {ClusterState | null} state */
