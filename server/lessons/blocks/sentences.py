@@ -15,7 +15,7 @@ from server.lessons.fields import Commands, Fields, as_saved, check_expression
 from server.lessons.marks import NAMED_BY_SENTENCE, named_in
 from server.lessons.measured import VALUE
 
-MARKS = ("logs", "terms", "lag", "votes", "promises", *SUBJECTS)
+MARKS = ("logs", "terms", "lag", "votes", "promises", "leaders", *SUBJECTS)
 """The marks that the diagram can show for a sentence."""
 PICTURES = ("outage", "load", "lease", "ring", "status", "wait", "leaderless", "behind", "traffic", SPACE_TIME)
 """The gauges and charts that can go with the diagram, and two other pictures: `traffic` fills the nodes'

@@ -349,7 +349,8 @@ function hasOwnLanes(state) {
 
 /** Return a state without the losses that a look holds back. @param {ClusterState} state @param {Look} look */
 function shownOf(state, look) {
-  const losses = look.losses === "shown" && (look.isAsking || look.isAsked) ? "delayed" : look.losses;
+  const isPremature = look.isAsking || look.isAsked || look.shows.includes("leaders");
+  const losses = look.losses === "shown" && isPremature ? "delayed" : look.losses;
   if (hasWriters(state, look)) return asEquals(state);
   if (losses === "shown" || (losses === "delayed" && dialectOf(state).hasEquals)) return state;
   const leaders = Object.values(state.nodes).filter(

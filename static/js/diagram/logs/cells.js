@@ -78,7 +78,8 @@ export function drawCell(figure, cell, { width, height }, layout, isInLoss, areM
     layout.detailsWidth > 0 ||
     (gone !== null && height < 28);
   const isHidden = entry !== null && isBookkeeping(entry) && hiddenBy(layout.look).includes("bookkeeping");
-  const isEmpty = entry === null || isHidden || (isInLoss && entry.kind === "noop" && isInTheWay);
+  const coversEvidence = isInLoss || (layout.isStacked && gone !== null);
+  const isEmpty = entry === null || isHidden || (coversEvidence && entry.kind === "noop" && isInTheWay);
   const look = isEmpty
     ? `cell ${gone === null ? "empty" : "dropped"}${isInLoss ? " lost" : ""}`
     : `cell ${entry.kind} term-${termColour(entry.term)} ${isFlushed ? "flushed" : "received"}${isLost ? " lost" : ""}${isStriped ? " unreadable" : ""}${cell.isRecycled ? " recycled" : ""}`;

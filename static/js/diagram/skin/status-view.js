@@ -8,6 +8,9 @@ export function drawStatusView(host, view) {
   host.dataset.for = drawn;
 }
 
+/** Return whether a position is lower than another in its row. @param {string | number} cell @param {(string | number)[]} row */
+const isBehind = (cell, row) => cell !== "" && row.some((other) => Number(other) > Number(cell));
+
 /** @param {StatusView} view */
 function makeView({ title, heads, rows, note = "" }) {
   const table = make(
@@ -18,7 +21,7 @@ function makeView({ title, heads, rows, note = "" }) {
       make(
         "tr",
         make("th", { scope: "row" }, String(name)),
-        ...cells.map((cell) => make("td", String(cell))),
+        ...cells.map((cell) => make("td", String(name).endsWith("_lsn") && isBehind(cell, cells) ? make("mark", String(cell)) : String(cell))),
       ),
     ),
   );
