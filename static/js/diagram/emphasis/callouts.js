@@ -12,10 +12,10 @@ import { spotOf } from "./spots.js";
 const TEXT_SIZE = 13;
 const LINE_HEIGHT = 15;
 const RADIUS = 10;
-/** How far from its place a callout may stand. Each step further costs 1. */
-const DISTANCES = [12, 22, 34, 48, 64, 84];
+/** How far from its place a callout may stand, the best first. */
+const DISTANCES = [12, 5, 22, 34, 48, 64, 84];
 /** A number without its words is the last resort. */
-const BARE_COST = 14;
+const BARE = { lines: /** @type {string[]} */ ([]), width: 2 * RADIUS, height: 2 * RADIUS, cost: 14 };
 
 /**
  * Draw the callouts in the room that the picture's own marks and labels have left.
@@ -28,9 +28,11 @@ export function drawCallouts(layer, callouts, layout, space, findSpot) {
   placer.lines = [...space.lines];
   callouts.forEach(({ at, text }, place) => {
     const target = boxAt(at, layout, findSpot);
-    const found = target && placer.find(formsOf(text), anchorsAround(target), Infinity);
+    // On a phone, words would stand beside the wrong node. The outline is right below.
+    const forms = layout.isNarrow ? [BARE] : [...formsOf(text), BARE];
+    const found = target && placer.find(forms, anchorsAround(target), Infinity);
     if (!target || !found) return;
-    const tip = nearest(target, centreOf(found));
+    const tip = (at.startsWith("node:") ? onCircle : nearest)(target, centreOf(found));
     const tail = nearest(found, tip);
     placer.placed.push(padded(found, 2));
     const { x, y, width, height, lines } = found;
@@ -67,17 +69,16 @@ function boxAt(place, layout, findSpot) {
   return entry ?? columnOf(layout, name);
 }
 
-/** Return the ways to write a callout: on one line, on two, or as its number alone. @param {string} text */
+/** Return the ways to write a callout: on one line, or on two. @param {string} text */
 function formsOf(text) {
   const words = text.split(" ");
   const splits = words.slice(1).map((_, at) => [words.slice(0, at + 1), words.slice(at + 1)]);
-  const worded = [[words], ...splits].map((rows) => {
+  return [[words], ...splits].map((rows) => {
     const lines = rows.map((row) => row.join(" "));
     const width = Math.max(...lines.map((line) => textWidth(line, `600 ${TEXT_SIZE}px ${SANS}`)));
     const cost = lines.length - 1 + width / 200;
     return { lines, width: width + 2 * RADIUS + 11, height: lines.length * LINE_HEIGHT + 5, cost };
   });
-  return [...worded, { lines: [], width: 2 * RADIUS, height: 2 * RADIUS, cost: BARE_COST }];
 }
 
 /** @param {Box} box @returns {import("../layout/placer.js").Anchor[]} */
@@ -102,3 +103,10 @@ const nearest = ({ x, y, width, height }, point) => ({
   x: clamp(x, point.x, x + width),
   y: clamp(y, point.y, y + height),
 });
+
+/** Return the nearest point of the circle that fills a box. @param {Box} box @param {Point} point */
+function onCircle(box, point) {
+  const { x, y } = centreOf(box);
+  const part = box.width / 2 / Math.hypot(point.x - x, point.y - y);
+  return { x: x + part * (point.x - x), y: y + part * (point.y - y) };
+}
