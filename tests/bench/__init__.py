@@ -31,6 +31,7 @@ aren't tests: a missed target shows up as ✗ in the table and in the exit statu
 - `lecture.py`: how fast a full hall votes and hears of a press, compared with `bare_hall.py`; its phones are
   in `websockets.py`.
 - `presenting.py`: how soon a standard figure is on the wall.
+- `walkthrough.py`: how soon an interview answer's next sentence moves.
 - `premises.py`: how soon a lesson's step shows its resting picture.
 - `turning.py`: how soon the wall turns a PDF's page, compared with pdf.js alone.
 - `homework.py`: how fast a large class hands in and its results open, compared with `bare_homework.py`.
@@ -75,6 +76,7 @@ from . import (
     turning,
     typing_ahead,
     undoing,
+    walkthrough,
     workers,
 )
 from .report import Row, format_table
@@ -107,6 +109,7 @@ PARTS: dict[str, Callable[[], list[Row]]] = {
     "phone": slow_phone.phone,
     "lecture": lecture.lecture,
     "present": presenting.present,
+    "walkthrough": walkthrough.walk_through,
     "premises": premises.open_steps,
     "pdf": turning.turn,
     "homework": homework.homework,

@@ -311,6 +311,7 @@ def test_every_kind_of_item_reports_and_the_teacher_can_edit_and_remove(campus: 
         expect(page.locator("#open-site-menu")).to_be_in_viewport(ratio=1)
     learner.try_settings(learner.step.locator(".tries"))
     learner.open(f"{link}/{items[1]}")
+    press(page, "Let me try first")
     page.locator("#turn textarea").fill(OWN_WORDS)
     press(page, "That’s my answer")
     page.locator("#to-homework").press("Enter")

@@ -13,6 +13,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Page, WebSocketRoute, expect
 
+from server.rooms.catalogue import ours
 from tests.browser.conftest import MakeContext
 from tests.support.browser import journeys
 from tests.support.browser.journeys import TYPED, button, result_of
@@ -42,18 +43,18 @@ test_a_question_is_answered_compared_and_played = journeys.test_a_question_is_an
 def test_the_checklist_marks_a_sentence_and_a_new_tab_keeps_the_ticks(page: Page) -> None:
     """Nothing is ticked for the candidate, and the words stay with their tab."""
     words = "<b>Well</b>. Followers are lagging. Then nothing."
-    Learner(page).open("/interview/usual")
+    Learner(page).open("/interview/usual?step=say&at=question")
     page.get_by_role("textbox", name="Your answer").fill(words)
     button(page, "That’s my answer").press("Enter")
-    expect(page.locator(".own-answer p")).to_have_text(words.replace("lagging.", "lagging.2"))
+    expect(page.locator(".own-answer p")).to_have_text(words.replace("lagging.", "lagging.b"))
     expect(page.get_by_role("checkbox", checked=True)).to_have_count(0)
     point = page.get_by_role("checkbox", name="I mentioned lag.")
     expect(point).to_have_accessible_description(re.compile("^You wrote: “Followers are lagging.”"))
     point.check()
-    expect(page.locator(".own-answer mark.lit")).to_have_text("Followers are lagging.2")
+    expect(page.locator(".own-answer mark.lit")).to_have_text("Followers are lagging.b")
 
     other = page.context.new_page()
-    Learner(other).open("/interview/usual")
+    Learner(other).open("/interview/usual?step=say&at=question")
     for stage in ("Answer", "Compare"):
         expect(button(other, f"{stage}, done")).to_be_visible()
     expect(other.get_by_role("textbox", name="Your answer")).to_have_value("")
@@ -61,17 +62,17 @@ def test_the_checklist_marks_a_sentence_and_a_new_tab_keeps_the_ticks(page: Page
 
 def test_a_phone_leads_to_the_checklist_and_an_unseen_one_scores_nothing(make_context: MakeContext) -> None:
     page = make_context(viewport=WINDOWS["phone"]).new_page()
-    Learner(page).open("/interview/usual")
+    Learner(page).open("/interview/usual?step=say&at=question")
     page.get_by_role("textbox", name="Your answer").fill("A follower can lag.\n" * 20)
     button(page, "That’s my answer").click()
     expect(button(page, "Score my answer")).to_be_visible()
     expect(page.locator("#go-on")).to_be_hidden()
     stages = page.get_by_role("combobox", name="Stage")
-    stages.select_option(index=0)
+    stages.select_option(index=1)
     expect(page.get_by_role("textbox", name="Your answer")).to_be_visible()
     assert page.evaluate("JSON.parse(localStorage.progress ?? '{}').drills?.usual") is None
 
-    stages.select_option(index=1)
+    stages.select_option(index=2)
     press(button(page, "Score my answer"))
     expect(page.get_by_role("checkbox").first).to_be_focused()
     expect_in_sight(page.get_by_role("checkbox").last)
@@ -122,7 +123,7 @@ def test_a_score_from_an_earlier_checklist_stays_and_marks_only_the_same_points(
 
 @pytest.mark.parametrize("last", ["Answer", "Compare"])
 def test_the_stage_chosen_last_stays_even_if_another_was_on_its_way(page: Page, last: str) -> None:
-    Learner(page).open("/interview/handle-failover")
+    Learner(page).open("/interview/handle-failover?step=say&at=question")
     expect(page.get_by_role("textbox", name="Your answer")).to_be_visible()
     choose = """(buttons, names) => new Promise((arrived) => {
       document.addEventListener('lesson:step', () => arrived());
@@ -167,16 +168,16 @@ def test_play_is_stepped_with_one_button_or_skipped(page: Page) -> None:
     page.request.get("/stop-clock")
     button(page, "Play this answer").click()
     button(page, "Show the result").click()
-    expect(page.locator("#speed")).to_have_value("20")
-    first = page.locator(".sentences a").first.inner_text()
-    expect(page.locator(".sentence-caption")).to_have_text(first)
+    expect(page.locator(".sentence-result")).not_to_be_empty()
+    first = page.locator(".sentences > a").first.inner_text()
+    expect(page.locator(".sentences [aria-current]")).to_have_text(first)
     button(page, "Next sentence").click()
     expect(button(page, "Show the result")).to_be_visible()
-    expect(page.locator(".sentence-caption")).not_to_have_text(first)
+    expect(page.locator(".sentences [aria-current]")).not_to_have_text(first)
 
 
 def test_the_model_answer_comes_after_the_prediction_and_a_seniors_notes_after_the_quiz(page: Page) -> None:
-    learner = Learner(page).open("/interview/handle-failover")
+    learner = Learner(page).open("/interview/handle-failover?step=say&at=question")
     button(page, "Skip").click()
     expect(learner.step.locator(".predict")).to_be_visible()
     expect(page.locator(".model-answer:visible, .sentences:visible")).to_have_count(0)
@@ -189,29 +190,51 @@ def test_the_model_answer_comes_after_the_prediction_and_a_seniors_notes_after_t
     expect(page.locator(".senior")).to_be_visible()
 
 
-def test_the_high_watermarks_name_makes_room_for_the_note_about_lost_writes(page: Page) -> None:
-    Learner(page).open("/interview/handle-failover?step=hidden&at=returns")
-    hurry(page)
-    expect(page.locator(".sentence-result")).not_to_be_empty(timeout=LONG_MS)
-    expect(page.locator(".rows .note")).to_be_visible()
-    expect(page.locator(".watermark-name").filter(has_text="watermark")).to_be_hidden()
+def test_watching_earns_no_score_and_ends_on_a_moment_for_the_playground(page: Page) -> None:
+    Learner(page).open("/interview/usual")
+    page.request.get("/stop-clock")
+    for name in ("Walk me through it", "Show the result", "← Back", "Walk me through it", "Show the result"):
+        press(button(page, name))
+    expect(page.get_by_text("A follower can lag.").locator("visible=true")).to_have_count(1)
+    expect(page.get_by_text("A leader can die.")).to_be_hidden()
+    for name in ("Next sentence", "Show the result", "Sum it up"):
+        press(button(page, name))
+    expect(page.locator(".callout")).to_have_count(2)
+    assert not page.evaluate("JSON.parse(localStorage.progress).drills")
+    press(button(page, "Open in the playground"))
+    expect(page).to_have_url(re.compile("/play"))
+    expect(page.locator(".stacks .cell").get_by_text("y=2")).to_have_count(2)
+    page.go_back()
+    expect(page.locator(".callout")).to_have_count(2)
+    press(button(page, "Now let me try"))
+    expect(page.get_by_role("timer")).to_be_visible()
+
+
+@pytest.mark.parametrize("window", ["laptop", "phone"])
+def test_each_of_our_sketches_has_all_its_numbers(make_context: MakeContext, window: str) -> None:
+    page = make_context(viewport=WINDOWS[window]).new_page()
+    for question in ours().library.interview.values():
+        if question.sketch.callouts:
+            page.goto(f"/interview/{question.id}?step=answer&at=answer.sketch")
+            expect(page.locator(".callout:visible")).to_have_count(len(question.sketch.callouts))
 
 
 def test_a_question_starts_bare_and_can_be_started_over(page: Page) -> None:
     learner = Learner(page).open("/interview/usual?step=more&at=when")
     learner.try_all(page.locator(".quiz"))
-    learner.open("/interview/usual")
+    learner.open("/interview/usual?step=say&at=question")
     field = page.get_by_role("textbox", name="Your answer")
     field.fill(TYPED)
     lesson_tool(page, "Start over").click()
     with page.expect_navigation():
         button(page, "Clear all answers?").click()
+    button(page, "Let me try first").click()
     expect(field).to_have_value("")
 
 
 def test_the_clock_pauses_and_counts_on_after_zero(page: Page) -> None:
     page.clock.install()
-    Learner(page).open("/interview/usual")
+    Learner(page).open("/interview/usual?step=say&at=question")
     button(page, "Pause").click()
     before = page.get_by_role("timer").inner_text()
     page.clock.fast_forward(10_000)
@@ -230,8 +253,9 @@ def test_an_older_file_opens_whatever_the_order_of_its_steps(page: Page) -> None
     """The bare question comes first even so, and a task has the controls that it needs."""
     learner = Learner(page).open("/interview/older")
     expect(page.locator(".stage-bar nav button")).to_have_text(
-        ["Answer", "Compare", "Try it", "Follow-ups", "Play"]
+        ["Start", "Answer", "Compare", "Try it", "Follow-ups", "Play"]
     )
+    button(page, "Let me try first").click()
     expect(page.get_by_role("textbox", name="Your answer")).to_be_visible()
     learner.open("/interview/older?step=first")
     button(page, "Kill leader").click()
@@ -260,12 +284,12 @@ def test_on_a_phone_the_sentence_its_evidence_and_the_way_on_share_the_screen(
     result_of(page, "A leader has a limit.")
     expect(page.locator(".sentence-result")).to_contain_text("22 writes")  # In four seconds.
     expect(page.locator(".load-gauge")).to_contain_text(re.compile(r"20/s offered\s*5\.5/s served"))
-    for part in (".sentence-caption", "#diagram", ".sentence-result", ".load-gauge", "#go-on"):
+    for part in (".sentences [aria-current]", "#diagram", ".sentence-result", ".load-gauge", "#go-on"):
         expect(page.locator(part)).to_be_in_viewport(ratio=0.99)
-    page.get_by_role("combobox", name="Stage").select_option(label="Follow-ups · 5 of 6")
+    page.get_by_role("combobox", name="Stage").select_option(label="Follow-ups · 6 of 7")
     expect(page.get_by_role("timer")).to_be_visible()
     button(page, "← Back").click()
-    expect(page.locator(".sentence-caption")).to_be_visible()
+    expect(page.locator(".sentences [aria-current]")).to_be_visible()
 
 
 @pytest.mark.parametrize(("width", "theme"), [(360, "dark"), (1280, "light")])
@@ -273,7 +297,16 @@ def test_the_checker_finds_nothing_on_any_screen(
     make_context: MakeContext, axe: str, width: int, theme: str
 ) -> None:
     page = make_context(viewport={"width": width, "height": 800}, color_scheme=theme).new_page()
-    for query in ("say&at=compare", "answer&at=fails", "hidden", "more", "more&at=senior", "more&at=when"):
+    for query in (
+        "say",
+        "say&at=compare",
+        "answer&at=fails",
+        "answer&at=answer.sketch",
+        "hidden",
+        "more",
+        "more&at=senior",
+        "more&at=when",
+    ):
         Learner(page).open(f"/interview/usual?step={query}")
         if page.locator("body[data-screen=sentence]").count():
             result_of(page, page.locator(".sentences [aria-current]").inner_text())
@@ -294,11 +327,12 @@ def test_a_translated_question_can_be_embedded_and_printed(page: Page, folder: P
 
     until(page, is_translated)
     Learner(page).open("/embed/usual?language=de")
+    button(page, "Let me try first").click()
     button(page, "Skip").click()
     expect(page.locator(".model-answer [lang=de]")).to_contain_text(german)
     button(page, "Play this answer").click()
     result_of(page, german)
-    expect(page.locator(".sentence-caption")).to_have_attribute("lang", "de")
+    expect(page.locator(".sentences [aria-current]")).to_have_attribute("lang", "de")
     page.goto("/interview/usual/print?answers&language=de")
     expect(page.locator("[lang=de] .together", has_text=german)).to_contain_text("2 writes never reached C.")
 

@@ -72,6 +72,7 @@ def test_a_summary_opens_at_its_heading_below_the_title(learner: Learner) -> Non
 def test_back_goes_a_screen_back_in_a_question(learner: Learner) -> None:
     page = learner.open("/interview/handle-failover").page
     body = page.locator("body")
+    page.get_by_role("button", name="Let me try first").click()
     page.get_by_role("button", name="That’s my answer").click()
     expect(body).to_have_attribute("data-screen", "cluster")
     for stage, screen in (("Compare", "compare"), ("Play", "sentence")):

@@ -94,7 +94,7 @@ def test_a_lesson(student: Listener, server: Server) -> None:
 
 
 def test_an_interview_question(student: Listener, server: Server) -> None:
-    student.open(f"{server.url.rstrip('/')}/interview/{QUESTION}", "my answer")
+    student.open(f"{server.url.rstrip('/')}/interview/{QUESTION}?step=say&at=question", "my answer")
     student.go_to("heading level 1", "h")
     student.go_to("my answer")
     student.press("Return", "heading level 2")

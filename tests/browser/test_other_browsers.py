@@ -104,13 +104,14 @@ def test_a_prediction_gets_its_verdict(window: Window, server: Server) -> None:
 
 def test_an_interview_answer_is_compared_and_played(window: Window, server: Server) -> None:
     open_cluster(window, server, "/interview/handle-failover")
+    window.click("button", "Let me try first")
     window.click("#lesson textarea")
     window.press(*"vote")
     window.click("button", "That’s my answer")
     window.click(".stage-bar button", "Compare")
     window.see(".own-answer", "vote")
     window.click("button", "Play this answer")
-    window.see(".sentence-caption:not(:empty)")
+    window.see(".sentences [aria-current]")
     window.run(HURRY)
     window.see(".sentence-result:not(:empty)")
 

@@ -128,6 +128,7 @@ def test_a_senior_comes_after_the_follow_ups_and_quizzes() -> None:
         more="senior:senior follow-up:f1 text follow-up:f2 quiz:q",
     )
     assert [(each["kind"], each["id"], each["parts"]) for each in screens_of(lesson)] == [
+        ("start", "start", []),
         ("ask", "question", [0]), ("compare", "compare", []), ("sentence", "a", [0]), ("sentence", "b", [0]),
         ("cluster", "bet", [0, 1, 2, 3]), ("follow-up", "f1", [1, 2]), ("follow-up", "f2", [3]),
         ("quiz", "q", [4]), ("senior", "senior", [0]),
@@ -139,14 +140,14 @@ def test_our_questions_show_the_model_answer_only_after_their_predictions() -> N
     for lesson in ours().library.interview.values():
         plan = page_plan(lesson)
         stages = [stage for stage, _ in groupby(each["stage"] for each in plan["screens"])]
-        assert stages[:4] == ["Answer", "Predict", "Compare", "Play"], lesson.id
+        assert stages[:5] == ["Start", "Answer", "Predict", "Compare", "Play"], lesson.id
         assert "compare" not in [plan["screens"][step["screen"]]["kind"] for step in plan["steps"]]
 
 
 def test_a_first_step_with_something_to_do_comes_after_the_bare_question() -> None:
     """Its address leads to its first screen."""
     plan = page_plan(question(all="text activity:bet quiz:q sentence:a text"))
-    assert [each["parts"] for each in plan["screens"]] == [[], [], [0, 1, 2], [3, 4]]
+    assert [each["parts"] for each in plan["screens"]] == [[], [], [], [0, 1, 2], [3, 4]]
     assert plan["screens"][plan["steps"][0]["screen"]]["id"] == "bet"
 
 

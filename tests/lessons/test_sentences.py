@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -15,7 +16,7 @@ from server.lessons.check.player import Player, play_lesson
 from server.lessons.fields import LessonError
 from server.lessons.library import Library
 from server.lessons.play import LessonPlay
-from server.lessons.requests import start_of
+from server.lessons.requests import LessonRequest, plan, start_of
 from server.lessons.results import sentence_result
 from server.lessons.translation import texts_of
 from server.rooms.catalogue import Catalogue, ours
@@ -285,7 +286,7 @@ def warnings(path: Path, text: str) -> list[str]:
         ("core: true, ", "", "the core of the answer earns 0 of 1 point, which is less than half."),
         ("[ number ]", "[ number, nubmer ]", "the rubric has no point 'nubmer'. Points: number."),
         ("One node orders writes.", "word " * 201, "has 201 words; at most 200"),
-        ('number: "{lost} {write|writes}"', "", "one: give each sentence the one `number`"),
+        ("covers:", "heading: A heading of far too many words\n    covers:", "one: shorten the `heading`"),
         ("{lost} {write|writes}", "one write", "exactly one measured value in braces, but has 0"),
         ("{lost} {write|writes}", "{lost} and {lost} of {acknowledged}", "but has 2"),
         ("{lost} {write|writes}", "{log(B).last} {write|writes}", "use the form log(B).writes"),
@@ -339,3 +340,52 @@ def test_the_check_counts_only_what_it_checks(tmp_path: Path, monkeypatch: pytes
     player = Player(found, found.interview["ask"])
     player.play()
     assert player.assertions == len(made) > 0
+
+
+SECOND = """  - id: two
+    say: "The next write works."
+    continues: true
+    play: [ "write y 2 to leader", "wait until last_write.ok" ]
+    expect: "lost == 1 and acknowledged == 2"
+"""
+
+
+def test_a_sentence_continues_from_the_very_moment_at_which_the_last_one_ended(tmp_path: Path) -> None:
+    first = played(tmp_path, LOSS + SECOND)
+    question = first.session.lesson
+    start = start_of(question, question.steps[0], {}, "item:two")
+    second = LessonPlay(start, question, question.steps[0], first.library)
+    assert (second.now_us, second.state["nodes"]) == (first.now_us, first.state["nodes"])
+    second.perform(question.sentence("two").act)
+    assert second.session.memory.items == {"two": True}
+
+
+def test_a_result_opens_where_the_sentence_would_have_ended(tmp_path: Path) -> None:
+    watched = played(tmp_path, LOSS + "    marks: [outage]")
+    wanted = plan(watched.library, LessonRequest("result", item="one"), watched, {})
+    opened = Catalogue(watched.library).start_lesson(replace(wanted.start, memory={}), "ask")
+    assert wanted.holds
+    assert (opened.now_us, opened.state["gauges"]) == (watched.now_us, watched.state["gauges"])
+    assert opened.session.memory.values == watched.session.memory.values
+
+
+@pytest.mark.parametrize(
+    ("more", "says"),
+    [
+        ("    continues: true", "the first sentence has no run to continue"),
+        (SECOND + "    set: { nodes: 5 }", "leave out `use` and `set`"),
+        ("sketch: gone", "sketch"),
+        ('callouts: [ { at: "node:A", text: leads } ]', "give one for each `heading`. That makes 0, not 1"),
+        ("callouts: [ { at: A, text: leads } ]", "name a place such as node:A"),
+    ],
+)
+def test_a_wrong_outline_is_refused_with_a_sentence(tmp_path: Path, more: str, says: str) -> None:
+    (broken,) = Library([folder(tmp_path, interview__ask=text_of(LOSS + more))]).broken
+    assert says in broken.says
+
+
+def test_our_answers_are_outlines_and_the_basic_and_essential_ones_have_a_sketch() -> None:
+    for question in ours().library.interview.values():
+        headings = [item.heading for item in question.short_answer if item.heading]
+        assert 3 <= len(headings) <= 5, question.id
+        assert bool(question.sketch.callouts) == (question.is_first or question.source == "seed"), question.id

@@ -270,8 +270,8 @@ def button(page: Page, name: str) -> Locator:
 
 
 def result_of(page: Page, sentence: str) -> Locator:
-    """Wait until a sentence is the caption and has been played to its end. Return what it measured."""
-    expect(page.locator(".sentence-caption")).to_have_text(sentence)
+    """Wait until a sentence is the current one and has been played to its end. Return what it measured."""
+    expect(page.locator(".sentences [aria-current]")).to_have_text(sentence)
     hurry(page)
     expect(page.locator(".sentence-result")).not_to_be_empty(timeout=LONG_MS)
     return page.locator(".sentence-result")
@@ -279,6 +279,9 @@ def result_of(page: Page, sentence: str) -> Locator:
 
 def test_a_question_is_answered_compared_and_played(page: Page) -> None:
     Learner(page).open("/interview/usual")
+    expect(page.locator("#diagram .node").first).to_be_visible()
+    expect(page.get_by_role("timer")).to_have_count(0)
+    button(page, "Let me try first").press("Enter")
     expect(page.get_by_role("timer")).to_have_text(re.compile(r"^1:[0-3]\d$"))
     for hidden in (page.locator("#diagram"), page.get_by_text("A follower can lag.")):
         expect(hidden).to_be_hidden()
@@ -288,7 +291,7 @@ def test_a_question_is_answered_compared_and_played(page: Page) -> None:
 
     expect(page.get_by_role("checkbox", checked=False)).to_have_count(2)
     page.get_by_role("checkbox", name="I mentioned lag.").check()
-    expect(page.locator(".model-answer .lit")).to_have_text(["A follower can lag.2"])
+    expect(page.locator(".model-answer .lit")).to_have_text(["A follower can lag.b"])
     assert page.evaluate("JSON.parse(localStorage.progress).drills.usual.missed") == ["failure"]
     assert page.evaluate(DONE_STEPS) == ["usual/say@1"]
     page.reload()
@@ -297,12 +300,15 @@ def test_a_question_is_answered_compared_and_played(page: Page) -> None:
 
     button(page, "Play this answer").press("Enter")
     expect(result_of(page, "A follower can lag.").locator("b")).to_have_text("2 writes")
-    expect(page.locator('.row-details[data-log="C"] .lag')).to_have_text("2 behind")
+    expect(page.locator(".stacks").get_by_text("2 behind")).to_be_visible()
     expect(page.locator(".client:visible")).to_have_count(1)
     button(page, "Next sentence").press("Enter")
     result_of(page, "A leader can die.")
     expect(page.locator(".outage")).to_contain_text("Electing")
     expect(page.locator(".log, .rows")).to_have_count(0)
     expect(button(page, "Play, done")).to_be_visible()
+    button(page, "Sum it up").press("Enter")
+    expect(page.locator(".callout .number")).to_have_text(["1", "2"])
+    expect(page.locator(".outline > :visible")).to_have_text(["Lag", "Failure"])
     expect(page.locator("#go-on")).to_have_text("Next: What it hides")
     assert "kill A" not in page.locator("#main").inner_text()

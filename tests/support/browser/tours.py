@@ -97,6 +97,8 @@ def challenge(page: Page) -> Iterator[str]:
 
 def question(page: Page) -> Iterator[str]:
     Learner(page).open("/interview/handle-failover")
+    yield "opened"
+    page.get_by_role("button", name="Let me try first").click()
     yield "asked"
     page.get_by_role("textbox", name="Your answer").fill("A follower takes over.")
     page.get_by_role("button", name="That’s my answer").click()
