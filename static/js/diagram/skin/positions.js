@@ -75,7 +75,6 @@ export class Positions {
       if (skin?.fetches && edge && node === subject && hidesPositions && logs.besideOf)
         space.offer(figure.name, {
           kind: "position",
-          size: 13,
           wordings: ["← high watermark", "← watermark"],
           anchors: logs.besideOf(node, edge.index).map((at) => ({ ...at, y: at.y + drop })),
         });
