@@ -178,7 +178,7 @@ def test_every_design_of_a_shipped_case_passes_the_check(name: str) -> None:
 def test_a_case_opens_on_traffic_that_gives_no_design_away(name: str, is_full: bool) -> None:
     run = finished(ours().library.design_cases[name], "today", {})
     assert run.report["caption"]
-    assert not run.state["regions"]
+    assert "regions" not in run.state
     assert {each["kind"] for each in run.state["traffic"]["flows"]} == {"write", "read"}
     assert (run.state["nodes"]["A"]["requests_waiting"] > 50) == is_full
 
