@@ -58,7 +58,6 @@ order:
     minutes: 6
     notes: |
       Waiting for nobody loses orders. Waiting for everybody is synchronous replication, and it stops the shop. The compromise is a majority, or quorum.
-      The run is drawn as a space-time diagram: each node has a line, time runs to the right, and an arrow is a message.
       After the result, ask: “Can two groups of three, out of five nodes, have nobody in common?” They can't, and that's why a majority works.
       You should be 35 minutes in at the end of this. If you're late, skip the next item.
 

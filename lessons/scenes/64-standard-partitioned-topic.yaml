@@ -31,13 +31,10 @@ script:
   - wait 1s
   - expect lost == 0
   - stop: The controller gives that partition to a broker that has a copy.
-  - write y 2
-  - wait until last_write.ok
-  - wait 1s
 predict:
   premise: "Each broker leads one partition, and has a copy of all three."
   ask: "B dies. How many partitions get a new leader?"
-  measure: { probe: "node(A).leads + node(C).leads - 2", means: "Only {x} partition changed its leader, and it takes writes again." }
+  measure: { probe: "node(A).leads + node(C).leads - 2", means: "Only {x} partition changed its leader, and no record is lost." }
   options:
     - { id: a, text: "None", match: "x == 0", why: "The partition that B led needed one." }
     - { id: right, text: "One", match: "x == 1", why: "B only followed in the other two." }

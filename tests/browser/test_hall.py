@@ -344,3 +344,5 @@ def test_a_small_phone_shows_all_four_options(device: Devices) -> None:
             phone.vote(1)
             last = phone.option(4).bounding_box()
             assert last["y"] + last["height"] <= phone.receipt.bounding_box()["y"]
+            for page in (*laptop.pages, *small.pages):
+                page.close()

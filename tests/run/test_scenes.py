@@ -104,6 +104,7 @@ def told(run: Run) -> str:
     operations aren't notable."""
     lines = [f"{run.scenario.title} (seed {run.scenario.seed})"]
     is_busy = run.event_count > BUSY_EVENTS or (run.state["shards"] and tiers.is_busy(run.scenario))
+    is_busy = is_busy or len(run.state["operations"]) >= BUSY_OPERATIONS
     for event in run.simulation.trace:
         tell = None if is_busy and isinstance(event, TRAFFIC) else TELLERS.get(type(event))
         text = tell(event) if tell else None
@@ -161,6 +162,7 @@ TELLERS: dict[type[Event], Callable[[Any], str | None]] = {
     events.OperationEnded: _ended,
 }
 """Descriptions of notable events. Kinds that aren't listed, or that return None, are left out."""
+BUSY_OPERATIONS = 200
 BUSY_EVENTS = 10_000
 TRAFFIC = (
     events.EntryAppended, events.EntryReceived, events.CommitAdvanced, events.OperationStarted,

@@ -32,7 +32,7 @@ def key_moments(steps: Sequence[StepFrame], end_us: int, authors: Container[str 
     ends_us = [step["at_us"] - 1 for step, _ in captions[1:]] + [end_us]
     for (step, cues), next_us in zip(captions, ends_us, strict=False):
         name, first, until_us = step["name"], cues[0], min(next_us, cues[-1]["until_us"] - 1)
-        texts = [cue.get("named", cue["text"]) for cue in cues]
+        texts = [cue.get("named") or cue["text"] for cue in cues]
         is_repeated = bool(changes) and changes[-1].sentence.endswith(texts[0])
         if len(texts) > 1 and (is_repeated or name.startswith("entry.")):
             del texts[0]

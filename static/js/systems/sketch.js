@@ -219,7 +219,8 @@ export class Sketch {
       condense(text(group, label, "label", 0, box.y + 14, 12), width - 2, 12);
     }
     const mark = cells.findLast((cell) => cell.mark !== "")?.mark;
-    if (mark) text(root, MARKS[mark], `sketch-mark ${mark}`, 0, bottom + 13, 11.5);
+    const overhang = mark ? Math.max(0, textWidth(MARKS[mark], `700 12px ${SANS}`) / 2 - x) : 0;
+    if (mark) text(root, MARKS[mark], `sketch-mark ${mark}`, overhang, bottom + 13, 11.5);
     else text(root, log, "sketch-log", 0, bottom + 13, 12);
   }
 }

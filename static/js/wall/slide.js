@@ -204,12 +204,10 @@ export class SlideView {
     const beside = `${layout}-beside`;
     this.#fit(layout);
     if (layout === "image") return this.#text.offsetHeight > BELOW_IMAGE_PX ? this.#fit(beside) : undefined;
+    if (!(beside in LAYOUTS)) return;
     // A slider's values have its question as their kicker.
     const ask = slide.question?.ask ?? (slide.picture?.track && slide.kicker);
     const isTight = this.#box.clientHeight < neededPx;
-    if (layout === "moment" && isTight && slide.picture?.until_ms !== undefined)
-      this.#kicker.hidden = this.#title.hidden = true;
-    if (!(beside in LAYOUTS)) return;
     // Time runs across the wall, so a space-time figure keeps the width, and the words give way.
     const { is_space_time: isSpaceTime, is_moment: isMoment } = slide.picture ?? {};
     if ((isSpaceTime || isOutcome(slide)) && slide.answer?.right.length === 1) {
