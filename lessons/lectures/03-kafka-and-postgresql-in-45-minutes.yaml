@@ -25,6 +25,7 @@ order:
     minutes: 14
     notes: |
       Teach the picture first: each machine's log is stacked below it, and the moving dots are heartbeats. A striped entry can't be read yet.
+      A number beside a log is a position in it: PostgreSQL says LSN, and Kafka says offset.
       A system that can't make its second copy has three choices: go on, wait or refuse. Don't list them yet.
       MySQL comes first, to show one of them. Two votes bring out the others, and a third compares them.
       Fill in the second row. Then ask which choice people would want for payments, and which for page views.
