@@ -178,9 +178,9 @@ do: [ "wait 1s", "expect setting(session-timeout) == 3s" ]
     [
         (LABELLED, "lesson", "bet: write `means` as a sentence, with {x}"),
         (LABELLED.replace("Followers that", "{x}, then {y}"), "lesson", "name that run with `versus`"),
-        (INTERVIEW.replace("{leader} took {acknowledged}", "One"), "interview", "one: say what the run"),
+        (INTERVIEW.replace("measured:", "#"), "interview", "one: say what the run"),
     ],
-    ids=["label", "no other run", "no value"],
+    ids=["label", "no other run", "no result"],
 )
 def test_a_newer_rule_never_stops_a_file_from_loading(text: str, kind: str, says: str) -> None:
     """The file loads, and the rule is a warning."""
