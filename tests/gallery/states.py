@@ -23,7 +23,7 @@ class State(NamedTuple):
     act: Callable[[Visitor], object] | None = None
     diagrams: str = ".diagram"
     is_calm: bool = False
-    """Whether to ask for reduced motion, with which a page that plays by itself shows a still."""
+    """True to turn on reduced motion, so that a page shows a still instead of playing."""
 
 
 def link(settings: str, commands: str, at_ms: int, path: str = "/play") -> str:

@@ -300,7 +300,7 @@ def test_a_question_is_answered_compared_and_played(page: Page) -> None:
 
     button(page, "Play this answer").press("Enter")
     expect(result_of(page, "A follower can lag.").locator("b")).to_have_text("2 writes")
-    expect(page.locator(".stacks").get_by_text("2 behind")).to_be_visible()
+    expect(page.locator(".stacks .cell").get_by_text("y=2")).to_have_count(2)
     expect(page.locator(".client:visible")).to_have_count(1)
     button(page, "Next sentence").press("Enter")
     result_of(page, "A leader can die.")

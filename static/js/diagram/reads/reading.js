@@ -1,4 +1,4 @@
-/** What the picture shows of a client's read: how far it has come, what it found, and what that's compared with. */
+/** Describes a client's read for the picture: its progress, its answer, and the value to compare that with. */
 import { assignment, spelled } from "../../core/phrases.js";
 import { operationWords } from "../../core/vocabulary.js";
 

@@ -82,7 +82,7 @@ function gridOf(state, layout, segment) {
   };
 }
 
-/** Return the way from a client through the map to an entry. @param {Layout} layout @param {Grid} grid @param {string} client @param {Point} end */
+/** Return a request's path: from its client, through the shard map, to its entry. @param {Layout} layout @param {Grid} grid @param {string} client @param {Point} end */
 function requestPath(layout, { segment, wireY }, client, end) {
   const [from, { x }] = [layout.clients[client], centreOf(segment)];
   const y = from.y + from.height / 2 + 2;
