@@ -57,7 +57,8 @@ class LessonLayout:
         self._notes: list[SlideNote] = []
         self._later_notes: list[SlideNote] = []
         """The notes of blocks that are mainly for learners."""
-        self._look: dict[str, Any] = {"is_plain": lesson.is_plain, "topics": lesson.topics[step.id]}
+        is_plain = lesson.is_plain or lesson.kind == "interview"
+        self._look: dict[str, Any] = {"is_plain": is_plain, "topics": lesson.topics[step.id]}
         for block in step.blocks:
             self._look |= block.look
         wishes = {block.is_about_cluster for block in step.blocks}
@@ -234,7 +235,7 @@ class LessonLayout:
     def sentence(
         self, item: Sentence, press: str, kicker: str, *, has_marks: bool, heading: str = ""
     ) -> None:
-        look = {**self._look, "marks": list(item.marks), "is_plain": True} if has_marks else self._look
+        look = {**self._look, "marks": list(item.marks)} if has_marks else self._look
         if item.picture == SPACE_TIME:
             look = {**look, "ends_in_space_time": True}
         elif item.picture:

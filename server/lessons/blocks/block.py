@@ -14,8 +14,8 @@ if TYPE_CHECKING:
     from server.lessons.records import Lesson, Step
 
 WRITTEN = (
-    "answer", "ask", "detail", "goal", "happened", "hints", "html", "if_high", "if_low", "means", "number",
-    "premise", "question", "say", "says", "text", "title", "watch_for", "why",
+    "answer", "ask", "detail", "goal", "happened", "heading", "hints", "html", "if_high", "if_low", "means",
+    "number", "premise", "question", "say", "says", "text", "title", "watch_for", "why",
 )  # fmt: skip
 """Fields, in records and in the JSON for pages, that hold text written by an author or translator."""
 

@@ -17,7 +17,18 @@ from server.lessons.measured import VALUE
 
 MARKS = ("logs", "terms", "lag", "votes", "promises", "leaders", *SUBJECTS)
 """The marks that the diagram can show for a sentence."""
-PICTURES = ("outage", "load", "lease", "ring", "status", "wait", "leaderless", "behind", "traffic", SPACE_TIME)
+PICTURES = (
+    "outage",
+    "load",
+    "lease",
+    "ring",
+    "status",
+    "wait",
+    "leaderless",
+    "behind",
+    "traffic",
+    SPACE_TIME,
+)
 """The gauges and charts that can go with the diagram, and two other pictures: `traffic` fills the nodes'
 columns with their work, and `space-time` replaces the diagram once the sentence has played."""
 

@@ -68,7 +68,9 @@ export function comparison({ id, sentences, rubric, terms, synonyms, language, e
     heading ? [told(make("h4.outline-point"), heading, locale), spans[at]] : [spans[at]],
   );
   if (spans.length > 0)
-    model.append(make("div.strong-answer.outline", make("h3", "An answer you could give tomorrow"), ...outline));
+    model.append(
+      make("div.strong-answer.outline", make("h3", "An answer you could give tomorrow"), ...outline),
+    );
   if (model.querySelector(".point-letter"))
     model.append(make("p.hint", "The letters show where it covers each point of the checklist."));
   if (terms.length > 0) model.append(listenedFor);

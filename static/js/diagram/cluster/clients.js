@@ -80,7 +80,10 @@ function linksOf(state, layout, client) {
   const { redirected_by = "", target } = state.operations[state.clients[client].last ?? -1] ?? {};
   const refuser = target === state.leaders[0] ? redirected_by : "";
   const showsRefusal =
-    layout.look.isGradual && refuser in layout.nodes && ![used?.node, ...cut].includes(refuser);
+    layout.look.isGradual &&
+    !layout.look.marks &&
+    refuser in layout.nodes &&
+    ![used?.node, ...cut].includes(refuser);
   return [
     ...(showsRefusal
       ? [{ client, node: refuser, look: "redirected", isCut: false, tag: `${refuser} refused` }]

@@ -21,7 +21,14 @@ function makeView({ title, heads, rows, note = "" }) {
       make(
         "tr",
         make("th", { scope: "row" }, String(name)),
-        ...cells.map((cell) => make("td", String(name).endsWith("_lsn") && isBehind(cell, cells) ? make("mark", String(cell)) : String(cell))),
+        ...cells.map((cell) =>
+          make(
+            "td",
+            String(name).endsWith("_lsn") && isBehind(cell, cells)
+              ? make("mark", String(cell))
+              : String(cell),
+          ),
+        ),
       ),
     ),
   );

@@ -82,7 +82,7 @@ export class Walkthrough {
   async goOn() {
     const way = this.#lesson && this.#wayOn(this.#lesson);
     if (way?.kind === "result") await this.panel.act({ action: "result", item: this.#screen?.id });
- else if (way?.kind === "screen") await this.#open(way.screen);
+    else if (way?.kind === "screen") await this.#open(way.screen);
     else return false;
     return true;
   }
@@ -276,7 +276,10 @@ const isReading = ({ kind, needs }) => ["start", "senior", "cluster"].includes(k
 /** Return the words on the button that leads from one screen to the next. @param {Screen} screen @param {Screen} next */
 function onward(screen, next) {
   if (screen.stage !== next.stage) return next.stage === "Play" ? "Play this answer" : `Next: ${next.stage}`;
-  return { sentence: "Next sentence", sketch: "Sum it up", "follow-up": "Next follow-up" }[String(next.kind)] ?? "Next";
+  return (
+    { sentence: "Next sentence", sketch: "Sum it up", "follow-up": "Next follow-up" }[String(next.kind)] ??
+    "Next"
+  );
 }
 
 /** Return the sentence that a screen plays, or the heading above it. @param {Screen} screen @param {"sentence" | "point"} part @returns {HTMLElement | null} */

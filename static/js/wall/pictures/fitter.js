@@ -17,7 +17,16 @@ import { leastHeight } from "../../diagram/layout/layout.js";
 /** @typedef {{ logs: Look["logs"], hasTightRows?: boolean, lacksClients?: boolean, part: import("../../diagram/layout/layout.js").Part }} Form */
 
 /** The heights that gauges and lines of text need. */
-const HEIGHTS = { ring: 260, outage: 44, chart: 180, line: 20, lane: 42, figure: 90, callouts: 50, entry: 22 };
+const HEIGHTS = {
+  ring: 260,
+  outage: 44,
+  chart: 180,
+  line: 20,
+  lane: 42,
+  figure: 90,
+  callouts: 50,
+  entry: 22,
+};
 /** The entries in a stack of the least height. */
 const LOWEST_STACK = 2;
 /** From this width, a chart stands beside the diagram. */
@@ -201,7 +210,7 @@ export class Fitter {
     const callouts = this.look.callouts.length > 0 ? HEIGHTS.callouts : 0;
     const promises = marks?.includes("promises") ? 2 * HEIGHTS.line : 0;
     const entries = forms[0].logs === "columns" ? this.#moreEntries(states[0]) * HEIGHTS.entry : 0;
-    return Math.max(...own, this.#hasChart ? HEIGHTS.chart : 0) + below + promises + entries;
+    return Math.max(...own, this.#hasChart ? HEIGHTS.chart : 0) + below + promises + entries + callouts;
   }
 
   /**
