@@ -4,7 +4,7 @@ import { LINE_HEIGHT } from "./labels.js";
 import { Panel } from "./panel.js";
 import { storiesOf } from "./story.js";
 
-/** @typedef {{ state: ClusterState, look: import("../look.js").Look, size: import("../svg.js").Extent, measure: import("./labels.js").Measure, isOpen?: boolean }} Setting `isOpen` unfolds the failovers */
+/** @typedef {{ state: ClusterState, look: import("../look.js").Look, size: import("../svg.js").Extent, measure: import("./labels.js").Measure, isOpen?: boolean, lacksPast?: boolean }} Setting `isOpen` unfolds the failovers */
 
 export const MARGIN = 10;
 const NOTE_SIZE = 12;
@@ -39,6 +39,8 @@ export function layOut(model, untilUs, setting) {
   let fullest;
   for (const story of storiesOf(model, untilUs, look, setting.isOpen)) {
     const figure = figureOf(model, story, state, look);
+    if (setting.lacksPast && figure.items.length === 0)
+      figure.note = "The earlier events haven’t loaded yet.";
     if (figure.items.length === count) continue;
     count = figure.items.length;
     // Leaving out an operation or a story's beginning is worse than a few labels that lie on a line.

@@ -8,7 +8,7 @@
 import { stepOfShard } from "../../core/shard-steps.js";
 import { isIdle, ofShard } from "../../core/state.js";
 
-/** @typedef {{ steps: Step[], stateAt(us: -1): ClusterState | null, shard?: number }} History steps, and the state before them; a `Store` is one */
+/** @typedef {{ steps: Step[], stateAt(us: -1): ClusterState | null, shard?: number, lacksPast?: boolean }} History steps, and the state before them; a `Store` is one */
 /** @typedef {{ from_us: number, to_us: number, role: Replica["role"], term: number, condition: NodeState["state"] }} RoleSpan */
 /** @typedef {{ id: string, isClient: boolean, segments: RoleSpan[] }} Lane */
 /**

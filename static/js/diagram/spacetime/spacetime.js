@@ -134,7 +134,14 @@ export class SpaceTimePicture {
     this.#isFilm = setup.look.isFilm;
     const scale = scaleToFit(setup.size, ROOMY, LEAST_HEIGHT);
     const size = { width: setup.size.width / scale, height: setup.size.height / scale };
-    const setting = { state, look: setup.look, size, measure, isOpen: this.#isOpen };
+    const setting = {
+      state,
+      look: setup.look,
+      size,
+      measure,
+      isOpen: this.#isOpen,
+      lacksPast: history?.lacksPast,
+    };
     const inputs = [setup, dragging ?? history?.steps, history?.shard, state.run];
     let isNew = inputs.some((each, place) => each !== this.#inputs[place]);
     this.#inputs = inputs;

@@ -33,7 +33,11 @@ export class Evidence {
     const sentence = document.querySelector(`.sentences [data-sentence="${CSS.escape(id)}"]`);
     const isSketch = document.body.dataset.screen === "sketch" && id === sketched && playing === null;
     const callouts = JSON.parse((isSketch && sentence?.parentElement?.dataset.callouts) || "[]");
-    this.page.stage.set({ hidesIdleClients: this.page.stage.look.isPlain, callouts });
+    this.page.stage.set({
+      hidesIdleClients: this.page.stage.look.isPlain,
+      callouts,
+      dropsDetails: sentence !== null,
+    });
     if ((sentence ?? step) !== this.#subject) this.#show(sentence, step);
     this.#drawResult(sentence !== null && playing === null && callouts.length === 0 ? items[id] : null);
   }
