@@ -284,7 +284,7 @@ def test_on_a_phone_the_sentence_its_evidence_and_the_way_on_share_the_screen(
     result_of(page, "A leader has a limit.")
     expect(page.locator(".sentence-result")).to_contain_text("22 writes")  # In four seconds.
     expect(page.locator(".load-gauge")).to_contain_text(re.compile(r"20/s offered\s*5\.5/s served"))
-    for part in (".sentences [aria-current]", ".sentence-result", ".load-gauge", "#go-on"):
+    for part in (".sentences [aria-current]", "#diagram", ".sentence-result", ".load-gauge", "#go-on"):
         expect(page.locator(part)).to_be_in_viewport(ratio=0.99)
     page.get_by_role("combobox", name="Stage").select_option(label="Follow-ups · 6 of 7")
     expect(page.get_by_role("timer")).to_be_visible()
