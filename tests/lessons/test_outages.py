@@ -81,7 +81,7 @@ def test_an_outage_has_its_pages_and_no_phone_is_wrong(tmp_path: Path) -> None:
     lecture.code = lecture.start(order="title: One\norder: [ { lesson: crash/decide } ]")["code"]
     lecture.wall = Screen(lecture, lecture.browser, role="wall")
     (phone,) = lecture.voters(2)
-    for _ in range(8):
+    for _ in range(30):  # Each run takes a press for each of its key moments.
         if phone.last()["phase"] != "told":
             lecture.wall.act("next")
     assert phone.last()["vote"]["right"] == []
