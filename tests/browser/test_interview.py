@@ -195,7 +195,7 @@ def test_watching_earns_no_score_and_ends_on_a_moment_for_the_playground(page: P
     page.request.get("/stop-clock")
     for name in ("Walk me through it", "Show the result", "← Back", "Walk me through it", "Show the result"):
         press(button(page, name))
-    expect(page.get_by_text("A follower can lag.").locator("visible=true")).to_have_count(1)
+    expect(page.locator("#main").get_by_text("A follower can lag.").locator("visible=true")).to_have_count(1)
     expect(page.get_by_text("A leader can die.")).to_be_hidden()
     for name in ("Next sentence", "Show the result", "Sum it up"):
         press(button(page, name))
