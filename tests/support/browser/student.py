@@ -154,6 +154,7 @@ class Student:
             self._reach(target)
         elif move == "on" and self.other_windows:
             self._check_other_windows(target)
+            before = self._words()  # A taller window scrolls back, so the button may now say *Read on*.
         press(target, 40)
         if move == "type":
             self.page.keyboard.type("1")
