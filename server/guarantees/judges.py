@@ -380,6 +380,8 @@ class Judges:
             life.is_on_leader_path = self.cluster.shard(event.shard).replica(event.target).is_leader
         self.sessions.started(life)
         self.linearizability.started(life)
+        if life.is_mutation and self._verdicts is not None and self._standing() != self._last_standing:
+            self._verdicts = None
 
     def _on_operation_retried(self, event: events.OperationRetried) -> None:
         life = self.ledger.lives.get(event.operation)
@@ -433,8 +435,8 @@ class Judges:
             self._verdicts = None
 
     def _standing(self) -> tuple[object, ...]:
-        """Return what an answered read can change about the verdicts without a finding. Most change
-        nothing."""
+        """Return what a new write or an answered read can change about the verdicts without a finding. Most
+        change nothing."""
         judged = [promise.is_judged for promise in self._client_promises]
         return judged, self.availability.unanswered, len(self.linearizability.open)
 

@@ -192,6 +192,14 @@ def test_verdicts_are_one_object_until_something_changes() -> None:
     assert before["durable"].says == "0 acknowledged, none lost"
 
 
+def test_a_second_write_is_judged_from_its_call() -> None:
+    stage = started()
+    stage.write("A", 1, 1, "x", "1")
+    assert stage.judges.verdicts()["monotonic_writes"].held is None
+    stage.call("write", "x", "2")
+    assert stage.judges.verdicts()["monotonic_writes"].held is True
+
+
 def test_judges_can_be_copied_in_the_middle() -> None:
     """Judges copied in the middle of a run are independent and reach the same verdicts as the original."""
     stage = started()
