@@ -22,7 +22,7 @@ SLICE_SECONDS = 0.005
 SERVED_KEPT_MAX = 1_000
 """Visitors of whom it's remembered when they were served."""
 HEAVY_AT_ONCE = 2
-"""How many visitors' long work runs at the same time."""
+"""How many pieces of long work run at the same time."""
 TURN_SECONDS = 1.0
 """How long such work keeps its place while others are waiting for one."""
 REQUEST_DEBT_SECONDS = 0.02
@@ -153,12 +153,14 @@ class Scheduler:
         finally:
             self.end_request(visitor)
 
-    def run_in_slices(self, visitor: Hashable, work: Work[Result]) -> Result:
+    def run_in_slices(self, visitor: Hashable, work: Work[Result], *, is_press: bool = False) -> Result:
         """Do long work in slices, within a visitor's share and after their earlier work. Raises `Busy`.
 
-        The work must yield every few milliseconds."""
+        The work must yield every few milliseconds. Presses have a queue of their own, so that none waits for
+        what its page is loading in the background, such as the next step's slider."""
         self.shares.end(visitor)
-        own = self._heavy_of.setdefault(visitor, Queue(1))
+        key = (visitor, "presses") if is_press else visitor
+        own = self._heavy_of.setdefault(key, Queue(1))
         if len(own.waiting) >= HEAVY_WAITING_MAX:
             raise Busy
         try:
@@ -175,7 +177,7 @@ class Scheduler:
             return result
         finally:
             if own.is_idle:
-                self._heavy_of.pop(visitor, None)
+                self._heavy_of.pop(key, None)
 
     def _take_turn(self, visitor: Hashable, work: Iterator[None]) -> None:
         """Work until others have waited long enough for the place. Raises `StopIteration` at the end."""
