@@ -183,7 +183,7 @@ def plain_texts(value: object) -> list[str]:
         elif isinstance(each, list | tuple):
             for item in each:
                 look(item, is_text)
-        elif is_text and isinstance(each, str) and not isinstance(each, TranslatedText):
+        elif is_text and each and isinstance(each, str) and not isinstance(each, TranslatedText):
             found[each] = None
 
     look(value, False)
