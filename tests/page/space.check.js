@@ -157,3 +157,23 @@ test("a refusal keeps its arrow, and a dead node gets none", () => {
   assert.deepEqual(wordsIn(inLesson("refused"), ".link.redirected .tag"), ["B refused"]);
   assert.equal(shownIn(inLesson("eight"), ".wire .head").length, 1);
 });
+
+const fromLeftToRight = (diagram) =>
+  chipsOf(diagram)
+    .filter(({ isChip }) => isChip)
+    .sort((a, b) => a.at.x - b.at.x)
+    .map(({ words, message }) => [words, message.last_index]);
+
+test("copies queue at a frozen node in their order, even if two have the same words", () => {
+  assert.equal(fromLeftToRight(inLesson("frozen")).join(" "), "x=2,4 x=3,3 x=2,2");
+});
+
+test("a full lane shows every write, and a cut says how many it has dropped", () => {
+  const diagram = drawerFor([480, 400], { isPlain: true, isGradual: true })(RUNS["full lane"].at(-3));
+  assert.equal(fromLeftToRight(diagram).join(" "), "x=6,6 x=5,5 x=4,4 x=3,3 x=2,2");
+  assert.deepEqual(fromLeftToRight(inLesson("full lane")), [["5 writes", 6]]);
+});
+
+test("a read isn't compared with a write that the client's own traffic has overwritten", () => {
+  assert.deepEqual(wordsIn(inLesson("overwritten"), ".held-chip .title"), ["read at A"]);
+});

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import test from "node:test";
 
 import { layOut } from "../../static/js/diagram/layout/layout.js";
-import { boxOf } from "../../static/js/diagram/emphasis/spots.js";
+import { boxOf, withTouchingLabels } from "../../static/js/diagram/emphasis/spots.js";
 
 const node = (lane) => ({ replicas: [{ lane }] });
 /** A leads, C is a candidate, and the logs are drawn elsewhere. */
@@ -57,4 +57,13 @@ test("what isn't in the picture has no box", () => {
   for (const spot of [{ node: "D" }, { node: "D", index: 1 }, { client: "9" }, { lane: "B" }, { lane: "D" }])
     assert.equal(find(spot), null, JSON.stringify(spot));
   assert.equal(find({ lane: "A", to: "D" }), null);
+});
+
+test("a ring takes in the label below its column, but not its neighbour's", () => {
+  const column = { x: 100, y: 0, width: 80, height: 100 };
+  const labels = [
+    { x: 110, y: 104, width: 60, height: 12 },
+    { x: 182, y: 0, width: 60, height: 12 },
+  ];
+  assert.deepEqual(withTouchingLabels(column, labels), { ...column, height: 116 });
 });

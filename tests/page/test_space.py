@@ -27,6 +27,14 @@ SCRIPTS = {
     "refused": ("textbook", "write x 2 to B; 3"),
     "eight": ("textbook", "; ".join(f"write x {n}" for n in range(2, 9)) + "; 3; kill A; 10"),
     "waiting": ("etcd", "kill B; kill C; read x; 0.2"),
+    "frozen": ("textbook", "pause C; write x 2; 0.5; write x 3; 0.5; write x 2; 2"),
+    "full lane": (
+        "textbook",
+        "latency A B 3s; latency A C 3s; "
+        + "".join(f"write x {n}; 0.5; " for n in range(2, 7))
+        + "0.6; cut A B; cut A C",
+    ),
+    "overwritten": ("textbook", "load writes 2/s on x; 3; load stop; 2; read x; 2"),
     "errant": ("mysql", "partition A client 1; promote B; 1; write x 2; 15; heal; rejoin A; 5"),
 }
 

@@ -148,7 +148,7 @@ function drawLabels(figure, node, state, label, layout, space) {
 
   const role = isDead ? condition : label;
   const roleSize = isInside ? clamp(11, Math.round(13 * scale), 15) : 12;
-  let roleY = radius + (isLeading ? 22 : 18);
+  let roleY = radius + (isLeading || (look.isLargePrint && hasReadValues(layout)) ? 22 : 18);
   if (isInside) roleY = Math.round((isLeading ? 24 : 19) * scale);
   else if (hasLabelsInside) roleY = radius + 4; // In the place of its value.
   show(figure.role, layout.hasRole);

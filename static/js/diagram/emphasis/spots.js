@@ -1,6 +1,6 @@
 /** Places on the diagram that a text can point at, and the ring around the one it speaks of. */
 import { replicaOf } from "../../core/state.js";
-import { centred } from "../layout/box.js";
+import { centred, centreOf, overlaps, padded, spanning } from "../layout/box.js";
 import { circleOf, columnOf } from "../layout/layout.js";
 import { laneY, portOf } from "../layout/wires.js";
 import { set, shape, show } from "../svg.js";
@@ -48,6 +48,18 @@ function withLabels(circle, labels) {
   return { x: circle.x + radius - half, y: circle.y - HALO, width: 2 * half, height: HALO + radius + bottom };
 }
 
+/** Return a box that also holds the labels right above and below it, which its ring would strike through. @param {Box} box @param {Box[]} labels */
+export function withTouchingLabels(box, labels) {
+  const touching = labels.filter(
+    (label) =>
+      overlaps(label, padded(box, SPREAD.other + 2)) &&
+      Math.abs(centreOf(label).x - centreOf(box).x) < box.width / 2,
+  );
+  const xs = [box, ...touching].flatMap(({ x, width }) => [x, x + width]);
+  const ys = [box, ...touching].flatMap(({ y, height }) => [y, y + height]);
+  return spanning({ x: Math.min(...xs), y: Math.min(...ys) }, { x: Math.max(...xs), y: Math.max(...ys) });
+}
+
 /** @param {{ lane: string, to?: string }} spot @param {ClusterState} state @param {Layout} layout @returns {Box | null} */
 function laneBox({ lane: speaker, to }, state, layout) {
   const lane = state.nodes[speaker] ? replicaOf(state, speaker).lane : null;
@@ -75,8 +87,8 @@ export class Pointer {
     ];
   }
 
-  /** @param {ClusterState} state @param {Layout} layout @param {Pick<import("../diagram.js").Diagram, "logs" | "nodes">} drawn @param {Spot | null} emphasised */
-  draw(state, layout, { logs, nodes }, emphasised) {
+  /** @param {ClusterState} state @param {Layout} layout @param {Pick<import("../diagram.js").Diagram, "logs" | "nodes" | "space">} drawn @param {Spot | null} emphasised */
+  draw(state, layout, { logs, nodes, space }, emphasised) {
     this.boxOf = (spot) => boxOf(spot, state, layout, logs);
     let box = emphasised && this.boxOf(emphasised);
     const isCircle =
@@ -91,6 +103,7 @@ export class Pointer {
     const labels = isCircle ? nodes.labelsOutside(emphasised.node, layout.radius) : [];
     const isRound = isCircle && labels.length === 0;
     if (labels.length > 0) box = withLabels(box, labels);
+    if (!isCircle) box = withTouchingLabels(box, space?.placed ?? []);
     const spread = isRound ? SPREAD.node : SPREAD.other;
     const [width, height] = [box.width + 2 * spread, box.height + 2 * spread];
     for (const line of this.lines)

@@ -42,6 +42,7 @@ import { DOT_SIZE, makeRoom, pointAt, textOf, thin } from "./spacing.js";
  * @property {string} font
  * @property {string} look its classes
  * @property {boolean} [isFound] true for a read's answer
+ * @property {boolean} [isBackground] true for a request of the background load, or its answer
  * @property {boolean} isUnawaited
  * @property {string} name for screen readers
  * @property {number} order the number in that name, or 0
@@ -55,7 +56,7 @@ import { DOT_SIZE, makeRoom, pointAt, textOf, thin } from "./spacing.js";
  * @property {number} count how many copies it stands for; 0 if another one stands for it or covers it
  * @property {boolean} isDot
  * @property {boolean} [isCovered] true for a chip that lies under another one, and has no words
- * @property {string | null} drawn the words drawn last, to skip what hasn't changed
+ * @property {string | null} drawn the words and the width drawn last, to skip what hasn't changed
  */
 
 /** How long a lost message stays visible, in virtual time. One that reached a dead node fades sooner. */
@@ -70,6 +71,8 @@ const ELECTION_KINDS = new Set(["vote-request", "vote", "hand-over"]);
 const STILL_PARTS = [0.4, 0.22, 0.31, 0.13, 0.48];
 /** A copy this slow lingers above other nodes, so it says where it's going. */
 const ADDRESSED_FROM_US = 900_000;
+/** In narrower columns, only a copy that's alone on its lane has room for that. */
+const ADDRESSED_COLUMN_MIN = 200;
 /** At rest, a lost message is drawn in full until it has faded this far, and then not at all. */
 const FADED = 0.15;
 /** How far from its centre a dot can be clicked. */
@@ -127,6 +130,7 @@ export class Messages {
         const setting = `${lane} ${order}`;
         if (isNew) token.isUnawaited = isUnawaited(state, message);
         if (isNew) token.isFound = readAnsweredBy(state, message) !== undefined;
+        if (isNew) token.isBackground = isBackground(state, message);
         if (isNew) token.root.toggleAttribute("data-unawaited", token.isUnawaited);
         const isChanged =
           isNew || message !== token.message || layout !== token.layout || setting !== token.setting;
@@ -142,7 +146,7 @@ export class Messages {
             order,
             words,
           );
-          if (token.isChip && token.address && messages.some((other) => isTwin(message, other))) {
+          if (token.isChip && token.address && !hasAddress(message, messages, layout)) {
             token.address = "";
             token.wordsWidth = textWidth(token.words, token.font);
           }
@@ -217,8 +221,31 @@ export class Messages {
 
 // --- which messages, and with which words ---------------------------------------------------------
 
-/** Return whether two messages carry one write to different nodes. One chip may stand for both. @param {MessageState} a @param {MessageState} b */
-const isTwin = (a, b) => a.source === b.source && a.label === b.label && a.target !== b.target;
+/** Return whether a chip can name its target: it stands for no other copy, and the lane has room. @param {MessageState} message @param {MessageState[]} messages @param {Layout} layout */
+function hasAddress(message, messages, { column }) {
+  const others = messages.filter(
+    (each) => each !== message && each.source === message.source && isCopy(each),
+  );
+  if (others.some(({ label, target }) => label === message.label && target !== message.target)) return false;
+  return others.length === 0 || column >= ADDRESSED_COLUMN_MIN;
+}
+
+/** @param {MessageState} message */
+const isCopy = ({ last_index, label }) => last_index !== undefined && label !== "–";
+
+/** Count the copies that were lost together with one, to the follower that missed the fewest. @param {ClusterState} state @param {MessageState} message */
+function countLostWith({ messages }, { source, dropped_us }) {
+  const lost = Object.values(messages).filter(
+    (each) => each.source === source && each.dropped_us === dropped_us && isCopy(each),
+  );
+  const countTo = (/** @type {MessageState} */ { target }) =>
+    new Set(lost.filter((each) => each.target === target).map((each) => each.last_index)).size;
+  return lost.some(({ more }) => more) ? 1 : Math.min(...lost.map(countTo));
+}
+
+/** @param {ClusterState} state @param {MessageState} message */
+const isBackground = ({ operations }, { source, target, operation }) =>
+  [source, target].some(isClient) && operations[operation ?? -1]?.background;
 
 /** Return whether a message is a part of a flow. @param {ClusterState} state @param {Layout} layout @param {MessageState} message */
 function isInFlow(state, { look, logs }, { kind, source, target, operation, dropped_us }) {
@@ -227,8 +254,8 @@ function isInFlow(state, { look, logs }, { kind, source, target, operation, drop
   if (drawsEachRequest(state, look)) return false;
   const client = [source, target].find(isClient);
   if (client === undefined) {
-    const isCopy = ["append", "reply", "fetch", "records"].includes(kind);
-    return isCopy && Object.keys(state.clients).some((id) => isFlow(state, id, "write"));
+    const isReplication = ["append", "reply", "fetch", "records"].includes(kind);
+    return isReplication && Object.keys(state.clients).some((id) => isFlow(state, id, "write"));
   }
   const own = operation === null ? undefined : state.operations[operation];
   // The document has let go of the oldest operations: only fast traffic leaves so many of them behind.
@@ -255,7 +282,7 @@ const hidesCut = (message) => message.reason === "cut" && isIdle(message);
 function isMoot(state, { kind, label, first = label, reason, source, dropped_us }) {
   if (dropped_us === null) return false;
   if (kind === "append" && first === "–") return true;
-  if (reason === "dead") return kind === "vote-request";
+  if (reason === "dead") return kind === "vote-request" || kind === "metadata";
   return kind === "vote-request" && source in state.nodes && replicaOf(state, source).role === "leader";
 }
 
@@ -285,8 +312,12 @@ function wordsOn(state, message, { look, isStacked }, isUnawaited) {
   const read = readAnsweredBy(state, message);
   if (read && !look.isSketch) return foundWords(read.key, message.value);
   if (isStacked && isUnawaited && message.success) return "";
+  if (look.isGradual && message.dropped_us !== null && isCopy(message)) {
+    const count = countLostWith(state, message);
+    if (count > 1) return `${count} writes`; // A lesson draws only the last of them.
+  }
   // In a lesson, only requests and copies are worth reading in a frozen node's inbox, or beside a question.
-  const isControl = message.operation === null && (message.last_index === undefined || message.label === "–");
+  const isControl = message.operation === null && !isCopy(message);
   const target = state.nodes[message.target];
   const isAside =
     target?.state === "paused" || (target && look.isAsking && !ELECTION_KINDS.has(message.kind));
@@ -362,10 +393,7 @@ function drawToken(token, message, route, layout, order, whole) {
     message.kind === "append" &&
     message.label !== "–" &&
     message.arrives_us - message.sent_us >= ADDRESSED_FROM_US;
-  token.address =
-    isSlow && order === 0 && !isDropped && !(isChip && layout.column < 2 * usual)
-      ? ` to ${message.target}`
-      : "";
+  token.address = isSlow && order === 0 && !isDropped ? ` to ${message.target}` : "";
   token.wordsWidth = textWidth(token.words + token.address, font);
   token.height = isChip || token.isFound ? chip.height : size + (isCompact ? 6 : 9);
   const direction = path === null ? 0 : Math.sign(path[1].x - path[0].x);
@@ -415,7 +443,8 @@ function locate(token, part, strength, isMoving) {
   const isWhole = token.isChip || token.isWhole || token.layout?.look.isLargePrint;
   if (token.message?.dropped_us !== null || isWhole || !isMoving) token.size = 1;
   token.strength = isMoving ? strength : Number(strength > FADED);
-  token.count = 1;
+  // A lesson's traffic stops wherever it happens to be, so at rest its requests would only hide the leader.
+  token.count = !isMoving && token.isBackground && token.layout?.look.isGradual ? 0 : 1;
   token.isDot = token.words === "" || token.strength === 0;
   token.width = token.isDot ? DOT_SIZE : token.wordsWidth + (token.isFound ? 28 : 14);
   if (token.isChip && !token.isDot)
@@ -441,8 +470,9 @@ function place(token) {
   });
   if (isHidden && token.drawn !== null) return;
   set(inner, { transform: size === 1 ? "" : `scale(${size.toFixed(2)})` });
-  if (words === token.drawn) return;
-  token.drawn = words;
+  const drawn = `${words} ${token.width}`;
+  if (drawn === token.drawn) return;
+  token.drawn = drawn;
   write(text, words);
   show(text, words !== "");
   const [width, height] = isDot ? [DOT_SIZE, DOT_SIZE] : [token.width, token.height];

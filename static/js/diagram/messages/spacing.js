@@ -16,6 +16,8 @@ export const DOT_SIZE = 9;
 const CROSS_REACH = 10;
 const GAP = 3;
 const CHIPS_MAX = 3;
+/** Around the words of a chip in a full lane. */
+const CHIP_PADDING = 20;
 /** The most answers that queue: one from each other node. More would be pushed out of the picture. */
 const QUEUE_MAX = 8;
 /** Between two places that a message at rest tries, and the furthest that it goes along its path. */
@@ -65,8 +67,11 @@ export function makeRoom(tokens, space, { isMoving, isStill }, taken = []) {
   const isOnLabel = (/** @type {Box} */ box) => fixed.some((each) => overlaps(each, box));
   const worded = tokens.filter(({ isDot, count }) => !isDot && count > 0);
   // A full lane has room for each write once, and that chip stands for all its copies.
-  const isFull = worded.filter(({ isChip }) => isChip).length > CHIPS_MAX;
-  for (const token of worded.sort(isMoving ? byLayer : byImportance)) {
+  const chips = worded.filter(({ isChip }) => isChip);
+  const isFull = chips.length > CHIPS_MAX;
+  if (!isMoving && new Set(chips.map(({ words }) => words)).size >= CHIPS_MAX) chips.forEach(narrow);
+  const ordered = isMoving ? worded.sort(byLayer) : inRestingOrder(worded);
+  for (const token of ordered) {
     const isMark = token.isChip || token.isWhole;
     if (!isMoving) {
       const top = Number(token.layout?.tops.circles) + GAP;
@@ -74,10 +79,13 @@ export function makeRoom(tokens, space, { isMoving, isStill }, taken = []) {
       // Below its node's circle, a write would seem to have arrived.
       const mayRest = token.isChip ? isAbove : isClear;
       const isTwin = (/** @type {Token} */ other) =>
-        !isStill && other.words === token.words && (isFull || overlaps(extentOf(other), extentOf(token)));
+        !isStill &&
+        other.words === token.words &&
+        other.message?.last_index === token.message?.last_index &&
+        (isFull || overlaps(extentOf(other), extentOf(token)));
       if (
         token.isChip &&
-        worded.slice(0, worded.indexOf(token)).some((other) => other.count > 0 && isTwin(other))
+        ordered.slice(0, ordered.indexOf(token)).some((other) => other.count > 0 && isTwin(other))
       )
         token.count = 0;
       else if (!settle(token, (box) => mayRest(box) && space.isFree(box, 0))) {
@@ -101,6 +109,36 @@ export function makeRoom(tokens, space, { isMoving, isStill }, taken = []) {
     if (isStray || !isClear(box) || isOnLabel(box)) token.count = 0;
     else if (isLost(token)) taken.push(box);
   }
+}
+
+/** Make a chip no wider than its write's words. @param {Token} token */
+function narrow(token) {
+  if (token.address) token.wordsWidth -= textWidth(token.address, token.font);
+  token.address = "";
+  token.width = Math.min(token.width, token.wordsWidth + CHIP_PADDING);
+}
+
+/**
+ * Return the order in which messages take their places at rest. Copies that crowd the end of their lane go oldest
+ * first, so that each queues behind the one before it. If they can't all fit, the newest matter more.
+ * @param {Token[]} tokens
+ */
+function inRestingOrder(tokens) {
+  const indexOf = (/** @type {Token} */ { message }) => message?.last_index ?? 0;
+  const sorted = tokens.toSorted(byImportance);
+  const copies = sorted.filter((each) => each.isChip && indexOf(each) > 0 && !isLost(each));
+  const writes = copies.filter((each) => each === copies.find((other) => indexOf(other) === indexOf(each)));
+  if (writes.length < 2) return sorted;
+  const [{ path }] = writes;
+  const [start, end] = [Number(path?.[0].x), Number(path?.at(-1)?.x)];
+  const widthAhead = (/** @type {number} */ place) =>
+    writes.slice(place + 1).reduce((sum, each) => sum + each.width + SHIFT.step, 0);
+  const isCrowded = writes.some(({ at }, place) => widthAhead(place) > Math.abs(end - at.x));
+  if (!isCrowded || widthAhead(0) > Math.abs(end - start)) return sorted;
+  return [
+    ...copies.sort((a, b) => indexOf(a) - indexOf(b)),
+    ...sorted.filter((each) => !copies.includes(each)),
+  ];
 }
 
 /** Return who gets room first. @param {Token} token */

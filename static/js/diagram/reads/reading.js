@@ -86,7 +86,11 @@ export function slotsOf(state, client, look) {
     return isRead && last.outcome === "ok" ? [writtenSlot(last)] : [];
   }
   const earlier = own.slice(0, -1).filter(({ key }) => key === last.key);
-  const write = earlier.findLast(({ kind }) => kind !== "read");
+  const lastWrite = Object.values(state.operations).findLast(
+    (each) => each.client === client && each.key === last.key && each.kind !== "read" && each.id < last.id,
+  );
+  // Once its own traffic has overwritten a client's write, that's nothing to compare a read with.
+  const write = lastWrite?.background ? undefined : lastWrite;
   const isSeries = look.shows.includes("reads");
   /** @type {Slot[]} */
   const reads = earlier

@@ -7,6 +7,7 @@ import { Sides } from "../cluster/sides.js";
 import { hasShardRows } from "../layout/bands.js";
 import { padded } from "../layout/box.js";
 import { circleOf, columnOf, layOut } from "../layout/layout.js";
+import { withTouchingLabels } from "../emphasis/spots.js";
 import { Space } from "../layout/space.js";
 import { askedBy } from "../reads/reading.js";
 import { Actors } from "../skin/actors.js";
@@ -160,17 +161,18 @@ export class ShardedDiagram {
     });
     space.placeLabels();
     for (const drawMessages of finishers) drawMessages(isStill);
-    const box = layout.look.spot && boxOfSpot(state, layout, layout.look.spot);
+    const box = layout.look.spot && boxOfSpot(state, layout, layout.look.spot, space);
     show(figures.ring, box !== null);
     if (box) set(figures.ring, box);
   }
 }
 
-/** @param {ClusterState} state @param {Layout} layout @param {Spot} spot */
-function boxOfSpot(state, layout, spot) {
+/** @param {ClusterState} state @param {Layout} layout @param {Spot} spot @param {Space} space */
+function boxOfSpot(state, layout, spot, space) {
   if ("shard" in spot) return spot.shard < state.shards.length ? areaOf(state, layout, spot.shard) : null;
   if (!("node" in spot) || !(spot.node in layout.nodes)) return null;
-  return padded((layout.logs === "work" ? columnOf : circleOf)(layout, spot.node), 4);
+  const box = (layout.logs === "work" ? columnOf : circleOf)(layout, spot.node);
+  return padded(withTouchingLabels(box, space.placed), 4);
 }
 
 /** @param {SVGElement[]} roots @param {Layout} layout @param {number} count of the shards */

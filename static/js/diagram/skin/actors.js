@@ -79,7 +79,9 @@ function writerPath(layout, actor, client) {
   const { others, clients } = layout;
   const [from, to] = [others[actor], clients[client]];
   const depth = Object.keys(clients).length - Object.keys(clients).indexOf(client);
-  const y = busY(layout, Object.keys(clients).length + depth - 1);
+  const count = Object.keys(clients).length;
+  const top = busY(layout, count - 1);
+  const y = top + depth * Math.max(4, (laneY(layout, 0) - top - layout.chip.height) / count);
   const x = from.y < to.y ? from.x + from.width / 2 - 12 + depth * 4 : from.x + (depth - 1) * 12;
   const port = to.x + to.width * 0.2;
   return [
@@ -141,7 +143,10 @@ function drawLink(figure, node, actor, state, layout, space) {
     ? path.slice(0, 2)
     : [{ x: path[2].x + Math.sign(gap) * layout.column, y: path[2].y }];
   set(figure.hit, { d: pathOf([...shared, ...path.slice(2)]) });
-  const [x, y] = [path[3].x, isWriter ? path[3].y + 10 : (laneY(layout, 0) + path[3].y) / 2];
+  const [x, y] = [
+    path[3].x,
+    isWriter ? Math.max(path[3].y + 10, path[2].y - 9) : (laneY(layout, 0) + path[3].y) / 2,
+  ];
   drawCut(figure, isCut, x, y, space);
   space.offer(figure.tag, {
     kind: "fault",

@@ -56,6 +56,7 @@ export class Positions {
             pointer,
             logs.besideOf?.(node, pointer.index).map((at) => ({ ...at, y: at.y + drop })) ?? [],
             space,
+            layout.look.isGradual,
           ),
       );
       const row = skin && layout.positionsWidth > 0 ? logs.boxOf({ node }) : null;
@@ -170,9 +171,9 @@ const pointersOf = (all, slots) =>
 /**
  * Name the positions that have reached an entry: `← write, flush 3`. Without room for all, the last one stays.
  * @param {SVGElement} text @param {Pointer} pointer
- * @param {import("../layout/placer.js").Anchor[]} anchors @param {Space} space
+ * @param {import("../layout/placer.js").Anchor[]} anchors @param {Space} space @param {boolean} isGradual
  */
-function offerPointer(text, { index, positions }, anchors, space) {
+function offerPointer(text, { index, positions }, anchors, space, isGradual) {
   const { name, short = name, value = String(index), isReadable } = positions[positions.length - 1];
   const names = [
     positions.map((each) => each.name),
@@ -180,8 +181,10 @@ function offerPointer(text, { index, positions }, anchors, space) {
     [name],
     [short],
   ];
-  const versions = [...names.map((each) => `← ${each.join(", ")} ${value}`), `← ${short}`, `← ${value}`];
+  const versions = [...names.map((each) => `← ${each.join(", ")} ${value}`), `← ${short}`];
   set(text, { class: isReadable ? "pointer readable" : "pointer" });
+  // A lesson numbers its rows, so there the name is the news.
+  versions.push(isGradual ? short : `← ${value}`);
   space.offer(text, { kind: "position", wordings: versions, anchors });
 }
 

@@ -31,7 +31,10 @@ export class Piles {
       (layout.isStacked && Object.values(state.clients).some(({ load }) => load.write) && !look.isBare);
     const piles = Object.keys(isWanted ? layout.nodes : {}).flatMap((node) => {
       const isFollowing = state.nodes[node].state !== "dead" && replicaOf(state, node).role !== "leader";
-      const count = isFollowing ? backlogOf(state, node) : 0;
+      // A replaced leader has the marks of its lost writes there.
+      const isTaken =
+        logs !== "work" && Object.values(state.operations).some((each) => each.lost && each.node === node);
+      const count = isFollowing && !isTaken ? backlogOf(state, node) : 0;
       return count >= PILED_FROM ? { node, count } : [];
     });
     this.figures.update(

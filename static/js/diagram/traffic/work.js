@@ -50,7 +50,9 @@ export class Work {
       });
       set(figure.tank, tank);
       drawShares(figure, served, tank, column.height / fullRate, space);
-      show(figure.brim, capacity > 0 && served.write + served.read >= 0.98 * capacity);
+      const isFull = capacity > 0 && served.write + served.read >= 0.98 * capacity;
+      show(figure.brim, isFull);
+      if (isFull) space.register("brim", { ...tank, y: tank.y - 2, height: 2 });
       set(figure.brim, { d: `M${tank.x - 4},${tank.y}h${tank.width + 8}` });
       drawQueue(
         figure,
