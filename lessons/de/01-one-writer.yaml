@@ -348,10 +348,10 @@ texts:
     base: "5674723e7b"
     text: "Den Leader finden"
 
-  # Suppose the crown and the labels were hidden. How could you tell which of these nodes is the leader?
+  # Real servers don't wear crowns. Without this picture, how could you tell which node is the leader?
   question.find.ask:
-    base: "4eaa01a03b"
-    text: "Angenommen, Krone und Beschriftung wären verdeckt. Wie findest du heraus, welcher dieser Knoten der Leader ist?"
+    base: "6f1a681aa1"
+    text: "Echte Server tragen keine Krone. Wie findest du ohne dieses Bild heraus, welcher Knoten der Leader ist?"
 
   # Look at the names. The writer always comes first.
   question.find.first.text:

@@ -1,6 +1,6 @@
 title: The leader dies, default settings
 about: >-
-  **A is cut off, stores x=2, and dies.** PostgreSQL, MySQL and Redis have already told the client OK by then.
+  **A is cut off, stores x=2, and dies.** PostgreSQL, MySQL and Redis have told the client OK by the time A dies.
   Kafka and etcd haven't.
 footnote: >-
   etcd needs three nodes to fail over. We gave Kafka's topic two replicas, its producer a shorter timeout,
