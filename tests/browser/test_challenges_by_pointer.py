@@ -107,9 +107,10 @@ def split_vote(player: Player) -> None:
     for node in "BCD":
         player.choose(node, "Pause")
     player.pass_time(8)
-    player.do("resume")
+    player.do("more")
+    player.pick("Resume")
     player.page.get_by_role("menuitem", name="Resume all").click()
-    expect(player.verb("resume")).to_be_hidden()
+    expect(player.verb("more")).to_be_hidden()
 
 
 def mute_followers(player: Player) -> None:

@@ -45,14 +45,11 @@ def test_no_text_covers_another(make_context: MakeContext, scene: Path, size: tu
 def test_logs_as_rows(make_context: MakeContext, size: tuple[int, int]) -> None:
     """A lesson step shows the logs as rows: entry 2 differs between them, and no text covers another."""
     page = make_context(viewport={"width": size[0], "height": size[1]}).new_page()
-    page.goto("/lessons/partitions?step=split")
-    page.locator(".step:not([hidden]) .option label").first.click()
+    page.goto("/lessons/controls?step=rows")
     page.get_by_role("button", name="Send both orders").click()
     hurry(page, "10")
     column = page.locator("#diagram .column", has=page.locator(".index", has_text=re.compile("^2$")))
-    expect(column).to_have_attribute(
-        "aria-label", re.compile("order=2 of term 1.* on .*B; an empty entry of term 2 on C")
-    )
+    expect(column).to_have_attribute("aria-label", re.compile("order=2 on A and B; an empty entry on C"))
     expect(page.locator("#diagram .log")).to_have_count(0)
     expect(page.locator("#played")).to_be_hidden()
     assert page.evaluate(OVERLAPS, 60) == []

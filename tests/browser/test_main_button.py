@@ -84,7 +84,7 @@ def test_a_film_steps_back_and_replays(page: Page) -> None:
 
 
 def test_a_press_is_pending_until_its_step_is_there(page: Page) -> None:
-    Learner(page).open("/lessons/scaling-reads?step=dials").visitor.settle()
+    Learner(page).open("/lessons/lost-after-ok?step=bet").visitor.settle()
     seen = page.locator("#go-back").evaluate("""async (button) => {
       button.click();
       await new Promise((changed) => new MutationObserver(changed).observe(button, { attributeFilter: ['aria-busy'] }));
@@ -93,7 +93,7 @@ def test_a_press_is_pending_until_its_step_is_there(page: Page) -> None:
       await new Promise(requestAnimationFrame);
       return [wasBusy, location.search];
     }""")
-    assert seen == ["true", "?step=writes"]
+    assert seen == ["true", "?step=orders"]
 
 
 def predicted(page: Page) -> Learner:
