@@ -117,7 +117,7 @@ class MeasuredHall:
         self.is_exact = True
 
     def ask_one_question(self) -> None:
-        """Start over, vote, and press on through the split, the run and the result."""
+        """Start over, vote, show the split and start the run. Phones hear nothing of the run's moments."""
         self._act("restart")
         while self.wall.document["phase"] != "open":
             self._act("next")
@@ -126,7 +126,7 @@ class MeasuredHall:
         chosen = [options[number % len(options)] for number in range(PHONES)]
         answers = [{"vote": vote["id"], "round": 1, "option": option} for option in chosen]
         self.votes.append((self._vote(self.phones, answers), self._vote(self.bare_phones, answers)))
-        for action in ("skip", "next", "next"):
+        for action in ("skip", "next"):
             ours = self._press(self.wall, self._action(action), self.phones)
             document = self.phones[0].document
             self.presses.append((ours, self._press(self.bare_wall, document, self.bare_phones)))
