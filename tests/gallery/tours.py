@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from functools import partial
 
@@ -13,6 +14,7 @@ from tests.support.browser.learner import LONG_MS, Learner
 from tests.support.browser.visitor import Visitor
 from tests.support.browser.wall import Projector
 
+LOADING = re.compile("^(Loading|Running) .*…$")
 OTHER_PAGES = (
     "/lessons/lost-after-ok/read",
     "/lessons/lost-after-ok/print",
@@ -40,6 +42,7 @@ def lesson(path: str, page: Page) -> Iterator[str]:
             learner.open(f"{path}?step={name}")
         expect(learner.step).to_have_attribute("data-step", name, timeout=LONG_MS)
         learner.visitor.settle()
+        expect(page.get_by_text(LOADING).filter(visible=True)).to_have_count(0, timeout=LONG_MS)
         yield name
         if path.startswith("/challenges/") and page.locator("#show-me").is_hidden():
             return  # It's impossible, so it has no solution to play.

@@ -177,3 +177,12 @@ test("a full lane shows every write, and a cut says how many it has dropped", ()
 test("a read isn't compared with a write that the client's own traffic has overwritten", () => {
   assert.deepEqual(wordsIn(inLesson("overwritten"), ".held-chip .title"), ["read at A"]);
 });
+
+test("a message isn't taken for the one that had its id in another run", () => {
+  const [draw, view] = [drawerFor(LAPTOP), RUNS.stale[4]];
+  const other = structuredClone(view);
+  for (const message of Object.values(other.state.messages))
+    Object.assign(message, { operation: null, sent_us: 0 });
+  draw(other);
+  assert.deepEqual(wordsIn(draw(view), ".message.found text"), ["x=1"]);
+});

@@ -23,8 +23,8 @@ const COUNT_MAX = 5;
 const HEAD_HEIGHT = 15;
 /** Below a circle: for its value, for a role that doesn't fit inside, and for the status below that. */
 const LABELS_HEIGHT = { value: 9, role: 24, status: 36 };
-/** Between a role and the card below it. */
-const CARD_GAP = 3;
+/** Between a role and the card or the quorum's frame below it. */
+const CARD_GAP = 4;
 /** The map of the shards, above their groups. */
 const MAP_HEIGHT = 36;
 /** A node that holds several shards has no role of its own to show. */
@@ -112,7 +112,7 @@ function bandsOf(form, cast, { hasOthersRow }) {
       form.pitch === DENSE.pitch
         ? 2
         : LABELS_HEIGHT[form.hasStatusBelow ? "status" : form.hasRoleBelow ? "role" : "value"] +
-          (form.hasRoleBelow && subjects?.hasCards ? CARD_GAP : 0),
+          (subjects?.hasCards && (form.hasRoleBelow || subjects.hasStamps) ? CARD_GAP : 0),
     cards: subjects?.hasCards ? Math.round((meter * 4) / 3) + (subjects.hasStamps ? 2 * STAMP_HEIGHT : 0) : 0,
     heads: hasColumns(cast) && (logs === "work" || !hasShardRows(cast)) ? HEAD_HEIGHT : 4,
     columns: form.count * form.pitch,

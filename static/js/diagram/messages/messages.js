@@ -128,10 +128,8 @@ export class Messages {
         // By hand, a message shows the number that `deliver message` takes.
         if (isStill) order = state.settings.delivery === "by-hand" ? message.id : order + 1;
         const setting = `${lane} ${order}`;
-        if (isNew) token.isUnawaited = isUnawaited(state, message);
-        if (isNew) token.isFound = readAnsweredBy(state, message) !== undefined;
-        if (isNew) token.isBackground = isBackground(state, message);
-        if (isNew) token.root.toggleAttribute("data-unawaited", token.isUnawaited);
+        // Another run gives the same ids to other messages.
+        if (isNew || message.sent_us !== token.message?.sent_us) classify(token, state, message);
         const isChanged =
           isNew || message !== token.message || layout !== token.layout || setting !== token.setting;
         // The way into a stack depends on its rows, which move.
@@ -243,9 +241,14 @@ function countLostWith({ messages }, { source, dropped_us }) {
   return lost.some(({ more }) => more) ? 1 : Math.min(...lost.map(countTo));
 }
 
-/** @param {ClusterState} state @param {MessageState} message */
-const isBackground = ({ operations }, { source, target, operation }) =>
-  [source, target].some(isClient) && operations[operation ?? -1]?.background;
+/** Note what stays true of a message for its whole flight. @param {Token} token @param {ClusterState} state @param {MessageState} message */
+function classify(token, state, message) {
+  const { source, target, operation } = message;
+  token.isUnawaited = isUnawaited(state, message);
+  token.isFound = readAnsweredBy(state, message) !== undefined;
+  token.isBackground = [source, target].some(isClient) && state.operations[operation ?? -1]?.background;
+  token.root.toggleAttribute("data-unawaited", token.isUnawaited);
+}
 
 /** Return whether a message is a part of a flow. @param {ClusterState} state @param {Layout} layout @param {MessageState} message */
 function isInFlow(state, { look, logs }, { kind, source, target, operation, dropped_us }) {

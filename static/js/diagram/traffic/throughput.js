@@ -46,12 +46,18 @@ export class Throughput {
       dy: 1,
       cost: rank / 2,
     });
+    const wordings = [`${share} a second get through`, `${share}/s get through`, `${share} served`];
     set(this.share, { "font-size": size });
     space.offer(this.share, {
       kind: "gauge",
-      wordings: [`${share} a second get through`, `${share}/s get through`].slice(isNarrow ? 1 : 0),
+      wordings: isNarrow ? [wordings[1]] : wordings,
       size,
-      anchors: [corner(rows[0], 0), corner(rows[2] + 2, 8)],
+      // Below the clients it would hide the reads, so fewer words beside them are better.
+      anchors: [
+        corner(rows[0], 0),
+        { ...corner(rows[0], 1), x: width - MARGIN / 2 },
+        corner(rows[2] + 2, 14),
+      ],
       finish: (label) => {
         show(this.back, label !== null);
         if (label) set(this.back, padded(label, 2));

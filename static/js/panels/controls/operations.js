@@ -3,7 +3,7 @@ import { byId, placeBeside, setText } from "../../core/dom.js";
 import { quoted, spelled } from "../../core/phrases.js";
 import { programOf, replicaOf } from "../../core/state.js";
 import { wordsOf } from "../../core/vocabulary.js";
-import { numberedLabel } from "../../diagram/wording.js";
+import { clientName, numberedLabel } from "../../diagram/wording.js";
 import { field, fill, list, offer, readRoutes } from "./fields.js";
 
 /** A value that *Write* can count on from. */
@@ -154,7 +154,7 @@ export class Operations {
       list("write-to").value,
       list("reads").value || nextReader(state, this.#clientFor("read")),
     ];
-    const by = client === "1" ? "" : ` as client ${client}`;
+    const by = client === "1" ? "" : ` as ${clientName(state, this.page.stage.look, client)}`;
     setText(
       buttonOf("write"),
       `Write ${key}=${value}${expected && ` if ${expected}`}${to && ` to ${to}`}${by}`,
