@@ -66,7 +66,7 @@ export class Work {
       space.offer(figure.limit, {
         kind: "position",
         wordings: isNamed ? [`full: ${perSecond(capacity)}`, perSecond(capacity)] : [],
-        anchors: [...nextTo({ ...tank, height: 8 }, ["left"], 10), ...nextTo(tank, ["above"], 1, 1)],
+        anchors: [...nextTo({ ...tank, height: 8 }, ["left"], 10), ...nextTo(tank, ["above"], 2.2, 1)],
       });
     });
   }
