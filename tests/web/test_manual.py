@@ -58,7 +58,9 @@ def test_every_link_leads_to_a_page_and_its_anchor(browser: FlaskClient) -> None
         assert len(ids) == len(set(ids)), path
         for link in (urlsplit(urljoin(path, each)) for each in targets(get(path))):
             page = get(link.path)
-            assert not link.fragment or f' id="{link.fragment}"' in page, (path, link.geturl())
+            # In the playground, a fragment can also start a story.
+            is_there = any(f' {name}="{link.fragment}"' in page for name in ("id", "data-recipe"))
+            assert not link.fragment or is_there, (path, link.geturl())
 
 
 def test_pages_have_only_the_html_that_the_policy_allows() -> None:
