@@ -119,12 +119,14 @@ class Sampler:
 def _drawn(state: Document, flows: Flows, draws_logs: bool) -> Document:
     """Return a shallow copy of a state, without what the diagram doesn't draw."""
     entries = ENTRIES_DRAWN if draws_logs else ENTRIES_COMPARED
+    has_write_flow = any(kind == "write" for _, kind in flows)
+    if has_write_flow and not draws_logs:
+        entries = 1  # Every sample would replace them all, and the last one gives the log's length.
     nodes = {
         name: {**node, "replicas": [each and _drawn_replica(each, entries) for each in node["replicas"]]}
         for name, node in state["nodes"].items()
     }
     operations = _drawn_operations(state, flows, _logged(state) if draws_logs else set())
-    has_write_flow = any(kind == "write" for _, kind in flows)
 
     def is_drawn(message: Document) -> bool:
         if message["dropped_us"] is not None:
