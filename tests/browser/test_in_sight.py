@@ -123,6 +123,23 @@ def test_moodles_frame(
         student.work(lambda: student.pressed.count("on") == 2)
 
 
+@pytest.mark.parametrize("width", [1200, 700])
+def test_reading_on_in_a_frame_that_reaches_below_the_window(
+    chromium: Browser, course_of: Callable[[str], str], server: Server, width: int
+) -> None:
+    style = f"width: {width}px; height: 1200px; margin-top: 230px"
+    course = course_of(f'<iframe style="{style}" src="{server.url}embed/split-brain"></iframe>')
+    with new_context(chromium, viewport=WINDOWS["laptop"]) as context:
+        student = Student(context.new_page(), course, is_framed=True)
+        onward = student.frame.locator("#go-on.primary")
+        student.work(onward.is_visible)
+        onward.evaluate("() => document.getElementById('lesson-body').scrollTo(0, 0)")
+        student.page.evaluate("scrollTo(0, 0)")
+        expect(onward).to_have_text("Read on ↓")
+        press(onward)
+        expect_in_sight(student.frame.locator("[data-step=cut] .explain"))
+
+
 @each_window("small laptop", "phone")
 @pytest.mark.parametrize("name", tiers.cases(LIBRARY.challenges, in_full=["two-leaders"]))
 def test_a_challenge(make_context: MakeContext, window: str, name: str) -> None:

@@ -15,12 +15,21 @@ const withheld = () => openStep()?.querySelector("[data-asking]:not([hidden])");
 
 const footTop = () => byId("lesson-foot").getBoundingClientRect().top;
 
-/** Return how far a finished step's explanations reach behind the footer. */
-export function unreadPx() {
+/** @param {Element} part */
+const hiddenPxOf = (part) => part.getBoundingClientRect().bottom - footTop() - 2;
+
+/** Return the explanations of a finished step that reach behind the footer. */
+function unreadParts() {
   const step = byId("go-on").matches(".primary") ? openStep() : null;
-  const parts = [...(step?.querySelectorAll(EXPLANATIONS) ?? [])].filter((each) => each.clientHeight > 0);
-  return Math.max(0, ...parts.map((each) => each.getBoundingClientRect().bottom - footTop() - 2));
+  const parts = [...(step?.querySelectorAll(EXPLANATIONS) ?? [])];
+  return parts.filter((each) => each.clientHeight > 0 && hiddenPxOf(each) > 0);
 }
+
+/** Return how far they reach. */
+export const unreadPx = () => Math.max(0, ...unreadParts().map(hiddenPxOf));
+
+/** How much was hidden when the host was last asked to scroll. If that hasn't changed, the host can't. */
+let askedAtPx = 0;
 
 /** Return the main button's words, if it has something to show. */
 export const unreadLabel = () => (unreadPx() > 0 ? "Read on ↓" : withheld()?.getAttribute("data-asking"));
@@ -35,6 +44,13 @@ export function showUnread() {
       scroller.scrollBy(0, Math.min(hiddenPx + LINE_PX, screenfulPx));
       if (unreadPx() < hiddenPx) return true;
     }
+    // In a narrow frame that reaches below the window, only the host's page has anything left to scroll.
+    if (hiddenPx !== askedAtPx) {
+      askedAtPx = hiddenPx;
+      unreadParts()[0].scrollIntoView({ block: "center", behavior: "instant" });
+      return true;
+    }
   }
+  askedAtPx = 0;
   return withheld()?.dispatchEvent(new Event("lesson:conclude")) ?? false;
 }
