@@ -140,7 +140,7 @@ def test_a_live_cluster_opens_its_shards(page: Page) -> None:
     press(page, "Leave shard 0")
     press(page, "Kill leader")
     press(page, "E")
-    expect(page.locator(".host.dead .letter")).to_have_text("E")
+    expect(page.locator(".node.dead .grip:visible")).to_have_accessible_name("Node E, dead")
 
 
 def test_reduced_motion_shows_one_still_for_each_sentence(page: Page) -> None:

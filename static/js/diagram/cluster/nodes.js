@@ -45,7 +45,9 @@ export class Nodes {
     this.figures.update(Object.keys(state.nodes), String, (figure, node) => {
       const isRival =
         node !== leader && state.nodes[node].state !== "dead" && replicaOf(state, node).role === "leader";
-      const label = common ?? labels[isRival && isMultiLeader ? (leader ?? node) : node];
+      const { state: status, condition = "dead" } = state.nodes[node];
+      const own = labels[isRival && isMultiLeader ? (leader ?? node) : node];
+      const label = common && status === "dead" ? condition : (common ?? own);
       drawNode(figure, node, state, label, layout, selected, isRival && !isMultiLeader && !areWriters);
       if (common) for (const mark of [figure.crown, figure.halo]) show(mark, false);
       drawLabels(figure, node, state, label, layout, space);
