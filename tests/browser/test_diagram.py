@@ -171,8 +171,10 @@ def test_a_mark_is_explained_once_and_then_on_request(visitor: Visitor) -> None:
     assert page.evaluate("window.said") == [ring, 0]
     assert page.evaluate("localStorage['marks-explained']") == ".ring"
     page.set_viewport_size({"width": 1280, "height": 800})
-    visitor.hold()
     visitor.show_every_mark()
+    # After its restart, B only learns what's committed from the next leader.
+    expect(visitor.cell("B", "x=1").locator(".tick")).to_be_visible()
+    visitor.hold()
     visitor.cell("B", "x=1").hover()
     expect(page.locator("#provenance")).to_contain_text("Tick: committed.")
     expect(page.locator("#provenance")).not_to_contain_text("Empty entry")

@@ -116,7 +116,8 @@ def test_a_newcomer_starts_on_the_shortest_path_and_can_leave_it(chromium: Brows
         expect(page.locator("#path .entry-head")).to_have_count(len(ours().library.lessons))
 
 
-def test_a_phone_asks_beside_the_nodes_if_the_logs_tell_nothing(page: Page) -> None:
+def test_a_phone_asks_beside_the_nodes_and_their_stacks(page: Page) -> None:
     page.set_viewport_size({"width": 390, "height": 664})
     page.goto("/lessons/split-brain?step=promote")
-    expect(page.locator("#diagram svg[data-part]").first).to_have_attribute("data-part", "nodes")
+    for part in (".node.old", ".log.leader"):
+        expect(page.locator(f"#diagram {part}").first).to_be_in_viewport(ratio=0.99)

@@ -174,8 +174,10 @@ def test_a_failover_has_a_stopwatch(page: Page) -> None:
 
 def test_a_story_only_shows_the_messages_it_explains(page: Page) -> None:
     """Slow copies say where they're going. Heartbeats and unawaited replies only appear when exploring."""
+    page.goto("/lessons/lag?step=instant")
+    expect(page.locator("#diagram .message:visible", has_text="city=Oslo to C")).to_have_count(1)
     page.goto("/lessons/lost-after-ok?step=bet")
-    expect(page.locator("#diagram .message:visible", has_text="x=5 to C")).to_have_count(1)
+    expect(page.locator("#diagram .message.entry:visible")).to_have_count(5)
     others = page.locator("#diagram .message:is(.reply, .heartbeat):visible")
     expect(others).to_have_count(0)
     lesson_tool(page, "Explore freely").click()

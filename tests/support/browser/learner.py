@@ -68,6 +68,7 @@ class Learner:
     def press(self, button: Locator) -> None:
         """Focus a button and press Enter."""
         expect(button).to_be_enabled()
+        expect(button).to_be_visible()  # Or else Enter would go to the button that had the focus before.
         button.focus()
         self.page.keyboard.press("Enter")
 

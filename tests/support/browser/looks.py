@@ -5,7 +5,8 @@ from __future__ import annotations
 from playwright.sync_api import Page
 
 VIOLATIONS = """async (part) => {
-  for (const animation of document.getAnimations()) animation.finish();
+  for (const animation of document.getAnimations())
+    if (animation.effect.getTiming().iterations < Infinity) animation.finish();
   const { violations } = await axe.run(part ?? document, { resultTypes: ['violations'] });
   return violations.flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.target} ${node.failureSummary}`));
 }"""
@@ -49,7 +50,8 @@ OVERLAPS = """async (moments) => {
     // Drawing costs more than the rest. Now and then, let the page follow changes of size.
     if (moment % 15 === 1) await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
     paintNow();
-    for (const animation of document.getAnimations()) animation.finish();
+    for (const animation of document.getAnimations())
+      if (animation.effect.getTiming().iterations < Infinity) animation.finish();
     const texts = [...document.querySelectorAll('#diagram text:not(.bubble text, .sign), #diagram .bubble .box')].filter(
       (text) => (text.textContent !== '' || text.matches('.box'))
         && text.checkVisibility({ opacityProperty: true, visibilityProperty: true })

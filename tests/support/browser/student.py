@@ -133,6 +133,7 @@ class Student:
         self.pressed: list[str] = []
         self.other_windows: list[ViewportSize] = []
         """Sizes in which the end of each step is checked too."""
+        self._checked_url = ""
 
     def work(self, until_done: Callable[[], object] | None = None) -> None:
         """Make one move after another, until the last step is done or a condition holds."""
@@ -152,7 +153,8 @@ class Student:
         self.pressed.append(move)
         if move in ("choose", "type", "try", "drag"):
             self._reach(target)
-        elif move == "on" and self.other_windows:
+        elif move == "on" and self.other_windows and self._checked_url != frame.url:
+            self._checked_url = frame.url  # Only once, because it undoes the scrolling of *Read on*.
             self._check_other_windows(target)
             before = self._words()  # A taller window scrolls back, so the button may now say *Read on*.
         press(target, 40)
