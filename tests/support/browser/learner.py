@@ -30,11 +30,12 @@ def explain(page: Page, words: str = "") -> None:
 def read_on(page: Page | FrameLocator) -> None:
     """Press the main button until it has shown the step's explanations, so that its next press leaves."""
     page.locator("#go-on").evaluate("""async (button) => {
-      for (;;) {
+      for (let presses = 0; presses < 1000; presses++) {
         for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
         if (button.textContent === (button.dataset.onward ?? button.textContent)) return;
         button.click();
       }
+      throw new Error(`The main button still says ${button.textContent}`);
     }""")
 
 
