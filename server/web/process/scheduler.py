@@ -153,13 +153,13 @@ class Scheduler:
         finally:
             self.end_request(visitor)
 
-    def run_in_slices(self, visitor: Hashable, work: Work[Result], *, is_press: bool = False) -> Result:
+    def run_in_slices(self, visitor: Hashable, work: Work[Result], *, is_lesson: bool = False) -> Result:
         """Do long work in slices, within a visitor's share and after their earlier work. Raises `Busy`.
 
-        The work must yield every few milliseconds. Presses have a queue of their own, so that none waits for
-        what its page is loading in the background, such as the next step's slider."""
+        The work must yield every few milliseconds. A lesson's presses have a queue of their own, so that none
+        waits while the next step's slider loads. All other work shares one, to leave a place for others."""
         self.shares.end(visitor)
-        key = (visitor, "presses") if is_press else visitor
+        key = (visitor, "lesson") if is_lesson else visitor
         own = self._heavy_of.setdefault(key, Queue(1))
         if len(own.waiting) >= HEAVY_WAITING_MAX:
             raise Busy
