@@ -22,5 +22,5 @@ def runs(service: Service, call: Call, name: str, language: str, step: str) -> W
     if own is None or drag is None:
         return refusal(f"The lesson {lesson.id} has nothing to drag in a step called {step[:60]}.", 404)
     clips, recipe = service.decks.clips, drag_recipe(LessonRuns(service.library, lesson), own, drag)
-    clip = clips.ready(recipe) or (yield from service.host.in_slices(clips.clip(recipe)))
+    clip = clips.ready(recipe) or (yield from service.host.in_slices(clips.clip(recipe), is_prefetch=True))
     return refusal(clip.problem, 422) if clip.problem else Reply(clip.facts["data"], kept="until changed")

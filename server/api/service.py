@@ -24,7 +24,7 @@ class Host(Protocol):
 
     A handler waits with `yield from`. The server's methods block instead, so there it never yields."""
 
-    def in_slices(self, work: Work[Result]) -> Work[Result]:
+    def in_slices(self, work: Work[Result], *, is_prefetch: bool = False) -> Work[Result]:
         """Do long work in turn with others. A busy host refuses it."""
 
     def in_spare_time(self, work: Work[None]) -> Work[None]:

@@ -68,7 +68,7 @@ class PageHost:
             self._unpack(EXPORTS)
             self._unpack = None
 
-    def in_slices(self, work: Work[Result]) -> Work[Result]:
+    def in_slices(self, work: Work[Result], *, is_prefetch: bool = False) -> Work[Result]:
         """Do long work in turn with other tasks."""
         return work
 

@@ -75,10 +75,10 @@ class FlaskHost:
             return pages.reload_with_cookie()
         return pages.error_page(Forbidden(str(problem)))
 
-    def in_slices(self, work: Work[Result]) -> Work[Result]:
+    def in_slices(self, work: Work[Result], *, is_prefetch: bool = False) -> Work[Result]:
         """Do long work within the current visitor's share. Raises `Busy`."""
         yield from ()
-        return self._visitors.run_in_slices(work)
+        return self._visitors.run_in_slices(work, is_prefetch=is_prefetch)
 
     def in_spare_time(self, work: Work[None]) -> Work[None]:
         """Do work that can wait. Raises `Busy`."""

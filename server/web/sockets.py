@@ -185,7 +185,7 @@ class Sockets:
                 except StopIteration as end:
                     done: Done = end.value
                 else:  # It takes longer than a slice.
-                    done = self.visitors.scheduler.run_in_slices(visitor, work, is_lesson=name == "lesson")
+                    done = self.visitors.scheduler.run_in_slices(visitor, work)
                 self.deliver(done.deliveries)
             return done.answer
         except CommandRefused as problem:

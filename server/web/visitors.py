@@ -67,9 +67,9 @@ class Visitors:
         the cookie otherwise."""
         return flask.request.headers.get(TOKEN_HEADER) or flask.request.cookies.get(COOKIE)
 
-    def run_in_slices(self, work: Work[Result]) -> Result:
+    def run_in_slices(self, work: Work[Result], *, is_prefetch: bool = False) -> Result:
         """Do long work for the current visitor while yielding to others. Raises `Busy`."""
-        return self.scheduler.run_in_slices(self.present_visitor(), work)
+        return self.scheduler.run_in_slices(self.present_visitor(), work, is_prefetch=is_prefetch)
 
     def present_visitor(self) -> Hashable:
         """Return who pays for the current request. Without a token, each request is a visitor of its own."""

@@ -142,12 +142,12 @@ def test_a_visitors_long_work_is_done_one_after_another() -> None:
     assert scheduler._heavy_of == {}
 
 
-def test_a_lessons_press_does_not_wait_for_its_pages_download(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_prefetch_runs_beside_a_visitors_other_work(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(scheduling, "PATIENCE_SECONDS", 0.01)
     scheduler = Scheduler(lambda seconds: None, lambda: 0.0)
     download, done = Work(scheduler, "a"), []
     assert download.has_begun.wait(10)
-    scheduler.run_in_slices("a", (done.append(each) for each in range(2)), is_lesson=True)
+    scheduler.run_in_slices("a", (done.append(each) for each in range(2)), is_prefetch=True)
     assert (done, download.result) == ([0, 1], None)
     assert download.end() == "done"
     assert scheduler._heavy_of == {}

@@ -153,13 +153,13 @@ class Scheduler:
         finally:
             self.end_request(visitor)
 
-    def run_in_slices(self, visitor: Hashable, work: Work[Result], *, is_lesson: bool = False) -> Result:
+    def run_in_slices(self, visitor: Hashable, work: Work[Result], *, is_prefetch: bool = False) -> Result:
         """Do long work in slices, within a visitor's share and after their earlier work. Raises `Busy`.
 
-        The work must yield every few milliseconds. A lesson's presses have a queue of their own, so that none
-        waits while the next step's slider loads. All other work shares one, to leave a place for others."""
+        The work must yield every few milliseconds. What a page fetches ahead has a queue of its own, so that
+        no press waits for it. That's only for work whose result is cached for everybody."""
         self.shares.end(visitor)
-        key = (visitor, "lesson") if is_lesson else visitor
+        key = (visitor, "prefetch") if is_prefetch else visitor
         own = self._heavy_of.setdefault(key, Queue(1))
         if len(own.waiting) >= HEAVY_WAITING_MAX:
             raise Busy
