@@ -348,10 +348,10 @@ texts:
     base: "5674723e7b"
     text: "Den Leader finden"
 
-  # Real servers don't wear crowns. Without this picture, how could you tell which node is the leader?
+  # Real servers don't wear crowns. Without this picture, how could you tell which of these nodes is the leader?
   question.find.ask:
-    base: "6f1a681aa1"
-    text: "Echte Server tragen keine Krone. Wie findest du ohne dieses Bild heraus, welcher Knoten der Leader ist?"
+    base: "ff90debe01"
+    text: "Echte Server tragen keine Krone. Wie findest du ohne dieses Bild heraus, welcher dieser Knoten der Leader ist?"
 
   # Look at the names. The writer always comes first.
   question.find.first.text:
