@@ -109,7 +109,7 @@ export class Diagram {
     this.unsent = new Unsent(layer(above, "send-queues"));
     this.throughput = new Throughput(above);
     this.answers = new Answers(layer(below, "read-answers"));
-    this.topic = shape("text", { class: "topic-name", "font-size": 11 }, below);
+    this.topic = shape("text", { class: "topic-name" }, below);
     this.sides = new Sides(sides);
     this.byRoads = new ByRoads(links);
     this.caption = new Caption(above);
@@ -189,6 +189,7 @@ export class Diagram {
       figures.draw(state, layout, logs, space);
     const isTopic = dialectOf(state).fetches && skinOf(state) && layout.isStacked && state.shards.length < 2;
     const anchors = nextTo({ x: layout.width / 2, y: layout.tops.sideNames }, ["below"], 3);
+    set(this.topic, { "font-size": 11 }); // While drawing, so that large print applies.
     space.offer(this.topic, {
       kind: "note",
       wordings: isTopic ? [`a topic with one ${wordsOf(state).shard}`] : [],
