@@ -277,14 +277,14 @@ def test_a_message_of_the_past_is_dropped_on_a_branch(quiet: Visitor) -> None:
 
 
 def test_the_tools_work_as_soon_as_they_are_shown(visitor: Visitor) -> None:
-    """Inspect doesn't wait for the timer that loads the timeline, and no press falls into the gap."""
+    """The timeline and Inspect arrive with the page, and wait for no timer."""
     page = visitor.page
     page.add_init_script("""{
       const later = setTimeout;
       window.setTimeout = (act, ms) => (ms >= 1000 ? 0 : later(act, ms));
     }""")
     visitor.open()
-    expect(page.locator("#scrub")).to_be_disabled()
+    expect(page.locator("#scrub")).to_be_enabled()
     visitor.inspect()
     page.get_by_label("Go to", exact=True).select_option("stale")
     visitor.press("Go to the next one")
