@@ -5,6 +5,7 @@ import test from "node:test";
 
 import { place } from "../../static/js/diagram/emphasis/caption.js";
 import { centred, padded } from "../../static/js/diagram/layout/box.js";
+import { crosses } from "../../static/js/diagram/layout/placer.js";
 import { extentOf } from "../../static/js/diagram/messages/spacing.js";
 import { drawerFor, PLAYGROUND, shownIn, wordsIn } from "./drawing.js";
 
@@ -185,4 +186,59 @@ test("a message isn't taken for the one that had its id in another run", () => {
     Object.assign(message, { operation: null, sent_us: 0 });
   draw(other);
   assert.deepEqual(wordsIn(draw(view), ".message.found text"), ["x=1"]);
+});
+
+test("an OK never covers the label of its entry", () => {
+  let count = 0;
+  for (const width of [240, 320, 390]) {
+    const draw = drawerFor([width, 400]);
+    for (const diagram of Object.values(RUNS)
+      .values()
+      .map((views) => draw(views.at(-1))))
+      for (const answer of shownIn(diagram, ".stack-row .answer")) {
+        const number = (element, name) => Number(element.getAttribute(name).match(/[\d.]+/));
+        const centre = number(answer, "transform");
+        const cell = [...answer.closest(".stack-row").querySelectorAll(".cell")].find(
+          (each) =>
+            each.getAttribute("display") !== "none" && Math.abs(number(each, "transform") - centre) < 16,
+        );
+        if (!cell || diagram.layout.chip.width < 40) continue;
+        const label = cell.querySelector(".label");
+        const half = 0.3 * number(label, "font-size") * label.textContent.length;
+        const end = centre + number(answer.querySelector(".pill"), "width") / 2;
+        assert.ok(
+          number(cell, "transform") + number(label, "x") - half >= end,
+          `${label.textContent} in ${diagram.layout.chip.width} px`,
+        );
+        count += 1;
+      }
+  }
+  assert.ok(count > 20);
+});
+
+test("a log's position stays off a read's answer", () => {
+  const { space } = drawerFor([440, 400], { isGradual: true, topics: ["positions"] })(
+    RUNS["standby read"].at(-1),
+  );
+  const positions = space.placed.filter(({ kind }) => kind === "position");
+  assert.equal(positions.length, 2);
+  for (const box of positions) assert.ok(!space.lines.some(([line]) => crosses(line, box)), box.text);
+});
+
+test("a stuck request keeps its link after a later read has been answered", () => {
+  assert.equal(shownIn(inLesson("stuck"), '.link[data-id="1-A"]').length, 1);
+});
+
+test("a question doesn't say how many votes win", () => {
+  const says = (isAsking) =>
+    RUNS.failover.some((view) => drawerFor(LAPTOP, { isAsking })(view).host.textContent.includes("to win"));
+  assert.deepEqual([says(false), says(true)], [true, false]);
+});
+
+test("a lesson's copies are narrow in motion if they share their lane", () => {
+  const isNarrow = (view) => {
+    const diagram = drawerFor(LAPTOP, { isGradual: true })({ ...view, isMoving: true });
+    return chipsOf(diagram).some(({ isChip, width }) => isChip && width < diagram.layout.chip.width);
+  };
+  assert.deepEqual([RUNS["slow link"][5], RUNS["full lane"].at(-3)].map(isNarrow), [false, true]);
 });

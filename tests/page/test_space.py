@@ -35,6 +35,8 @@ SCRIPTS = {
         + "0.6; cut A B; cut A C",
     ),
     "overwritten": ("textbook", "load writes 2/s on x; 3; load stop; 2; read x; 2"),
+    "standby read": ("postgresql", "remove C; write x 2; 1; read x from B; 1"),
+    "stuck": ("textbook", "write x 2; delay message {newest} 9s; read x; 2"),
     "errant": ("mysql", "partition A client 1; promote B; 1; write x 2; 15; heal; rejoin A; 5"),
 }
 
@@ -57,7 +59,8 @@ def moment(run):
 
 def scripted(cluster, script):
     run = walks.new_run(cluster)
-    for line in script.split("; "):
+    for template in script.split("; "):
+        line = template.format(newest=max(map(int, run.state["messages"]), default=0))
         run.advance(run.now_us + round(float(line) * 1e6)) if line[0].isdigit() else run.command(line)
         yield moment(run)
 

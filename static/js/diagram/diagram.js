@@ -195,7 +195,7 @@ export class Diagram {
       wordings: isTopic ? [`a topic with one ${wordsOf(state).shard}`] : [],
       anchors,
     });
-    gauge?.reserve?.(layout, space);
+    gauge?.reserve?.(state, layout, space);
     // The bands below the nodes arrange their own words.
     const y = layout.tops.regionNames + 3;
     if (layout.part !== "rows")

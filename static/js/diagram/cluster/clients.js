@@ -110,9 +110,10 @@ export function linkOf(state, layout, client) {
   const node = isPending || hasRead || hasGivenUp || hasMovedOn(state, client) ? operation.target : knows;
   if (node === null || node === undefined || !layout.nodes[node]) return null;
   const { isCut, tag } = troubleBetween(state, layout.look, client, node);
-  // An answer has an arrow of its own, out of its node.
-  if (operation?.kind === "read" && tag === "" && !layout.look.isSketch && readingOf(state, client)?.answer)
-    return null;
+  // An answer has an arrow of its own, out of its node. A request that's still on its way needs the link.
+  const hasAnswer = operation?.kind === "read" && !layout.look.isSketch && readingOf(state, client)?.answer;
+  const isOnLink = (/** @type {MessageState} */ { source, target }) => source === client && target === node;
+  if (hasAnswer && tag === "" && !Object.values(state.messages).some(isOnLink)) return null;
   const isWrong = knows === node && isMistaken(state, knows);
   const belief =
     !isWrong || layout.look.isPlain ? "" : `${layout.isNarrow ? "" : "still "}pointed at ${node}`;

@@ -429,10 +429,11 @@ function drawHub({ root, box, sum }, { node, lane, role, tally }, layout, state,
   const isRace = role === "candidate" && rivalsOf(state, node).length > 0;
   const votes = isRace ? `${count} for ${node}` : counted(count, "vote");
   const due = hasMixedElections(state) ? `in term ${replicaOf(state, node).term}` : `${needed} to win`;
+  const givesAnswerAway = layout.look.isAsking && !isMet && !hasMixedElections(state);
   const wordings = {
     quorum: [`${share}, ${what}`, share],
     copies: [`${share} confirm ${what}`, `${share} confirm`, share],
-    votes: [`${votes}, ${isMet ? "elected" : due}`, votes],
+    votes: givesAnswerAway ? [votes] : [`${votes}, ${isMet ? "elected" : due}`, votes],
   }[kind];
   const junction = centred(
     { x: layout.nodes[node].x + portOf(layout, lane), y: laneY(layout, lane) },

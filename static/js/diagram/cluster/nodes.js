@@ -211,6 +211,7 @@ function termLine(state, node, layout) {
   const isAlone = replica.votes.length === 1 && state.leaders[0] !== null;
   if (isAlone || (layout.isNarrow && !layout.hasLabelsInside) || hasMixedElections(state))
     return statusOf(state, node);
+  if (layout.look.isAsking) return statusOf(state, node); // The size of a majority may be the answer.
   // The lane's votes have the count, and a small circle has no room for both.
   if (layout.hasLabelsInside && layout.radius < 48) return `${needed} to win`;
   const isShort = layout.hasLabelsInside || layout.column < 150;

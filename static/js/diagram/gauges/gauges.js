@@ -20,7 +20,7 @@ const LEASE_INSIDE_FROM = 31;
  * @property {Element} [root]
  * @property {(state: ClusterState, timeUs: number) => void} [draw] draws it below the diagram
  * @property {(state: ClusterState, layout: import("../layout/layout.js").Layout, timeUs: number) => void} [drawOn] draws it on the diagram
- * @property {(layout: Layout, space: Space) => void} [reserve] asks for its room on the diagram
+ * @property {(state: ClusterState, layout: Layout, space: Space) => void} [reserve] asks for its room on the diagram
  * @property {(state: ClusterState, timeUs: number) => void} [drawShards] draws it with the overview
  */
 /** @typedef {(host: HTMLElement, layer: Element) => Gauge} MakeGauge */
@@ -122,10 +122,15 @@ function stopwatch(read, longest) {
     const label = shape("text", { class: "gauge stopwatch" }, layer);
     return {
       root: label,
-      reserve({ clients, width }, space) {
+      reserve(state, { clients, width }, space) {
         const [box] = Object.values(clients).slice(-1);
         const corners = [2, box.y + box.height / 2 + 2].map((y) => ({ x: width, y, dx: -1, dy: 1, cost: 1 }));
-        const anchors = [...nextTo(centred(box, box.width, box.height), ["right"], 12), ...corners];
+        const writer = clients[newestWrite(state)?.client ?? ""] ?? box;
+        const anchors = [
+          ...nextTo(centred(box, box.width, box.height), ["right"], 12),
+          ...nextTo(centred(writer, writer.width, writer.height), ["above"], 12, 0.5),
+          ...corners,
+        ];
         space.offer(label, {
           kind: "gauge",
           wordings: [longest],
@@ -143,9 +148,12 @@ function stopwatch(read, longest) {
 const elapsed = (fromUs, toUs, timeUs) =>
   toUs === null ? timestamp(Math.max(0, timeUs - fromUs), 1) : duration(toUs - fromUs);
 
+/** @param {ClusterState} state */
+const newestWrite = ({ operations }) => Object.values(operations).findLast(({ kind }) => kind === "write");
+
 /** Say how long the newest write has waited for its answer. @param {ClusterState} state @param {number} timeUs */
-function writeWait({ operations }, timeUs) {
-  const write = Object.values(operations).findLast(({ kind }) => kind === "write");
+function writeWait(state, timeUs) {
+  const write = newestWrite(state);
   if (write === undefined) return "";
   return `${write.returned_us === null ? "waiting" : "waited"} ${elapsed(write.called_us, write.returned_us, timeUs)}`;
 }

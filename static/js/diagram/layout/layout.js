@@ -50,6 +50,8 @@ const MAP_WIDTH = { narrow: 84, wide: 150 };
 export const INDEX_WIDTH = 22;
 /** Narrower columns can't spare that width. */
 const NUMBERED_FROM = 100;
+/** Narrower stacks have no gap for an OK, so a lesson widens the margin beside the first one. */
+const [TIGHT_BELOW, ANSWER_INSET] = [70, 14];
 /** Enough for `city=Oslo` in the largest type, and for `status=shipped` in a small one. */
 const CELL_WIDTH = 108;
 /** The widths that a picture needs before it's enlarged. */
@@ -61,11 +63,12 @@ const PRINT_MIN = { column: 42, work: 48, client: 74 };
 const spanOf = ({ row, shards, nodes, subjects, logs }) =>
   Math.max(1, (row ?? shards)?.span ?? nodes.length) + (subjects?.hasIndex && logs === "columns" ? 1 : 0);
 
-/** Return the width on the left of the nodes, for the shards' map or the numbers of a lesson's entries. @param {Cast} cast @param {number} width */
+/** Return the width on the left of the nodes, for the shards' map or a lesson's numbers and OKs. @param {Cast} cast @param {number} width */
 function insetOf(cast, width) {
   if (hasShardRows(cast)) return MAP_WIDTH[width < NARROW_BELOW ? "narrow" : "wide"];
   const column = (width - 2 * MARGIN) / spanOf(cast);
   const isNumbered = cast.logs === "columns" && cast.look?.isGradual && !cast.shards;
+  if (isNumbered && column < TIGHT_BELOW) return ANSWER_INSET;
   return isNumbered && column >= NUMBERED_FROM + (cast.subjects?.keyWidth ?? 0) ? INDEX_WIDTH + 4 : 0;
 }
 
@@ -104,7 +107,7 @@ function frameOf(room, cast) {
   const isNarrow = width < NARROW_BELOW;
   const inset = insetOf(cast, width);
   const column = Math.min((width - inset - 2 * MARGIN) / spanOf(cast), COLUMN_MAX);
-  const share = column < 70 ? 0.42 : isNarrow ? 0.33 : 0.37;
+  const share = column < TIGHT_BELOW ? 0.42 : isNarrow ? 0.33 : 0.37;
   const radiusMax = Math.min(column * share, cast.row ? column / 2 - 6 : Infinity);
   return { scale, width, height, isNarrow, inset, column, radiusMax, hasOthersRow };
 }
@@ -114,7 +117,7 @@ function chipOf(cast, column, pitch) {
   if (!hasColumns(cast)) return { width: 40, height: 20, pitch: 24, size: 12 };
   if (hasShardRows(cast) && cast.logs !== "work")
     return { width: column < 200 ? 54 : 58, height: pitch < 44 ? 18 : 22, pitch, size: 13 };
-  const gap = column < 70 ? 6 : column < 100 ? 20 : column < 120 || !cast.look?.isCloseUp ? 30 : 42; // An OK stands there.
+  const gap = column < TIGHT_BELOW ? 6 : column < 100 ? 20 : column < 120 || !cast.look?.isCloseUp ? 30 : 42; // An OK stands there.
   const { keyWidth = 0 } = cast.subjects ?? {};
   const width = Math.floor(Math.min(CELL_WIDTH + keyWidth, column - (keyWidth ? Math.min(gap, 20) : gap)));
   const size = width < 72 || pitch < 24 ? 12 : pitch < 28 ? 13 : pitch < 32 ? 14 : 16;

@@ -6,7 +6,19 @@
  */
 import { COLUMNS } from "../layout/row-sizes.js";
 import { hiddenBy } from "../look.js";
-import { fitLabel, fitSize, MONO, offerWhole, SANS, set, shape, show, textWidth, write } from "../svg.js";
+import {
+  fit,
+  fitLabel,
+  fitSize,
+  MONO,
+  offerWhole,
+  SANS,
+  set,
+  shape,
+  show,
+  textWidth,
+  write,
+} from "../svg.js";
 import { isBookkeeping } from "./aligned.js";
 import { makeTick, termColour } from "./entries.js";
 
@@ -60,11 +72,14 @@ export function makeCell(layer) {
 }
 
 /**
- * @param {CellFigure} figure @param {Cell} cell @param {import("../svg.js").Extent} extent @param {Layout} layout
+ * @param {CellFigure} figure @param {Cell} cell
+ * @param {import("../svg.js").Extent & { covered?: number }} extent with the width on its left that an OK covers
+ * @param {Layout} layout
  * @param {boolean} isInLoss whether a write is lost that some node had here @param {boolean} areMixed whether to name the term
  * @param {{ isSubject?: boolean, isDue?: boolean }} [subject] whether it holds the write that the picture follows, or waits for it
  */
-export function drawCell(figure, cell, { width, height }, layout, isInLoss, areMixed, subject = {}) {
+export function drawCell(figure, cell, extent, layout, isInLoss, areMixed, subject = {}) {
+  const { width, height, covered = 0 } = extent;
   const { entry, gone, isLost, isFlushed, isStriped, isCommitted } = cell;
   const leads = layout.look.isBare ? "" : cell.leads;
   const leadsSize = width >= 72 ? 12 : 11;
@@ -98,21 +113,24 @@ export function drawCell(figure, cell, { width, height }, layout, isInLoss, areM
   set(figure.term, { y: isLow ? height / 2 + 3 : 10 });
   const { keyWidth = 0 } = layout.subjects ?? {};
   const key = entry?.operation && width >= 2 * keyWidth ? keyWidth : 0; // Its tag stands at the cell's end.
-  const centred = width - key - (isLow ? (hasTerm ? 34 : 6) : 8);
+  const centred = width - key - Math.max(covered + 3, isLow ? (hasTerm ? 34 : 6) : 8);
   // A label that's too long for the middle of a low cell moves away from its term.
   const label = isNamed ? leads : (entry?.label ?? "");
   const shift =
     isLow && hasTerm && textWidth(label, `${sizeMax}px ${isNamed ? SANS : MONO}`) > centred ? 7 : 0;
   const room = centred + 2 * shift;
   const size = isNamed ? sizeMax : fitSize(isEmpty ? (gone ?? "") : label, room, sizeMax);
-  const fitted = (/** @type {string} */ label) => fitLabel(label, room, `${size}px ${MONO}`);
+  const font = `${size}px ${MONO}`;
+  // A label's shortest form may use the cell's padding, but not the OK's place.
+  const fitted = (/** @type {string} */ label) =>
+    fit(fitLabel(label, room, font), covered ? room : Infinity, font);
   const [long, short] = isInLoss ? ["missing", "–"] : subject.isDue ? ["not yet", "…"] : ["", ""];
   if (!isEmpty) write(figure.label, isNamed ? leads : fitted(entry.label));
-  else write(figure.label, gone === null ? (width >= NAMED_FROM ? long : short) : fitted(gone));
+  else write(figure.label, gone === null ? (width - covered >= NAMED_FROM ? long : short) : fitted(gone));
   const whole = isEmpty ? (gone ?? "") : isNamed ? "" : entry.label;
   offerWhole(figure.root, fitted(whole), whole);
   set(figure.label, {
-    x: (width - key) / 2 + shift,
+    x: (width - key + covered) / 2 + shift,
     y: height / 2 + size * 0.36 + (isReplaced || (hasTerm && !isLow && width < ROOMY_FROM) ? 4 : 0),
     "font-size": (isNamed && !isEmpty) || (isEmpty && gone === null && width < 72) ? leadsSize : size,
   });

@@ -123,15 +123,15 @@ export function roomBeside({ nodes, chip, width }, node) {
   return Math.min(width - 2, ...others) - x - chip.width / 2;
 }
 
-/** Return the place of a node's OKs: on the left of its stack or, without room, on its edge. @param {Layout} layout @param {string} node */
+/** Return the place of a node's OKs: on the left of its stack or, without room, on its edge, which they cover by `overlap`. @param {Layout} layout @param {string} node */
 export function answerPlace({ nodes, chip, column }, node) {
   const gap = column - chip.width;
   const width = ANSWER_WIDTH[gap > 70 ? "wide" : "narrow"];
   const left = nodes[node].x - chip.width / 2;
-  return {
-    x: Math.max(width / 2 + 1, left - Math.min(gap - 1, width + (gap > 70 ? 12 : 3)) + width / 2),
-    width,
-  };
+  const isFirst = Object.keys(nodes)[0] === node;
+  const room = isFirst ? Math.max(gap - 1, width) : gap - 1;
+  const start = Math.max(1, left - Math.min(room, width + (gap > 70 ? 12 : 3)));
+  return { x: start + width / 2, width, overlap: Math.max(0, start + width - left) };
 }
 
 /** Return the left edge and the width of a row. @param {Layout} layout */

@@ -113,6 +113,7 @@ export class Stacks {
     const [leader] = state.leaders;
     const holds = (/** @type {string} */ node) => subject && cells[node]?.entry?.operation === subject.id;
     const isDue = leader !== null && holds(leader) && !hasLoss(row);
+    const nodeOf = (/** @type {number} */ id) => state.operations[id].node ?? "";
     figure.cells.update(Object.keys(cells), String, (cell, node) => {
       set(cell.root, {
         transform: `translate(${nodes[node].x - chip.width / 2},0)`,
@@ -122,10 +123,11 @@ export class Stacks {
         isSubject: holds(node),
         isDue: isDue && !cells[node].entry && !cells[node].isStalled && !replicaOf(state, node).is_stranded,
       };
-      drawCell(cell, cells[node], chip, layout, hasLoss(row), areMixed, follows);
+      const hasAnswer = writes.some(({ operation }) => nodeOf(operation) === node);
+      const covered = hasAnswer ? answerPlace(layout, node).overlap : 0;
+      drawCell(cell, cells[node], { ...chip, covered }, layout, hasLoss(row), areMixed, follows);
     });
     // An OK stands beside the node that gave it. One node gives only one for an index.
-    const nodeOf = (/** @type {number} */ id) => state.operations[id].node ?? "";
     figure.answers.update(
       writes.filter(({ operation }) => nodeOf(operation) in nodes),
       ({ operation }) => nodeOf(operation),

@@ -69,7 +69,14 @@ export function makeRoom(tokens, space, { isMoving, isStill }, taken = []) {
   // A full lane has room for each write once, and that chip stands for all its copies.
   const chips = worded.filter(({ isChip }) => isChip);
   const isFull = chips.length > CHIPS_MAX;
-  if (!isMoving && new Set(chips.map(({ words }) => words)).size >= CHIPS_MAX) chips.forEach(narrow);
+  const hasManyWrites = new Set(chips.map(({ words }) => words)).size >= CHIPS_MAX;
+  for (const chip of chips) {
+    // The count keeps changing under traffic, so in motion only the subject's width depends on it.
+    const isNarrow = isMoving
+      ? chip.layout?.look.isGradual && (hasManyWrites || !chip.isSubject)
+      : hasManyWrites;
+    if (isNarrow) narrow(chip);
+  }
   const ordered = isMoving ? worded.sort(byLayer) : inRestingOrder(worded);
   for (const token of ordered) {
     const isMark = token.isChip || token.isWhole;

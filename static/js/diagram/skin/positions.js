@@ -185,7 +185,9 @@ function offerPointer(text, { index, positions }, anchors, space, isGradual) {
   set(text, { class: isReadable ? "pointer readable" : "pointer" });
   // A lesson numbers its rows, so there the name is the news.
   versions.push(isGradual ? short : `← ${value}`);
-  space.offer(text, { kind: "position", wordings: versions, anchors });
+  // A read's answer leaves from the middle of its entry, and turns upwards.
+  const lower = anchors.map((at) => ({ ...at, y: at.y + 1.5, dy: 1, cost: at.cost + 1 }));
+  space.offer(text, { kind: "position", wordings: versions, anchors: [...anchors, ...lower] });
 }
 
 /**

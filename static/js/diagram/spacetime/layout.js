@@ -80,6 +80,7 @@ function writeNote({ figure, style, scale, box, top, labels, missing }) {
     missing > 0 ? "Some labels have no room." : figure.note,
     `Time runs ${style.isDownward ? "down" : "to the right"}${style.isEven ? ", not to scale" : ""}.`,
     scale.breaks.length > 0 ? "A break (//) skips a wait." : "",
+    "Each arrow is a message.",
   ].filter(Boolean);
   const width = () => style.measure(sentences.join(" "), NOTE_SIZE);
   while (sentences.length > 1 && width() > box.width) sentences.pop();

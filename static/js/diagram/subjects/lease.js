@@ -135,6 +135,8 @@ export function drawBadge(space, { root, box, icon, words }, badge) {
   set(box, { x: -size / 2, y: -size / 2, width: size, height: size });
   set(icon, { d: ICONS[badge.icon] });
   placeIcon(icon, 0, 0, size * 0.8);
-  const anchors = nextTo(space.register("badge", centred(badge, size)), ["right", "above", "aboveRight"]);
+  const mark = space.register("badge", centred(badge, size));
+  const pastAnswer = nextTo(mark, ["right"], 20, 1); // A read's answer may rise beside the node.
+  const anchors = [...nextTo(mark, ["right", "above", "aboveRight"]), ...pastAnswer];
   space.offer(words, { kind: "subject", wordings: [badge.words], size: 12, anchors, origin: badge });
 }
