@@ -23,6 +23,8 @@ ADDRESSES = [
 CROWDED = [
     "/lessons/lost-after-ok",
     "/lessons/sharding",
+    "/lessons/scaling-reads",
+    "/lessons/fresh-reads",
     "/lessons/real-systems",
     "/lessons/make-sure-its-dead",
 ]

@@ -45,9 +45,9 @@ FAULTS = """() => {
   }
   const overlap = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 3 * scale
     && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 3 * scale;
-  // A message passes in front of a vote's mark or the cell that awaits it, and a write in front of the node whose stack it drops into.
+  // A message passes in front of a vote's mark, the shards' map or the cell that awaits it, and a write in front of the node whose stack it drops into.
   const passes = ({ node: one }, { node: other }) => !other.parentElement.closest(".message")
-    && one.parentElement.closest(other.parentElement.matches(".sign, .cell.due .label") ? ".message" : "[data-stacked] .message:is(.entry, .ok, .reply, .fetch)");
+    && one.parentElement.closest(other.parentElement.matches(".sign, .cell.due .label, .map-part text") ? ".message" : "[data-stacked] .message:is(.entry, .ok, .reply, .fetch)");
   lines.forEach((one, place) => {
     const other = lines.slice(place + 1).find((each) => each.node !== one.node && overlap(each.box, one.box) && !passes(one, each) && !passes(each, one));
     if (other) faults.push(`overlapping: ${one.text} | ${other.text}`);

@@ -43,6 +43,9 @@ const GAUGES = {
 /** Add a gauge to a stage. @param {string} name @param {HTMLElement} host @param {Element} layer the diagram's upper one */
 export const makeGauge = (name, host, layer) => GAUGES[name]?.(host, layer);
 
+/** Return the distance from a small circle's centre to its lease's time, towards the picture's middle. @param {number} x @param {number} radius @param {number} width */
+const leaseOffset = (x, radius, width) => (x > width / 2 ? -1 : 1) * (radius + 36);
+
 /** @type {MakeGauge} */
 function leaseRings(_host, above) {
   const layer = shape("g", { class: "gauge leases" });
@@ -54,6 +57,12 @@ function leaseRings(_host, above) {
   });
   return {
     root: layer,
+    reserve(state, { nodes, radius, width }, space) {
+      if (radius >= LEASE_INSIDE_FROM) return;
+      for (const [node, { x, y }] of Object.entries(nodes))
+        if (state.gauges?.leases?.[node])
+          space.register("lease", centred({ x: x + leaseOffset(x, radius, width), y }, 48, 16));
+    },
     drawOn: (state, { nodes, radius, width }, timeUs) =>
       figures.update(
         Object.entries(state.gauges?.leases ?? {}).filter(([node]) => node in nodes),
@@ -66,7 +75,7 @@ function leaseRings(_host, above) {
           const clock = Number(state.nodes[node].settings.clock ?? 100) / 100;
           const time = timestamp((until_us - timeUs) * clock, 1);
           // A small circle only has room for its letter.
-          const besideX = (nodes[node].x > width / 2 ? -1 : 1) * (radius + 36);
+          const besideX = leaseOffset(nodes[node].x, radius, width);
           const place = radius < LEASE_INSIDE_FROM ? { x: besideX, y: 4 } : { x: 0, y: 0.68 * radius };
           set(label, { ...place, "font-size": clamp(11, 0.22 * radius, 14) });
           setText(label, left ? `${radius > 55 ? "lease: " : ""}${time}` : "expired");

@@ -151,7 +151,10 @@ function drawLink(figure, node, actor, state, layout, space) {
   space.offer(figure.tag, {
     kind: "fault",
     wordings: hiddenBy(layout.look).includes("tags") ? [] : [tag],
-    anchors: nextTo({ x, y }, ["right", "aboveRight"], 10),
+    // The second place is past the client's own requests.
+    anchors: [10, layout.chip.width / 2].flatMap((gap, rank) =>
+      nextTo({ x: x + gap - 10, y }, ["right", "aboveRight"], 10, rank),
+    ),
   });
 }
 

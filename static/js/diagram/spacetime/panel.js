@@ -274,7 +274,10 @@ export class Panel {
       );
       anchors.push(...around(b, 8 + size * LINE_HEIGHT, 6));
       // Several crashes of one instant leave no room between their symbols.
-      if (item.shape === "crash") anchors.push({ x: b.x + reach + 3, y: b.y - 2, dx: 1, dy: -1, cost: 5 });
+      if (item.shape === "crash")
+        anchors.push(
+          ...[1, -1].map((dx) => ({ x: b.x + dx * (reach + 3), y: b.y - 2, dx, dy: -1, cost: 6 - dx })),
+        );
       if (item.shape === "network") anchors = [...around(a, 2), ...around(b, 2), ...beside(item.line, 2)];
       if (item.toUs === Infinity) anchors.push(...around(a, 6, -2).filter(({ dx }) => dx === 1));
       if (item.shape === "wait") anchors.push(...beside(item.line, 0.5));

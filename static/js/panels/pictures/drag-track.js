@@ -31,6 +31,6 @@ export function makeTrack({ label, ticks, outcomes, bars, bar_max, found }, curr
     "div.drag-track",
     make("p.drag-bars", ...words(bars ? `${bars}, in one run each` : "One run each")),
     make("div.drag-cells", { "aria-hidden": "true" }, ...cells),
-    make("div.drag-ranges", ...(count === 0 ? words(label) : ranges)),
+    make("div.drag-ranges", ...(count === 0 ? [make("p", ...words(label))] : ranges)),
   );
 }
