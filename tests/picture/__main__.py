@@ -15,10 +15,10 @@ from playwright.sync_api import FloatRect, ViewportSize
 from tests.picture import PICTURE, PICTURE_BYTES_MAX, tutorials
 from tests.picture.stepped import SteppedApp, stepped_app
 
-WINDOW: ViewportSize = {"width": 1160, "height": 640}
-CROP: FloatRect = {"x": 0, "y": 52, "width": 1160, "height": 588}
+WINDOW: ViewportSize = {"width": 1280, "height": 640}
+CROP: FloatRect = {"x": 0, "y": 52, "width": 1280, "height": 588}
 """Leaves out the header."""
-SCALE = 1.2
+SCALE = 1.1
 FRAME_MS = 70
 ARRIVAL_MS = 1_500
 """How long the page runs before the first frame."""

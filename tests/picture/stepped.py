@@ -24,6 +24,7 @@ from tests.support.installing import CHROMIUM, installed_browser
 STEP_MS_MAX = 120
 """The page jumps if its clock and the server's are much further apart."""
 WAIT_MS_MAX = 60_000
+PING_TIMEOUT_S = 3_600
 MARK = "recorder.mark"
 WATCH_SOCKET = """{
   let unanswered = 0, mark = 0;
@@ -68,6 +69,8 @@ class SteppedApp:
             catalogue, Store(None), lambda: self._now_ms / 1000, first_start=Start(scenario=FIRST_SCENARIO)
         )
         self.app = create_app(rooms, catalogue)
+        # Pings follow the real clock. On a fast machine, the page's clock outruns them, and it would hang up.
+        self.app.extensions["socketio"].server.eio.ping_timeout = PING_TIMEOUT_S
 
     def open(self, url: str) -> None:
         """Open a page with its clock stopped, and wait until it shows the cluster."""

@@ -18,10 +18,10 @@ from server.rooms.catalogue import ours
 from tests.picture import STILLS
 from tests.picture.stepped import SteppedApp, stepped_app
 
-WIDTH = 1160
+WIDTH = 1280
 HEADER_HEIGHT = 52
 """The pictures leave out the header."""
-SCALE = 1.3
+SCALE = 1.1
 """Gives two pixels for each one of the manual's column."""
 SETTLE_MS = 1_200
 KEYS = ("ann", "bob", "cy", "dee", "eve", "flo")
