@@ -144,10 +144,16 @@ class LessonLayout:
         self._open.append(asked)
         if not question.is_observation:
             shot = self._shot
-            if stages and stages[0] not in self._played and self.lesson.plan[self.step.id].act(stages[0]):
+            is_to_come = stages and stages[0] not in self._played and not self._is_follow_up(question)
+            if is_to_come and self.lesson.plan[self.step.id].act(stages[0]):
                 shot = Shot(asked.stages[stages[0]], "before", self._look)
             self.drafts.append(asked.asking(self.step.id, shot))
         self._answer()
+
+    def _is_follow_up(self, question: Question) -> bool:
+        """Return whether a question repeats the premise of one whose run is already on the wall."""
+        played = [each for each in self.step.questions if self._played.keys() & each.stages]
+        return bool(question.premise) and any(each.premise == question.premise for each in played)
 
     def play(self, stage: str, press: str, kicker: str, title: str = "") -> None:
         shot = Shot(self._runs.stage(stage), "playing", self._look)
