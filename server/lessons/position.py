@@ -153,8 +153,10 @@ class LessonPosition:
         """Return whether an experiment can run in this cluster as it is.
 
         It can't run twice, nor after the learner has changed something in a step without a task, nor later
-        than a still step began."""
-        has_moved = self.session.plan.scene.is_still and self.now_us > self.entered_us
+        than a still step began, unless it follows on from another experiment."""
+        plan = self.session.plan
+        needs_start = plan.scene.is_still and plan.cluster_left_by(experiment) is None
+        has_moved = needs_start and self.now_us > self.entered_us
         has_changed = self.is_touched and self.session.step.task is None
         return experiment not in self.session.played and not has_moved and not has_changed
 

@@ -204,6 +204,15 @@ do: [ "write y 2", "wait 1s" ]
 """
 
 
+def test_a_follow_up_can_run_in_a_step_that_rests_on_a_premise(tmp_path):
+    first = RUN.replace("```run\n", '```run\nbefore: ["wait 1s"]\n')
+    play = at_the_bet(tmp_path, SMALL.replace(RUN, first + FOLLOW_UP))
+    play.command('lesson answer bet "both"')
+    play.command("lesson run bet")
+    play_on(play, 6)
+    assert play.may_measure("after")
+
+
 def test_a_follow_up_waits_for_the_experiment_that_answers_the_question(tmp_path: Path) -> None:
     """A follow-up experiment only runs after the one it builds on, and repeating it needs both again."""
     text = SMALL.replace(RUN, RUN.replace("```run\n", '```run\nid: first\ntext: "One write"\n') + FOLLOW_UP)
