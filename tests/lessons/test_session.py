@@ -206,7 +206,7 @@ do: [ "write y 2", "wait 1s" ]
 
 def test_a_follow_up_can_run_in_a_step_that_rests_on_a_premise(tmp_path):
     first = RUN.replace("```run\n", '```run\nbefore: ["wait 1s"]\n')
-    play = at_the_bet(tmp_path, SMALL.replace(RUN, first + FOLLOW_UP))
+    play = opened(library(tmp_path, SMALL.replace(RUN, first + FOLLOW_UP)), "bet")
     play.command('lesson answer bet "both"')
     play.command("lesson run bet")
     play_on(play, 6)
