@@ -130,7 +130,7 @@ class Replica:
         self._backup_index = 0
         """Entries up to here count as restored from a backup, so they take none of the capacity."""
         self._catch_up_index = 0
-        """How far its leader had applied when this replica started; 0 once it has passed a health check."""
+        """Where the log ended when this replica started; 0 once it has caught up."""
         self._waiting_reads: list[tuple[Address, ClientRequest]] = []
         """Reads waiting until this replica has applied enough, or can prove that it's fresh enough."""
 
@@ -367,22 +367,39 @@ class Replica:
         entry = self.log.entry(index)
         return entry.operation is not None and entry.term != self.led_term and index > self._backup_index
 
-    def begin_catch_up(self) -> None:
-        """Note how much a new or restarted replica has to apply."""
+    def restore_backup(self) -> None:
+        """Spare an empty replica the work for all but the last `backup-lag` entries."""
         leader, backup_lag = self.placement.leader(), self.machine.settings.backup_lag
-        self._catch_up_index = 0 if leader is None else leader.applied_index
         if backup_lag and not self.applied_index:
-            self._backup_index = self._catch_up_index - backup_lag
+            self._backup_index = 0 if leader is None else leader.applied_index - backup_lag
+
+    def begin_catch_up(self) -> None:
+        """Note what a new or restarted replica has to apply: the leader's log, or else the longest one."""
+        leader = self.placement.leader()
+        sources = self.placement.replicas() if leader is None else [leader]
+        self._catch_up_index = max(each.log.last_index for each in sources)
+        self._end_catch_up_if_done()
+
+    def _end_catch_up_if_done(self) -> None:
+        # While nobody leads, a node that has more may still come back.
+        is_final = self.applied_index >= self._catch_up_index or self.placement.leader() is not None
+        if is_final and self._has_caught_up():
+            self._catch_up_index = 0
+
+    def _has_caught_up(self) -> bool:
+        if (source := self.placement.leader()) is not None:
+            index = min(self._catch_up_index, source.log.last_index)
+        else:
+            running = (each for each in self.placement.replicas() if each.machine.state == "up")
+            source = max(running, key=lambda it: (it.log.last_term, it.applied_index), default=self)
+            index = min(self._catch_up_index, source.applied_index)
+        if self.applied_index < index or self.log.term_at(index) != source.log.term_at(index):
+            return False
+        return self.applied_index + 1 >= min(self.log.last_index, self.role.readable_index())
 
     def check_health(self) -> bool:
         """Return whether a balancer may send reads here. Once it has caught up, lag no longer counts."""
-        if self._catch_up_index:
-            leader = self.placement.leader() or self
-            has_backlog = self.applied_index + 1 < min(self.log.last_index, self.role.readable_index())
-            if has_backlog or self.applied_index < min(self._catch_up_index, leader.log.last_index):
-                return False
-            self._catch_up_index = 0
-        return not self.is_closed
+        return not self.is_closed and (not self._catch_up_index or self._has_caught_up())
 
     def _on_apply_done(self) -> None:
         self._apply = None
@@ -400,6 +417,8 @@ class Replica:
         self.machine.record(
             EntryApplied(self.machine.name, self.shard, index, entry.term, key, value, changed)
         )
+        if self._catch_up_index:
+            self._end_catch_up_if_done()
         if self._waiting_reads:
             self.retry_reads()
 
@@ -504,6 +523,7 @@ class Replica:
         self.record(SnapshotInstalled, leader, message.last_index, message.last_term)
         self.use_members()
         self.rebuild_store(message.last_index)
+        self._end_catch_up_if_done()
 
     def start_over(self, reason: str) -> None:
         """Discard the whole log, because the leader's is different from before the snapshot on."""
@@ -596,9 +616,10 @@ class Replica:
         if self.is_rebuilding:
             self.record(RebuildStarted)
         self.leader = None
-        self.begin_catch_up()
+        self.restore_backup()
         self.resume()
         self.apply()
+        self.begin_catch_up()
 
     def resume(self) -> None:
         """Lead or follow again after a crash. Under manual failover, a leader that knows of no replacement

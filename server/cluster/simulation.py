@@ -353,8 +353,9 @@ class Simulation(EventLog):
         if (region := regions.of(self.leadership.leader(0) or next(iter(self.nodes)))) is not None:
             regions.place((name,), region)
         for shard, replica in node.replicas.items():
-            replica.begin_catch_up()
+            replica.restore_backup()
             replica.join(self.leadership.leader(shard))
+            replica.begin_catch_up()
             replica.placement.ask_leader()
 
     def remove_node(self, name: NodeId) -> None:
@@ -374,6 +375,7 @@ class Simulation(EventLog):
         self.record(ReplicaAdded(node.name, shard, is_voter=False))
         replica = node.host(shard)
         replica.join(self.leadership.leader(shard))
+        replica.begin_catch_up()
         if replica.log.last_index:
             replica.flush()
 
