@@ -10,9 +10,9 @@ from typing import NamedTuple
 from server.configurations.formats import FORMATS, recognize
 from server.configurations.meaning import LineRemark, Meaning
 from server.configurations.pasted import UNFILLED, Pasted
-from server.configurations.servers import kafka, mysql
+from server.configurations.servers import kafka, mysql, patroni
 from server.configurations.syntax import SettingLine, fault
-from server.configurations.wrappers import containers, manifests, outputs, redis
+from server.configurations.wrappers import commands, containers, manifests, outputs, redis
 from server.configurations.wrappers.source import OPTIONS, VALUES, Source
 from server.files.text import UnreadableFile
 from server.narration.words import listed
@@ -44,6 +44,7 @@ _TOPIC_ALONE = (
     "No verdict: this topic gets min.insync.replicas from its brokers. Paste their settings too, or add it "
     "here."
 )
+_BROKERS_ALONE = "No verdict: a command changes the brokers' default, which this topic may override."
 _LEFT_OUT = "The verdict leaves this out, because it's for another server than the one that we read."
 _CHARTS_OUTSIDE = r"existing\w{0,20}Configmap:|extraEnvVars(?:CM|Secret):|scripts(?:ConfigMap|Secret):"
 """A chart's keys that bring in settings from elsewhere."""
@@ -66,7 +67,7 @@ class Found(NamedTuple):
 def find(pasted: Pasted, kind: str) -> Work[Found]:
     """Return the settings to judge. `kind` is a key of `FORMATS`, or empty. Raises `UnreadableFile`."""
     try:
-        sources = yield from _sources(pasted.text, kind)
+        sources = yield from _sources_after_commands(pasted.text, kind)
     except UnreadableFile as problem:
         if not pasted.tagged or problem.reason.startswith(_CHART):
             raise
@@ -86,6 +87,27 @@ def find(pasted: Pasted, kind: str) -> Work[Found]:
     if best.source.where and not best.meaning.no_verdict:
         yield from _check_unread(best, sources, pasted)
     return best
+
+
+def _sources_after_commands(text: str, kind: str) -> Work[list[Source]]:
+    """Return a text's sources. Its commands override its other settings, wherever they stand."""
+    found = yield from commands.commands_in(text)
+    if found is None:
+        return (yield from _sources(text, kind))
+    family = "options" if found.kind in OPTIONS else found.kind
+    sources = [Source(kind or family, [], style="dynamic" if family == "patroni" else "")]
+    if any(row.strip()[:1] not in ("", "#") for row in found.rest.split("\n")):
+        sources = yield from _sources(found.rest, kind or (yield from recognize(found.rest)) or found.kind)
+    own = [each for each in sources if each.family == family and not each.is_sentinel]
+    if not own or (family == "patroni" and any(patroni.is_members_file(each.lines) for each in own)):
+        says = "we can't apply this command to this kind of file. Paste it alone, without choosing a kind."
+        raise fault(f"{says} {_ask_servers(found.kind, lead='Or paste')}", found.first_line)
+    for source in own:
+        if source.where and found.changes_only_brokers:
+            source.no_verdict = source.no_verdict or f"{_BROKERS_ALONE} {_ask_servers('kafka')}"
+        source.lines += found.lines
+        source.commands = found.numbers
+    return sources
 
 
 def _sources(text: str, kind: str) -> Work[list[Source]]:
@@ -187,8 +209,11 @@ def _interpreted(source: Source, pasted: Pasted, kind: str) -> Work[Found]:
         meaning = yield from FORMATS[source.kind].interpret(lines)
     except UnreadableFile as problem:
         is_mysqls = is_guessed and problem.reason.startswith("MySQL")
+        reason = problem.reason
+        if problem.line in source.commands:
+            reason = reason.replace("wouldn't start", "wouldn't accept this")
         raise fault(
-            problem.reason + " If this file is MariaDB's, choose that kind." * is_mysqls, problem.line
+            reason + " If this file is MariaDB's, choose that kind." * is_mysqls, problem.line
         ) from None
     if is_guessed:
         meaning.assumed.append("The server is MySQL. If it's MariaDB, choose that kind of file.")

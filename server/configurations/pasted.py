@@ -6,7 +6,7 @@ import re
 import textwrap
 from dataclasses import dataclass, field
 
-from server.configurations.syntax import CALLED, fault
+from server.configurations.syntax import CALLED, SETTING_COMMAND, fault
 from server.files.text import FILE_BYTES_MAX, UnreadableFile, decode
 from server.files.yaml_repairs import ODD_SPACES
 from server.work import Work
@@ -21,6 +21,7 @@ _SHELL = rf"(?:\(\S{{1,40}}\) )?(?:{_USER}[\w.-]{{1,80}}:[~/]\S{{0,200}}?|\[{_US
 _PROMPT = re.compile(
     rf"[ \t]*+(?:{_SHELL}|(?:{_USER}\S{{1,80}} \S{{1,80}} [$%]|-?\w{{0,4}}sh-[\d.]+[$#]|[~/]\S{{0,80}} ?[$#]"
     r"|[$%❯➜]|PS [^>]{1,200}>|mysql>|MariaDB \[\S{1,70}\]>|(?:postgres|template1)=[#>]"
+    r"|\w{1,63}=[#>](?= (?i:ALTER SYSTEM|SELECT pg_reload))"
     r"|[\w.-]{1,80}:\d{1,5}(?:\[\d+\])?>)(?= |$))"
 )
 _PROMPT_AFTER_JSON = re.compile(rf"(?<=\}})(?:{_SHELL}|%) ?$")
@@ -59,12 +60,18 @@ class Pasted:
 def read_pasted(content: bytes) -> Work[Pasted]:
     """Clean up a file, pausing regularly. Raises `UnreadableFile`."""
     lines, is_command = [], False
-    for line in _decoded(content).split("\n"):
+    rows = _decoded(content).split("\n")
+    for place, line in enumerate(rows):
         yield
         line = line if line.isascii() else line.translate(_PLAIN)
         prompt = _PROMPT.match(line)
-        if prompt and _CONTAINER_COMMAND.match(line, prompt.end()):  # The settings are in the command itself.
-            lines.append(line[prompt.end() :].strip())
+        typed = line[prompt.end() :].strip() if prompt else ""
+        # The settings may be in the command itself, whose options can go on for a few lines.
+        if typed and (
+            _CONTAINER_COMMAND.match(typed)
+            or SETTING_COMMAND.match("\n".join([typed, *rows[place + 1 : place + 9]]))
+        ):
+            lines.append(typed)
         elif prompt or is_command or re.fullmatch(r"\s*+```\w*+\s*+", line):
             lines.append("")
             is_command = line.endswith("\\")

@@ -17,6 +17,19 @@ INCLUDE = "include"
 SENTINEL = "sentinel"
 """The section of the lines that begin with this word in Redis's grammar."""
 
+MYSQL_SCOPE = r"(?:(?:GLOBAL|PERSIST|PERSIST_ONLY)\s++|@@(?:GLOBAL|PERSIST|PERSIST_ONLY)\.)"
+PROGRAM_PATH = r"(?:sudo )?(?:[\w./-]{0,100}/)?"
+SETTING_COMMAND = re.compile(
+    r"(?P<postgresql>ALTER\s++SYSTEM\s++(?:RE)?SET\b)"
+    rf"|(?P<mysql>SET\s++{MYSQL_SCOPE})"
+    rf"|(?P<redis>(?:{PROGRAM_PATH}redis-cli .{{0,200}}?)?CONFIG SET\b)"
+    rf"|(?P<patroni>{PROGRAM_PATH}patronictl .{{0,200}}?"
+    r"(?:edit-config(?=.{0,200} [-\\])|\bpause\b|\bresume\b))"
+    rf"|(?P<kafka>(?:cat \S++ \| xargs -I \S++ )?{PROGRAM_PATH}kafka-configs(?:.|\\\n){{0,400}}?--alter\b)",
+    re.IGNORECASE,
+)
+"""The start of a command that changes settings. Each group is named after a key of `FORMATS`."""
+
 _LETTER = "A-Za-z_\x80-\U0010ffff"
 _IDENTIFIER = f"[{_LETTER}][{_LETTER}0-9]*+"
 _POSTGRESQL_NAME = re.compile(rf"({_IDENTIFIER}(?>\.{_IDENTIFIER})?+)(?![-.:/])\s*+=?\s*+")

@@ -63,9 +63,14 @@ _ASSUMED = (
 )
 
 
+def is_members_file(lines: list[SettingLine]) -> bool:
+    """Return whether these are one member's settings, rather than only the cluster's."""
+    return any((line.section.partition(".")[0] or line.name) in LOCAL_KEYS for line in lines)
+
+
 def read(lines: list[SettingLine]) -> Work[Meaning]:
     """Read `patroni.yml`, or the output of `patronictl show-config`, which is only its `bootstrap.dcs`."""
-    is_local = any((line.section.partition(".")[0] or line.name) in LOCAL_KEYS for line in lines)
+    is_local = is_members_file(lines)
     meaning = Meaning("PostgreSQL", assumed=list(_ASSUMED[: 1 + is_local]))
     found: dict[str, SettingLine] = {}
     # A node's own values override the cluster's, wherever they stand in the file.

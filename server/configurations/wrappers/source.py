@@ -51,6 +51,8 @@ class Source:
     """The reason for no verdict, if settings can come from a file, a script or an image that isn't here."""
     understood: set[int] = field(default_factory=set)
     """Further lines that went into `lines`."""
+    commands: set[int] = field(default_factory=set)
+    """The lines that are commands to a running server."""
     inserted_in: range = range(0)
     """The block of a file or of variables that holds it. A template could insert settings there."""
 
@@ -63,7 +65,7 @@ class Source:
     def accounted(self) -> set[int]:
         """The numbers of all lines that it has read."""
         skipped = {line.number for line, _ in self.skipped}
-        return {line.number for line in self.lines} | skipped | self.understood
+        return {line.number for line in self.lines} | skipped | self.understood | self.commands
 
     def cannot_see(self, number: int, what: str) -> None:
         """Note a line that brings in a file, a script or an image. The first one becomes the headline."""
