@@ -78,6 +78,7 @@ def take_lesson(page: Page, client: Client, address: str, *, is_whole: bool) -> 
                     expect(slider).to_be_enabled()
                     for key in ("End", "Home"):
                         slider.press(key)
+                    done = [*done, step["id"]]
                 expect(page.locator("[data-to].done")).to_have_count(
                     len(set(done) - set(lesson.get("optional", ())))
                 )
