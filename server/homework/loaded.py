@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from server.homework.items import ItemVersion, KeptQuestion, outcome_of
 from server.homework.requests import WorkReport
-from server.homework.schema import HomeworkAnswer, HomeworkItem, HomeworkOutline, HomeworkWork
+from server.homework.schema import HomeworkAnswer, HomeworkItem, HomeworkOutline, HomeworkWork, MarkedSteps
 from server.homework.storage import AnswerRow, StoredHomework, StoredStudent, StoredVersion
 from server.lessons.assessments import FORMS, PHASES
 from server.lessons.records import Lesson
@@ -139,6 +139,15 @@ class LoadedHomework:
                 break
         return left
 
+    def marked_steps(self, student: StoredStudent, item: str) -> MarkedSteps:
+        """Return the fraction that an item adds to a student's marks, by the version that's best for them.
+
+        Every step that they did counts, even if it has since been removed. Neither a record's steps nor an
+        item's versions are ever dropped, so no edit can lower it: 5 of 10 stays when two steps are added."""
+        done = set(student.done.get(item, ()))
+        total = min(len(done.union(self.versions[each]["steps"])) for each in self.revisions[item])
+        return {"done": len(done), "total": total}
+
     def is_late(self, student: StoredStudent, item: str) -> bool:
         """Return whether a step arrived after the time at which an item is due now."""
         return item in self.stored.due and student.done_at.get(item, 0) > self.stored.due[item]
@@ -154,6 +163,7 @@ class LoadedHomework:
             own.sort(key=lambda each: places.get(each.row.question, len(places)))
             return {
                 "done": len(version["steps"]) - len(left),
+                "done_steps": [step for step in version["steps"] if step in student.done.get(item, ())],
                 "is_finished": not left,
                 "is_late": self.is_late(student, item),
                 "next_step": left[0] if left else None,

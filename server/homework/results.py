@@ -101,12 +101,8 @@ class ClassTally:
         homework, items = self.homework, self.homework.stored.items
         left = [homework.steps_left(student, item) for item in items]
         done = [count - len(steps) for count, steps in zip(self._steps, left, strict=True)]
-        # Work on a step that has since been removed still counts, so that the mark doesn't fall.
-        gone = [len(set(student.done.get(item, ())) - set(homework.newest(item)["steps"])) for item in items]
-        shares = [
-            (count + more) / (total + more)
-            for count, total, more in zip(done, self._steps, gone, strict=True)
-        ]
+        marked = [homework.marked_steps(student, item) for item in items]
+        shares = [each["done"] / each["total"] for each in marked]
         self.answers.append(own)
         self.students.append(
             {
@@ -114,6 +110,7 @@ class ClassTally:
                 "name": student.name,
                 "worked_at": student.worked_at,
                 "done": done,
+                "marked_steps": marked,
                 "finished": [not steps for steps in left],
                 "late": [place for place, item in enumerate(items) if homework.is_late(student, item)],
                 "percent_done": percent(shares),

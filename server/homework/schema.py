@@ -32,6 +32,8 @@ class HomeworkWork(TypedDict):
 
     done: int
     """The number of steps."""
+    done_steps: list[str]
+    """The ids of the steps that they've done."""
     is_finished: bool
     is_late: bool
     next_step: str | None
@@ -117,6 +119,13 @@ class HomeworkRecord(TypedDict):
     """The items that open once they've handed in that check."""
 
 
+class MarkedSteps(TypedDict):
+    """The steps by which an item is marked. After an edit, they may be those of an earlier version."""
+
+    done: int
+    total: int
+
+
 class HomeworkStudent(TypedDict):
     """A student's row in the results."""
 
@@ -125,6 +134,7 @@ class HomeworkStudent(TypedDict):
     worked_at: float
     done: list[int]
     """The number of steps, for each item."""
+    marked_steps: list[MarkedSteps]
     finished: list[bool]
     late: list[int]
     """The positions of the items with a step that arrived after their due time."""

@@ -620,3 +620,15 @@ def test_an_answer_waits_until_a_new_connection_has_its_room(campus: Campus) -> 
     for text in held:
         lines[-1].send(text)
     expect(page.locator(".quiz")).to_have_attribute("data-result", "wrong")
+
+
+def test_a_recorded_step_keeps_its_tick(campus: Campus) -> None:
+    """The room knows nothing of this step, as after it has expired, or for a slider's step from 0.7.0."""
+    _, link = campus.set_homework("lessons/small", "asks_names")
+    page = campus.visit(link)
+    student = {"code": link.rpartition("/")[2], "key": join(page, "Ada")}
+    page.request.post("/homework/report.json", data={**student, "item": "lessons/small", "done": ["bet"]})
+    open_item(page)
+    expect(page.locator("[data-to].done")).to_have_attribute("data-to", "bet")
+    check(page, "after", "right")
+    expect(page.locator("[data-to].done")).to_have_count(2)

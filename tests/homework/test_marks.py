@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import csv
+import shutil
 from contextlib import closing
 from pathlib import Path
+from random import Random
 
 import pytest
 
@@ -14,7 +16,8 @@ from server.rooms.catalogue import Catalogue
 from server.rooms.transfer import DAY_SECONDS
 from server.web.app import create_app, open_rooms
 from server.web.stores.opening import open_store
-from tests.released.corpus import Corpus
+from tests.released.corpus import CORPORA, Corpus
+from tests.released.homework import LESSON, STUDENTS
 from tests.support.homework import Person, School, Student, Teacher
 from tests.support.serving import ROOT
 
@@ -194,3 +197,82 @@ def test_a_question_counts_a_name_once(stored: School) -> None:
         stored.student(teacher, name).report(answers={"bet": choice})
     (question,) = [each for each in teacher.results()["questions"] if each["answered"]]
     assert sorted(each["count"] for each in question["options"]) == [1, 1]
+
+
+# --- edited lessons ---
+
+
+def every_mark(teacher: Person) -> list[int]:
+    """Return the marks in the results, in the full CSV file and in the one for a gradebook."""
+    students = teacher.do("results")["results"]["students"]
+    found = [mark for each in students for mark in (each["percent_done"], *each["percent_by_due"])]
+    for row in csv.DictReader(teacher.do("csv")["csv"].splitlines()):
+        found += [int(cell) for heading, cell in row.items() if heading.startswith("percent") and cell]
+    return found + [mark for _, mark in marks(teacher)]
+
+
+def more_steps(names: str) -> tuple[str, str]:
+    """Return the edit that adds a step for each letter."""
+    return "## look:", "".join(f"## {name}: More\nHi.\n\n" for name in names) + "## look:"
+
+
+def test_added_steps_lower_no_mark_and_still_earn_their_share(stored: School) -> None:
+    stored.edit(more_steps("abcdefg"))
+    teacher = Teacher(stored.app, asks_names=True)
+    ada = stored.student(teacher, "Ada").report(done=list("abcde"))
+    stored.edit(more_steps("abcdefgxy"))
+    ada.report()  # Any report makes the homework notice the edit.
+    assert every_mark(teacher) == [50, 50, 50]
+    ada.report(done=["x"])
+    assert teacher.results()["students"][0]["marked_steps"] == [{"done": 6, "total": 11}]
+    assert every_mark(teacher) == [54, 54, 54]
+    assert ada.record()["work"][0]["done_steps"] == list("abcdex")
+
+
+@pytest.mark.parametrize("seed", range(3))
+def test_no_series_of_edits_lowers_a_mark(school: School, seed: int) -> None:
+    """Steps come, go, move and become optional, a quiz is replaced, and edits are taken back."""
+    random, versions = Random(seed), []
+    for _ in range(5):
+        names = "".join(random.sample("abcdefgh", random.randint(1, 8)))
+        optional = "level: 1", f"level: 1\noptional: [{', '.join(names[1 : random.randint(1, 3)])}]"
+        versions.append([more_steps(names), optional, ("id: later", f"id: quiz-{names}")])
+    school.edit(*versions[0])
+    teacher = Teacher(school.app, asks_names=True, due={SMALL: school.clock.now + 1})
+    students = [school.student(teacher, name) for name in ("Ada", "Bo", "Cy")]
+    school.clock.now += 2
+    for version in random.choices(versions, k=12):
+        before = every_mark(teacher)
+        school.edit(*version)
+        steps = [step.id for step in school.library.find("small").steps]
+        random.choice(students).report(done=random.sample(steps, 2))
+        assert all(new >= old for old, new in zip(before, every_mark(teacher), strict=True))
+        for each in teacher.results()["students"]:
+            assert each["finished"] == [each["percent_done"] == 100]
+    assert any(every_mark(teacher))
+
+
+@pytest.mark.parametrize("way", ["folder", pytest.param("dump", marks=pytest.mark.slow)])
+@pytest.mark.parametrize(
+    "corpus", [each for each in CORPORA if "homework" in each.given], ids=lambda each: each.name
+)
+def test_the_marks_of_each_release_outlast_an_edit(
+    request: pytest.FixtureRequest, tmp_path: Path, corpus: Corpus, way: str
+) -> None:
+    data, given, url = corpus.copy_data(tmp_path / "data"), corpus.given, None
+    if way == "dump":
+        url, given = request.getfixturevalue("postgresql").new_database(), given["postgresql"]
+        corpus.load_dump(url)
+    lessons = shutil.copytree(corpus.folder / "lessons", tmp_path / "lessons")
+    (file,) = lessons.glob("*mine.md")
+    file.write_text(file.read_text("utf-8") + "\n## added: Added\nHi.\n", "utf-8")
+    catalogue = Catalogue(Library([ROOT / "lessons", lessons], is_lazy=True))
+    with closing(open_store(str(data), url)) as store:
+        app = create_app(open_rooms(store, catalogue), catalogue)
+        teacher = Person(app, **given["homework"])
+        count = teacher.do("outline")["homework"]["items"][0]["steps"]
+        earned = [100, 50 // count, 0] * 3  # The second student did one step, in one of two items.
+        assert every_mark(teacher) == earned
+        Person(app, code=teacher.own["code"], key=STUDENTS["Only joined"]).do("report", item=LESSON)
+        assert teacher.do("outline")["homework"]["items"][0]["steps"] == count + 1
+        assert every_mark(teacher) == earned

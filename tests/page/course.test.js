@@ -254,3 +254,15 @@ test("lessons that use all their room still fit into SCORM's 4,096 characters", 
     assert.ok(recordText(record).length <= 4096 && recordText(record).length > 4000);
   }
 });
+
+for (const like of [likeMoodle, likeOpenEdx])
+  test(`a lesson that has grown keeps its score and its completion (${like.name})`, async (t) => {
+    const school = new School(t);
+    for (const news of [report("1.a", 80, true), report("1.b", 40), report("1.c")]) {
+      const record = readRecord(school.reload(like).launch().session.found[TEXT], "lag");
+      note(record, "lag", news);
+      const { score, isComplete } = result(record, [lesson("lag")]);
+      await school.save(recordText(record), score, isComplete);
+      assert.deepEqual(school.grade.slice(1), ["80", "completed"]);
+    }
+  });

@@ -2893,6 +2893,8 @@ interface HomeworkItem {
 interface HomeworkWork {
   /** The number of steps. */
   done: number;
+  /** The ids of the steps that they've done. */
+  done_steps: string[];
   is_finished: boolean;
   is_late: boolean;
   next_step: string | null;
@@ -2971,6 +2973,12 @@ interface HomeworkRecord {
   locked: string[];
 }
 
+/** The steps by which an item is marked. After an edit, they may be those of an earlier version. */
+interface MarkedSteps {
+  done: number;
+  total: number;
+}
+
 /** A student's row in the results. */
 interface HomeworkStudent {
   number: number;
@@ -2978,6 +2986,7 @@ interface HomeworkStudent {
   worked_at: number;
   /** The number of steps, for each item. */
   done: number[];
+  marked_steps: MarkedSteps[];
   finished: boolean[];
   /** The positions of the items with a step that arrived after their due time. */
   late: number[];

@@ -4,6 +4,7 @@
  */
 import { address } from "../core/connection.js";
 import { byId } from "../core/dom.js";
+import { ask } from "./api.js";
 import { send } from "./outbox.js";
 import { beginVisit, code, home, item } from "./visit.js";
 
@@ -53,6 +54,13 @@ function hearChange({ done, questions, runs }) {
   for (const retry of retries) retry();
 }
 
+/** Tick the steps in the student's record. Their room may have expired, or judge a step by newer rules. @param {string} key */
+async function tickRecordedSteps(key) {
+  const answer = await ask("record", { code, key }).catch(() => null);
+  const work = answer?.record.work[answer.homework.items.findIndex(({ id }) => id === item)];
+  if (work) document.dispatchEvent(new CustomEvent("lesson:recorded", { detail: work.done_steps }));
+}
+
 /** Lead every way out of the lesson back to the homework. */
 function keepInHomework() {
   root.dataset.folder = home;
@@ -69,6 +77,8 @@ if (student) {
   body.dataset.room = student.room;
   if ("route" in body.dataset) body.dataset.route = student.route;
   keepInHomework();
+  if ("keepsTicks" in root.dataset)
+    document.addEventListener("lesson:changed", () => void tickRecordedSteps(student.key), { once: true });
   document.addEventListener("lesson:request", (event) => hearRequest(/** @type {CustomEvent} */ (event)));
   document.addEventListener("lesson:changed", (event) =>
     hearChange(/** @type {CustomEvent} */ (event).detail),

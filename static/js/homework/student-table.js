@@ -94,15 +94,18 @@ function workOn(item, place, student) {
   const late = student.late.includes(place) ? make("b.late", " · late") : "";
   if (student.finished[place]) return make("span.verdict", `✓ ${doneWord(item)}`, late);
   if (isLabStage(item)) return "Not passed";
-  if (student.done[place] === 0) return "Not begun";
-  return make("span", `${student.done[place]} of ${item.steps} steps`, late);
+  const { done, total } = student.marked_steps[place];
+  if (done === 0) return "Not begun";
+  const isEarlier = done !== student.done[place] || total !== item.steps;
+  return make("span", `${done} of ${total} steps`, isEarlier ? " · lesson edited" : "", late);
 }
 
-/** @param {HomeworkItem} item @param {number} place @param {HomeworkStudent} student */
-function printedWorkOn(item, place, student) {
+/** @param {number} place @param {HomeworkStudent} student */
+function printedWorkOn(place, student) {
   const late = student.late.includes(place) ? "*" : "";
   if (student.finished[place]) return `✓${late}`;
-  return student.done[place] === 0 ? "–" : `${student.done[place]}/${item.steps}${late}`;
+  const { done, total } = student.marked_steps[place];
+  return done === 0 ? "–" : `${done}/${total}${late}`;
 }
 
 /** @param {Column[]} columns @param {HomeworkStudent[]} students */
@@ -138,10 +141,10 @@ export function printedTables(homework, results) {
       tableOf(columns.slice(part * most, (part + 1) * most), students),
     );
   /** @type {Column[]} */
-  const items = homework.items.map((item, place) => ({
+  const items = homework.items.map((_, place) => ({
     heading: String(place + 1),
     total: String(finishedCount(results, place)),
-    cell: (student) => printedWorkOn(item, place, student),
+    cell: (student) => printedWorkOn(place, student),
   }));
   const legend = "✓ is finished, 3/8 is three steps of eight, – is not begun, and * is late.";
   return [

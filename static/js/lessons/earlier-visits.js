@@ -1,6 +1,7 @@
 /**
  * What this browser's progress says of a lesson: where the learner stopped, and which steps they've done. It
  * outlives the server's room. A homework, a frame and a course keep their own score, so they don't use it.
+ * A homework sends the steps in its own record as `lesson:recorded`.
  */
 import { make, makeButton } from "../core/dom.js";
 import { load, stepToResume, summaryOf } from "../learner/progress.js";
@@ -10,7 +11,6 @@ import { nothing } from "../learner/progress-format.js";
 
 export class EarlierVisits {
   #panel;
-  #isUsed;
   #summary;
   /** The steps that are done, in this visit or an earlier one. */
   #done;
@@ -24,18 +24,21 @@ export class EarlierVisits {
     const optional = steps.filter((step) => !panel.required.some((each) => each.id === step));
     const lesson = { id, rev, steps, optional, formerly: JSON.parse(formerly), added: JSON.parse(added) };
     this.#panel = panel;
-    this.#isUsed = "resumes" in root.dataset;
-    this.#summary = summaryOf(this.#isUsed ? load() : nothing(), lesson);
+    this.#summary = summaryOf("resumes" in root.dataset ? load() : nothing(), lesson);
     this.#done = new Set(this.#summary.done);
     /** The step to open if the address names none. */
     this.step = stepToResume(this.#summary, steps);
     // In plain files, the first step's recording only answers a request that names no step.
     if (globalThis.site && this.step === steps[0]) this.step = undefined;
+    document.addEventListener("lesson:recorded", (event) => {
+      for (const step of /** @type {CustomEvent<string[]>} */ (event).detail) this.#done.add(step);
+      panel.redraw();
+    });
   }
 
   /** Add the steps that are done now. Returns all that get a tick, and whether the lesson is finished. @param {LessonState} lesson */
   ticks({ done }) {
-    if (!this.#isUsed) this.#done.clear();
+    if (!("keepsTicks" in this.#panel.root.dataset)) this.#done.clear();
     for (const step of done) this.#done.add(step);
     const isFinished = this.#summary.isFinished || this.#panel.required.every(({ id }) => this.#done.has(id));
     return { done: [...this.#done], isFinished };
