@@ -99,6 +99,7 @@ class UnsentWrite(NamedTuple):
 TakeoverReason = Literal[
     "initial", "silence", "handed over", "promoted", "resumed", "key expired", "key released", "session",
     "shutdown", "preferred", "returned", "unclean", "sentinels", "forced", "unseen", "timed out",
+    "rebalanced",
 ]  # fmt: skip
 
 

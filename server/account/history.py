@@ -8,7 +8,7 @@ from typing import Any, TypeVar, cast
 from server.account.answers import Tie, Trouble
 from server.cluster import events
 from server.cluster.acknowledge import Condition
-from server.cluster.commands import Command, TimeOut
+from server.cluster.commands import Command, Rebalance, TimeOut
 from server.cluster.events import Event, MessageDelivered, MessageSent
 from server.cluster.families import family_of
 from server.cluster.leadership import DECISIVE, Leadership
@@ -66,8 +66,8 @@ class History:
         """The controller's record of each shard before and after it last chose a leader."""
         self.candidacies_us: dict[tuple[NodeId, int], int] = {}
         """When each replica first stood for election after it last heard from a leader."""
-        self.ordered_election = -1
-        """The event of the last election that a leader asked its successor to call."""
+        self.ordered_elections: dict[int, int] = {}
+        """By shard: the event of the last election that a leader or an operator's `rebalance` asked for."""
         self.timed_out: events.ElectionStarted | events.PreVoteStarted | None = None
         """The last election or pre-vote that `timeout` started."""
         self._polling: set[tuple[NodeId, int]] = set()
@@ -295,7 +295,7 @@ class History:
             if self.candidacies_us.get(replica, -1) <= self.heard_us.get(replica, -1):
                 self.candidacies_us[replica] = event.at_us
             if (sent := self.caused_by_delivery(event)) and sent.message.kind == "hand-over":
-                self.ordered_election = event.sequence
+                self.ordered_elections[event.shard] = event.sequence
 
     def _note_leaders(self, event: Event) -> None:
         match event:
@@ -314,6 +314,8 @@ class History:
             case events.AssignmentChanged(shard=shard):
                 if (before := self.assignments.get(shard)) and event.leader not in (None, before.leader):
                     self.appointments[shard] = before, event
+                    if self.caused_by_command(event, Rebalance):
+                        self.ordered_elections[shard] = event.sequence
                 self.assignments[shard] = event
             case events.LeaderKeyChanged(until_us=None):
                 self.has_key_expired = event.reason == "expired"

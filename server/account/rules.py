@@ -166,7 +166,7 @@ class Rules:
         if event.how != "elected" or election is None:
             return Takeover(node, old, _HOW.get(event.how, "unseen"))
         counts = len(event.votes), len(history.full_members(shard))
-        if election.sequence == history.ordered_election:
+        if election.sequence == history.ordered_elections.get(shard):
             return Takeover(node, old, "handed over", 0, *counts)
         if history.was_timed_out(election):
             return Takeover(node, old, "timed out", 0, *counts)
@@ -303,6 +303,8 @@ class FetchRules(Rules):
         if event.how != "appointed" or event.shard not in history.appointments:
             return super().takeover(event, old)
         before, decision = history.appointments[event.shard]
+        if decision.sequence == history.ordered_elections.get(event.shard):
+            return Takeover(event.node, old, "rebalanced")
         if decision.reason == "operator":
             return Takeover(event.node, old, "promoted")
         if event.node not in (*before.in_sync, *before.eligible):

@@ -371,13 +371,9 @@ def _copying(run: Context, node: str, leader: str) -> str:
         return (
             f"{node} needs a full resync, and {leader} waits {run.time('copy-delay')} before it begins one."
         )
-    count = (
-        run.account.replica(leader, run.shard).last_index - run.account.replica(node, run.shard).last_index
-    )
-    if count > 0:
-        return (
-            f"{node} has to replay {leader}'s log from the start, and still lacks {counted(count, 'entry')}."
-        )
+    applied_index = run.account.replica(node, run.shard).applied_index
+    if (count := run.account.replica(leader, run.shard).last_index - applied_index) > 0:
+        return f"{node} has to replay {leader}'s log from the start, and has {counted(count, 'entry')} to go."
     return f"{node} has connected to {leader} and already has its whole log, so it now gets each new write."
 
 
@@ -400,6 +396,13 @@ def _left(run: Context, event: Event) -> Story | None:
         f"{listed(voters)} {verb_for('are', voters)} left, "
         f"and an election now takes {counted(needed, 'vote')}.",
     )
+
+
+@EVENT.answered_by(Mechanism("rebalancing", "rebalancing", "lessons/sharding"))
+def _rebalanced(run: Context, event: Event) -> Story | None:
+    if not isinstance(getattr(event, "command", None), commands.Rebalance):
+        return None
+    return story(f"At present, {leaders.spread(run)}.")
 
 
 @EVENT.answered_by(Mechanism("resharding", "resharding", "lessons/sharding"))

@@ -122,13 +122,22 @@ def _added_wait(run: Context, write: Life) -> Clause | None:
 
 def of_ok(run: Context, write: Life) -> Diagnosis | None:
     """Return the grounds for a write's OK."""
-    node = write.confirmed_by or write.answered_by or ""
-    grounds = run.account.confirmations.get(write.operation)
-    if grounds is None:  # The account only keeps the grounds of writes that a command started.
-        ok = Acknowledged(write, Grounds(node, ()))
-        is_waiting = run.account.rules.condition(node, write.replication, write.shard)[0].needed
-        grounds = Grounds(node, tuple(ok.holders()) if is_waiting else ())
+    grounds = run.account.confirmations.get(write.operation) or _grounds_in_traffic(run, write)
     return ACKNOWLEDGED.ask(run, Acknowledged(write, grounds))
+
+
+def _grounds_in_traffic(run: Context, write: Life) -> Grounds:
+    """Work out the grounds for an OK. The account only keeps those of writes that a command started."""
+    node, rules = write.confirmed_by or write.answered_by or "", run.account.rules
+    ok = Acknowledged(write, Grounds(node, ()))
+    is_waiting = ok.policy(run) != "async" and ok.setting(run, "commit-level") not in ("memory", "local")
+    followers = tuple(ok.holders()) if is_waiting else ()
+    timeout_us = rules.timeout_us(node, write.replication)
+    if is_waiting and timeout_us and (not followers or ok.waited_us >= timeout_us):
+        return Grounds(node, (), timeout_us, "timeout")
+    if not followers and rules.is_alone(node, write.replication):
+        return Grounds(node, (), reason="alone")
+    return Grounds(node, followers)
 
 
 def of_loss(run: Context, write: Life, loss: Loss) -> Diagnosis | None:
@@ -136,7 +145,9 @@ def of_loss(run: Context, write: Life, loss: Loss) -> Diagnosis | None:
     if (found := _how_lost(run, write, loss)) is None:
         return None
     told, ok = found.story, of_ok(run, write)
-    started = Lost(write, loss).takeover(run) or run.timeline.last(events.LeaderStarted, node=loss.leader)
+    started = Lost(write, loss).takeover(run) or run.timeline.last(
+        events.LeaderStarted, node=loss.leader, shard=run.shard
+    )
     # If the leader once had the write, or it was never in the log, its takeover is beside the point.
     is_cause = loss.reason in ("failover", "already replaced") and not loss.dropped
     takeover = of_takeover(run, started) if started and (is_cause or started.how == "resumed") else None
@@ -381,7 +392,8 @@ def of_rivals(run: Context) -> Diagnosis | None:
             ),
         }.get(started.how, how)
     write, stray = own_write(run.account), None
-    if write and write.confirmed_by == old and write.operation in run.account.judges.lost:
+    lost = run.account.judges.lost
+    if write and (write.confirmed_by, write.shard) == (old, run.shard) and write.operation in lost:
         said = f"{old} has already said OK to {write.noun}, which {new} doesn't have."
         stray = run.clause(UNAWARE, said, old, other=new, operation=write.operation)
     replacement = run.clause(REPLACEMENT, how, new, other=old, reason=started.how if started else "")
@@ -394,14 +406,16 @@ def of_action(run: Context, action: Sequence[Event]) -> Diagnosis | None:
     if leader is None or (found := AFTERMATH.ask(run, Aftermath(leader, action))) is None:
         return None
     write = own_write(run.account)
-    if write and write.is_acknowledged and run.account.having(write) == [leader] and run.others(leader):
+    if write is None or write.shard != run.shard:
+        return found
+    if write.is_acknowledged and run.account.having(write) == [leader] and run.others(leader):
         alone = opening(f"{write.noun} has its OK, but only {leader} has it, so a failover would lose it.")
         told = found.story.without("next write", "outlook")
         if (ok := of_ok(run, write)) and not ok.mechanism.is_ordinary:
             told[1:] = ok.story.clauses
         risk = _holding(run, alone, write, [leader])
         return Diagnosis(found.mechanism, story(*told[: SENTENCES_MAX - 1], risk))
-    if write and write.outcome == "unknown" and (write.confirmed_us or 0) > action[0].at_us:
+    if write.outcome == "unknown" and (write.confirmed_us or 0) > action[0].at_us:
         text = f"Only then could {write.confirmed_by} say OK to {write.noun}, but the client had given up."
         late = run.clause(LATE_OK, text, operation=write.operation, sequence=action[0].sequence)
         return Diagnosis(found.mechanism, story(*found.story.without("outlook")[: SENTENCES_MAX - 1], late))

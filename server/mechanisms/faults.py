@@ -50,6 +50,7 @@ FROZEN_LEADER = Mechanism("frozen-leader", "a frozen leader", "lessons/dead-or-q
 FAILURE_TIMEOUT = Mechanism("failure-timeout", "a failure detector's timeout", "lessons/dead-or-quiet")
 ABOUT_THE_LEADER = (FROZEN_LEADER, FAILURE_TIMEOUT, gaps.PARTITION)
 """The mechanisms that tell of the leader's present troubles, rather than of the last action."""
+ABOUT_FOLLOWERS = (gaps.CATCH_UP, gaps.FOLLOWER_DOWN, gaps.PARTITION)
 CLEAN_SHUTDOWN = Mechanism("clean-shutdown", "a clean shutdown", "interview/walk-through-failover")
 OLD_LEADER_RETURNS = Mechanism("old-leader-returns", "the old leader's return", "lessons/old-leader-returns")
 DISCARD, PROGRESS = declare("discard", "effect"), declare("progress", "reason")
@@ -253,6 +254,12 @@ def _old_leader_back(run: Context, now: Aftermath) -> Story | None:
         dropped = run.clause(DISCARD, text, old, other=leader, sequence=cut.sequence)
     elif resync := _awaited_resync(run, old, leader, now.action[0].at_us):
         dropped = Clause(resync)
+    if run.account.cluster.shard_count > 1:
+        until = "the preferred leader is elected again" if run.chooser == "controller" else "you rebalance"
+        spread = f"{leader} keeps the lead until it fails or {until}, so {leaders.spread(run)}."
+        if run.chooser == "controller" and run.account.assignments[run.shard].replicas[0] != old:
+            spread = f"{leaders.spread(run)}."
+        return story(first, dropped or catching_up(run, leader, [old], now.action[0].at_us), spread)
     stepped = run.timeline.last(events.LeaderStepped, node=old, shard=run.shard, was="leader")
     if started.how != "kept" and stepped and led.sequence < stepped.sequence < now.action[0].sequence:
         first = f"{leaders.departure(run, old)}, and {leader} was {chosen} in its place."
@@ -306,7 +313,11 @@ def _follower_back(run: Context, now: Aftermath) -> Story | None:
         stop = run.timeline.last(events.NodeKilled, node=node)
         begun = run.account.newest(events.ShutdownStarted, node)
         is_clean = stop is not None and stop.reason == "shutdown"
-        if is_clean and begun and run.timeline.last(events.LeaderStarted, begun.sequence, node=leader):
+        if (
+            is_clean
+            and begun
+            and run.timeline.last(events.LeaderStarted, begun.sequence, node=leader, shard=run.shard)
+        ):
             first = (
                 f"{leader} took over after {node} had begun to shut down, so {node} is back as a follower."
             )
@@ -327,10 +338,11 @@ def catching_up(run: Context, leader: NodeId, nodes: list[NodeId], back_us: int)
         if trouble := _not_copying(run, node, leader):
             return trouble
     for node in nodes:
-        count = (
-            run.account.replica(leader, run.shard).last_index
-            - run.account.replica(node, run.shard).last_index
-        )
+        own = run.account.replica(node, run.shard)
+        count = run.account.replica(leader, run.shard).last_index - own.last_index
+        if (unapplied := own.last_index - own.applied_index) > max(count, 0):
+            text = f"{node} has copied {counted(unapplied, 'entry')} that it still has to apply."
+            return run.cite(PROGRESS, text, node, other=leader, reason="unapplied")
         if count > 0:
             behind = f"{node} is still {counted(count, 'entry')} behind, and will get the rest from {leader}."
             resync = _awaited_resync(run, node, leader, back_us)
@@ -386,6 +398,7 @@ def _follower_down(run: Context, now: Aftermath) -> Story | None:
     kinds = events.NodeKilled, events.NodePaused, events.DiskErased, events.ShutdownStarted
     leader = now.leader
     nodes = now.nodes(*kinds) or [each for event in now.action for each in getattr(event, "nodes", ())]
+    nodes = [each for each in nodes if each in run.account.placed[run.shard]]
     if not nodes or leader in nodes:
         return None
     reason = "followers"

@@ -14,6 +14,7 @@ from server.mechanisms.context import Context
 from server.narration.words import all_named, listed, named
 
 _WATCHERS = {"controller": "controller", "agents": "store"}
+SPREAD = declare("spread", "reason")
 BACKING, DEPARTURE = declare("backing", "reason"), declare("departure", "reason")
 NEXT_WRITE = declare("next-write", "next write")
 
@@ -59,6 +60,17 @@ def _backing(run: Context, leader: NodeId) -> str:
         "agents": f"{leader}'s agent still reaches the store and renews the leader key",
         "sentinels": f"the Sentinels still get answers from {leader}",
     }[run.chooser]
+
+
+def spread(run: Context) -> str:
+    """Return the words `A leads 2 shards, B leads none and C leads 1 shard`."""
+    leading = [run.account.leader(shard) for shard in range(run.account.cluster.shard_count)]
+    told = []
+    for node in sorted({node for nodes in run.account.placed.values() for node in nodes}):
+        count = leading.count(node)
+        text = f"{node} leads {counted(count, 'shard') if count else 'none'}"
+        told.append(run.cite(SPREAD, text, node, reason=str(count)))
+    return listed(told)
 
 
 def watched_master(run: Context) -> NodeId | None:
@@ -124,7 +136,7 @@ def _departure(run: Context, node: NodeId, sequence: int) -> tuple[str, str]:
     )
     killed = run.timeline.first(events.NodeKilled, since, sequence, node=node)
     if stepped is not None and (killed is None or stepped.sequence < killed.sequence):
-        plan = run.timeline.last(events.HandOverStarted, since, stepped.sequence, node=node)
+        plan = run.timeline.last(events.HandOverStarted, since, stepped.sequence, node=node, shard=run.shard)
         if plan is not None and stepped.reason == "hand-over":
             away = run.out_of_reach(node, [plan.successor], stepped.sequence)
             missed = f", but {away} and didn't get the order to take over" if away else ""

@@ -227,7 +227,7 @@ def _came_back_empty(run: Context, lost: Lost) -> Story | None:
         return None
     kills = run.timeline.all(events.NodeKilled, write.called_sequence, node=leader)
     killed = next((each for each in reversed(kills) if each.at_us <= (dropped.gone_us or 0)), None)
-    back = killed and run.timeline.first(events.LeaderStarted, killed.sequence, node=leader)
+    back = killed and run.timeline.first(events.LeaderStarted, killed.sequence, node=leader, shard=run.shard)
     if not (killed and back and back.how == "resumed" and run.account.family.kills_process):
         return None
     copies = write.records[-1].copies

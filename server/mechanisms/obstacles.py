@@ -319,7 +319,7 @@ def _read_only_leader(run: Context, asked: Unanswered) -> Story | None:
     if asked.obstacle.detail != "read only" or not asked.obstacle.is_by_leader:
         return None
     refused = f"{node} was the leader, but {name} applied to it too, so it refused {asked.operation.noun}."
-    started = run.timeline.last(events.LeaderStarted, before=asked.sequence, node=node)
+    started = run.timeline.last(events.LeaderStarted, before=asked.sequence, node=node, shard=run.shard)
     if started is None or started.how != "resumed":
         return story(refused)
     return story(refused, f"Since its restart, {node} has had the same configuration as its followers.")

@@ -208,7 +208,7 @@ def _old_leader_was(run: Context, new: NewLeader) -> str:
         return f"{old} was too busy to send its heartbeats in time"
     if run.timeline.last(events.NodeKilled, new.earlier(run), at, node=old):
         return f"{old} had restarted, but only as a follower"
-    if run.timeline.last(events.LeaderStepped, new.earlier(run), at, node=old, was="leader"):
+    if run.timeline.last(events.LeaderStepped, new.earlier(run), at, node=old, shard=run.shard, was="leader"):
         return leaders.departure(run, old, at)
     return f"{old}'s heartbeats didn't arrive in time"
 
@@ -361,6 +361,7 @@ def _appointed(run: Context, new: NewLeader) -> Story | None:
         "preferred": (
             f"{node} is the preferred replica, and the controller gives the lead back to it every 5 minutes."
         ),
+        "rebalanced": f"{node} is the preferred replica, and the rebalance asked for it to lead again.",
         "returned": (
             "The controller had been waiting for a replica with every committed entry to report to it."
         ),

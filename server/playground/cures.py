@@ -125,9 +125,12 @@ def _candidates(run: PlaygroundRun, result: Result, commands: list[TimedCommand]
     kind = "stopped_follower" if result.repair else result.kind
     fitting = [each for each in candidates(run.scenario.system, kind) if each.fits(run.scenario)]
     fitting.sort(key=lambda each: not each.touches(run.system, result.cured_by))
-    for candidate in (*switches, *fitting):
+    seen = [(first, set[str]())]  # Two candidates can come to the same replay.
+    for candidate in (*switches, *(each.named_for(run.system, run.simulation.settings) for each in fitting)):
         with suppress(CommandRefused):
-            if changed & candidate.settings.keys() or _under(run.scenario, candidate).first_settings != first:
+            replay = _under(run.scenario, candidate).first_settings, changed & candidate.settings.keys()
+            if replay not in seen:
+                seen.append(replay)
                 yield candidate
 
 

@@ -7,6 +7,8 @@ from collections.abc import Collection, Mapping
 from pathlib import Path
 from typing import NamedTuple
 
+from server.cluster.settings import SETTINGS, Settings
+from server.narration.words import listed
 from server.run.scenario import Scenario
 from server.run.scenario_reader import read_settings
 from server.systems import System, system_of
@@ -32,6 +34,18 @@ class CandidateCure(NamedTuple):
     """Those of them that a run must have already, such as the switch of a tool."""
     about: str = ""
     """What the label means, if it doesn't say so itself."""
+    implies: tuple[str, ...] = ()
+    """The settings that the label takes for granted."""
+
+    def named_for(self, system: System, settings: Settings) -> CandidateCure:
+        """Return it with a label that lists what it changes in a run, if its own label would mislead."""
+        values = {name: settings.value(name) for name in SETTINGS} | system.values(settings)
+        names = [name for name in self.settings if name != "system"]
+        changes = [name for name in names if values[name] != self.settings[name]]
+        main = [name for name in names if name not in self.implies][-1]
+        if not changes or (main in changes and {*changes}.isdisjoint(self.implies)):
+            return self
+        return self._replace(label=listed([f"{name} = {self.settings[name]}" for name in changes]), about="")
 
     def touches(self, system: System, settings: Collection[str]) -> bool:
         """Return whether it changes one of some of the simulator's settings."""
@@ -55,6 +69,7 @@ def candidates(system: str, kind: str) -> list[CandidateCure]:
             read_settings(row["settings"], system),
             tuple(row.get("needs", ())),
             row.get("about", ""),
+            tuple(row.get("implies", ())),
         )
         for row in _TABLE["cures"].get(system, ())
         if any(kind in _TABLE["groups"].get(name, [name]) for name in row["against"])

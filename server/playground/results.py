@@ -421,13 +421,11 @@ class Results(PartOfRun):
                 continue
             for old in account.rivals(shard):
                 if (new, old) in account.cuts or not account.family.has_elections:  # Or it's about to hear.
-                    says = f"{new} has taken over, but {old} doesn't know."
-                    title = None
+                    where = f" shard {shard}" if account.cluster.shard_count > 1 else ""
+                    says, title = f"{new} has taken over{where}, but {old} doesn't know.", None
                     if len(olds := account.rivals(shard)) > 1:
-                        says, title = (
-                            f"{new} has taken over, but {listed(olds)} don't know.",
-                            "Several leaders at once",
-                        )
+                        says = f"{new} has taken over{where}, but {listed(olds)} don't know."
+                        title = "Several leaders at once"
                     card = self.make("rivals", f"{says} {self._next_at(old, new, shard)}", event)
                     return replace(card, title=title)
         return None

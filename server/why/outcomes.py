@@ -18,7 +18,7 @@ from server.mechanisms import diagnoses
 from server.mechanisms.catalogue import Diagnosis
 from server.mechanisms.clauses import Clause
 from server.mechanisms.context import Context
-from server.mechanisms.faults import ABOUT_THE_LEADER
+from server.mechanisms.faults import ABOUT_FOLLOWERS, ABOUT_THE_LEADER
 from server.mechanisms.leaders import is_backed
 from server.narration import reasons
 from server.run.rerun import Rerun
@@ -50,6 +50,8 @@ class AskedOutcome:
     """The read or write that it's about."""
     reason: str = ""
     """The account's own sentence about it, for want of a mechanism."""
+    shard: int | None = None
+    """The shard to name, if the question was about the whole cluster."""
 
     def clauses(self, on_card: Collection[str] = ()) -> list[Clause]:
         """Return the clauses to tell. If the card has any of them, return others from the longer story."""
@@ -66,7 +68,10 @@ class AskedOutcome:
 
     def told(self, run: Run, on_card: Collection[str] = ()) -> list[str]:
         """Return the sentences of `clauses`, in the system's words."""
-        return [run.system.wording.say(each.text) for each in self.clauses(on_card)]
+        texts = [each.text for each in self.clauses(on_card)]
+        if self.diagnosis and self.shard is not None and run.account.cluster.shard_count > 1:
+            texts[0] = f"Shard {self.shard}: {texts[0]}"
+        return [run.system.wording.say(each) for each in texts]
 
 
 def context(run: Run, shard: int = 0) -> Context:
@@ -84,14 +89,18 @@ def of_news(run: Run) -> AskedOutcome:
         return of_operation(run, operation)
     if news.subject == "event" and news.event is not None:
         return of_event(run, news.event)
-    shards = range(account.cluster.shard_count)
+    shards, newest = range(account.cluster.shard_count), account.leadership.newest
     troubled = [each for each in shards if account.vacancy(each) or account.rivals(each)]
     changed = [each for each in shards if _has_new_leader(run, each)]
     if troubled or changed or not news.action:
-        outcome = of_leadership(run, [*troubled, *changed, 0][0])
-        return outcome if len(shards) > 1 else _with_own_write(run, outcome)
-    outcome = of_event(run, news.action[-1])
-    return outcome if len(shards) > 1 else _of_aftermath(run, outcome)
+        shard = troubled[0] if troubled else max(changed or shards, key=lambda it: newest[it][1])
+        outcome = of_leadership(run, shard)
+        return replace(outcome, shard=shard) if len(shards) > 1 else _with_own_write(run, outcome)
+    action = of_event(run, news.action[-1])
+    found = {each: told for each in shards if (told := diagnoses.of_action(context(run, each), news.action))}
+    # One shard's follower is another's leader, and what happened to a leader matters more.
+    shard = min(found, key=lambda each: found[each].mechanism in ABOUT_FOLLOWERS, default=0)
+    return _of_aftermath(run, replace(action, diagnosis=found.get(shard)), shard)
 
 
 def _with_own_write(run: Run, outcome: AskedOutcome) -> AskedOutcome:
@@ -108,29 +117,26 @@ def _with_own_write(run: Run, outcome: AskedOutcome) -> AskedOutcome:
     return replace(outcome, diagnosis=diagnosis, happens=happens, operation=found.write.operation)
 
 
-def _of_aftermath(run: Run, action: AskedOutcome) -> AskedOutcome:
-    """Return the outcome that a fault or a repair has left the leader in place, with its troubles."""
-    diagnosis = diagnoses.of_action(context(run), run.summarizer.news.action)
-    troubles = _leader_troubles(run)
+def _of_aftermath(run: Run, action: AskedOutcome, shard: int) -> AskedOutcome:
+    """Return the outcome that a fault or a repair has left a shard's leader in place, with its troubles."""
+    diagnosis, troubles = action.diagnosis, _leader_troubles(run, shard)
 
     def has_troubles(other: Rerun) -> bool:
-        shared = troubles & other.account.placed[0].keys()  # A node may never have been added.
-        return not troubles or (bool(shared) and shared <= _leader_troubles(other))
+        shared = troubles & {*other.account.placed.get(shard, ())}  # A node may never have been added.
+        return not troubles or (bool(shared) and shared <= _leader_troubles(other, shard))
 
     if troubles and diagnosis is not None and diagnosis.mechanism in ABOUT_THE_LEADER:
         # An earlier fault may be behind those troubles, and the last one may have changed nothing.
-        return AskedOutcome(diagnosis, has_troubles, run.now_us, run.now_us)
-    return replace(
-        action, diagnosis=diagnosis, happens=lambda other: action.happens(other) and has_troubles(other)
-    )
+        return AskedOutcome(diagnosis, has_troubles, run.now_us, run.now_us, shard=shard)
+    return replace(action, shard=shard, happens=lambda other: action.happens(other) and has_troubles(other))
 
 
-def _leader_troubles(run: Run) -> set[str]:
+def _leader_troubles(run: Run, shard: int) -> set[str]:
     """Return the leader if it may be replaced, or else the running nodes that it can't reach."""
-    if (leader := run.account.leader()) is None:
+    if (leader := run.account.leader(shard)) is None:
         return set()
-    apart = {node for node in run.account.running(0) if run.account.trouble(leader, node)}
-    return apart if is_backed(context(run), leader) else {leader}
+    apart = {node for node in run.account.running(shard) if run.account.trouble(leader, node)}
+    return apart if is_backed(context(run, shard), leader) else {leader}
 
 
 def _has_new_leader(run: Run, shard: int) -> bool:
@@ -242,7 +248,7 @@ def _of_takeover(run: Run, started: events.LeaderStarted) -> AskedOutcome:
     request = run.account.timeline.last(
         events.AgentDecided, before.sequence if before else -1, reason="failover", other=started.node
     )
-    is_moved = (started.how, takeover.reason) == ("appointed", "promoted")
+    is_moved = started.how == "appointed" and takeover.reason in ("promoted", "rebalanced")
     is_chosen = takeover.reason == "timed out" or request is not None or is_moved
 
     def happens(other: Rerun) -> bool:

@@ -46,3 +46,13 @@ def test_a_repair_that_erases_an_acknowledged_write_says_so_first():
     failover = "partition A; write x 2; 1; kill A; promote B; heal; rejoin C; restart A; rejoin A; 1"
     repair = card("postgresql", f"{failover}; write y 1 to B; 1; read y from A; 1")[2]
     assert repair["label"].startswith("Erase x=2, which got an OK, and re")
+
+
+def test_a_cure_is_named_after_what_it_changes():
+    script = "partition A; write x 2; 1; kill A; promote B; 1"
+    local, named = {"synchronous_commit": "local"}, {"synchronous_standby_names": "ANY 1 (*)"}
+    assert card("postgresql", script, **local, **named)[1].label == "synchronous_commit = on"
+    later = f'set synchronous_standby_names "ANY 1 (*)"; {script}'
+    assert card("postgresql", later, **local)[1].label == "synchronous_commit = on"
+    both = "synchronous_standby_names = ANY 1 (*) and synchronous_commit = on"
+    assert card("postgresql", script, **local)[1].label == both

@@ -106,7 +106,18 @@ def _progress(it):
     if it.reason in ("empty", "resync"):
         is_full = it.field("reason", e.ResyncStarted, replica=it.node) in ("behind", "history")
         return is_full and (it.last_index(it.node) == 0) == (it.reason == "empty")
+    applied = {each.machine.name: each.applied_index for each in it.simulation.replicas(it.shard)}
+    if it.reason == "unapplied":
+        return applied[it.node] < it.last_index(it.node)
+    if it.reason != "behind" and any(applied[node] < it.last_index(node) for node in it.nodes):
+        return False
     return it.each(lambda node: (it.last_index(node) < it.last_index(it.other)) == (it.reason == "behind"))
+
+
+@check("spread")
+def _spread(it):
+    leaders = [it.simulation.leader(shard) for shard in range(it.settings.shards)]
+    return [each.name for each in leaders if each].count(it.node) == int(it.reason)
 
 
 @check("next-write")
@@ -553,8 +564,17 @@ def _appointed(it):
     before, decision = changes[at : at + 2]
     if it.reason in ("in sync", "eligible"):
         return it.node in (before.in_sync if it.reason == "in sync" else before.eligible)
+    if isinstance(getattr(it.simulation.trace[decision.cause or 0], "command", None), commands.Rebalance):
+        return it.reason == "rebalanced"
     known = {"silent": "session", "operator": "promoted", "shutdown": "shutdown", "preferred": "preferred"}
     return known.get(decision.reason, "returned") == it.reason
+
+
+def _stood_unasked(it):
+    cause = it.simulation.trace[it.last(e.ElectionStarted, node=it.node).cause or 0]
+    if not isinstance(cause, e.MessageDelivered):
+        return True
+    return it.last(e.MessageSent, message_id=cause.message_id).message.kind != "hand-over"
 
 
 def _took_key(it):
@@ -601,7 +621,7 @@ CHECKS |= {
             max(Counter(each.term for each in it.all(e.ElectionStarted, after=_since(it))).values()) > 1
         ),
     ),
-    "takeover/election": _took_over("elected", test=lambda it: it.last(e.ElectionStarted, node=it.node)),
+    "takeover/election": _took_over("elected", test=_stood_unasked),
     "takeover/switchover": _took_over(
         "elected", "handed over", test=lambda it: it.last(e.HandOverStarted, node=it.other, successor=it.node)
     ),
@@ -728,6 +748,7 @@ CHECKS |= {
     "event/new-replica": _event(e.NodeAdded, e.NodeAdmitted, e.ReplicaRebuilt),
     "event/catch-up": lambda it: it.is_event(e.ReplicationStarted, e.LeaderRecognised, leader=it.leader),
     "event/membership-change": _event(e.NodeRemoved, e.NodeDismissed),
+    "event/rebalancing": lambda it: _command(it, commands.Rebalance),
     "event/resharding": _event(e.ReshardingEnded),
     "peers/total-outage": lambda it: not it.running,
     "peers/multi-leader": lambda it: all(it.last(e.LeaderStarted, at=NOW, node=node) for node in it.running),

@@ -41,6 +41,7 @@ OK = "wait until last_write.ok"
 SYNCHRONOUS = {"synchronous_standby_names": "FIRST 1 (b)"}
 
 EXAMPLES = [
+    Example("rebalancing", "kafka", "kill B; wait 15s; rebalance; wait 1s", "B leads none", {"shards": 3}),
     Example(
         "deleted-relay-log",
         "mysql",

@@ -16,6 +16,7 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cache
+from random import Random
 
 from server.captions.cues import cue_at
 from server.cluster import events
@@ -29,6 +30,7 @@ from server.why.explanation import WhyQuestion, explain
 from server.work import finish
 from tests.support.clauses import false_explanations
 from tests.support.statements import NODES, Statement, falsehoods
+from tests.support.traffic import story_commands
 from tests.support.walks import new_run
 
 SETUPS: dict[str, tuple[str, dict[str, str]]] = {
@@ -54,11 +56,15 @@ SETUPS: dict[str, tuple[str, dict[str, str]]] = {
     "etcd-serializable": ("etcd", {"consistency": "s"}),
 }
 """Each textbook mode, each system with and without waiting for a follower, and their other main settings."""
+SHARDED = [f"{name}+shards" for name, (cluster, _) in SETUPS.items() if cluster in ("textbook", "kafka")]
+"""The same with three shards. "The leader" is that of the key x."""
+BUSY = [f"{name}+traffic" for name in (*SETUPS, *SHARDED)]
+"""The same under the traffic of *Share the reads*, with reads on all nodes."""
 
 PRESSES: dict[str, tuple[str, ...]] = {
     "write": ("logged", "sent", "ok"), "read": (), "read follower": (), "kill leader": ("soon",),
     "kill follower": (), "shut down": (), "restart": (), "split": ("soon",), "heal": (), "promote": (),
-    "rejoin": (), "rewind": (), "rewind and restart": (), "rebuild": (), "cancel": (),
+    "rejoin": (), "rewind": (), "rewind and restart": (), "rebuild": (), "cancel": (), "rebalance": (),
 }  # fmt: skip
 """The buttons, each with the moments at which an impatient person presses the next."""
 
@@ -89,10 +95,13 @@ _EVENTS: dict[type[events.Event], Callable[..., object]] = {
 def commands_of(run: PlaygroundRun, press: str) -> list[str]:
     """Return the commands that a button gives, or none if the page doesn't offer it."""
     nodes, account = run.simulation.nodes, run.account
-    leaders = [each for each in (account.leader(), *account.rivals()) if each]
-    followers = [each for each in account.running(0) if each not in leaders]
-    followers.sort(key=lambda each: -account.replica(each).last_index)
+    shard = run.simulation.router.shard_of("x")
+    leaders = [each for each in (account.leader(shard), *account.rivals(shard)) if each]
+    followers = [each for each in account.running(shard) if each not in leaders]
+    followers.sort(key=lambda each: -account.replica(each, shard).last_index)
     writes = sum(each.is_mutation for each in account.operations.values())
+    if any(client["load"]["write"] for client in run.state["clients"].values()):
+        writes = 10_000 + run.simulation.operation_count  # Traffic writes small numbers to x too.
     alone = (leaders or list(nodes))[0]
     rest = " ".join(each for each in (*nodes, *run.state["others"]) if each != alone)
     repointed = followers[1:] if account.rules.has_upstreams and account.rules.chooser == "manual" else []
@@ -106,8 +115,9 @@ def commands_of(run: PlaygroundRun, press: str) -> list[str]:
         "restart": [f"restart {each}" for each in nodes if nodes[each].state == "dead"][:1],
         "split": [] if account.cuts else [f"partition {alone} | {rest}"],
         "heal": ["heal"] if account.cuts else [],
+        "rebalance": ["rebalance"] if account.cluster.shard_count > 1 else [],
         "promote": [
-            *(f"promote {each}" for each in followers[:1]),
+            *(f"promote {each} for {shard}" if shard else f"promote {each}" for each in followers[:1]),
             *(f"rejoin {each}" for each in repointed),
         ],
     }.get(press) or next((lines for kind, lines in _repairs(run) if kind == press), [])
@@ -154,8 +164,12 @@ class Visit:
 
     @classmethod
     def begin(cls, setup: str, seed: int = 1) -> Visit:
-        cluster, settings = SETUPS[setup]
-        run = new_run(cluster, seed, **settings)
+        name, *extras = setup.split("+")
+        cluster, settings = SETUPS[name]
+        run = new_run(cluster, seed, **settings, **({"shards": 3} if "shards" in extras else {}))
+        if "traffic" in extras:
+            for line in story_commands():
+                run.command(line.replace("reads leader", "reads round-robin"))
         run.advance(run.now_us + SETTLING_US_MIN)
         return cls(setup, run, _seen=run.event_count)
 
@@ -211,18 +225,20 @@ class Visit:
         run, account = self.run, self.run.account
         if not SETTLING_US_MIN <= waited_us < SETTLING_US_MAX:
             return waited_us >= SETTLING_US_MAX
-        vacancy, leader = account.vacancy(), account.leader()
-        if (vacancy and not vacancy.is_stuck) or (leader and not is_backed(outcomes.context(run), leader)):
-            return False
-        started = account.newest(events.LeaderStarted)
-        if run.now_us < started.at_us + SETTLING_US_MIN:
-            return False
+        for shard in range(account.cluster.shard_count):
+            vacancy, leader = account.vacancy(shard), account.leader(shard)
+            if vacancy and not vacancy.is_stuck:
+                return False
+            if leader and not is_backed(outcomes.context(run, shard), leader):
+                return False
+            if run.now_us < account.newest(events.LeaderStarted, None, shard).at_us + SETTLING_US_MIN:
+                return False
         return waited_us >= STUCK_US or not (account.asked or cue_at(run.state["moment"], run.now_us))
 
     def _record(self) -> set[str]:
         """Note the new events and words, and return the moments that the newest write has reached."""
         run, reached = self.run, set()
-        number = run.simulation.operation_count
+        number = run.account.last_operation or 0
         for event in run.simulation.trace[self._seen :]:
             kind = type(event)
             text = _EVENTS[kind](event) if kind in _EVENTS else None
@@ -299,6 +315,17 @@ def visits(start: Visit, length: int) -> Iterator[Visit]:
             branch.faults.clear()
             if length > 1:
                 yield from visits(branch, length - 1)
+
+
+def sample(setup: str, seed: int, length: int) -> Iterator[Visit]:
+    """Yield one random sequence after each of its presses."""
+    one, chance = Visit.begin(setup), Random(f"{setup}/{seed}")
+    for _ in range(length):
+        press = chance.choice([each for each in PRESSES if commands_of(one.run, each)])
+        wanted = chance.choice(["", *PRESSES[press]])
+        if any(moment in (wanted, "") for moment in one.press(press)):
+            yield one
+            one.faults.clear()
 
 
 @cache

@@ -501,7 +501,8 @@ def a_failure_has_its_reason(run, *labels):
 
 
 def _last_write(run: Run) -> str:
-    write = [each for each in _past(run, events.OperationStarted) if each.operation_kind != "read"][-1]
+    asked = {each.sequence for each in _past(run, events.CommandAccepted) if isinstance(each.command, Write)}
+    write = [each for each in _past(run, events.OperationStarted) if each.cause in asked][-1]
     return f"{write.key}={write.value}"
 
 

@@ -4,14 +4,14 @@ from collections import Counter
 
 import pytest
 
-from tests.support.presses import SETUPS, Visit, examine, visits
+from tests.support.presses import BUSY, SETUPS, SHARDED, Visit, examine, visits
 
 
 @pytest.mark.job("presses")
-@pytest.mark.parametrize("setup", SETUPS)
-def test_every_sequence_of_three_presses_is_told_truly(setup):
+@pytest.mark.parametrize("setup", [*SETUPS, *SHARDED, *BUSY])
+def test_every_short_sequence_of_presses_is_told_truly(setup):
     faults = []
-    for one, new_patterns in examine(visits(Visit.begin(setup), 3), Counter()):
+    for one, new_patterns in examine(visits(Visit.begin(setup), 2 if setup in BUSY else 3), Counter()):
         if new_patterns:
             one.why()
         faults += one.faults
