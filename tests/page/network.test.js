@@ -7,6 +7,7 @@ import { DownloadError, downloadAsItIs } from "../../static/js/site/download.js"
 
 function open() {
   const io = Object.assign(new EventEmitter(), { opts: { query: {} }, timeout: (ms) => (io.ms = ms) });
+  io.engine = new EventEmitter();
   const socket = Object.assign(new EventEmitter(), {
     io,
     id: 0,
@@ -41,6 +42,23 @@ test("tries that time out alternate between the transports, and then grow patien
     assert.equal(timeOut(), "polling,3000,3");
     assert.equal(socket.probes, name === "polling" ? 1 : 0);
   }
+});
+
+test("later connections upgrade, until that has held up many polls", ({ mock }) => {
+  mock.timers.enable({ apis: ["setTimeout"] });
+  const socket = open();
+  assert.equal(socket.io.opts.upgrade, false);
+  socket.io.engine.transport = { name: "polling" };
+  socket.disconnect = () => socket.io.emit("close") && socket;
+  socket.emit("connect");
+  socket.disconnect().io.emit("open");
+  const hear = (type, count) => {
+    for (let each = 0; each < count; each++) socket.io.engine.emit("packet", { type });
+    return [socket.id, socket.io.opts.upgrade];
+  };
+  assert.deepEqual(hear("message", 50), [1, true]);
+  assert.deepEqual(hear("noop", 4), [1, true]);
+  assert.deepEqual(hear("noop", 50), [2, false]);
 });
 
 test("overdue requests open one new connection, which names the old one", async () => {

@@ -1,6 +1,6 @@
 /**
  * Gets a socket past the faults that Socket.IO doesn't notice, or only after half a minute: a proxy that leaves a
- * WebSocket unanswered or closes it at once, and a connection that's dropped without a word.
+ * WebSocket unanswered, swallows its reply or closes it at once, and a connection that's dropped without a word.
  */
 
 const QUICK_TRIES = 4;
@@ -11,6 +11,8 @@ const PATIENT_TRY_MS = 20_000;
 const SILENCE_MS_MAX = 15_000;
 /** A connection that has delivered something this recently is alive, however late an answer is. */
 const ALIVE_MS = 1500;
+/** Until an upgrade is over, the server answers each poll with a NOOP. One that works takes two round trips. */
+const NOOPS_MAX = 12;
 
 /** When each socket last heard from the server. @type {WeakMap<ClientSocket, number>} */
 const heardAtMs = new WeakMap();
@@ -25,15 +27,18 @@ export function keepConnected(socket, onUnreachable, closeDeadConnections) {
   const manager = socket.io;
   let timeouts = 0;
   let wasPolling = false;
+  let upgradesStall = false;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   let silence;
 
   function prepareTry() {
-    // A WebSocket saves the round trips of polling. A socket that polls still upgrades if it can.
+    // A WebSocket saves the round trips of polling.
     const polls = wasPolling || timeouts % 2 === 1;
     manager.opts.transports = polls ? ["polling", "websocket"] : ["websocket", "polling"];
     manager.timeout(timeouts < QUICK_TRIES ? QUICK_TRY_MS : PATIENT_TRY_MS);
     manager.opts.tryAllTransports = !polls;
+    // A page opens its link on its first connection, and a stalled upgrade would lose the answer.
+    manager.opts.upgrade = !upgradesStall && manager.opts.query.replaces !== undefined;
   }
 
   function restartSilence() {
@@ -43,6 +48,14 @@ export function keepConnected(socket, onUnreachable, closeDeadConnections) {
 
   manager.on("open", restartSilence).on("ping", restartSilence).on("packet", restartSilence);
   manager.on("packet", () => heardAtMs.set(socket, Date.now()));
+  manager.on("open", () => {
+    let noops = 0;
+    manager.engine.on("packet", ({ type }) => {
+      if (type !== "noop" || ++noops !== NOOPS_MAX) return;
+      upgradesStall = true;
+      socket.disconnect().connect();
+    });
+  });
   manager.on("close", () => {
     clearTimeout(silence);
     timeouts = 0;

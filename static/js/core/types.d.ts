@@ -235,8 +235,16 @@ interface ClientSocket {
   active: boolean;
   id?: string;
   io: {
-    opts: { transports: string[]; tryAllTransports: boolean; query: { route?: string; replaces?: string } };
-    engine: { transport: { name: string } };
+    opts: {
+      transports: string[];
+      tryAllTransports: boolean;
+      upgrade: boolean;
+      query: { route?: string; replaces?: string };
+    };
+    engine: {
+      transport: { name: string };
+      on(event: "packet", hear: (packet: { type: string }) => void): void;
+    };
     timeout(ms: number): void;
     on(event: "open" | "ping" | "packet" | "close", listener: () => void): ClientSocket["io"];
   };
