@@ -14,7 +14,7 @@ from server.run.scenario_reader import read_scenario
 from tests.browser.conftest import MakeContext
 from tests.support import tiers
 from tests.support.browser.looks import OVERLAPS
-from tests.support.browser.visitor import QUICKLY, WHOLE, Visitor, hurry, until
+from tests.support.browser.visitor import QUICKLY, WHOLE, Visitor, hurry, keep_messages, until
 
 SCENES = sorted((paths.folder("lessons") / "scenes").glob("[0-9]*.yaml"))[1:]
 """All stories; the first scene is the one that the playground opens with."""
@@ -184,6 +184,17 @@ def test_a_mark_is_explained_once_and_then_on_request(visitor: Visitor) -> None:
     expect(tip).to_be_hidden()
     visitor.node("B").hover()
     expect(tip).to_contain_text(ring)
+
+
+def test_the_tip_for_a_fill_stands_beside_its_column(page: Page) -> None:
+    page.set_viewport_size({"width": 1366, "height": 657})
+    page.add_init_script("localStorage['marks-explained'] = '.flow'")
+    Visitor(page).open("/play?v=1&set=capacity:20/s&do=0:load+writes+4/s&end=9000&look=9000")
+    keep_messages(page)
+    page.evaluate("document.dispatchEvent(new Event('page:act'))")
+    expect(page.locator(".legend")).to_contain_text("Orange fill")
+    tip, node = (page.locator(each).last.bounding_box() for each in (".legend", "#diagram .node"))
+    assert tip["y"] > node["y"]
 
 
 MEANT = """(id) => {

@@ -13,6 +13,26 @@ def test_the_card_leads_to_a_drag(page):
     dragging.test_the_card_leads_to_a_drag_that_paints_the_band_and_can_be_undone(page)
 
 
+def test_the_branch_menu_follows_a_second_drag(quiet):
+    page = quiet.page
+    quiet.play()
+    for command, selector in (
+        ("write x 1", ".answer"),
+        ("write x 2", ".cell:has-text('x=2')"),
+        ("kill A", ".dead"),
+    ):
+        quiet.command(command)
+        expect(page.locator(f"#diagram {selector}").first).to_be_attached()
+    quiet.hold()
+    quiet.inspect()
+    page.keyboard.press("s")
+    page.locator("#diagram").get_by_role("button", name="Drag the crash").press("Enter")
+    expect(page.locator("[data-dragged]")).to_be_focused(timeout=LONG_MS)
+    for key, branch in (("Home", "2"), ("ArrowRight", "3")):
+        page.keyboard.press(key)
+        expect(page.locator("#branches")).to_have_value(branch)
+
+
 def test_a_command_ends_the_drag(page):
     page.goto(f"/play?{LOST}&picture=space-time")
     page.locator("#diagram").get_by_role("button", name="Drag the crash").press("ArrowRight", timeout=LONG_MS)

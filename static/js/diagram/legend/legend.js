@@ -22,14 +22,16 @@ const READ_MS = 1500;
 /** How long the picture has to be without a caption first. */
 const QUIET_MS = 1200;
 /** The widths at which a tip is tried, in pixels. A narrow one has more lines, but fits between two nodes. */
-const WIDTHS = [420, 260, 180];
+const WIDTHS = [420, 260, 180, 130];
 /** A tip at a narrower width has to be this much nearer to its mark. */
 const NEARER = 60;
+/** A tip that nobody asked for stands no farther than this from the middle of its mark. */
+const DISTANCE_MAX = 150;
 /** The parts that a tip never covers. Votes and copies travel on the wires. */
 const KEPT_CLEAR = [
   ".node, .ring, .client, .actor, .unsent, .cell:not(.blank *), .rows, .answer, .confirmation",
   ".hub, .link .box, .wire, .message:not(.wordless), .still text, .click-hint span",
-  ".work, .pile, .throughput, .map-part, .row-replica",
+  ".work > *, .flow, .pile, .throughput, .map-part, .row-replica",
 ].join();
 /** The least distance from a tip to anything else. */
 const MARGIN = 3;
@@ -151,7 +153,7 @@ class Legend {
       const place = freePlace(tip.getBoundingClientRect(), mark, frame, taken);
       if (place && (best === null || place.cost + NEARER < best.cost)) best = { ...place, widthMax };
     }
-    if (best === null && !isAsked) return this.#hide();
+    if (!isAsked && (best === null || best.cost > DISTANCE_MAX)) return this.#hide();
     tip.style.setProperty("--width", `${best?.widthMax ?? WIDTHS[0]}px`);
     // As a last resort, it stands below the picture.
     tip.style.left = `${best?.x ?? frame.x + (frame.width - tip.offsetWidth) / 2}px`;

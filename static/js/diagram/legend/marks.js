@@ -20,7 +20,7 @@ export const MARKS = Object.entries({
   ".ring": "Ring: the election timer. Each heartbeat refills it.",
   ".flow": "Flowing dots: traffic. The closer they are, the more there is.",
   ".level.writes": "Orange fill: the writes that this node serves each second.",
-  ".level.reads": "Blue fill: the reads that it serves each second.",
+  ".level.reads": "Blue fill: the reads that this node serves each second.",
   ".tray": "Squares: requests waiting in the queue.",
   ".key-tag": "Key: a retry has the same one, so the leader doesn’t write it twice.",
   ".bar-meter.lease": "Leader key: it runs out unless the leader’s agent renews it.",

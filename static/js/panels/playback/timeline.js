@@ -137,11 +137,10 @@ export class Timeline {
       (each) =>
         `${"· ".repeat(depth(branches, each))}${each.name}${each.parent === null ? "" : ` from ${seconds(this.page.store.newest, each.at_us)}`}`,
     );
-    if ([...select.options].map((option) => option.text).join("\n") !== words.join("\n")) {
-      select.replaceChildren(
-        ...branches.map((each, position) => new Option(words[position], String(each.id))),
-      );
-    }
+    const options = branches.map(({ id }, position) => new Option(words[position], String(id)));
+    // A second drag replaces its branch by one with the same words, but another id.
+    if (select.innerHTML !== options.map((each) => each.outerHTML).join(""))
+      select.replaceChildren(...options);
     select.value = String(branch);
   }
 
