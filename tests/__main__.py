@@ -55,7 +55,7 @@ JOBS = {
     "wine": ["browser"],
     "pythons": ["Python"],
     "seeds": ["Python"],
-    "presses": ["Python"],
+    "presses": ["Python", "browser"],
     "release": ["Python"],
 }
 """The parts in which each job has tests."""

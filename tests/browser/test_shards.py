@@ -48,3 +48,15 @@ def test_a_running_cluster_gets_a_second_shard_and_gives_it_up(quiet: Visitor) -
     quiet.press("Remove a shard")
     expect(page.locator(".map-part")).to_have_count(0)
     expect(page.locator("#diagram .node:visible")).to_have_count(3)
+
+
+def test_a_partition_shows_offsets_of_three_digits(page: Page) -> None:
+    commands = "0:load+writes+20/s+on+x;7000:load+stop;8000:write+x+1"
+    page.goto(f"/play?v=1&system=kafka&set=shards:2&do={commands}&end=14000&look=14000")
+    expect(page.locator(".row-replica[data-log=A] .offset")).to_have_text(["141", "142"])
+
+
+def test_the_projector_draws_the_space_time_of_the_shard_that_was_written_to(page: Page) -> None:
+    page.goto("/play?present=live&v=1&set=shards:3&do=500:write+z+1&end=3000&look=3000&picture=space-time")
+    for words in ("This is shard 2.", "write z=1"):
+        expect(page.locator(".wall .space-time text", has_text=words)).to_be_visible()

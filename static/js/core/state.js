@@ -21,7 +21,7 @@ const parts = new WeakMap();
  * @param {ClusterState} state @param {number} shard @returns {ClusterState}
  */
 export function ofShard(state, shard) {
-  if (!(state.leaders?.length > 1 || state.settings?.["replication-factor"])) return state;
+  if (!(shard > 0 || state.leaders?.length > 1 || state.settings?.["replication-factor"])) return state;
   /** @type {<T>(all: Record<string, T>, change: (each: T) => T | false | null) => Record<string, T>} */
   const keep = (all, change) =>
     Object.fromEntries(

@@ -179,6 +179,10 @@ export class Store {
   #number = -1;
   #shard = 0;
   #isInside = false;
+  /** True while the picture is a space-time figure, which always shows one shard. */
+  needsShard = false;
+  /** The newest request and the chosen operation, when a shard was last chosen for them. @type {[number, number | null]} */
+  #followed = [0, null];
   /** @type {Set<() => void>} */
   #listeners = new Set();
 
@@ -204,13 +208,27 @@ export class Store {
 
   /** True if the diagram gives way to the overview of all shards. */
   get showsAll() {
-    return !this.#isInside && (this.whole?.shards?.length ?? 0) > 1;
+    return !this.#isInside && !this.needsShard && (this.whole?.shards?.length ?? 0) > 1;
   }
 
   /** Look at one shard, or at all for null. @param {number | null} shard */
   showShard(shard) {
-    [this.#shard, this.#isInside] = [shard ?? this.#shard, shard !== null];
+    this.#shard = shard ?? this.#shard;
+    this.#isInside = shard !== null && (this.#isInside || !this.needsShard);
     this.view(this.viewUs);
+  }
+
+  /** Keep a picture of one shard on the chosen operation, or else the newest request. @param {{ isSpaceTime: boolean, operation: number | null }} look */
+  followRequest({ isSpaceTime, operation }) {
+    const { whole, showsAll, shard, needsShard } = this;
+    if (!whole?.shards || whole.shards.length < 2) return;
+    const asked = Object.values(whole.operations).findLast(({ background }) => !background);
+    const [lastAsked, lastChosen] = this.#followed;
+    const isNew = (asked?.id ?? 0) > lastAsked || (operation !== null && operation !== lastChosen);
+    [this.#followed, this.needsShard] = [[asked?.id ?? 0, operation], isSpaceTime];
+    if (!this.showsAll && (isNew || showsAll))
+      this.#shard = (whole.operations[operation ?? ""] ?? asked)?.shard ?? shard;
+    if (this.shard !== shard || isSpaceTime !== needsShard) this.notify();
   }
 
   /** The document of the moment shown, with all its shards. */

@@ -144,7 +144,7 @@ export class Stage {
         : getComputedStyle(host).getPropertyValue("--excerpt") !== "",
       rowsMax: Number(getComputedStyle(host).getPropertyValue("--rows-max")) || Infinity,
     });
-    if (!look.isOverview) {
+    if (!look.isOverview || look.isSpaceTime) {
       this.#sharded.clear();
       this.#overview?.root.remove();
       this.#overview = null;

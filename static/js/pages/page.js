@@ -312,6 +312,7 @@ const stillView = ({ state, ...rest }) => ({
 /** @param {number} atMs */
 function paint(atMs) {
   if (store.newest === null || isOpening()) return;
+  store.followRequest(stage.look);
   const timeUs = playback.read(atMs);
   // In the playground, a person is waiting to see what their click did.
   const { whole, cue } = store.paintedAt(store.lesson ? timeUs : Math.max(timeUs, store.shownUs));

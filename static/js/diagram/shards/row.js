@@ -27,21 +27,25 @@ import { isStopped } from "./words.js";
 /** @typedef {ReturnType<typeof gridOf>} Grid */
 
 const CROWN_WIDTH = 27;
-/** Before an entry, for its offset. */
-const OFFSET_WIDTH = 14;
+const DIGIT_WIDTH = 7;
 /** A request's line is this far above the middle of the way, and its copies' line this far below. */
 const LINE_OFFSET = 4;
 
 /** @param {number} column */
 const replicaWidth = (column) => column - (column < 120 ? 10 : 18);
 
+/** Return the room before an entry, for the longest offset. Offsets count from 0. @param {ClusterState} state */
+function offsetWidth(state) {
+  const last = Math.max(...Object.keys(state.nodes).map((node) => lastIndex(replicaOf(state, node))));
+  return dialectOf(state).fetches ? DIGIT_WIDTH * Math.max(2, String(last - 1).length) : 0;
+}
+
 /** Return a layout whose entries fit the row's newest labels, as long as two have room. @param {ClusterState} state @param {Layout} layout @returns {Layout} */
 function widenChips(state, layout) {
   if (layout.logs === "work") return layout;
   const newest = Object.keys(state.nodes).flatMap((node) => replicaOf(state, node).log.slice(-4));
   const wanted = Math.max(0, ...newest.map(({ label }) => Math.ceil(textWidth(label, `11px ${MONO}`)) + 7));
-  const most =
-    (replicaWidth(layout.column) - CROWN_WIDTH - 1) / 2 - 3 - (dialectOf(state).fetches ? OFFSET_WIDTH : 0);
+  const most = (replicaWidth(layout.column) - CROWN_WIDTH - 1) / 2 - 3 - offsetWidth(state);
   const width = Math.max(layout.chip.width, Math.min(wanted, Math.floor(most)));
   return { ...layout, chip: { ...layout.chip, width } };
 }
@@ -54,7 +58,7 @@ function gridOf(state, layout, segment) {
     Math.min(shardPitch - 4, chip.height + 8),
   ];
   const y = segment.y + segment.height - height - Math.min(6, (shardPitch - height) / 4);
-  const pitch = chip.width + 3 + (dialectOf(state).fetches ? OFFSET_WIDTH : 0);
+  const pitch = chip.width + 3 + offsetWidth(state);
   // Below a column of work, a replica only shows its role.
   const fitting = logs === "work" ? 0 : Math.floor((width - CROWN_WIDTH - 1) / pitch);
   const { rows, subject } = shownIn(state, { ...layout, columns: Math.max(2, fitting) }, null);
@@ -279,10 +283,7 @@ function makeReplica(layer) {
   const log = shape("g", { class: "stack-row" }, root);
   const cells = new Keyed(() => {
     const cell = makeCell(log);
-    return {
-      ...cell,
-      offset: shape("text", { class: "offset", x: -OFFSET_WIDTH / 2 - 1, "font-size": 11 }, cell.root),
-    };
+    return { ...cell, offset: shape("text", { class: "offset", "font-size": 11 }, cell.root) };
   });
   const [count, note] = ["count", "remark"].map((name) =>
     shape("text", { class: name, "font-size": 11 }, root),
@@ -313,8 +314,8 @@ function drawReplica(figure, node, state, layout, { rows, subject, hasEntries, b
         isDue,
       });
       set(cell.root, { transform: `translate(${x},${y})`, "data-index": row.index });
-      write(cell.offset, fetches && row.index <= 100 ? String(row.index - 1) : ""); // Offsets count from 0.
-      set(cell.offset, { y: height / 2 + 4 });
+      write(cell.offset, fetches ? String(row.index - 1) : "");
+      set(cell.offset, { x: -offsetWidth(state) / 2 - 1, y: height / 2 + 4 });
     },
   );
   const length = lastIndex(replica) - replica.log.filter(isBookkeeping).length;
@@ -330,7 +331,7 @@ function drawReplica(figure, node, state, layout, { rows, subject, hasEntries, b
   // The high watermark decides something only while it hides a record.
   const isHiding =
     Boolean(fetches) && node === leader && !isDead && replica.commit_index < lastIndex(replica);
-  const edge = cellOf(node, replica.commit_index + 1).x - OFFSET_WIDTH - 1.5;
+  const edge = cellOf(node, replica.commit_index + 1).x - offsetWidth(state) - 1.5;
   show(figure.watermark, isHiding && hasEntries);
   set(figure.watermark, { d: `M${edge},${box.y - 2}v${box.height + 4}` });
   const isOut = !isDead && state.assignments?.[0]?.in_sync.includes(node) === false;

@@ -1,4 +1,5 @@
 /** Fits a run's last story to a box, by taking the fullest version in which every label has a place. */
+import { wordsOf } from "../../core/vocabulary.js";
 import { figureOf } from "./figure.js";
 import { LINE_HEIGHT } from "./labels.js";
 import { Panel } from "./panel.js";
@@ -70,21 +71,21 @@ export function layOut(model, untilUs, setting) {
       }
   }
   const [{ panel }] = tried.sort((a, b) => a.cost - b.cost);
-  writeNote(panel);
+  writeNote(panel, state.shards?.length > 1 ? `This is ${wordsOf(state).shard} ${model.shard}.` : "");
   return panel;
 }
 
-/** Say below a figure how to read it, with as many sentences as fit. @param {Panel} panel */
-function writeNote({ figure, style, scale, box, top, labels, missing }) {
+/** Say below a figure how to read it, with as many sentences as fit. @param {Panel} panel @param {string} scope */
+function writeNote({ figure, style, scale, box, top, labels, missing }, scope) {
   const sentences = [
-    missing > 0 ? "Some labels have no room." : figure.note,
+    `${scope} ${missing > 0 ? "Some labels have no room." : figure.note}`.trim(),
     `Time runs ${style.isDownward ? "down" : "to the right"}${style.isEven ? ", not to scale" : ""}.`,
     scale.breaks.length > 0 ? "A break (//) skips a wait." : "",
     "Each arrow is a message.",
   ].filter(Boolean);
   const width = () => style.measure(sentences.join(" "), NOTE_SIZE);
   while (sentences.length > 1 && width() > box.width) sentences.pop();
-  if (width() > box.width) sentences[0] = "Only a part is shown.";
+  if (width() > box.width) sentences[0] = `${scope} Only a part is shown.`.trim();
   const place = {
     x: box.x,
     y: 2 * box.y + box.height - top + 1,

@@ -241,5 +241,5 @@ export function omissionWords({ lacks, courses, omitted }) {
   if (lacks === "") return "";
   if (lacks === "details") return "Only the main messages are shown.";
   if (lacks === "earlier" || courses.length === 0) return "Only the last events are shown.";
-  return "Background traffic isn't shown.";
+  return `${courses.some(({ operation }) => operation.background) ? "Other" : "Background"} traffic isn't shown.`;
 }

@@ -5,8 +5,6 @@ import { wordsOf } from "../../core/vocabulary.js";
 import { rolesOf } from "../../diagram/shards/words.js";
 
 export class Shards {
-  /** The newest operation that somebody asked for. */
-  #asked = 0;
   #run = -1;
 
   /** @param {Page} page */
@@ -35,13 +33,17 @@ export class Shards {
   change() {
     const { store } = this.page;
     const { whole, shard, showsAll } = store;
-    if (whole === null || this.#follow(whole)) return;
+    if (whole === null) return;
+    const isNewRun = store.run !== this.#run && store.branches.length < 2;
+    this.#run = store.run;
+    if (isNewRun) return store.showShard(null);
     const hadFocus = document.activeElement?.closest("svg.overview, .sharded");
     document.body.toggleAttribute("data-overview", showsAll);
     this.bar.hidden = showsAll || whole.shards.length < 2;
     setText(this.note, `This panel shows shard ${shard}. To see another one, select it in the picture.`);
     if (this.bar.hidden) return;
     setText(this.back, `← All ${wordsOf(whole).shards}`);
+    this.back.hidden = store.needsShard;
     if (hadFocus) this.back.focus({ preventScroll: true });
     if (this.choice.length !== whole.shards.length)
       this.choice.replaceChildren(
@@ -49,20 +51,5 @@ export class Shards {
       );
     if (this.choice.selectedIndex !== shard) this.choice.selectedIndex = shard;
     setText(this.roles, rolesOf(whole, shard));
-  }
-
-  /** Go where a new operation goes, and to the overview in a new run. Return whether the view has changed. @param {ClusterState} whole */
-  #follow(whole) {
-    const { store } = this.page;
-    const asked = Object.values(whole.operations)
-      .filter(({ background }) => !background)
-      .at(-1);
-    const isNewRun = store.run !== this.#run && store.branches.length < 2;
-    const isElsewhere = asked !== undefined && asked.id > this.#asked && asked.shard !== store.shard;
-    [this.#run, this.#asked] = [store.run, asked?.id ?? 0];
-    if (isNewRun) store.showShard(null);
-    else if (isElsewhere && !store.showsAll) store.showShard(asked.shard);
-    else return false;
-    return true;
   }
 }

@@ -6,6 +6,7 @@ import { sentenceOf } from "../../diagram/wording.js";
 import { sentenceLook } from "../../diagram/emphasis/sentence-marks.js";
 import { makeTrack } from "../../panels/pictures/drag-track.js";
 import { choice } from "./choice.js";
+import { askedBy } from "../../diagram/reads/reading.js";
 import { Fitter, plainLook } from "./fitter.js";
 import { recordingOf, statesOf } from "./recordings.js";
 
@@ -57,7 +58,8 @@ export class ClusterScene {
     const isWanted = () => (this.showing.isAsked ? is_space_time : (choice.isSpaceTime ?? is_space_time));
     if (key && isWanted() && !this.#figure.history) {
       const { state, steps, beats } = await recordingOf(key);
-      const history = { steps, stateAt: () => /** @type {ClusterState} */ (state) };
+      const shard = askedBy(this.states[0]).at(-1)?.shard;
+      const history = { steps, shard, stateAt: () => /** @type {ClusterState} */ (state) };
       this.#figure = { history, untilUs: beats[0].at_us };
     }
     this.fitter.stage.set({ isSpaceTime: Boolean(this.#figure.dragging || (key && isWanted())) });

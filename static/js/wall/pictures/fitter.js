@@ -270,7 +270,7 @@ export class Fitter {
   /** Draw a space-time figure, which fits itself to any box. @param {import("../../diagram/stage.js").View} view */
   drawSpaceTime(view) {
     this.#drawActors(view.state, undefined);
-    this.stage.draw({ ...view, state: this.#partOf(view.state) });
+    this.stage.draw({ ...view, state: ofShard(view.state, view.history?.shard ?? this.shard ?? 0) });
     this.chart?.draw(view.state, view.timeUs);
   }
 

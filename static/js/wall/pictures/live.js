@@ -36,8 +36,6 @@ export class LiveScene {
   #slowedAtMs = performance.now();
   /** The shape of the cluster that the stage was laid out for. */
   #laidOut = "";
-  /** The newest operation that somebody asked for. */
-  #asked = 0;
   #redraw = () => this.stage.redraw();
 
   /**
@@ -95,7 +93,6 @@ export class LiveScene {
       const isResumed = store.isPlaying && !wasPlaying;
       wasPlaying = store.isPlaying;
       if (isResumed && store.viewUs !== null) store.view(null); // The console has acted in the present.
-      this.#followRequest();
       this.#clock.follow(store, performance.now());
       this.stage.redraw();
     });
@@ -120,17 +117,6 @@ export class LiveScene {
     return ending !== null && outcomes?.show(ending);
   }
 
-  /** From inside one shard, go to the shard that a new operation goes to. */
-  #followRequest() {
-    const { whole, showsAll, shard } = this.store;
-    if (whole === null || whole.shards.length < 2) return;
-    const asked = Object.values(whole.operations).findLast(({ background }) => !background);
-    if (asked === undefined || asked.id === this.#asked) return;
-    const isNew = asked.id > this.#asked;
-    this.#asked = asked.id;
-    if (isNew && !showsAll && asked.shard !== shard) this.store.showShard(asked.shard);
-  }
-
   /** @param {number} atMs */
   #paint(atMs) {
     const timeUs = this.playback.read(atMs);
@@ -138,6 +124,8 @@ export class LiveScene {
     const whole = isOpening() ? null : this.store.paintedAt(timeUs).whole;
     this.#drawCaption(whole, Math.min(timeUs, nowUs), atMs);
     if (whole === null) return;
+    const isSpaceTime = choice.isSpaceTime ?? this.isSpaceTime;
+    this.store.followRequest({ isSpaceTime, operation: this.stage.look.operation });
     this.#drawRow();
     const { nodes, shards, others, regions } = whole;
     // As on a lesson's slides, clients that have names are there before they act.
@@ -169,7 +157,6 @@ export class LiveScene {
     }
     const selected = this.#menu?.label ?? "";
     this.outcomes?.draw();
-    const isSpaceTime = choice.isSpaceTime ?? this.isSpaceTime;
     this.stage.set({ isSpaceTime });
     if (isSpaceTime && this.still) this.fitter.drawSpaceTime(this.still);
     else if (isSpaceTime) {

@@ -145,7 +145,8 @@ export function shardVerbs(store) {
   const { whole, showsAll, shard } = store;
   if (whole === null || whole.shards.length < 2) return [];
   const words = wordsOf(whole);
-  if (!showsAll) return [{ label: `Leave ${words.shard} ${shard}`, run: () => store.showShard(null) }];
+  if (!showsAll && !store.needsShard)
+    return [{ label: `Leave ${words.shard} ${shard}`, run: () => store.showShard(null) }];
   const more = whole.shards.map((_, each) => ({ label: String(each), run: () => store.showShard(each) }));
   return [{ label: `Show ${words.shard}`, more }];
 }
