@@ -139,8 +139,8 @@ export class Timeline {
     );
     const options = branches.map(({ id }, position) => new Option(words[position], String(id)));
     // A second drag replaces its branch by one with the same words, but another id.
-    if (select.innerHTML !== options.map((each) => each.outerHTML).join(""))
-      select.replaceChildren(...options);
+    const isSame = options.every((each, position) => each.isEqualNode(select.item(position)));
+    if (!isSame || select.length !== options.length) select.replaceChildren(...options);
     select.value = String(branch);
   }
 
