@@ -555,13 +555,21 @@ class MessageState(TypedDict):
 
 
 class OutcomeRates(TypedDict):
-    """Operations of one kind per second, as their clients saw them over the last 2.5 s."""
+    """Operations of one kind per second, as their clients saw them over the last 2.5 s.
+
+    A retry isn't a new operation. Those that were started and haven't ended add to `waiting`."""
 
     started: float
     answered: float
     refused: float
     unanswered: float
     """Their clients gave up waiting."""
+    stored: float
+    """Writes that a leader has logged, and whose clients ask for no OK."""
+    waiting: int
+    """How many have no outcome yet, whenever they were started."""
+    waiting_us: int
+    """How long the oldest of those has waited."""
     p50_us: int | None
     """Half of the answered ones took at most this long; `None` if there were none."""
     p99_us: int | None
@@ -585,7 +593,7 @@ class TrafficSample(TypedDict):
 
 
 class FlowState(TypedDict):
-    """Requests from a client to a node, retries included, or entries from a leader to a follower."""
+    """Requests from a client to a node, without retries, or entries from a leader to a follower."""
 
     source: str
     target: str
@@ -596,7 +604,7 @@ class FlowState(TypedDict):
 
 
 class RefusalState(TypedDict):
-    """A node's most frequent reason to refuse requests over the last 2.5 s, and how many per second."""
+    """The requests a second that ended with a node's refusal over the last 2.5 s, and its usual reason."""
 
     reason: str
     rate: float
@@ -611,10 +619,12 @@ class OfferState(TypedDict):
     """The settings of a new run, if one has to start before the commands."""
     refusal: str
     """Why it can't be done now; empty if it can."""
+    note: NotRequired[str]
+    """How a real system would differ."""
 
 
 class GuideState(TypedDict):
-    """A step of *Share the reads*."""
+    """The card's words and main button: a cause and its remedy, or a step of *Share the reads*."""
 
     says: str
     action: OfferState | None
@@ -626,7 +636,11 @@ class DemandState(TypedDict):
     offered: float
     """Requests a second."""
     served: float | None
-    """Answers a second; equal to `offered` if the rate is reached, and `None` just after a change."""
+    """Requests a second that were answered or `stored`; `None` just after a change."""
+    shares: dict[str, str]
+    """For each kind that's sent, how many of the newest sample got through: `2 of 4 writes`."""
+    short: list[Literal["write", "read"]]
+    """The kinds of request that are stopped, failing or piling up."""
     has_hot_key: bool
     """True if most of some client's traffic is meant for one key."""
     cause: str | None
@@ -648,6 +662,10 @@ class TrafficState(TypedDict):
     flows: list[FlowState]
     refusals: dict[str, RefusalState]
     """By node."""
+    work: dict[str, dict[str, float]]
+    """By node and kind: the writes that it logged or applied and the reads that it answered, per second."""
+    lost: dict[str, int]
+    """The acknowledged writes that have been lost, by the node that said OK."""
     demand: DemandState | None
     """`None` while there's no background traffic."""
     restore: list[str]

@@ -65,7 +65,7 @@ class Account(History):
         """The last thing that went wrong for each pending operation."""
         self._turned_away: set[int] = set()
         """The pending operations that a node couldn't take, because they need a leader."""
-        self._refusers: dict[int, NodeId] = {}
+        self.refusers: dict[int, NodeId] = {}
         """The leader that has refused each pending request, as read-only or during its shutdown."""
         self._locks: dict[int, int] = {}
         """The index of the entry whose lock each blocked write waits for."""
@@ -224,7 +224,7 @@ class Account(History):
         )
         if is_searching and (vacancy := self.vacancy(operation.shard)):
             return Obstacle("no leader", node, vacancy=vacancy)
-        refuser = self._refusers.get(operation.operation)
+        refuser = self.refusers.get(operation.operation)
         if is_searching and refuser is not None and refuser == self.leader(operation.shard):
             why = "shutting down" if self.is_stopping(refuser) else "read only"
             return Obstacle("refused", refuser, why, is_by_leader=True)
@@ -318,7 +318,7 @@ class Account(History):
         if type(event) is events.SettingChanged and event.cause is not None:
             self.timeline.earlier_values[event.setting] = self.setting(event.setting, event.node or "")
         if type(event) in (events.SettingChanged, events.LeaderStarted):
-            self._refusers.clear()
+            self.refusers.clear()
         if type(event) in _STOPS and getattr(event, "was", "leader") == "leader":
             self._note_log_ends(event)
         if self.queued and type(event) in _STRANDS:
@@ -408,7 +408,7 @@ class Account(History):
             self._turned_away.add(event.operation)
         is_closing = event.reason == "down" and self.is_stopping(event.node)
         if (event.reason == "read only" or is_closing) and event.node == self.leader(event.shard):
-            self._refusers[event.operation] = event.node
+            self.refusers[event.operation] = event.node
             self._turned_away.add(event.operation)
 
     def _on_dropped(self, event: events.MessageDropped) -> None:
@@ -441,7 +441,7 @@ class Account(History):
         self._targets.pop(number, None)
         if number in self._turned_away:
             self._turned_away.remove(number)
-            self._refusers.pop(number, None)
+            self.refusers.pop(number, None)
         if self.asked:
             self.asked.pop(number, None)
         if self._setbacks and self._setbacks.pop(number, None) is not None:

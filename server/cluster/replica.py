@@ -414,8 +414,9 @@ class Replica:
         entry = self.log.entry(index)
         changed, key = self._take_effect(entry), entry.key
         value = self.store[key][0] if key in self.store else None
+        is_work = entry.term != self.led_term and self._is_new_work(index)
         self.machine.record(
-            EntryApplied(self.machine.name, self.shard, index, entry.term, key, value, changed)
+            EntryApplied(self.machine.name, self.shard, index, entry.term, key, value, changed, is_work)
         )
         if self._catch_up_index:
             self._end_catch_up_if_done()

@@ -8,6 +8,7 @@ from server.cluster.families import FAMILIES
 from server.language import compile_condition
 from server.language.facts import Facts
 
+FAILED_SHARE, DEVIATIONS, SMOOTHED_SAMPLES, SMOOTHED_SHARE = 0.02, 4, 6, 0.15
 SAVE_SECONDS = 10.0
 REMOVED_SHOWN_US = 1_400_000
 NOT_IN_FETCH = FAMILIES["fetch"].unused_settings

@@ -135,7 +135,7 @@ def _load(before: list[LoadPointState], at_us: int, state: ClusterState) -> list
     added: list[LoadPointState] = [
         {
             "at_us": each["at_us"],
-            "offered": traffic["demand"]["offered"] if traffic["demand"] else _total(each, "started"),
+            "offered": _total(each, "started"),
             "served": _total(each, "answered"),
             "queued": max(node["requests_waiting"] for node in state["nodes"].values()),
         }

@@ -71,7 +71,7 @@ _PLAIN_SETTINGS: dict[tuple[str, str | int | bool], str] = {
     ("level", "received"): "A follower now confirms a write as soon as it's in memory.",
     ("level", "flushed"): "A follower now confirms a write once it's on disk.",
     ("level", "applied"): "A follower now confirms a write once clients can read it there.",
-    ("capacity", 0): "The nodes can now take any amount of traffic.",
+    ("capacity", 0): "The simulator no longer limits the nodes' capacity.",
     ("reads", "leader"): "Reads now go to the leader.",
     ("reads", "any"): "Each read now goes to a random node.",
     ("reads", "round-robin"): "Reads now go to each node in turn.",

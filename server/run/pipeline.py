@@ -123,7 +123,7 @@ class Pipeline:
         )
         simulated = self.simulation if isinstance(self.simulation, Simulation) else None
         self.meter = self._meter_class(
-            self.projection, self.judges, Demand(self.state, simulated, self.system)
+            self.projection, self.judges, Demand(self.state, simulated, self.system, self.account)
         )
         context = Context(self.account, self.system, 0)
         is_surveyed = is_drawn and self._surveys_reads
@@ -378,7 +378,7 @@ class Pipeline:
 
     def _note_loss(self, finding: Finding, sequence: int) -> list[Patch]:
         """Note that writes are lost or have turned up again, and return the changes."""
-        patches = []
+        patches = self.meter.count_losses(finding)
         for operation in finding.operations:
             if finding.held:
                 self._lost_at.pop(operation, None)

@@ -6,30 +6,27 @@ from collections import Counter, deque
 from dataclasses import replace
 from typing import Any
 
+from server.account.account import Account
 from server.cluster import Simulation, events
 from server.cluster.commands import AddShard, CommandRefused, SetSetting, StartLoad
 from server.cluster.inbox import AVERAGE_US
 from server.cluster.load import FIRST_KEYS
-from server.cluster.phrases import counted, number
+from server.cluster.phrases import capital, counted, number
 from server.cluster.settings import SECOND, Settings
 from server.language import print_command
-from server.schema import ClusterState, DemandState, OfferState, TrafficSample, by_name
+from server.narration.words import listed
+from server.schema import ClusterState, DemandState, OfferState, OutcomeRates, TrafficSample, by_name
 from server.systems import System
+from server.view.remedies import offer
 from server.view.scaling import guide
-from server.view.shortfalls import HOT_SHARE, Measures, Shortfall, explain, no_leader, offer
+from server.view.shortfalls import HOT_SHARE, KINDS, Measures, OperationKind, Shortfall, explain, stoppage
 
 SETTLING_US = AVERAGE_US + SECOND
 """How long after a change the rates are trusted. They're averages, and answers take a moment."""
 PILING_SHARE = 0.04
 """While queues grow by more than this share of the traffic, it takes up to `AVERAGE_US` longer."""
-FAILED_SHARE = 0.02
-"""A rate isn't reached if more than this share of it fails …"""
-DEVIATIONS = 4
-"""… or if the answers fall short by this many standard deviations, so that chance doesn't explain it."""
-SMOOTHED_SAMPLES = 6
-"""The rate that's shown is an average of this many samples, because a busy leader answers in bursts."""
-SMOOTHED_SHARE = 0.15
-"""A sample that's this far from that average is shown as it is."""
+OVERDUE_US = SECOND
+"""Requests aren't piling up until one has waited this long."""
 MANY_KEYS = 300
 HOT_PERCENT = 90
 RESTORED = (
@@ -42,7 +39,7 @@ CHANGES = frozenset({
     events.LoadChanged, events.SettingChanged, events.ReshardingStarted, events.ReshardingEnded,
     events.LeaderStarted, events.NodeKilled, events.NodePaused, events.NodeRestarted, events.NodeResumed,
     events.LinkCut, events.LinkHealed, events.NodeAdmitted, events.ReplicaAdded, events.ReplicaRemoved,
-    events.NodeAdded,
+    events.NodeAdded, events.LeaderStepped, events.LinkChanged, events.SemiSyncAdjusted,
 })  # fmt: skip
 """Events after which earlier measurements no longer describe the cluster."""
 NOTED = CHANGES | {events.CommandAccepted}
@@ -52,26 +49,31 @@ NOTED = CHANGES | {events.CommandAccepted}
 class Demand:
     """Works out `traffic.demand` of the visible state."""
 
-    def __init__(self, state: ClusterState, simulation: Simulation | None, system: System) -> None:
+    def __init__(
+        self,
+        state: ClusterState,
+        simulation: Simulation | None,
+        system: System,
+        account: Account | None = None,
+    ) -> None:
         self._state = state
+        self._account = account
         self._simulation = simulation
         """The simulation, or None if the nodes are real servers."""
         self._system = system
         self._loads: dict[tuple[str, str], StartLoad] = {}
         """The steady traffic that was last asked for, by client and kind."""
         self._changed_us = 0
-        self._failures = ""
-        """How requests were failing in the newest sample."""
-        self._answered: deque[float] = deque(maxlen=SMOOTHED_SAMPLES)
-        """Answers a second in the newest samples; empty until the rates have settled."""
+        self._samples: deque[TrafficSample] = deque(maxlen=6)
+        """The newest, back to the one with which its window began."""
+        self._is_settled = False
         self._earlier: dict[str, Any] = {}
         """The values of `RESTORED` when the nodes last had no capacity."""
 
     def observe(self, event: events.Event) -> bool:
         """Take in an event. Return whether it's one of the `CHANGES`."""
         if type(event) in CHANGES:
-            self._changed_us = event.at_us
-            self._answered.clear()
+            self._changed_us, self._is_settled = event.at_us, False
             return True
         command = event.command if type(event) is events.CommandAccepted else None
         settings = self._state["settings"]
@@ -88,37 +90,48 @@ class Demand:
         return [print_command(SetSetting(name, value)) for name, value in earlier if value != settings[name]]
 
     def describe(self, sample: TrafficSample | None, keys: Counter[str]) -> DemandState | None:
-        """Return the demand, given the newest sample and its requests by key. None without any traffic."""
+        """Return the demand, given the newest sample and its writes by key. None without any traffic."""
+        state = self._state
         rates = {
-            kind: sum(SECOND / us for each in self._state["clients"].values() if (us := each["load"][kind]))
-            for kind in ("write", "read")
+            kind: sum(SECOND / us for each in state["clients"].values() if (us := each["load"][kind]))
+            for kind in KINDS
         }
+        if sample is not None:
+            self._samples.append(sample)
         if not (offered := float(f"{sum(rates.values()):.3g}")):
-            self._failures = ""
             return None
-        noun = "requests" if all(rates.values()) else "writes" if rates["write"] else "reads"
-        asked = f"{number(offered)} {noun} a second"
+        kinds = [kind for kind in KINDS if rates[kind]]
         loads = [load for (client, kind), load in self._loads.items() if self._is_running(client, kind)]
-        top_key, top_count = keys.most_common(1)[0] if keys else ("", 0)
         is_hot = any(load.key or load.hot_percent > 100 * HOT_SHARE for load in loads)
         add_shard, spread = self._add_shard(loads), self._spread_keys(loads)
-        self._failures = self._failures if sample is None else _failures(sample, offered)
-        served, shortfall = None, no_leader(self._state)
+        served, shortfall = None, stoppage(state, self._account, kinds)
+        failures = {kind: self._failure(kind) for kind in kinds}
+        if shortfall is not None:
+            failures[kinds[0]] = "are refused" if shortfall.cause == "refused" else "are waiting"
         if sample is not None and not self._is_moving and self._has_settled(sample):
+            self._is_settled = True
+            top_key, top_count = keys.most_common(1)[0] if keys else ("", 0)
             share = top_count / (keys.total() or 1)
-            measures = Measures(self._state, sample, offered, top_key, share, len(keys), add_shard, spread)
-            self._answered.append(measures.rate("answered"))
-            served = self._served(measures)
-            shortfall = None if served == offered else shortfall or explain(measures)
+            measures = Measures(
+                state, sample, offered, top_key, share, len(keys), add_shard, spread, self._account
+            )
+            served = round(measures.rate("answered") + measures.rate("stored"), 1)
+            failures = {kind: words or self._delay(kind, measures) for kind, words in failures.items()}
+            if shortfall is None and any(failures.values()):
+                shortfall = explain(measures)
+        short = [kind for kind in kinds if failures[kind]]
+        newest = self._samples[-1] if self._samples else None
+        shares = {str(kind): _share(kind, newest[kind], kind in short) for kind in kinds if newest}
+        has_own_verdict = shortfall is not None and shortfall.cause == "no-leader"
         demand: DemandState = {
-            "offered": offered, "served": served, "has_hot_key": is_hot,
+            "offered": offered, "served": served, "shares": shares, "short": short, "has_hot_key": is_hot,
             "cause": shortfall.cause if shortfall else None,
-            "says": self._system.wording.say(self._sentence(asked, served, shortfall)),
-            "headline": "" if no_leader(self._state) else self._failures,  # That has its own verdict.
+            "says": self._system.wording.say(self._sentence(shares, shortfall)),
+            "headline": f"{short[0].title()}s {failures[short[0]]}" if short and not has_own_verdict else "",
             "remedy": shortfall.remedy if shortfall else None,
             "offers": [add_shard, spread if is_hot else self._heat_key(loads)], "guide": None,
         }  # fmt: skip
-        step = demand["guide"] = guide(self._state, demand, rates, loads)
+        step = demand["guide"] = self._account and guide(state, self._account, demand, shortfall, loads)
         if step is not None:
             step["says"] = self._system.wording.say(step["says"])
         for each in filter(None, (demand["remedy"], *demand["offers"], step and step["action"])):
@@ -137,35 +150,49 @@ class Demand:
         """Return whether the rates have had time to follow the last change."""
         kinds = sample["write"], sample["read"]
         started = sum(each["started"] for each in kinds)
-        ended = sum(each["answered"] + each["refused"] + each["unanswered"] for each in kinds)
+        ended = sum(
+            each["answered"] + each["stored"] + each["refused"] + each["unanswered"] for each in kinds
+        )
         is_piling = started - ended > PILING_SHARE * started
         settled_us = self._changed_us + SETTLING_US + is_piling * AVERAGE_US
-        return bool(self._answered) or sample["at_us"] >= settled_us
+        return self._is_settled or sample["at_us"] >= settled_us
 
-    def _served(self, measures: Measures) -> float:
-        """Return the requests a second that were answered, or all that were offered if that's as close as
-        chance allows."""
-        offered, answered = measures.offered, measures.rate("answered")
-        failed = measures.rate("refused") + measures.rate("unanswered")
-        # The gaps between even arrivals are uniform, so their variance is a twelfth of Poisson's.
-        variance = (
-            offered * SECOND / AVERAGE_US / (1 if self._state["settings"]["arrivals"] == "poisson" else 12)
+    def _failure(self, kind: OperationKind) -> str:
+        """Return how requests of a kind failed in the newest sample, if any did."""
+        if not self._samples:
+            return ""
+        rates = self._samples[-1][kind]
+        rate, words = max((rates["refused"], "are refused"), (rates["unanswered"], "time out"))
+        return words if rate else ""
+
+    def _delay(self, kind: OperationKind, measures: Measures) -> str:
+        """Return what holds up requests of a kind that don't fail, if anything does.
+
+        Some are always on their way, so it isn't enough that fewer were answered than sent. They pile up if
+        the oldest has also waited longer than the slow ones of the window before."""
+        rates, earlier = measures.sample[kind], self._samples[0][kind]
+        if kind == "write" and self._state["settings"].get("wait-for") == "nobody":
+            return "are dropped" if rates["stored"] + 1 < (1 - 2 * PILING_SHARE) * rates["started"] else ""
+        is_overdue = rates["waiting_us"] > max(OVERDUE_US, earlier["p99_us"] or 0)
+        is_piling = is_overdue and (rates["waiting"] > earlier["waiting"] + 1 or not rates["answered"])
+        limit = self._state["settings"]["outstanding"]
+        is_limited = any(
+            0 < limit <= each["write"]["waiting"] + each["read"]["waiting"] for each in self._samples
         )
-        if failed <= FAILED_SHARE * offered and answered >= offered - DEVIATIONS * variance**0.5:
-            return offered
-        usual = sum(self._answered) / len(self._answered)
-        served = usual if abs(usual - answered) < SMOOTHED_SHARE * usual else answered
-        return round(served if served < offered else max(0, offered - failed), 1)
+        return "are waiting" if is_piling or (is_limited and measures.is_held_back) else ""
 
-    def _sentence(self, asked: str, served: float | None, shortfall: Shortfall | None) -> str:
-        if shortfall is not None:
-            some = "Not all" if served is None else f"Only {number(served)} of" if served else "None of the"
-            return f"{some} {asked} get through: {shortfall.because}"
+    def _sentence(self, shares: dict[str, str], shortfall: Shortfall | None) -> str:
+        if shortfall is not None and not self._is_settled:
+            return capital(shortfall.because)
         if self._is_moving:
             return "Keys are moving to their new shards. Writes to those keys wait until they've arrived."
-        if served is None:
-            return f"The load is {asked}. Measuring how many get through…"
-        return f"All {asked} get through."
+        if not self._is_settled:
+            return "Measuring how much of the traffic gets through…"
+        if shortfall is not None:
+            return f"{listed(list(shares.values()))} a second get through: {shortfall.because}"
+        if stored := self._samples[-1]["write"]["stored"]:
+            return f"{_rounded(stored)} writes a second are stored. Their client asks for no OK."
+        return f"All the {listed([f'{kind}s' for kind in shares])} get through."
 
     # --- what to try next ---------------------------------------------------------------------------
 
@@ -187,7 +214,13 @@ class Demand:
             "nodes": settings.nodes + len(names), "shards": settings.shards + 1, "placement": "even",
             "replication-factor": settings.replication_factor or settings.nodes,
         }  # fmt: skip
-        return {**offer(label, *map(print_command, loads)), "settings": {**self._chosen(settings), **grown}}
+        label = f"Start again with {grown['shards']} shards on {grown['nodes']} nodes"
+        note = "In a real cluster, a new node holds nothing until you reassign shards to it."
+        return {
+            **offer(label, *map(print_command, loads)),
+            "settings": {**self._chosen(settings), **grown},
+            "note": self._system.wording.say(note),
+        }
 
     def _chosen(self, settings: Settings) -> dict[str, Any]:
         """Return the system and the settings that differ from its defaults."""
@@ -209,12 +242,16 @@ class Demand:
         return offer("Make one key hot", *map(print_command, hot), refusal=refusal)
 
 
-def _failures(sample: TrafficSample, offered: float) -> str:
-    """Return a few words for requests that keep failing, even if others succeed in between."""
-    rate, words = max(
-        (sample["write"]["refused"], "Writes are refused"),
-        (sample["write"]["unanswered"], "Writes time out"),
-        (sample["read"]["refused"], "Reads are refused"),
-        (sample["read"]["unanswered"], "Reads time out"),
-    )
-    return words if rate > FAILED_SHARE * offered else ""
+def _share(kind: str, rates: OutcomeRates, is_short: bool) -> str:
+    """Return `2 of 4 writes`. While a backlog drains, more get through than are sent."""
+    through, sent = rates["answered"] + rates["stored"], rates["started"]
+    if is_short and through < sent and _rounded(through) == _rounded(sent):
+        return f"{through:g} of {sent:g} {kind}s"  # Rounding would hide the shortfall.
+    if through > sent and _rounded(through) != _rounded(sent):
+        return f"{_rounded(through)} {kind}s"
+    return f"{_rounded(through)} of {_rounded(sent)} {kind}s"
+
+
+def _rounded(rate: float) -> str:
+    """Return a rate as the page's `roundedRate` does."""
+    return number(round(rate, 1) if rate < 3 else int(rate + 0.5))

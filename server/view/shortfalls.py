@@ -1,25 +1,33 @@
 """Why background traffic doesn't reach its rate, and which commands would help.
 
-Each function checks one cause against the measurements. The first one that applies is reported.
+This is the only diagnosis: the sentence, the card and the playback bar all tell it. A `stoppage` comes first,
+and needs no measurements. After that, the first of `_CHECKS` that applies is reported.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 
+from server.account.account import Account
 from server.cluster.families import family_of
-from server.cluster.phrases import conjugated, counted, duration, mention, to_two_digits
+from server.cluster.phrases import capital, conjugated, counted, duration, mention, to_two_digits
+from server.cluster.settings import FETCH_POLICIES
 from server.language.facts import replicas_of
 from server.narration.words import listed
 from server.schema import ClusterState, OfferState, TrafficSample, TrafficState
 from server.view.lookups import is_cut
+from server.view.remedies import more_followers, offer, repair, return_commands
 
+OperationKind = Literal["write", "read"]
+KINDS: tuple[OperationKind, ...] = ("write", "read")
+BEHIND_FROM = 4
+"""Fewer writes are just on their way to a follower."""
 FULL_PERCENT = 95
 """A machine that's this busy is at capacity."""
 HOT_SHARE = 0.5
-"""One key is hot if it gets more than this share of all requests."""
+"""One key is hot if it gets more than this share of all writes."""
 KEYS_PER_SHARD_MIN = 2
 SENT_SHARE = 0.97
 """Clients hold requests back if they start less than this share of what they were asked to."""
@@ -35,11 +43,17 @@ class Measures:
     """Requests a second that the clients were asked to send."""
     top_key: str
     top_share: float
-    """The part of all requests that `top_key` got."""
+    """The part of all writes that `top_key` got."""
     key_count: int
-    """How many different keys were asked for."""
+    """How many different keys were written."""
     add_shard: OfferState
     spread_keys: OfferState
+    account: Account | None = None
+
+    @property
+    def is_held_back(self) -> bool:
+        """True if the clients send less than they were asked to."""
+        return self.rate("started") < SENT_SHARE * self.offered
 
     def rate(self, outcome: str) -> float:
         """Return the writes and reads a second with one outcome, or those that were `started`."""
@@ -47,16 +61,13 @@ class Measures:
 
 
 class Shortfall(NamedTuple):
-    """A cause, the words that follow "Only 40 of 100 get through:", and a remedy if there is one."""
+    """A cause, the words that follow "2 of 4 writes get through:", and a remedy if there is one."""
 
     cause: str
     because: str
     remedy: OfferState | None = None
-
-
-def offer(label: str, *commands: str, refusal: str = "") -> OfferState:
-    """Return a button that sends commands."""
-    return {"label": label, "commands": list(commands), "settings": None, "refusal": refusal}
+    advice: str = ""
+    """The card's words, if it has more to say about the same cause."""
 
 
 def explain(measures: Measures) -> Shortfall:
@@ -65,30 +76,120 @@ def explain(measures: Measures) -> Shortfall:
     return next(found, Shortfall("no-answer", "the rest get no answer in time."))
 
 
-def no_leader(state: ClusterState) -> Shortfall | None:
+def stoppage(state: ClusterState, account: Account | None, kinds: Sequence[str]) -> Shortfall | None:
+    """Return what stops a shard's writes, or its reads if they need the leader."""
+    if "write" in kinds:
+        return no_leader(state, account) or (account and (_read_only(account) or _waits_for_follower(account)))
+    return no_leader(state, account) if _reads_at_leader(state) else None
+
+
+def no_leader(state: ClusterState, account: Account | None = None) -> Shortfall | None:
     """Explain that a shard has no running leader."""
-    leaders = state["leaders"][: state["settings"]["shards"]]
+    leaders = state["leaders"][: state["settings"]["shards"]] if family_of(state["settings"]).has_log else []
     for shard, leader in enumerate(leaders):
-        if leader is None or state["nodes"][leader]["state"] != "up":
-            where = "there's" if len(leaders) == 1 else f"shard {shard} has"
-            because = f"{where} no leader." if leader is None else f"the leader, {leader}, is paused."
-            return Shortfall("no-leader", because, _repair(state, list(replicas_of(state, shard))))
+        if leader is not None and state["nodes"][leader]["state"] == "up":
+            continue
+        where = "there's" if len(leaders) == 1 else f"shard {shard} has"
+        because = f"{where} no leader." if leader is None else f"the leader, {leader}, is paused."
+        vacancy = account and account.vacancy(shard)
+        if vacancy and not vacancy.is_stuck:
+            return Shortfall(
+                "no-leader", because, None, f"{capital(because)} Wait for a follower to take over."
+            )
+        return Shortfall("no-leader", because, account and _bring_leader_back(account, shard))
     return None
+
+
+def _bring_leader_back(account: Account, shard: int) -> OfferState | None:
+    last = account.leadership.newest.get(shard, ("", 0))[0]
+    if account.rules.chooser == "manual" and not return_commands(account, last):
+        return None
+    nodes = (*account.placed[shard], *account.actors)
+    if any(return_commands(account, each) is None for each in nodes):
+        return None
+    remedy = repair(account, nodes)
+    if remedy and account.rules.chooser != "manual" and _has_uncopied_ok(account, last, shard):
+        remedy["label"] += ", which may lose writes"
+    return remedy
+
+
+def _has_uncopied_ok(account: Account, leader: str, shard: int) -> bool:
+    """Return whether a node could take over without a leader's newest acknowledged write."""
+    records = reversed(account.replica(leader, shard).log.values()) if leader else ()
+    writes = (account.operations.get(each.entry.operation or 0) for each in records)
+    newest = next((each for each in writes if each and each.is_acknowledged), None)
+    electors = account.votes_needed(shard) if account.rules.chooser == "election" else 1
+    return newest is not None and len(account.lacking(newest)) >= electors
+
+
+def _read_only(account: Account) -> Shortfall | None:
+    node = next((each for each in account.refusers.values() if not account.is_stopping(each)), None)
+    return Shortfall("refused", f"{node} refuses writes, because it's read-only.") if node else None
+
+
+def _waits_until_timeout(measures: Measures) -> Shortfall | None:
+    is_stopped = measures.sample["write"]["waiting"] and not measures.sample["write"]["answered"]
+    return _waits_for_follower(measures.account, has_timeout=True) if is_stopped and measures.account else None
+
+
+def _waits_for_follower(account: Account, *, has_timeout: bool = False) -> Shortfall | None:
+    own = FETCH_POLICIES[account.setting("wait-for")] if account.family.clients_choose_policy else None
+    for shard in range(account.cluster.shard_count):
+        if (leader := account.leader(shard)) is None or bool(account.rules.timeout_us(leader, own)) != has_timeout:
+            continue
+        condition, _ = account.rules.condition(leader, own, shard)
+        gone = [node for node in condition.nodes if account.rules.trouble(leader, node, shard)]
+        if not gone or (missing := condition.needed - len(condition.nodes) + len(gone)) <= 0:
+            continue
+        who = listed(gone) if missing >= len(gone) else " or ".join(gone)
+        because = f"writes wait for {who}, which can't confirm them."
+        is_curable = sum(return_commands(account, node) is not None for node in gone) >= missing
+        return Shortfall("follower", because, repair(account, gone) if is_curable else None)
+    return None
+
+
+def idle_follower(state: ClusterState, account: Account, nodes: Sequence[str]) -> Shortfall | None:
+    """Explain that one of these nodes runs, but gets no writes, or is too far behind for reads."""
+    if len(state["leaders"]) > 1 or (leader := account.leader()) is None or account.rivals():
+        return None
+    replicas = replicas_of(state, 0)
+    for node in (each for each in account.running(0) if each != leader and each in nodes):
+        upstream = replicas[node]["leader"]
+        if trouble := account.rules.trouble(leader, node, 0):
+            why = "can't copy the leader's log" if trouble == "not replicating" else f"is {trouble}"
+            if trouble == "not replicating" and upstream not in (None, leader):
+                why = f"still follows the old leader, {upstream}"
+            remedy = None if return_commands(account, node) is None else repair(account, [node])
+            return Shortfall("capacity", f"{node} {why}, so it gets no writes.", remedy)
+        count = replicas[leader]["applied_index"] - replicas[node]["applied_index"]
+        if (
+            count >= BEHIND_FROM
+            and not _reads_at_leader(state)
+            and readers(state)
+            and node not in readers(state)
+        ):
+            because = f"{node} answers no reads yet. It still has {counted(count, 'write')} to apply."
+            return Shortfall("capacity", because)
+    return None
+
+
+def readers(state: ClusterState) -> set[str]:
+    """Return the nodes that have answered reads lately."""
+    work = state["traffic"]["work"] if state["traffic"] else {}
+    return {node for node, rates in work.items() if rates["read"]}
+
+
+def _has_route(state: ClusterState) -> bool:
+    return any(" from " in each["load_commands"].get("read", "") for each in state["clients"].values())
+
+
+def _reads_at_leader(state: ClusterState) -> bool:
+    return state["settings"]["reads"] == "leader" and not _has_route(state)
 
 
 def _traffic(state: ClusterState) -> TrafficState:
     assert state["traffic"] is not None  # A shortfall is only looked for in measured traffic.
     return state["traffic"]
-
-
-def _repair(state: ClusterState, nodes: Iterable[str]) -> OfferState | None:
-    """Return the button that brings back one of these nodes, or else the network."""
-    for name in (each for each in nodes if each in state["nodes"]):
-        verb = {"dead": "Restart", "paused": "Resume"}.get(state["nodes"][name]["state"])
-        if verb is not None:
-            return offer(f"{verb} {name}", f"{verb.lower()} {name}")
-    is_broken = any(link["cut"] or link["loss_percent"] for link in state["links"].values())
-    return offer("Heal the network", "heal") if is_broken else None
 
 
 def _at_capacity(measures: Measures) -> Shortfall | None:
@@ -113,10 +214,40 @@ def _at_capacity(measures: Measures) -> Shortfall | None:
         return Shortfall(
             "slow-node", because, offer(f"Speed {slow[0]} up", f"set capacity {usual} on {slow[0]}")
         )
-    if _has_idle_followers(state, full):
-        because += " Reads could go to the followers, which have time to spare."
+    if any(_writes_for(state, name) >= FULL_PERCENT / 100 * settings["capacity"] for name in full):
+        return _too_many_writes(measures, because)
+    if measures.sample["read"]["started"]:
+        return _too_many_reads(measures, full, because)
+    return Shortfall("capacity", because)
+
+
+def _writes_for(state: ClusterState, node: str) -> float:
+    """Return the writes a second that clients send to a node's shards."""
+    sent = (each for each in _traffic(state)["flows"] if each["source"] in state["clients"])
+    replicas = state["nodes"][node]["replicas"]
+    return sum(each["rate"] for each in sent if each["kind"] == "write" and replicas[each["shard"]])
+
+
+def _too_many_reads(measures: Measures, full: Sequence[str], because: str) -> Shortfall:
+    state, account = measures.state, measures.account
+    if _has_route(state):
+        return Shortfall("capacity", because)
+    is_shared = state["settings"]["reads"] not in ("leader", "sticky", "nearest")
+    unused = [name for name in state["nodes"] if name not in readers(state)]
+    if is_shared and account and (idle := idle_follower(state, account, unused)):
+        return Shortfall("capacity", because, idle.remedy, f"{capital(because)} {idle.because}")
+    if _reads_at_leader(state) and _has_idle_followers(measures, full):
+        advice = "Only a leader answers reads, and it's full. Its followers have the data, and time to spare."
         remedy = offer("Read from all nodes", "set reads round-robin")
-        return Shortfall("reads-at-leader", because, remedy)
+        return Shortfall("reads-at-leader", because, remedy, advice)
+    advice = "There are too few running nodes for this many reads."
+    return Shortfall("capacity", because, more_followers(state, account, unused) if is_shared else None, advice)
+
+
+def _too_many_writes(measures: Measures, because: str) -> Shortfall:
+    state, account = measures.state, measures.account
+    settings = state["settings"]
+    leaders = state["leaders"][: settings["shards"]]
     if measures.top_share > HOT_SHARE:
         return _hot_key(measures, because)
     if settings["replication-factor"] and measures.key_count < KEYS_PER_SHARD_MIN * len(leaders):
@@ -127,7 +258,13 @@ def _at_capacity(measures: Measures) -> Shortfall | None:
         return Shortfall("uneven", because, offer("Rebalance", "set placement even", "rebalance"))
     if len(leaders) > 1 and not settings["replication-factor"]:
         because += " Every node holds every shard, so each still does every write."
-    return Shortfall("capacity", because, None if measures.add_shard["refusal"] else measures.add_shard)
+    advice = (
+        "No follower can help: each has to apply every write. For more writes, split the data into shards."
+    )
+    if len(leaders) > 1:
+        advice = "The nodes still get more writes than they can handle."
+    can_add = not measures.add_shard["refusal"] and (account is None or account.is_healthy())
+    return Shortfall("capacity", because, measures.add_shard if can_add else None, advice)
 
 
 def _refuses(state: ClusterState, node: str) -> bool:
@@ -135,25 +272,24 @@ def _refuses(state: ClusterState, node: str) -> bool:
     return refusal is not None and refusal["reason"] == "queue full"
 
 
-def _has_idle_followers(state: ClusterState, full: Sequence[str]) -> bool:
-    """Return whether the full nodes spend a good part of their time on reads that others could answer."""
-    nodes = state["nodes"]
-    is_reading = all(nodes[name]["busy_percent"] - nodes[name]["write_percent"] >= 25 for name in full)
-    has_route = any(" from " in each["load_commands"].get("read", "") for each in state["clients"].values())
-    led = [shard for shard, leader in enumerate(state["leaders"]) if leader in full]
-    others = [nodes[name] for shard in led for name in replicas_of(state, shard) if name not in full]
-    has_time = any(node["state"] == "up" and not node["strained"] for node in others)
-    return is_reading and has_time and state["settings"]["reads"] == "leader" and not has_route
+def _has_idle_followers(measures: Measures, full: Sequence[str]) -> bool:
+    state, account = measures.state, measures.account
+    return any(
+        not state["nodes"][name]["strained"] and not (account and account.rules.trouble(leader, name, shard))
+        for shard, leader in enumerate(state["leaders"])
+        if leader and leader in full
+        for name in replicas_of(state, shard)
+        if name not in full
+    )
 
 
 def _hot_key(measures: Measures, because: str) -> Shortfall:
     share = (
-        f"{'all' if measures.key_count == 1 else 'most'} of them are for the key {mention(measures.top_key)}"
+        f"{'all' if measures.key_count == 1 else 'most'} writes are for the key {mention(measures.top_key)}"
     )
-    if measures.state["settings"]["shards"] > 1:
-        because = f"{share}. One key lives in one shard, so the other shards can't help."
-    else:
-        because += f" Shards wouldn't help, because {share}."
+    if measures.state["settings"]["shards"] == 1:
+        return Shortfall("hot-key", f"{because} Shards wouldn't help, because {share}.")
+    because = f"{share}. One key lives in one shard, so the other shards can't help."
     return Shortfall("hot-key", because, measures.spread_keys)
 
 
@@ -174,20 +310,6 @@ def _unconfirmed(measures: Measures) -> Shortfall | None:
     return Shortfall("unconfirmed", because)
 
 
-def _waits_for_follower(measures: Measures) -> Shortfall | None:
-    state = measures.state
-    for operation in state["operations"].values():
-        if operation["outcome"] != "pending" or not (awaited := operation["waits_for"]):
-            continue
-        gone = list(awaited["troubles"])
-        if gone and awaited["more"] > len(awaited["nodes"]) - len(gone):
-            because = f"writes wait for {listed(gone)}, which the leader can't reach."
-            if "not replicating" in awaited["troubles"].values():
-                because = f"writes wait for {listed(gone)}, which can't confirm them."
-            return Shortfall("follower", because, _repair(state, gone))
-    return None
-
-
 def _is_reachable(state: ClusterState, source: str, node: str) -> bool:
     target = state["nodes"].get(node) or state["actors"].get(node)
     is_up = target is not None and target["state"] == "up"
@@ -199,7 +321,8 @@ def _cut_off(measures: Measures) -> Shortfall | None:
     for flow in _traffic(state)["flows"]:
         client, node = flow["source"], flow["target"]
         if client in state["clients"] and node in state["nodes"] and not _is_reachable(state, client, node):
-            return Shortfall("cut-off", f"client {client} can't reach {node}.", _repair(state, [node]))
+            remedy = repair(measures.account, [node])
+            return Shortfall("cut-off", f"client {client} can't reach {node}.", remedy)
     return None
 
 
@@ -207,9 +330,8 @@ def _refused(measures: Measures) -> Shortfall | None:
     state = measures.state
     for node, refusal in _traffic(state)["refusals"].items():
         if (why := _REFUSALS.get(refusal["reason"])) is not None:
-            return Shortfall(
-                "refused", f"{node} refuses writes, because {why}.", _repair(state, state["nodes"])
-            )
+            remedy = repair(measures.account, state["nodes"])
+            return Shortfall("refused", f"{node} refuses writes, because {why}.", remedy)
     return None
 
 
@@ -222,7 +344,7 @@ def _lossy(measures: Measures) -> Shortfall | None:
 
 def _clients_wait(measures: Measures) -> Shortfall | None:
     limit = measures.state["settings"]["outstanding"]
-    if not limit or measures.rate("started") >= SENT_SHARE * measures.offered:
+    if not limit or not measures.is_held_back:
         return None
     because = f"a client waits once it has {counted(limit, 'request')} open"
     if wait_us := max(measures.sample[kind]["p50_us"] or 0 for kind in ("write", "read")):
@@ -232,7 +354,7 @@ def _clients_wait(measures: Measures) -> Shortfall | None:
 
 def _slow(measures: Measures) -> Shortfall | None:
     if measures.rate("refused"):
-        return Shortfall("refused", "the rest are refused.", _repair(measures.state, measures.state["nodes"]))
+        return Shortfall("refused", "the rest are refused.")
     if measures.state["settings"]["latency"] <= 1_000 and not measures.state["settings"]["apply"]:
         return None
     remedy = offer("Use fast links and disks", *(f"set {each}" for each in _FAST))
@@ -243,5 +365,5 @@ _FAST = ("latency 1ms", "client-latency 1ms", "flush 0ms", "apply 0ms")
 _REFUSALS = {"too few in sync": "too few followers are in sync", "log full": "its log is full"}
 
 _CHECKS: tuple[Callable[[Measures], Shortfall | None], ...] = (
-    _unconfirmed, _cut_off, _refused, _waits_for_follower, _at_capacity, _lossy, _clients_wait, _slow,
+    _waits_until_timeout, _cut_off, _refused, _at_capacity, _lossy, _unconfirmed, _clients_wait, _slow,
 )  # fmt: skip

@@ -11,18 +11,19 @@ from collections import Counter, defaultdict, deque
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
 from itertools import chain
-from typing import Any, Literal, TypeVar
+from typing import Any, TypeVar
 
 from server.cluster import events
 from server.cluster.inbox import AVERAGE_US
 from server.cluster.messages import ClientReply, ClientRequest, entries_of
 from server.cluster.settings import SECOND
-from server.guarantees import Judges
+from server.guarantees import Finding, Judges
 from server.schema import FlowState, OutcomeRates, RefusalState, TrafficSample, TrafficState, by_name
 from server.systems import TEXTBOOK
 from server.view.demand import NOTED, Demand
 from server.view.document import Patch
 from server.view.lookups import demand_of
+from server.view.shortfalls import KINDS, OperationKind
 from server.view.state import StateProjection
 
 SAMPLE_US = SECOND // 2
@@ -32,7 +33,6 @@ HEAVY_INTERVAL_US = SECOND // 5
 BANDS_US = tuple(step * 10**power for power in range(8) for step in (100, 158, 251, 398, 631))
 """The lower edges of the bands of waiting times: five for each power of ten."""
 
-OperationKind = Literal["write", "read"]
 Key = TypeVar("Key")
 
 
@@ -47,14 +47,16 @@ class Counts:
     sent: dict[tuple[str, str, int, OperationKind], int] = field(default_factory=_tally)
     """Requests and entries, by source, target, shard and kind."""
     refusals: dict[tuple[str, str], int] = field(default_factory=_tally)
-    """By node and reason."""
+    """Operations that were refused for good, by node and reason."""
     operations: dict[tuple[str, str], int] = field(default_factory=_tally)
-    """By kind and outcome, or `started`."""
+    """By kind and outcome, `started` or `stored`."""
     keys: dict[str, int] = field(default_factory=_tally)
-    """Operations that were started, by key."""
+    """Writes that were started, by key."""
     waits_us: dict[str, list[int]] = field(default_factory=lambda: {"write": [], "read": []})
     staleness_us: list[int] = field(default_factory=list)
     """One for each stale read."""
+    work: dict[tuple[str, OperationKind], int] = field(default_factory=_tally)
+    """By node and kind."""
 
 
 class Meter:
@@ -70,6 +72,12 @@ class Meter:
         """The time of the next sample; None until there's heavy traffic."""
         self._recent = deque([Counts()], maxlen=AVERAGE_US // SAMPLE_US)
         """The counts that rates are averaged over. The last one is still growing."""
+        self._waiting: dict[OperationKind, dict[int, int]] = {"write": {}, "read": {}}
+        """When each operation without an outcome was started, oldest first."""
+        self._last_refusals: dict[int, tuple[str, str]] = {}
+        """The node and the reason, for those that are waiting. Another node may still take them."""
+        self._lost: dict[int, str] = {}
+        """The node that said OK to each lost write."""
 
     def observe(self, event: events.Event) -> list[Patch]:
         """Count one event, and return what changed in the visible state."""
@@ -82,16 +90,29 @@ class Meter:
             _COUNTERS[kind](self, event, self._recent[-1])
         return patches + self._show_demand(None) + self._show_restore() if is_change else patches
 
+    def count_losses(self, finding: Finding) -> list[Patch]:
+        """Count writes that are lost or have turned up again, and return what changed."""
+        if (traffic := self._projection.state["traffic"]) is None:
+            return []
+        lost = Counter(traffic["lost"])
+        for number in finding.operations:
+            if number in self._lost:
+                lost[self._lost.pop(number)] -= 1
+            if number in self._judges.lost and (life := self._judges.life(number)) and life.confirmed_by:
+                self._lost[number] = life.confirmed_by
+                lost[life.confirmed_by] += 1
+        return [self._projection.amend(["traffic", "lost"], dict(+lost))]
+
     def _begin(self, at_us: int) -> list[Patch]:
+        for each in self._projection.state["operations"].values():
+            if each["outcome"] == "pending":
+                self._waiting[_kind(each["kind"])][each["id"]] = each["called_us"]
         self.due_us, self.kinds = at_us + SAMPLE_US, NOTED.union(_COUNTERS)
         demand, restore = self._demand.describe(None, Counter()), self._demand.restoring_commands()
         traffic: TrafficState = {
-            "samples": {},
-            "flows": [],
-            "refusals": {},
-            "demand": demand,
+            "samples": {}, "flows": [], "refusals": {}, "work": {}, "lost": {}, "demand": demand,
             "restore": restore,
-        }
+        }  # fmt: skip
         return [self._projection.amend(["traffic"], traffic)]
 
     def _show_restore(self) -> list[Patch]:
@@ -113,26 +134,55 @@ class Meter:
     def _on_sent(self, event: events.MessageSent, counts: Counts) -> None:
         message = event.message
         if type(message) is ClientRequest:
-            counts.sent[event.source, event.target, event.shard, _kind(message.operation_kind)] += 1
+            if message.attempt == 1:
+                counts.sent[event.source, event.target, event.shard, _kind(message.operation_kind)] += 1
         elif type(message) is not ClientReply and (entries := entries_of(message)):
             counts.sent[event.source, event.target, event.shard, "write"] += len(entries)
 
     def _on_refused(self, event: events.RequestRefused, counts: Counts) -> None:
         knows_nobody = event.reason == "not leader" and event.leader is None
-        counts.refusals[event.node, "no leader" if knows_nobody else event.reason] += 1
+        refusal, number = (event.node, "no leader" if knows_nobody else event.reason), event.operation
+        if number in self._waiting["write"] or number in self._waiting["read"]:
+            self._last_refusals[number] = refusal
+        elif self._asks_for_no_ok(number):
+            counts.operations["write", "failed"] += 1
+            counts.refusals[refusal] += 1
+
+    def _asks_for_no_ok(self, operation: int) -> bool:
+        life = self._judges.life(operation)
+        return life is not None and life.replication == "nobody"
+
+    def _on_appended(self, event: events.EntryAppended, counts: Counts) -> None:
+        if (number := event.entry.operation) is not None:
+            counts.work[event.node, "write"] += 1
+            if number not in self._waiting["write"] and self._asks_for_no_ok(number):
+                counts.operations["write", "stored"] += 1
+
+    def _on_applied(self, event: events.EntryApplied, counts: Counts) -> None:
+        if event.is_work:
+            counts.work[event.node, "write"] += 1
+
+    def _on_read(self, event: events.ReadAnswered, counts: Counts) -> None:
+        counts.work[event.node, "read"] += 1
 
     def _on_started(self, event: events.OperationStarted, counts: Counts) -> None:
-        counts.operations[_kind(event.operation_kind), "started"] += 1
-        counts.keys[event.key] += 1
+        kind = _kind(event.operation_kind)
+        counts.operations[kind, "started"] += 1
+        if kind == "write":
+            counts.keys[event.key] += 1
+        if event.replication != "nobody":
+            self._waiting[kind][event.operation] = event.at_us
 
     def _on_ended(self, event: events.OperationEnded, counts: Counts) -> None:
-        life = self._judges.life(event.operation)
-        if life is None:
+        kind: OperationKind = "write" if event.operation in self._waiting["write"] else "read"
+        if (called_us := self._waiting[kind].pop(event.operation, None)) is None:
             return
-        kind = "write" if life.is_mutation else "read"
         counts.operations[kind, event.outcome] += 1
+        refusal = self._last_refusals.pop(event.operation, None)
+        if refusal is not None and event.outcome == "failed":
+            counts.refusals[refusal] += 1
         if event.outcome == "ok":
-            counts.waits_us[kind].append(event.at_us - life.called_us)
+            counts.waits_us[kind].append(event.at_us - called_us)
             judgement = self._judges.read(event.operation)
             if judgement is not None and judgement.stale:
                 counts.staleness_us.append(judgement.staleness_us)
@@ -147,7 +197,8 @@ class Meter:
             place = str(at_us // SAMPLE_US % SAMPLES_SHOWN)
             sample = self._sample(at_us)
             patches.append(amend(["traffic", "samples", place], sample))
-            for name, value in (("flows", self._flows()), ("refusals", self._refusals())):
+            parts = {"flows": self._flows(), "refusals": self._refusals(), "work": self._work()}
+            for name, value in parts.items():
                 if value != by_name(self._projection.state["traffic"] or {}, name):
                     patches.append(amend(["traffic", name], value))
             if at_us == times_us[-1]:
@@ -164,13 +215,13 @@ class Meter:
         return {
             "at_us": at_us,
             "nodes": sum(node["state"] == "up" for node in self._projection.state["nodes"].values()),
-            "write": self._outcomes("write"),
-            "read": self._outcomes("read"),
+            "write": self._outcomes("write", at_us),
+            "read": self._outcomes("read", at_us),
             "stale": self._per_second(len(staleness_us)),
             "staleness_us": max(staleness_us, default=0),
         }
 
-    def _outcomes(self, kind: OperationKind) -> OutcomeRates:
+    def _outcomes(self, kind: OperationKind, at_us: int) -> OutcomeRates:
         def rate(outcome: str) -> float:
             return self._per_second(sum(each.operations[kind, outcome] for each in self._recent))
 
@@ -181,6 +232,9 @@ class Meter:
             "answered": rate("ok"),
             "refused": rate("failed"),
             "unanswered": rate("unknown"),
+            "stored": rate("stored"),
+            "waiting": len(self._waiting[kind]),
+            "waiting_us": at_us - next(iter(self._waiting[kind].values()), at_us),
             "p50_us": _percentile(waits_us, 50),
             "p99_us": _percentile(waits_us, 99),
             "bands": {str(BANDS_US[band - 1]): count for band, count in sorted(bands.items())},
@@ -201,10 +255,16 @@ class Meter:
 
     def _refusals(self) -> dict[str, RefusalState]:
         refusals = _total(each.refusals for each in self._recent)
+        by_node = _total({node: count} for (node, _), count in refusals.items())
         return {  # A node's most frequent reason comes last, and stays.
-            node: {"reason": reason, "rate": self._per_second(count)}
-            for (node, reason), count in reversed(refusals.most_common())
+            node: {"reason": reason, "rate": self._per_second(by_node[node])}
+            for (node, reason), _ in reversed(refusals.most_common())
         }
+
+    def _work(self) -> dict[str, dict[str, float]]:
+        work = _total(each.work for each in self._recent)
+        nodes = self._projection.state["nodes"]
+        return {node: {kind: self._per_second(work[node, kind]) for kind in KINDS} for node in nodes}
 
 
 def _total(counters: Iterable[Mapping[Key, int]]) -> Counter[Key]:
@@ -234,6 +294,9 @@ _SIGNS = frozenset({events.LoadChanged, events.NodeMeasured})
 _COUNTERS: dict[type[events.Event], Callable[[Meter, Any, Counts], None]] = {
     events.MessageSent: Meter._on_sent,
     events.RequestRefused: Meter._on_refused,
+    events.EntryAppended: Meter._on_appended,
+    events.EntryApplied: Meter._on_applied,
+    events.ReadAnswered: Meter._on_read,
     events.OperationStarted: Meter._on_started,
     events.OperationEnded: Meter._on_ended,
 }

@@ -121,12 +121,12 @@ def share_reads(person: Newcomer) -> None:
     person.click("Share the reads")
     person.sees(".load-card", "Read from all nodes")
     person.click("Read from all nodes")
-    person.sees(".throughput", "40 of 40")
+    person.sees(".throughput .reads:not(.short)", "reads/s")
 
 
 def overload(person: Newcomer) -> None:
     person.click("Overload the leader")
-    person.sees(".throughput.short", re.compile(r"\d+ of \d+"))
+    person.sees(".throughput .writes.short", re.compile(r"\d+ of \d+"))
 
 
 def add_shards(person: Newcomer) -> None:

@@ -18,7 +18,7 @@ test("each share is as high as the work that was done", () => {
         const drawn = (view.state.settings.capacity * height(`.level.${kind}`)) / height(".tank");
         const counted = served[`${node} ${kind}`] ?? 0;
         assert.ok(
-          Math.abs(drawn - counted) <= (isRegular ? 0.6 : 1.4),
+          Math.abs(drawn - counted) <= 0.5,
           `${node} ${kind}: ${drawn}, ${counted}`,
         );
       }
@@ -26,14 +26,13 @@ test("each share is as high as the work that was done", () => {
   }
 });
 
-test("the figures add up, and agree with the dials", () => {
+test("the figures are the counts, whatever the dials say", () => {
   for (const view of STEPS.flat()) {
     const diagram = draw(view);
-    const [through, offered] = wordsIn(diagram, ".through")[0].match(/\d+/g).map(Number);
-    const refused = Number(wordsIn(diagram, ".work .refused").join().match(/\d+/) ?? 0);
-    assert.equal(through + refused, offered);
-    assert.ok(Math.abs(refused - (view.served["A refused"] ?? 0)) < 4);
-    if (refused === 0) assert.equal(wordsIn(diagram, ".spent.writes")[0], "4 writes");
+    const figure = (selector) => Number(wordsIn(diagram, selector).join().match(/[\d.]+/) ?? 0);
+    assert.ok(Math.abs(figure("[data-log=A] .refused") - (view.served["A refused"] ?? 0)) <= 0.9);
+    assert.equal(figure("[data-log=A] .spent.writes"), Math.round(view.served["A writes"]));
+    assert.ok(Math.abs(figure(".writes .through") - view.served["A writes"]) <= 0.9);
   }
 });
 

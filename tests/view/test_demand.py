@@ -51,7 +51,7 @@ def test_shards_relieve_an_overload_until_one_key_is_hot(system: str) -> None:
     assert seen[1]["says"].endswith(": A and D are at capacity.")
     assert seen[0]["remedy"] == seen[0]["offers"][0]
     assert "at most 9" in seen[2]["offers"][0]["refusal"]
-    assert "most of them are for the key x" in seen[3]["says"]
+    assert "most writes are for the key x" in seen[3]["says"]
 
 
 def test_a_new_shard_makes_no_shard_hot_and_the_refusals_go_on() -> None:
@@ -84,9 +84,9 @@ def test_a_system_without_shards_is_overloaded_and_says_why_it_stays_so(system: 
     [
         ("nodes: 3", ["load writes 30/s"], "clients-wait", "a client waits once it has 10 requests open"),
         (OVERLOAD, ["load writes 70/s"], "capacity", "the leader, A, is at capacity"),
-        (SMALL, ["load reads 60/s"], "reads-at-leader", "followers, which have time to spare"),
+        (SMALL, ["load reads 60/s"], "reads-at-leader", "A, is at capacity"),
         (f"{SMALL}, shards: 2, nodes: 4, replication-factor: 2, placement: even", ["load writes 60/s on y"],
-         "hot-key", "all of them are for the key y"),
+         "hot-key", "all writes are for the key y"),
         (f"{SMALL}, shards: 2, nodes: 4, replication-factor: 2, placement: even",
          ["load writes 65/s"], "few-keys", "With only 3 keys"),
         (f"{OVERLOAD}, nodes: 4, shards: 2, replication-factor: 2", ["load writes 70/s"],
@@ -111,15 +111,14 @@ def test_a_cause_is_named_and_its_remedy_reaches_the_rate(
     assert before["served"] < before["offered"]
     taken(run, before["remedy"]).advance(run.now_us + 15 * SECOND)
     after = measured(run)
-    assert (after["cause"], after["served"], after["remedy"]) == (None, before["offered"], None)
+    assert (after["cause"], after["remedy"]) == (None, None)
+    assert after["served"] == pytest.approx(before["offered"], rel=0.1)
 
 
 def test_one_cause_after_another_explains_a_link_with_six_shards() -> None:
     run = played("nodes: 6, shards: 6, capacity: 100/s", "load writes 120/s", "load reads 100/s by 2")
     demand = measured(run)
-    assert demand["says"].startswith(
-        f"Only {demand['served']:.0f} of 220 requests a second get through: a cl"
-    )
+    assert (demand["cause"], demand["short"]) == ("clients-wait", ["write", "read"])
     assert not any(each["is_hot"] for each in run.state["shards"])
     assert measured(taken(run, demand["remedy"]))["cause"] == "capacity"
 
@@ -128,7 +127,7 @@ def test_one_cause_after_another_explains_a_link_with_six_shards() -> None:
 @pytest.mark.parametrize("rate", tiers.cases([5, 50], by_day=[5]))
 def test_chance_is_not_taken_for_a_shortfall(arrivals: str, rate: int) -> None:
     run = played(f"arrivals: {arrivals}, outstanding: none, apply: 0ms", f"load reads {rate}/s", "wait 4s")
-    assert {measured(run)["says"] for _ in range(60)} == {f"All {rate} reads a second get through."}
+    assert {measured(run)["says"] for _ in range(60)} == {"All the reads get through."}
 
 
 def test_the_demand_follows_the_commands_while_time_stands_still() -> None:

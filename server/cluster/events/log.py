@@ -93,6 +93,8 @@ class EntryApplied(Event):
     value: str | None
     """The key's value now; `None` when it has none."""
     changed: bool
+    is_work: bool = False
+    """True if that took the work of a write. A leader's own entries and those from a backup take none."""
 
 
 @dataclass(slots=True)

@@ -174,7 +174,7 @@ class Mirror:
             node.applied_index = entry.index
             change = (None, None, False) if entry.index in node.revealed else node.show(entry)
             node.revealed.discard(entry.index)
-            applied = events.EntryApplied(node.name, 0, entry.index, entry.term, *change)
+            applied = events.EntryApplied(node.name, 0, entry.index, entry.term, *change, not node.is_leader)
             self.journal.record(applied, is_inferred=is_inferred)
 
     def reveal(self, node: MirroredNode, entry: LogEntry) -> None:

@@ -58,7 +58,7 @@ export function canShareReads(state) {
 }
 
 /** Return the commands that stop all traffic, and restore the settings from before it. @param {ClusterState | null} state */
-export const stopCommands = (state) => ["load stop", ...(state?.traffic?.restore ?? [])];
+export const stopCommands = (state) => [...(state?.traffic?.restore ?? []), "load stop"];
 
 /** Why a node refuses requests, in full and for a narrow place. @type {Record<string, string[]>} */
 const REASONS = {

@@ -7,7 +7,7 @@ import { clientPort } from "../layout/client-row.js";
 import { pathOf } from "../layout/paths.js";
 import { clientPath, landingY, lanePath, rimY } from "../layout/wires.js";
 import { Keyed, set, shape } from "../svg.js";
-import { fullRateOf, hasFlow, sentTo, servedBy } from "./rates.js";
+import { fullRateOf, hasFlow, servedBy } from "./rates.js";
 
 /** @import { Layout } from "../layout/layout.js" */
 /** @typedef {{ key: string, kind: string, rate: number, d: string }} Flow */
@@ -33,8 +33,7 @@ function flowsOf(state, layout) {
     if (!isFlow(state, source, kind) || !(source in layout.clients)) return [];
     const box = `${source}:${kind}` in layout.clients ? `${source}:${kind}` : source;
     if (kind === "write") return { key, kind, rate, d: pathOf(clientPath(layout, box, target)) };
-    const answered = Math.min(1, servedBy(state, target).read / sentTo(state, target, kind));
-    return { key, kind, rate: rate * answered, d: curveTo(layout, target, layout.clients[box]) };
+    return { key, kind, rate: Math.min(rate, servedBy(state, target).read), d: curveTo(layout, target, layout.clients[box]) };
   });
 }
 

@@ -1,76 +1,69 @@
-/** Two figures about the whole cluster: how much of its traffic gets through, and how many reads were stale. */
-import { roundedRate } from "../../core/traffic.js";
+/** The figures about the whole cluster: how many of its writes and reads get through, and how many reads were stale. */
+import { number } from "../../core/phrases.js";
+import { KINDS, samplesOf } from "../../core/traffic.js";
 import { padded } from "../layout/box.js";
 import { MARGIN } from "../layout/client-row.js";
-import { laneY } from "../layout/wires.js";
 import { bandOf } from "../logs/stack-rows.js";
-import { set, shape, show } from "../svg.js";
-import { throughputOf } from "./rates.js";
+import { print, SANS, set, shape, show, textWidth, write } from "../svg.js";
 
 /** @import { Layout } from "../layout/layout.js" */
 /** @import { Space } from "../layout/space.js" */
 
-const BAR_HEIGHT = 7;
+const BAR_HEIGHT = 4;
 
 export class Throughput {
   /** @param {Element} layer */
   constructor(layer) {
-    this.root = shape("g", {}, layer);
-    // In a narrow picture, the reads flow behind the words.
-    this.back = shape("rect", { class: "backing", rx: 4 }, this.root);
-    this.bars = ["offered", "served"].map((name) =>
-      shape("rect", { class: name, height: BAR_HEIGHT, rx: BAR_HEIGHT / 2 }, this.root),
-    );
-    this.share = shape("text", { class: "through" }, this.root);
+    this.root = shape("g", { class: "throughput" }, layer);
+    this.rows = KINDS.map((kind) => {
+      const root = shape("g", {}, this.root);
+      // In a narrow picture, the reads flow behind the words.
+      const [back, ...bars] = ["backing", "offered", "served"].map((name) =>
+        shape("rect", { class: name, rx: 2 }, root),
+      );
+      return { kind, root, back, bars, words: shape("text", { class: "through" }, root) };
+    });
     this.stale = shape("text", { class: "stale", "font-size": 11 }, this.root);
   }
 
   /** @param {ClusterState} state @param {Layout} layout @param {Space} space */
   draw(state, layout, space) {
     const { logs, look, width, tops, isNarrow } = layout;
-    const through = logs === "work" && !look.isSketch ? throughputOf(state) : null;
-    show(this.root, through !== null);
-    if (through === null) return;
-    const { offered, served, sample, isSettled } = through;
-    // Just after a change, the measured rate is still catching up, which is no shortfall.
-    const isShort = served < offered && (isSettled || sample.write.refused + sample.read.refused > 0);
-    set(this.root, { class: isShort ? "throughput short" : "throughput" });
-    const share = `${roundedRate(served)} of ${roundedRate(offered)}`;
-    const size = isNarrow ? 11 : 14;
+    const [demand, sample] = [state.traffic?.demand, samplesOf(state).at(-1)];
+    const isShown = logs === "work" && !look.isSketch && demand && sample;
+    show(this.root, Boolean(isShown));
+    if (!isShown) return;
+    const rows = this.rows.filter(({ kind }) => demand.shares[kind]);
+    const size = Math.max(isNarrow ? 11 : 13, print.legibleSize);
+    const pitch = size + BAR_HEIGHT + 4;
+    const forms = ["/s get through", "/s"].map((ending, rank) => {
+      const texts = rows.map(({ kind }) => {
+        const isWaiting = demand.short.includes(kind) && sample[kind].waiting_us >= 1e6;
+        return demand.shares[kind] + (isWaiting && rank === 0 ? `/s, ${number(sample[kind].waiting)} waiting` : ending);
+      });
+      const widest = Math.max(0, ...texts.map((text) => textWidth(text, `600 ${size}px ${SANS}`)));
+      return { texts, width: widest, height: rows.length * pitch - 2, cost: 3 * rank };
+    });
     const x = Math.min(width - MARGIN, bandOf(layout).x + Math.max(bandOf(layout).width, width * 0.8));
-    const rows = [tops.clients, tops.clients + 29, tops.wires + 2, tops.wires + 15, tops.wires + 30];
-    const corner = (/** @type {number} */ y, /** @type {number} */ rank) => ({
-      x,
-      y,
-      dx: -1,
-      dy: 1,
-      cost: rank / 2,
-    });
-    const wordings = [`${share} a second get through`, `${share}/s get through`, `${share} served`];
-    set(this.share, { "font-size": size });
-    space.offer(this.share, {
-      kind: "gauge",
-      wordings: isNarrow ? [wordings[1]] : wordings,
-      size,
-      // Below the clients it would hide the reads, so fewer words beside them are better.
-      anchors: [
-        corner(rows[0], 0),
-        { ...corner(rows[0], 1), x: width - MARGIN / 2 },
-        corner(rows[2] + 2, 14),
-      ],
-      finish: (label) => {
-        show(this.back, label !== null);
-        if (label) set(this.back, padded(label, 2));
-        const bar = label && { ...label, y: label.y + label.height + 3, height: BAR_HEIGHT };
-        const hasRoom = bar !== null && bar.y + 2 * BAR_HEIGHT < laneY(layout, 0) && space.isFree(bar);
-        for (const each of this.bars) show(each, hasRoom);
-        if (!hasRoom) return;
-        space.register("bar", bar);
-        [1, served / offered].forEach((part, place) =>
-          set(this.bars[place], { x: bar.x, y: bar.y, width: Math.round(bar.width * part) }),
+    const corner = (/** @type {number} */ y, cost = 0, right = x) => ({ x: right, y, dx: -1, dy: 1, cost });
+    // Below the clients it would hide the reads, so fewer words beside them are better.
+    const anchors = [corner(tops.clients), corner(tops.clients, 1, width), corner(tops.wires + 4, 7, width)];
+    const box = space.find(forms.slice(isNarrow ? 1 : 0), anchors, Infinity);
+    for (const row of this.rows) show(row.root, box !== null && rows.includes(row));
+    if (box !== null) {
+      space.register("throughput", box);
+      rows.forEach(({ kind, root, back, bars, words }, place) => {
+        const { started, answered, stored } = sample[kind];
+        const y = box.y + place * pitch;
+        set(root, { class: `${kind}s${demand.short.includes(kind) ? " short" : ""}` });
+        set(back, padded({ x: box.x, y, width: box.width, height: pitch - 3 }, 1));
+        write(words, box.texts[place]);
+        set(words, { x: box.x + box.width / 2, y: y + size - 2, "font-size": size });
+        [1, Math.min(1, (answered + stored) / started || 0)].forEach((part, bar) =>
+          set(bars[bar], { x: box.x, y: y + size + 2, width: Math.round(box.width * part), height: BAR_HEIGHT }),
         );
-      },
-    });
+      });
+    }
     const percent = Math.ceil((100 * sample.stale) / sample.read.answered);
     space.offer(this.stale, {
       kind: "count",
@@ -78,7 +71,7 @@ export class Throughput {
         sample.read.answered > 0 && (!look.isGradual || percent > 0)
           ? [`${percent}% of reads are stale`, `${percent}% stale`]
           : [],
-      anchors: [rows[1], rows[3] + 2, rows[4], tops.sideNames + 3].map(corner),
+      anchors: [...(box ? [corner(box.y + box.height + 3, 0, box.x + box.width)] : []), corner(tops.sideNames + 3, 1)],
     });
   }
 }

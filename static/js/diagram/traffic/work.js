@@ -8,7 +8,7 @@ import { KINDS, perSecond, reasonWords } from "../../core/traffic.js";
 import { nextTo } from "../layout/placer.js";
 import { drawBack } from "../logs/stacks.js";
 import { clamp, Keyed, SANS, set, shape, show, textWidth, write } from "../svg.js";
-import { capacityOf, fullRateOf, refusalOf, servedBy } from "./rates.js";
+import { capacityOf, fullRateOf, servedBy } from "./rates.js";
 
 /** @import { Box } from "../layout/box.js" */
 /** @import { Layout } from "../layout/layout.js" */
@@ -35,7 +35,7 @@ export class Work {
       const column = drawBack(figure.back, layout, node, space);
       const [capacity, served] = [capacityOf(state, node), servedBy(state, node)];
       const isDead = state.nodes[node].state === "dead";
-      const refusal = isDead ? undefined : refusalOf(state, node);
+      const refusal = isDead ? undefined : state.traffic?.refusals[node];
       // All columns have one scale, so a weaker node's is shorter.
       const height = (column.height * (capacity || fullRate)) / fullRate;
       const tank = { ...column, y: column.y + column.height - height, height };
@@ -62,6 +62,13 @@ export class Work {
         space,
       );
       drawSpill(figure, refusal, fullRate, tank, layout, space);
+      const lost = state.traffic?.lost?.[node];
+      space.offer(figure.lost, {
+        kind: "fate",
+        wordings: lost ? [`✗ ${counted(lost, "write")} lost`, `✗ ${number(lost)} lost`] : [],
+        size: 12,
+        anchors: nextTo(tank, ["below", "left", "right"]),
+      });
       const isNamed = capacity > 0 && node === nodes.find((each) => capacityOf(state, each) === capacity);
       space.offer(figure.limit, {
         kind: "position",
@@ -91,10 +98,10 @@ function makeWork(layer) {
   const queue = shape("g", { class: "tray" }, root);
   const [free, taken] = ["free", "taken"].map((name) => shape("path", { class: name }, queue));
   const [brim, spill] = ["brim", "spill"].map((name) => shape("path", { class: name }, root));
-  const [limit, waiting, refused, ...shares] = ["limit", "waiting", "refused", "", ""].map((name) =>
+  const [limit, waiting, refused, lost, ...shares] = ["limit", "waiting", "refused", "losses", "", ""].map((name) =>
     shape("text", { class: name, "font-size": name === "limit" || name === "waiting" ? 11 : 12 }, root),
   );
-  return { root, back, tank, levels, queue, free, taken, brim, spill, limit, waiting, refused, shares };
+  return { root, back, tank, levels, queue, free, taken, brim, spill, limit, waiting, refused, lost, shares };
 }
 
 /** @param {WorkFigure} figure @param {ReturnType<typeof servedBy>} served @param {Box} tank @param {number} unit the height of one request a second @param {Space} space */

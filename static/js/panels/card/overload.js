@@ -1,21 +1,20 @@
 /** The card for heavy traffic: what the picture shows, what to try next, and how much each number of shards took. */
 import { address } from "../../core/connection.js";
 import { announce } from "../../core/announcer.js";
-import { byId, make, makeButton, setText } from "../../core/dom.js";
+import { make, makeButton, setText } from "../../core/dom.js";
 import { CALM } from "../../core/store.js";
 import { countedAs } from "../../core/vocabulary.js";
 import {
   canShareReads,
   OVERLOAD,
   perSecond,
-  roundedRate,
   SHARE_THE_READS,
   stopCommands,
 } from "../../core/traffic.js";
 import { makeOfferButton, take } from "./offers.js";
 
 const ROWS_MAX = 5;
-/** Holds the main button's place, and so the focus, until there's a next step. */
+/** Holds the main button's place, and so the focus, until there's a next step. @type {OfferState} */
 const MEASURING = { label: "Measuring…", commands: [], settings: null, refusal: "" };
 
 /**
@@ -108,20 +107,17 @@ export class LoadCard {
    * @param {ClusterState} state
    * @param {DemandState | null} demand
    */
-  #drawWords({ summary, shards }, demand) {
+  #drawWords({ shards }, demand) {
     if (demand === null) return setText(this.says, "No requests are being sent.");
-    const { guide, cause, says } = demand;
-    // The narrator gives the reason, unless it's following something that the person did, or has no room.
-    const isUntold = () =>
-      summary?.is_aside === false || !byId("narration").checkVisibility({ visibilityProperty: true });
+    const { guide } = demand;
     const hint = shards.length > 1 ? "" : "Watch the columns, or turn the dials above them.";
-    const words = guide?.says ?? (cause && isUntold() ? says : hint);
+    const words = guide?.says ?? hint;
     if (guide?.action && words !== this.says.textContent) announce(words);
     setText(this.says, words);
   }
 
   /** @param {string} name @param {DemandState} demand */
-  #drawRows(name, { offered, served }) {
+  #drawRows(name, { offered, served, cause }) {
     if (offered !== this.#offered) this.#rows.clear();
     this.#offered = offered;
     const row = this.#rows.get(name) ?? makeRow(name);
@@ -135,9 +131,9 @@ export class LoadCard {
       this.list.replaceChildren(...roots);
     if (served === null && row.isMeasured) return;
     row.isMeasured = served !== null;
-    row.root.classList.toggle("short", served !== offered);
+    row.root.classList.toggle("short", cause !== null);
     row.bar.value = (served ?? 0) / offered;
-    setText(row.amount, served === null ? "measuring…" : `${roundedRate(served)} of ${perSecond(offered)}`);
+    setText(row.amount, served === null ? "measuring…" : perSecond(served));
   }
 
   /**
@@ -145,22 +141,22 @@ export class LoadCard {
    * @param {boolean} hasShards
    */
   #drawOffers(demand, hasShards) {
-    const { guide, remedy, cause, served, offers = [] } = demand ?? {};
+    const { guide, cause, served, offers = [] } = demand ?? {};
     const [addShard = null, keys = null] = offers;
     const wait = this.page.isPlaying
       ? "Still measuring. Try again in a moment."
       : "Press Play to measure this first.";
-    const advised = guide ? guide.action : remedy;
     // A hot key only shows something where there are shards to defeat.
-    const next = advised ?? (served === null ? MEASURING : hasShards ? keys : null);
+    const isFine = hasShards && served !== null && !cause;
+    const next = guide?.action ?? (served === null && !cause ? MEASURING : isFine ? keys : null);
     const other =
-      hasShards && served !== null
+      isFine
         ? offers.find(({ label, refusal }) => label !== next?.label && !refusal)
         : null;
     this.buttons[0].show(next, next === MEASURING ? wait : "");
     this.buttons[1].show(other ?? null);
     const limit = next === null && cause === "capacity" ? (addShard?.refusal ?? "") : "";
-    setText(this.limit, limit);
+    setText(this.limit, next?.note ?? other?.note ?? limit);
     this.lesson.hidden = limit === "";
   }
 }

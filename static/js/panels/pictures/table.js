@@ -133,10 +133,11 @@ function loadTables(state) {
     ];
   });
   const outcomes = KINDS.map((kind) => {
-    const { started, answered, refused, unanswered, p50_us, p99_us } = sample[kind];
+    const { started, answered, refused, unanswered, waiting, p50_us, p99_us } = sample[kind];
     return [
       `${kind}s`,
       ...[started, answered, refused, unanswered].map(perSecond),
+      waiting,
       ...[p50_us, p99_us].map(roughly),
       kind === "read" ? stalenessWords(sample) : "–",
     ];
@@ -149,7 +150,7 @@ function loadTables(state) {
     ),
     table(
       "Traffic over the last 2.5 s",
-      ["Kind", "Sent", "Answered", "Refused", "Timed out", "Half within", "99% within", "Stale"],
+      ["Kind", "Sent", "Answered", "Refused", "Timed out", "Waiting", "Half within", "99% within", "Stale"],
       outcomes,
     ),
   ];

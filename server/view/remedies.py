@@ -1,0 +1,74 @@
+"""The buttons that undo a fault under traffic.
+
+A node is only brought back if it would copy the present leader, or lead again with its whole log. A replaced
+PostgreSQL primary, for example, would start as a second one. `tests/view/test_offers.py` follows each offer.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from server.account.account import Account
+from server.cluster import events
+from server.narration.words import listed
+from server.schema import ClusterState, OfferState
+
+
+def offer(label: str, *commands: str, refusal: str = "") -> OfferState:
+    """Return a button that sends commands."""
+    return {"label": label, "commands": list(commands), "settings": None, "refusal": refusal}
+
+
+def repair(account: Account | None, nodes: Iterable[str]) -> OfferState | None:
+    """Return the button that mends the network, and brings back as many of these nodes as is safe."""
+    if account is None or any(map(account.rivals, range(account.cluster.shard_count))):
+        return None
+    lines = {node: found for node in nodes if (found := return_commands(account, node))}
+    stopped = [node for node in lines if account.state(node) != "up"]
+    commands = [line for each in lines.values() for line in each]
+    if account.cuts:
+        label = f"Heal the network, and bring {listed(list(lines))} back" if lines else "Heal the network"
+        return offer(label, "heal", *commands)
+    if stopped:
+        return offer(f"Bring {listed(list(lines))} back", *commands)
+    return offer(f"Point {listed(list(lines))} at {account.leader()}", *commands) if lines else None
+
+
+def return_commands(account: Account, node: str) -> list[str] | None:
+    """Return the commands after which a node takes part again, or None if none are safe."""
+    start = {"dead": [f"restart {node}"], "paused": [f"resume {node}"]}.get(account.state(node), [])
+    if node in account.fenced:
+        return None
+    if node in account.actors or account.family.protocol in ("votes", "fetch"):
+        return start
+    shard = next((each for each, nodes in account.placed.items() if node in nodes), 0)
+    leader = account.leadership.newest.get(shard, ("", 0))[0]
+    if node == leader:
+        is_read_only = account.family.followers_judge_writes and account.setting("standby-writes") != "accept"
+        may_restart_empty = account.rules.erases_on_rejoin
+        return None if account.state(node) == "dead" and (is_read_only or may_restart_empty) else start
+    if account.rules.chooser == "agents":
+        return start
+    role = account.newest_of((events.LeaderStarted, events.LeaderRecognised), node, shard)
+    if isinstance(role, events.LeaderStarted) or _has_diverged(account, node, leader, shard):
+        return None
+    if account.rules.has_upstreams and isinstance(role, events.LeaderRecognised) and role.leader != leader:
+        return [*start, f"rejoin {node}"] if account.leader(shard) else None
+    return start
+
+
+def _has_diverged(account: Account, node: str, leader: str, shard: int) -> bool:
+    logs, replica = account.cluster.shard(shard), account.replica(node, shard)
+    last = logs.entry_at(replica, replica.last_index)
+    return last is not None and not logs.holds(account.replica(leader, shard), last)
+
+
+def more_followers(state: ClusterState, account: Account | None, unused: Iterable[str] = ()) -> OfferState | None:
+    """Return the button that brings `unused` nodes back or, failing that, adds a follower."""
+    if account is None or account.rivals():
+        return None
+    if (found := repair(account, unused)) is not None:
+        return found
+    if not state["next_node"] or state["settings"]["replication-factor"] or account.family.followers_fetch:
+        return None
+    return offer("Add a follower", f"add {state['next_node']}")

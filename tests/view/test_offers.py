@@ -1,0 +1,70 @@
+"""Under traffic, every figure is a count, there's one diagnosis, and every offer helps."""
+
+from random import Random
+
+import pytest
+
+from tests.support import counting
+from tests.support.counting import CLUSTERS, PRESSES, WORKLOADS, begin, check_figures, check_offer
+from tests.support.traffic import play, playground, story_commands
+
+
+def shared(system, script):
+    run = play(playground(system), *story_commands(), "set reads round-robin", seconds=1)
+    for line in script.split("; "):
+        play(run, seconds=float(line)) if line[0].isdigit() else run.command(line)
+    return run
+
+
+@pytest.mark.smoke
+@pytest.mark.parametrize(
+    ("system", "script", "says", "card", "button"),
+    [
+        ("postgresql", "kill A; 8", "0 of 4 writes and 36 of 36 reads", "There's no primary", "Bring A back"),
+        ("textbook", "set replication sync; kill C; 8", "writes wait for C", "Writes wait for C", "Bring C back"),
+        ("postgresql", "kill A; 2; promote B; 10", "at capacity", "too few running nodes", "Add a follower"),
+        ("textbook", "load stop; load reads 80/s on x by 2; 8", "60 of 80 reads", "too few", "Add a follower"),
+        ("postgresql", "kill C; 3; kill A; promote B; 3; restart C; 8", "at capacity",
+         "C still follows the old primary, A", "Point C at B"),
+        ("mysql", "set read_only ON; kill A; 1; restart A; 7", "0 of 4 writes", "it's read-only", None),
+    ],
+)  # fmt: skip
+def test_the_sentence_and_the_card_name_the_cause(system, script, says, card, button):
+    run = shared(system, script)
+    demand = run.state["traffic"]["demand"]
+    assert says in demand["says"]
+    assert card in demand["guide"]["says"]
+    assert (demand["guide"]["action"] or {}).get("label") == button
+    check_figures(run)
+    check_offer(run)
+
+
+def test_writes_without_an_ok_are_stored_and_dont_time_out():
+    run = play(begin("kafka-no-ok", "writes"), "load writes 8/s by 2", seconds=5)
+    demand = run.state["traffic"]["demand"]
+    assert (demand["shares"], demand["headline"], demand["cause"]) == ({"write": "8 of 8 writes"}, "", None)
+
+
+def test_a_node_does_no_more_than_its_capacity():
+    run = shared("textbook", "load stop; set capacity 5/s on C; load writes 6/s; 5; add D; 1")
+    work = run.state["traffic"]["work"]
+    assert [round(work[node]["write"]) for node in "ABC"] == [6, 6, 5]
+    assert work["D"]["write"] <= 8
+
+
+@pytest.mark.smoke
+@pytest.mark.parametrize("setup", ["async", "postgresql-waits", "topic"])
+def test_a_sample_of_presses(setup):
+    random = Random(setup)
+    run = begin(setup, random.choice(list(WORKLOADS)))
+    for press in random.sample(PRESSES, 3):
+        run = counting.pressed(run, press) or run
+        check_figures(run)
+        check_offer(run)
+
+
+@pytest.mark.job("presses")
+@pytest.mark.parametrize("workload", WORKLOADS)
+@pytest.mark.parametrize("setup", CLUSTERS)
+def test_every_sequence_of_two_presses(setup, workload):
+    assert list(counting.faults_of(begin(setup, workload), 2)) == []
