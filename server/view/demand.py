@@ -24,7 +24,7 @@ from server.view.shortfalls import HOT_SHARE, KINDS, Measures, OperationKind, Sh
 SETTLING_US = AVERAGE_US + SECOND
 """How long after a change the rates are trusted. They're averages, and answers take a moment."""
 PILING_SHARE = 0.04
-"""While queues grow by more than this share of the traffic, it takes up to `AVERAGE_US` longer."""
+"""While queues change by more than this share of the traffic, it takes up to `AVERAGE_US` longer."""
 OVERDUE_US = SECOND
 """Requests aren't piling up until one has waited this long."""
 MANY_KEYS = 300
@@ -131,7 +131,7 @@ class Demand:
             "remedy": shortfall.remedy if shortfall else None,
             "offers": [add_shard, spread if is_hot else self._heat_key(loads)], "guide": None,
         }  # fmt: skip
-        step = demand["guide"] = self._account and guide(state, self._account, demand, shortfall, loads)
+        step = demand["guide"] = guide(state, self._account, demand, shortfall, loads) if self._account else None
         if step is not None:
             step["says"] = self._system.wording.say(step["says"])
         for each in filter(None, (demand["remedy"], *demand["offers"], step and step["action"])):
@@ -153,7 +153,7 @@ class Demand:
         ended = sum(
             each["answered"] + each["stored"] + each["refused"] + each["unanswered"] for each in kinds
         )
-        is_piling = started - ended > PILING_SHARE * started
+        is_piling = abs(started - ended) > PILING_SHARE * started
         settled_us = self._changed_us + SETTLING_US + is_piling * AVERAGE_US
         return self._is_settled or sample["at_us"] >= settled_us
 

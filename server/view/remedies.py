@@ -63,7 +63,9 @@ def _has_diverged(account: Account, node: str, leader: str, shard: int) -> bool:
     return last is not None and not logs.holds(account.replica(leader, shard), last)
 
 
-def more_followers(state: ClusterState, account: Account | None, unused: Iterable[str] = ()) -> OfferState | None:
+def more_followers(
+    state: ClusterState, account: Account | None, unused: Iterable[str] = ()
+) -> OfferState | None:
     """Return the button that brings `unused` nodes back or, failing that, adds a follower."""
     if account is None or account.rivals():
         return None

@@ -78,9 +78,13 @@ def explain(measures: Measures) -> Shortfall:
 
 def stoppage(state: ClusterState, account: Account | None, kinds: Sequence[str]) -> Shortfall | None:
     """Return what stops a shard's writes, or its reads if they need the leader."""
-    if "write" in kinds:
-        return no_leader(state, account) or (account and (_read_only(account) or _waits_for_follower(account)))
-    return no_leader(state, account) if _reads_at_leader(state) else None
+    if "write" not in kinds:
+        return no_leader(state, account) if _reads_at_leader(state) else None
+    if (missing := no_leader(state, account)) or account is None:
+        return missing
+    if waiting := _waits_for_follower(account):
+        return _refusal(state, account) or waiting
+    return _read_only(account)
 
 
 def no_leader(state: ClusterState, account: Account | None = None) -> Shortfall | None:
@@ -96,7 +100,7 @@ def no_leader(state: ClusterState, account: Account | None = None) -> Shortfall 
             return Shortfall(
                 "no-leader", because, None, f"{capital(because)} Wait for a follower to take over."
             )
-        return Shortfall("no-leader", because, account and _bring_leader_back(account, shard))
+        return Shortfall("no-leader", because, _bring_leader_back(account, shard) if account else None)
     return None
 
 
@@ -129,13 +133,17 @@ def _read_only(account: Account) -> Shortfall | None:
 
 def _waits_until_timeout(measures: Measures) -> Shortfall | None:
     is_stopped = measures.sample["write"]["waiting"] and not measures.sample["write"]["answered"]
-    return _waits_for_follower(measures.account, has_timeout=True) if is_stopped and measures.account else None
+    return (
+        _waits_for_follower(measures.account, has_timeout=True) if is_stopped and measures.account else None
+    )
 
 
 def _waits_for_follower(account: Account, *, has_timeout: bool = False) -> Shortfall | None:
     own = FETCH_POLICIES[account.setting("wait-for")] if account.family.clients_choose_policy else None
     for shard in range(account.cluster.shard_count):
-        if (leader := account.leader(shard)) is None or bool(account.rules.timeout_us(leader, own)) != has_timeout:
+        if (leader := account.leader(shard)) is None or bool(
+            account.rules.timeout_us(leader, own)
+        ) != has_timeout:
             continue
         condition, _ = account.rules.condition(leader, own, shard)
         gone = [node for node in condition.nodes if account.rules.trouble(leader, node, shard)]
@@ -241,7 +249,9 @@ def _too_many_reads(measures: Measures, full: Sequence[str], because: str) -> Sh
         remedy = offer("Read from all nodes", "set reads round-robin")
         return Shortfall("reads-at-leader", because, remedy, advice)
     advice = "There are too few running nodes for this many reads."
-    return Shortfall("capacity", because, more_followers(state, account, unused) if is_shared else None, advice)
+    return Shortfall(
+        "capacity", because, more_followers(state, account, unused) if is_shared else None, advice
+    )
 
 
 def _too_many_writes(measures: Measures, because: str) -> Shortfall:
@@ -327,10 +337,13 @@ def _cut_off(measures: Measures) -> Shortfall | None:
 
 
 def _refused(measures: Measures) -> Shortfall | None:
-    state = measures.state
-    for node, refusal in _traffic(state)["refusals"].items():
+    return _refusal(measures.state, measures.account)
+
+
+def _refusal(state: ClusterState, account: Account | None) -> Shortfall | None:
+    for node, refusal in state["traffic"]["refusals"].items() if state["traffic"] else ():
         if (why := _REFUSALS.get(refusal["reason"])) is not None:
-            remedy = repair(measures.account, state["nodes"])
+            remedy = repair(account, state["nodes"])
             return Shortfall("refused", f"{node} refuses writes, because {why}.", remedy)
     return None
 

@@ -17,10 +17,7 @@ test("each share is as high as the work that was done", () => {
       for (const kind of ["writes", "reads"]) {
         const drawn = (view.state.settings.capacity * height(`.level.${kind}`)) / height(".tank");
         const counted = served[`${node} ${kind}`] ?? 0;
-        assert.ok(
-          Math.abs(drawn - counted) <= 0.5,
-          `${node} ${kind}: ${drawn}, ${counted}`,
-        );
+        assert.ok(Math.abs(drawn - counted) <= 0.5, `${node} ${kind}: ${drawn}, ${counted}`);
       }
     }
   }
@@ -29,7 +26,12 @@ test("each share is as high as the work that was done", () => {
 test("the figures are the counts, whatever the dials say", () => {
   for (const view of STEPS.flat()) {
     const diagram = draw(view);
-    const figure = (selector) => Number(wordsIn(diagram, selector).join().match(/[\d.]+/) ?? 0);
+    const figure = (selector) =>
+      Number(
+        wordsIn(diagram, selector)
+          .join()
+          .match(/[\d.]+/) ?? 0,
+      );
     assert.ok(Math.abs(figure("[data-log=A] .refused") - (view.served["A refused"] ?? 0)) <= 0.9);
     assert.equal(figure("[data-log=A] .spent.writes"), Math.round(view.served["A writes"]));
     assert.ok(Math.abs(figure(".writes .through") - view.served["A writes"]) <= 0.9);

@@ -12,8 +12,8 @@ from tests.support.walks import new_run
 
 WINDOW_US = 2_500_000
 SETTINGS = [
-    "capacity 10/s", "queue 4", "latency 1ms", "client-latency 1ms", "flush 0ms", "apply 0ms", "outstanding none",
-    "send-delay 0ms", "keys 300", "fair-queue on", "backup-lag 20", "arrivals regular",
+    "capacity 10/s", "queue 4", "latency 1ms", "client-latency 1ms", "flush 0ms", "apply 0ms",
+    "outstanding none", "send-delay 0ms", "keys 300", "fair-queue on", "backup-lag 20", "arrivals regular",
 ]  # fmt: skip
 WORKLOADS = {
     "reads": ["set reads round-robin", "load writes 2/s by 2", "load reads 20/s by 2"],
@@ -70,7 +70,9 @@ def check_figures(run):
         for name in ("started", "answered", "refused", "unanswered", "stored"):
             assert sample[kind][name] == round(counts[kind, name], 1), (kind, name)
         assert sample[kind]["waiting"] == sum(started[each].operation_kind == kind for each in waiting)
-        sent = [each["rate"] for each in traffic["flows"] if each["source"].isdigit() and each["kind"] == kind]
+        sent = [
+            each["rate"] for each in traffic["flows"] if each["source"].isdigit() and each["kind"] == kind
+        ]
         assert round(sum(sent), 1) == sample[kind]["started"]
         through = counts[kind, "answered"] + counts[kind, "stored"]
         if traffic["demand"]["served"] is not None and through < 0.6 * counts[kind, "started"]:

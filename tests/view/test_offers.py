@@ -21,9 +21,9 @@ def shared(system, script):
     ("system", "script", "says", "card", "button"),
     [
         ("postgresql", "kill A; 8", "0 of 4 writes and 36 of 36 reads", "There's no primary", "Bring A back"),
-        ("textbook", "set replication sync; kill C; 8", "writes wait for C", "Writes wait for C", "Bring C back"),
-        ("postgresql", "kill A; 2; promote B; 10", "at capacity", "too few running nodes", "Add a follower"),
-        ("textbook", "load stop; load reads 80/s on x by 2; 8", "60 of 80 reads", "too few", "Add a follower"),
+        ("textbook", "set replication sync; kill C; 8", "writes wait for C", "wait for C", "Bring C back"),
+        ("postgresql", "kill A; 2; promote B; 10", "at capacity", "too few running nodes", "Add a standby"),
+        ("textbook", "load stop; load reads 80/s on x by 2; 8", "60 of 80 ", "too few", "Add a follower"),
         ("postgresql", "kill C; 3; kill A; promote B; 3; restart C; 8", "at capacity",
          "C still follows the old primary, A", "Point C at B"),
         ("mysql", "set read_only ON; kill A; 1; restart A; 7", "0 of 4 writes", "it's read-only", None),

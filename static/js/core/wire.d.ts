@@ -1042,13 +1042,19 @@ interface MessageState {
   reason: "loss" | "cut" | "dead" | "fenced" | "asked" | "dark" | null;
 }
 
-/** Operations of one kind per second, as their clients saw them over the last 2.5 s. */
+/** Operations of one kind per second, as their clients saw them over the last 2.5 s. A retry isn't a new operation. Those that were started and haven't ended add to `waiting`. */
 interface OutcomeRates {
   started: number;
   answered: number;
   refused: number;
   /** Their clients gave up waiting. */
   unanswered: number;
+  /** Writes that a leader has logged, and whose clients ask for no OK. */
+  stored: number;
+  /** How many have no outcome yet, whenever they were started. */
+  waiting: number;
+  /** How long the oldest of those has waited. */
+  waiting_us: number;
   /** Half of the answered ones took at most this long; `None` if there were none. */
   p50_us: number | null;
   p99_us: number | null;
@@ -1069,7 +1075,7 @@ interface TrafficSample {
   staleness_us: number;
 }
 
-/** Requests from a client to a node, retries included, or entries from a leader to a follower. */
+/** Requests from a client to a node, without retries, or entries from a leader to a follower. */
 interface FlowState {
   source: string;
   target: string;
@@ -1079,7 +1085,7 @@ interface FlowState {
   rate: number;
 }
 
-/** A node's most frequent reason to refuse requests over the last 2.5 s, and how many per second. */
+/** The requests a second that ended with a node's refusal over the last 2.5 s, and its usual reason. */
 interface RefusalState {
   reason: string;
   rate: number;
@@ -1093,9 +1099,11 @@ interface OfferState {
   settings: Record<string, string | number | boolean> | null;
   /** Why it can't be done now; empty if it can. */
   refusal: string;
+  /** How a real system would differ. */
+  note?: string;
 }
 
-/** A step of *Share the reads*. */
+/** The card's words and main button: a cause and its remedy, or a step of *Share the reads*. */
 interface GuideState {
   says: string;
   action: OfferState | null;
@@ -1105,8 +1113,12 @@ interface GuideState {
 interface DemandState {
   /** Requests a second. */
   offered: number;
-  /** Answers a second; equal to `offered` if the rate is reached, and `None` just after a change. */
+  /** Requests a second that were answered or `stored`; `None` just after a change. */
   served: number | null;
+  /** For each kind that's sent, how many of the newest sample got through: `2 of 4 writes`. */
+  shares: Record<string, string>;
+  /** The kinds of request that are stopped, failing or piling up. */
+  short: ("write" | "read")[];
   /** True if most of some client's traffic is meant for one key. */
   has_hot_key: boolean;
   /** Why the rate isn't reached, such as `capacity`, `hot-key`, `clients-wait` or `no-leader`. */
@@ -1127,6 +1139,10 @@ interface TrafficState {
   flows: FlowState[];
   /** By node. */
   refusals: Record<string, RefusalState>;
+  /** By node and kind: the writes that it logged or applied and the reads that it answered, per second. */
+  work: Record<string, Record<string, number>>;
+  /** The acknowledged writes that have been lost, by the node that said OK. */
+  lost: Record<string, number>;
   /** `None` while there's no background traffic. */
   demand: DemandState | null;
   /** The commands that bring back the settings from before a command gave the nodes a capacity. */

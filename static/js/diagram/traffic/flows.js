@@ -33,7 +33,12 @@ function flowsOf(state, layout) {
     if (!isFlow(state, source, kind) || !(source in layout.clients)) return [];
     const box = `${source}:${kind}` in layout.clients ? `${source}:${kind}` : source;
     if (kind === "write") return { key, kind, rate, d: pathOf(clientPath(layout, box, target)) };
-    return { key, kind, rate: Math.min(rate, servedBy(state, target).read), d: curveTo(layout, target, layout.clients[box]) };
+    return {
+      key,
+      kind,
+      rate: Math.min(rate, servedBy(state, target).read),
+      d: curveTo(layout, target, layout.clients[box]),
+    };
   });
 }
 

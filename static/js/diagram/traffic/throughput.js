@@ -39,7 +39,10 @@ export class Throughput {
     const forms = ["/s get through", "/s"].map((ending, rank) => {
       const texts = rows.map(({ kind }) => {
         const isWaiting = demand.short.includes(kind) && sample[kind].waiting_us >= 1e6;
-        return demand.shares[kind] + (isWaiting && rank === 0 ? `/s, ${number(sample[kind].waiting)} waiting` : ending);
+        return (
+          demand.shares[kind] +
+          (isWaiting && rank === 0 ? `/s, ${number(sample[kind].waiting)} waiting` : ending)
+        );
       });
       const widest = Math.max(0, ...texts.map((text) => textWidth(text, `600 ${size}px ${SANS}`)));
       return { texts, width: widest, height: rows.length * pitch - 2, cost: 3 * rank };
@@ -60,7 +63,12 @@ export class Throughput {
         write(words, box.texts[place]);
         set(words, { x: box.x + box.width / 2, y: y + size - 2, "font-size": size });
         [1, Math.min(1, (answered + stored) / started || 0)].forEach((part, bar) =>
-          set(bars[bar], { x: box.x, y: y + size + 2, width: Math.round(box.width * part), height: BAR_HEIGHT }),
+          set(bars[bar], {
+            x: box.x,
+            y: y + size + 2,
+            width: Math.round(box.width * part),
+            height: BAR_HEIGHT,
+          }),
         );
       });
     }
@@ -71,7 +79,10 @@ export class Throughput {
         sample.read.answered > 0 && (!look.isGradual || percent > 0)
           ? [`${percent}% of reads are stale`, `${percent}% stale`]
           : [],
-      anchors: [...(box ? [corner(box.y + box.height + 3, 0, box.x + box.width)] : []), corner(tops.sideNames + 3, 1)],
+      anchors: [
+        ...(box ? [corner(box.y + box.height + 3, 0, box.x + box.width)] : []),
+        corner(tops.sideNames + 3, 1),
+      ],
     });
   }
 }

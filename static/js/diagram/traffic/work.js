@@ -98,8 +98,9 @@ function makeWork(layer) {
   const queue = shape("g", { class: "tray" }, root);
   const [free, taken] = ["free", "taken"].map((name) => shape("path", { class: name }, queue));
   const [brim, spill] = ["brim", "spill"].map((name) => shape("path", { class: name }, root));
-  const [limit, waiting, refused, lost, ...shares] = ["limit", "waiting", "refused", "losses", "", ""].map((name) =>
-    shape("text", { class: name, "font-size": name === "limit" || name === "waiting" ? 11 : 12 }, root),
+  const [limit, waiting, refused, lost, ...shares] = ["limit", "waiting", "refused", "losses", "", ""].map(
+    (name) =>
+      shape("text", { class: name, "font-size": name === "limit" || name === "waiting" ? 11 : 12 }, root),
   );
   return { root, back, tank, levels, queue, free, taken, brim, spill, limit, waiting, refused, lost, shares };
 }

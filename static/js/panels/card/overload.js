@@ -4,13 +4,7 @@ import { announce } from "../../core/announcer.js";
 import { make, makeButton, setText } from "../../core/dom.js";
 import { CALM } from "../../core/store.js";
 import { countedAs } from "../../core/vocabulary.js";
-import {
-  canShareReads,
-  OVERLOAD,
-  perSecond,
-  SHARE_THE_READS,
-  stopCommands,
-} from "../../core/traffic.js";
+import { canShareReads, OVERLOAD, perSecond, SHARE_THE_READS, stopCommands } from "../../core/traffic.js";
 import { makeOfferButton, take } from "./offers.js";
 
 const ROWS_MAX = 5;
@@ -149,10 +143,7 @@ export class LoadCard {
     // A hot key only shows something where there are shards to defeat.
     const isFine = hasShards && served !== null && !cause;
     const next = guide?.action ?? (served === null && !cause ? MEASURING : isFine ? keys : null);
-    const other =
-      isFine
-        ? offers.find(({ label, refusal }) => label !== next?.label && !refusal)
-        : null;
+    const other = isFine ? offers.find(({ label, refusal }) => label !== next?.label && !refusal) : null;
     this.buttons[0].show(next, next === MEASURING ? wait : "");
     this.buttons[1].show(other ?? null);
     const limit = next === null && cause === "capacity" ? (addShard?.refusal ?? "") : "";

@@ -41,7 +41,11 @@ export function lineOf({ summary, traffic }, cue, tellsLoad, look) {
   // The summary has more to say about a missing leader, a loss and a person's own request.
   const isCause = ![undefined, null, "no-leader"].includes(demand?.cause) && !summary?.operations.length;
   if (cue === null && demand && (isCause || summary?.is_aside !== false))
-    return { text: demand.says, tone: demand.cause ? "bad" : demand.served === null ? "info" : "good", load: demand.cause ?? "none" };
+    return {
+      text: demand.says,
+      tone: demand.cause ? "bad" : demand.served === null ? "info" : "good",
+      load: demand.cause ?? "none",
+    };
   const told = cue ?? summary;
   return told
     ? { ...told, text: sentenceOf(told, look) }
