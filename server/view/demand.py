@@ -131,7 +131,9 @@ class Demand:
             "remedy": shortfall.remedy if shortfall else None,
             "offers": [add_shard, spread if is_hot else self._heat_key(loads)], "guide": None,
         }  # fmt: skip
-        step = demand["guide"] = guide(state, self._account, demand, shortfall, loads) if self._account else None
+        step = demand["guide"] = (
+            guide(state, self._account, demand, shortfall, loads) if self._account else None
+        )
         if step is not None:
             step["says"] = self._system.wording.say(step["says"])
         for each in filter(None, (demand["remedy"], *demand["offers"], step and step["action"])):
