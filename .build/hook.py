@@ -34,7 +34,7 @@ COPIES = {
     "@fontsource-variable/jetbrains-mono/LICENSE": "jetbrains-mono.LICENSE.txt",
 }
 """Files the browser needs: their path in node_modules, and their name in static/vendor."""
-SCRIPTS = ("fonts.js", "pdf.js", "editor.js")
+SCRIPTS = ("fonts.js", "pdf.js", "libraries.js")
 """The scripts that put the rest there."""
 FOLDERS = ("static", "templates", "lessons", "tests/bench")
 """Folders copied into `server/` when the package is built; `server/paths.py` finds them there."""

@@ -672,6 +672,70 @@ class TrafficState(TypedDict):
     """The commands that bring back the settings from before a command gave the nodes a capacity."""
 
 
+class CostBin(TypedDict):
+    """The outcomes that clients got in a tenth of a second. A count of 0 is left out."""
+
+    at_us: int
+    """When the first one came."""
+    ok: NotRequired[int]
+    wait_us: NotRequired[int]
+    """The longest that one of these writes waited for its OK."""
+    lost: NotRequired[int]
+    """How many of them were lost later."""
+    failed: NotRequired[int]
+    """Writes that were refused or timed out."""
+    stale: NotRequired[int]
+
+
+class CostStop(TypedDict):
+    """A stretch of over 2 s in which clients wanted an OK, and got none. It may still be growing."""
+
+    from_us: int
+    until_us: int
+
+
+FaultKind = Literal["down", "network", "slow"]
+
+
+class CostFault(TypedDict):
+    """A stretch in which a node or the network had a fault."""
+
+    from_us: int
+    until_us: int | None
+    kind: FaultKind
+    label: str
+
+
+class CostFigures(TypedDict):
+    """The counts for the requests that were sent from some moment on."""
+
+    from_us: int
+    mode: str
+    ok: int
+    wait_us: int | None
+    """The median wait for an OK, to within 1%."""
+    failed: int
+    unasked: int
+    """Writes that ask for no OK."""
+    lost: int
+    stopped_us: int
+    reads: int
+    stale: int
+    failovers: int
+
+
+class CostsState(TypedDict):
+    """The outcomes of all requests, along time."""
+
+    bins: dict[str, CostBin]
+    """The newest 1,200 that aren't empty, by their tenth of a second."""
+    stops: list[CostStop]
+    faults: list[CostFault]
+    periods: dict[str, CostFigures]
+    """One for each of the last changes of the replication mode, by `from_us`."""
+    total: CostFigures
+
+
 class VerdictState(TypedDict):
     """The judges' verdict on one promise."""
 
@@ -1027,6 +1091,8 @@ class ClusterState(TypedDict):
     messages: dict[str, MessageState]
     traffic: TrafficState | None
     """`None` until there has been heavy traffic."""
+    costs: NotRequired[CostsState]
+    """From the first request on."""
     verdicts: dict[str, VerdictState]
     command: str | None
     """The last command."""

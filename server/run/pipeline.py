@@ -33,6 +33,7 @@ from server.run.recorded_source import RecordedSource
 from server.run.scenario import Scenario
 from server.run.wording import broken_promises, configuration_of, shown_verdict
 from server.systems import TEXTBOOK, System, system_of
+from server.view.costs import RECORDED, CostRecorder
 from server.view.demand import Demand
 from server.view.document import Patch
 from server.view.reads import ReadSurvey
@@ -85,6 +86,8 @@ class Pipeline:
     """True if captions and the summary explain a real system's jargon. In a lesson, the text does that."""
     keeps_summary = False
     """True if `summarizer` follows the run although it isn't drawn."""
+    keeps_costs = False
+    """The same for `costs`. Set it before the first request."""
     _is_fast_forwarding = False
 
     def __init__(
@@ -125,6 +128,7 @@ class Pipeline:
         self.meter = self._meter_class(
             self.projection, self.judges, Demand(self.state, simulated, self.system, self.account)
         )
+        self.costs = CostRecorder(self.projection, self.judges, self.system)
         context = Context(self.account, self.system, 0)
         is_surveyed = is_drawn and self._surveys_reads
         self._reads = ReadSurvey(self.projection, simulated, context) if simulated and is_surveyed else None
@@ -266,6 +270,10 @@ class Pipeline:
             findings, telling, told = self._judge_and_tell(event, patches)
         if kind in self.projection.waiting.kinds:
             patches += self.projection.amend_waits(event, self.account)
+        if (self.is_drawn or self.keeps_costs) and (
+            kind in RECORDED or findings or event.at_us >= self.costs.due_us
+        ):
+            patches += self.costs.observe(event, findings)
         if self.is_drawn:
             self._draw(event, findings, telling, patches)
         elif self.keeps_summary and kind not in IN_TRANSIT:

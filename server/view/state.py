@@ -149,6 +149,11 @@ class StateProjection:
         self._document.set(path, value)
         return self._document.patches.pop() if self._document.makes_patches else []
 
+    def remove(self, path: list[Any]) -> Patch:
+        """Delete something that `amend` has set."""
+        self._document.delete(path)
+        return self._document.patches.pop() if self._document.makes_patches else []
+
     def amend_operation(self, name: str, fields: Document) -> list[Patch]:
         """Set fields of an operation that no event says, such as whether it's lost."""
         patches = self._document.patches = []

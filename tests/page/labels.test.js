@@ -67,7 +67,7 @@ test("a story names where a slow link begins", () => {
 test("the narrator tells the caption, then what the person did, then how heavy load is doing", () => {
   const cue = { text: "Client 1 asks A.", named: "You ask A." };
   const traffic = { demand: { says: "Only 40 get through.", cause: "capacity" } };
-  const summary = { text: "A is dead.", is_aside: false };
+  const summary = { text: "A is dead.", is_aside: false, operations: [1] };
   const aside = { summary: { ...summary, is_aside: true }, traffic };
   assert.equal(lineOf(aside, cue, true).text, "You ask A.");
   assert.equal(lineOf({ summary, traffic }, null, true).text, "A is dead.");

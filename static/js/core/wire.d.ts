@@ -1149,6 +1149,62 @@ interface TrafficState {
   restore: string[];
 }
 
+/** The outcomes that clients got in a tenth of a second. A count of 0 is left out. */
+interface CostBin {
+  /** When the first one came. */
+  at_us: number;
+  ok?: number;
+  /** The longest that one of these writes waited for its OK. */
+  wait_us?: number;
+  /** How many of them were lost later. */
+  lost?: number;
+  /** Writes that were refused or timed out. */
+  failed?: number;
+  stale?: number;
+}
+
+/** A stretch of over 2 s in which clients wanted an OK, and got none. It may still be growing. */
+interface CostStop {
+  from_us: number;
+  until_us: number;
+}
+
+/** A stretch in which a node or the network had a fault. */
+interface CostFault {
+  from_us: number;
+  until_us: number | null;
+  kind: "down" | "network" | "slow";
+  label: string;
+}
+
+/** The counts for the requests that were sent from some moment on. */
+interface CostFigures {
+  from_us: number;
+  mode: string;
+  ok: number;
+  /** The median wait for an OK, to within 1%. */
+  wait_us: number | null;
+  failed: number;
+  /** Writes that ask for no OK. */
+  unasked: number;
+  lost: number;
+  stopped_us: number;
+  reads: number;
+  stale: number;
+  failovers: number;
+}
+
+/** The outcomes of all requests, along time. */
+interface CostsState {
+  /** The newest 1,200 that aren't empty, by their tenth of a second. */
+  bins: Record<string, CostBin>;
+  stops: CostStop[];
+  faults: CostFault[];
+  /** One for each of the last changes of the replication mode, by `from_us`. */
+  periods: Record<string, CostFigures>;
+  total: CostFigures;
+}
+
 /** The judges' verdict on one promise. */
 interface Verdict {
   /** False if it was broken; `None` if nothing has happened yet that could break it. */
@@ -1480,6 +1536,8 @@ interface ClusterState {
   messages: Record<string, MessageState>;
   /** `None` until there has been heavy traffic. */
   traffic: TrafficState | null;
+  /** From the first request on. */
+  costs?: CostsState;
   verdicts: Record<string, Verdict>;
   /** The last command. */
   command: string | null;

@@ -4,9 +4,10 @@ import { openAddress } from "../../links/opening.js";
 import { present } from "../../links/presenting.js";
 import { Card } from "../../panels/card/card.js";
 import { Controls } from "../../panels/controls/controls.js";
+import { Costs } from "../../panels/pictures/costs.js";
 import { addPanels, page } from "../page.js";
 
 // The card comes after the controls, because it points at their buttons.
-addPanels(new Controls(page), new Card(page));
+addPanels(new Controls(page), new Card(page), new Costs(page));
 byId("present-run").addEventListener("click", () => present(page));
 void openAddress(page);

@@ -1,0 +1,206 @@
+/**
+ * The chart that every page uses. It owns the size, the scales, the axes and the cursor, and a painter adds the marks.
+ * The style sheet gives it a box and a font size, and everything is laid out from those.
+ */
+import { scaleLinear, scaleLog } from "../../../vendor/d3-scale.js";
+import { isShortcut, make, setText } from "../../core/dom.js";
+import { EXACT, number } from "../../core/phrases.js";
+import { clamp, Keyed, SANS, set, shape, show, textWidth } from "../svg.js";
+
+/** @typedef {((value: number) => number) & { domain(): number[], ticks(count: number): number[] }} Scale */
+/**
+ * @typedef {object} Axis
+ * @property {number[]} domain
+ * @property {(value: number) => string} format
+ * @property {boolean} [isLog]
+ * @property {boolean} [isHidden] for a chart that shares the x axis of the one below it
+ */
+/**
+ * @typedef {object} Target a mark that the pointer and the arrow keys can choose
+ * @property {number} x in the units of the axis
+ * @property {() => string} says
+ * @property {boolean} [isMajor] it's preferred by the pointer, and Page Up and Page Down stop there
+ */
+/**
+ * @typedef {object} Drawing
+ * @property {string} label the chart in words
+ * @property {Axis} x
+ * @property {Axis} y
+ * @property {{ above?: number, below?: number, left?: number }} [room] around the plot, in ems
+ * @property {(plot: Plot) => Target[] | void} paint
+ */
+
+/** The size of a chart that has no box yet, such as one that's only printed. */
+const UNMEASURED = { width: 560, height: 170, em: 11 };
+
+/** @param {number} fromUs @param {number} untilUs @returns {Axis} */
+export const timeAxis = (fromUs, untilUs) => ({
+  domain: [fromUs, untilUs],
+  format: (us) => `${number(us / 1e6, EXACT)} s`,
+});
+
+/** The scales of one drawing, and the shapes that it has collected. Each class becomes a single path. */
+export class Plot {
+  /** @type {Map<string, string>} */
+  paths = new Map();
+  /** @type {{ name: string, text: string, x: number, y: number, width: number }[]} */
+  labels = [];
+
+  /** @param {Drawing} drawing @param {typeof UNMEASURED} size */
+  constructor({ x, y, room: { above = 0.7, below = 0, left = 4 } = {} }, { width, height, em }) {
+    this.em = em;
+    this.width = width;
+    this.height = height;
+    this.left = left * em;
+    this.right = width - 4;
+    this.top = above * em;
+    this.bottom = height - (below + (x.isHidden ? 0.3 : 1.4)) * em;
+    const scaleOf = (/** @type {Axis} */ axis) =>
+      /** @type {any} */ (axis.isLog ? scaleLog : scaleLinear)().domain(axis.domain).clamp(true);
+    /** @type {Scale} */
+    this.x = scaleOf(x).range([this.left, this.right]);
+    /** @type {Scale} */
+    this.y = scaleOf(y).range([this.bottom, this.top]).nice(4);
+    const ticks = this.y.ticks(clamp(1, (this.bottom - this.top) / (3 * em), 5));
+    for (const tick of ticks.length > 1 ? ticks : this.y.domain()) {
+      this.path("grid", `M${this.left},${this.y(tick).toFixed(1)}H${this.right}`);
+      this.label("tick", [tick ? y.format(tick) : "0"], this.left - 4, this.y(tick), -1);
+    }
+    for (const tick of x.isHidden ? [] : this.x.ticks((this.right - this.left) / (6 * em)))
+      this.label("tick", [x.format(tick)], this.x(tick), height - 0.6 * em);
+  }
+
+  /** @param {string} name its class @param {string} d */
+  path(name, d) {
+    this.paths.set(name, (this.paths.get(name) ?? "") + d);
+  }
+
+  /** @param {string} name @param {number} x @param {number} y @param {number} width @param {number} height */
+  rect(name, x, y, width, height) {
+    const across = width.toFixed(1);
+    this.path(name, `M${x.toFixed(1)},${y.toFixed(1)}h${across}v${height.toFixed(1)}h-${across}z`);
+  }
+
+  /**
+   * Write the first wording that covers no earlier label, and return its place; null if none has room.
+   * @param {string} name @param {string[]} wordings @param {number} x @param {number} y of its middle
+   * @param {number} [side] -1 to end at `x`, and 1 to begin there
+   */
+  label(name, wordings, x, y, side = 0) {
+    for (const text of wordings) {
+      const width = textWidth(text, `600 ${this.em}px ${SANS}`);
+      const left = clamp(0, x + ((side - 1) * width) / 2, this.width - width - 2);
+      const isCovered = this.labels.some(
+        (each) =>
+          Math.abs(each.y - y) < this.em && each.x < left + width + 3 && left < each.x + each.width + 3,
+      );
+      if (!isCovered) return this.labels[this.labels.push({ name, text, x: left, y, width }) - 1];
+    }
+    return null;
+  }
+}
+
+export class Chart {
+  #size = UNMEASURED;
+  /** @type {Drawing | null} */
+  #drawing = null;
+  /** @type {Plot | null} */
+  #plot = null;
+  /** @type {Target[]} */
+  #targets = [];
+  /** @type {Target | undefined} */
+  #chosen;
+
+  /** @param {(x: number) => void} [press] is told which mark was pressed */
+  constructor(press) {
+    this.readout = make("output");
+    this.root = make("div.chart-box", { role: "group" });
+    this.svg = shape("svg", { "aria-hidden": "true" }, this.root);
+    this.root.append(this.readout);
+    const [marks, words] = [shape("g", {}, this.svg), shape("g", {}, this.svg)];
+    this.marks = marks;
+    this.labels = new Keyed(() => ({ root: shape("text", {}, words) }), { keepsSpares: false });
+    this.cursor = shape("path", { class: "cursor" }, this.svg);
+    this.press = () => this.#chosen && press?.(this.#chosen.x);
+    this.root.addEventListener("pointermove", (event) => this.#point(event));
+    this.root.addEventListener("click", (event) => {
+      this.#point(event);
+      this.press();
+    });
+    for (const name of ["pointerleave", "blur"]) this.root.addEventListener(name, () => this.#choose());
+    this.root.addEventListener("keydown", (event) => this.#key(event));
+    new ResizeObserver(([{ contentRect: box }]) => {
+      if (box.width === 0 || box.height === 0) return;
+      this.#size = {
+        width: box.width,
+        height: box.height,
+        em: parseFloat(getComputedStyle(this.root).fontSize),
+      };
+      if (this.#drawing) this.draw(this.#drawing);
+    }).observe(this.root);
+  }
+
+  /** @param {Drawing} drawing */
+  draw(drawing) {
+    this.#drawing = drawing;
+    const plot = (this.#plot = new Plot(drawing, this.#size));
+    this.#targets = (drawing.paint(plot) ?? []).sort((a, b) => a.x - b.x);
+    set(this.svg, { viewBox: `0 0 ${plot.width} ${plot.height}`, "font-size": plot.em });
+    set(this.root, { "aria-label": drawing.label, tabindex: this.#targets.length > 0 ? 0 : -1 });
+    const { marks } = this;
+    while (marks.children.length > plot.paths.size) marks.lastChild?.remove();
+    [...plot.paths].forEach(([name, d], place) =>
+      set(marks.children[place] ?? shape("path", {}, marks), { class: name, d }),
+    );
+    this.labels.update(
+      plot.labels.entries(),
+      ([place]) => String(place),
+      ({ root }, [, { name, text, x, y, width }]) => {
+        set(root, { class: name, x: (x + width / 2).toFixed(1), y: (y + 0.36 * plot.em).toFixed(1) });
+        setText(root, text);
+      },
+    );
+    this.#choose(this.#chosen);
+  }
+
+  /** @param {Target} [target] */
+  #choose(target) {
+    const plot = this.#plot;
+    this.#chosen = target;
+    setText(this.readout, target?.says() ?? "");
+    show(this.cursor, target !== undefined);
+    if (target && plot) set(this.cursor, { d: `M${plot.x(target.x)},${plot.top}V${plot.bottom + plot.em}` });
+  }
+
+  /** @param {MouseEvent} event */
+  #point({ clientX }) {
+    const [plot, box] = [this.#plot, this.root.getBoundingClientRect()];
+    if (plot === null) return;
+    const at = ((clientX - box.left) * plot.width) / box.width;
+    const distance = (/** @type {Target} */ each) =>
+      Math.abs(plot.x(each.x) - at) - (each.isMajor ? plot.em : 0);
+    this.#choose(this.#targets.toSorted((a, b) => distance(a) - distance(b))[0]);
+  }
+
+  /** @param {KeyboardEvent} event */
+  #key(event) {
+    const targets = this.#targets.filter(({ isMajor }) => isMajor || !event.key.startsWith("Page"));
+    const before = targets.findLast(({ x }) => x < (this.#chosen?.x ?? Infinity));
+    const after = targets.find(({ x }) => x > (this.#chosen?.x ?? -Infinity));
+    /** @type {Record<string, Target | undefined>} */
+    const moves = {
+      ArrowLeft: before,
+      PageUp: before,
+      ArrowRight: after,
+      PageDown: after,
+      Home: targets[0],
+      End: targets.at(-1),
+    };
+    if (isShortcut(event) || this.#targets.length === 0 || !(event.key in moves || event.key === "Enter"))
+      return;
+    event.preventDefault();
+    event.stopPropagation();
+    if (event.key === "Enter") this.press();
+    else this.#choose(moves[event.key] ?? this.#chosen);
+  }
+}

@@ -1,0 +1,61 @@
+/** What clients got in a run that's playing: the chart of its last stretch, and its last modes' figures side by side. */
+import { make, setText } from "../../core/dom.js";
+import { clamp } from "../svg.js";
+import { Chart } from "./chart.js";
+import { costDrawing, FIGURES, periodsOf, tallestWaitUs } from "./costs.js";
+
+/** The time axis grows and moves in steps, so that a mark holds still long enough to be pressed. */
+const STEP_US = 10e6;
+const SPAN_US = { least: 20e6, most: 90e6 };
+const MODES_MAX = 3;
+
+export class CostFigure {
+  /** @type {CostsState | undefined} */
+  #drawn;
+  #untilUs = 0;
+
+  /** @param {(atUs: number) => void} [seek] */
+  constructor(seek) {
+    this.chart = new Chart(seek);
+    const cells = (/** @type {"th" | "td"} */ tag) => Array.from({ length: MODES_MAX }, () => make(tag));
+    this.heads = cells("th");
+    this.rows = FIGURES.map(() => cells("td"));
+    const rows = FIGURES.map(({ name, title }, place) =>
+      make("tr", { className: name }, make("th", { scope: "row" }, title), ...this.rows[place]),
+    );
+    this.root = make(
+      "div.cost-figure",
+      this.chart.root,
+      make("table", make("tr", make("td"), ...this.heads), ...rows),
+    );
+  }
+
+  /** @param {ClusterState} state @param {number} nowUs */
+  draw({ costs, settings }, nowUs) {
+    const untilUs = Math.max(SPAN_US.least, Math.ceil(nowUs / STEP_US) * STEP_US);
+    if (!costs || (costs === this.#drawn && untilUs === this.#untilUs)) return;
+    [this.#drawn, this.#untilUs] = [costs, untilUs];
+    const bins = Object.values(costs.bins).filter(({ at_us }) => at_us >= untilUs - SPAN_US.most);
+    const firstUs = Math.floor((bins[0]?.at_us ?? 0) / STEP_US) * STEP_US;
+    const fromUs = untilUs - clamp(SPAN_US.least, untilUs - firstUs, SPAN_US.most);
+    // There's always room for a copy's round trip, so a write that doesn't wait for one looks short from the start.
+    const copyUs = 2 * Number(settings.latency) + Number(settings["send-delay"] ?? 0);
+    const topUs = 1.2 * Math.max(copyUs, tallestWaitUs(bins));
+    this.chart.draw(costDrawing(costs, fromUs, untilUs, { nowUs, topUs }));
+    const periods = periodsOf(costs).slice(-MODES_MAX);
+    this.heads.forEach((head, column) => {
+      const period = periods.at(column);
+      setText(head, period?.mode ?? "");
+      head.hidden = !period;
+      FIGURES.forEach(({ name, text, isBad }, row) => {
+        const cell = this.rows[row][column];
+        cell.hidden = !period;
+        if (!period) return;
+        // Without a failover, no loss is no achievement.
+        const isUntested = name === "lost" && !period.lost && !period.failovers;
+        setText(cell, isUntested ? "untested" : text(period));
+        cell.className = isUntested ? "untested" : isBad?.(period) ? "bad" : "";
+      });
+    });
+  }
+}

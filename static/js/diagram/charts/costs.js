@@ -1,0 +1,176 @@
+/** The picture of what clients got: each write is as tall as its wait, over shaded faults. The server counts it all. */
+import { counted, duration, number, timestamp } from "../../core/phrases.js";
+import { roughly } from "../../core/traffic.js";
+import { clamp } from "../svg.js";
+import { timeAxis } from "./chart.js";
+
+/** @import { Drawing, Plot, Target } from "./chart.js" */
+
+/** A wait sets the scale if this many bars in a row reach it. */
+const LASTING_BARS = 4;
+/** With fewer bars, each of them counts. */
+const MANY_BARS = 30;
+
+/** The figures of a run or of one of its modes. @type {{ name: string, title: string, text: (figures: CostFigures) => string, isBad?: (figures: CostFigures) => boolean }[]} */
+export const FIGURES = [
+  { name: "wait", title: "Usual wait", text: ({ wait_us }) => roughly(wait_us) },
+  {
+    name: "stopped",
+    title: "Writes stopped",
+    text: ({ stopped_us }) => (stopped_us ? duration(stopped_us) : "0 s"),
+  },
+  { name: "lost", title: "Lost after OK", text: ({ lost }) => number(lost), isBad: ({ lost }) => lost > 0 },
+  {
+    name: "stale",
+    title: "Stale reads",
+    text: ({ stale, reads }) => (reads ? `${number((100 * stale) / reads, 1)}%` : "–"),
+  },
+];
+
+/** Return the modes that a run has had, oldest first. @param {CostsState} costs */
+export const periodsOf = ({ periods }) => Object.values(periods).sort((a, b) => a.from_us - b.from_us);
+
+/** Return the wait that the axis needs room for. The few writes that sat out a stop would flatten all others. @param {CostBin[]} bins */
+export function tallestWaitUs(bins) {
+  const waitsUs = bins.flatMap(({ wait_us }) => wait_us ?? []);
+  const count = waitsUs.length < MANY_BARS ? 1 : LASTING_BARS;
+  return Math.max(
+    1000,
+    ...waitsUs.slice(count - 1).map((_, place) => Math.min(...waitsUs.slice(place, place + count))),
+  );
+}
+
+/**
+ * @param {CostsState} costs
+ * @param {number} fromUs
+ * @param {number} untilUs
+ * @param {{ nowUs?: number, topUs?: number, hasModes?: boolean, hasAxis?: boolean }} [options] `topUs` gives several charts one scale
+ * @returns {Drawing}
+ */
+export function costDrawing(
+  costs,
+  fromUs,
+  untilUs,
+  { nowUs = untilUs, topUs, hasModes = true, hasAxis = true } = {},
+) {
+  const bins = Object.values(costs.bins).filter(({ at_us }) => at_us >= fromUs && at_us <= untilUs);
+  const isInView = (/** @type {{ from_us: number, until_us: number | null }} */ span) =>
+    span.from_us < untilUs && (span.until_us ?? nowUs) > fromUs;
+  const figures = FIGURES.map(({ title, text }) => `${title}: ${text(costs.total)}.`);
+  return {
+    label: `What clients got. ${figures.join(" ")} Failed writes: ${number(costs.total.failed)}.`,
+    x: { ...timeAxis(fromUs, untilUs), isHidden: !hasAxis },
+    y: { domain: [0, topUs ?? 1.2 * tallestWaitUs(bins)], format: duration },
+    room: { above: 1.3, below: 1.5 },
+    paint(plot) {
+      const { x, top, bottom, em } = plot;
+      const faults = costs.faults.filter(isInView);
+      for (const { kind, from_us, until_us } of faults)
+        plot.rect(
+          `fault ${kind}`,
+          x(from_us),
+          top,
+          x(until_us ?? nowUs) - x(from_us),
+          bottom + 1.5 * em - top,
+        );
+      paintBins(plot, bins);
+      if (hasModes) paintModes(plot, periodsOf(costs), fromUs);
+      const stops = costs.stops.filter(isInView).map((stop) => paintStop(plot, stop));
+      paintLosses(plot, bins);
+      for (const { kind, label, from_us, until_us } of faults) {
+        const middle = (x(from_us) + x(until_us ?? nowUs)) / 2;
+        [-0.65, 0.7].some((line) => plot.label(`fault ${kind}`, [label], middle, top + line * em));
+      }
+      if (costs.total.unasked && !bins.some(({ ok }) => ok))
+        plot.label("note", ["These writes ask for no OK"], (plot.left + plot.right) / 2, bottom - em);
+      return [
+        ...stops,
+        ...bins.map((bin) => ({ x: bin.at_us, says: () => binWords(bin), isMajor: Boolean(bin.lost) })),
+      ];
+    },
+  };
+}
+
+/** @param {Plot} plot @param {CostBin[]} bins */
+function paintBins(plot, bins) {
+  const { x, y, top, bottom, em } = plot;
+  const [fromUs, untilUs] = x.domain();
+  const width =
+    bins.length < MANY_BARS / 3
+      ? em / 3
+      : clamp(1, ((plot.right - plot.left) * 1.1e5) / (untilUs - fromUs), em / 3);
+  let crossX = -Infinity;
+  for (const { at_us, wait_us, failed, stale } of bins) {
+    const at = x(at_us);
+    if (wait_us !== undefined) {
+      const height = Math.max(2, bottom - y(wait_us));
+      plot.rect("waits", at - width / 2, bottom - height, width, height);
+      if (wait_us > y.domain()[1])
+        plot.path("waits", `M${at - em / 4},${top + em / 3}l${em / 4},${-em / 2}l${em / 4},${em / 2}z`);
+    }
+    if (stale) plot.rect("stale", at - width / 2, bottom + 0.85 * em, width, 0.6 * em);
+    const side = 0.45 * em;
+    if (failed && at - crossX > side + 1) {
+      plot.path(
+        "failed",
+        `M${at - side / 2},${bottom + 0.2 * em}l${side},${side}m0,${-side}l${-side},${side}`,
+      );
+      crossX = at;
+    }
+  }
+  if (plot.paths.has("stale")) plot.label("stale", ["stale"], plot.left - 4, bottom + 1.1 * em, -1);
+}
+
+/** @param {Plot} plot @param {CostFigures[]} periods @param {number} fromUs */
+function paintModes(plot, periods, fromUs) {
+  for (const { mode, from_us } of periods.toReversed()) {
+    if (from_us > plot.x.domain()[1]) continue;
+    plot.label("mode", [mode], plot.x(from_us) + 3, plot.top - 0.65 * plot.em, 1);
+    if (from_us <= fromUs) return;
+    if (from_us > periods[0].from_us)
+      plot.path("change", `M${plot.x(from_us)},${plot.top}V${plot.bottom + 1.5 * plot.em}`);
+  }
+}
+
+/** @param {Plot} plot @param {CostStop} stop @returns {Target} */
+function paintStop(plot, { from_us, until_us }) {
+  const { x, bottom, em } = plot;
+  const [width, length] = [x(until_us) - x(from_us), duration(until_us - from_us)];
+  const [middle, says] = [x(from_us) + width / 2, `No OK for ${length}`];
+  plot.rect("stop", x(from_us), bottom - 1.3 * em, width, 1.3 * em);
+  if (width > 2.5 * em) plot.label("inside", [width > 8 * em ? says : length], middle, bottom - 0.65 * em);
+  else plot.label("mode", [length], x(from_us) + 2, bottom - 1.9 * em, 1);
+  return { x: (from_us + until_us) / 2, says: () => says, isMajor: true };
+}
+
+/** Flag the lost writes where they got their OK. Neighbours share a flag. @param {Plot} plot @param {CostBin[]} bins */
+function paintLosses(plot, bins) {
+  const { em, bottom } = plot;
+  const y = Math.max(plot.top + 0.7 * em, bottom - 3.4 * em);
+  /** @type {{ first: number, last: number, count: number }[]} */
+  const flags = [];
+  for (const { at_us, lost } of bins) {
+    if (!lost) continue;
+    const [at, flag] = [plot.x(at_us), flags.at(-1)];
+    plot.rect("lost", at - em / 8, y, em / 4, bottom - y);
+    if (flag && at - flag.last < 5 * em) Object.assign(flag, { last: at, count: flag.count + lost });
+    else flags.push({ first: at, last: at, count: lost });
+  }
+  for (const { last, count } of flags) {
+    const write = (/** @type {number} */ side) =>
+      plot.label("inside", [`${number(count)} lost`], last + 0.2 * em * side, y, side);
+    const label = (last - plot.left > 4 * em && write(-1)) || write(1);
+    if (label) plot.rect("lost", label.x - em / 3, y - 0.7 * em, label.width + (2 * em) / 3, 1.4 * em);
+  }
+}
+
+/** @param {CostBin} bin */
+function binWords({ at_us, ok, wait_us = 0, lost, failed, stale }) {
+  const parts = [
+    ok && `${counted(ok, "OK")} after ${ok > 1 ? "up to " : ""}${duration(wait_us)}`,
+    lost && `${number(lost)} lost`,
+    failed && counted(failed, "failed write"),
+    stale && counted(stale, "stale read"),
+  ];
+  return `${timestamp(at_us, 1)}: ${parts.filter(Boolean).join(", ")}`;
+}
