@@ -120,7 +120,7 @@ class LessonPlay(LessonPosition, SampledRun):
     @property
     def is_busy(self) -> bool:
         """True if the sentence is about heavy traffic, in which no single message can be followed."""
-        is_about_load = self.sentence is not None and self.sentence.picture in ("load", "traffic")
+        is_about_load = self.sentence is not None and self.sentence.picture in ("load", "traffic", "costs")
         return is_about_load or (self.sentence_events > BUSY_EVENTS and self.state["traffic"] is not None)
 
     def rehearsed(self, end_us: int) -> Timing:

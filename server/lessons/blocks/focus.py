@@ -42,7 +42,7 @@ class Focus(Reading):
     gauge: str
     """`lease` adds a ring for each leader's lease, and `outage` a bar with the parts of an outage. `wait`
     times the newest write, and `leaderless` the first failover. `ring` replaces the picture with the
-    ring of consistent hashing."""
+    ring of consistent hashing. `costs` charts what clients got."""
     shows: tuple[str, ...] = ()
     """Names from `SUBJECTS`."""
     values: tuple[str, ...] = ()
@@ -60,7 +60,7 @@ class Focus(Reading):
         """Read the targets, and how to draw the logs."""
         logs = fields.choice("logs", ("columns", "rows", "none"), "columns")
         entries = fields.whole("entries", 2, 8) if "entries" in fields else None
-        gauge = fields.choice("gauge", ("none", "lease", "outage", "wait", "leaderless", "ring"), "none")
+        gauge = fields.choice("gauge", ("none", "lease", "outage", "wait", "leaderless", "ring", "costs"), "none")
         shows, values = fields.words("shows"), fields.words("values")
         if unknown := [name for name in shows if name not in SUBJECTS]:
             raise fields.error("shows", f"{unknown[0]!r} isn't one of {', '.join(SUBJECTS)}.")

@@ -26,6 +26,7 @@ PICTURES = (
     "wait",
     "leaderless",
     "behind",
+    "costs",
     "traffic",
     SPACE_TIME,
 )

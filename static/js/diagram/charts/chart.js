@@ -48,13 +48,14 @@ export class Plot {
 
   /** @param {Drawing} drawing @param {typeof UNMEASURED} size */
   constructor({ x, y, room: { above = 0.7, below = 0, left = 4 } = {} }, { width, height, em }) {
+    const hasXAxis = !x.isHidden && height >= (6 + above + below) * em; // In a low box, the marks need the room.
     this.em = em;
     this.width = width;
     this.height = height;
     this.left = left * em;
     this.right = width - 4;
     this.top = above * em;
-    this.bottom = height - (below + (x.isHidden ? 0.3 : 1.4)) * em;
+    this.bottom = height - (below + (hasXAxis ? 1.4 : 0.3)) * em;
     const scaleOf = (/** @type {Axis} */ axis) =>
       /** @type {any} */ (axis.isLog ? scaleLog : scaleLinear)().domain(axis.domain).clamp(true);
     /** @type {Scale} */
@@ -66,7 +67,7 @@ export class Plot {
       this.path("grid", `M${this.left},${this.y(tick).toFixed(1)}H${this.right}`);
       this.label("tick", [tick ? y.format(tick) : "0"], this.left - 4, this.y(tick), -1);
     }
-    for (const tick of x.isHidden ? [] : this.x.ticks((this.right - this.left) / (6 * em)))
+    for (const tick of !hasXAxis ? [] : this.x.ticks((this.right - this.left) / (6 * em)))
       this.label("tick", [x.format(tick)], this.x(tick), height - 0.6 * em);
   }
 

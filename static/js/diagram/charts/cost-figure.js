@@ -5,8 +5,8 @@ import { Chart } from "./chart.js";
 import { costDrawing, FIGURES, periodsOf, tallestWaitUs } from "./costs.js";
 
 /** The time axis grows and moves in steps, so that a mark holds still long enough to be pressed. */
-const STEP_US = 10e6;
-const SPAN_US = { least: 20e6, most: 90e6 };
+const STEP_US = 5e6;
+const SPAN_US = { least: 10e6, most: 90e6 };
 const MODES_MAX = 3;
 
 export class CostFigure {
@@ -33,6 +33,7 @@ export class CostFigure {
   /** @param {ClusterState} state @param {number} nowUs */
   draw({ costs, settings }, nowUs) {
     const untilUs = Math.max(SPAN_US.least, Math.ceil(nowUs / STEP_US) * STEP_US);
+    this.root.style.visibility = costs ? "" : "hidden";
     if (!costs || (costs === this.#drawn && untilUs === this.#untilUs)) return;
     [this.#drawn, this.#untilUs] = [costs, untilUs];
     const bins = Object.values(costs.bins).filter(({ at_us }) => at_us >= untilUs - SPAN_US.most);
@@ -43,6 +44,7 @@ export class CostFigure {
     const topUs = 1.2 * Math.max(copyUs, tallestWaitUs(bins));
     this.chart.draw(costDrawing(costs, fromUs, untilUs, { nowUs, topUs }));
     const periods = periodsOf(costs).slice(-MODES_MAX);
+    this.root.classList.toggle("without-reads", costs.total.reads === 0);
     this.heads.forEach((head, column) => {
       const period = periods.at(column);
       setText(head, period?.mode ?? "");

@@ -11,13 +11,16 @@ const LASTING_BARS = 4;
 /** With fewer bars, each of them counts. */
 const MANY_BARS = 30;
 
+/** @param {number} us */
+const seconds = (us) => `${number(Math.round(us / 1e5) / 10, 3)} s`;
+
 /** The figures of a run or of one of its modes. @type {{ name: string, title: string, text: (figures: CostFigures) => string, isBad?: (figures: CostFigures) => boolean }[]} */
 export const FIGURES = [
   { name: "wait", title: "Usual wait", text: ({ wait_us }) => roughly(wait_us) },
   {
     name: "stopped",
     title: "Writes stopped",
-    text: ({ stopped_us }) => (stopped_us ? duration(stopped_us) : "0 s"),
+    text: ({ stopped_us }) => seconds(stopped_us),
   },
   { name: "lost", title: "Lost after OK", text: ({ lost }) => number(lost), isBad: ({ lost }) => lost > 0 },
   {
@@ -75,11 +78,11 @@ export function costDrawing(
         );
       paintBins(plot, bins);
       if (hasModes) paintModes(plot, periodsOf(costs), fromUs);
-      const stops = costs.stops.filter(isInView).map((stop) => paintStop(plot, stop));
       paintLosses(plot, bins);
+      const stops = costs.stops.filter(isInView).map((stop) => paintStop(plot, stop));
       for (const { kind, label, from_us, until_us } of faults) {
         const middle = (x(from_us) + x(until_us ?? nowUs)) / 2;
-        [-0.65, 0.7].some((line) => plot.label(`fault ${kind}`, [label], middle, top + line * em));
+        (hasModes && bottom - top > 4 * em ? [0.7, 1.8] : [-0.65, 0.7]).some((line) => plot.label(`fault ${kind}`, [label], middle, top + line * em));
       }
       if (costs.total.unasked && !bins.some(({ ok }) => ok))
         plot.label("note", ["These writes ask for no OK"], (plot.left + plot.right) / 2, bottom - em);
@@ -135,7 +138,7 @@ function paintModes(plot, periods, fromUs) {
 /** @param {Plot} plot @param {CostStop} stop @returns {Target} */
 function paintStop(plot, { from_us, until_us }) {
   const { x, bottom, em } = plot;
-  const [width, length] = [x(until_us) - x(from_us), duration(until_us - from_us)];
+  const [width, length] = [x(until_us) - x(from_us), seconds(until_us - from_us)];
   const [middle, says] = [x(from_us) + width / 2, `No OK for ${length}`];
   plot.rect("stop", x(from_us), bottom - 1.3 * em, width, 1.3 * em);
   if (width > 2.5 * em) plot.label("inside", [width > 8 * em ? says : length], middle, bottom - 0.65 * em);
@@ -159,7 +162,7 @@ function paintLosses(plot, bins) {
   for (const { last, count } of flags) {
     const write = (/** @type {number} */ side) =>
       plot.label("inside", [`${number(count)} lost`], last + 0.2 * em * side, y, side);
-    const label = (last - plot.left > 4 * em && write(-1)) || write(1);
+    const label = write(-1) || write(1);
     if (label) plot.rect("lost", label.x - em / 3, y - 0.7 * em, label.width + (2 * em) / 3, 1.4 * em);
   }
 }

@@ -18,7 +18,7 @@ export const sentenceLook = (marks, gauge, state, step) => ({
     marks,
     topics: marks.flatMap((mark) => TOPICS[mark] ?? mark),
     shows: [...(step.shows ?? []), ...marks],
-    logs: gauge === "traffic" ? "work" : logStyleOf(marks, state, step.logs),
+    logs: ["traffic", "costs"].includes(gauge) ? "work" : logStyleOf(marks, state, step.logs),
     hasRowDetails: marks.includes("lag"),
   }),
   dims: false,

@@ -1,7 +1,8 @@
-/** Draws a step's gauge: the leaders' leases, the parts of an outage, the load, a system's status, a stopwatch, or the hash ring. */
+/** Draws a step's gauge: the leaders' leases, the parts of an outage, the load, what clients got, a system's status, a stopwatch, or the hash ring. */
 import { make, setText } from "../../core/dom.js";
 import { duration, timestamp } from "../../core/phrases.js";
 import { skinOf } from "../../core/vocabulary.js";
+import { CostFigure } from "../charts/cost-figure.js";
 import { centred } from "../layout/box.js";
 import { nextTo } from "../layout/placer.js";
 import { drawStatusView } from "../skin/status-view.js";
@@ -31,6 +32,7 @@ let longestUs = 10_000_000;
 
 /** @type {Record<string, MakeGauge>} */
 const GAUGES = {
+  costs: costFigure,
   lease: leaseRings,
   load: loadCharts,
   outage: outageBar,
@@ -82,6 +84,15 @@ function leaseRings(_host, above) {
         },
       ),
   };
+}
+
+/** @type {MakeGauge} */
+function costFigure(host) {
+  const figure = new CostFigure();
+  const draw = figure.draw.bind(figure);
+  figure.root.classList.add("gauge");
+  host.after(figure.root);
+  return { root: figure.root, draw, drawShards: draw };
 }
 
 /** @type {MakeGauge} */

@@ -89,7 +89,7 @@ export class Fitter {
 
   /** True if a chart or a table shares the room. */
   get #hasChart() {
-    return this.chart !== null || this.look.gauge === "load" || this.look.gauge === "status";
+    return this.chart !== null || ["load", "status", "costs"].includes(this.look.gauge);
   }
 
   /** @param {ClusterState} state */
