@@ -683,7 +683,7 @@ class CostBin(TypedDict):
     lost: NotRequired[int]
     """How many of them were lost later."""
     failed: NotRequired[int]
-    """Writes that were refused or timed out."""
+    """Writes that were sent then, and were refused or timed out."""
     stale: NotRequired[int]
 
 

@@ -35,7 +35,11 @@ class GaugeReader:
     """Keeps `gauges` up to date in a run, if its lesson or its sentence's `picture` draws any."""
 
     def __init__(self, lesson: Lesson, picture: str | None, *, is_sentence: bool) -> None:
-        self._drawn = {picture, *(each.focus.gauge for each in lesson.steps if each.focus)} - {None, "none", "costs"}
+        self._drawn = {picture, *(each.focus.gauge for each in lesson.steps if each.focus)} - {
+            None,
+            "none",
+            "costs",
+        }
         self._is_sentence = is_sentence
 
     def patches(self, run: Run, event: events.Event) -> list[Patch]:

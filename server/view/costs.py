@@ -165,7 +165,7 @@ class CostRecorder:
             self._mark("ok", at_us, wait_us=wait_us)
         elif life.is_mutation:
             self._count("failed", life.called_us)
-            self._mark("failed", at_us)
+            self._mark("failed", life.called_us)  # By its timeout, the fault may be long over.
         elif event.outcome == "ok":
             self._count("reads", life.called_us)
             if (judgement := self._judges.read(event.operation)) is not None and judgement.stale:

@@ -17,7 +17,7 @@ IS_UNCOVERED = """(element) => {
 }"""
 EMPTY_STEPS = """(pictures) => pictures.filter((picture) => {
   const hasEmptyLogs = picture.querySelector(".cell") && !picture.querySelector(".cell:not(.empty)");
-  const lines = [...picture.querySelectorAll("[data-charts] .gauge path")];
+  const lines = [...picture.querySelectorAll("[data-charts] .gauge path.curve")];
   return hasEmptyLogs || (picture.querySelector("[data-charts]") && lines.every((line) => line.getBBox().height === 0));
 }).map((picture) => picture.closest("section[id]").id)"""
 

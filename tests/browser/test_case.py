@@ -100,7 +100,7 @@ def test_the_obvious_design_of_the_ticket_shop_is_run_broken_and_debriefed(make_
     expect(page.get_by_role("alert").filter(has_text="milliseconds")).to_be_visible()
     candidate.answer("900", "Run it")
     expect(candidate.says).to_contain_text("You said 900 ms.", timeout=PATIENCE_MS)
-    expect(page.locator(".log-chart .measured")).to_have_count(1)
+    expect(page.locator(".log-chart text.measured")).to_have_count(1)
     expect(page.locator(".log-chart .limit")).to_have_count(0)
     candidate.press("Go on")
 

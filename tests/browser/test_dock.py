@@ -228,30 +228,16 @@ def test_what_is_not_told_is_put_into_words_all_the_same(lost: Visitor) -> None:
 
 
 def test_charts_tell_their_values(lost: Visitor) -> None:
-    """The arrow keys read out the values of the availability and replication lag charts."""
+    """The keys read out a chart's marks, and go to their moments."""
     page = lost.page
     lost.dock("Charts")
-    for name in ("Write latency", "Replication lag", "Throughput", "Availability"):
-        expect(page.get_by_role("slider", name=name)).to_be_visible()
-    availability = page.get_by_role("slider", name="Availability")
-    availability.focus()
-    page.keyboard.press("Home")
-    expect(availability).to_have_attribute("aria-valuetext", re.compile(r"^0\.00 s: no recent requests"))
-    move_on(availability, "no leader")
-    expect(page.locator(".charts p.hidden").first).to_contain_text(re.compile(r"\d answered, median \d+ ms"))
-    expect(page.locator(".chart-legend").last).to_contain_text(re.compile(r"no leader: 1\d s"))
-    # A read goes unanswered while there's no leader, so availability drops.
-    move_on(availability, "s: 0 % answered")
-    lag = page.get_by_role("slider", name="Replication lag")
-    lag.focus()
-    page.keyboard.press("Home")
-    move_on(lag, "B: 1")
-
-
-def move_on(slider: Locator, words: str) -> None:
-    """Move through a chart, a hundredth of its width at a time, until its readout contains these words."""
-    slider.page.keyboard.press("ArrowRight")
-    assert slider.evaluate(MOVE_ON, words), f"no moment says {words!r}"
+    expect(page.get_by_role("group", name=re.compile("Writes behind: at most [1-9]"))).to_be_attached()
+    chart = page.locator(".charts").get_by_role("group", name="What clients got")
+    chart.press("PageDown")
+    expect(chart.locator("output")).to_contain_text("1 lost")
+    before = page.locator("#scrub").input_value()
+    chart.press("Enter")
+    expect(page.locator("#scrub")).not_to_have_value(before)
 
 
 def test_the_dock_by_keyboard_alone(lost: Visitor) -> None:

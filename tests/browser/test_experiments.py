@@ -16,10 +16,8 @@ def open_sample(page: Page) -> list[dict[str, float]]:
     """Open the sample experiment. Return the two ends of a straight line from 0 to the top of its chart."""
     page.goto("/experiments/distance")
     expect(page.locator(".plot-dots")).to_be_attached()
-    return page.locator(".plot-grid").evaluate_all("""(lines) => {
-      const [low, high] = [0, 5].map((index) => lines[index].getBoundingClientRect());
-      return [{ x: low.left, y: low.top }, { x: high.right, y: high.top }];
-    }""")
+    box = page.locator("#plot .grid").bounding_box()
+    return [{"x": box["x"], "y": box["y"] + box["height"]}, {"x": box["x"] + box["width"], "y": box["y"]}]
 
 
 def prediction(page: Page) -> list[float]:

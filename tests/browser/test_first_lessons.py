@@ -33,12 +33,12 @@ def test_a_curve_says_that_it_is_loading_and_then_rises(page: Page) -> None:
     held: list[Route] = []
     page.route(re.compile(r"history\.json"), lambda route: held.append(route))
     page.goto("/lessons/lag?step=recall")
-    chart = page.locator("figure.behind")
+    chart = page.locator(".charts")
     expect(chart).to_contain_text("Loading the curve")
     until(page, lambda: held)
     for route in held:
         route.continue_()
-    expect(chart).to_contain_text(re.compile(r"at most 5\d writes \(B\)"))
+    expect(chart).to_contain_text(re.compile(r"B: 5\d"))
 
 
 def test_a_write_is_striped_until_it_is_applied(page: Page) -> None:

@@ -283,7 +283,7 @@ def test_on_a_phone_the_sentence_its_evidence_and_the_way_on_share_the_screen(
     Learner(page).open("/interview/usual?step=hidden")
     result_of(page, "A leader has a limit.")
     expect(page.locator(".sentence-result")).to_contain_text("22 writes")  # In four seconds.
-    expect(page.locator(".load-gauge")).to_contain_text(re.compile(r"20/s offered\s*5\.5/s served"))
+    expect(page.locator(".load-gauge")).to_contain_text(re.compile(r"20/s sent\s*5\.5/s served"))
     for part in (".sentences [aria-current]", "#diagram", ".sentence-result", ".load-gauge", "#go-on"):
         expect(page.locator(part)).to_be_in_viewport(ratio=0.99)
     page.get_by_role("combobox", name="Stage").select_option(label="Follow-ups · 6 of 7")
@@ -344,7 +344,7 @@ def test_the_picture_of_all_shards_shows_a_sentences_lag_or_load(page: Page) -> 
     expect(lags).to_have_text(["1 behind"])
     button(page, "Next sentence").click()
     result_of(page, "Both take writes.")
-    expect(page.locator(".load-gauge figcaption").first).to_contain_text("/s offered")
+    expect(page.locator(".load-gauge figcaption").first).to_contain_text("/s sent")
     expect(lags).to_have_count(0)
 
 

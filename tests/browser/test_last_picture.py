@@ -74,14 +74,14 @@ def test_the_reason_is_in_view_on_return(page: Page, step: str, reason: str) -> 
 
 def test_each_step_gets_its_own_chart_while_paused(page: Page) -> None:
     open_on_laptop(page, "/lessons/scaling-reads?step=writes")
-    chart = page.locator(".load-grid figure:visible")
+    chart = page.locator(".chart-grid figure:visible")
     for step, name in [("writes", "writes"), ("slow", "read-latency")]:
         page.locator(f".steps [data-to={step}]").click()
-        expect(chart).to_have_attribute("data-chart", name)
+        expect(chart).to_have_attribute("data-chart", f"load-{name}")
     # The step's look may come after the run's only frame.
     until(page, lambda: page.evaluate(COUNT_DRAWING, 0.5) == 0)
     page.evaluate("document.body.dataset.charts = 'load-writes'")
-    expect(chart).to_have_attribute("data-chart", "writes")
+    expect(chart).to_have_attribute("data-chart", "load-writes")
 
 
 def test_a_sliders_conclusion_comes_into_view(page: Page) -> None:

@@ -14,7 +14,7 @@ from tests.support import tiers
 from tests.support.browser.looks import NOT_THERE, VIOLATIONS, sideways
 from tests.support.browser.visitor import QUICKLY, Visitor, each_look
 
-DOCK = ["Narration", "Operations", "Logs", "Charts", "Load", "Events"]
+DOCK = ["Narration", "Operations", "Logs", "Charts", "Events"]
 
 SURFACES: dict[str, Callable[[Visitor], object]] = {
     "playground": lambda visitor: None,

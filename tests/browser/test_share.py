@@ -39,11 +39,7 @@ def test_a_link_and_its_charts_open_on_what_happens(page: Page) -> None:
     visitor.request("open", link="v=1&do=60s:write+x+2;62s:kill+A&end=100s&look=100s")
     expect(page.locator("#verdicts")).to_be_visible()
     visitor.dock("Charts")
-    follow = page.get_by_role("button", name="Follow", exact=True)
-    expect(follow).to_have_attribute("aria-pressed", "false")
-    visitor.request("playback", action="play")
-    visitor.press("Restart A")
-    expect(follow).to_have_attribute("aria-pressed", "true")
+    expect(page.locator(".charts .costs")).to_contain_text("A dead")
 
 
 def test_a_link_is_opened_and_not_begun_again(page: Page) -> None:

@@ -6,7 +6,6 @@ globalThis.matchMedia = () => ({ matches: false });
 
 const { SpaceTime, operationAt, problemOf } = await import("../../static/js/diagram/spacetime/model.js");
 const { Series } = await import("../../static/js/dock/series-model.js");
-const { TimeView, ticks } = await import("../../static/js/dock/view.js");
 
 const replicaB = ["nodes", "B", "replicas", 0];
 const entry = { index: 1, term: 1, label: "x=1", operation: 1 };
@@ -103,42 +102,14 @@ test("an operation is known as it was at each moment", () => {
   assert.deepEqual([course.from_us, course.to_us], [0, 40]);
 });
 
-test("curves show lag, time without a leader, and how long clients waited", () => {
-  assert.deepEqual(
-    [5, 12, 35, 65].map((us) => series.lagAt("B", us)),
-    [0, 1, 0, null],
-  );
+test("curves show the lag, and the answers in each second", () => {
+  const lagsOf = (byNode) =>
+    [5, 12, 35, 65].map((us) => byNode.get("B").findLast(({ at_us }) => at_us <= us).value);
+  assert.deepEqual(lagsOf(series.lags), [0, 1, 0, null]);
   // It has the entry by then, but hasn't applied it.
+  assert.deepEqual(lagsOf(series.behind), [0, 1, 1, null]);
   assert.deepEqual(
-    [5, 12, 35, 65].map((us) => series.lagAt("B", us, series.behind)),
-    [0, 1, 1, null],
+    series.rates("write", 2e6).map(({ value }) => value),
+    [0, 1, 0],
   );
-  assert.deepEqual(
-    series.leaderless.map(({ from_us, to_us }) => [from_us, to_us]),
-    [[50, 70]],
-  );
-  assert.deepEqual(
-    series.endings.map(({ latency_us, isRead, isAnswered }) => [latency_us, isRead, isAnswered]),
-    [[40, false, true]],
-  );
-});
-
-test("a jump to a moment brings what led to it into the window", () => {
-  const view = new TimeView();
-  view.follow(20e6, true, 0, 20e6);
-  assert.ok(Math.abs(view.at(20e6) - 0.88) < 1e-9);
-  assert.equal(view.spanUs, 9_000_000);
-  const places = [10e6, 9.9e6, 7e6, 5e6, 30e6].map((us) => {
-    view.follow(us, false, 0, 40e6);
-    return Math.round(100 * view.at(us));
-  });
-  assert.deepEqual(places, [70, 69, 37, 30, 70]);
-  assert.deepEqual(
-    ticks(0, 1e6, 5).map(({ words }) => words),
-    ["0.0 s", "0.2 s", "0.4 s", "0.6 s", "0.8 s", "1.0 s"],
-  );
-});
-
-test("an axis without any room still ends", () => {
-  assert.ok(ticks(0, 66_000_000, -0.5).length <= 2);
 });

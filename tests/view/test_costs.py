@@ -42,7 +42,7 @@ def test_every_mark_and_figure_is_counted(seed):
             marks.update(ok=1, lost=int(each.operation in judges.lost))
             marks["wait_us"] = max(marks["wait_us"], each.returned_us - each.called_us)
         elif each.is_mutation:
-            marks["failed"] += 1
+            bins[str(each.called_us // 100_000)]["failed"] += 1
         elif each.outcome == "ok":
             marks["stale"] += judges.read(each.operation).stale
     shown = {key: +Counter({**marks, "at_us": 0}) for key, marks in costs["bins"].items()}

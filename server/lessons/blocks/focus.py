@@ -60,7 +60,9 @@ class Focus(Reading):
         """Read the targets, and how to draw the logs."""
         logs = fields.choice("logs", ("columns", "rows", "none"), "columns")
         entries = fields.whole("entries", 2, 8) if "entries" in fields else None
-        gauge = fields.choice("gauge", ("none", "lease", "outage", "wait", "leaderless", "ring", "costs"), "none")
+        gauge = fields.choice(
+            "gauge", ("none", "lease", "outage", "wait", "leaderless", "ring", "costs"), "none"
+        )
         shows, values = fields.words("shows"), fields.words("values")
         if unknown := [name for name in shows if name not in SUBJECTS]:
             raise fields.error("shows", f"{unknown[0]!r} isn't one of {', '.join(SUBJECTS)}.")

@@ -1158,7 +1158,7 @@ interface CostBin {
   wait_us?: number;
   /** How many of them were lost later. */
   lost?: number;
-  /** Writes that were refused or timed out. */
+  /** Writes that were sent then, and were refused or timed out. */
   failed?: number;
   stale?: number;
 }

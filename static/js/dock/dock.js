@@ -10,13 +10,10 @@ import { ChartsTab } from "./charts.js";
 import { EventsTab } from "./events.js";
 import { PromisesTab } from "./evidence.js";
 import { Feed } from "./feed.js";
-import { hasNews, lastHappening } from "./happening.js";
 import { LedgerTab } from "./ledger.js";
-import { LoadTab } from "./load.js";
 import { LogsTab } from "./logs.js";
 import { OperationsTab } from "./operations.js";
 import { DockSize } from "./size.js";
-import { TimeView } from "./view.js";
 
 /**
  * @typedef {object} DockTab
@@ -29,7 +26,7 @@ import { TimeView } from "./view.js";
 
 /** The tabs that are drawn from single events. */
 const FED = ["narration", "operations", "logs", "charts", "events"];
-const NOT_FOR_PROGRAMS = ["logs", "load"];
+const NOT_FOR_PROGRAMS = ["logs"];
 /** How many tabs come before *More*. */
 const FIRST_COUNT = 3;
 
@@ -43,8 +40,6 @@ export class Dock {
   #isAsked = false;
   /** True from a press on *More* until the dock closes. */
   #showsAllTabs = false;
-  /** True until the window of a tab that has just opened is placed. */
-  #isOpening = false;
   /** The run that was drawn last. */
   #run = -1;
   /** The system or program that the tabs were made for. @type {string | undefined} */
@@ -61,8 +56,6 @@ export class Dock {
     this.tabs = /** @type {HTMLElement[]} */ ([...byId("dock-tabs").querySelectorAll("[data-tab]")]);
     this.#system = this.#currentSystem;
     this.feed = new Feed(page);
-    this.view = new TimeView();
-    this.view.moved = () => this.change();
     this.size = new DockSize(this.host);
     this.body = make("div.dock-body");
     this.host.append(this.size.handle, this.body);
@@ -105,7 +98,6 @@ export class Dock {
     const tab = this.#made.get(this.#name) ?? this.#make(this.#name);
     this.#made.set(this.#name, tab);
     this.#before = null;
-    this.#isOpening = this.#name === "charts";
     this.#show(tab, true);
     this.remember(this.#name);
     tab.enter?.(subject);
@@ -185,31 +177,17 @@ export class Dock {
       this.#run = page.store.run;
       // Descriptions of a selection don't apply to another run or branch.
       for (const { says } of this.#made.values()) says?.replaceChildren();
-      this.view.wake();
     }
-    this.#placeView();
-    const isUpToDate = !FED.includes(this.#name) || this.feed.update();
+    const isUpToDate =
+      !FED.includes(this.#name) || document.body.dataset.charts?.startsWith("load") || this.feed.update();
     const timeUs = page.store.viewUs === null ? page.clock.read(atMs) : page.store.shownUs;
     this.#shown.frame({ timeUs, atMs });
     if (page.isPlaying || !isUpToDate) this.change();
   }
 
-  /** Open on the last thing that happened, and follow the run again once there's news. */
-  #placeView() {
-    const { store } = this.page;
-    const { restsUs } = this.view;
-    if (restsUs !== null && hasNews(store.steps, restsUs)) this.view.wake();
-    if (!this.#isOpening || store.lacksPast) return;
-    this.#isOpening = false;
-    // A plain lesson places the window itself.
-    if (store.viewUs !== null || document.body.hasAttribute("data-plain")) return;
-    const happening = lastHappening(store);
-    if (happening !== null) this.view.rest(happening);
-  }
-
   /** @param {string} name @returns {DockTab} */
   #make(name) {
-    const { page, feed, view } = this;
+    const { page, feed } = this;
     const redraw = () => this.change();
     switch (name) {
       case "operations":
@@ -217,9 +195,7 @@ export class Dock {
       case "logs":
         return new LogsTab(page, redraw);
       case "charts":
-        return new ChartsTab(page, feed, view, redraw);
-      case "load":
-        return new LoadTab(page, redraw);
+        return new ChartsTab(page, feed, redraw);
       case "promises":
         return new PromisesTab(page, redraw);
       case "ledger":
@@ -233,9 +209,6 @@ export class Dock {
 
   /** @param {string | null} shown */
   #markTabs(shown) {
-    // Under load, the circles need the room, and nobody can read the logs. A lesson decides for itself.
-    if (document.body.dataset.page === "play")
-      this.page.stage.set({ logs: shown === "load" ? "none" : "auto" });
     byId("verdicts").ariaExpanded = String(shown === "promises");
     this.host.setAttribute("aria-labelledby", shown === null ? "inspect" : `tab-${shown}`);
     if (this.more) this.more.hidden = this.#showsAllTabs;

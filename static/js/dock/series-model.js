@@ -1,22 +1,12 @@
-/**
- * The data behind the charts: follower lag, times without a leader, and operations by outcome. It is built
- * up from steps, like the lifelines, and sampled for a window when drawn.
- */
-import { difference, programOf, writesAmong } from "../core/state.js";
+/** The data behind the Charts tab, built up from steps: each follower's lag, and the answers. */
+import { difference, writesAmong } from "../core/state.js";
 import { firstAfter } from "../core/store.js";
 
-/** @typedef {{ at_us: number, value: number | null }} Sample a value from `at_us` on; null if there is none */
-/** @typedef {{ at_us: number, latency_us: number, isRead: boolean, isAnswered: boolean }} Ending */
+/** @import { Sample } from "../diagram/charts/curves.js" */
 /** @import { SpaceTime } from "../diagram/spacetime/model.js" */
 
 /** Rates are averaged over this long. */
-export const RATE_WINDOW_US = 1_000_000;
-/** Availability covers operations that ended within this long. */
-export const SHARE_WINDOW_US = 3_000_000;
-/** An operation counts as unanswered after waiting this long. */
-const DUE_US = 1_500_000;
-/** No operation waits longer than this. */
-const WAIT_MAX_US = 60_000_000;
+const RATE_WINDOW_US = 1_000_000;
 
 export class Series {
   /** @type {Map<string, Sample[]>} by node: entries missing compared with the leader; null for the leader, for dead nodes and without a leader */
@@ -25,12 +15,12 @@ export class Series {
   waiting = new Map();
   /** @type {Map<string, Sample[]>} by node: both of these together */
   behind = new Map();
-  /** @type {{ from_us: number, to_us: number }[]} periods without a running leader */
-  leaderless = [];
-  /** False under a program: a missing leader is no outage there. */
-  needsLeader = true;
-  /** @type {Ending[]} operations, ordered by end */
-  endings = [];
+  /** When a lag last changed. */
+  changedUs = 0;
+  /** @type {TrafficSample[]} the state itself only has the newest */
+  traffic = [];
+  /** @type {Record<string, { at_us: number }[]>} by kind */
+  #answers = { write: [], read: [] };
 
   /** @type {Map<string, { places: Entry[], applied: number, isDead: boolean }>} */
   #logs = new Map();
@@ -39,7 +29,6 @@ export class Series {
 
   /** @param {ClusterState} state @param {SpaceTime} space the model at that time @param {number} us */
   begin(state, space, us) {
-    this.needsLeader = !programOf(state);
     for (const id in state.nodes) this.#addNode(id, state.nodes[id]);
     for (const id in state.operations) this.#pending.set(id, state.operations[id]);
     this.#note(space.leader, us);
@@ -50,6 +39,8 @@ export class Series {
     let isMoved = false;
     for (const [kind, path, value] of step.patches) {
       if (path[0] === "nodes") isMoved = this.#onNode(kind, path, value) || isMoved;
+      else if (path[1] === "samples" && path.length === 3)
+        this.traffic.push(/** @type {TrafficSample} */ (value));
       else if (path[0] === "operations" && kind === "=") {
         if (path.length === 2) this.#pending.set(String(path[1]), /** @type {Operation} */ (value));
         else if (path[2] === "outcome" && value !== "pending")
@@ -63,8 +54,7 @@ export class Series {
   #end(id, isAnswered, us) {
     const operation = this.#pending.get(id);
     if (operation === undefined) return;
-    const { called_us, kind } = operation;
-    this.endings.push({ at_us: us, latency_us: us - called_us, isRead: kind === "read", isAnswered });
+    if (isAnswered) this.#answers[operation.kind === "read" ? "read" : "write"].push({ at_us: us });
     this.#pending.delete(id);
   }
 
@@ -102,15 +92,9 @@ export class Series {
     return true;
   }
 
-  /** Record the current lags and leader. @param {string | null} leader @param {number} us */
+  /** Record the current lags. @param {string | null} leader @param {number} us */
   #note(leader, us) {
-    if (!this.needsLeader) return;
-    const last = this.leaderless[this.leaderless.length - 1];
-    if (leader === null && last?.to_us !== Infinity) this.leaderless.push({ from_us: us, to_us: Infinity });
-    if (leader !== null && last?.to_us === Infinity) {
-      if (last.from_us === us) this.leaderless.pop();
-      else last.to_us = us;
-    }
+    this.changedUs = us;
     const ours = leader === null ? undefined : this.#logs.get(leader)?.places;
     for (const [id, log] of this.#logs) {
       const missing =
@@ -125,51 +109,16 @@ export class Series {
       for (const id of samples.keys()) if (!this.#logs.has(id)) note(samples, id, us, null);
   }
 
-  // --- sampling ------------------------------------------------------------------------------------
-
-  /** Return the operations that ended between two times. @param {number} from @param {number} to */
-  endingsWithin(from, to) {
-    return this.endings.slice(firstAfter(this.endings, from), firstAfter(this.endings, to));
-  }
-
-  /** Return the answers per second at a time. @param {number} us @param {boolean} isRead */
-  rateAt(us, isRead) {
-    const answered = this.endingsWithin(us - RATE_WINDOW_US, us).filter(
-      (ending) => ending.isAnswered && ending.isRead === isRead,
-    );
-    return (answered.length * 1_000_000) / RATE_WINDOW_US;
-  }
-
-  /**
-   * Return the share of recently due operations that were answered, or null if none were due. A pending
-   * operation counts as unanswered once it has waited for `DUE_US`.
-   * @param {number} us
-   */
-  shareAt(us) {
-    const ended = this.endingsWithin(us - SHARE_WINDOW_US, us);
-    const answered = ended.filter((ending) => ending.isAnswered).length;
-    const isWaiting = (/** @type {number} */ called) => called <= us - DUE_US;
-    let waiting = 0;
-    for (const { called_us } of this.#pending.values()) if (isWaiting(called_us)) waiting++;
-    // Operations that ended later were still waiting at this time.
-    for (let position = firstAfter(this.endings, us); position < this.endings.length; position++) {
-      const { at_us, latency_us } = this.endings[position];
-      if (at_us - latency_us > us) continue;
-      if (isWaiting(at_us - latency_us)) waiting++;
-      if (at_us > us + WAIT_MAX_US) break;
-    }
-    return ended.length + waiting === 0 ? null : answered / (ended.length + waiting);
-  }
-
-  /** @param {string} node @param {number} us @param {Map<string, Sample[]>} [lags] `lags` or `waiting` */
-  lagAt(node, us, lags = this.lags) {
-    const samples = lags.get(node) ?? [];
-    return samples[firstAfter(samples, us) - 1]?.value ?? null;
-  }
-
-  /** Return whether there was no leader at a time. @param {number} us */
-  isLeaderless(us) {
-    return this.leaderless.some(({ from_us, to_us }) => from_us <= us && us < to_us);
+  /** Return the answers in the second before, for traffic that's too light for the server to sample. @param {string} kind @param {number} untilUs @returns {Sample[]} */
+  rates(kind, untilUs) {
+    const answers = this.#answers[kind];
+    return [0, ...answers.flatMap(({ at_us }) => [at_us, at_us + RATE_WINDOW_US])]
+      .filter((us) => us <= untilUs)
+      .sort((a, b) => a - b)
+      .map((us) => ({
+        at_us: us,
+        value: firstAfter(answers, us) - firstAfter(answers, us - RATE_WINDOW_US),
+      }));
   }
 }
 

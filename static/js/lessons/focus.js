@@ -41,7 +41,7 @@ export function point(stage, look) {
 function openCharts() {
   const { charts } = document.body.dataset;
   if (charts === undefined) return;
-  const tab = document.getElementById(charts.startsWith("load") ? "tab-load" : "tab-charts");
+  const tab = document.getElementById("tab-charts");
   if (tab?.closest(".dock")?.checkVisibility() && tab.ariaSelected !== "true") tab.click();
 }
 

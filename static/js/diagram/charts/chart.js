@@ -13,7 +13,8 @@ import { clamp, Keyed, SANS, set, shape, show, textWidth } from "../svg.js";
  * @property {number[]} domain
  * @property {(value: number) => string} format
  * @property {boolean} [isLog]
- * @property {boolean} [isHidden] for a chart that shares the x axis of the one below it
+ * @property {number[]} [ticks] instead of round ones
+ * @property {boolean} [isHidden]
  */
 /**
  * @typedef {object} Target a mark that the pointer and the arrow keys can choose
@@ -26,7 +27,8 @@ import { clamp, Keyed, SANS, set, shape, show, textWidth } from "../svg.js";
  * @property {string} label the chart in words
  * @property {Axis} x
  * @property {Axis} y
- * @property {{ above?: number, below?: number, left?: number }} [room] around the plot, in ems
+ * @property {string} [title] of the x axis
+ * @property {{ above?: number, below?: number, left?: number, right?: number }} [room] around the plot, in ems
  * @property {(plot: Plot) => Target[] | void} paint
  */
 
@@ -47,15 +49,19 @@ export class Plot {
   labels = [];
 
   /** @param {Drawing} drawing @param {typeof UNMEASURED} size */
-  constructor({ x, y, room: { above = 0.7, below = 0, left = 4 } = {} }, { width, height, em }) {
-    const hasXAxis = !x.isHidden && height >= (6 + above + below) * em; // In a low box, the marks need the room.
+  constructor(
+    { x, y, title, room: { above = 0.7, below = 0, left = 4, right = 0.4 } = {} },
+    { width, height, em },
+  ) {
+    const hasXAxis = !x.isHidden && (y.isHidden || height >= (5.5 + above + below) * em); // In a low box, the marks need the room.
     this.em = em;
     this.width = width;
     this.height = height;
     this.left = left * em;
-    this.right = width - 4;
+    this.right = width - right * em;
     this.top = above * em;
-    this.bottom = height - (below + (hasXAxis ? 1.4 : 0.3)) * em;
+    const axisY = height - (title ? 2 * em : 0);
+    this.bottom = axisY - (below + (hasXAxis ? 1.4 : 0.3)) * em;
     const scaleOf = (/** @type {Axis} */ axis) =>
       /** @type {any} */ (axis.isLog ? scaleLog : scaleLinear)().domain(axis.domain).clamp(true);
     /** @type {Scale} */
@@ -63,12 +69,13 @@ export class Plot {
     /** @type {Scale} */
     this.y = scaleOf(y).range([this.bottom, this.top]).nice(4);
     const ticks = this.y.ticks(clamp(1, (this.bottom - this.top) / (3 * em), 5));
-    for (const tick of ticks.length > 1 ? ticks : this.y.domain()) {
+    for (const tick of y.isHidden ? [] : ticks.length > 1 ? ticks : this.y.domain()) {
       this.path("grid", `M${this.left},${this.y(tick).toFixed(1)}H${this.right}`);
       this.label("tick", [tick ? y.format(tick) : "0"], this.left - 4, this.y(tick), -1);
     }
-    for (const tick of !hasXAxis ? [] : this.x.ticks((this.right - this.left) / (6 * em)))
-      this.label("tick", [x.format(tick)], this.x(tick), height - 0.6 * em);
+    for (const tick of !hasXAxis ? [] : (x.ticks ?? this.x.ticks((this.right - this.left) / (6 * em))))
+      this.label("tick", [x.format(tick)], this.x(tick), axisY - 0.6 * em);
+    if (title) this.label("tick", [title], width / 2, height - em);
   }
 
   /** @param {string} name its class @param {string} d */
@@ -116,9 +123,9 @@ export class Chart {
   constructor(press) {
     this.readout = make("output");
     this.root = make("div.chart-box", { role: "group" });
-    this.svg = shape("svg", { "aria-hidden": "true" }, this.root);
+    this.svg = shape("svg", { role: "none" }, this.root);
     this.root.append(this.readout);
-    const [marks, words] = [shape("g", {}, this.svg), shape("g", {}, this.svg)];
+    const [marks, words] = [0, 1].map(() => shape("g", { "aria-hidden": "true" }, this.svg));
     this.marks = marks;
     this.labels = new Keyed(() => ({ root: shape("text", {}, words) }), { keepsSpares: false });
     this.cursor = shape("path", { class: "cursor" }, this.svg);

@@ -21,7 +21,7 @@ export class CostFigure {
     this.heads = cells("th");
     this.rows = FIGURES.map(() => cells("td"));
     const rows = FIGURES.map(({ name, title }, place) =>
-      make("tr", { className: name }, make("th", { scope: "row" }, title), ...this.rows[place]),
+      make("tr", { "data-figure": name }, make("th", { scope: "row" }, title), ...this.rows[place]),
     );
     this.root = make(
       "div.cost-figure",

@@ -82,7 +82,9 @@ export function costDrawing(
       const stops = costs.stops.filter(isInView).map((stop) => paintStop(plot, stop));
       for (const { kind, label, from_us, until_us } of faults) {
         const middle = (x(from_us) + x(until_us ?? nowUs)) / 2;
-        (hasModes && bottom - top > 4 * em ? [0.7, 1.8] : [-0.65, 0.7]).some((line) => plot.label(`fault ${kind}`, [label], middle, top + line * em));
+        (hasModes && bottom - top > 4 * em ? [0.7, 1.8] : [-0.65, 0.7]).some((line) =>
+          plot.label(`fault ${kind}`, [label], middle, top + line * em),
+        );
       }
       if (costs.total.unasked && !bins.some(({ ok }) => ok))
         plot.label("note", ["These writes ask for no OK"], (plot.left + plot.right) / 2, bottom - em);

@@ -1,66 +1,53 @@
 /** A case's two charts, both on a log scale: how long a request takes, and how long an outage lasts. */
 import { duration } from "../../core/phrases.js";
-import { clamp, shape } from "../../diagram/svg.js";
+import { Chart } from "../../diagram/charts/chart.js";
+
+/** @import { Plot } from "../../diagram/charts/chart.js" */
 
 /** @typedef {{ value: number, text: string }} Marker a time in microseconds, with its label */
 
 const [MS, SECOND, MINUTE, HOUR] = [1e3, 1e6, 60e6, 3600e6];
 /** The histogram's bars for each factor of ten. */
 const BARS_PER_DECADE = 24;
-const OUTAGE_TICKS = {
-  "1 s": SECOND,
-  "10 s": 10 * SECOND,
-  "1 min": MINUTE,
-  "10 min": 10 * MINUTE,
-  "1 h": HOUR,
-};
+const OUTAGE_TICKS = new Map([
+  [SECOND, "1 s"],
+  [10 * SECOND, "10 s"],
+  [MINUTE, "1 min"],
+  [10 * MINUTE, "10 min"],
+  [HOUR, "1 h"],
+]);
 
-/** A chart as wide as its box. Places are percentages, so its text keeps its size on a phone. */
-class LogChart {
-  /** @param {string} label @param {number} fromUs @param {number} toUs @param {number} base the height above the axis */
-  constructor(label, fromUs, toUs, base) {
-    this.fromUs = fromUs;
-    this.toUs = toUs;
-    this.base = base;
-    this.root = shape("svg", { class: "log-chart", role: "img", "aria-label": label, height: base + 26 });
-    shape("line", { class: "axis", x2: "100%", y1: base, y2: base }, this.root);
-  }
+/** @param {string} name its class @param {string} label @param {number[]} ticks @param {number} untilUs @param {(plot: Plot) => void} paint */
+function logChart(name, label, ticks, untilUs, paint) {
+  const chart = new Chart();
+  chart.root.classList.add("log-chart", name);
+  chart.draw({
+    label,
+    x: {
+      domain: [ticks[0], untilUs],
+      ticks,
+      isLog: true,
+      format: (us) => OUTAGE_TICKS.get(us) ?? duration(us),
+    },
+    y: { domain: [0, 1], format: String, isHidden: true },
+    room: { left: 0.1, below: 0.3 },
+    paint(plot) {
+      plot.path(
+        "axis",
+        `M${plot.left},${plot.bottom}H${plot.right}${ticks.map((us) => `M${plot.x(us)},${plot.bottom}v4`).join("")}`,
+      );
+      paint(plot);
+    },
+  });
+  return chart.root;
+}
 
-  /** Return a time's place, from 0 to 100. @param {number} us */
-  place(us) {
-    return clamp(0, (100 * Math.log(us / this.fromUs)) / Math.log(this.toUs / this.fromUs), 100);
-  }
-
-  /** @param {string} text @param {number} us */
-  tick(text, us) {
-    const place = this.place(us);
-    const x = `${place}%`;
-    const anchor = place < 1 ? "start" : place > 99 ? "end" : "middle";
-    shape("line", { class: "axis", x1: x, x2: x, y1: this.base, y2: this.base + 5 }, this.root);
-    shape("text", { x, y: this.base + 21, "text-anchor": anchor }, this.root).textContent = text;
-  }
-
-  /** @param {string} kind @param {number} fromUs @param {number} toUs @param {number} height */
-  bar(kind, fromUs, toUs, height, lift = 0) {
-    const [from, to] = [this.place(fromUs), this.place(toUs)];
-    const box = {
-      x: `${from}%`,
-      width: `${Math.max(0.4, to - from)}%`,
-      y: this.base - lift - height,
-      height,
-    };
-    shape("rect", { class: kind, ...box }, this.root);
-  }
-
-  /** Draw a line with its label at the top, on the side that has room. @param {string} kind @param {Marker} marker @param {number} top */
-  mark(kind, { value, text }, top) {
-    const place = this.place(value);
-    const [x, side] = [`${place}%`, place > 58 ? -1 : 1];
-    const group = shape("g", { class: kind }, this.root);
-    shape("line", { x1: x, x2: x, y1: top, y2: this.base }, group);
-    const at = { x, dx: 7 * side, y: top + 11, "text-anchor": side < 0 ? "end" : "start" };
-    shape("text", at, group).textContent = text;
-  }
+/** Draw a line with its label at the top, on the side that has room. @param {Plot} plot @param {string} kind @param {Marker} marker @param {number} row */
+function mark(plot, kind, { value, text }, row) {
+  const [x, y] = [plot.x(Math.max(1, value)), plot.top + 1.4 * row * plot.em];
+  const side = x > 0.58 * plot.width ? -1 : 1;
+  plot.path(`marker ${kind}`, `M${x},${y - plot.em / 2}V${plot.bottom}`);
+  plot.label(`marker ${kind}`, [text], x + 7 * side, y, side);
 }
 
 /**
@@ -73,11 +60,7 @@ export function latencyChart({ limit, measured, guess }, histogram = []) {
   const powers = markers.map(({ value }) => Math.log10(Math.max(value, 10)));
   const [first, last] = [Math.floor(Math.min(3, ...powers)), Math.ceil(Math.max(6, ...powers))];
   const label = ["Time on a log scale", ...markers.map(({ text }) => text)].join(". ");
-  const chart = new LogChart(label, 10 ** first, 10 ** last, 118);
-  for (let power = first; power <= last; power++) {
-    const us = 10 ** power;
-    chart.tick(duration(us), us);
-  }
+  const ticks = Array.from({ length: last - first + 1 }, (_, step) => 10 ** (first + step));
   /** @type {Map<number, number>} */
   const bars = new Map();
   // The measured time is the edge of a bar, so that no request seems to be on its wrong side.
@@ -88,21 +71,30 @@ export function latencyChart({ limit, measured, guess }, histogram = []) {
   }
   const most = Math.max(...bars.values());
   const endOf = (/** @type {number} */ bar) => edgeUs * 10 ** (bar / BARS_PER_DECADE);
-  for (const [bar, count] of bars)
-    chart.bar("requests", endOf(bar - 0.9), endOf(bar), Math.max(1, (58 * count) / most));
-  if (limit) chart.mark("limit", limit, 2);
-  if (measured) chart.mark("measured", measured, 21);
-  if (guess) chart.mark("guess", guess, 40);
-  return chart.root;
+  return logChart("of-requests", label, ticks, 10 ** last, (plot) => {
+    for (const [bar, count] of bars) {
+      const [x, height] = [plot.x(endOf(bar - 0.9)), Math.max(1, (4.4 * plot.em * count) / most)];
+      plot.rect("waits", x, plot.bottom - height, Math.max(2, plot.x(endOf(bar)) - x), height);
+    }
+    Object.entries({ limit, measured, guess }).forEach(
+      ([kind, marker], row) => marker && mark(plot, kind, marker, row),
+    );
+  });
 }
 
 /** Return the chart of an outage, from 1 s to 4 h. @param {Marker} outage @param {boolean} isTooLong @param {Marker | null} limit */
 export function outageChart(outage, isTooLong, limit) {
-  const base = limit ? 50 : 36; // On a phone, the two labels need a line each.
-  const chart = new LogChart(limit ? `${outage.text}. ${limit.text}` : outage.text, SECOND, 4 * HOUR, base);
-  for (const [text, us] of Object.entries(OUTAGE_TICKS)) chart.tick(text, us);
-  shape("text", { y: 13 }, chart.root).textContent = outage.text;
-  if (outage.value > 0) chart.bar(isTooLong ? "outage too-long" : "outage", SECOND, outage.value, 12, 4);
-  if (limit) chart.mark("limit", limit, 17);
-  return chart.root;
+  const label = limit ? `${outage.text}. ${limit.text}` : outage.text;
+  return logChart(limit ? "with-limit" : "of-outage", label, [...OUTAGE_TICKS.keys()], 4 * HOUR, (plot) => {
+    plot.label("tick", [outage.text], 0, plot.top, 1);
+    if (outage.value > 0)
+      plot.rect(
+        isTooLong ? "lost" : "stop",
+        plot.left,
+        plot.bottom - 16,
+        Math.max(2, plot.x(outage.value) - plot.left),
+        12,
+      );
+    if (limit) mark(plot, "limit", limit, 1);
+  });
 }

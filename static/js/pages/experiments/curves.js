@@ -17,14 +17,6 @@ export function positions(values) {
   return numbers.map((value) => (value - lowest) / (Math.max(...numbers) - lowest));
 }
 
-/** Return round marks for an axis from 0 to at least `highest`. @param {number} highest */
-export function ticks(highest) {
-  if (highest <= 0) return [0, 1];
-  const power = 10 ** Math.floor(Math.log10(highest / 6));
-  const step = power * ([1, 2, 5].find((factor) => factor * power * 6 >= highest) ?? 10);
-  return Array.from({ length: Math.ceil(highest / step) + 1 }, (_, index) => index * step);
-}
-
 /** Write a number with its unit: `71.4 ms`, `1.2 s`, `50/s`. @param {number} value @param {string} unit @returns {string} */
 export function amount(value, unit) {
   if (unit === "ms") return duration(1000 * value, 3).replace(" ", "\u00a0");

@@ -1,7 +1,8 @@
 /** An experiment's chart. The learner draws on it by pointer, touch or keyboard; the results grow over that. */
+import { Chart } from "../../diagram/charts/chart.js";
 import { clamp, set, shape, show } from "../../diagram/svg.js";
 import { isShortcut } from "../../core/dom.js";
-import { amount, isNumeric, positions, stroke, ticks } from "./curves.js";
+import { amount, isNumeric, positions, stroke } from "./curves.js";
 
 /**
  * @typedef {import("./curves.js").Curve} Curve
@@ -15,8 +16,6 @@ import { amount, isNumeric, positions, stroke, ticks } from "./curves.js";
  * @property {{ index: number, guess: number, mean: number } | null} gap the miss to point out
  */
 
-/** Room around the curves, in units of the font size. */
-const MARGIN = { left: 4.6, right: 1.6, top: 3.2, bottom: 3.8 };
 /** How far each key moves a point, as a share of the axis. @type {Record<string, number>} */
 const KEYS = {
   ArrowUp: 0.02,
@@ -32,7 +31,8 @@ const KEYS = {
 export class Plot {
   /** @type {PlotView} */
   view = { unit: "", top: 1, measured: [], theory: [], expected: [], isDrawing: false, gap: null };
-  box = { left: 0, right: 1, top: 0, bottom: 1, em: 1 };
+  /** The newest drawing. */
+  box = /** @type {import("../../diagram/charts/chart.js").Plot} */ ({});
   highest = 1;
 
   /** @param {HTMLElement} host @param {(string | number)[]} values @param {string} axis @param {(curve: Curve) => void} drawn */
@@ -42,18 +42,18 @@ export class Plot {
     this.axis = axis;
     this.drawn = drawn;
     this.places = positions(values);
-    this.svg = /** @type {SVGSVGElement} */ (shape("svg", { role: "group", "aria-label": "Chart" }, host));
-    this.picture = shape("g", { "aria-hidden": "true" }, this.svg);
+    this.chart = new Chart();
+    this.svg = /** @type {SVGSVGElement} */ (this.chart.svg);
+    host.append(this.chart.root);
     // The first point is given, so it has no handle.
     this.handles = values.map((_, index) => (index === 0 ? null : this.makeHandle(index)));
     this.followPointer();
-    new ResizeObserver(() => this.draw(this.view)).observe(host);
   }
 
   /** @param {number} index */
-  x = (index) => this.box.left + this.places[index] * (this.box.right - this.box.left);
+  x = (index) => this.box.x(this.places[index]);
   /** @param {number} value */
-  y = (value) => this.box.bottom - (value / this.highest) * (this.box.bottom - this.box.top);
+  y = (value) => this.box.y(value);
 
   /** Return a handle's height. One that hasn't been moved stays level with the one before. @param {number} index @returns {number} */
   height = (index) => this.view.expected[index] ?? (index > 0 ? this.height(index - 1) : 0);
@@ -104,26 +104,26 @@ export class Plot {
   /** @param {PlotView} view */
   draw(view) {
     this.view = view;
-    const { clientWidth: width, clientHeight: height } = this.host;
-    const em = parseFloat(getComputedStyle(this.host).fontSize);
-    const { left, right, top, bottom } = MARGIN;
-    this.box = {
-      left: left * em,
-      right: width - right * em,
-      top: top * em,
-      bottom: height - bottom * em,
-      em,
-    };
     const heights = [...view.measured.map((spread) => spread?.maximum), ...view.theory];
-    const marks = ticks(Math.max(view.top, ...heights.map((value) => value ?? 0)));
-    this.highest = marks[marks.length - 1];
-    set(this.svg, { viewBox: `0 0 ${width} ${height}` });
+    const top = Math.max(view.top, ...heights.map((value) => value ?? 0)) || 1;
     this.host.classList.toggle("plot-drawing", view.isDrawing);
-    this.picture.replaceChildren();
-    this.drawAxes(marks);
-    this.drawCurves();
-    this.drawLegend();
-    this.handles.forEach((handle, index) => handle && this.placeHandle(handle, index));
+    this.chart.draw({
+      label: "Chart",
+      x: {
+        domain: [0, 1],
+        ticks: this.places,
+        format: (place) => String(this.values[this.places.indexOf(place)]),
+      },
+      y: { domain: [0, top], format: (value) => amount(value, view.unit) },
+      title: this.axis,
+      room: { left: 4.6, right: 1.6, above: 3.2, below: 0.6 },
+      paint: (plot) => {
+        [this.box, this.highest] = [plot, plot.y.domain()[1]];
+        this.drawCurves();
+        this.drawLegend();
+        this.handles.forEach((handle, index) => handle && this.placeHandle(handle, index));
+      },
+    });
   }
 
   /** @param {SVGElement} handle @param {number} index */
@@ -140,35 +140,9 @@ export class Plot {
     });
   }
 
-  /** @param {string} words @param {number} x @param {number} y @param {string} anchor */
-  label(words, x, y, anchor) {
-    const text = /** @type {SVGTextElement} */ (
-      shape("text", { x, y, dy: "0.35em", "text-anchor": anchor }, this.picture)
-    );
-    text.textContent = words;
-    return text;
-  }
-
   /** @param {string} kind @param {string} d */
   path(kind, d) {
-    if (d !== "") shape("path", { class: `plot-${kind}`, d }, this.picture);
-  }
-
-  /** @param {number[]} marks */
-  drawAxes(marks) {
-    const { left, right, bottom, em } = this.box;
-    for (const mark of marks) {
-      this.path("grid", `M${left} ${this.y(mark)}H${right}`);
-      this.label(amount(mark, this.view.unit), left - 0.9 * em, this.y(mark), "end");
-    }
-    let lastX = -Infinity;
-    this.values.forEach((value, index) => {
-      this.path("grid", `M${this.x(index)} ${bottom}v5`);
-      if (Math.abs(this.x(index) - lastX) < 2.8 * em) return;
-      lastX = this.x(index);
-      this.label(String(value), lastX, bottom + 1.3 * em, "middle");
-    });
-    this.label(this.axis, this.host.clientWidth / 2, bottom + 3 * em, "middle");
+    if (d !== "") this.box.path(`plot-${kind}`, d);
   }
 
   /** Return the corners of a curve. @param {Curve} curve */
@@ -204,11 +178,12 @@ export class Plot {
     );
     const first = measured[0];
     if (isDrawing && first)
-      this.label(
-        amount(first.mean, unit),
+      this.box.label(
+        "given",
+        [amount(first.mean, unit)],
         this.x(0),
         this.y(first.mean) - 1.3 * this.box.em,
-        this.places[0] < 1 ? "start" : "end",
+        this.places[0] < 1 ? 1 : -1,
       );
   }
 
@@ -229,7 +204,7 @@ export class Plot {
     let x = this.host.clientWidth < 45 * em ? em : this.box.left;
     for (const [kind, words] of entries.filter((entry) => entry[2])) {
       this.path(kind, `M${x} ${1.2 * em}h${1.6 * em}`);
-      x += 3.4 * em + this.label(words, x + 2.1 * em, 1.2 * em, "start").getComputedTextLength();
+      x += 3.4 * em + (this.box.label("tick", [words], x + 2.1 * em, 1.2 * em, 1)?.width ?? 0);
     }
   }
 }

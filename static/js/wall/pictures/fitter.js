@@ -73,7 +73,7 @@ export class Fitter {
     const host = make("div.diagram", { role: "group", "aria-label": "Diagram of the cluster" });
     this.root = parent.appendChild(make("div.stage", host, this.#actors, this.#promises));
     const chart = targets.find((target) => target.startsWith("chart:"))?.slice("chart:".length) ?? "";
-    this.chart = chartOf(chart, look.isPlain ?? false, lag);
+    this.chart = chartOf(chart, lag);
     if (this.chart) this.root.append(this.chart.root);
     if (chart) this.root.dataset.charts = chart;
     const own = {
