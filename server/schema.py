@@ -624,15 +624,21 @@ class OfferState(TypedDict):
 
 
 class GuideState(TypedDict):
-    """The card's words and main button: a cause and its remedy, or a step of *Share the reads*."""
+    """The card's words and main button: a cause and its remedy, or a step of a recipe."""
 
     says: str
     action: OfferState | None
+    is_waiting: NotRequired[bool]
+    """True if the next step only takes time."""
+    is_last: NotRequired[bool]
+    """True at the end of *Sync or async?*."""
 
 
 class DemandState(TypedDict):
     """The background traffic that the clients were asked to send, and how much of it gets through."""
 
+    story: NotRequired[str]
+    """The title of *Sync or async?*, if it started this traffic."""
     offered: float
     """Requests a second."""
     served: float | None

@@ -7,19 +7,20 @@ from functools import cache
 from typing import TYPE_CHECKING, NamedTuple
 
 from server.cluster import events
-from server.cluster.commands import CommandRefused
+from server.cluster.commands import Command, CommandRefused, StartLoad
 from server.guarantees import Finding
-from server.language import Expect, Expression, compile_condition, parse
+from server.language import Directive, Expect, Expression, compile_condition, parse, print_command
 from server.narration.client_names import YOU, fits_roles
-from server.playground.recipes import VERBS, RecipeStep, Variant
+from server.playground.recipes import RESTORED, TRADE_OFF, VERBS, RecipeStep, Variant
 from server.playground.results import WATCHED, Results
 from server.run.calm import SETTLING_EVENTS_MAX
 from server.run.frames import ScriptFrame
 from server.run.run import Run
 from server.run.scenario import Scenario
-from server.schema import RecipeState
+from server.schema import GuideState, OfferState, RecipeState
 from server.view.document import Patch
-from server.view.lookups import replica_of
+from server.view.lookups import demand_of, replica_of
+from server.view.remedies import offer, promotion
 
 if TYPE_CHECKING:
     from server.playground.cures import Cure
@@ -56,6 +57,12 @@ class PlaygroundRun(Run):
         self.own_write: int | None = None
         """The newest write that a person gave, until they give a command after its end."""
         super().__init__(scenario=scenario, scenario_id=scenario_id)
+        self.demand.restored = RESTORED
+
+    def next_step(self) -> GuideState | None:
+        """Return the present sentence of any recipe and, once it can be pressed, its button."""
+        demand = demand_of(self.state)
+        return demand["guide"] if demand else None
 
     def command(self, text: str) -> None:
         """Carry out a person's command. Those of a script or of traffic don't come this way."""
@@ -66,6 +73,14 @@ class PlaygroundRun(Run):
             self.own_write = number
         elif earlier and earlier["outcome"] != "pending":
             self.own_write = None
+
+    def execute(self, command: Command | Directive) -> None:
+        """Carry out a command. A link has nothing but commands, so *Sync or async?* is recognised by them."""
+        if isinstance(command, StartLoad) and self.system.name in TRADE_OFF.variants:
+            earlier = (each.text for each in self.commands[1 - len(TRADE_OFF.traffic) :])
+            if (*earlier, print_command(command)) == TRADE_OFF.traffic:
+                self.demand.story = TRADE_OFF.title
+        super().execute(command)
 
     def unsent_ok_at(self, now_us: int) -> UnsentOk | None:
         """Return the person's write, if it got its OK at this instant and only a running leader has it."""
@@ -117,7 +132,7 @@ class RecipeRun(PlaygroundRun):
     """A run that a recipe has set up, in which a person presses the buttons."""
 
     plays_batches = False
-    _added_to = None
+    _added_to: frozenset[type[events.Event]] | None = None
 
     def __init__(self, scenario: Scenario, variant: Variant) -> None:
         self.variant = variant
@@ -126,6 +141,8 @@ class RecipeRun(PlaygroundRun):
         self._pressed_us: int | None = None
         """When its button was pressed."""
         self._is_over = self._is_missed = self._is_released = False
+        if not variant.steps:  # Traffic has too many events to look at each.
+            self._is_over, self.plays_batches, self._added_to = True, True, PlaygroundRun._added_to
         super().__init__(scenario, variant.name)
 
     def _first_names(self) -> dict[str, str]:
@@ -184,6 +201,32 @@ class RecipeRun(PlaygroundRun):
             self.step()
 
     # --- steps ---
+
+    def next_step(self) -> GuideState | None:
+        """Return the present sentence and, once it can be pressed, its button."""
+        if (frame := self._frame()) is None:
+            return super().next_step()
+        return {"says": frame["says"], "action": self._offer(frame["press"]) if frame["press"] else None}
+
+    def _offer(self, verb: str) -> OfferState | None:
+        """Return the label and the commands of a press."""
+        state, aim, leader = self.state, self._aim() or {}, self.account.leader()
+        client, node = aim.get("client", "1"), aim.get("node")
+        keys = [shard["example_key"] for shard in state["shards"]] or ["x"]
+        key, value = keys[self._number % len(keys)], self.simulation.operation_count + 1
+        dead = next((name for name in state["nodes"] if self.account.state(name) == "dead"), None)
+        others = " ".join(name for name in state["nodes"] if name != leader)
+        to, source = (f" to {node}", f" from {node}") if node else ("", "")
+        return {
+            "write": offer(f"Write {key}={value}{to}", f"write {key} {value} by {client}{to}"),
+            "read": offer(f"Read {key}{source}", f"read {key} by {client}{source}"),
+            "kill": offer(f"Kill {leader}", f"kill {leader}"),
+            "kill-region": offer("Kill West", "kill region West"),
+            "restart": offer(f"Restart {dead}", f"restart {dead}"),
+            "promote": promotion(self.account),
+            "split": offer("Split network", f"partition {leader} client 1 | {others}"),
+            "heal": offer("Heal", "heal"),
+        }[verb]
 
     def _additions(self, event: events.Event, findings: list[Finding]) -> list[Patch]:
         patches = super()._additions(event, findings)

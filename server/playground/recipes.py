@@ -1,6 +1,7 @@
 """The items under *Try this*: each sets a cluster up and names the buttons to press, one after another.
 
-A recipe is a TOML file in `recipes/`, with a variant for each group of systems in which it works.
+A recipe is a TOML file in `recipes/`, with a variant for each group of systems in which it works. One with
+`traffic` lists no steps: they follow from what's measured, in `view/scaling.py` and `view/trade_off.py`.
 """
 
 from __future__ import annotations
@@ -108,6 +109,11 @@ class Recipe:
     """True if it's listed with the scenarios, because the card has no room for another button."""
     first_in: str = ""
     """The system in which it leaves that menu, and comes first on the card."""
+    traffic: tuple[str, ...] = ()
+    """The commands that end each variant's setup, and start its traffic. A capacity must be the first setting
+    of a setup, because stopping the traffic restores what came before that."""
+    keeps_cluster: bool = False
+    """True if it starts in the visitor's own cluster, as long as that's healthy."""
 
     @property
     def first_system(self) -> str:
@@ -117,10 +123,12 @@ class Recipe:
 
 def _load(path: Path) -> Recipe:
     file, name = tomllib.loads(path.read_text("utf-8")), path.stem.partition("-")[2]
+    traffic = tuple(file.get("traffic", ()))
     variants = {
         system: Variant(
-            name, file["title"], system, file["result"],
-            tuple(RecipeStep(**file["steps"][step]) for step in row["steps"]), tuple(row["setup"]),
+            name, file["title"], system, file.get("result", ""),
+            tuple(RecipeStep(**file["steps"][step]) for step in row.get("steps", ())),
+            (*row.get("setup", ()), *traffic),
             row.get("settings", {}), row.get("seed", 1), file.get("ending", ""),
             tuple(row.get("earlier_setup", ())),
         )
@@ -128,9 +136,22 @@ def _load(path: Path) -> Recipe:
         for system in row["systems"]
     }  # fmt: skip
     return Recipe(
-        name, file["title"], file["about"], variants, file.get("is_in_menu", False), file.get("first_in", "")
-    )
+        name, file["title"], file["about"], variants, file.get("is_in_menu", False), file.get("first_in", ""),
+        traffic, file.get("keeps_cluster", False),
+    )  # fmt: skip
 
 
 RECIPES = [_load(path) for path in sorted(Path(__file__).with_suffix("").glob("*.toml"))]
 VARIANTS = {variant.name: variant for recipe in RECIPES for variant in recipe.variants.values()}
+TRADE_OFF = next(recipe for recipe in RECIPES if recipe.id == "sync-or-async")
+TRAFFIC_RECIPES = {
+    recipe.id: {
+        "title": recipe.title, "keeps_cluster": recipe.keeps_cluster,
+        "setups": {system: variant.setup for system, variant in recipe.variants.items()},
+    }
+    for recipe in RECIPES if recipe.traffic
+}  # fmt: skip
+"""The recipes with traffic, as a page gets them."""
+_TRAFFIC_LINES = [line.split() for each in VARIANTS.values() if not each.steps for line in each.setup]
+RESTORED = tuple(dict.fromkeys(words[1] for words in _TRAFFIC_LINES if words[0] == "set"))[::-1]
+"""The settings that they change. The capacity is restored last."""

@@ -43,7 +43,7 @@ def _added(chosen: Values, variant: Variant | None) -> dict[str, Value]:
         settings["pre-vote"] = True  # Or healing a split deposes the healthy leader.
     if system.defaults.operation_timeout_us <= TEXTBOOK.defaults.operation_timeout_us:
         settings["leader-wait"] = LEADER_WAIT_US  # Or its clients give up before a failover is over.
-    if variant is None or variant.needs_send_delay:
+    if variant is None or variant.needs_send_delay or not variant.steps:
         settings["send-delay"] = system.send_delay_us
     own = {*chosen, *(variant.settings if variant else ())}
     return {name: value for name, value in settings.items() if name not in own}

@@ -125,9 +125,8 @@ class Pipeline:
             self.state, self.judges, self._wording, self.account
         )
         simulated = self.simulation if isinstance(self.simulation, Simulation) else None
-        self.meter = self._meter_class(
-            self.projection, self.judges, Demand(self.state, simulated, self.system, self.account)
-        )
+        self.demand = Demand(self.state, simulated, self.system, self.account)
+        self.meter = self._meter_class(self.projection, self.judges, self.demand)
         self.costs = CostRecorder(self.projection, self.judges, self.system)
         context = Context(self.account, self.system, 0)
         is_surveyed = is_drawn and self._surveys_reads

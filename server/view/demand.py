@@ -15,11 +15,20 @@ from server.cluster.phrases import capital, counted, number
 from server.cluster.settings import SECOND, Settings
 from server.language import print_command
 from server.narration.words import listed
-from server.schema import ClusterState, DemandState, OfferState, OutcomeRates, TrafficSample, by_name
+from server.schema import (
+    ClusterState,
+    DemandState,
+    GuideState,
+    OfferState,
+    OutcomeRates,
+    TrafficSample,
+    by_name,
+)
 from server.systems import System
 from server.view.remedies import offer
 from server.view.scaling import guide
 from server.view.shortfalls import HOT_SHARE, KINDS, Measures, OperationKind, Shortfall, explain, stoppage
+from server.view.trade_off import TradeOff
 
 SETTLING_US = AVERAGE_US + SECOND
 """How long after a change the rates are trusted. They're averages, and answers take a moment."""
@@ -29,11 +38,8 @@ OVERDUE_US = SECOND
 """Requests aren't piling up until one has waited this long."""
 MANY_KEYS = 300
 HOT_PERCENT = 90
-RESTORED = (
-    "keys", "arrivals", "reads", "healthy-reads", "backup-lag", "fair-queue", "queue", "outstanding", "flush",
-    "apply", "send-delay", "latency", "client-latency", "capacity",
-)  # fmt: skip
-"""The settings that the playground changes for heavy traffic. It sets the capacity first."""
+STORY_CAUSES = (None, "no-leader", "follower", "refused", "slow")
+"""The shortfalls that *Sync or async?* brings about itself."""
 
 CHANGES = frozenset({
     events.LoadChanged, events.SettingChanged, events.ReshardingStarted, events.ReshardingEnded,
@@ -67,8 +73,12 @@ class Demand:
         self._samples: deque[TrafficSample] = deque(maxlen=6)
         """The newest, back to the one with which its window began."""
         self._is_settled = False
+        self.restored: tuple[str, ...] = ()
+        """The settings that stopping the traffic restores."""
+        self.story = ""
+        """The title of *Sync or async?*, until its traffic stops."""
         self._earlier: dict[str, Any] = {}
-        """The values of `RESTORED` when the nodes last had no capacity."""
+        """The values of `restored` when the nodes last had no capacity."""
 
     def observe(self, event: events.Event) -> bool:
         """Take in an event. Return whether it's one of the `CHANGES`."""
@@ -80,7 +90,7 @@ class Demand:
         if isinstance(command, StartLoad) and command.burst_us is None:
             self._loads[command.client, command.operation_kind] = command
         elif isinstance(command, SetSetting) and not settings.get("capacity"):
-            self._earlier = {name: settings[name] for name in RESTORED if name in settings}
+            self._earlier = {name: settings[name] for name in self.restored if name in settings}
         return False
 
     def restoring_commands(self) -> list[str]:
@@ -99,6 +109,7 @@ class Demand:
         if sample is not None:
             self._samples.append(sample)
         if not (offered := float(f"{sum(rates.values()):.3g}")):
+            self.story = ""
             return None
         kinds = [kind for kind in KINDS if rates[kind]]
         loads = [load for (client, kind), load in self._loads.items() if self._is_running(client, kind)]
@@ -131,14 +142,27 @@ class Demand:
             "remedy": shortfall.remedy if shortfall else None,
             "offers": [add_shard, spread if is_hot else self._heat_key(loads)], "guide": None,
         }  # fmt: skip
-        step = demand["guide"] = (
-            guide(state, self._account, demand, shortfall, loads) if self._account else None
-        )
+        if self.story:
+            demand["story"] = self.story
+        step = demand["guide"] = self._guide(demand, shortfall, loads)
         if step is not None:
             step["says"] = self._system.wording.say(step["says"])
         for each in filter(None, (demand["remedy"], *demand["offers"], step and step["action"])):
             each["label"] = self._system.wording.say(each["label"])
         return demand
+
+    def _guide(
+        self, demand: DemandState, shortfall: Shortfall | None, loads: list[StartLoad]
+    ) -> GuideState | None:
+        state, account = self._state, self._account
+        if account is None:
+            return None
+        is_told = self.story and "write" in demand["shares"] and demand["cause"] in STORY_CAUSES
+        if is_told and "costs" in state and state["settings"]["shards"] == 1 and not account.rivals():
+            now_us = self._samples[-1]["at_us"]
+            if step := TradeOff(state, account, now_us, self._changed_us).guide():
+                return step
+        return guide(state, account, demand, shortfall, loads)
 
     def _is_running(self, client: str, kind: str) -> bool:
         return by_name(self._state["clients"][client]["load"], kind) is not None

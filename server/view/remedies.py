@@ -63,6 +63,15 @@ def _has_diverged(account: Account, node: str, leader: str, shard: int) -> bool:
     return last is not None and not logs.holds(account.replica(leader, shard), last)
 
 
+def promotion(account: Account) -> OfferState | None:
+    """Return the button that promotes the running node with the newest log, and points the others at it."""
+    running = sorted(account.running(0), key=lambda node: account.replica(node, 0).last_id, reverse=True)
+    if not running:
+        return None
+    others = running[1:] if account.rules.has_upstreams else []
+    return offer(f"Promote {running[0]}", f"promote {running[0]}", *(f"rejoin {node}" for node in others))
+
+
 def more_followers(
     state: ClusterState, account: Account | None, unused: Iterable[str] = ()
 ) -> OfferState | None:

@@ -35,21 +35,22 @@ def guide(
     if shortfall is not None:
         is_full_of_writes = shortfall.cause == "capacity" and writes >= capacity and not has_shards
         if is_full_of_writes and (revival := repair(account, state["nodes"])):
-            return _step("The leader can't take this many writes. Would one more follower help?", revival)
-        return _step(shortfall.advice or capital(shortfall.because), shortfall.remedy)
+            return step("The leader can't take this many writes. Would one more follower help?", revival)
+        return step(shortfall.advice or capital(shortfall.because), shortfall.remedy)
     if not capacity or not account.family.has_log or account.rivals():
         return None
     if idle := idle_follower(state, account, account.running(0)):
-        return _step(idle.because, idle.remedy)
+        return step(idle.because, idle.remedy)
     if demand["served"] is None or account.cuts:
         return None
     if has_shards:
         says = "Each shard takes only part of the writes. Followers share the reads; shards share the writes."
-        return _step(says) if writes > capacity else None
-    return _shared(state, account, loads)
+        return step(says) if writes > capacity else None
+    return None if "story" in demand else _shared(state, account, loads)
 
 
-def _step(says: str, action: OfferState | None = None) -> GuideState:
+def step(says: str, action: OfferState | None = None) -> GuideState:
+    """Return a sentence with its button."""
     return {"says": says, "action": action}
 
 
@@ -61,10 +62,10 @@ def _shared(state: ClusterState, account: Account, loads: Sequence[StartLoad]) -
         interval_us = round(SECOND / (TOO_MANY_WRITES * state["settings"]["capacity"]))
         writes = replace(loads[0], operation_kind="write", interval_us=interval_us, route=None)
         says = f"{dead} is dead, and the others have taken over its reads. Can followers share writes, too?"
-        return _step(says, offer("Swap reads for writes", "load stop", print_command(writes)))
+        return step(says, offer("Swap reads for writes", "load stop", print_command(writes)))
     if len(running) <= state["settings"]["nodes"]:
         says = f"Now {len(running)} nodes share the reads. What would one more change?"
-        return _step(says, more_followers(state, account))
+        return step(says, more_followers(state, account))
     victim = [name for name in running if name != leader][-2:][0]
     says = f"With {len(running)} nodes, each answers fewer reads. But each still applies every write."
-    return _step(says, offer(f"Kill {victim}", f"kill {victim}"))
+    return step(says, offer(f"Kill {victim}", f"kill {victim}"))

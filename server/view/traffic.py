@@ -124,7 +124,7 @@ class Meter:
     def _show_demand(self, sample: TrafficSample | None) -> list[Patch]:
         keys = _total(each.keys for each in self._recent)
         shown, demand = demand_of(self._projection.state), self._demand.describe(sample, keys)
-        if shown is None or demand is None:
+        if shown is None or demand is None or shown.keys() != demand.keys():
             return [] if shown is demand else [self._projection.amend(["traffic", "demand"], demand)]
         changed = ((name, value) for name, value in demand.items() if value != by_name(shown, name))
         return [self._projection.amend(["traffic", "demand", name], value) for name, value in changed]

@@ -161,7 +161,10 @@ def start_playing(app: flask.Flask) -> None:
 
 def _add_data(app: flask.Flask, catalogue: Catalogue) -> None:
     app.jinja_env.globals.update(
-        recipes=recipes.RECIPES, by_system=worded_by_system, card_lessons=catalogue.card_titles
+        recipes=recipes.RECIPES,
+        traffic_recipes=recipes.TRAFFIC_RECIPES,
+        by_system=worded_by_system,
+        card_lessons=catalogue.card_titles,
     )
     app.add_url_rule("/scenarios.json", "scenarios", lambda: pages.data(catalogue.list_scenarios()))
     app.add_url_rule("/systems.json", "presets", lambda: pages.data(catalogue.list_systems()))

@@ -99,7 +99,8 @@ def test_an_overload_is_relieved_by_shards_and_comes_back_with_a_hot_key(page: P
           new MutationObserver(() => told.push(line.textContent)).observe(line, { childList: true });
         }"""
     )
-    page.locator("#overload").click()
+    page.locator("#scenarios").click()
+    page.get_by_role("menuitem", name="Overload the leader").click()
     expect(page.locator(".work[data-log=A]")).to_contain_text("refused", timeout=SLOW_MS)
     expect(page.locator("#verdicts")).to_have_text("✗ Writes are refused", timeout=SLOW_MS)
     assert "The setting" not in page.evaluate("told.join()")
@@ -113,12 +114,13 @@ def test_an_overload_is_relieved_by_shards_and_comes_back_with_a_hot_key(page: P
     assert served == pytest.approx([50, 100, 120, 60], rel=0.1)
     expect(page.locator(".map-part.hot")).to_have_count(1)
     visitor.press("Stop the traffic")
-    expect(page.locator("#overload")).to_be_visible()
+    expect(page.locator("#tries")).to_be_visible()
 
 
 def test_the_story_is_in_sight_on_a_phone_and_leaves_the_settings_as_they_were(page: Page) -> None:
     page.set_viewport_size({"width": 390, "height": 664})
     visitor = Visitor(page).open("/play#share-the-reads")
+    expect(page.locator("#costs")).to_be_visible()
     box = page.locator("#diagram").bounding_box()
     for label in ("Read from all nodes", "Add a follower", "Kill C", "Stop the traffic"):
         button = page.locator(".load-card").get_by_role("button", name=label)
@@ -128,6 +130,19 @@ def test_the_story_is_in_sight_on_a_phone_and_leaves_the_settings_as_they_were(p
     expect(page.locator("#tries")).to_be_visible()
     expect(page.locator(".dial")).to_have_count(0)
     expect(visitor.verb("read")).to_have_text("Read x from A")
+
+
+@pytest.mark.parametrize("size", [(1280, 585), (390, 664)], ids=str)
+def test_every_step_of_sync_or_async_fits_in_the_card(page: Page, size: tuple[int, int]) -> None:
+    page.set_viewport_size({"width": size[0], "height": size[1]})
+    visitor, card = Visitor(page).open("/play#sync-or-async"), page.locator("#card")
+    for label in ("Kill the leader", "Bring A back", "to Sync", "Slow C down", "Kill C", "to Quorum"):
+        button = card.get_by_role("button", name=label)
+        expect(button).to_be_in_viewport(ratio=0.99, timeout=SLOW_MS)
+        assert card.evaluate("card => card.scrollHeight <= card.clientHeight"), label
+        button.click()
+    expect(card).to_contain_text("every mode", timeout=SLOW_MS)
+    visitor.press("Stop the traffic")
 
 
 @pytest.mark.parametrize("way", ["pointer", "touch", "keys"])

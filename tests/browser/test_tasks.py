@@ -118,6 +118,8 @@ def kafka_failover(person: Newcomer) -> None:
 
 
 def share_reads(person: Newcomer) -> None:
+    if person.page.locator("#more-tries").is_visible():
+        person.click("More things to try")
     person.click("Share the reads")
     person.sees(".load-card", "Read from all nodes")
     person.click("Read from all nodes")
@@ -125,6 +127,7 @@ def share_reads(person: Newcomer) -> None:
 
 
 def overload(person: Newcomer) -> None:
+    person.click("All scenarios")
     person.click("Overload the leader")
     person.sees(".throughput .writes.short", re.compile(r"\d+ of \d+"))
 

@@ -29,5 +29,6 @@ def test_a_system_without_shards_is_overloaded_as_the_textbook(page: Page) -> No
     expect(page.locator("#main-parameters option:checked").first).to_have_text("Async: empty")
     page.locator("#start-over").click()
     expect(page.locator("#shard-stepper")).to_be_hidden()
-    page.locator("#overload").get_by_text("Switches to Textbook.").click()
+    page.locator("#scenarios").click()
+    page.get_by_role("menuitem", name="Overload the leader").get_by_text("Switches to Textbook.").click()
     expect(page.locator("#system-title")).to_have_text("Textbook")

@@ -30,7 +30,8 @@ MEASURED = {
 """The promise of each recipe, in terms that don't depend on the card."""
 
 
-PACES = [(name, pause_seconds) for name in VARIANTS for pause_seconds in (0.5, 7, 70)]
+WITH_STEPS = [name for name, variant in VARIANTS.items() if variant.steps]
+PACES = [(name, pause_seconds) for name in WITH_STEPS for pause_seconds in (0.5, 7, 70)]
 BY_DAY = [(name, seconds) for name, seconds in PACES if seconds < 70 or name.endswith("textbook")]
 
 
@@ -52,7 +53,7 @@ def test_a_recipe_works_at_the_first_try(pace: tuple[str, float]) -> None:
     assert player.run.evaluate(MEASURED[variant.recipe]) is True
 
 
-@pytest.mark.parametrize("name", VARIANTS)
+@pytest.mark.parametrize("name", WITH_STEPS)
 def test_a_recipe_works_for_people_who_dont_wait(name: str) -> None:
     """A press that comes before the card points at it skips ahead to its step."""
     variant, player = VARIANTS[name], Player(name)
@@ -62,7 +63,7 @@ def test_a_recipe_works_for_people_who_dont_wait(name: str) -> None:
     assert player.state["result"]["kind"] == variant.result
 
 
-@pytest.mark.parametrize("name", VARIANTS)
+@pytest.mark.parametrize("name", WITH_STEPS)
 def test_a_step_that_takes_time_says_what_to_wait_for(name: str) -> None:
     """A statement about where a message is would stop being true before the step ends."""
     player = Player(name)
@@ -71,6 +72,15 @@ def test_a_step_that_takes_time_says_what_to_wait_for(name: str) -> None:
         player.press(step.press)
         if (recipe := player.state["recipe"]) is not None and recipe["press"] is None:
             assert re.fullmatch(r"(Follow|Wait|Watch) [^.]+\.", recipe["says"])
+
+
+@pytest.mark.parametrize("name", WITH_STEPS)
+def test_the_servers_own_buttons_play_a_recipe(name: str) -> None:
+    player = Player(name)
+    for _ in VARIANTS[name].steps:
+        player.take_step()
+    player.wait_until(lambda: player.run.next_step() is None)
+    assert player.state["result"]["kind"] == VARIANTS[name].result
 
 
 @pytest.mark.parametrize("broker", "ABC")
@@ -105,7 +115,7 @@ def test_kafkas_clients_keep_their_names_while_they_keep_their_jobs(
 
 
 def test_two_presses_are_enough_in_the_textbook() -> None:
-    assert [len(recipe.variants["textbook"].steps) for recipe in RECIPES[:2]] == [2, 2]
+    assert {len(VARIANTS[f"try-{name}-textbook"].steps) for name in ("lose-a-write", "read-the-past")} == {2}
     assert all(system in SYSTEMS for recipe in RECIPES for system in recipe.variants)
 
 

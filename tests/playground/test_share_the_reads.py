@@ -13,7 +13,7 @@ SPREAD = "set reads round-robin"
 
 
 def story(*lines, system="textbook", seconds=4):
-    return play(playground(system), *story_commands(), *lines, seconds=seconds)
+    return play(playground(system), *story_commands(system), *lines, seconds=seconds)
 
 
 def demand(run):

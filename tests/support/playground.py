@@ -83,6 +83,11 @@ class Player:
             "heal": ["heal"],
         }[verb])  # fmt: skip
 
+    def take_step(self) -> None:
+        """Wait for the button that the server offers next, and press it."""
+        self.wait_until(lambda: (self.run.next_step() or {}).get("action"))
+        self.give(*self.run.next_step()["action"]["commands"])
+
     def cure(self) -> CureFrame:
         """Return what the card offers for the result that it shows."""
         found = finish(self.rooms.cure("visitor", self.state["result"]["id"]))

@@ -168,7 +168,7 @@ class Visit:
         cluster, settings = SETUPS[name]
         run = new_run(cluster, seed, **settings, **({"shards": 3} if "shards" in extras else {}))
         if "traffic" in extras:
-            for line in story_commands():
+            for line in story_commands(run.system.name):
                 run.command(line.replace("reads leader", "reads round-robin"))
         run.advance(run.now_us + SETTLING_US_MIN)
         return cls(setup, run, _seen=run.event_count)

@@ -10,7 +10,7 @@ from tests.support.traffic import play, playground, story_commands
 
 
 def shared(system, script):
-    run = play(playground(system), *story_commands(), "set reads round-robin", seconds=1)
+    run = play(playground(system), *story_commands(system), "set reads round-robin", seconds=1)
     for line in script.split("; "):
         play(run, seconds=float(line)) if line[0].isdigit() else run.command(line)
     return run

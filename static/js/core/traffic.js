@@ -1,6 +1,5 @@
 /** The server's measurements of heavy traffic, in the words that the diagram, the charts and the tables share. */
 import { capital, duration, number } from "./phrases.js";
-import { skinOf } from "./vocabulary.js";
 
 export const KINDS = /** @type {const} */ (["write", "read"]);
 
@@ -14,47 +13,14 @@ export const FAST = [
 ];
 /** Keys for traffic that should spread evenly over the shards. */
 export const MANY_KEYS = 300;
-/**
- * Return the settings for heavy traffic. The capacity comes first, because stopping restores what came before it.
- * @param {number} capacity
- * @param {number} queue
- */
-const limitedTo = (capacity, queue) => [
-  `set capacity ${capacity}/s`,
-  `set queue ${queue}`,
-  ...FAST,
-  "set send-delay 0ms",
-  `set keys ${MANY_KEYS}`,
-  "set fair-queue on",
-  "set backup-lag 40",
-];
-/** Writes a second that are too many for one leader and for two, but not for three. */
-export const OVERLOAD = { rate: 120, settings: limitedTo(50, 20) };
-/** Starts traffic that's twice too much for the leader, but fits on three nodes. */
-export const SHARE_THE_READS = [
-  ...limitedTo(20, 8),
-  "set healthy-reads on",
-  "set reads leader",
-  "set arrivals regular",
-  "load writes 4/s by 2",
-  "load reads 36/s by 2",
-];
 
-/** Return whether a cluster can take that traffic as it is: three healthy nodes, with room for a fourth. @param {ClusterState} state */
-export function canShareReads(state) {
-  const { nodes, clients, links, leaders, settings, next_node, regions } = state;
-  return (
-    Object.values(nodes).filter(({ state }) => state === "up").length === 3 &&
-    next_node === "D" &&
-    leaders.length === 1 &&
-    leaders[0] !== null &&
-    "2" in clients &&
-    Object.values(clients).every(({ load }) => !load.write && !load.read) &&
-    Object.values(links).every(({ cut, loss_percent }) => !cut && !loss_percent) &&
-    !skinOf(state)?.fetches &&
-    (settings.program ?? "none") === "none" &&
-    !regions
-  );
+/** Return whether the traffic's next step leads the page. @param {ClusterState | null} state */
+export const isGuided = (state) => Boolean(state?.traffic?.restore.length || state?.traffic?.demand?.story);
+
+/** Return whether a next step is on its way. @param {DemandState | null | undefined} demand */
+export function isMeasuring(demand) {
+  if (!demand || demand.guide?.is_last) return false;
+  return Boolean(demand.guide?.is_waiting) || (demand.served === null && !demand.cause);
 }
 
 /** Return the commands that stop all traffic, and restore the settings from before it. @param {ClusterState | null} state */

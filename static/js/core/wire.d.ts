@@ -1103,14 +1103,20 @@ interface OfferState {
   note?: string;
 }
 
-/** The card's words and main button: a cause and its remedy, or a step of *Share the reads*. */
+/** The card's words and main button: a cause and its remedy, or a step of a recipe. */
 interface GuideState {
   says: string;
   action: OfferState | null;
+  /** True if the next step only takes time. */
+  is_waiting?: boolean;
+  /** True at the end of *Sync or async?*. */
+  is_last?: boolean;
 }
 
 /** The background traffic that the clients were asked to send, and how much of it gets through. */
 interface DemandState {
+  /** The title of *Sync or async?*, if it started this traffic. */
+  story?: string;
   /** Requests a second. */
   offered: number;
   /** Requests a second that were answered or `stored`; `None` just after a change. */

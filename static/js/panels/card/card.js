@@ -1,23 +1,25 @@
 /** The card beside the diagram: what to try, the step that's next, and then what happened. */
 import { byId, setText } from "../../core/dom.js";
 import { kept } from "../../core/kept.js";
+import { setupInPlace } from "../../core/recipes.js";
 import { programOf } from "../../core/state.js";
+import { isGuided } from "../../core/traffic.js";
 import { whenReady } from "../../links/opening.js";
 import { editLogs } from "../controls/logs-dialog.js";
 import { chooseScenario, Progress } from "../controls/scenarios.js";
 import { GivenCard } from "./given-logs.js";
-import { LoadCard, shareReads, startOverload } from "./overload.js";
+import { take } from "./offers.js";
+import { LoadCard } from "./overload.js";
 import { PreviewCard } from "./preview.js";
 import { Result } from "./result.js";
 
 const CLOSED = "card-closed";
-const SHARE = "share-the-reads";
 
 /** Return what tells a result from others, also after an undo. @param {ResultState | null | undefined} result */
 const keyOf = (result) => (result ? `${result.id}@${result.at_us}` : "");
 
 const listItems = () =>
-  /** @type {HTMLElement[]} */ ([...document.querySelectorAll("#tries [data-recipe], #overload, #own-logs")]);
+  /** @type {HTMLElement[]} */ ([...document.querySelectorAll("#tries [data-recipe], #own-logs")]);
 
 export class Card {
   #items = listItems();
@@ -53,11 +55,12 @@ export class Card {
     press("close-card", () => this.#setOpen(false, byId("open-card")));
     press("open-card", () => this.#setOpen(true, byId("close-card")));
     this.#setOpen(kept.get(CLOSED) !== "yes");
-    if (location.hash === `#${SHARE}`)
+    const linked = location.hash.slice(1);
+    if (this.#items.some(({ dataset }) => dataset.recipe === linked))
       void whenReady(page).then(() => {
         history.replaceState(null, "", location.pathname + location.search); // A reload mustn't start again.
         this.#setOpen(true);
-        return this.#start(SHARE);
+        return this.#start(linked);
       });
   }
 
@@ -75,14 +78,14 @@ export class Card {
     focused?.focus();
   }
 
-  /** Set up a recipe, or the overload if there's none. @param {string | undefined} recipe */
-  async #start(recipe) {
+  /** Set up a recipe. */
+  async #start(recipe = "") {
     const { page } = this;
     const systems = systemsOf(this.#items.find(({ dataset }) => dataset.recipe === recipe));
     const system = systems.includes(this.#system) ? this.#system : systems[0];
-    if (recipe === undefined) return startOverload(page, system);
-    if (recipe === SHARE) return shareReads(page, system);
-    await page.restart({ scenario: `try-${recipe}-${system}` });
+    const commands = setupInPlace(page.store, recipe);
+    if (commands) await take(page, { settings: null, commands });
+    else await page.restart({ scenario: `try-${recipe}-${system}` });
   }
 
   /** @param {HTMLElement[]} items @param {HTMLElement} button */
@@ -107,11 +110,12 @@ export class Card {
     const hadFocus = byId("card").contains(document.activeElement);
     const recipe = whole.recipe ?? null;
     const isOld = hasPreview && (whole.result?.at_us ?? 0) < preview.from_us;
-    // A near miss would push the traffic's next step out of sight.
-    const isAside = !whole.result?.is_broken && Boolean(whole.traffic?.restore.length);
+    // A story tells of its own losses, and a near miss would only distract from the traffic's next step.
+    const demand = whole.traffic?.demand;
+    const isAside = isGuided(whole) && (!whole.result?.is_broken || Boolean(demand?.story));
     const hasResult =
       recipe === null && !isOld && !isAside && !["", this.#dismissed].includes(keyOf(whole.result));
-    const hasLoad = recipe === null && Boolean(whole.traffic?.demand ?? whole.traffic?.restore.length);
+    const hasLoad = recipe === null && (Boolean(demand) || isGuided(whole));
     // A script without expectations only gives commands, so it has nothing left to tell once they're given.
     const isTelling = script?.lines.some(({ text, done }) => !done || text.startsWith("expect ")) ?? false;
     this.#show("result", hasResult, () => new Result(this.page, (id) => this.#start(id)));
@@ -122,6 +126,11 @@ export class Card {
       () => new PreviewCard(this.page, () => this.#dismiss()),
     );
     this.#show("load", hasLoad, () => new LoadCard(this.page));
+    if (hasLoad) {
+      // Nothing may push the traffic's next step out of sight.
+      const [{ root }, next] = [this.#parts.load, byId(isGuided(whole) ? "result" : "tries")];
+      if (root.nextElementSibling !== next) next.before(root);
+    }
     this.#show("given", "given" in whole, () => new GivenCard(this.page));
     this.#show("script", isTelling && !hasPreview, () => new Progress(this.page), script !== null);
     this.#drawRecipe(recipe);
@@ -169,7 +178,9 @@ export class Card {
   /** @param {RecipeState | null} recipe */
   #drawRecipe(recipe) {
     setHidden(byId("recipe"), recipe === null);
-    const button = recipe?.press ? document.querySelector(`[data-verb=${recipe.press}]`) : null;
+    const isAtEnd = this.page.store.whole?.traffic?.demand?.guide?.is_last;
+    const onward = isAtEnd ? document.getElementById("every-mode") : null;
+    const button = recipe?.press ? document.querySelector(`[data-verb=${recipe.press}]`) : onward;
     if (button !== this.#pointed) {
       this.#pointed?.removeAttribute("data-pointed");
       (this.#pointed = button)?.setAttribute("data-pointed", "");

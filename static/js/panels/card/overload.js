@@ -2,45 +2,19 @@
 import { address } from "../../core/connection.js";
 import { announce } from "../../core/announcer.js";
 import { make, makeButton, setText } from "../../core/dom.js";
-import { CALM } from "../../core/store.js";
 import { countedAs } from "../../core/vocabulary.js";
-import { canShareReads, OVERLOAD, perSecond, SHARE_THE_READS, stopCommands } from "../../core/traffic.js";
+import { isMeasuring, perSecond, stopCommands } from "../../core/traffic.js";
 import { makeOfferButton, take } from "./offers.js";
 
 const ROWS_MAX = 5;
 /** Holds the main button's place, and so the focus, until there's a next step. @type {OfferState} */
 const MEASURING = { label: "Measuring…", commands: [], settings: null, refusal: "" };
 
-/**
- * Start a calm cluster.
- * @param {Page} page
- * @param {string} system
- */
-const startCalm = (page, system) =>
-  page.restart({ scenario: CALM, settings: system === "textbook" ? {} : { system } });
-
-/** Start a run in which the leader gets more writes than it can handle. @param {Page} page @param {string} system */
-export async function startOverload(page, system) {
-  const commands = [...OVERLOAD.settings, `load writes ${OVERLOAD.rate}/s by 2`];
-  if (await startCalm(page, system)) await take(page, { settings: null, commands });
-}
-
-/**
- * Send the leader too many reads: in the visitor's own cluster if it's fit for that, or else in a new one.
- * @param {Page} page
- * @param {string} system
- */
-export async function shareReads(page, system) {
-  const { whole, start } = page.store;
-  const isFit = start.scenario === CALM && whole?.run.system === system && canShareReads(whole);
-  if (isFit || (await startCalm(page, system)))
-    await take(page, { settings: null, commands: SHARE_THE_READS });
-}
-
 export class LoadCard {
   /** The setups that have been measured, oldest first, by their description. @type {Map<string, ReturnType<typeof makeRow>>} */
   #rows = new Map();
   #run = -1;
+  #announced = "";
   /** The rate at which the rows were measured. */
   #offered = 0;
   /** True from an offer that starts a new run until that run has traffic: its rows belong with the others. */
@@ -81,10 +55,9 @@ export class LoadCard {
     const demand = whole.traffic?.demand ?? null;
     const hasShards = Number(whole.settings.shards) > 1;
     const hasReads = Object.values(whole.clients).some(({ load }) => load.read);
-    setText(
-      this.title,
-      !whole.settings.capacity || !demand ? "Traffic" : `Share the ${hasReads ? "reads" : "writes"}`,
-    );
+    const title =
+      !whole.settings.capacity || !demand ? "Traffic" : `Share the ${hasReads ? "reads" : "writes"}`;
+    setText(this.title, demand?.story ?? title);
     this.#drawWords(whole, demand);
     this.#drawOffers(demand, hasShards);
     // With one shard, the picture has the figure.
@@ -105,8 +78,11 @@ export class LoadCard {
     if (demand === null) return setText(this.says, "No requests are being sent.");
     const { guide } = demand;
     const hint = shards.length > 1 ? "" : "Watch the columns, or turn the dials above them.";
-    const words = guide?.says ?? hint;
-    if (guide?.action && words !== this.says.textContent) announce(words);
+    const words = guide?.is_last ? `${guide.says} Now play this run in every mode.` : (guide?.says ?? hint);
+    // A step's figures keep changing, so it's announced only once.
+    const step = guide?.is_last ? "last" : guide?.action?.label;
+    if (step && step !== this.#announced) announce(words);
+    this.#announced = step ?? "";
     setText(this.says, words);
   }
 
@@ -142,7 +118,7 @@ export class LoadCard {
       : "Press Play to measure this first.";
     // A hot key only shows something where there are shards to defeat.
     const isFine = hasShards && served !== null && !cause;
-    const next = guide?.action ?? (served === null && !cause ? MEASURING : isFine ? keys : null);
+    const next = guide?.action ?? (isMeasuring(demand) ? MEASURING : isFine ? keys : null);
     const other = isFine ? offers.find(({ label, refusal }) => label !== next?.label && !refusal) : null;
     this.buttons[0].show(next, next === MEASURING ? wait : "");
     this.buttons[1].show(other ?? null);

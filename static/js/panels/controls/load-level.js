@@ -1,13 +1,14 @@
 /** The choice of background load: off, gentle, busy or too much. */
 import { byId, setText } from "../../core/dom.js";
 import { capital, withArticle } from "../../core/phrases.js";
+import { TRAFFIC_RECIPES } from "../../core/recipes.js";
 import { wordsOf } from "../../core/vocabulary.js";
-import { KINDS, MANY_KEYS, OVERLOAD, stopCommands } from "../../core/traffic.js";
+import { KINDS, MANY_KEYS, stopCommands } from "../../core/traffic.js";
 
 /** The key of light traffic in one shard, so that the visitor's own keys stay untouched. */
 export const LOAD_KEY = "y";
-/** Writes and reads a second, each. */
-const RATES = { gentle: 0.5, busy: 8 };
+/** Writes and reads a second, each. An overload has only writes. */
+const RATES = { gentle: 0.5, busy: 8, overload: 120 };
 /** The capacity at which busy traffic takes most of a leader's time. */
 const BUSY_CAPACITY = 20;
 
@@ -20,8 +21,11 @@ export function loadCommands(state, level) {
   const ifFree = (/** @type {string[]} */ lines) => (isFree ? lines : []);
   // Background traffic uses the last client, and leaves the others to the visitor.
   const client = Object.keys(clients).at(-1);
-  if (level === "overload")
-    return [...ifFree(OVERLOAD.settings), "load stop", `load writes ${OVERLOAD.rate}/s by ${client}`];
+  if (level === "overload") {
+    const setup = isFree ? TRAFFIC_RECIPES["overload-the-leader"].setups.textbook : [];
+    const limits = setup.filter((line) => line.startsWith("set "));
+    return [...limits, "load stop", `load writes ${RATES.overload}/s by ${client}`];
+  }
   const isBusy = level === "busy";
   const isSpread = isBusy || settings.shards !== 1;
   // Without a capacity, no machine would ever look busy.

@@ -3,6 +3,7 @@ import { connect } from "../../core/connection.js";
 import { make, makeButton, replaceKeepingFocus, setText, isOpening } from "../../core/dom.js";
 import { Clock, Playback } from "../../core/playback.js";
 import { Store } from "../../core/store.js";
+import { isGuided } from "../../core/traffic.js";
 import { needsOf } from "../../diagram/legend/needs.js";
 import { sentenceOf } from "../../diagram/wording.js";
 import { offerDrag } from "../../panels/pictures/own-drag.js";
@@ -45,10 +46,12 @@ export class LiveScene {
   constructor(sheet, page, verbs = verbsOf, from = null, isWhatIf = false) {
     const { store } = this;
     this.sheet = sheet;
+    const restart = async (/** @type {string} */ scenario) =>
+      this.report(await this.connection.restart({ scenario }));
     this.verbs = () => {
       if (isWhatIf && from?.is_moment && from.until_ms === undefined)
         return foldForFigure(verbs(store, from.offers));
-      return verbs === verbsOf && !isWhatIf ? withTraffic(store, verbs(store)) : verbs(store);
+      return verbs === verbsOf && !isWhatIf ? withTraffic(store, verbs(store), restart) : verbs(store);
     };
     /** The picture to show unless the speaker chooses the other. */
     this.isSpaceTime = isWhatIf && from?.is_space_time === true;
@@ -179,10 +182,11 @@ export class LiveScene {
     if (slowed === undefined) this.#slowedAtMs = atMs;
     const isNews = atMs - this.#slowedAtMs < REFUSAL_MS;
     const trouble = (atMs < this.#trouble.untilMs && this.#trouble.says) || (isNews ? notice : "");
-    const demand = state?.traffic?.restore.length && !this.outcomes ? state.traffic.demand : null;
+    const demand = isGuided(state) && !this.outcomes ? state?.traffic?.demand : null;
     const news = demand?.guide?.says ?? (state?.summary?.is_aside ? demand?.says : null);
     const between = { text: news ?? (state?.summary ? sentenceOf(state.summary) : ""), tone: "info" };
-    const said = state && !this.outcomes?.isShown ? captionOf(state, timeUs) : null;
+    const isTold = demand?.story && demand.guide && !demand.guide.is_waiting;
+    const said = state && !isTold && !this.outcomes?.isShown ? captionOf(state, timeUs) : null;
     const caption = hold ? { text: hold.says, tone: "info" } : said;
     const { text, tone } = trouble ? { text: trouble, tone: "bad" } : (caption ?? between);
     setText(this.#caption, text);

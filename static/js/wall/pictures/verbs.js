@@ -1,6 +1,7 @@
 /** The few verbs of a live cluster on the wall. */
+import { setupInPlace, TRAFFIC_RECIPES } from "../../core/recipes.js";
 import { programOf } from "../../core/state.js";
-import { canShareReads, SHARE_THE_READS, stopCommands } from "../../core/traffic.js";
+import { isGuided, isMeasuring, stopCommands } from "../../core/traffic.js";
 import { skinOf, wordsOf } from "../../core/vocabulary.js";
 import { linkActions } from "../../panels/menus/menus.js";
 import { actionsOf, isolationCommands } from "../../panels/menus/node-actions.js";
@@ -10,7 +11,6 @@ import { actingLeadersOf, isCut, leadersOf, neededRepairs, promotions } from "..
 /** @import { Store } from "../../core/store.js" */
 
 const KEY = "x";
-const READ = `Read ${KEY}`;
 const REPLICATIONS = ["async", "semi-sync", "quorum", "sync"];
 
 /**
@@ -36,7 +36,7 @@ export function verbsOf(store, offers) {
     ...(move ? [move] : []),
     ...(move?.skip ? [{ ...sends("Skip that", move.skip), kind: "skip", isEarly: move.isEarly }] : []),
     sends(`Write ${KEY}=${value}`, `write ${KEY} ${value}`),
-    { label: READ, more: reads },
+    { label: `Read ${KEY}`, more: reads },
   ];
   const kill = (/** @type {string} */ label, /** @type {string} */ node) =>
     /** @type {Action} */ ({ ...sends(label, `kill ${node}`), tone: "danger" });
@@ -84,22 +84,28 @@ export function verbsOf(store, offers) {
 }
 
 /**
- * Add *Share the reads* to a playground's reads. While it runs, its next step leads, and the rarer verbs fold away.
+ * Add the recipes with traffic to a playground's verbs. While one runs, its next step leads, and the rarer verbs fold away.
  * @param {Store} store
  * @param {Action[]} verbs
+ * @param {(scenario: string) => void} restart
  * @returns {Action[]}
  */
-export function withTraffic({ whole }, verbs) {
+export function withTraffic(store, verbs, restart) {
+  const { whole } = store;
   if (whole === null) return verbs;
-  if (!whole.traffic?.restore.length) {
-    const start = canShareReads(whole) ? [{ label: "Share the reads", commands: SHARE_THE_READS }] : [];
-    return verbs.map((verb) =>
-      verb.label === READ ? { ...verb, more: [...(verb.more ?? []), ...start] } : verb,
-    );
+  if (!isGuided(whole)) {
+    const system = programOf(whole) || whole.run.system;
+    const more = Object.entries(TRAFFIC_RECIPES)
+      .filter(([, { setups }]) => system in setups)
+      .map(([id, { title: label }]) => {
+        const commands = setupInPlace(store, id);
+        return commands ? { label, commands } : { label, run: () => restart(`try-${id}-${system}`) };
+      });
+    return more.length > 0 ? [...verbs, { label: "Try…", more }] : verbs;
   }
-  const { guide, remedy, served } = whole.traffic.demand ?? {};
-  const next = guide ? guide.action : remedy;
-  const waiting = served === null ? [{ label: "Measuring…", isEarly: true }] : [];
+  const demand = whole.traffic?.demand;
+  const next = demand?.guide ? demand.guide.action : demand?.remedy;
+  const waiting = isMeasuring(demand) ? [{ label: "Measuring…", isEarly: true }] : [];
   const steps = next && !next.settings ? [{ label: next.label, commands: next.commands }] : waiting;
   return [
     ...steps.map((step) => ({ ...step, kind: "move" })),

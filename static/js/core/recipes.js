@@ -1,0 +1,33 @@
+/** Starts the server's recipes, in the playground and on the wall. */
+import { CALM } from "./store.js";
+import { skinOf } from "./vocabulary.js";
+
+/** @typedef {{ title: string, keeps_cluster: boolean, setups: Record<string, string[]> }} TrafficRecipe */
+
+/** The recipes that send traffic, by id. @type {Record<string, TrafficRecipe>} */
+export const TRAFFIC_RECIPES = JSON.parse(
+  globalThis.document?.getElementById("traffic-recipes")?.textContent ?? "{}",
+);
+
+/**
+ * Return the commands that start a recipe in the visitor's own cluster, or null if it needs a new one.
+ * That takes three healthy nodes, with room for a fourth.
+ * @param {Page["store"]} store
+ * @param {string} id
+ */
+export function setupInPlace({ whole, start }, id) {
+  if (!whole || start.scenario !== CALM || !TRAFFIC_RECIPES[id]?.keeps_cluster) return null;
+  const { nodes, clients, links, leaders, settings, next_node, regions, run } = whole;
+  const isFit =
+    Object.values(nodes).filter(({ state }) => state === "up").length === 3 &&
+    next_node === "D" &&
+    leaders.length === 1 &&
+    leaders[0] !== null &&
+    "2" in clients &&
+    Object.values(clients).every(({ load }) => !load.write && !load.read) &&
+    Object.values(links).every(({ cut, loss_percent }) => !cut && !loss_percent) &&
+    !skinOf(whole)?.fetches &&
+    (settings.program ?? "none") === "none" &&
+    !regions;
+  return isFit ? (TRAFFIC_RECIPES[id].setups[run.system] ?? null) : null;
+}
