@@ -2,12 +2,12 @@
 
 quick:
   title: 15 minutes
-  about: Why we keep copies, why one of them leads, and how to lose nothing when that one dies.
-  lessons: [one-writer, failover]
+  about: One shop, from one node to shards.
+  lessons: [whole-pattern]
 pattern:
   title: One hour
-  about: One leader, sync and async, lag, failover, scaling reads, and shards.
-  lessons: [one-writer, what-ok-promises, lag, failover, scaling-reads, sharding]
+  about: The whole pattern, then sync and async, lag, failover and shards.
+  lessons: [whole-pattern, what-ok-promises, lag, failover, sharding]
 # Links and browsers know this path as `hour`.
 hour:
   title: Failures

@@ -671,7 +671,7 @@ class TrafficState(TypedDict):
     work: dict[str, dict[str, float]]
     """By node and kind: the writes that it logged or applied and the reads that it answered, per second."""
     lost: dict[str, int]
-    """The acknowledged writes that have been lost, by the node that said OK."""
+    """The acknowledged writes that were lost under traffic, by the node that said OK."""
     demand: DemandState | None
     """`None` while there's no background traffic."""
     restore: list[str]

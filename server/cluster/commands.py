@@ -314,6 +314,9 @@ class MoveShard(Command):
 class AddShard(Command):
     """`add shard`: add a shard, and new nodes to hold it."""
 
+    is_equal: bool = False
+    """True if nodes that joined after the run began count towards the replication factor."""
+
 
 @dataclass(frozen=True, slots=True)
 class Rebalance(Command):

@@ -28,6 +28,9 @@ NAMES = {"lesson": "lessons", "interview": "questions", "challenge": "challenges
 """The name that templates and JSON data use for the list of each kind."""
 Entry = TypeVar("Entry", bound=Lesson | Outline)
 
+OVERVIEW = "whole-pattern"
+"""It comes before lesson 1, so that the numbers in people's course notes stay right."""
+
 
 def summary(lesson: Lesson) -> dict[str, Any]:
     """Return a lesson's entry in the index."""
@@ -96,8 +99,8 @@ def lesson_page(library: Library, lesson: Lesson, step: str, language: str | Non
         "lesson": document(library, lesson, language=language),
         "plan": page_plan(library.translated(lesson, language)),
         "step": step if lesson.step(step) is not None else None,
-        "place": ids.index(lesson.id) + 1 if ids else 1,
-        "count": len(ids),
+        "place": ids.index(lesson.id) + 1 - ids.count(OVERVIEW) if ids else 1,
+        "count": len(ids) - ids.count(OVERVIEW),
         "course": course,
         "practice": set_of(lesson.id) if lesson.kind == "practice" else None,
         "practice_kinds": kinds_taught_by(lesson.id) if lesson.kind == "lesson" else [],

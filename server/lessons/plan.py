@@ -46,6 +46,11 @@ class StepPlan:
         is_after_try = previous is not None and previous.premise in previous.sentences
         self.needs_new_run: bool = scene.is_fresh or scene.is_still or is_after_try
         """True if it can't begin at whatever moment the learner leaves the step before it."""
+        self.follows_still: bool = (
+            previous is not None and previous.scene.is_still and previous.step.task is None
+            and not (scene.is_fresh or is_after_try or self.premise)
+        )  # fmt: skip
+        """True if it can still go on in a run that rests where the step before it ends."""
         is_waiting = any(block.pauses for block in step.blocks)
         self.is_paused = scene.is_still or (step.task is None if lesson.kind == "interview" else is_waiting)
         """True if a page opens it with time paused. Only a still scene also fixes the moment."""

@@ -127,7 +127,7 @@ class LessonPosition:
             )
 
     def can_go_on(self, step: Step, *, may_pass: bool = False) -> bool:
-        """Return whether a step can begin in this run: it's the next one, and needs no moment of its own."""
+        """Return whether a step can begin in this run: it's the next one, and the moment suits it."""
         steps = self.session.lesson.steps
         ahead = list(steps[steps.index(self.session.step) + 1 :])
         if may_pass and step in ahead:
@@ -136,7 +136,9 @@ class LessonPosition:
             is_needed = any(each is step or plan[step.id] in plan[each.id].earlier for each in acting)
             ahead = [each for each in ahead if each is step or (is_needed and each in acting)]
         is_next = bool(ahead) and ahead[0] is step
-        return is_next and not self.session.lesson.plan[step.id].needs_new_run and self.session.is_home
+        own = self.session.lesson.plan[step.id]
+        is_at_end = own.follows_still and not self.is_touched and self.now_us == self.session.rested_us
+        return is_next and (is_at_end or not own.needs_new_run) and self.session.is_home
 
     def has_happened(self) -> bool:
         """Return whether the goal and all experiments that the next step builds on have happened in this run.

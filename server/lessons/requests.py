@@ -217,8 +217,8 @@ def _run(run: LessonPosition, name: str) -> Plan:
         return Plan(line=LESSON_LINE + act.command)
     left_by = session.plan.cluster_left_by(name)
     if left_by is not None:
-        which = f"“{left_by.text}”" if left_by.text else "the experiment above"
-        raise CommandRefused(f"The cluster has changed since you ran {which}. Run it again first.")
+        start = start_of(session.lesson, session.step, run.memory, f"{END}run:{left_by.id}")
+        return Plan(start, LESSON_LINE + act.command, session.plan.scene.speed)
     return _fresh(run, act)
 
 

@@ -201,6 +201,7 @@ def document(session: Session) -> dict[str, Any]:
             "lines": [{"text": line.text, "done": place < act.done} for place, line in enumerate(act.lines)],
         },
         "stopped": session.stopped,
+        "played_us": session.played_us,
         "place": session.place,
         "has_played": _has_played(session),
         "challenge": _challenge(session),

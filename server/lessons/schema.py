@@ -163,6 +163,8 @@ class LessonState(TypedDict):
     hints: list[str]
     hints_left: int
     playing: LessonPlaying | None
+    played_us: int | None
+    """When the last thing that this step has played began."""
     stopped: str | None
     place: str | None
     """The kind of run, if it isn't the step's own: `show:bet.none`, `run:crash`, `item:order`, `explore`."""

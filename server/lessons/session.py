@@ -121,6 +121,10 @@ class Session:
         """Why the last experiment stopped early, if it did."""
         self.played: list[str] = []
         """Experiments begun in this run."""
+        self.played_us: int | None = None
+        """When this step's last experiment, solution or sentence began in this run."""
+        self.rested_us = 0
+        """When the step began, or its last act ended."""
         self._gauges: list[Gauge] = []
         self._task_gauges: list[Gauge] = []
         self.replays = {
@@ -192,6 +196,7 @@ class Session:
         """Begin a step: its goal counts from now on."""
         self.step, self.act, self.stopped = step, None, None
         self.commands, self.score, self.is_shown = 0, None, False
+        self.rested_us, self.played_us = facts.now_us, None
         task = step.task if self.is_home else None
         self.task = None if task is None else TaskWatch(task, facts.now_us)
         self._task_gauges = self._gauges_of(f"do:{step.id}", facts) if task is not None else []
@@ -243,7 +248,7 @@ class Session:
 
     def begin(self, act: Act, facts: Facts) -> None:
         """Start playing something; if it's an experiment, start measuring."""
-        self.act, self.stopped = act, None
+        self.act, self.stopped, self.played_us = act, None, facts.now_us
         if act.kind == "run":
             self.played.append(act.name)
         elif act.kind == "show":
@@ -280,6 +285,7 @@ class Session:
         """Finish the current act; `stopped` says why, if it stopped early."""
         act, self.act, self.stopped = self.act, None, stopped
         assert act is not None
+        self.rested_us = facts.now_us
         self.results += not self.is_solving
         if stopped is None and act.kind == "run":
             self._record(f"run:{act.name}", self._gauges, facts)

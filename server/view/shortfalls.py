@@ -112,14 +112,21 @@ def _bring_leader_back(account: Account, shard: int) -> OfferState | None:
     if any(return_commands(account, each) is None for each in nodes):
         return None
     remedy = repair(account, nodes)
-    if remedy and account.rules.chooser != "manual" and _has_uncopied_ok(account, last, shard):
+    # Another shard may lose its leader for the same reason.
+    shards = account.leadership.newest
+    if (
+        remedy
+        and account.rules.chooser != "manual"
+        and any(_has_uncopied_ok(account, each) for each in shards)
+    ):
         remedy["label"] += ", which may lose writes"
     return remedy
 
 
-def _has_uncopied_ok(account: Account, leader: str, shard: int) -> bool:
+def _has_uncopied_ok(account: Account, shard: int) -> bool:
     """Return whether a node could take over without a leader's newest acknowledged write."""
-    records = reversed(account.replica(leader, shard).log.values()) if leader else ()
+    leader, _ = account.leadership.newest[shard]
+    records = reversed(account.replica(leader, shard).log.values())
     writes = (account.operations.get(each.entry.operation or 0) for each in records)
     newest = next((each for each in writes if each and each.is_acknowledged), None)
     electors = account.votes_needed(shard) if account.rules.chooser == "election" else 1

@@ -98,7 +98,8 @@ class Meter:
         for number in finding.operations:
             if number in self._lost:
                 lost[self._lost.pop(number)] -= 1
-            if number in self._judges.lost and (life := self._judges.life(number)) and life.confirmed_by:
+            life = self._judges.life(number) if traffic["demand"] and number in self._judges.lost else None
+            if life is not None and life.confirmed_by:
                 self._lost[number] = life.confirmed_by
                 lost[life.confirmed_by] += 1
         return [self._projection.amend(["traffic", "lost"], dict(+lost))]

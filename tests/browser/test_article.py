@@ -85,7 +85,7 @@ def test_the_reason_is_in_view_and_the_result_comes_back(page: Page, width: int,
         expect(learner.step).to_have_attribute("data-step", "roles")
         expect(page.locator("#diagram .node.leader .letter")).to_have_text("C")
         expect(learner.step.locator(".prose").first).to_be_visible()
-    page.get_by_role("button", name="Show me why").click()
+    page.get_by_role("button", name="Watch it happen").click()
     expect(page.locator("body[data-film]")).to_be_attached()
 
 

@@ -68,7 +68,7 @@ def test_a_lesson(student: Listener, server: Server) -> None:
     assert "gate=4" not in run  # That's the set-up.
     student.go_to("Explain why")
     student.press("Return", "Our answer")
-    student.go_to("Show me why", "shift+Tab")
+    student.go_to("Watch it happen", "shift+Tab")
     student.press("Return", "gate=9")
     student.window.see("body:not([data-film])")
     student.open(f"{server.url.rstrip('/')}/lessons/one-writer?step=roles", "maintenance")

@@ -74,20 +74,20 @@ def test_the_verdict_repeats_the_option_and_points_at_its_proof(page: Page, numb
 
 
 def test_a_wrong_answer_is_explained_and_can_be_replayed(page: Page) -> None:
-    """*Show me why* replays the decisive part of the run."""
+    """*Watch it happen* replays the decisive part of the run."""
     place_bet(page, 2)
     expect(page.locator(".outcome .belief")).to_have_text(as_shown(WRONG.text))
     expect(page.locator(".outcome .says")).to_have_text(as_shown(WRONG.why))
     expect(page.locator(".outcome .label:has(+ .belief + .says)")).to_have_text("You said")
     end = page.locator("#time").text_content()
     hurry(page, "1")
-    page.get_by_role("button", name="Show me why").click()
+    page.get_by_role("button", name="Watch it happen").click()
     expect(page.locator("#time")).not_to_have_text(str(end))
     hurry(page)
     expect(page.locator("body[data-film]")).to_have_count(0, timeout=LONG_MS)
     expect(page.locator("#diagram .node.leader .letter")).to_have_text("B")
     expect(page.locator("#time")).to_have_text(str(end))
-    expect(page.get_by_role("button", name="Show me why")).to_be_visible()
+    expect(page.get_by_role("button", name="Watch it happen")).to_be_visible()
 
 
 def test_a_replay_holds_its_last_caption(page: Page) -> None:
@@ -98,7 +98,7 @@ def test_a_replay_holds_its_last_caption(page: Page) -> None:
       window.setTimeout = (act, ms) => (document.body.matches("[data-film]") && window.held.push(ms), later(act, ms));
       window.held = [];
     }""")
-    page.get_by_role("button", name="Show me why").click()
+    page.get_by_role("button", name="Watch it happen").click()
     expect(page.locator("body[data-film]")).to_be_attached()
     expect(page.locator("body[data-film]")).to_have_count(0, timeout=LONG_MS)
     assert any(2_000 < ms < 3_000 for ms in page.evaluate("window.held"))

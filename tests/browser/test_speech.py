@@ -32,8 +32,8 @@ def test_a_prediction_is_heard_from_its_premise_to_its_verdict(learner: Learner,
     hearing.once(step.locator(".outcome-title"), step.locator(".belief"), step.locator(".reflect .ask"))
     assert "gate=4 is on" not in hearing.heard
     page.keyboard.press("Tab")
-    expect(step.get_by_role("button", name="Show me why")).to_be_focused()
-    step.get_by_text("Why not the others?").press("Tab")
+    expect(step.get_by_role("button", name="Watch it happen")).to_be_focused()
+    page.keyboard.press("Tab")
     expect(step.get_by_role("textbox")).to_be_focused()
     hearing.forget()
     explain(page, "Only A takes writes.")

@@ -99,7 +99,10 @@ def check_offer(run):
     if not (offer := demand["guide"] and demand["guide"]["action"]):
         return
     # Just after writes have stopped, the window still has earlier ones.
-    before, lost = through_after(copy_of(run), 3 if demand["served"] is None else 0), run.judges.lost_count
+    left_alone, lost = copy_of(run), run.judges.lost_count
+    before = min(
+        through_after(left_alone, seconds) for seconds in [0] + [0.5] * 6 * (demand["served"] is None)
+    )
     copy = play(Run(settings=offer["settings"]) if offer["settings"] else copy_of(run), *offer["commands"])
     has_helped = offer != demand["remedy"]
     for _ in range(12):

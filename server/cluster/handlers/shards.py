@@ -38,7 +38,7 @@ def rebalance(simulation: Simulation, command: commands.Rebalance) -> None:
 
 def add_shard(simulation: Simulation, command: commands.AddShard) -> None:
     """Add a shard, and as many machines as it needs to have its own."""
-    changes, names = plan_shard(simulation)
+    changes, names = plan_shard(simulation, command.is_equal)
     simulation.accept(command)
     after = simulation.settings.with_values(changes)
     # The replication factor comes first: without it, a new machine would copy every shard.
@@ -49,16 +49,17 @@ def add_shard(simulation: Simulation, command: commands.AddShard) -> None:
     use_settings(simulation, after, ["shards"])
 
 
-def plan_shard(simulation: Simulation) -> tuple[dict[str, str | int | bool], str]:
+def plan_shard(simulation: Simulation, is_equal: bool = False) -> tuple[dict[str, str | int | bool], str]:
     """Return the settings that `add shard` would change, and the letters of the machines it would add.
 
     Raises `CommandRefused`."""
     settings = simulation.settings
     if settings.shards == LIMITS.shards_max:
         refuse(f"A cluster has at most {LIMITS.shards_max} shards.")
-    factor = settings.replication_factor or min(len(simulation.nodes), settings.nodes)
+    nodes = max(len(simulation.nodes), settings.nodes) if is_equal else settings.nodes
+    factor = settings.replication_factor or min(len(simulation.nodes), nodes)
     wanted: dict[str, str | int | bool] = {
-        "replication-factor": factor, "placement": "even", "shards": settings.shards + 1,
+        "nodes": nodes, "replication-factor": factor, "placement": "even", "shards": settings.shards + 1,
     }  # fmt: skip
     after, names = settings.with_values(wanted), ""
     if after.shards > len(simulation.placements):  # Otherwise, a shard that was given up opens again.

@@ -22,6 +22,8 @@ SUBJECTS = (
     "clients",
     "slowness",
     "usage",
+    "writes",
+    "fire",
 )
 """The things that a run's state can't ask for, because only the text makes them matter."""
 VALUES_MAX = 2

@@ -1147,7 +1147,7 @@ interface TrafficState {
   refusals: Record<string, RefusalState>;
   /** By node and kind: the writes that it logged or applied and the reads that it answered, per second. */
   work: Record<string, Record<string, number>>;
-  /** The acknowledged writes that have been lost, by the node that said OK. */
+  /** The acknowledged writes that were lost under traffic, by the node that said OK. */
   lost: Record<string, number>;
   /** `None` while there's no background traffic. */
   demand: DemandState | null;
@@ -1974,6 +1974,8 @@ interface LessonState {
   hints: string[];
   hints_left: number;
   playing: LessonPlaying | null;
+  /** When the last thing that this step has played began. */
+  played_us: number | null;
   stopped: string | null;
   /** The kind of run, if it isn't the step's own: `show:bet.none`, `run:crash`, `item:order`, `explore`. */
   place: string | null;

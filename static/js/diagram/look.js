@@ -97,10 +97,11 @@ export const DEFAULT_LOOK = {
 const DETAILS = ["term", "timer", "commit", "replay", "address", "watermark", "positions"];
 
 /** Return the marks that a look leaves out. Heartbeats are about the timers that they reset. @param {Look} look */
-export function hiddenBy({ hides, unneeded, isGradual, topics }) {
+export function hiddenBy({ hides, unneeded, isGradual, topics, shows }) {
   const isKnown = (/** @type {string} */ topic) =>
     topics.includes(topic) || (topic === "timer" && topics.includes("heartbeat"));
-  return [...hides, ...(isGradual ? DETAILS : unneeded).filter((topic) => !isKnown(topic))];
+  const entries = shows.includes("writes") ? ["bookkeeping"] : [];
+  return [...hides, ...entries, ...(isGradual ? DETAILS : unneeded).filter((topic) => !isKnown(topic))];
 }
 
 /** Return the attributes for the style sheets; null removes one. @param {Look} look */

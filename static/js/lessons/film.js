@@ -33,32 +33,29 @@ export function offerSkip(page) {
  */
 export function offerReplay(page, proof) {
   const { store } = page;
-  /** The last film: its run and step, its start, and whether the server is still playing it. */
-  let film = { scene: "", startUs: 0, isLive: false };
+  const startUs = () => store.lesson?.played_us ?? 0;
   const playFrom = (/** @type {number} */ us) => {
-    if (!film.isLive) return void proof.replay({ start_us: us, end_us: store.nowUs });
+    if (!store.lesson?.playing) return void proof.replay({ start_us: us, end_us: store.nowUs });
     page.seek(us);
     page.play();
   };
-  const stepBack = () => {
+  const stepBack = async () => {
+    if (startUs() < store.earliestUs) await page.recall();
     const beforeUs = store.shownUs - 1;
     const cue = cueAt(store.stateAt(beforeUs)?.moment, beforeUs);
-    const us = cue?.from_us ?? beforeUs - STEP_SHARE * (store.nowUs - film.startUs);
-    playFrom(Math.max(film.startUs, store.earliestUs, Math.min(us, beforeUs)));
+    const us = cue?.from_us ?? beforeUs - STEP_SHARE * (store.nowUs - startUs());
+    playFrom(Math.max(startUs(), store.earliestUs, Math.min(us, beforeUs)));
     page.pause();
   };
   const buttons = make(
     "span",
     { id: "film-buttons", hidden: true },
     makeButton("Step back", stepBack, { id: "film-back", className: "transport" }),
-    makeButton("Replay", () => playFrom(film.startUs), { id: "film-replay", className: "transport" }),
+    makeButton("Replay", () => playFrom(startUs()), { id: "film-replay", className: "transport" }),
   );
   byId("play").before(buttons);
   store.subscribe(() => {
-    const [scene, isLive] = [`${store.run} ${store.lesson?.step}`, Boolean(store.lesson?.playing)];
-    if (isLive && (!film.isLive || scene !== film.scene)) film = { scene, startUs: store.nowUs, isLive };
-    film.isLive = isLive;
-    const isGone = scene !== film.scene;
+    const isGone = (store.lesson?.played_us ?? null) === null;
     if (buttons.hidden !== isGone) buttons.hidden = isGone;
   });
 }

@@ -177,7 +177,7 @@ export class Question {
         this.root.querySelectorAll(".option:has(.why:not([hidden]))").forEach(announceElement);
         this.root.querySelector(".why:not([hidden])")?.scrollIntoView({ block: "nearest" });
       };
-      const others = makeButton("Why not the others?", tellOthers, { className: "as-link" });
+      const others = makeButton("Why not the others?", tellOthers, { className: "as-link others" });
       children.push(others);
     }
     this.outcome.replaceChildren(...children);
@@ -224,7 +224,7 @@ export class Question {
       children.push(make("p.hint", "Try another answer."));
     const chosen = typeof answer === "string" ? result.options[answer] : undefined;
     if (replay !== undefined) {
-      const show = makeButton("Show me why", async () => {
+      const show = makeButton("Watch it happen", async () => {
         await this.replay(replay);
         // A phone hides the words during a replay.
         if (document.activeElement?.matches("body, #play")) show.focus({ preventScroll: true });
@@ -233,7 +233,7 @@ export class Question {
       children.push(show);
     } else if (right === false && chosen?.show) {
       const refute = () => void this.act({ action: "refute", question: this.id, option: String(answer) });
-      children.push(makeButton("Show me why", refute));
+      children.push(makeButton("Watch it happen", refute));
     }
     return children;
   }

@@ -1,6 +1,9 @@
 /** Marks what a text is about on a finished picture: the look's `targets`, `pointed` and `holders`. */
 import { clamp, Keyed, set, shape } from "../svg.js";
 
+const FLAME =
+  "M1,-16C3,-8 11,-5 11,4A11,11 0 0 1 -11,4C-11,0 -9,-4 -6,-7C-6,-4 -4,-2 -3,-2C-4,-8 -2,-13 1,-16Z";
+
 export class Focus {
   #hasMarks = false;
 
@@ -8,6 +11,7 @@ export class Focus {
   constructor(host, layer) {
     this.host = host;
     const group = shape("g", {}, layer);
+    this.flames = new Keyed(() => ({ root: shape("path", { class: "flame", d: FLAME }, group) }));
     this.ticks = new Keyed(() => {
       const root = shape("g", { class: "holder" }, group);
       shape("circle", { r: 12 }, root);
@@ -17,7 +21,7 @@ export class Focus {
   }
 
   /** @param {import("../look.js").Look} look @param {import("../layout/layout.js").Layout | null} layout */
-  draw({ targets, dims, pointed, holders }, layout) {
+  draw({ targets, dims, pointed, holders, shows }, layout) {
     // Most pictures have no marks, and looking at every figure would slow them down.
     const hadMarks = this.#hasMarks;
     this.#hasMarks = targets.length + holders.length > 0 || pointed !== null;
@@ -39,13 +43,12 @@ export class Focus {
     if (layout === null) return;
     const reach = layout.radius * 0.76;
     const scale = clamp(0.75, layout.radius / 42, 1.2).toFixed(2);
-    this.ticks.update(
-      holders.filter((node) => node in layout.nodes),
-      String,
-      ({ root }, node) => {
-        const { x, y } = layout.nodes[node];
-        set(root, { "data-node": node, transform: `translate(${x + reach},${y - reach}) scale(${scale})` });
-      },
-    );
+    const place = (/** @type {{ root: SVGElement }} */ { root }, /** @type {string} */ node) => {
+      const { x, y } = layout.nodes[node];
+      set(root, { "data-node": node, transform: `translate(${x + reach},${y - reach}) scale(${scale})` });
+    };
+    const isDrawn = (/** @type {string} */ node) => node in layout.nodes;
+    this.ticks.update(holders.filter(isDrawn), String, place);
+    this.flames.update(shows.includes("fire") ? nodes.filter(isDrawn) : [], String, place);
   }
 }

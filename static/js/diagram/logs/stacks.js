@@ -233,8 +233,10 @@ function drawLog(figure, node, { state, layout, rows }, space) {
   const column = drawBack(figure.back, layout, node, space);
   const end = Math.min(lastIndex(replica), rows[rows.length - 1].index);
   const drawn = rows.filter(({ index }) => index <= end).map(({ index }) => index);
-  const skipped =
-    hiddenBy(look).includes("bookkeeping") || rows.length <= 2 ? replica.log.filter(isBookkeeping) : [];
+  const skipsAll = hiddenBy(look).includes("bookkeeping") || rows.length <= 2;
+  const skipped = replica.log.filter(
+    (each) => isBookkeeping(each) && (skipsAll || each.index > (drawn.at(-1) ?? end)),
+  );
   const count =
     end - drawn.length - skipped.filter(({ index }) => index <= end && !drawn.includes(index)).length;
   const earlier = count > 0 ? `${count} ${rows[0].isApart ? "more" : "earlier"}` : "";
