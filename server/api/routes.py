@@ -45,6 +45,7 @@ HANDLERS = {
     "cure": Route("GET", "/cure.json", "runs:cure"),
     "why": Route("GET", "/why.json", "runs:why"),
     "winners": Route("GET", "/winners.json", "runs:winners"),
+    "mode": Route("GET", "/mode.json", "runs:mode"),
     "moved": Route("GET", "/moved.json", "runs:moved"),
     "logs_read": Route("POST", "/logs/read.json", "runs:read_logs"),
     "export": Route("GET", "/export/<name>", "runs:export"),

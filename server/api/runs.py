@@ -47,6 +47,11 @@ def winners(service: Service, call: Call) -> Work[Reply]:
     return _replayed(service, call, lambda key: service.rooms.winners(key, None if at_us < 0 else at_us))
 
 
+def mode(service: Service, call: Call) -> Work[Reply]:
+    """Return what clients would have got in the mode at `?position=`."""
+    return _replayed(service, call, lambda key: service.rooms.mode(key, call.number("position", 0)))
+
+
 def moved(service: Service, call: Call) -> Work[Reply]:
     """Return how the run would go on from `?from_us=` with the `?handle=` of `?at_us=` at `?to_us=`."""
     fields: dict[str, object] = {name: call.query.get(name) for name in ("handle", "lane")}

@@ -6,10 +6,12 @@ import pickle
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
+from server.cluster.commands import CommandRefused
 from server.cluster.simulation import EVENTS_PER_STEP
 from server.lessons.play import LessonPlay
 from server.playground.cures import CureFrame, find_cure, find_result
 from server.playground.elections import Winners, find_winners
+from server.playground.every_mode import EveryMode, ModeFrame, summary
 from server.playground.play import PlaygroundRun, RecipeRun
 from server.playground.repairs import find_repair
 from server.rooms.checkpoints import still_to_give
@@ -21,10 +23,18 @@ from server.run.frames import StepFrame
 from server.run.replay import play_again
 from server.run.run import BATCH_STEPS, Run
 from server.run.track import TrackFrame, find_write, track
+from server.sharing import links
 from server.work import Work
 
 if TYPE_CHECKING:
     from server.why.explanation import WhyFrame
+
+
+def _link_to_end(run: Run) -> str:
+    try:
+        return links.write_link(links.shared_run(run, run.now_us))
+    except CommandRefused:
+        return ""
 
 
 class Past:
@@ -125,6 +135,30 @@ class Past:
         if (repair := (yield from self._replayer.sliced(room, find_repair(run, result)))) is not None:
             frame["repair"] = repair
         return frame
+
+    def mode(self, key: str, position: int) -> Work[ModeFrame | None]:
+        """Return a room's run in one of its modes, or None if there's no such room. Raises `CommandRefused`.
+
+        Position 0 takes the run as it is now, and the following ones play that same run."""
+        yield from self._own(self._table.find(key))
+        with self._table.lock:
+            if (room := self._table.find(key)) is None:
+                return None
+            if room.replay is not None:
+                room.check_ready()
+            if not isinstance(run := room.run, PlaygroundRun):
+                raise CommandRefused("Only a run of the playground can be played in every mode.")
+            if position == 0:
+                room.every_mode = EveryMode(run), _link_to_end(run)
+            modes, own_link = room.every_mode or (None, "")
+        if modes is None or position != len(modes.totals) or position >= len(modes.modes):
+            raise CommandRefused("The modes are played in order. Go back to your run, and try again.")
+        row, played = yield from self._replayer.sliced(room, modes.play(modes.modes[position]))
+        return {
+            "row": row, "link": _link_to_end(played), "own_link": own_link, "count": len(modes.modes),
+            "from_us": modes.from_us, "until_us": modes.until_us, "note": modes.note,
+            "says": summary(modes.totals) if position == len(modes.modes) - 1 else "",
+        }  # fmt: skip
 
     def winners(self, key: str, at_us: int | None) -> Work[Winners | None]:
         """Return who can win at a moment of a room's run, or None if there's no such room.

@@ -87,6 +87,7 @@ class Rooms:
         self.own, self.open_link, self.drop_future = actions.own, actions.open_link, actions.drop_future
         self.branch, self.enter, self.undo = timelines.branch, timelines.enter, timelines.undo
         self.history, self.track, self.cure = past.history, past.track, past.cure
+        self.mode = past.mode
         self.winners, self.moved, self.adopt = past.winners, drags.preview, timelines.adopt
         self.move = partial(timelines.move, actions=actions, drags=drags)
         self.replay_under = partial(replay_under, table=self.table, replayer=replayer, actions=actions)

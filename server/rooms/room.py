@@ -16,6 +16,7 @@ from server.captions.explained import Explained
 from server.cluster.commands import CommandRefused
 from server.cluster.phrases import timestamp
 from server.cluster.settings import LIMITS as RUN_LIMITS
+from server.playground.every_mode import EveryMode
 from server.playground.play import PlaygroundRun, RecipeRun
 from server.rooms.broadcast import Broadcaster, Delivery, Tab
 from server.rooms.checkpoints import Checkpoints
@@ -135,6 +136,8 @@ class Room:
     drag_start: tuple[tuple[int, list[TimedCommand]], RunCopy] | None = None
     """A moment with the commands up to it, and the run there. The tries of a drag all start from it."""
     kept_drag: KeptDrag | None = None
+    every_mode: tuple[EveryMode, str] | None = None
+    """The run that was last played in every mode, and its link."""
     lag: Lag = field(default_factory=Lag)
     rest_seconds: float = 0.0
     """How long after `wall` the room needs no turn, unless a request comes."""

@@ -74,6 +74,8 @@ class Run(Pipeline):
         """The operation that loses its own acknowledge policy, because this run measures another one."""
         self.commands: list[TimedCommand] = []
         """All commands, including the script's. With seed and settings, they reproduce the run."""
+        self.leaders_at_commands: list[str | None] = []
+        """For each of them, the leader of the first shard at that moment."""
         super().__init__(scenario, scenario_id, operations_shown, is_drawn)
         self.script = ScriptPlayer(self, self.scenario.script)
 
@@ -194,6 +196,7 @@ class Run(Pipeline):
         is_between = next_us is not None and next_us <= self.now_us
         after = self.event_count - 1 if is_between else None
         self.simulation.execute(command)
+        self.leaders_at_commands.append(self.state["leaders"][0])
         self.commands.append(TimedCommand(self.now_us, print_command(command), after))
         self._watch_new_events()
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import NamedTuple
 
+from server.cluster.settings import has_effect
 from server.systems.parameters import Values
 from server.systems.system import System
 
@@ -16,6 +17,8 @@ class Mode(NamedTuple):
     about: str
     values: Mapping[str, str]
     """By the system's own names, as `set` takes them."""
+    replicas_min: int = 1
+    """With fewer, it could never get the answers that it waits for."""
 
 
 _NAMES, _COMMIT = "synchronous_standby_names", "synchronous_commit"
@@ -28,30 +31,57 @@ MODES: dict[str, tuple[Mode, ...]] = {
     ),
     "postgresql": (
         Mode("Async", "waits for nobody", {_NAMES: "", _COMMIT: "on"}),
-        Mode("ANY 1", "waits for one standby", {_NAMES: "ANY 1 (*)", _COMMIT: "on"}),
-        Mode("ANY 2", "waits for two standbys", {_NAMES: "ANY 2 (*)", _COMMIT: "on"}),
+        Mode("ANY 1", "waits for one standby", {_NAMES: "ANY 1 (*)", _COMMIT: "on"}, 2),
+        Mode("ANY 2", "waits for two standbys", {_NAMES: "ANY 2 (*)", _COMMIT: "on"}, 3),
     ),
     "mysql": (
         Mode("Async", "waits for nobody", {_ENABLED: "OFF"}),
-        Mode("Semi-sync", "waits for one replica", {_ENABLED: "ON", _COUNT: "1"}),
-        Mode("Semi-sync 2", "waits for two replicas", {_ENABLED: "ON", _COUNT: "2"}),
+        Mode("Semi-sync", "waits for one replica", {_ENABLED: "ON", _COUNT: "1"}, 2),
+        Mode("Semi-sync 2", "waits for two replicas", {_ENABLED: "ON", _COUNT: "2"}, 3),
     ),
     "mariadb": (
         Mode("Async", "waits for nobody", {"rpl_semi_sync_master_enabled": "OFF"}),
-        Mode("Semi-sync", "waits for one replica", {"rpl_semi_sync_master_enabled": "ON"}),
+        Mode("Semi-sync", "waits for one replica", {"rpl_semi_sync_master_enabled": "ON"}, 2),
     ),
     "kafka": (
         Mode("acks=1", "waits for the leader", {"acks": "1", "min.insync.replicas": "1"}),
         Mode("acks=all", "waits for the ISR", {"acks": "all", "min.insync.replicas": "1"}),
-        Mode("all, min 3", "needs three in the ISR", {"acks": "all", "min.insync.replicas": "3"}),
+        Mode("all, min 3", "needs three in the ISR", {"acks": "all", "min.insync.replicas": "3"}, 3),
     ),
     "redis": (
         Mode("Async", "waits for nobody", {"numreplicas": "0"}),
-        Mode("WAIT 1", "waits for one replica", {"numreplicas": "1"}),
-        Mode("WAIT 2", "waits for two replicas", {"numreplicas": "2"}),
+        Mode("WAIT 1", "waits for one replica", {"numreplicas": "1"}, 2),
+        Mode("WAIT 2", "waits for two replicas", {"numreplicas": "2"}, 3),
     ),
 }
 """etcd has none: it always waits for a majority."""
+_SYNC, _STRICT = "synchronous_mode", "synchronous_mode_strict"
+PATRONI_MODES = (
+    Mode("Async", "waits for nobody", {_SYNC: "false", _NAMES: "", _COMMIT: "on"}),
+    Mode("Sync", "waits for a standby, if any", {_SYNC: "true", _STRICT: "false", _COMMIT: "on"}, 2),
+    Mode("Strict", "always waits for a standby", {_SYNC: "true", _STRICT: "true", _COMMIT: "on"}, 2),
+)
+"""Patroni picks the synchronous standby itself."""
+
+
+def modes_of(system: System, settings: Values) -> list[Mode]:
+    """Return the modes that a cluster can run in."""
+    if not system.parameters and not has_effect("replication", str(settings["protocol"])):
+        return []
+    nodes = int(settings["nodes"])
+    replicas = min(nodes, int(settings.get("replication-factor") or nodes))
+    modes = PATRONI_MODES if _has_patroni(system, settings) else MODES.get(system.name, ())
+    return [each for each in modes if each.replicas_min <= replicas]
+
+
+def _has_patroni(system: System, settings: Values) -> bool:
+    return _SYNC in system.parameters and bool(settings.get("agents"))
+
+
+def settings_behind(system: System, *names: str) -> set[str]:
+    """Return the general settings that some settings or parameters change."""
+    parameters = {name: system.parameters.get(system.current_name(name)) for name in names}
+    return {each for name, known in parameters.items() for each in (known.settings if known else [name])}
 
 
 def mode_name(system: System, settings: Values) -> str:
@@ -59,6 +89,8 @@ def mode_name(system: System, settings: Values) -> str:
     if not system.parameters or system.name not in MODES:
         return str(settings.get("replication", "")).capitalize()
     modes = MODES[system.name]
+    if _has_patroni(system, settings) and settings.get("agent-sync"):
+        modes = PATRONI_MODES
     values = {name: system.parameters[name].from_settings(settings) for name in modes[-1].values}
     named = (each.name for each in modes if each.values.items() <= values.items())
     return next(named, ", ".join(filter(None, values.values())))

@@ -22,7 +22,7 @@ from server.web.visitors import Visitors
 KEY_LENGTH = 8
 RECONNECT_HEADER = "X-Reconnect"
 """Tells a page that its socket is on another worker than the one that its key leads to now."""
-ROOM_ENDPOINTS = ("history", "track", "cure", "why", "export", "bring")
+ROOM_ENDPOINTS = ("history", "track", "cure", "mode", "why", "export", "bring")
 """The routes that need the visitor's room in this worker's memory."""
 MOVED = "Your run is moving to another server. Try again in a moment."
 

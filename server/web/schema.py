@@ -16,6 +16,7 @@ from server.lessons.schema import PagePlan
 from server.lessons.stories.film import Film
 from server.playground.cures import CureFrame
 from server.playground.elections import Winners
+from server.playground.every_mode import ModeFrame
 from server.rooms.dispatcher import Answer, Refusal
 from server.run.frames import RunHistory
 from server.run.moves import MovedRun
@@ -371,6 +372,7 @@ ANSWERS: dict[str, object] = {
     "cure.json*": CureFrame | Refused,
     "why.json*": WhyFrame | Refused,
     "winners.json*": Winners | Refused,
+    "mode.json*": ModeFrame | Refused,
     "moved.json*": MovedRun | Refused,
     "logs/read.json": TypedLogs | LogsPreview | Refused,
     "scenario?*": Answer,

@@ -64,6 +64,8 @@ def test_flask_and_the_engine_answer_alike(catalogue: Catalogue) -> None:
         ("history.json", None),
         ("track.json?operation=x", None),
         ("cure.json?result=5", None),
+        ("mode.json?position=0", None),
+        ("mode.json?position=7", None),
         ("winners.json?at_us=0", None),
         ("moved.json?handle=crash&from_us=0&at_us=5&to_us=9", None),
         ("moved.json?handle=write", None),

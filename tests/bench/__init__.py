@@ -7,6 +7,7 @@ aren't tests: a missed target shows up as ✗ in the table and in the exit statu
 
 - `core.py`: the cost of an event, compared with `peer.py`, the same protocol on SimPy.
 - `pipeline.py`: what the picture, the judges and the narrator add to that.
+- `modes.py`: a run in every mode, compared with playing those runs undrawn.
 - `replaying.py`: how fast a stored room comes back, compared with the command `run`.
 - `undoing.py`: how long *Undo* and a step take under the heaviest load.
 - `starting.py`: how soon a new server sends its first page, compared with bare Flask-SocketIO.
@@ -62,6 +63,7 @@ from . import (
     lab_page,
     lecture,
     losses,
+    modes,
     neighbours,
     pipeline,
     practising,
@@ -86,6 +88,7 @@ PARTS: dict[str, Callable[[], list[Row]]] = {
     "flat": core.flat,
     "memory": core.memory,
     "pipeline": pipeline.pipeline,
+    "modes": modes.modes,
     "replay": replaying.replay,
     "undo": undoing.undo,
     "start": starting.start,

@@ -62,12 +62,12 @@ def neighbours() -> list[Row]:
     if missing := [path for path in EXPORTS if not heavy.done[path]]:
         print(f"The heavy visitor didn't get {', '.join(missing)}.", file=sys.stderr)
     return [
-        _row("neighbours: answers beside the largest run, p99", beside_run, alone),
-        _row("neighbours: … and its tabs, rooms and requests", beside_everything, alone),
+        answers_row("neighbours: answers beside the largest run, p99", beside_run, alone),
+        answers_row("neighbours: … and its tabs, rooms and requests", beside_everything, alone),
     ]
 
 
-def _row(what: str, answers_ms: Sequence[float], alone_ms: Sequence[float]) -> Row:
+def answers_row(what: str, answers_ms: Sequence[float], alone_ms: Sequence[float]) -> Row:
     p99, alone = percentile(answers_ms, 99), percentile(alone_ms, 99)
     measured, peer = f"{p99:.0f} ms, longest {max(answers_ms):.0f}", f"{alone:.0f} ms, alone"
     return Row(what, measured, peer, p99 / alone, f"< {ANSWER_MILLISECONDS:g} ms", p99 < ANSWER_MILLISECONDS)

@@ -51,8 +51,8 @@ def replay() -> list[Row]:
 def _row(catalogue: Catalogue, what: str, path: Path) -> Row:
     stored = stored_room(path)
     seconds, run_seconds = take_turns(
-        lambda: _cpu_seconds_of(lambda: restored(catalogue, stored)),
-        lambda: _cpu_seconds_of(lambda: _run(path)),
+        lambda: cpu_seconds_of(lambda: restored(catalogue, stored)),
+        lambda: cpu_seconds_of(lambda: _run(path)),
         rounds=3,
     )
     events, ratio = stored.branches[0].events, run_seconds / seconds
@@ -96,7 +96,7 @@ def _run(path: Path) -> None:
     assert status == 0
 
 
-def _cpu_seconds_of(action: Callable[[], object]) -> float:
+def cpu_seconds_of(action: Callable[[], object]) -> float:
     gc.collect()
     began = process_time()
     action()

@@ -9,7 +9,7 @@ from tests.browser.conftest import MakeContext
 from tests.support.browser.looks import VIOLATIONS, sideways
 from tests.support.browser.visitor import QUICKLY, WHOLE, Visitor
 
-LOST = "Told OK, then lost"
+LOST = "lost"
 
 
 def arrive(page: Page) -> Visitor:
@@ -17,13 +17,13 @@ def arrive(page: Page) -> Visitor:
     visitor = Visitor(page)
     page.goto("/compare")
     expect(page.locator(".lane .node")).to_have_count(9)
-    expect(figures(page, "Writes told OK")).to_have_text(["1", "1", "1"])
+    expect(page.locator("#figures small")).to_have_text(["1 write told OK"] * 3)
     return visitor
 
 
 def figures(page: Page, title: str) -> Locator:
     """Return one figure's table cells, one for each run."""
-    return page.locator(f'#figures td[data-figure="{title}"]')
+    return page.locator(f'#figures [data-figure="{title}"]')
 
 
 def press_under_more(page: Page, name: str) -> None:
@@ -87,12 +87,12 @@ def test_choosing_other_settings_begins_anew(page: Page) -> None:
     press_under_more(page, "Remove the third run")
     expect(page.locator(".lane")).to_have_count(2)
     page.get_by_label("Replication of run 2").select_option("semi-sync")
-    expect(page.locator("#figures tbody th")).to_have_text(["Async", "Semi-sync"])
+    expect(page.locator("#figures b")).to_have_text(["Async", "Semi-sync"])
     page.reload()
     expect(page.get_by_label("Replication of run 2")).to_have_value("semi-sync")
     press_under_more(page, "Add a third run")
     page.get_by_label("Replication of run 3").select_option("postgresql")
-    expect(page.locator("#figures tbody th")).to_have_text(["Async", "Semi-sync", "PostgreSQL"])
+    expect(page.locator("#figures b")).to_have_text(["Async", "Semi-sync", "PostgreSQL"])
     expect(visitor.button("Play: the leader loses power")).to_be_disabled()
     visitor.do("kill")
     visitor.press("Promote B")
@@ -123,3 +123,18 @@ def test_inspect_jumps_to_a_crash(page: Page) -> None:
     visitor.settle()
     visitor.jump_back("crash")
     expect(page.locator("#live")).to_be_visible()
+
+
+def test_a_linked_run_in_every_mode_opens_a_row_and_comes_back(page: Page, axe: str) -> None:
+    page.goto(
+        "/play?v=1&set=replication:async&do=0:load+writes+2/s;3000:kill+C&end=9000&look=9000&picture=modes"
+    )
+    expect(page.locator(".every-mode .says")).to_contain_text("stopped writes")
+    page.evaluate(axe)
+    assert page.evaluate(VIOLATIONS) == []
+    with page.expect_download():
+        page.get_by_role("button", name="Save picture").click()
+    page.get_by_role("button", name="Open this run: Sync").press("Enter")
+    expect(page.locator("#costs th").first).to_have_text("Sync")
+    Visitor(page).press("Undo")
+    expect(page.locator("#costs th").first).to_have_text("Async")

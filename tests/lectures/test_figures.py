@@ -23,7 +23,7 @@ def decks() -> Decks:
     return Decks(ours())
 
 
-@pytest.mark.parametrize("name", NAMES)
+@pytest.mark.parametrize("name", [each for each in NAMES if each != "standard-every-mode"])
 def test_a_figure_goes_from_moment_to_moment_and_asks_one_question(name: str) -> None:
     assert "edition" in (source := standard_figures(ours().library)[name].source) or "DDIA" not in source
     deck = finish(decks().deck(Item("scenario", name)))
@@ -44,6 +44,19 @@ def test_a_figure_goes_from_moment_to_moment_and_asks_one_question(name: str) ->
     (answer,) = [each["answer"] for each in slides if each["answer"]]
     assert (question := prediction_of(ours().library.scenarios[name])) is not None
     assert [question.options[number - 1].id for number in answer["right"]] == ["right"]
+
+
+def test_the_modes_appear_one_by_one_and_each_has_its_price() -> None:
+    deck = finish(decks().deck(Item("scenario", "standard-every-mode")))
+    slides = [finish(deck.slide(each)) for each in deck.path]
+    assert [each["picture"]["rows"] for each in slides] == [1, 2, 3]
+    (key,) = {each["picture"]["recording"] for each in slides}
+    assert len(decks().clips.ready_file(key)) < 12_000
+    fast, quorum, sync = (each["costs"]["total"] for each in recording_of(decks(), slides[0])["rows"])
+    assert fast["lost"] > 0 == quorum["lost"] == sync["lost"]
+    assert quorum["wait_us"] > 3 * fast["wait_us"]
+    assert sync["stopped_us"] > 3 * quorum["stopped_us"]
+    assert "replication: sync" in finish(deck.live(deck.last, 2))[0].file
 
 
 def test_figure_8_has_both_endings() -> None:

@@ -16,7 +16,15 @@ from tests.support.wire_types import misfits
 pytestmark = pytest.mark.slow
 
 ORDER = json.dumps({"title": "Mine", "order": [{"slide": "Hello"}]})
-TYPED_IN_PYTHON = {"recordings/*", "track.json*", "cure.json*", "why.json*", "winners.json*", "moved.json*"}
+TYPED_IN_PYTHON = {
+    "recordings/*",
+    "track.json*",
+    "cure.json*",
+    "why.json*",
+    "winners.json*",
+    "moved.json*",
+    "mode.json*",
+}
 """mypy holds these to their types."""
 NOT_SERVED_HERE = {"real/*", "teach/new/print*", "practice/*/print*"}
 

@@ -13,6 +13,7 @@ from server.language.settings import read_setting
 from server.lectures.slides import prose
 from server.lectures.slides.clips import Clip, ClipRecipe, Clips
 from server.lectures.slides.deck import SKIP, Draft, Shot
+from server.lectures.slides.modes import mode_drafts
 from server.lectures.slides.questions import Asked
 from server.lectures.slides.recorder import ClipSpan, Recorder, skip, steps_until
 from server.lessons.blocks.declarations import Paper
@@ -63,6 +64,8 @@ class StandardFigure(NamedTuple):
     """The id of a scenario that's shown after it, such as another ending; may be empty."""
     moment: int
     """The key moment whose picture goes with its explanation, from 1; 0 for the last."""
+    has_modes: bool = False
+    """True to show what clients got in every mode, instead of the key moments."""
 
 
 def figure_of(scenario: Scenario) -> StandardFigure | None:
@@ -87,6 +90,7 @@ def _read_figure(text: str, title: str) -> StandardFigure | None:
         look,
         fields.text("then", ""),
         fields.whole("moment", 0, MOMENTS_MAX, 0),
+        fields.flag("modes", False),
     )
     fields.end()
     return figure
@@ -103,6 +107,8 @@ def scenario_drafts(
     clips: Clips, name: Hashable, scenario: Scenario, start: Callable[[], AnyRun]
 ) -> Work[list[Draft]]:
     """Play a scenario in the run that `start` returns, and lay it out. Raises `CommandRefused`."""
+    if (figure := figure_of(scenario)) and figure.has_modes:
+        return (yield from mode_drafts(clips, name, scenario))
     question = prediction_of(scenario)
     recipe = ClipRecipe(name, partial(_recorded, scenario, start, question))
     clip = yield from clips.clip(recipe)
@@ -113,7 +119,7 @@ def scenario_drafts(
     look: dict[str, Any] = {"kind": clip.facts["kind"], "is_plain": True}
     if scenario.about:
         look["topics"] = ["majority", *named_in([title, scenario.about])]
-    if figure := figure_of(scenario):
+    if figure:
         look = look | figure.look | {"topics": list(named_in([title, scenario.about]))}
     if scenario.sentences:
         look["is_moment"] = True

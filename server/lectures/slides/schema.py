@@ -8,6 +8,7 @@ from __future__ import annotations
 from typing import Literal, NotRequired, TypedDict
 
 from server.lessons.schema import Callout
+from server.playground.every_mode import ModeRow
 from server.run.frames import StartFrame, State, StepFrame
 
 SlideKind = Literal["poster", "words", "ask", "run", "result", "playground", "join", "end", "pdf"]
@@ -44,6 +45,9 @@ class SlideRecording(TypedDict):
     """From the run's start to the last beat, if the step shows a chart of it."""
     figure: NotRequired[DragFigure]
     """For a slider whose picture is a space-time figure."""
+    rows: NotRequired[list[ModeRow]]
+    """For a run in every mode, from `from_us` to its beat. It has no other fields."""
+    from_us: NotRequired[int]
 
 
 class SlideFocus(TypedDict):
@@ -109,7 +113,9 @@ class DragTrack(TypedDict):
 class SlidePicture(TypedDict):
     """The picture on a slide. It plays on a `run` slide, and stands still on all others."""
 
-    kind: Literal["cluster", "comparison", "story"]
+    kind: Literal["cluster", "comparison", "story", "modes"]
+    rows: NotRequired[int]
+    """How many of the modes are shown."""
     recording: str
     """The key of a `SlideRecording` or, for a story, of a `Film`."""
     history: NotRequired[str]

@@ -248,6 +248,7 @@ export function connect(listener, page = document.body.dataset.page) {
     cure: (result) => replay(`cure.json?result=${result}&`),
     cause: (sequence, operation, atUs) =>
       replay(`why.json?sequence=${sequence ?? ""}&operation=${operation ?? ""}&at_us=${atUs}&`),
+    mode: (position) => replay(`mode.json?position=${position}&`),
     winners: (atUs) => replay(`winners.json?at_us=${atUs === null ? "" : whole(atUs)}&`),
     without: (omitted, until_us, operation) => ask("without", { omitted, until_us, operation }),
     moved: (query) => replay(`moved.json?${new URLSearchParams(/** @type {{}} */ (query))}&`),

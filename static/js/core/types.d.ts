@@ -83,6 +83,7 @@ interface Connection {
   retry?(result: number): Promise<Answer>;
   /** Find who can win an election: at a moment of the past, or now. */
   winners?(atUs: number | null): Promise<Winners | { error: Refusal } | null>;
+  mode?(position: number): Promise<ModeFrame | { error: Refusal } | null>;
   /** Find what caused an event, or what became of an operation, as of a moment. */
   cause?(
     sequence: number | null,

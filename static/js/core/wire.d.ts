@@ -16,6 +16,7 @@ type AnswerTo<T extends string> =
   T extends `cure.json${string}` ? Cure | Refused :
   T extends `why.json${string}` ? Cause | Refused :
   T extends `winners.json${string}` ? Winners | Refused :
+  T extends `mode.json${string}` ? ModeFrame | Refused :
   T extends `moved.json${string}` ? MovedRun | Refused :
   T extends `logs/read.json` ? TypedLogs | LogsPreview | Refused :
   T extends `scenario?${string}` ? Answer :
@@ -2498,6 +2499,9 @@ interface SlideRecording {
   lag?: SlideLag[];
   /** For a slider whose picture is a space-time figure. */
   figure?: DragFigure;
+  /** For a run in every mode, from `from_us` to its beat. It has no other fields. */
+  rows?: ModeRow[];
+  from_us?: number;
 }
 
 /** How a lesson wants its diagram drawn: the fields of its `focus` block. */
@@ -2556,7 +2560,9 @@ interface DragTrack {
 
 /** The picture on a slide. It plays on a `run` slide, and stands still on all others. */
 interface SlidePicture {
-  kind: "cluster" | "comparison" | "story";
+  kind: "cluster" | "comparison" | "story" | "modes";
+  /** How many of the modes are shown. */
+  rows?: number;
   /** The key of a `SlideRecording` or, for a story, of a `Film`. */
   recording: string;
   /** The key of a `SlideRecording` of one cluster's run from its start, for the space-time figure. */
@@ -3477,6 +3483,26 @@ interface LabVerdict {
   state: Record<string, string>;
   cost: WriteCosts | null;
   story: LabStory | null;
+}
+
+/** The outcome for clients in one mode. */
+interface ModeRow {
+  name: string;
+  about: string;
+  costs: CostsState;
+}
+
+/** One row of a run in every mode. A link is empty if its run doesn't fit into one. */
+interface ModeFrame {
+  row: ModeRow;
+  link: string;
+  own_link: string;
+  count: number;
+  from_us: number;
+  until_us: number;
+  /** Empty until the last row. */
+  says: string;
+  note: string;
 }
 
 /** Something a learner wants to do in a lesson. */

@@ -1,8 +1,11 @@
 /** The standard figures on Teach: their thumbnails, which are also the pictures to save. */
 import { request } from "../core/connection.js";
 import { make, saveFile } from "../core/dom.js";
+import { saveRows } from "../panels/sharing/rows-picture.js";
 import { rasterize, standalone } from "../panels/sharing/snapshot.js";
+import { rowsOf } from "../wall/pictures/modes.js";
 import { Picture } from "../wall/pictures/picture.js";
+import { recordingOf } from "../wall/pictures/recordings.js";
 
 /** @type {Promise<Record<string, SlidePicture>> | undefined} */
 let pictures;
@@ -32,7 +35,7 @@ async function draw(card) {
   frame.replaceChildren(box);
   sizes.observe(frame);
   const picture = (await pictures)[card.id];
-  frame.classList.toggle("close-up", picture.focus === undefined);
+  frame.classList.toggle("close-up", picture.focus === undefined && picture.kind !== "modes");
   await new Picture(box).show(picture, { still: true });
   frame.dataset.drawn = "";
 }
@@ -51,6 +54,9 @@ export async function savePicture(card) {
   const kind = card.querySelector("svg.space-time") ? ".space-time" : ":not(.overview)";
   const layers = /** @type {SVGSVGElement[]} */ ([...card.querySelectorAll(`.diagram > svg${kind}`)]);
   const title = card.querySelector("h3")?.textContent ?? "";
+  const shown = (await pictures)?.[card.id];
+  if (shown?.kind === "modes")
+    return saveRows(rowsOf(await recordingOf(shown.recording)), [title, "Follow the Leader"]);
   const picture = standalone(layers, title, [title, "Follow the Leader"]);
   saveFile(`${card.id.replace("standard-", "")}.png`, await rasterize(picture));
 }

@@ -6,11 +6,12 @@ import { connect, request } from "../../core/connection.js";
 import { block, byId, isShortcut, make, setText } from "../../core/dom.js";
 import { offerPalette } from "../../header/palette-key.js";
 import { isSwitchedOff } from "../../core/kept.js";
-import { capital } from "../../core/phrases.js";
+import { capital, counted } from "../../core/phrases.js";
 import { Clock, Playback } from "../../core/playback.js";
 import { cueAt, ofShard, paceOf } from "../../core/state.js";
 import { CALM, Store } from "../../core/store.js";
 import { seconds } from "../../core/vocabulary.js";
+import { CostRows } from "../../diagram/charts/cost-rows.js";
 import { Painter } from "../../diagram/painter.js";
 import { Stage } from "../../diagram/stage.js";
 import { sentenceOf } from "../../diagram/wording.js";
@@ -20,7 +21,6 @@ import { Inspect } from "../../dock/inspect.js";
 import { Timeline } from "../../panels/playback/timeline.js";
 import { showTransport, Transport } from "../../panels/playback/transport.js";
 import { Undo } from "../../panels/controls/undo.js";
-import { narrow, showFigures } from "../../panels/explanations/compared-figures.js";
 import { buttonOf, isDead, Verbs } from "./verbs.js";
 
 /** @typedef {{ lanes: Record<string, ClusterState>, figures: Record<string, Figures>, verdict: ComparisonVerdict, story: string, difference: { at_us: number, says: Record<string, string> } | null }} Comparison */
@@ -39,6 +39,9 @@ const STORY = "ok-before-copies";
 const VALUE_AFTER_STORY = "4";
 /** Under load, the verdict changes faster than a screen reader can say it. */
 const SPOKEN_EVERY_MS = 3000;
+const ROWS_EVERY_MS = 200;
+/** The rows' time axis grows in steps, up to what a run keeps. */
+const AXIS_US = { step: 10e6, most: 120e6 };
 
 /** @type {Promise<Preset[]>} */
 const systems = request("systems.json")
@@ -52,6 +55,10 @@ const lanes = new Map();
 let timeline = null;
 /** One for all runs, so that they show the same moment. */
 const painter = new Painter(paint);
+const rows = new CostRows();
+byId("figures").append(rows.root);
+/** @type {ReturnType<typeof setTimeout> | undefined} */
+let rowsTimer;
 
 const connection = connect({
   keyframe: (keyframe) => store.takeKeyframe(keyframe),
@@ -222,7 +229,7 @@ function change() {
   setText(byId("lane-count"), names.length === 3 ? "Remove the third run" : "Add a third run");
   if (store.hold) setText(byId("spoken"), store.hold.says);
   showVerdict(comparison);
-  showFigures(comparison.figures, store.shownUs);
+  rowsTimer ??= setTimeout(drawRows, ROWS_EVERY_MS);
   verbs.draw(comparison.lanes);
   undo.change();
   showTransport(store, playback.isPlaying);
@@ -232,6 +239,18 @@ function change() {
   timeline ??= new Timeline(page);
   timeline.change();
   painter.request();
+}
+
+function drawRows() {
+  rowsTimer = undefined;
+  const [{ lanes, figures }, nowUs] = [/** @type {Comparison} */ (shown()), store.shownUs];
+  const runs = Object.entries(lanes).map(([name, { costs }]) => ({
+    name: figures[name].title,
+    about: `${counted(figures[name].acknowledged, "write")} told OK`,
+    costs,
+  }));
+  const untilUs = (Math.floor(nowUs / AXIS_US.step) + 1) * AXIS_US.step;
+  rows.draw(runs, Math.max(0, untilUs - AXIS_US.most), untilUs, { nowUs });
 }
 
 /** Return the address that presents these runs. Nothing happens in a calm scenario, so the wall then gets the story. @param {Comparison} comparison */
@@ -286,7 +305,6 @@ store.subscribe(() => {
   clock.follow(store, performance.now());
   change();
 });
-narrow.addEventListener("change", change);
 setInterval(() => {
   const comparison = shown();
   const verdict = comparison && wordsOf(comparison);

@@ -1,14 +1,19 @@
 /** The runs of a comparison, side by side: each with its name, its diagram, and what it has cost and lost. */
 import { make, setText } from "../../core/dom.js";
-import { FIGURES } from "../../panels/explanations/compared-figures.js";
+import { duration, number } from "../../core/phrases.js";
 import { captionOf } from "./cluster.js";
 import { Fitter, plainLook } from "./fitter.js";
 import { statesOf } from "./recordings.js";
 
 /** @typedef {ClusterState & { lanes: Record<string, ClusterState>, figures: Record<string, Figures> }} Comparison */
 
-/** There's room for these figures under a diagram. */
-const SHOWN = FIGURES.slice(0, 4);
+/** Each figure's title, its words, and when it's bad news. @type {[string, (figures: Figures) => string, ((figures: Figures) => boolean)?][]} */
+const SHOWN = [
+  ["Writes told OK", ({ acknowledged }) => number(acknowledged)],
+  ["Told OK, then lost", ({ lost }) => number(lost), ({ lost }) => lost > 0],
+  ["Stale reads", ({ stale_reads }) => number(stale_reads), ({ stale_reads }) => stale_reads > 0],
+  ["Median write", ({ write_median_us }) => (write_median_us === null ? "–" : duration(write_median_us))],
+];
 /** A run's name and its figures. Runs need the wall's width more than they need their diagrams. */
 const HEIGHT_MIN = 130;
 
@@ -46,7 +51,7 @@ export class ComparisonScene {
     for (const { name, fitter, values } of this.lanes) {
       fitter.draw(lanes[name], timeUs, { isMoving });
       SHOWN.forEach(([, say, isBad], place) => {
-        setText(values[place], say(figures[name], timeUs));
+        setText(values[place], say(figures[name]));
         values[place].classList.toggle("bad", Boolean(isBad?.(figures[name])));
       });
     }

@@ -6,6 +6,7 @@ import { Store } from "../../core/store.js";
 import { isGuided } from "../../core/traffic.js";
 import { needsOf } from "../../diagram/legend/needs.js";
 import { sentenceOf } from "../../diagram/wording.js";
+import { showEveryMode } from "../../panels/pictures/every-mode.js";
 import { offerDrag } from "../../panels/pictures/own-drag.js";
 import { choice } from "./choice.js";
 import { addNeeded, captionOf, lookOf } from "./cluster.js";
@@ -37,6 +38,8 @@ export class LiveScene {
   #slowedAtMs = performance.now();
   /** The shape of the cluster that the stage was laid out for. */
   #laidOut = "";
+  /** The link of the speaker's own run, while it's replaced by one in another mode. @type {string | undefined} */
+  #ownLink;
   #redraw = () => this.stage.redraw();
 
   /**
@@ -193,12 +196,29 @@ export class LiveScene {
     if (this.#caption.dataset.tone !== tone) this.#caption.dataset.tone = tone;
   }
 
+  /** Return the verb that plays a playground's traffic in every mode, or the one that leads back. @returns {Action[]} */
+  #modeVerbs() {
+    const link = this.#ownLink;
+    if (link) {
+      const run = async () => this.report(await this.connection.open(link)) && (this.#ownLink = undefined);
+      return [{ label: "Back to my run", run }];
+    }
+    const hasWrites = Object.values(this.store.newest?.clients ?? {}).some(({ load }) => load.write);
+    const run = () => showEveryMode(this, ({ own_link }) => (this.#ownLink = own_link));
+    return hasWrites && !this.outcomes ? [{ label: "Every mode", run }] : [];
+  }
+
   #drawRow() {
     const { store, playback } = this;
     const pause = () => (playback.isPlaying ? playback.pause() : playback.play());
     this.#actions = this.#menu?.more
       ? [...this.#menu.more, { label: "Cancel" }]
-      : [...shardVerbs(store), ...this.verbs(), { label: playback.isPlaying ? "Pause" : "Play", run: pause }];
+      : [
+          ...shardVerbs(store),
+          ...this.verbs(),
+          ...this.#modeVerbs(),
+          { label: playback.isPlaying ? "Pause" : "Play", run: pause },
+        ];
     const shown = this.#actions.map(({ label, isEarly }) => [label, isEarly]);
     const labels = JSON.stringify([this.#menu?.label, ...shown]);
     if (labels === this.#row.dataset.for) return;
@@ -257,6 +277,7 @@ export class LiveScene {
   }
 
   close() {
+    document.querySelector("dialog.every-mode")?.remove();
     document.removeEventListener("wall:picture", this.#redraw);
     this.outcomes?.hide();
     this.connection.close();

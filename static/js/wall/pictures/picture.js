@@ -5,6 +5,7 @@ import { convert, STEP_MS_MAX } from "../../systems/film.js";
 import { ClusterScene } from "./cluster.js";
 import { ComparisonScene } from "./comparison.js";
 import { LiveScene } from "./live.js";
+import { modesScene } from "./modes.js";
 import { enlarge, makeSheet, ZOOM } from "./print.js";
 import { recordingOf } from "./recordings.js";
 import { StoryScene } from "./story.js";
@@ -47,6 +48,7 @@ export async function heightFor(picture, width) {
 async function sceneOf(sheet, picture, showing) {
   const recording = await recordingOf(picture.recording);
   if (picture.kind === "story") return new StoryScene(sheet, recording, showing);
+  if (picture.kind === "modes") return modesScene(sheet, recording, picture);
   const Kind = picture.kind === "comparison" ? ComparisonScene : ClusterScene;
   return Kind.of(sheet, recording, picture, showing);
 }

@@ -1,0 +1,56 @@
+"""The slides of a scenario in every mode: each press adds a row. They share one still, which has no steps."""
+
+from __future__ import annotations
+
+from collections.abc import Hashable
+from dataclasses import replace
+from functools import partial
+
+from server.cluster.commands import CommandRefused
+from server.lectures.slides import prose
+from server.lectures.slides.clips import Clip, ClipRecipe, Clips
+from server.lectures.slides.deck import Draft, Shot
+from server.lectures.slides.recorder import ClipSpan, Side, packed, skip, steps_until
+from server.playground.every_mode import EveryMode, summary
+from server.run.run import Run
+from server.run.scenario import Scenario
+from server.sharing.links import shared_run
+from server.work import Work
+
+KEY = "Each orange bar is a write, as tall as its wait. Blue ticks are stale reads."
+
+
+def mode_drafts(clips: Clips, name: Hashable, scenario: Scenario) -> Work[list[Draft]]:
+    """Play a scenario in every mode, and lay it out. Raises `CommandRefused`."""
+    recipe = ClipRecipe(name, partial(_recorded, scenario))
+    clip = yield from clips.clip(recipe)
+    if not clip.spans:
+        raise CommandRefused(clip.problem)
+    drafts = []
+    for count, side in enumerate(clip.spans[0].last, 1):
+        is_last = side is clip.spans[0].last[-1]
+        words = clip.facts["says"] if is_last else f"Every mode gets the same requests and faults. {KEY}"
+        fields = {"title": scenario.title, "html": prose.paragraph(f"{words} {clip.facts['note']}")}
+        shot = Shot(recipe, "after", {"kind": "modes", "rows": count})
+        draft = Draft(
+            "run/about/1" if is_last else f"run/{count}", "words", f"Show {side.title}", fields, shot
+        )
+        draft.paper = None if is_last else "nothing"
+        draft.notes = [{"label": "About", "lines": [scenario.about or KEY]}]
+        drafts.append(draft)
+    return drafts
+
+
+def _recorded(scenario: Scenario) -> Work[Clip]:
+    run = Run(scenario=scenario, is_drawn=False)
+    yield from skip(run, steps_until(run, lambda: run.script.is_done))
+    modes, rows, sides = EveryMode(run), [], []
+    for mode in modes.modes:
+        row, played = yield from modes.play(mode)
+        rows.append(row)
+        sides.append(Side(mode.name, shared_run(played), {}))
+    beats = [{"position_ms": 0, "at_us": modes.until_us}]
+    still = yield from packed({"rows": rows, "from_us": modes.from_us, "beats": beats})
+    first = tuple(each._replace(run=replace(each.run, commands=(), end_us=0, digest=None)) for each in sides)
+    facts = {"says": summary(modes.totals), "note": modes.note}
+    return Clip((ClipSpan({"after": still}, first, tuple(sides)),), facts, run.notice)

@@ -1,0 +1,53 @@
+/** What clients got in several runs: a row for each, on one scale, with its figures. */
+import { make, setText } from "../../core/dom.js";
+import { Chart } from "./chart.js";
+import { costDrawing, FIGURES, tallestWaitUs } from "./costs.js";
+
+/** A smaller difference between stops can be the luck of an election, and isn't highlighted. */
+const LONGER_STOP_US = 2e6;
+
+/** @param {HTMLElement[]} cells */
+const makeLine = (...cells) => make("div", { role: "row" }, ...cells);
+
+export class CostRows {
+  /** @type {{ root: HTMLElement, name: HTMLElement, about: HTMLElement, chart: Chart, cells: HTMLElement[] }[]} */
+  rows = [];
+
+  constructor() {
+    const titles = ["Mode", "Each write’s wait", ...FIGURES.map(({ title }) => title)];
+    const head = makeLine(...titles.map((title) => make("span", { role: "columnheader" }, title)));
+    this.root = make("div.cost-rows", { role: "table", "aria-label": "What clients got" }, head);
+  }
+
+  #addRow() {
+    const [name, about, chart] = [make("b"), make("small"), new Chart()];
+    const cells = FIGURES.map((figure) => make("span", { role: "cell", "data-figure": figure.name }));
+    const head = make("div", { role: "rowheader" }, name, about);
+    const root = this.root.appendChild(makeLine(head, make("div", { role: "cell" }, chart.root), ...cells));
+    this.rows.push({ root, name, about, chart, cells });
+  }
+
+  /**
+   * @param {{ name: string, about: string, costs?: CostsState }[]} runs @param {number} fromUs @param {number} untilUs
+   * @param {{ nowUs?: number, shown?: number }} [options] after `shown` rows, the others only have their names
+   */
+  draw(runs, fromUs, untilUs, { nowUs = untilUs, shown = runs.length } = {}) {
+    for (const { root } of this.rows.splice(runs.length)) root.remove();
+    while (this.rows.length < runs.length) this.#addRow();
+    const topUs = Math.max(...runs.map(({ costs }) => tallestWaitUs(Object.values(costs?.bins ?? {}))));
+    const leastStopUs = Math.min(...runs.map(({ costs }) => costs?.total.stopped_us ?? Infinity));
+    runs.forEach(({ name, about, costs }, place) => {
+      const [row, total] = [this.rows[place], place < shown ? costs?.total : undefined];
+      setText(row.name, name);
+      setText(row.about, about);
+      row.chart.root.hidden = !total;
+      const options = { nowUs, topUs, hasModes: false, hasAxis: place === runs.length - 1 };
+      if (costs) row.chart.draw(costDrawing(costs, fromUs, untilUs, options));
+      FIGURES.forEach(({ name, text, isBad }, column) => {
+        const isLongStop = name === "stopped" && total && total.stopped_us > leastStopUs + LONGER_STOP_US;
+        setText(row.cells[column], total ? text(total) : "");
+        row.cells[column].classList.toggle("bad", Boolean(isLongStop || (total && isBad?.(total))));
+      });
+    });
+  }
+}

@@ -1,0 +1,70 @@
+/** *Play this run in every mode*: a dialog whose rows arrive one by one. The visitor's own run waits behind it. */
+import { makeCopyButton } from "../../core/clipboard.js";
+import { address } from "../../core/connection.js";
+import { make, makeButton, setText, showDialog } from "../../core/dom.js";
+import { CostRows } from "../../diagram/charts/cost-rows.js";
+import { saveRows } from "../sharing/rows-picture.js";
+
+const TITLE = "Your run in every mode";
+const KEY =
+  "The same requests and faults. Each orange bar is a write, and × a failed one. Blue ticks are stale reads.";
+
+/** @param {Pick<Page, "store" | "connection" | "report">} page @param {(frame: ModeFrame) => void} onOpened is told which row has become the run */
+export async function showEveryMode(page, onOpened) {
+  const { store, connection } = page;
+  let resumes = store.isPlaying;
+  const [rows, says, note] = [new CostRows(), make("p.says", { role: "status" }), make("p")];
+  const progress = make("progress", { "aria-label": "Modes played" });
+  const back = makeButton("Back to my run", () => dialog.close(), { className: "button primary" });
+  const head = make("header", make("h2", TITLE), back);
+  const body = make("div", head, make("p", KEY), rows.root, progress, says, note);
+  const dialog = make("dialog.every-mode", { "aria-label": TITLE }, body);
+  dialog.addEventListener("close", () => resumes && void connection.playback("play"));
+  showDialog(dialog);
+  if (resumes) await connection.playback("pause");
+
+  /** @param {ModeFrame} frame */
+  async function open(frame) {
+    resumes = false;
+    dialog.close();
+    if (page.report(await connection.open(frame.link))) onOpened(frame);
+  }
+
+  /** @type {ModeFrame[]} */
+  const frames = [];
+  while (dialog.open && !frames.at(-1)?.says) {
+    setText(
+      says,
+      frames.length ? `Playing mode ${frames.length + 1} of ${progress.max}…` : "Playing the first mode…",
+    );
+    const frame = await connection.mode?.(frames.length);
+    if (!frame || "error" in frame) {
+      progress.remove();
+      return setText(
+        says,
+        frame?.error.says ?? "The server didn’t answer. Go back to your run, and try again.",
+      );
+    }
+    Object.assign(progress, { max: frame.count, value: frames.push(frame) });
+    const runs = Array.from(
+      { length: frame.count },
+      (_, place) => frames[place]?.row ?? { name: "…", about: "" },
+    );
+    rows.draw(runs, frame.from_us, frame.until_us);
+  }
+  if (!dialog.open) return;
+  const last = frames[frames.length - 1];
+  progress.remove();
+  setText(says, last.says);
+  setText(note, last.note + (last.own_link ? "" : " This run has too many commands for a link."));
+  frames.forEach((frame, place) => {
+    const label = { "aria-label": `Open this run: ${frame.row.name}` };
+    if (frame.link) rows.rows[place].about.after(makeButton("Open this run", () => open(frame), label));
+  });
+  if (last.own_link)
+    back.before(makeCopyButton("Copy link", () => address(`play?${last.own_link}&picture=modes`)));
+  const runs = frames.map(({ row }) => row);
+  const save = () =>
+    saveRows([runs, last.from_us, last.until_us], [last.says, `Follow the Leader. ${last.note}`]);
+  back.before(makeButton("Save picture", save));
+}
