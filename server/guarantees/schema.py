@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Annotated, TypedDict
+from typing import Annotated, NotRequired, TypedDict
 
 
 class EntryCopy(TypedDict):
@@ -44,5 +44,7 @@ class LifeLine(TypedDict):
     is_present: bool
     """True if the authoritative log contains it."""
     lost_because: str | None
+    lost_us: NotRequired[int]
+    """When it was found to be lost."""
     surprise: str | None
     """Evidence that an unanswered write took effect after all."""

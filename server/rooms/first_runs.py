@@ -6,12 +6,13 @@ from dataclasses import replace
 
 from server.cluster.families import PEERS
 from server.cluster.given_logs import NO_LOGS
-from server.cluster.settings import SECOND
+from server.cluster.settings import SECOND, SETTINGS
 from server.playground.recipes import VARIANTS, Variant
 from server.run.start import CALM, Start
 from server.run.twin import TWIN
 from server.systems import TEXTBOOK, system_named
 from server.systems.parameters import Value, Values
+from server.systems.system import System
 
 LEADER_WAIT_US = 60 * SECOND
 """Outlasts several split votes, and the 30 s that Sentinel takes to notice a crash."""
@@ -47,6 +48,16 @@ def _added(chosen: Values, variant: Variant | None) -> dict[str, Value]:
         settings["send-delay"] = system.send_delay_us
     own = {*chosen, *(variant.settings if variant else ())}
     return {name: value for name, value in settings.items() if name not in own}
+
+
+def playground_defaults(system: System) -> dict[str, Value]:
+    """Return a new playground's settings, except for those that the system fixes or has a parameter for."""
+    settings = system.configure(_added({"system": system.name}, None))
+    taken = {*system.fixed, *system.refusals}
+    for parameter in system.parameters.values():
+        for value in (parameter.default, *parameter.examples):
+            taken.update(parameter.to_settings(value))
+    return {name: settings.value(name) for name in SETTINGS if name not in taken}
 
 
 FIRST_COMPARISON = new_playground(

@@ -140,6 +140,7 @@ class Pipeline:
         """How many events have had a caption."""
         self._lasting: dict[int, Event] = {}
         """Events that are kept even when the trace lets go of them, by sequence number: see `_LASTING`."""
+        self._lost_us: dict[int, int] = {}
         self._lost_at: dict[int, int] = {}
         """The event at which each lost write was lost, by operation."""
         self._seen = 0
@@ -383,14 +384,16 @@ class Pipeline:
             "then": self._reworded(cue["then"]),
         }
 
-    def _note_loss(self, finding: Finding, sequence: int) -> list[Patch]:
+    def _note_loss(self, finding: Finding, sequence: int, at_us: int) -> list[Patch]:
         """Note that writes are lost or have turned up again, and return the changes."""
         patches = self.meter.count_losses(finding)
         for operation in finding.operations:
             if finding.held:
                 self._lost_at.pop(operation, None)
+                self._lost_us.pop(operation, None)
             else:
                 self._lost_at[operation] = sequence
+                self._lost_us.setdefault(operation, at_us)
             if (name := str(operation)) in self.state["operations"]:
                 because = self.judges.lost.get(operation)
                 loss = {"lost": because is not None, "lost_because": because}
@@ -423,7 +426,7 @@ class Pipeline:
             patches.append(self.projection.amend(["run", "configuration"], configuration))
         for finding in findings:
             if finding.promise == "durable":
-                patches += self._note_loss(finding, event.sequence)
+                patches += self._note_loss(finding, event.sequence, event.at_us)
         return patches
 
     def _staleness(self, event: Any) -> list[Patch]:

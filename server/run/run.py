@@ -34,7 +34,9 @@ from server.view.abridged import abridged
 from server.view.state import blank_state
 
 LEDGER_LINES = 100
-"""The most writes in a ledger."""
+"""How many of the newest writes a ledger has."""
+LOST_LINES = 500
+"""How many lost writes it has besides, however old they are."""
 END_US = 24 * 3600 * 1_000_000
 """A run ends after a day of virtual time."""
 OPENING_STEPS_MAX = 50
@@ -304,10 +306,14 @@ class Run(Pipeline):
             self.attach(expression)
 
     def ledger(self) -> list[LifeLine]:
-        """Return the newest writes, newest first: where each one went and what happened to it."""
-        writes = [number for number, each in self.state["operations"].items() if each["kind"] != "read"]
-        lines = (self.judges.ledger.line(int(number)) for number in reversed(writes[-LEDGER_LINES:]))
-        return [line for line in lines if line is not None]
+        """Return the newest writes and the lost ones, newest first: where each went, and its fate."""
+        writes = [each["id"] for each in self.state["operations"].values() if each["kind"] != "read"]
+        numbers = sorted({*writes[-LEDGER_LINES:], *list(self._lost_us)[-LOST_LINES:]}, reverse=True)
+        lines = [line for number in numbers if (line := self.judges.ledger.line(number))]
+        for line in lines:
+            if line["operation"] in self._lost_us:
+                line["lost_us"] = self._lost_us[line["operation"]]
+        return lines
 
     def evidence(self, promise: str) -> list[FindingFrame]:
         """Return each breach of a promise: a sentence, and the operations involved, earliest first.

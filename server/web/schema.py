@@ -100,6 +100,8 @@ class Preset(TypedDict):
     about: str
     takes_logs: bool
     """True if a run can start from given logs."""
+    defaults: dict[str, Setting]
+    """A new playground's settings, except for those that the system fixes or has a parameter for."""
     parameters: list[PresetParameter]
     not_modelled: list[str]
     sources: list[str]
@@ -125,6 +127,10 @@ class SettingRow(TypedDict):
     says: str
     defends: str
     protocols: list[str]
+    choices: list[str]
+    zero: str
+    """The word for 0, if that means no limit."""
+    is_fixed: bool
     default: Setting
 
 

@@ -27,6 +27,7 @@ aren't tests: a missed target shows up as ✗ in the table and in the exit statu
 - `static_site.py`: how soon a lesson from plain files shows and answers, compared with bare Pyodide.
 - `dragging.py`: how soon the picture follows a lesson's slider, and a visitor's own crash.
 - `dialling.py`: how soon the columns follow a dial, and how long a class that turns them waits for answers.
+- `inspecting.py`: how soon a tab of Inspect opens after ten minutes of traffic, and its frames.
 - `slow_phone.py`: the frames of a task and of an article on a slow phone.
 - `typing_ahead.py`: how soon the results of a search follow a key, compared with MiniSearch alone.
 - `lecture.py`: how fast a full hall votes and hears of a press, compared with `bare_hall.py`; its phones are
@@ -59,6 +60,7 @@ from . import (
     engine,
     explaining,
     homework,
+    inspecting,
     lab,
     lab_page,
     lecture,
@@ -109,6 +111,7 @@ PARTS: dict[str, Callable[[], list[Row]]] = {
     "site": static_site.site,
     "drag": dragging.drag,
     "traffic": dialling.traffic,
+    "inspect": inspecting.open_tabs,
     "phone": slow_phone.phone,
     "lecture": lecture.lecture,
     "present": presenting.present,

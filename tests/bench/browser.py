@@ -348,11 +348,11 @@ def _frame_rows(browser: Browser, ours: str, bare: str) -> list[Row]:
 
 def _crowd(opened: Page) -> None:
     """Bring our page to nine nodes and about a hundred messages in flight."""
-    opened.get_by_label("speed").select_option("20")
+    opened.locator("#speed").select_option("20", force=True)
     for letter in LETTERS:
         _command(opened, f"add {letter}")
         opened.wait_for_timeout(500)  # Nodes join one at a time; at this speed, 0.5 s is enough.
-    opened.get_by_label("speed").select_option("1")
+    opened.locator("#speed").select_option("1", force=True)
     for command in CROWD:
         _command(opened, command)
     opened.wait_for_timeout(3000)
@@ -374,14 +374,12 @@ def _seek_row(browser: Browser, ours: str) -> Row:
     """Measure the time from moving the slider to painting that moment, in a run of 10,000 events."""
     with visited(browser, f"{ours}/play") as opened:
         opened.evaluate(WATCH_FRAMES)
-        opened.get_by_label("speed").select_option("20")
+        opened.locator("#speed").select_option("20", force=True)
         _command(opened, "load writes 20/s")
-        opened.get_by_role("button", name="Inspect").click()
         count = opened.locator("#count")
         while int(re.sub(r"\D", "", count.text_content() or "0") or 0) < SEEK_EVENTS:
             opened.wait_for_timeout(200)
         opened.get_by_role("button", name="Pause playback").click()
-        opened.get_by_role("button", name="Inspect").click()
         opened.wait_for_timeout(500)
         figures, bare_figures = opened.evaluate(SEEK, SEEKS)
     late, bare_late = percentile(figures, 95), percentile(bare_figures, 95)

@@ -1,4 +1,4 @@
-"""The dock: the run over time as operations, logs, charts and events."""
+"""The dock: the run over time as narration, requests, logs and charts."""
 
 from __future__ import annotations
 
@@ -9,6 +9,8 @@ from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.conftest import MakeContext
 from tests.support.browser.visitor import QUICKLY, WHOLE, Visitor, until
+
+TABS = ["Narration", "Requests", "Logs", "Charts"]
 
 
 @pytest.fixture
@@ -33,7 +35,7 @@ MOVE_ON = f"""(slider, words) => {{
 
 def write_of_3(visitor: Visitor) -> Locator:
     """Return the row of the lost write."""
-    return visitor.page.get_by_role("row", name=re.compile(r"^\d+ 1 x=3 "))
+    return visitor.page.locator(".request-rows [data-key]", has_text="x=3")
 
 
 def test_a_press_on_an_arrow_goes_to_that_moment(lost: Visitor) -> None:
@@ -47,26 +49,26 @@ def test_a_press_on_an_arrow_goes_to_that_moment(lost: Visitor) -> None:
     expect(page.locator(".space-time [data-coming]", has_text="becomes")).to_be_attached()
     lost.inspect()
     page.get_by_role("separator", name="Width of Inspect").press("End")
-    tab = lost.dock("Operations").locator(".dock-tab:visible")
+    tab = lost.dock("Requests").locator(".dock-tab:visible")
     assert tab.evaluate("tab => tab.offsetWidth") > 800
     row = write_of_3(lost)
     expect(row).to_contain_text("OK")
-    expect(row).not_to_contain_text("LOST")
+    expect(row).not_to_contain_text("Lost")
     lost.press("Back to now")
-    expect(row).to_contain_text("LOST")
+    expect(row).to_contain_text("Lost")
 
 
 def test_what_is_chosen_in_one_is_lit_in_all(lost: Visitor) -> None:
     """Selecting an operation highlights it in the cluster, logs and events until Escape is pressed."""
     page = lost.page
-    lost.dock("Operations")
+    lost.dock("Requests")
     row = write_of_3(lost)
     row.click()
     expect(row).to_have_class(re.compile(r"\blit\b"))
     expect(lost.cell("A", "x=1")).to_have_css("opacity", "0.28")
     expect(lost.cell("A", "x=3")).to_have_css("opacity", "1")
     lost.dock("Logs")
-    expect(page.locator(".log-grid .log-cell.lit .log-value")).to_have_text("x=3")
+    expect(page.locator(".log-rows .lit .lost")).to_have_text("x=3")
     lost.dock("Narration")
     expect(page.locator(".event.lit").first).to_contain_text("x=3")
     page.keyboard.press("Escape")
@@ -77,7 +79,7 @@ def test_what_is_chosen_in_one_is_lit_in_all(lost: Visitor) -> None:
 
 def test_a_dock_that_closes_puts_the_light_out(lost: Visitor) -> None:
     """Closing the dock clears the highlight."""
-    lost.dock("Operations")
+    lost.dock("Requests")
     row = write_of_3(lost)
     row.click()
     expect(lost.cell("B", "x=1")).to_have_css("opacity", "0.28")
@@ -92,7 +94,7 @@ def test_the_logs_open_at_their_end(page: Page) -> None:
     visitor = Visitor(page).open(f"/play?v=1&do={writes}&end=6000&look=6000")
     expect(visitor.cell("A", "x=25")).to_be_visible()
     visitor.dock("Logs")
-    last = page.locator(".log-grid .log-cell").filter(has_text="x=25").first
+    last = page.locator(".log-entry").filter(has_text="x=25").first
     expect(last).to_be_in_viewport()
 
 
@@ -101,35 +103,71 @@ def test_the_tables_agree_with_the_state(lost: Visitor) -> None:
     """The tables of operations and logs match the cluster's state."""
     page = lost.page
     state = lost.state()
-    lost.dock("Operations")
-    rows = page.locator(".operation-rows [role=row]:has([role=gridcell])")
+    lost.dock("Requests")
+    rows = page.locator(".request-rows [data-key]")
     expect(rows).to_have_count(len(state["operations"]))
     for operation in state["operations"].values():
-        row = page.locator(f'.operation-rows [data-key="{operation["id"]}"]')
-        expect(row).to_contain_text({"ok": "OK", "pending": "waiting"}.get(operation["outcome"], ""))
-        expect(row.locator("[role=gridcell]").nth(3)).to_have_text(f"{operation['called_us'] / 1e6:.2f} s")
-        assert ("LOST" in (row.text_content() or "")) == operation["lost"]
-    page.get_by_label("Only problems").check()
-    problems = [
-        each for each in state["operations"].values()
-        if each["lost"] or each["stale"] or each["outcome"] in ("failed", "unknown")
-    ]  # fmt: skip
-    expect(rows).to_have_count(len(problems))
-    page.get_by_label("Only problems").uncheck()
-    page.get_by_label("Kind", exact=True).select_option("read")
+        row = page.locator(f'.request-rows [data-key="{operation["id"]}"]')
+        expect(row.get_by_role("gridcell").first).to_have_text(f"{operation['called_us'] / 1e6:.2f} s")
+        assert ("Lost" in row.inner_text()) == operation["lost"]
+    page.get_by_label("Kind or client").select_option("read")
     expect(rows).to_have_count(sum(each["kind"] == "read" for each in state["operations"].values()))
     lost.dock("Logs")
-    for name, node in state["nodes"].items():
+    for column, node in enumerate(state["nodes"].values(), 2):
         replica = node["replicas"][0]
         for entry in replica["log"]:
-            cell = page.locator(f'[data-cell="{name} {entry["index"]} "]')
-            expect(cell.locator(".log-value")).to_have_text(entry["label"])
-            expect(cell.locator("small")).to_have_text(f"t{entry['term']}")
+            cell = page.locator(f'.log-rows [data-key="{entry["index"]}"] > :nth-child({column}) > *').last
+            expect(cell).to_have_text(entry["label"])
+            expect(cell).to_have_attribute("data-mark", f"t{entry['term']}")
             classes = (cell.get_attribute("class") or "").split()
-            for mark in ("flushed", "commit", "applied"):
-                has = entry["index"] <= replica[f"{mark}_index"]
-                assert (("committed" if mark == "commit" else mark) in classes) == has, (name, entry, mark)
-    expect(page.locator(".log-grid .log-cell.lost .log-value")).to_have_text("x=3")
+            assert ("committed" in classes) == (entry["index"] <= replica["commit_index"])
+            for mark in ("flushed", "applied"):
+                assert (f"un{mark}" in classes) == (entry["index"] > replica[f"{mark}_index"])
+    expect(page.locator(".log-rows .lost")).to_have_text("x=3")
+
+
+CUT_OFF = """dock => [...dock.querySelectorAll('.dock-tab, .dock-tools, .rows, .log-entry > span')].filter(
+  (each) => each.scrollWidth > each.clientWidth || each.matches('span') && each.scrollHeight > each.clientHeight + 2
+).length"""
+
+
+def test_four_questions_take_three_presses_long_after_a_failover(page: Page) -> None:
+    """By then, the run's state has forgotten the lost write."""
+    page.set_viewport_size({"width": 1366, "height": 657})
+    commands = "0:load+writes+4/s+by+2;5000:cut+A+followers;5000:write+city+Trondheim;5900:kill+A"
+    commands += ";7000:promote+B;115000:pause+C"
+    visitor = Visitor(page).open(
+        f"/play?v=1&set=nodes:5,failover:manual&do={commands}&end=120000&look=120000"
+    )
+    expect(page.locator("#time")).to_have_text("120.00 s")
+    dock = page.locator("#dock")
+    page.locator("#verdicts").click()
+    expect(dock.get_by_role("row", name="city=Trondheim ✗ Lost, still on A")).to_be_in_viewport()
+    visitor.tab("Logs").click()
+    expect(dock.get_by_role("columnheader", name=re.compile(r"^C .* \d\d behind"))).to_be_in_viewport()
+    dock.get_by_role("button", name="lost write").click()
+    expect(dock.locator(".rows .lost").first).to_be_in_viewport()
+    for name in TABS:
+        visitor.dock(name)
+        visitor.see()
+        assert dock.evaluate("dock => dock.offsetHeight") >= 380
+        assert dock.evaluate(CUT_OFF) == 0, name
+    page.locator("#more-settings").click()
+    expect(dock).to_be_hidden()
+    expect(visitor.button("Back to 3: nodes")).to_be_in_viewport()
+    visitor.press("Inspect")
+    expect(page.locator("#settings")).to_be_hidden()
+
+
+def test_a_stored_tab_of_an_earlier_release_opens_its_new_home(visitor: Visitor) -> None:
+    homes = dict.fromkeys(["promises", "ledger", "operations"], "Requests")
+    visitor.inspect()
+    key = visitor.page.evaluate("Object.keys(localStorage).find((key) => key.endsWith('inspect-play'))")
+    for old, home in {**homes, "load": "Charts", "events": "Narration"}.items():
+        visitor.page.evaluate("([key, name]) => localStorage.setItem(key, name)", [key, old])
+        visitor.page.reload()
+        expect(visitor.tab(home)).to_have_attribute("aria-selected", "true")
+    expect(visitor.page.get_by_label("Level of detail")).to_have_value("all")
 
 
 def test_logs_that_differ_are_marked(quiet: Visitor) -> None:
@@ -139,7 +177,7 @@ def test_logs_that_differ_are_marked(quiet: Visitor) -> None:
     expect(quiet.page.locator(".node.leader")).to_have_count(2)
     quiet.hold()
     quiet.dock("Logs")
-    expect(quiet.page.locator(".log-grid .divergent .log-value")).to_have_text("x=1")
+    expect(quiet.page.locator(".log-rows .divergent")).to_have_text("x=1")
 
 
 def test_events_can_be_searched_and_asked_why(lost: Visitor) -> None:
@@ -149,8 +187,8 @@ def test_events_can_be_searched_and_asked_why(lost: Visitor) -> None:
     found = lost.events("acknowledged write is lost")
     expect(found).to_have_count(1)
     expect(found).to_contain_text("x=3")
-    lost.dock("Events")
-    kind = page.get_by_label("Kind of event")
+    lost.dock("Narration")
+    kind = page.get_by_label("Level of detail")
     kind.select_option("elections")
     page.get_by_role("searchbox").fill("for")
     expect(page.locator(".event").filter(has_text="stands for election").first).to_be_visible()
@@ -206,8 +244,8 @@ TEXTS = "() => [...document.querySelectorAll('.event-text')].map((text) => text.
 def test_what_is_not_told_is_put_into_words_all_the_same(lost: Visitor) -> None:
     """Every election event is described in a full sentence, even if the captions leave it out."""
     page = lost.page
-    lost.dock("Events")
-    page.get_by_label("Kind of event").select_option("elections")
+    lost.dock("Narration")
+    page.get_by_label("Level of detail").select_option("elections")
     expect(page.locator("#scrub")).to_have_attribute("min", "0")  # The run's past has loaded.
     rows = page.locator(".event")
     expect(rows.filter(has_text="C is now in term 3.").first).to_be_visible()
@@ -244,25 +282,19 @@ def test_the_dock_by_keyboard_alone(lost: Visitor) -> None:
     """The dock can be operated by keyboard alone and keeps its tab and height after a reload."""
     page = lost.page
     page.keyboard.press("l")
-    expect(lost.tab("Ledger")).to_have_attribute("aria-selected", "true")
-    lost.tab("Ledger").focus()
-    expect(page.get_by_role("tab")).to_have_text(["Narration", "Promises", "Ledger", "More…"])
-    for key in ("ArrowRight", "Enter"):
-        page.keyboard.press(key)
-    expect(lost.tab("Operations")).to_be_focused()
-    page.keyboard.press("Enter")
-    page.locator(".operation-rows [role=row][tabindex='0']").focus()
+    expect(lost.tab("Requests")).to_have_attribute("aria-selected", "true")
+    expect(page.get_by_role("tab")).to_have_text(TABS)
+    page.locator(".request-rows [role=row][tabindex='0']").focus()
     page.keyboard.press("ArrowDown")
     page.keyboard.press("Enter")
-    expect(page.locator(".operation-rows .lit:focus")).to_have_count(1)
-    lost.tab("Operations").focus()
+    expect(page.locator(".request-rows .lit:focus")).to_have_count(1)
+    lost.tab("Requests").focus()
     page.keyboard.press("ArrowRight")
     expect(lost.tab("Logs")).to_have_attribute("aria-selected", "true")
-    page.locator(".log-grid [tabindex='0']").focus()
-    page.keyboard.press("ArrowRight")
-    expect(page.locator(".log-grid .log-cell:focus .log-value")).to_have_text("x=2")
-    page.keyboard.press("End")
-    expect(page.locator(".dock-says").first).to_contain_text("index")
+    page.locator(".log-rows [data-key][tabindex='0']").focus()
+    for key in ("Home", "ArrowDown", "Enter"):
+        page.keyboard.press(key)
+    expect(page.locator(".row-detail")).to_contain_text("B: x=2, term 1")
     handle = page.get_by_role("separator", name="Width of Inspect")
     handle.focus()
     width = int(handle.get_attribute("aria-valuenow") or 0)
@@ -274,9 +306,9 @@ def test_the_dock_by_keyboard_alone(lost: Visitor) -> None:
     page.reload()
     lost.wait()
     expect(page.locator("#dock")).to_be_hidden()
-    lost.dock("Events")
+    lost.dock("Charts")
     page.reload()
-    expect(lost.tab("Events")).to_have_attribute("aria-selected", "true")
+    expect(lost.tab("Charts")).to_have_attribute("aria-selected", "true")
     expect(handle).to_have_attribute("aria-valuenow", str(width + 24))
 
 
@@ -285,7 +317,7 @@ def test_a_long_run_makes_no_long_page(visitor: Visitor) -> None:
     page = visitor.page
     visitor.begin_quietly()
     visitor.command("load writes 1/s by 1", "load reads 1/s by 2")
-    visitor.dock("Events")
+    visitor.dock("Narration").get_by_label("Level of detail").select_option("all")
     visitor.go_at(QUICKLY)
     visitor.play()
     until(
@@ -302,10 +334,10 @@ def test_a_long_run_makes_no_long_page(visitor: Visitor) -> None:
     last = grid.get_attribute("aria-rowcount") or ""
     expect(page.locator(".event:focus")).to_have_attribute("aria-rowindex", last)
     assert page.locator(".event").count() < 60
-    visitor.dock("Operations")
-    rows = page.get_by_role("grid", name="Operations, newest first")
+    visitor.dock("Requests")
+    rows = page.get_by_role("grid", name="Requests")
     until(page, lambda: int(rows.get_attribute("aria-rowcount") or 0) > 300)
-    assert page.locator(".operation-rows [role=row]").count() < 40
+    assert page.locator(".request-rows [role=row]").count() < 40
 
 
 REACHED_ON_RESIZE = """grid => {
@@ -317,39 +349,33 @@ REACHED_ON_RESIZE = """grid => {
 
 def test_a_table_that_changes_size_keeps_its_place_in_the_tab_order(lost: Visitor) -> None:
     """The operations can be reached by keyboard at every moment while the window gets narrower."""
-    lost.dock("Operations")
-    grid = lost.page.get_by_role("grid", name="Operations, newest first")
+    lost.dock("Requests")
+    grid = lost.page.get_by_role("grid", name="Requests")
     expect(grid.locator("[data-key]").first).to_be_visible()
     grid.evaluate(REACHED_ON_RESIZE)
     lost.page.set_viewport_size({"width": 360, "height": 900})
     until(lost.page, lambda: lost.page.evaluate("window.reached.length > 1"))
     assert lost.page.evaluate("window.reached.every(Boolean)")
-    lost.see()
-    tops = grid.locator("[data-key]").evaluate_all(
-        "rows => rows.map((row) => row.getBoundingClientRect().top)"
-    )
-    assert sorted(tops)[1] - sorted(tops)[0] == 36, "the rows have moved to their new height"
 
 
 def test_the_dock_on_a_phone(make_context: MakeContext) -> None:
-    """On a phone, the dock fills the width of the screen below the diagram and doesn't overflow."""
+    """On a phone, the dock is a full sheet, and doesn't overflow."""
     visitor = Visitor(make_context(viewport={"width": 390, "height": 844}, has_touch=True).new_page()).open()
     page = visitor.page
     visitor.hold()
     visitor.button("Inspect").tap()
-    for name in ("Ledger", "More…", "Operations", "Logs", "Charts", "Events"):
+    for name in TABS:
         visitor.tab(name).tap()
         panel = page.locator("#dock")
         expect(panel).to_be_visible()
         box = panel.bounding_box()
-        diagram = page.locator("#diagram").bounding_box()
         assert box is not None
-        assert diagram is not None
         assert (box["x"], box["width"]) == (0, 390)
-        assert box["y"] >= diagram["y"] + diagram["height"]
+        assert box["height"] > 650
         assert page.evaluate("document.scrollingElement.scrollWidth") == 390
-        for part in (panel, page.locator("#diagram"), page.locator("#verbs")):
-            expect(part).to_be_in_viewport(ratio=0.95)
+        expect(panel).to_be_in_viewport(ratio=WHOLE)
+    visitor.button("Close this panel").tap()
+    expect(page.locator("#diagram")).to_be_visible()
 
 
 def test_why_and_inspect_open_beside_the_picture(lost: Visitor) -> None:
@@ -362,5 +388,6 @@ def test_why_and_inspect_open_beside_the_picture(lost: Visitor) -> None:
         assert page.locator("#dock").evaluate(place)["left"] >= picture["right"]
         assert picture["height"] > 400
         expect(page.locator("#result-title")).to_be_in_viewport()
+        assert page.locator("#card").evaluate(place)["height"] < 50
         page.keyboard.press("Escape")
         expect(page.locator("#dock")).to_be_hidden()

@@ -1,4 +1,4 @@
-"""Guarantees on the page: evidence, the ledger, the source of a read, and safety switches."""
+"""Guarantees on the page: evidence, the requests, the source of a read, and safety switches."""
 
 from __future__ import annotations
 
@@ -24,16 +24,20 @@ def promise(visitor: Visitor, key: str) -> Locator:
     return visitor.page.locator(f'[data-promise="{key}"]')
 
 
+def requests(visitor: Visitor) -> Locator:
+    """Return the rows of the Requests tab."""
+    return visitor.page.locator(".request-rows [data-key]")
+
+
 def test_a_lost_write_is_shown_and_told(visitor: Visitor) -> None:
-    """Selecting a broken guarantee highlights the lost entry; Escape clears it and restores the focus."""
+    """Pointing at the evidence highlights the lost entry; Escape clears it and restores the focus."""
     visitor.begin_at_end_of(LOSS)
     expect(chip(visitor)).to_contain_text("✗ 1 write lost")
     chip(visitor).click()
     drawer = promise(visitor, "durable")
     expect(drawer).to_contain_text("x=3 was acknowledged")
-    steps = drawer.get_by_role("list", name="Operations, oldest first").get_by_role("listitem")
-    expect(steps).to_have_count(1)
-    expect(steps).to_contain_text("then LOST")
+    expect(requests(visitor)).to_have_text([re.compile("x=3✗ Lost, still on A")])
+    requests(visitor).hover()
     expect(visitor.cell("A", "x=1")).to_have_css("opacity", "0.28")
     expect(visitor.cell("A", "x=3")).to_have_css("opacity", "1")
     visitor.page.keyboard.press("Escape")
@@ -44,25 +48,26 @@ def test_a_lost_write_is_shown_and_told(visitor: Visitor) -> None:
 
 
 def test_why_is_offered_where_a_loss_is_met(visitor: Visitor) -> None:
-    """The evidence, the ledger and the caption each have a button that explains a lost write."""
+    """The requests and the caption each have a button that explains a lost write."""
     page = visitor.page
     visitor.begin_at_end_of(LOSS)
     drawer = page.get_by_role("region", name="Why?")
-    for tab in ("Promises", "Ledger"):
-        opener = visitor.dock(tab).get_by_role("button", name="Why? What became of x=3")
-        opener.click()
-        expect(drawer.locator(".why-answer")).to_contain_text("Replication was asynchronous")
-        expect(drawer.locator("li").filter(has_text="from A to B doesn't arrive")).to_have_count(1)
-        page.keyboard.press("Escape")
-        expect(drawer).to_have_count(0)
-        expect(opener).to_be_focused()
+    visitor.dock("Requests").locator("[data-problem=lost]").click()
+    opener = visitor.button("Why? What became of x=3")
+    opener.click()
+    expect(drawer.locator(".why-answer")).to_contain_text("Replication was asynchronous")
+    expect(drawer.locator("li").filter(has_text="from A to B doesn't arrive")).to_have_count(1)
+    page.keyboard.press("Escape")
+    expect(opener).to_be_focused()
+    visitor.press("Close the details")
+    visitor.press("Inspect")
     narration = page.locator("#narration")
     why = visitor.button("Why did this happen?")
     while "got an OK, but" not in (narration.text_content() or ""):
         shown = page.locator("#time").text_content() or ""
-        page.locator("#step-back").click()
+        visitor.tool("Step back")
         expect(page.locator("#time")).not_to_have_text(shown)
-    for width, height in ((1440, 900), (360, 740)):
+    for width, height in ((1440, 900), (360, 800)):
         page.set_viewport_size({"width": width, "height": height})
         expect(why).to_be_in_viewport(ratio=WHOLE)
     why.click()
@@ -73,64 +78,42 @@ def test_a_counterexample_can_be_followed(visitor: Visitor) -> None:
     """A linearizability violation lists the four operations that prove it, oldest first."""
     visitor.begin_at_end_of(RETRY)
     chip(visitor).click()
-    expect(visitor.page.locator("[data-promise]")).to_have_count(14)
-    expect(promise(visitor, "durable").get_by_role("button")).to_have_count(0)  # It holds.
     expect(promise(visitor, "linearizable")).to_contain_text(re.compile("^✗Reads are freshLinearizable"))
-    steps = visitor.page.get_by_role("list", name="Operations, oldest first").get_by_role("listitem")
-    expect(steps).to_have_count(4)
-    for step, words in enumerate(["x=1", "found x = 1", "x=2", "found x = 1"]):
-        expect(steps.nth(step)).to_contain_text(words)
+    expect(requests(visitor)).to_contain_text(["x=1", "1 from", "x=2", "1 from"])
+    expect(requests(visitor)).to_have_count(4)
+    visitor.press("All promises")
+    expect(visitor.page.locator("[data-promise]")).to_have_count(14)
 
 
-def test_the_ledger_says_where_every_write_went(visitor: Visitor) -> None:
-    """The ledger lists every write and its fate, newest first, and highlights the selected one."""
+def test_a_pressed_request_shows_its_moment_and_its_way(visitor: Visitor) -> None:
+    """The list keeps the later requests then, but not once the timeline is moved."""
+    page, rows = visitor.page, requests(visitor)
     visitor.begin_at_end_of(LOSS)
-    visitor.page.keyboard.press("l")
-    rows = visitor.page.get_by_role("table", name="Ledger of writes").locator("tbody tr")
-    expect(rows).to_have_count(3)
-    expect(rows.first).to_contain_text("LOST")
-    expect(rows.last).to_contain_text("survived")
-    expect(rows.last.get_by_role("cell", name=re.compile("received .* on disk .* applied"))).to_have_count(3)
-    rows.first.get_by_role("button", name=re.compile("^x=3")).click()
-    expect(visitor.cell("A", "x=2")).to_have_css("opacity", "0.28")
-    visitor.page.keyboard.press("Escape")
-    expect(visitor.button("Inspect")).to_be_focused()
-    expect(visitor.cell("B", "x=1")).to_have_css("opacity", "1")
-
-
-def test_a_row_of_the_ledger_keeps_the_focus_while_it_changes(visitor: Visitor) -> None:
-    """A button in the ledger stays focused when its write gets further."""
-    page = visitor.page
-    visitor.begin_quietly()
-    visitor.write("x", "7")
-    visitor.dock("Ledger")
-    row = page.get_by_role("table", name="Ledger of writes").locator("tbody tr")
-    expect(row).to_contain_text("on its way")
-    steps = visitor.button("Step by step: x=7")
-    steps.focus()
-    page.keyboard.press(".")
-    expect(row).to_contain_text("in the log, not answered")
-    expect(steps).to_be_focused()
-
-
-def test_the_ledger_of_the_past_knows_no_future(visitor: Visitor) -> None:
-    """The ledger shows writes as of the selected moment, and can be filtered with the keyboard."""
-    visitor.begin_at_end_of(LOSS)
-    page = visitor.page
     page.keyboard.press("l")
-    rows = page.get_by_role("table", name="Ledger of writes").locator("tbody tr")
-    kinds = page.get_by_role("group", name="Filter writes")
-    expect(kinds.get_by_role("button", name="All 3")).to_have_attribute("aria-pressed", "true")
-    kinds.get_by_role("button", name="Lost 1").press("Enter")
-    expect(rows).to_have_count(1)
-    expect(rows).to_contain_text("x=3")
-    kinds.get_by_role("button", name="All 3").press("Enter")
+    page.get_by_label("Kind or client").select_option("write")
     expect(rows).to_have_count(3)
-    slider = page.get_by_role("slider", name="Moment shown")
-    slider.press("Home")
-    expect(rows).to_have_count(1)
-    expect(rows).to_contain_text("on its way")
-    expect(kinds.get_by_role("button", name="Lost 0")).to_be_visible()
+    rows.last.click()
+    expect(page.locator(".node.dead")).to_have_count(0)
+    expect(
+        page.locator(".row-detail p", has_text=re.compile("received .* on disk .* applied"))
+    ).to_have_count(3)
+    expect(rows.first).to_contain_text("Lost")
+    rows.last.click()
+    expect(visitor.button("Back to now")).to_be_hidden()
+    page.get_by_role("slider", name="Moment shown").press("Home")
+    expect(rows).to_have_text([re.compile("Waiting")])
+    expect(visitor.button("Lost 0")).to_be_visible()
+
+
+def test_the_details_keep_the_focus_while_their_write_gets_further(quiet: Visitor) -> None:
+    quiet.write("x", "7")
+    quiet.dock("Requests")
+    requests(quiet).click()
+    steps = quiet.button("Step by step: x=7")
+    steps.focus()
+    quiet.request("playback", action="step")
+    expect(requests(quiet)).to_contain_text("Waiting, on A")
+    expect(steps).to_be_focused()
 
 
 def test_a_read_says_where_its_answer_came_from(visitor: Visitor) -> None:
@@ -172,16 +155,17 @@ def test_rules_for_reads_and_the_speed_of_clocks(quiet: Visitor) -> None:
 @pytest.mark.parametrize("scheme", tiers.cases(["light", "dark"], by_day=["dark"]))
 @pytest.mark.parametrize("scene", tiers.cases([LOSS, UNFENCED], by_day=[UNFENCED]))
 def test_everybody_can_read_it(visitor: Visitor, axe: str, scene: str, scheme: str) -> None:
-    """The accessibility checker finds no problems in the evidence, the ledger or the safety switches."""
+    """The accessibility checker finds no problems in the evidence, the requests or the safety switches."""
     visitor.page.emulate_media(color_scheme=scheme)  # type: ignore[arg-type]
     visitor.begin_at_end_of(scene)
     visitor.settings().get_by_text("Safety switches").click()
     expect(visitor.page.get_by_role("switch", name="Fencing")).to_be_attached()
     visitor.page.evaluate(axe)
+    assert visitor.page.evaluate(VIOLATIONS) == []
     for opener, content in (
         (chip(visitor), "[data-promise]"),
-        (visitor.tab("More…"), "#tab-ledger"),
-        (visitor.tab("Ledger"), ".ledger tbody tr"),
+        (visitor.page.locator(".requests [aria-pressed][name=all]"), ".request-rows [data-key]"),
+        (requests(visitor).first, ".row-detail"),
         (visitor.tab("Narration"), ".event"),
     ):
         opener.click()
@@ -189,14 +173,15 @@ def test_everybody_can_read_it(visitor: Visitor, axe: str, scene: str, scheme: s
         assert visitor.page.evaluate(VIOLATIONS) == []
 
 
-def test_why_leaves_out_what_the_card_says_until_that_is_closed(visitor: Visitor) -> None:
+def test_why_leaves_out_what_the_card_says_while_that_is_in_view(visitor: Visitor) -> None:
     page, fate = visitor.page, "took over without it"
+    page.set_viewport_size({"width": 850, "height": 1100})  # A wider window folds the card.
     visitor.begin_at_end_of(LOSS)
     expect(page.locator("#result-says")).to_contain_text(fate)
     page.locator("#narration-why").click()
     expect(page.locator(".why-answer")).to_contain_text("the OK didn't wait for a copy")
     expect(page.locator(".why-answer")).not_to_contain_text(fate)
     page.keyboard.press("Escape")
-    page.locator("#close-card").click()
+    page.set_viewport_size({"width": 1366, "height": 657})
     page.locator("#narration-why").click()
     expect(page.locator(".why-answer")).to_contain_text(fate)

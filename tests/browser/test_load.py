@@ -31,6 +31,7 @@ def test_an_overload_is_seen_on_the_diagram_in_the_charts_and_in_the_tables(page
     parts = page.locator(".work[data-log=A]").locator(".tank, .level")
     tank, writes, reads = parts.evaluate_all("all => all.map(each => each.getBBox().height)")
     assert (writes / tank, reads / tank) == pytest.approx((0.25, 0.5), abs=0.07)
+    expect(visitor.dock("Requests").locator("[name=available]")).to_contain_text("refused")
     visitor.dock("Charts")
     page.get_by_label("More charts").check()
     charted = page.locator("[data-chart=load-reads] span.failing")

@@ -14,7 +14,7 @@ from tests.support import tiers
 from tests.support.browser.looks import NOT_THERE, VIOLATIONS, sideways
 from tests.support.browser.visitor import QUICKLY, Visitor, each_look
 
-DOCK = ["Narration", "Operations", "Logs", "Charts", "Events"]
+DOCK = ["Narration", "Requests", "Logs", "Charts"]
 
 SURFACES: dict[str, Callable[[Visitor], object]] = {
     "playground": lambda visitor: None,
@@ -23,7 +23,7 @@ SURFACES: dict[str, Callable[[Visitor], object]] = {
     "palette": lambda visitor: type_nonsense(visitor),
     "help": lambda visitor: visitor.page.keyboard.press("?"),
     "evidence": lambda visitor: visitor.page.locator("#verdicts.broken").click(),
-    "ledger": lambda visitor: visitor.dock("Ledger"),
+    "stepping": lambda visitor: visitor.page.locator("#open-time-tools").click(),
     **{name: partial(Visitor.dock, name=name) for name in DOCK},
     "table": lambda visitor: visitor.page.keyboard.press("t"),
     "menu": Visitor.scenarios,
@@ -34,8 +34,8 @@ OPENED = {
     "palette": ".fault",
     "help": ".command-row",
     "menu": "[role=menuitem]",
-    "evidence": ".counterexample li",
-    "ledger": ".ledger tbody tr",
+    "evidence": "[data-problem=lost]",
+    "stepping": "#step",
     **dict.fromkeys(DOCK, "#dock .dock-body > *"),
     "table": "#table tr",
 }
@@ -63,7 +63,7 @@ def test_the_checker_finds_nothing(make_context: MakeContext, axe: str, width: i
         if name in OPENED:
             expect(page.locator(OPENED[name]).first).to_be_visible()
         # The page around the dock has been checked with the evidence open.
-        assert page.evaluate(VIOLATIONS, "#dock" if name in ("ledger", *DOCK) else None) == [], name
+        assert page.evaluate(VIOLATIONS, "#dock" if name in DOCK else None) == [], name
         assert sideways(page) <= 0, name
         page.keyboard.press("Escape")
     visitor.open("/")
@@ -90,6 +90,7 @@ def test_everything_is_within_reach_on_a_phone(make_context: MakeContext, size: 
     assert page.evaluate(NOT_THERE) == []
     visitor.settings()
     assert page.evaluate(NOT_THERE) == []
+    page.locator("#more-settings").tap()
     visitor.node("B").locator(".grip").tap()
     menu = page.get_by_role("menu")
     expect(menu).to_be_in_viewport(ratio=0.99)

@@ -19,9 +19,7 @@ def test_a_leaderless_cluster_has_quorums_and_no_log(visitor: Visitor) -> None:
     visitor.begin_at_end_of("no-leader")
     expect(page.locator("#replication-choice")).to_be_hidden()
     expect(visitor.tab("Logs")).to_be_hidden()
-    expect(visitor.dock("Ledger").locator("thead th")).to_have_text(
-        ["Write", "Fate", "Called", "Client told"]
-    )
+    expect(visitor.dock("Requests")).to_contain_text("✓ OK")
     drawer = visitor.settings()
     page.get_by_label("Write quorum").select_option("1")
     expect(drawer).to_contain_text("a read can miss a write")
@@ -37,6 +35,7 @@ def test_a_leaderless_cluster_has_quorums_and_no_log(visitor: Visitor) -> None:
     expect(visitor.button("Restart B")).to_be_visible()
     choose(visitor, "Textbook")
     expect(page.get_by_label("Write quorum")).to_be_hidden()
+    visitor.inspect()
     expect(visitor.tab("Logs")).to_be_visible()
 
 

@@ -27,7 +27,7 @@ def test_the_overview_leads_into_one_shard_and_back(page: Page, axe: str) -> Non
     expect(row).to_be_focused()
 
     row.click()
-    visitor.dock("Ledger")
+    visitor.dock("Requests").locator("[data-kind=write]").click()
     steps = page.get_by_role("button", name="Step by step")
     expect(steps).to_have_count(1)
     steps.click()
@@ -60,3 +60,18 @@ def test_the_projector_draws_the_space_time_of_the_shard_that_was_written_to(pag
     page.goto("/play?present=live&v=1&set=shards:3&do=500:write+z+1&end=3000&look=3000&picture=space-time")
     for words in ("This is shard 2.", "write z=1"):
         expect(page.locator(".wall .space-time text", has_text=words)).to_be_visible()
+
+
+def test_only_the_logs_say_which_partition_they_show(page) -> None:
+    page.goto("/play?v=1&system=kafka&set=shards:3&do=0:write+x+1&end=2000&look=2000")
+    visitor, note = Visitor(page), page.locator(".shard-note")
+    expect(note).to_be_attached()
+    visitor.dock("Logs")
+    expect(note).to_be_visible()
+    expect(note).to_contain_text("logs of partition 0")
+    visitor.events().first.get_by_role("button").click()
+    expect(page.locator(".why")).to_be_visible()
+    expect(note).to_be_hidden()
+    visitor.settings()
+    visitor.press("Back to 1: num.partitions")
+    expect(page.locator("#shard-count")).to_have_text("1")

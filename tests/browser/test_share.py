@@ -434,7 +434,7 @@ def test_a_frame_plays_in_a_page_of_another_site(
     first.get_by_role("button", name="Pause playback").click()
     expect(first.get_by_role("button", name="Play", exact=True)).to_be_visible()
     expect(second.get_by_role("button", name="Pause playback")).to_be_visible()
-    first.get_by_role("button", name="Inspect").click()
+    first.get_by_role("button", name="Speed and stepping").click()
     step_back, dead = first.get_by_role("button", name="Step back"), first.locator("#diagram .node.dead")
     until(course, lambda: step_back.click() or dead.count() == 0)
     expect(first.locator("#diagram .node.leader")).to_have_count(1)

@@ -21,7 +21,6 @@ def test_a_commit_hangs_in_postgresql_until_it_is_cancelled(page: Page) -> None:
     expect(visitor.radio("Replication", "Async")).to_be_hidden()
 
     visitor.tool("Slow down at key moments")  # Without slow motion, a write takes a millisecond.
-    visitor.press("Inspect")
     visitor.say("kill B")
     visitor.write("x", "2")
     visitor.show_every_mark()
@@ -72,7 +71,7 @@ def test_kafka_shows_its_high_watermark_and_its_controller(page: Page) -> None:
     expect(visitor.alert()).to_contain_text("must be from 1")
     expect(minimum).to_have_value("1")
 
-    for name in ("Logs", "Events"):
+    for name in ("Logs", "Narration"):
         visitor.dock(name)
         visitor.see()
     visitor.tool("Table")

@@ -106,6 +106,7 @@ def test_acting_in_the_past_makes_a_branch(quiet: Visitor) -> None:
     expect(quiet.page.locator(".node.dead")).to_have_count(0)
     expect(quiet.cell("C", "y=7")).to_be_visible()  # The run plays on by itself.
     quiet.hold()
+    quiet.page.locator("#open-time-tools").click()
     branches.select_option("1")
     expect(quiet.page.locator(".node.dead")).to_have_count(1)
     expect(quiet.cell("C", "y=7")).to_have_count(0)
@@ -227,7 +228,8 @@ def test_a_refused_act_in_the_past_changes_nothing(quiet: Visitor) -> None:
     assert not quiet.wire.answers_to("branch")[0]["ok"]
     field.press("Escape")
     assert seconds(quiet) == moment
-    expect(quiet.page.get_by_label("Branch", exact=True)).to_be_hidden()
+    with quiet.time_tools():
+        expect(quiet.page.get_by_label("Branch", exact=True)).to_be_hidden()
 
 
 def test_phone_has_the_line_of_time(make_context: Any) -> None:
@@ -237,7 +239,8 @@ def test_phone_has_the_line_of_time(make_context: Any) -> None:
     expect(page.get_by_role("slider", name="Moment shown")).to_be_visible()
     visitor.tool("Step back")
     expect(visitor.button("Back to now")).to_be_visible()
-    box = page.locator("#step-back").bounding_box()
+    with visitor.time_tools():
+        box = page.locator("#step-back").bounding_box()
     assert box is not None
     assert min(box["width"], box["height"]) >= 36
 
@@ -285,7 +288,7 @@ def test_the_tools_work_as_soon_as_they_are_shown(visitor: Visitor) -> None:
     }""")
     visitor.open()
     expect(page.locator("#scrub")).to_be_enabled()
-    visitor.inspect()
+    page.locator("#open-time-tools").click()
     page.get_by_label("Go to", exact=True).select_option("stale")
     visitor.press("Go to the next one")
     expect(page.locator("#toasts")).to_contain_text("There is no stale read after this moment.")

@@ -23,7 +23,7 @@ def test_the_arrow_keys_lead_through_a_write(visitor: Visitor, axe: str) -> None
     visitor.begin_quietly()
     visitor.write("x", "7")
     visitor.play()
-    visitor.dock("Ledger")
+    visitor.dock("Requests").get_by_role("row", name="x=7").click()
     opener = visitor.button("Step by step: x=7")
     opener.click()
     dialog = track(visitor)
@@ -65,7 +65,7 @@ def test_why_and_the_logs_lead_to_the_track(visitor: Visitor) -> None:
     page.get_by_role("region", name="Why?").get_by_role("button", name="Step by step: x=7").click()
     track(visitor).get_by_role("button", name="Close").click()
     page.keyboard.press("Escape")
-    visitor.dock("Logs").locator("[data-cell]", has_text="x=7").first.click()
+    visitor.dock("Logs").locator(".log-entry", has_text="x=7").first.click()
     visitor.button("Step by step: x=7").click()
     track(visitor)
 

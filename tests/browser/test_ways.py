@@ -169,5 +169,5 @@ def test_quick_and_slow(quiet: Visitor) -> None:
     quiet.go_at("0.1")
     quiet.page.reload()
     quiet.wait()
-    expect(quiet.page.get_by_role("combobox", name="speed", exact=True)).to_have_value("0.1")
+    expect(quiet.page.locator("#speed")).to_have_value("0.1")
     quiet.go_at(QUICKLY)

@@ -55,6 +55,20 @@ def go_to_the_end(visitor: Visitor) -> None:
     visitor.page.get_by_role("slider", name="Time").press("End")
 
 
+def tab_state(name: str, ready: str) -> State:
+    """Return a tab of Inspect after a failover under traffic."""
+
+    def open_tab(visitor: Visitor) -> None:
+        visitor.page.locator("#scrub[min='0'][max='16000000']").wait_for()
+        visitor.page.locator("#diagram .node.dead").wait_for()
+        visitor.dock(name)
+
+    commands = "0:load writes 1/s by 2;0:load reads 1/s by 2;3000:write city Oslo;3700:kill A;13000:pause C"
+    return State(
+        link(f"{ASYNC},nodes:5,discovery:connections", commands, 16_000), ready, BOTH, open_tab, "#dock"
+    )
+
+
 ASYNC = "set=replication:async,send-delay:500ms"
 WRITES = "0:write x 1;3000:write city Oslo"
 STALE = "0:write x 1;3000:latency A C 4s;3000:write x 2;4500:read x from C"
@@ -81,6 +95,10 @@ STATES = {
     "groups": State(
         link("set=nodes:9,shards:3,replication-factor:3,placement:even", WRITES, 3500), ".map-part"
     ),
+    "inspect-narration": tab_state("Narration", ".event"),
+    "inspect-requests": tab_state("Requests", "[data-key]"),
+    "inspect-logs": tab_state("Logs", "[data-key]"),
+    "inspect-charts": tab_state("Charts", "svg path"),
     "compare": State("/compare", act=step_ahead),
     "lesson": State("/lessons/lost-after-ok?step=bet", windows=BOTH),
     "space-time": State("/lessons/lost-after-ok?step=timing", "[data-stroke=handle]", BOTH),

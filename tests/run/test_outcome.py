@@ -389,6 +389,18 @@ def test_ledger_tells_each_write_from_call_to_fate() -> None:
         assert sorted(line["entries"][0]["copies"]) == ["A", "B", "C"]
 
 
+def test_ledger_keeps_a_lost_write_that_the_state_has_forgotten() -> None:
+    run = Run(scenario=load_scenario(SCENES / "03-async-loss.yaml"), operations_shown=10)
+    run.play_script()
+    lost = run.ledger()[0]
+    assert lost["returned_us"] < lost["lost_us"] <= run.now_us
+    for value in range(20):
+        run.command(f"write y {value}")
+        run.advance(run.now_us + 1_000_000)
+    assert str(lost["operation"]) not in run.state["operations"]
+    assert run.ledger()[-1] == lost
+
+
 def test_evidence_names_the_operations_of_a_breach() -> None:
     """The evidence for a broken promise names its operations; a kept promise has no evidence."""
     run = Run(scenario=load_scenario(SCENES / "03-async-loss.yaml"))

@@ -192,8 +192,6 @@ interface Page {
   /** Return whether a command can help reach this step's goal. */
   allows(text: string): boolean;
   open(what: "palette" | "help" | "table"): void;
-  /** Show the evidence for or against a guarantee. */
-  judge(promise: string): void;
   /** Return the actions available for a node in its current state. */
   nodeActions(node: string): Action[];
   /** Open a menu at an element or at a point in the window. */
@@ -223,6 +221,8 @@ interface Lit {
   operation?: number;
   sequence?: number;
   node?: string;
+  /** The nodes to mark, without selecting one. */
+  nodes?: string[];
 }
 
 interface KeyHelp {

@@ -148,6 +148,8 @@ interface Preset {
   about: string;
   /** True if a run can start from given logs. */
   takes_logs: boolean;
+  /** A new playground's settings, except for those that the system fixes or has a parameter for. */
+  defaults: Record<string, string | number | boolean>;
   parameters: PresetParameter[];
   not_modelled: string[];
   sources: string[];
@@ -171,6 +173,10 @@ interface SettingRow {
   says: string;
   defends: string;
   protocols: string[];
+  choices: string[];
+  /** The word for 0, if that means no limit. */
+  zero: string;
+  is_fixed: boolean;
   default: string | number | boolean;
 }
 
@@ -3325,6 +3331,8 @@ interface LifeLine {
   /** True if the authoritative log contains it. */
   is_present: boolean;
   lost_because: string | null;
+  /** When it was found to be lost. */
+  lost_us?: number;
   /** Evidence that an unanswered write took effect after all. */
   surprise: string | null;
 }

@@ -1,34 +1,39 @@
 /**
- * The dock that *Inspect* opens: views of the run in tabs, beside the tools for moving through time. One view is
+ * The dock that *Inspect* opens: views of the run in four tabs. One view is
  * open at a time. Only that one is drawn, at most once a frame.
  */
 import { byId, isShortcut, make } from "../core/dom.js";
 import { programOf } from "../core/state.js";
 import { skinOf } from "../core/vocabulary.js";
+import { lightSubject } from "../diagram/emphasis/spotlight.js";
 import { explanation } from "../panels/explanations/why.js";
 import { ChartsTab } from "./charts.js";
-import { EventsTab } from "./events.js";
-import { PromisesTab } from "./evidence.js";
 import { Feed } from "./feed.js";
-import { LedgerTab } from "./ledger.js";
+import { Ledger } from "./ledger.js";
 import { LogsTab } from "./logs.js";
-import { OperationsTab } from "./operations.js";
+import { NarrationTab } from "./narration.js";
+import { RequestsTab } from "./requests.js";
 import { DockSize } from "./size.js";
 
 /**
  * @typedef {object} DockTab
  * @property {HTMLElement} element
- * @property {HTMLElement} [says] describes the selection
  * @property {(moment: { timeUs: number, atMs: number }) => unknown} frame
  * @property {(subject?: string) => void} [enter]
  * @property {() => void} [leave]
  */
 
 /** The tabs that are drawn from single events. */
-const FED = ["narration", "operations", "logs", "charts", "events"];
+const FED = ["narration", "charts"];
 const NOT_FOR_PROGRAMS = ["logs"];
-/** How many tabs come before *More*. */
-const FIRST_COUNT = 3;
+/** The tab and subject of each name that isn't a tab. Earlier releases stored these. @type {Record<string, string[] | undefined>} */
+const HOMES = {
+  promises: ["requests", "promises"],
+  ledger: ["requests"],
+  operations: ["requests"],
+  events: ["narration", "all"],
+  load: ["charts"],
+};
 
 export class Dock {
   /** The tab that's open, or was last. */
@@ -38,10 +43,8 @@ export class Dock {
   /** The place to return to after an explanation. @type {{ wasOpen: boolean, origin: Element | null } | null} */
   #before = null;
   #isAsked = false;
-  /** True from a press on *More* until the dock closes. */
-  #showsAllTabs = false;
-  /** The run that was drawn last. */
-  #run = -1;
+  /** The name that the open tab was asked for by. */
+  #askedAs = "";
   /** The system or program that the tabs were made for. @type {string | undefined} */
   #system;
   /** @type {Map<string, DockTab>} */
@@ -56,16 +59,13 @@ export class Dock {
     this.tabs = /** @type {HTMLElement[]} */ ([...byId("dock-tabs").querySelectorAll("[data-tab]")]);
     this.#system = this.#currentSystem;
     this.feed = new Feed(page);
+    this.ledger = new Ledger(page, () => this.change());
     this.size = new DockSize(this.host);
     this.body = make("div.dock-body");
     this.host.append(this.size.handle, this.body);
     byId("dock-tabs").addEventListener("keydown", (event) => this.#keyInTabs(event));
-    this.more = document.getElementById("more-tabs");
-    this.more?.addEventListener("click", () => {
-      this.#showsAllTabs = true;
-      this.#markTabs(this.#before === null ? this.#name : null);
-      this.tabs[FIRST_COUNT].focus();
-    });
+    byId("close-inspect").addEventListener("click", () => this.close());
+    document.addEventListener("column:settings", () => this.#isOpen && this.close());
     document.addEventListener("keydown", (event) => this.#keyAnywhere(event));
     new ResizeObserver(() => this.change()).observe(this.body);
   }
@@ -87,32 +87,31 @@ export class Dock {
 
   /** Open a tab, or close the dock if that tab is open. Without a name, open or close the dock. @param {string} [name] */
   toggle(name) {
-    if (this.#isOpen && (name === undefined || (name === this.#name && this.#before === null))) this.close();
+    if (this.#isOpen && (name === undefined || (name === this.#askedAs && this.#before === null)))
+      this.close();
     else this.open(name ?? this.#name);
   }
 
-  /** @param {string} name @param {string} [subject] what the tab should show */
-  open(name, subject) {
-    if (this.tabs.length === 0) return this.#show(null, true);
+  /** @param {string} wanted */
+  open(wanted) {
+    const [name, subject] = HOMES[wanted] ?? [wanted];
+    this.#askedAs = wanted;
     this.#name = this.#offered.some((tab) => tab.dataset.tab === name) ? name : "narration";
     const tab = this.#made.get(this.#name) ?? this.#make(this.#name);
     this.#made.set(this.#name, tab);
     this.#before = null;
-    this.#show(tab, true);
+    this.#show(tab);
     this.remember(this.#name);
     tab.enter?.(subject);
-    // In a narrow bar, the chip that opened the tab has made way.
-    if (document.activeElement?.checkVisibility() === false) byId(`tab-${this.#name}`).focus();
   }
 
   close() {
     const hadFocus = [this.host, this.instruments].some((part) => part.contains(document.activeElement));
     this.#before = null;
-    this.#showsAllTabs = false;
-    this.#show(null, false);
+    this.#show(null);
     this.remember(null);
     // Without the selected row in view, nothing would explain why the rest is dimmed.
-    if (this.page.highlighted) this.page.highlight(null);
+    this.page.highlight(null);
     if (hadFocus) byId("inspect").focus({ preventScroll: true });
   }
 
@@ -122,7 +121,7 @@ export class Dock {
     const view = await explanation(this.page, () => this.#goBack(), sequence, operation);
     if (view === null) return;
     this.#before = before;
-    this.#show(view, true);
+    this.#show(view);
     view.enter?.();
   }
 
@@ -137,19 +136,22 @@ export class Dock {
     (origin.checkVisibility() ? origin : tab)?.focus({ preventScroll: true });
   }
 
-  /** @param {DockTab | null} view @param {boolean} isOpen */
-  #show(view, isOpen) {
+  /** @param {DockTab | null} view */
+  #show(view) {
+    const isOpen = view !== null;
+    if (isOpen) document.dispatchEvent(new CustomEvent("column:inspect"));
     if (view !== this.#shown) {
       this.#shown?.leave?.();
+      lightSubject(this.page.store, this.page.highlighted);
       this.#shown = view;
       this.body.replaceChildren(view?.element ?? "");
     }
     this.host.hidden = view === null;
-    const { stage } = this.page; // A comparison has none of its own.
-    stage?.set({ hasNumbers: view !== null && !stage.look.isPlain });
+    const { stage } = this.page;
+    stage.set({ hasNumbers: view !== null && !stage.look.isPlain });
     this.instruments.hidden = !isOpen;
     // Somebody who only asked *Why?* has no use for the other views.
-    byId("dock-tabs").hidden = this.tabs.length === 0 || this.#before?.wasOpen === false;
+    byId("dock-tabs").hidden = this.#before?.wasOpen === false;
     byId("inspect").ariaExpanded = String(isOpen);
     this.size.fit();
     this.#markTabs(view === null || this.#before !== null ? null : this.#name);
@@ -173,11 +175,6 @@ export class Dock {
       this.#made.clear();
       if (this.#before === null) return this.open(this.#name);
     }
-    if (page.store.run !== this.#run) {
-      this.#run = page.store.run;
-      // Descriptions of a selection don't apply to another run or branch.
-      for (const { says } of this.#made.values()) says?.replaceChildren();
-    }
     const isUpToDate =
       !FED.includes(this.#name) || document.body.dataset.charts?.startsWith("load") || this.feed.update();
     const timeUs = page.store.viewUs === null ? page.clock.read(atMs) : page.store.shownUs;
@@ -189,36 +186,22 @@ export class Dock {
   #make(name) {
     const { page, feed } = this;
     const redraw = () => this.change();
-    switch (name) {
-      case "operations":
-        return new OperationsTab(page, feed, redraw);
-      case "logs":
-        return new LogsTab(page, redraw);
-      case "charts":
-        return new ChartsTab(page, feed, redraw);
-      case "promises":
-        return new PromisesTab(page, redraw);
-      case "ledger":
-        return new LedgerTab(page, redraw);
-      default:
-        return new EventsTab(page, feed, redraw, name === "narration");
-    }
+    if (name === "requests") return new RequestsTab(page, this.ledger, redraw);
+    if (name === "logs") return new LogsTab(page, this.ledger);
+    if (name === "charts") return new ChartsTab(page, feed, redraw);
+    return new NarrationTab(page, feed, redraw);
   }
 
   // --- tabs ------------------------------------------------------------------------------------------
 
   /** @param {string | null} shown */
   #markTabs(shown) {
-    byId("verdicts").ariaExpanded = String(shown === "promises");
+    byId("verdicts").ariaExpanded = String(shown === "requests");
     this.host.setAttribute("aria-labelledby", shown === null ? "inspect" : `tab-${shown}`);
-    if (this.more) this.more.hidden = this.#showsAllTabs;
-    for (const [place, tab] of this.tabs.entries()) {
-      const isListed = this.#showsAllTabs || place < FIRST_COUNT || tab.dataset.tab === this.#name;
-      tab.hidden = !isListed || !this.#offered.includes(tab);
+    for (const tab of this.tabs) {
+      tab.hidden = !this.#offered.includes(tab);
       tab.ariaSelected = String(tab.dataset.tab === shown);
       tab.tabIndex = tab.dataset.tab === this.#name ? 0 : -1;
-      // The tab list may be too narrow for all its tabs.
-      if (tab.dataset.tab === shown) tab.scrollIntoView({ block: "nearest", inline: "nearest" });
     }
   }
 

@@ -11,15 +11,9 @@ export class Inspect {
   /** @type {Dock | null} */
   #dock = null;
 
-  /**
-   * @param {Page} page
-   * @param {object} [options]
-   * @param {boolean} [options.hasViews] without views, it has only the tools for moving through time
-   */
-  constructor(page, { hasViews = true } = {}) {
+  /** @param {Page} page */
+  constructor(page) {
     this.page = page;
-    if (!hasViews) byId("dock-tabs").replaceChildren();
-    byId("dock-tabs").hidden = !hasViews;
     byId("inspect").addEventListener("click", () => this.dock.toggle());
     byId("dock-tabs").addEventListener("click", ({ target }) => {
       const name = target instanceof HTMLElement && target.dataset.tab;

@@ -4,7 +4,11 @@
  */
 import { isShortcut, make } from "../core/dom.js";
 
-const SPARE = 6;
+const SPARE = 3;
+/** How often a list follows a run that plays. */
+const REFRESH_MS = 200;
+/** How long the rows hold still after the pointer has moved over them, so that one can be pressed. */
+const AIMING_MS = 1200;
 
 /**
  * @template T
@@ -14,9 +18,10 @@ const SPARE = 6;
  * @property {string[]} heads of the columns
  * @property {(item: T) => number} key a permanent key for a row
  * @property {(row: HTMLElement, cells: HTMLElement[], item: T) => void} fill fills in a row; called again when it may have changed
- * @property {(item: T) => void} choose called on a click or Enter
- * @property {(item: T) => void} [reach] called when the keyboard reaches a row
- * @property {(from: number, to: number) => void} [sight] called with the visible range before its rows are filled in
+ * @property {(item: T) => Lit} subject what to mark in the picture
+ * @property {(item: T) => number | undefined} moment the time to go to, if it's known
+ * @property {import("./selection.js").RowSelection} selection
+ * @property {boolean} [growsDown] true if the newest row is the last
  * @property {string} empty the text for an empty table
  */
 
@@ -24,11 +29,16 @@ const SPARE = 6;
 export class Rows {
   /** @type {Map<number, { row: HTMLElement, cells: HTMLElement[], item: T, position: number }>} */
   #made = new Map();
-  #count = 0;
-  /** @type {(position: number) => T} */
-  #at = () => {
-    throw new RangeError("no rows");
-  };
+  /** @type {T[]} */
+  #items = [];
+  /** The inputs of the last drawing. @type {unknown[]} */
+  #drawn = [];
+  #dueMs = 0;
+  /** The highlight at the last drawing. @type {Lit | null} */
+  #lit = null;
+  /** True while the newest row is in sight, and the table follows the run. */
+  #follows = true;
+  width = 0;
   /** The key of the row in the tab order. @type {number | null} */
   #active = null;
   #pitch = 0;
@@ -39,12 +49,8 @@ export class Rows {
   /** @param {RowsWhat<T>} what */
   constructor(what) {
     this.what = what;
-    const heads = make(
-      "div.rows-line",
-      { role: "row" },
-      ...what.heads.map((words) => make("span", { role: "columnheader" }, words)),
-    );
-    this.heads = make("div.rows-head", { role: "rowgroup" }, heads);
+    this.headRow = make("div.rows-line", { role: "row" }, ...what.heads.map(makeHead));
+    this.heads = make("div.rows-head", { role: "rowgroup" }, this.headRow);
     this.body = make("div.rows-body", { role: "rowgroup" });
     this.none = make("p.rows-none.hint", what.empty);
     this.grid = make(
@@ -54,11 +60,12 @@ export class Rows {
       this.heads,
       this.body,
     );
-    this.element = make("div.rows-frame", this.grid, this.none);
+    this.element = make("div.rows-frame", this.grid, this.none, what.selection.element);
     this.grid.addEventListener(
       "scroll",
       () => {
-        this.#sight.top = this.grid.scrollTop;
+        if (Math.abs(this.grid.scrollTop - this.#sight.top) < 1) return;
+        this.#noteTop(this.grid.scrollTop);
         this.#ask();
       },
       { passive: true },
@@ -68,60 +75,151 @@ export class Rows {
     this.body.addEventListener("click", (event) => {
       const held = this.#heldBy(event.target);
       if (held && !(event.target instanceof Element && event.target.closest("button")))
-        what.choose(held.item);
+        this.#press(held.item);
     });
-    new ResizeObserver(() => {
+    this.body.addEventListener("pointermove", () => (this.#dueMs = performance.now() + AIMING_MS));
+    this.body.addEventListener("pointerover", ({ target }) => {
+      const held = this.#heldBy(target);
+      what.selection.point(held ? what.subject(held.item) : null);
+    });
+    for (const name of ["pointerleave", "focusout"])
+      this.body.addEventListener(name, () => what.selection.point(null));
+    const observer = new ResizeObserver(() => {
+      if (!this.grid.checkVisibility()) return;
+      const { top } = this.#sight;
       this.#measure();
+      this.#scrollTo(this.#follows ? this.#newestTop : top);
+      // The details take their room from the table.
+      if (what.selection.key !== null) this.#keepInSight(this.#positionOf(what.selection.key));
       this.#ask();
-    }).observe(this.grid);
+    });
+    for (const part of [this.grid, this.heads]) observer.observe(part);
   }
 
-  /**
-   * Show these rows.
-   * @param {number} count @param {(position: number) => T} at
-   * @param {number} onTop how many of them are new at the top; the rows in view stay in place
-   */
-  show(count, at, onTop = 0) {
-    this.#count = count;
-    this.#at = at;
-    this.none.hidden = count > 0;
-    this.grid.setAttribute("aria-rowcount", String(count + 1));
-    this.body.style.height = `${count * this.#pitch}px`;
-    if (onTop > 0 && (this.#sight.top > this.#pitch / 2 || this.#hasFocus()))
-      this.#scrollTo(this.#sight.top + onTop * this.#pitch);
+  /** Return whether to list the rows again. @param {Page} page @param {unknown[]} others what else they depend on */
+  isDue({ store, highlighted, isPlaying }, ...others) {
+    if (this.width === 0) this.#measure();
+    const inputs = [
+      store.steps,
+      store.sequence,
+      store.viewUs,
+      store.shard,
+      store.showsAll,
+      highlighted,
+      ...others,
+    ];
+    if (inputs.every((each, place) => each === this.#drawn[place])) return false;
+    if (isPlaying && highlighted === this.#lit && performance.now() < this.#dueMs) return false;
+    [this.#drawn, this.#dueMs] = [inputs, performance.now() + REFRESH_MS];
+    return true;
+  }
+
+  /** Show these rows. Unless the table follows the run, those in sight stay in place. @param {T[]} items */
+  show(items) {
+    const { key, subject, selection } = this.what;
+    const { from } = this.#inSight();
+    const anchor = this.#items[from];
+    this.#items = items;
+    this.none.hidden = items.length > 0;
+    this.grid.setAttribute("aria-rowcount", String(items.length + 1));
+    const isHeld = anchor !== undefined && (!this.#follows || this.#hasFocus() || selection.key !== null);
+    const moved = isHeld ? Math.max(0, this.#positionOf(key(anchor))) - from : 0;
+    this.#scrollTo(isHeld ? this.#sight.top + moved * this.#pitch : this.#newestTop);
+    this.#draw();
+    // Scroll to a request that was chosen elsewhere.
+    const lit = selection.page.highlighted;
+    if (lit !== this.#lit && lit?.operation !== undefined && selection.key === null) {
+      const found = items.find((item) => subject(item).operation === lit.operation);
+      if (found !== undefined) this.reveal(key(found));
+    }
+    this.#lit = lit;
+  }
+
+  /** Start again at the newest row, after a filter has changed. */
+  rewind() {
+    [this.#items, this.#drawn, this.#dueMs] = [[], [], 0];
+    this.body.replaceChildren();
+    this.#made.clear();
+  }
+
+  /** Change the columns, and return their heads. @param {string[]} heads */
+  setHeads(heads) {
+    if (heads.join() !== this.what.heads.join()) {
+      this.what.heads = heads;
+      this.headRow.replaceChildren(...heads.map(makeHead));
+      this.rewind();
+    }
+    return /** @type {HTMLElement[]} */ ([...this.headRow.children]);
+  }
+
+  /** @param {number} pitch a row's height in pixels */
+  setPitch(pitch) {
+    if (pitch === this.#pitch) return;
+    this.grid.style.setProperty("--row", `${pitch}px`);
+    this.#measure();
+  }
+
+  /** Scroll a row to the top, below one other. @param {number} key */
+  reveal(key) {
+    this.#scrollTo((this.#positionOf(key) - 1) * this.#pitch);
     this.#draw();
   }
 
-  /** Scroll back to the first row. */
-  rewind() {
-    this.#scrollTo(0);
+  /** @param {number} key */
+  #positionOf(key) {
+    return this.#items.findIndex((item) => this.what.key(item) === key);
+  }
+
+  get #topMax() {
+    return Math.max(0, this.#items.length * this.#pitch - this.#sight.height);
+  }
+
+  get #newestTop() {
+    return this.what.growsDown ? this.#topMax : 0;
   }
 
   /** @param {number} top */
-  #scrollTo(top) {
-    this.#sight.top = this.grid.scrollTop = top;
+  #noteTop(top) {
+    this.#sight.top = top;
+    this.#follows = Math.abs(top - this.#newestTop) <= this.#pitch / 2;
   }
 
-  /** Scroll to a row. @param {number} position @param {boolean} [isFocused] */
-  reveal(position, isFocused = false) {
-    if (position < 0 || position >= this.#count) return;
+  /** @param {number} wanted */
+  #scrollTo(wanted) {
+    this.body.style.height = `${this.#items.length * this.#pitch}px`;
+    const top = Math.max(0, Math.min(wanted, this.#topMax));
+    if (top !== this.#sight.top) this.grid.scrollTop = top;
+    this.#noteTop(top);
+  }
+
+  /** Scroll just far enough to show a row. @param {number} position */
+  #keepInSight(position) {
     const top = position * this.#pitch;
-    const room = this.#sight.height;
-    if (top < this.#sight.top) this.#scrollTo(top);
-    else if (top + this.#pitch > this.#sight.top + room) this.#scrollTo(top + this.#pitch - room);
-    if (isFocused) this.#active = this.what.key(this.#at(position));
+    this.#scrollTo(Math.min(top, Math.max(this.#sight.top, top + this.#pitch - this.#sight.height)));
+  }
+
+  /** @param {number} position */
+  #focus(position) {
+    this.#keepInSight(position);
     this.#draw();
-    if (isFocused) this.#made.get(/** @type {number} */ (this.#active))?.row.focus({ preventScroll: true });
+    this.#made.get(this.what.key(this.#items[position]))?.row.focus({ preventScroll: true });
+  }
+
+  /** @param {T} item */
+  #press(item) {
+    const { selection, key, subject, moment } = this.what;
+    selection.press(key(item), subject(item), moment(item));
   }
 
   /** @returns {{ from: number, to: number }} the visible range */
-  inSight() {
+  #inSight() {
     if (this.#pitch === 0) return { from: 0, to: 0 };
     const from = Math.max(0, Math.floor(this.#sight.top / this.#pitch));
-    return { from, to: Math.min(this.#count, from + Math.ceil(this.#sight.height / this.#pitch) + 1) };
+    return { from, to: Math.min(this.#items.length, from + Math.ceil(this.#sight.height / this.#pitch) + 1) };
   }
 
   #measure() {
+    this.width = this.grid.clientWidth;
     this.#sight = { top: this.grid.scrollTop, height: this.grid.clientHeight - this.heads.offsetHeight };
     const pitch = parseFloat(getComputedStyle(this.grid).getPropertyValue("--row")) || 30;
     if (pitch === this.#pitch) return;
@@ -134,20 +232,18 @@ export class Rows {
     this.#isAsked = true;
     requestAnimationFrame(() => {
       this.#isAsked = false;
-      this.body.style.height = `${this.#count * this.#pitch}px`;
       this.#draw();
     });
   }
 
   #draw() {
-    const sight = this.inSight();
+    const sight = this.#inSight();
     const from = Math.max(0, sight.from - SPARE);
-    const to = Math.min(this.#count, sight.to + SPARE);
-    this.what.sight?.(sight.from, sight.to);
+    const to = Math.min(this.#items.length, sight.to + SPARE);
     /** @type {Set<number>} */
     const kept = new Set();
     for (let position = from; position < to; position++) kept.add(this.#place(position));
-    const focused = this.#hasFocus() ? this.#active : null;
+    const focused = this.#hasFocus() && this.#positionOf(Number(this.#active)) >= 0 ? this.#active : null;
     for (const [key, { row }] of this.#made) {
       if (kept.has(key) || key === focused) continue;
       row.remove();
@@ -158,15 +254,17 @@ export class Rows {
 
   /** @param {number} position @returns {number} the row's key */
   #place(position) {
-    const item = this.#at(position);
+    const item = this.#items[position];
     const key = this.what.key(item);
     let held = this.#made.get(key);
     if (held === undefined) {
+      const above = position > 0 && this.#made.get(this.what.key(this.#items[position - 1]))?.row;
       const cells = this.what.heads.map(() => make("span", { role: "gridcell" }));
       const row = make("div.rows-line", { role: "row", tabIndex: -1, "data-key": key }, ...cells);
       held = { row, cells, item, position: -1 };
       this.#made.set(key, held);
-      this.body.append(held.row);
+      // The rows stand in the document in the order in which they're read.
+      this.body.insertBefore(row, above ? above.nextSibling : this.body.firstChild);
     }
     if (held.position !== position) {
       held.position = position;
@@ -181,7 +279,7 @@ export class Rows {
   /** Put one row in the tab order. @param {number} first the first visible position */
   #offer(first) {
     if (this.#active === null || !this.#made.has(this.#active))
-      this.#active = this.#count > first ? this.what.key(this.#at(first)) : null;
+      this.#active = this.#items.length > first ? this.what.key(this.#items[first]) : null;
     this.grid.tabIndex = this.#active === null ? 0 : -1;
     for (const [key, { row }] of this.#made) {
       const tabIndex = key === this.#active ? 0 : -1;
@@ -207,7 +305,7 @@ export class Rows {
     if (held === undefined) return;
     this.#active = this.what.key(held.item);
     this.#offer(0);
-    this.what.reach?.(held.item);
+    this.what.selection.point(this.what.subject(held.item));
   }
 
   /** @param {KeyboardEvent} event */
@@ -221,12 +319,15 @@ export class Rows {
       PageDown: held.position + page,
       PageUp: held.position - page,
       Home: 0,
-      End: this.#count - 1,
+      End: this.#items.length - 1,
     }[event.key];
-    if (next !== undefined) this.reveal(Math.max(0, Math.min(this.#count - 1, next)), true);
-    else if (event.key === "Enter" && event.target === held.row) this.what.choose(held.item);
+    if (next !== undefined) this.#focus(Math.max(0, Math.min(this.#items.length - 1, next)));
+    else if (event.key === "Enter" && event.target === held.row) this.#press(held.item);
     else return;
     event.preventDefault();
     event.stopPropagation();
   }
 }
+
+/** @param {string} words */
+const makeHead = (words) => make("span", { role: "columnheader" }, words);

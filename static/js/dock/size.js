@@ -16,7 +16,7 @@ const BELOW = {
   orientation: "horizontal",
   keys: ["ArrowUp", "ArrowDown"],
   least: 150,
-  usual: () => clamp(180, innerHeight * (isNarrow.matches ? 0.22 : 0.26), 340),
+  usual: () => clamp(180, innerHeight * (isNarrow.matches ? 0.22 : 0.32), 340),
   most: () => innerHeight * (isNarrow.matches ? 0.6 : 0.7),
   pointer: (/** @type {PointerEvent} */ event) => event.clientY,
 };
@@ -70,7 +70,8 @@ export class DockSize {
 
   /** Place the view after it has opened or closed, or the window has changed. */
   fit() {
-    const isBeside = document.body.dataset.page === "play" && !isNarrow.matches && !isShort.matches;
+    const isBeside =
+      ["play", "real"].includes(document.body.dataset.page ?? "") && !isNarrow.matches && !isShort.matches;
     this.panel.closest("main")?.classList.toggle("with-column", isBeside && !this.panel.hidden);
     this.panel.style.removeProperty(this.#place.property);
     this.#place = isBeside ? BESIDE : BELOW;

@@ -6,7 +6,7 @@ import { quoted } from "../core/phrases.js";
 const click = (/** @type {string} */ id) => () => document.getElementById(id)?.click();
 
 function typeValue() {
-  if (!document.querySelector("#operations:popover-open")) click("write-options")();
+  if (!document.querySelector(":is(#operations, #time-tools):popover-open")) click("write-options")();
   const field = document.getElementById("value");
   field?.focus();
   if (field instanceof HTMLInputElement) field.select();
@@ -67,8 +67,8 @@ export const keysOf = (page) => [
   { keys: "e", says: "List the events", run: { e: () => page.toggleInspect("events") } },
   {
     keys: "l",
-    says: "Open the ledger: where every write went",
-    run: { l: () => page.toggleInspect("ledger") },
+    says: "List the requests: where every write went",
+    run: { l: () => page.toggleInspect("requests") },
   },
   { keys: "d", says: "Switch between dark and light", run: { d: click("switch-theme") } },
   { keys: "?", says: "Show this help", run: { "?": () => page.open("help") } },
@@ -107,8 +107,12 @@ export function pressKey(page, event) {
   if (event.key === "Escape" && target instanceof HTMLInputElement && !target.closest("dialog"))
     return target.blur();
   if (document.querySelector("dialog:modal")) return;
-  if (event.key === "Escape" && document.querySelector("#operations:popover-open")) return; // The browser closes it.
-  if (target.closest("input:not([type=radio]), textarea, select, dialog, [popover], [contenteditable]"))
+  if (event.key === "Escape" && document.querySelector(":is(#operations, #time-tools):popover-open")) return; // The browser closes it.
+  if (
+    target.closest(
+      "input:not([type=radio]), textarea, select, dialog, [popover]:not(#time-tools), [contenteditable]",
+    )
+  )
     return;
   // Widgets that use the arrow keys themselves keep them.
   if (

@@ -6,7 +6,7 @@ import { hush, startAnnouncer } from "../core/announcer.js";
 import { byId, make, makeButton, offerTheme, isOpening } from "../core/dom.js";
 import { keepFocus } from "../core/lost-focus.js";
 import { connect } from "../core/connection.js";
-import { light } from "../diagram/emphasis/spotlight.js";
+import { lightSubject } from "../diagram/emphasis/spotlight.js";
 import { explainMarks } from "../diagram/legend/legend.js";
 import { Stage, stillness } from "../diagram/stage.js";
 import { Inspect } from "../dock/inspect.js";
@@ -133,16 +133,7 @@ export const page = {
   highlighted: null,
   highlight(what) {
     page.highlighted = what;
-    const changed =
-      store.steps.find((step) => step.sequence === what?.sequence)?.patches.map(([, path]) => path) ?? [];
-    const named = (/** @type {string} */ kind) =>
-      changed.filter((path) => path[0] === kind && path.length > 1).map((path) => String(path[1]));
-    light(
-      store.state,
-      what?.operation === undefined ? [] : [what.operation],
-      named("messages"),
-      named("nodes"),
-    );
+    lightSubject(store, what);
     if (what?.node !== undefined) page.selected = what.node;
     refresh();
   },
@@ -181,8 +172,6 @@ export const page = {
   toggleInspect(tab) {
     if (byId("inspect").checkVisibility()) inspect.dock.toggle(tab);
   },
-  inspect: (tab) => inspect.dock.open(tab),
-  judge: (promise) => inspect.dock.open("promises", promise),
   nodeActions: (node) => actionsOf(store, node),
   menu(title, actions, at) {
     openMenu(page, title, actions, at);

@@ -51,7 +51,7 @@ def panels(page: Page) -> Iterator[str]:
     visitor.settings()
     yield "settings"
     page.locator("#more-settings").click()
-    for name in ("Logs", "Operations"):
+    for name in ("Logs", "Requests"):
         expect(visitor.dock(name).locator(".dock-body > *").first).to_be_visible()
         yield name
     for name in ("share", "help"):

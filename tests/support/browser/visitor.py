@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Iterator
+from contextlib import contextmanager
 from functools import cache
 from time import monotonic
 from typing import Any
@@ -217,20 +218,28 @@ class Visitor:
         """Open Inspect if it's closed."""
         if self.page.locator("#inspect").get_attribute("aria-expanded") != "true":
             self.press("Inspect")
-        expect(self.page.locator("#step")).to_be_visible()
+        expect(self.page.locator("#dock")).to_be_visible()
+
+    @contextmanager
+    def time_tools(self) -> Iterator[Locator]:
+        """Open the playback bar's menu, and close it afterwards."""
+        menu = self.page.locator("#time-tools")
+        self.page.locator("#open-time-tools").click()
+        yield menu
+        menu.evaluate("menu => menu.hidePopover()")
 
     def tool(self, name: str) -> None:
-        """Press a button or switch among the tools of Inspect, such as `Step`."""
-        self.inspect()
-        self.button(name).or_(self.page.get_by_role("switch", name=name, exact=True)).click()
+        """Press a button or switch in the playback bar's menu, such as `Step`."""
+        with self.time_tools():
+            self.button(name).or_(self.page.get_by_role("switch", name=name, exact=True)).click()
         self.see()
 
     def jump_back(self, kind: str) -> None:
         """Go to the previous event of a kind, such as `crash`."""
-        self.inspect()
         expect(self.page.locator("#scrub")).to_have_attribute("min", "0")  # Or the jump lands later.
-        self.page.get_by_label("Go to", exact=True).select_option(kind)
-        self.press("Go to the previous one")
+        with self.time_tools():
+            self.page.get_by_label("Go to", exact=True).select_option(kind)
+            self.press("Go to the previous one")
 
     def write(self, key: str, value: str) -> None:
         """Write a value through the options behind Write."""
@@ -260,11 +269,12 @@ class Visitor:
         return self.page.locator("#operations")
 
     def settings(self) -> Locator:
-        """Open the drawer behind More settings, and return it."""
+        """Open the drawer behind More settings with its everyday groups, and return it."""
         drawer = self.page.locator("#settings")
         if not drawer.is_visible():
             self.page.locator("#more-settings").click()
         expect(drawer).to_be_visible()
+        drawer.locator("[data-group]").evaluate_all("all => all.forEach((group) => (group.open = true))")
         return drawer
 
     # --- page contents ---
@@ -320,8 +330,6 @@ class Visitor:
         """Open a tab of Inspect and return the panel."""
         panel = self.page.locator("#dock")
         self.inspect()
-        if not self.tab(name).is_visible():
-            self.tab("More…").click()
         self.tab(name).click()
         expect(self.tab(name)).to_have_attribute("aria-selected", "true")
         expect(panel).to_be_visible()

@@ -45,7 +45,7 @@ export function light(state, operations, messages = [], circles = []) {
     `.diagram .cell${ids}:not(.lost) > rect:first-child { stroke: var(--ink); }`,
     `.diagram .cell.lost${ids} > rect:first-child { stroke-dasharray: 5 3; }`,
     `.diagram .message${ids} .pill { stroke: var(--ink); stroke-width: 3; }`,
-    `.ledger tbody tr${ids} > :is(th, td) { background: var(--lit); }`,
+    ...single,
   ];
   if (clients !== null) {
     rules.push(`.diagram .client:not(:has(> .grip${clients})) { opacity: .4; }`);
@@ -53,4 +53,12 @@ export function light(state, operations, messages = [], circles = []) {
   }
   if (nodes !== null) rules.push(`.diagram .node:not(.dead):has(> .grip${nodes}) .body { stroke-width: 7; }`);
   sheet.replaceSync(rules.join("\n"));
+}
+
+/** Highlight what an event changed or a row is about, and nothing else. @param {Page["store"]} store @param {Lit | null} lit @param {number[]} [others] further operations */
+export function lightSubject(store, lit, others = []) {
+  const patches = store.steps.find((step) => step.sequence === lit?.sequence)?.patches ?? [];
+  const named = (/** @type {string} */ kind) =>
+    patches.filter(([, path]) => path[0] === kind && path.length > 1).map(([, path]) => String(path[1]));
+  light(store.whole, others.concat(lit?.operation ?? []), named("messages"), lit?.nodes ?? named("nodes"));
 }

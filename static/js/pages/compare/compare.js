@@ -17,7 +17,6 @@ import { Stage } from "../../diagram/stage.js";
 import { sentenceOf } from "../../diagram/wording.js";
 import "../../header/header.js";
 import { field } from "../../panels/controls/fields.js";
-import { Inspect } from "../../dock/inspect.js";
 import { Timeline } from "../../panels/playback/timeline.js";
 import { showTransport, Transport } from "../../panels/playback/transport.js";
 import { Undo } from "../../panels/controls/undo.js";
@@ -95,7 +94,6 @@ const page = /** @type {Page} */ (
   })
 );
 const transport = new Transport(page);
-new Inspect(page, { hasViews: false });
 const undo = new Undo(page);
 const verbs = new Verbs(page, send);
 

@@ -18,6 +18,9 @@ import { Settings } from "./settings.js";
 import { drawShardCount } from "./shard-count.js";
 import { Verbs } from "./verbs.js";
 
+/** Outside lessons, the settings and Inspect take turns in one column. */
+const SHARES_COLUMN = ["play", "real"].includes(document.body.dataset.page ?? "");
+
 export class Controls {
   /** The parts of the state that the controls show, as last drawn. @type {unknown[]} */
   #drawn = [];
@@ -61,6 +64,8 @@ export class Controls {
         this.showSettings(false);
         button.focus();
       });
+    if (SHARES_COLUMN)
+      document.addEventListener("column:inspect", () => drawer.hidden || this.showSettings(false));
     const reveal = () => {
       if (location.hash !== "#switches") return;
       this.showSettings(true);
@@ -79,6 +84,7 @@ export class Controls {
 
   /** Open or close the drawer. @param {boolean} isOpen */
   showSettings(isOpen) {
+    if (isOpen && SHARES_COLUMN) document.dispatchEvent(new CustomEvent("column:settings"));
     if (isOpen) this.#settings ??= new Settings(this.page, (...texts) => void this.#set(...texts));
     byId("settings").hidden = !isOpen;
     byId("more-settings").ariaExpanded = String(isOpen);

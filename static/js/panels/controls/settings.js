@@ -10,6 +10,7 @@ import { layoutCommands, LAYOUTS } from "../menus/regions.js";
 import { showLoad } from "./load.js";
 import { restartWith } from "./restart.js";
 import { showNode } from "./selected-node.js";
+import { SettingList } from "./setting-list.js";
 import { showSharding } from "./sharding.js";
 import { showSwitches } from "./switches.js";
 
@@ -26,6 +27,7 @@ export class Settings {
   /** @param {Page} page @param {(...commands: string[]) => void} set sends a control's commands */
   constructor(page, set) {
     this.page = page;
+    this.list = document.getElementById("setting-list") && new SettingList(page);
     const { store } = page;
     onChange("load", (level) => store.state && set(...loadCommands(store.state, level)));
     onChange("latency", (us) => set(`set latency ${Number(us) / 1000}ms`));
@@ -55,6 +57,7 @@ export class Settings {
     setText(byId("failover-hint"), second);
     // Followers that fetch have a safety switch of their own, so their presets show the switches too.
     byId("switches").parentElement?.classList.toggle("shared", dialectOf(state).fetches === true);
+    this.list?.draw();
     showLoadLevel(state);
     drawNetwork(state);
     const node = this.page.subject();

@@ -1,5 +1,5 @@
 /**
- * Explains an answer: a card next to anything that represents an operation (a client's box, an event, a log
+ * Explains an answer: a card next to anything that represents an operation (a client's box, a log
  * cell or a message). It appears on hover and focus, and is the focused element's description for screen
  * readers.
  */
@@ -108,9 +108,7 @@ class Provenance {
   #point(target, isFocus = false) {
     if (!(target instanceof Element) || this.card.contains(target)) return clearTimeout(this.#timer);
     const subject = target.closest("[data-operation]");
-    // The ledger and the evidence already explain their operations.
-    const isTold =
-      subject === null || subject.closest(".report") !== null || this.#operation(subject) === undefined;
+    const isTold = subject === null || this.#operation(subject) === undefined;
     if (isFocus) return this.#show(isTold ? null : subject); // It mustn't linger over the next control.
     this.#later(isTold ? null : subject, isTold ? HIDE_AFTER_MS : SHOW_AFTER_MS);
   }
@@ -119,8 +117,7 @@ class Provenance {
   #later(subject, afterMs) {
     clearTimeout(this.#timer);
     // When the pointer leaves, go back to explaining the focused element.
-    const next = () =>
-      subject ?? document.activeElement?.closest("[data-operation]:focus-visible:not(.report *)") ?? null;
+    const next = () => subject ?? document.activeElement?.closest("[data-operation]:focus-visible") ?? null;
     this.#timer = setTimeout(() => this.#show(next()), afterMs);
   }
 

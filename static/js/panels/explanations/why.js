@@ -44,6 +44,7 @@ export function trackWrite(page, operation, label, className = "loss-why") {
  */
 export async function explanation(page, close, sequence, operation) {
   const { run, shownUs } = page.store;
+  const { highlighted } = page;
   const proof = page.connection.cause?.(sequence, operation, Math.round(shownUs));
   const answer = await page.connection.why(operation === undefined ? sequence : null, operation);
   if (!proof && !page.report(answer)) return null;
@@ -86,7 +87,7 @@ export async function explanation(page, close, sequence, operation) {
     ),
     enter: () => says.focus({ preventScroll: true }),
     frame: () => page.store.run !== run && close(),
-    leave: () => page.highlight(null),
+    leave: () => page.highlight(page.store.run === run ? highlighted : null),
   };
 
   function draw() {

@@ -70,7 +70,7 @@ const barSection = () =>
     "Undo takes back the last thing you did, even Start over, and the run goes on from there.",
     "Drag the timeline to see an earlier moment. If you act there, the run continues from that moment.",
     "The chip beside the timeline says whether the cluster has kept its promises. Press it for the full list.",
-    "Inspect has the full narration, the ledger, logs, charts, stepping, and the switch for slow motion.",
+    "Inspect has the full narration, the requests, logs and charts. Press the speed for stepping and slow motion.",
   ]);
 
 /** @param {string} title @param {string[]} lines */

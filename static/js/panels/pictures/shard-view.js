@@ -11,14 +11,15 @@ export class Shards {
   constructor(page) {
     this.page = page;
     this.back = makeButton("", () => this.#close());
-    this.choice = make("select", { "aria-label": "Shard" });
+    this.choice = make("select");
     this.choice.addEventListener("change", () => page.store.showShard(this.choice.selectedIndex));
     this.roles = make("span");
     this.bar = make("div.shard-bar", this.back, this.choice, this.roles);
     byId("diagram").before(this.bar);
     this.note = make("p.shard-note");
     document.getElementById("dock")?.before(this.note);
-    document.getElementById("sharding")?.toggleAttribute("open", true);
+    if (document.body.dataset.page !== "play")
+      document.getElementById("sharding")?.toggleAttribute("open", true);
   }
 
   #close() {
@@ -40,9 +41,13 @@ export class Shards {
     const hadFocus = document.activeElement?.closest("svg.overview, .sharded");
     document.body.toggleAttribute("data-overview", showsAll);
     this.bar.hidden = showsAll || whole.shards.length < 2;
-    setText(this.note, `This panel shows shard ${shard}. To see another one, select it in the picture.`);
+    setText(
+      this.note,
+      `These are the logs of ${wordsOf(whole).shard} ${shard}. For another one, select it in the picture.`,
+    );
     if (this.bar.hidden) return;
     setText(this.back, `← All ${wordsOf(whole).shards}`);
+    this.choice.ariaLabel = capital(wordsOf(whole).shard);
     this.back.hidden = store.needsShard;
     if (hadFocus) this.back.focus({ preventScroll: true });
     if (this.choice.length !== whole.shards.length)

@@ -86,7 +86,7 @@ export class Narrator {
     // This comes before the press's own command, which may have something new to explain.
     document.addEventListener("click", ({ target }) => this.#skipFor(target), { capture: true });
     document.addEventListener("page:act", () => (this.#hasActed = true));
-    for (const id of ["play", "instruments", "scrub"])
+    for (const id of ["play", "instruments", "time-tools", "scrub"])
       byId(id).addEventListener("click", () => (this.#hasActed = true));
   }
 

@@ -1,5 +1,13 @@
-/** The chip that sums up the cluster's promises. It opens the full list in Inspect. */
+/** The chip that sums up the cluster's promises. It opens their evidence in Inspect. */
 import { byId, setText } from "../../core/dom.js";
+
+/** Return a run's verdicts, gravest first. @param {ClusterState} state @returns {Record<string, Verdict>} */
+export function verdictsOf({ verdicts, traffic }) {
+  // Availability is judged by the last request, which says little when many fail and many don't.
+  const headline = traffic?.demand?.headline;
+  if (!headline || !verdicts.available) return verdicts;
+  return { ...verdicts, available: { ...verdicts.available, held: false, headline, says: `${headline}.` } };
+}
 
 export class Promises {
   /** @type {Record<string, Verdict> | null} */
@@ -13,23 +21,18 @@ export class Promises {
   }
 
   change() {
-    const { verdicts, traffic } = this.page.store.state ?? {};
-    // Availability is judged by the last request, which says little when many fail and many don't.
-    const failing = traffic?.demand?.headline ?? "";
-    if (!verdicts?.durable || (verdicts === this.#verdicts && failing === this.#failing)) return;
-    [this.#verdicts, this.#failing] = [verdicts, failing];
-    const headlineOf = (/** @type {string} */ key) =>
-      (key === "available" && failing) || verdicts[key].headline;
-    // The server lists the gravest promise first.
-    const broken = Object.keys(verdicts).filter(
-      (key) => verdicts[key].held === false || (key === "available" && failing),
-    );
+    const { state } = this.page.store;
+    const failing = state?.traffic?.demand?.headline ?? "";
+    if (!state?.verdicts?.durable || (state.verdicts === this.#verdicts && failing === this.#failing)) return;
+    [this.#verdicts, this.#failing] = [state.verdicts, failing];
+    const verdicts = verdictsOf(state);
+    const broken = Object.keys(verdicts).filter((key) => verdicts[key].held === false);
     const [key = "durable", ...others] = broken;
     const chip = byId("verdicts");
     chip.hidden = document.body.dataset.page === "embed";
     chip.dataset.verdict = key;
     chip.className = `verdicts ${broken.length > 0 ? "broken" : "held"}`;
-    const words = `${broken.length > 0 ? "✗" : "✓"} ${headlineOf(key)}`;
+    const words = `${broken.length > 0 ? "✗" : "✓"} ${verdicts[key].headline}`;
     setText(chip, words);
     chip.title = others.length > 0 ? `${broken.length} promises are broken` : "";
     chip.ariaLabel = `Promises: ${words}${chip.title && `. ${chip.title}`}`;

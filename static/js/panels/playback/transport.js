@@ -1,5 +1,5 @@
-/** The playback bar: play and pause, the clock and the speed. */
-import { byId, setText } from "../../core/dom.js";
+/** The playback bar: play and pause, the clock, and the menu for speed and stepping. */
+import { byId, placeBeside, setText } from "../../core/dom.js";
 import { number } from "../../core/phrases.js";
 import { seconds } from "../../core/vocabulary.js";
 import { programTitle } from "../controls/restart.js";
@@ -22,7 +22,13 @@ export class Transport {
     const speed = /** @type {HTMLSelectElement} */ (byId("speed"));
     for (const option of speed.options) option.text = speedWords(Number(option.value));
     speed.addEventListener("change", () => page.playback("speed", Number(speed.value)));
-    byId("show-table").addEventListener("click", () => page.open("table"));
+    const menu = byId("time-tools");
+    // The menu grows in the past, where it offers a branch.
+    new ResizeObserver(() => placeBeside(menu, byId("open-time-tools"))).observe(menu);
+    byId("show-table").addEventListener("click", () => {
+      menu.hidePopover();
+      page.open("table");
+    });
   }
 
   /** Update after every change of the run. */

@@ -1,7 +1,4 @@
-/**
- * The narration and events tabs: what happened, newest first. The narration has every sentence that was told;
- * the events include the rest, by kind.
- */
+/** The Narration tab: what happened, newest first. Its deepest level of detail has every event of the simulator. */
 import { announce } from "../core/announcer.js";
 import { make, makeButton, setText } from "../core/dom.js";
 import { provenance } from "../panels/explanations/provenance.js";
@@ -9,20 +6,20 @@ import { marked } from "../panels/playback/narrator.js";
 import { counted } from "../core/phrases.js";
 import { firstAfter } from "../core/store.js";
 import { seconds } from "../core/vocabulary.js";
-import { select } from "./operations.js";
+import { RowSelection } from "./selection.js";
 import { Rows } from "./rows.js";
 import { operationAt } from "../diagram/spacetime/model.js";
 import { describeStep } from "./descriptions.js";
 
-const REFRESH_MS = 120;
-const KINDS = [
-  ["all", "Everything"],
-  ["elections", "Elections"],
-  ["faults", "Faults"],
-  ["writes", "Writes"],
-  ["reads", "Reads"],
-  ["network", "Network"],
-];
+const LEVELS = {
+  told: "The story",
+  elections: "Elections in detail",
+  faults: "Faults in detail",
+  writes: "Writes in detail",
+  reads: "Reads in detail",
+  network: "Messages in detail",
+  all: "Every event",
+};
 /** @type {Record<string, string>} the kind of an event by the first word of its name */
 const KIND_OF = {
   election: "elections",
@@ -43,26 +40,23 @@ const KIND_OF = {
   message: "network",
 };
 
-export class EventsTab {
-  #atMs = 0;
-  #drawn = "";
+export class NarrationTab {
   /** @type {Step[]} the events that pass the filters, oldest first */
   #list = [];
   /** The last step checked, and the filters used. */
   #scanned = 0;
   #filters = "";
+  /** @type {Step[] | null} */
+  #steps = null;
   #version = -1;
-  #shown = 0;
-  /** @type {Lit | null} */
-  #lit = null;
-  #shownUs = 0;
 
-  /** @param {Page} page @param {import("./feed.js").Feed} feed @param {() => void} redraw @param {boolean} isNarration */
-  constructor(page, feed, redraw, isNarration) {
+  /** @param {Page} page @param {import("./feed.js").Feed} feed @param {() => void} redraw */
+  constructor(page, feed, redraw) {
     this.page = page;
     this.feed = feed;
-    this.kind = select("Kind of event", isNarration ? [["told", "Narration"]] : KINDS, redraw);
-    this.kind.hidden = isNarration;
+    this.selection = new RowSelection(page);
+    const levels = Object.entries(LEVELS).map(([value, words]) => new Option(words, value));
+    this.kind = make("select", { ariaLabel: "Level of detail", onchange: redraw }, ...levels);
     this.search = make("input", {
       type: "search",
       placeholder: "Search",
@@ -72,68 +66,55 @@ export class EventsTab {
     });
     this.search.addEventListener("input", redraw);
     this.count = make("span.hint");
-    this.says = make("p.dock-says");
     /** @type {Rows<Step>} */
     this.rows = new Rows({
       name: "Events, newest first",
       className: "event-rows",
-      empty: "No events like this yet.",
+      empty: "No events like this. A long run keeps only its newest ones.",
       heads: ["Time", "What happened", "Why"],
       key: (step) => step.sequence,
       fill: (row, cells, step) => this.#fill(row, cells, step),
-      choose: (step) => this.#choose(step),
-      reach: (step) => this.#tell(step),
+      subject: (step) => ({ sequence: step.sequence, operation: Number(operationOf(step)) || undefined }),
+      moment: (step) => step.at_us,
+      selection: this.selection,
     });
     this.element = make(
       "div.dock-tab.events",
       make("div.dock-tools", this.search, this.kind, this.count),
       this.rows.element,
-      this.says,
     );
   }
 
-  /** @param {{ atMs: number }} moment */
-  frame({ atMs }) {
-    const { page } = this;
+  /** @param {string} [level] */
+  enter(level) {
+    if (level) this.kind.value = level;
+  }
+
+  frame() {
     const filters = `${this.kind.value} ${this.search.value.trim().toLowerCase()}`;
-    const shownUs = page.store.shownUs;
-    const drawn = [
-      this.feed.version,
-      page.store.sequence,
-      shownUs,
-      JSON.stringify(page.highlighted),
-      filters,
-    ].join();
-    if (
-      drawn === this.#drawn ||
-      (filters === this.#filters && page.isPlaying && atMs - this.#atMs < REFRESH_MS)
-    )
-      return;
-    this.#atMs = atMs;
-    this.#drawn = drawn;
-    this.#shownUs = shownUs;
-    // The count changes all the time, so it's only spoken when somebody filters.
     const isFiltered = this.#filters !== "" && filters !== this.#filters;
+    if (isFiltered) this.rows.rewind();
+    if (!this.rows.isDue(this.page, this.feed.version)) return;
     this.#scan(filters);
-    const count = page.store.viewUs === null ? this.#list.length : firstAfter(this.#list, shownUs);
-    const onTop = Math.max(0, count - this.#shown);
-    this.#shown = count;
-    setText(this.count, counted(count, "event"));
-    if (isFiltered) announce(counted(count, "event"));
-    this.rows.show(count, (position) => this.#list[count - 1 - position], onTop);
-    this.#follow(count);
+    const steps = this.#list.slice(0, firstAfter(this.#list, this.selection.listUs)).reverse();
+    setText(this.count, counted(steps.length, "event"));
+    // The count changes all the time, so it's only spoken when somebody filters.
+    if (isFiltered) announce(counted(steps.length, "event"));
+    this.rows.show(steps);
+    const { key } = this.selection;
+    const chosen = steps.find(({ sequence }) => sequence === key);
+    this.selection.describe(chosen ? this.#details(chosen) : []);
   }
 
   /** Check the new steps, or all of them if the filters have changed. @param {string} filters */
   #scan(filters) {
     const { store } = this.page;
-    if (filters !== this.#filters || this.feed.version !== this.#version) {
+    if (filters !== this.#filters || this.feed.version !== this.#version || store.steps !== this.#steps) {
+      this.#steps = store.steps;
       this.#filters = filters;
       this.#version = this.feed.version;
       this.#list = [];
       this.#scanned = 0;
-      this.#shown = 0;
-      this.rows.rewind();
     }
     const words = this.search.value.trim().toLowerCase();
     const kind = (this.element.dataset.kind = this.kind.value);
@@ -154,7 +135,7 @@ export class EventsTab {
   #isOf(step, kind) {
     if (kind === "told") return step.text !== null;
     if (kind === "all") return true;
-    // Events with no narration and no description appear only under *Everything*.
+    // Events with no narration and no description appear only under *Every event*.
     if (step.text === null && this.#describe(step) === "") return false;
     const first = step.name.split(".")[0];
     if (first !== "operation" && first !== "request") return KIND_OF[first] === kind;
@@ -165,9 +146,10 @@ export class EventsTab {
 
   /** @param {HTMLElement} row @param {HTMLElement[]} cells @param {Step} step */
   #fill(row, cells, step) {
-    if (row.dataset.tone === undefined) this.#write(row, cells, step);
+    // A message's description is only known once the feed has caught up.
+    if (row.dataset.version !== String(this.#version)) this.#write(row, cells, step);
     const { highlighted } = this.page;
-    const { operation } = cells[1].dataset;
+    const operation = operationOf(step) ?? undefined;
     row.classList.toggle(
       "lit",
       highlighted !== null &&
@@ -175,7 +157,7 @@ export class EventsTab {
           (operation !== undefined && String(highlighted.operation) === operation)),
     );
     const course = operation === undefined ? undefined : this.feed.space.course(operation);
-    const isLost = course !== undefined && operationAt(course, this.#shownUs).lost;
+    const isLost = course !== undefined && operationAt(course, this.selection.listUs).lost;
     if (isLost === row.classList.contains("lost")) return;
     row.classList.toggle("lost", isLost);
     if (isLost) cells[1].prepend(make("b", "LOST"));
@@ -191,21 +173,15 @@ export class EventsTab {
   #write(row, cells, step) {
     const { page } = this;
     row.dataset.tone = step.tone ?? (step.text === null ? "technical" : "info");
-    row.classList.add("event");
+    row.dataset.version = String(this.#version);
+    row.className = "rows-line event";
     const operation = operationOf(step);
-    // Only on the text: the explanation card must not cover the buttons.
-    if (operation !== null) cells[1].dataset.operation = operation;
-    cells[0].append(
-      makeButton(seconds(page.store.newest, step.at_us), () => page.seek(step.at_us), {
-        className: "event-time",
-        title: "Show this moment",
-        tabIndex: -1,
-      }),
-    );
+    setText(cells[0], seconds(page.store.newest, step.at_us));
     const text = make("span.event-text");
     if (step.text !== null) text.append(...marked(step.text));
     else text.append(`${this.#describe(step)} `, make("code.event-name", step.name));
-    cells[1].append(text);
+    cells[1].replaceChildren(text);
+    if (cells[2].firstChild) return;
     // On a row marked LOST, explain the loss rather than the event.
     const explain = () =>
       page.why(step.sequence, row.classList.contains("lost") ? Number(operation) : undefined);
@@ -216,46 +192,11 @@ export class EventsTab {
   }
 
   /** @param {Step} step */
-  #choose(step) {
-    const { page } = this;
-    const operation = operationOf(step);
-    const isSame = page.highlighted?.sequence === step.sequence;
-    this.#lit = isSame
-      ? null
-      : operation === null
-        ? { sequence: step.sequence }
-        : { sequence: step.sequence, operation: Number(operation) };
-    page.highlight(this.#lit);
-    this.#tell(step);
-  }
-
-  /** @param {Step} step */
-  #tell(step) {
-    const operation = operationOf(step);
-    const course = operation === null ? undefined : this.feed.space.course(operation);
+  #details(step) {
+    const course = this.feed.space.course(operationOf(step) ?? "");
     const words = step.text ?? (this.#describe(step) || step.name);
-    setText(
-      this.says,
-      course === undefined
-        ? words
-        : `${words} ${provenance(this.page.store.newest, operationAt(course, this.#shownUs)).join(" ")}`,
-    );
-  }
-
-  /** Scroll to an item selected elsewhere. @param {number} count */
-  #follow(count) {
-    const lit = this.page.highlighted;
-    if (lit === this.#lit) return;
-    this.#lit = lit;
-    if (lit === null) return;
-    const { operation } = lit;
-    const position = this.#list.findLastIndex(
-      (step, at) =>
-        at < count &&
-        (step.sequence === lit.sequence ||
-          (operation !== undefined && operationOf(step) === String(operation))),
-    );
-    if (position >= 0) this.rows.reveal(count - 1 - position);
+    if (course === undefined) return [words];
+    return [words, provenance(this.page.store.newest, operationAt(course, this.selection.listUs)).join(" ")];
   }
 }
 

@@ -1,0 +1,123 @@
+/** The top of *More settings*: what differs from this system's defaults, or else what a search has found. */
+import { request } from "../../core/connection.js";
+import { byId, make, makeButton, setText } from "../../core/dom.js";
+import { counted } from "../../core/phrases.js";
+import { loadPresets } from "../system/menu.js";
+import { field, fill } from "./fields.js";
+import { restartWith } from "./restart.js";
+import { setCommand, settingsOf } from "./setting-values.js";
+
+/** @import { SettingNow } from "./setting-values.js" */
+
+/** Packet loss belongs to the links, but people know it as a setting. */
+const LOSS = {
+  name: "loss",
+  node: "",
+  usual: "0%",
+  says: "The share of messages that the worst link drops.",
+  choices: [],
+  isFixed: false,
+};
+
+export class SettingList {
+  #search = field("find-setting");
+  /** @type {Preset[]} */
+  #presets = [];
+  /** @type {SettingRow[]} */
+  #table = [];
+  #drawn = "";
+
+  /** @param {Page} page */
+  constructor(page) {
+    this.page = page;
+    this.#search.addEventListener("input", () => this.draw());
+    this.#load().catch(() =>
+      setText(byId("setting-count"), "Couldn’t load the defaults. Reload the page to try again."),
+    );
+  }
+
+  async #load() {
+    const [presets, response] = await Promise.all([loadPresets(this.page), request("language.json")]);
+    [this.#presets, this.#table] = [presets, (await response.json()).settings];
+    this.draw();
+  }
+
+  draw() {
+    const state = this.page.store.whole;
+    const preset = this.#presets.find(({ name }) => name === state?.run.system);
+    if (!state || !preset) return;
+    const words = this.#search.value
+      .toLowerCase()
+      .split(/[\s_.-]+/)
+      .filter(Boolean);
+    const loss = Math.max(0, ...Object.values(state.links).map((link) => link.loss_percent));
+    const ownSettings = Object.values(state.nodes).map(({ settings }) => settings);
+    const restore = state.traffic?.restore ?? [];
+    const drawn = JSON.stringify([words, preset.name, state.settings, ownSettings, loss, restore]);
+    if (drawn === this.#drawn) return;
+    this.#drawn = drawn;
+    const isSearch = words.length > 0;
+    const matches = (/** @type {string} */ text) => words.every((word) => text.toLowerCase().includes(word));
+    const all = [...settingsOf(state, preset, this.#table), { ...LOSS, value: `${loss}%` }];
+    const listed = all.filter(({ name, value, usual }) => (isSearch ? matches(name) : value !== usual));
+    // Heavy traffic brings a dozen settings with it, which would bury a person's own.
+    const ofTraffic = listed.filter(
+      ({ name, node }) => !isSearch && !node && restore.some((line) => line.startsWith(`set ${name} `)),
+    );
+    const own = listed.filter((each) => !ofTraffic.includes(each));
+    const focused = byId("setting-list").querySelector("li :focus");
+    byId("own-settings").replaceChildren(...own.map((each) => this.#makeRow(each, isSearch)));
+    byId("traffic-settings").replaceChildren(...ofTraffic.map((each) => this.#makeRow(each, false)));
+    if (focused) (document.getElementById(focused.id) ?? byId("setting-count")).focus();
+    setText(byId("traffic-count"), `${ofTraffic.length} of them for the traffic`);
+    byId("for-traffic").hidden = ofTraffic.length === 0;
+    const count = listed.length === 0 ? "No settings" : counted(listed.length, "setting");
+    setText(byId("setting-count"), `${count} ${isSearch ? "with that name" : "changed from the defaults"}`);
+    for (const group of byId("settings").querySelectorAll(":scope > .group:not(#setting-list)"))
+      group.classList.toggle("unmatched", !matches(group.textContent ?? ""));
+  }
+
+  /** @param {SettingNow} setting @param {boolean} isExplained */
+  #makeRow(setting, isExplained) {
+    const { name, node, value, usual, says, choices, isFixed } = setting;
+    const title = `${name}${node && ` on ${node}`}`;
+    const input =
+      choices.length > 0 ? make("select") : make("input", { value, spellcheck: false, maxLength: 200 });
+    if (input instanceof HTMLSelectElement)
+      fill(
+        input,
+        choices.map((each) => [each, each || "empty"]),
+        value,
+      );
+    input.id = `setting-${name}-${node}`;
+    input.addEventListener("change", async () => {
+      if (!(await this.#set(setting, input.value.trim()))) input.value = value;
+    });
+    const words = `Back to ${usual || "empty"}`;
+    const back = makeButton(words, () => this.#set(setting, usual), {
+      className: "as-link",
+      hidden: value === usual,
+      ariaLabel: `${words}: ${title}`,
+    });
+    const hint = [isExplained && says, isFixed && "Changing it starts a new cluster."]
+      .filter(Boolean)
+      .join(" ");
+    return make(
+      "li",
+      make("label", { htmlFor: input.id, title: says }, title),
+      input,
+      back,
+      make("p.hint", hint),
+    );
+  }
+
+  /** @param {SettingNow} setting @param {string} value */
+  #set(setting, value) {
+    const { name, usual, isFixed } = setting;
+    if (name === LOSS.name) return this.page.send(`loss all ${value}`);
+    if (!isFixed) return this.page.send(setCommand(setting, value));
+    const typed = /^\d+$/.test(value) ? Number(value) : value;
+    const isDropped = value === usual && name in this.page.store.start.settings;
+    return restartWith(this.page, { [name]: isDropped ? undefined : typed });
+  }
+}
