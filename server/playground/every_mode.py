@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import Any, TypedDict
 
 from server.cluster.commands import CHANGES, Command, CommandRefused, Partition, SetSetting, StartLoad
-from server.cluster.phrases import counted, listed, timestamp
+from server.cluster.phrases import counted, listed, number, timestamp
 from server.cluster.settings import NODE_LETTERS, SECOND
 from server.language import parse
 from server.run.rerun import Rerun
@@ -187,7 +187,7 @@ def _clause(own: CostFigures, everyone: list[CostFigures]) -> str:
     elif any(each["lost"] for each in everyone) or not (good or is_slower):
         good.append("lost nothing")
     if own["stopped_us"] > min(each["stopped_us"] for each in everyone) + LONGER_STOP_US:
-        bad.append(f"stopped writes for {timestamp(own['stopped_us'], 1)}")
+        bad.append(f"stopped writes for {number((own['stopped_us'] + 50_000) // 100_000 / 10, 3)} s")
     elif is_slower:
         bad.append("waited longer")
     return " but ".join(listed(each) for each in (good, bad) if each)

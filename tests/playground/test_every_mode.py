@@ -113,7 +113,7 @@ def test_only_modes_that_the_cluster_can_have_are_played() -> None:
             {"wait_us": 900},
             "P answered sooner but lost 2 writes; Q lost nothing but waited longer",
         ),
-        ({}, {"stopped_us": 9_000_000}, "P lost nothing; Q lost nothing but stopped writes for 9.0 s"),
+        ({}, {"stopped_us": 9_000_000}, "P lost nothing; Q lost nothing but stopped writes for 9 s"),
         ({}, {"wait_us": None}, "P lost nothing; Q confirmed no writes"),
     ],
 )
