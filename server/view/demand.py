@@ -32,6 +32,8 @@ from server.view.trade_off import TradeOff
 
 SETTLING_US = AVERAGE_US + SECOND
 """How long after a change the rates are trusted. They're averages, and answers take a moment."""
+RECOVERY_US = 5 * SECOND + SETTLING_US
+"""For this long after a failover, the requests that it left behind may still count as timed out."""
 PILING_SHARE = 0.04
 """While queues change by more than this share of the traffic, it takes up to `AVERAGE_US` longer."""
 OVERDUE_US = SECOND
@@ -69,7 +71,7 @@ class Demand:
         self._system = system
         self._loads: dict[tuple[str, str], StartLoad] = {}
         """The steady traffic that was last asked for, by client and kind."""
-        self._changed_us = 0
+        self._changed_us = self._recovered_us = 0
         self._samples: deque[TrafficSample] = deque(maxlen=6)
         """The newest, back to the one with which its window began."""
         self._is_settled = False
@@ -82,6 +84,8 @@ class Demand:
 
     def observe(self, event: events.Event) -> bool:
         """Take in an event. Return whether it's one of the `CHANGES`."""
+        if type(event) is events.LeaderStarted and event.how != "initial":
+            self._recovered_us = event.at_us + RECOVERY_US
         if type(event) in CHANGES:
             self._changed_us, self._is_settled = event.at_us, False
             return True
@@ -130,6 +134,8 @@ class Demand:
             failures = {kind: words or self._delay(kind, measures) for kind, words in failures.items()}
             if shortfall is None and any(failures.values()):
                 shortfall = explain(measures)
+                if shortfall and shortfall.cause == "slow" and sample["at_us"] < self._recovered_us:
+                    served, shortfall, self._is_settled = None, None, False
         short = [kind for kind in kinds if failures[kind]]
         newest = self._samples[-1] if self._samples else None
         shares = {str(kind): _share(kind, newest[kind], kind in short) for kind in kinds if newest}
@@ -160,7 +166,7 @@ class Demand:
         is_told = self.story and "write" in demand["shares"] and demand["cause"] in STORY_CAUSES
         if is_told and "costs" in state and state["settings"]["shards"] == 1 and not account.rivals():
             now_us = self._samples[-1]["at_us"]
-            if step := TradeOff(state, account, now_us, self._changed_us).guide():
+            if step := TradeOff(state, account, now_us, self._changed_us).guide(demand["cause"]):
                 return step
         return guide(state, account, demand, shortfall, loads)
 

@@ -41,7 +41,7 @@ class TradeOff:
             each for each in self._periods if each["mode"] == self._async.name and each["failovers"]
         ]
 
-    def guide(self) -> GuideState | None:
+    def guide(self, cause: str | None) -> GuideState | None:
         """Return the present step, or None if the visitor has done something that needs a diagnosis."""
         if (vacancy := self._account.vacancy(0)) is not None:
             if vacancy.reason == "manual" and (action := promotion(self._account)):
@@ -54,6 +54,8 @@ class TradeOff:
         if self._is_early:
             return _wait("Watch what happens to the writes.")
         is_stopped = not self._waits_us(self._now_us - STOPPED_FROM_US)
+        if is_stopped and self._down and cause == "follower" and self._can_shrink_isr:
+            return _wait(f"Writes have stopped. Wait for {listed(self._down)} to drop out of the ISR.")
         if self._mode == self._sync.name and self._down:
             return self._without_follower(is_stopped)
         if is_stopped or not self._periods[-1]["ok"]:
@@ -61,6 +63,11 @@ class TradeOff:
         if self._mode == self._async.name:
             return self._after_crash() if self._crashes else self._before_crash()
         return self._in_sync() if self._mode == self._sync.name else self._in_between()
+
+    @property
+    def _can_shrink_isr(self) -> bool:
+        account = self._account
+        return account.family.followers_fetch and all(account.state(each) == "up" for each in account.actors)
 
     def _waits_us(self, from_us: int) -> list[int]:
         """Return the longest wait in each of the chart's bins since a moment."""
@@ -87,8 +94,9 @@ class TradeOff:
         lost = sum(each["lost"] for each in self._periods if each["mode"] == self._mode)
         loss = f"lost {counted(lost, 'write')} that had an OK" if lost else "lost nothing this time"
         if self._down or self._account.cuts:
-            return step(f"{self._leader} has taken over. The failover {loss}.", self._revival())
-        return step(f"With {self._mode}, we {loss}. What does waiting for copies cost?", _switch(self._sync))
+            return step(f"{self._leader} leads now. With {self._mode}, we {loss}.", self._revival())
+        says = f"The OKs are quick, {'but' if lost else 'and'} we {loss}"
+        return step(f"{says}. What if we wait for the copies?", _switch(self._sync))
 
     def _revival(self) -> OfferState:
         """Return the button that brings every node back. A replaced primary needs a new copy of the data."""
@@ -117,7 +125,7 @@ class TradeOff:
             if self._is_textbook
             else f"for followers {duration(latency_us)} away"
         )
-        says = f"Now a write usually waits {self._wait} {scale}. What if {name} is slow?"
+        says = f"A write usually waits {self._wait} {scale}. What if {name} is slow?"
         return step(says, offer(f"Slow {name} down", f"latency {self._leader} {name} {slow_us}us"))
 
     def _without_follower(self, is_stopped: bool) -> GuideState:

@@ -1,11 +1,10 @@
-"""Part `traffic`: how soon the columns follow a dial in *Share the reads*, alone and for a class.
+"""Part `traffic`: how soon the columns follow a dial in *Share the reads*.
 
-The class gives the commands that the page has sent to start the story.
+Then a class plays *Sync or async?*, and each visitor also turns a dial twice a second.
 """
 
 from __future__ import annotations
 
-import json
 from contextlib import closing
 from statistics import median
 from time import perf_counter
@@ -21,7 +20,16 @@ if TYPE_CHECKING:
     from playwright.sync_api import Browser
 
 FOLLOW_MS_MAX, SETTLE_MS_MAX, ANSWER_MS_MAX = 300, 4000, 250
-VISITORS, TURNS, TURN_SECONDS = 30, 20, 0.5
+VISITORS, TURNS, TURN_SECONDS = 30, 10, 0.5
+STORY = (
+    "kill A",
+    "restart A",
+    "set replication sync",
+    "latency B C 500ms",
+    "kill C",
+    "set replication quorum",
+)
+"""The story's presses. `TURNS` turns of a dial come before and after each."""
 RATES = (6, 42, 12, 36, 6)
 """Reads a second. Three nodes share each of them evenly."""
 
@@ -49,25 +57,22 @@ def traffic() -> list[Row]:
 
     def measure(browser: Browser) -> list[Row]:
         with served(*SERVE) as server:
-            rows, commands = _page_rows(browser, server)
-            alone, together = (_answers_p99_ms(server, commands, count) for count in (1, VISITORS))
+            rows = _page_rows(browser, server)
+            alone, together = (_answers_p99_ms(server, count) for count in (1, VISITORS))
         cells = f"{together:.0f} ms", f"{alone:.0f} ms, alone", together / alone
-        name = f"traffic: answers to {VISITORS} visitors' dials, p99"
+        name = f"traffic: answers to {VISITORS} visitors in the story, p99"
         return [*rows, Row(name, *cells, f"< {ANSWER_MS_MAX} ms", together < ANSWER_MS_MAX)]
 
     return in_chromium("traffic", measure)
 
 
-def _page_rows(browser: Browser, server: str) -> tuple[list[Row], list[str]]:
-    sent: list[str] = []
+def _page_rows(browser: Browser, server: str) -> list[Row]:
     with visited(browser, "about:blank") as page:
-        page.on("websocket", lambda socket: socket.on("framesent", lambda frame: sent.append(str(frame))))
         page.goto(f"{server}/play", wait_until="networkidle")
         calm = 1000 / median(page.evaluate(COLLECT_FRAMES, FRAME_SECONDS))
         for name in ("Share the reads", "Read from all nodes"):
             page.get_by_role("button", name=name).click()
         page.get_by_role("button", name="Add a follower").wait_for()
-        commands = [json.loads(each[each.index("[") :])[1]["text"] for each in sent if '["command"' in each]
         rate = 1000 / median(page.evaluate(COLLECT_FRAMES, FRAME_SECONDS))
         followed, settled = map(median, zip(*(page.evaluate(TURN, each) for each in RATES), strict=True))
         page.get_by_role("button", name="Pause playback").click()
@@ -80,26 +85,27 @@ def _page_rows(browser: Browser, server: str) -> tuple[list[Row], list[str]]:
     ]
     cells = f"{rate:.0f} fps median", f"{calm:.0f} fps, without traffic", calm / rate
     rows.append(Row("traffic: frames", *cells, f"≥ {FRAMES_PER_SECOND:g} fps", rate >= FRAMES_PER_SECOND))
-    return rows, commands
+    return rows
 
 
-def _answers_p99_ms(server: str, commands: list[str], count: int) -> float:
-    """Let visitors start the story, and then turn a dial twice a second each."""
+def _answers_p99_ms(server: str, count: int) -> float:
+    """Let visitors play the story, with two requests a second each."""
     tabs: list[Tab] = []
     with closing(Clients()) as clients:
         for _ in range(count):
             with closing(Visitor(server)) as visitor:
                 tabs += clients.add([Tab(server, visitor.token)])
         sent_at: dict[tuple[Tab, int], float] = {}
-        turns = [f"load reads {30 + 2 * (turn % 8)}/s by 2" for turn in range(TURNS)]
-        for number, text in enumerate([*commands, *turns], 1):
+        turns = [f"load reads {16 + 2 * (turn % 3)}/s by 2" for turn in range(TURNS)]
+        lines = [*turns, *(line for press in STORY for line in (press, *turns))]
+        start = "restart", {"scenario": "try-sync-or-async-textbook"}
+        for number, request in enumerate([start, *(("command", {"text": line}) for line in lines)], 1):
             for tab in tabs:
                 sent_at[tab, number] = perf_counter()
-                tab.emit("command", {"text": text}, number)
+                tab.emit(*request, number)
                 clients.rest(TURN_SECONDS / count)
         for tab in tabs:
             tab.emit("playback", {"action": "pause"}, number + 1)
         clients.wait(tabs, lambda tab: len(tab.answers) > number)
-    assert commands
     assert all(answer["ok"] for tab in tabs for _, answer in tab.answers.values())
     return percentile([(tab.answers[each][0] - at) * 1000 for (tab, each), at in sent_at.items()], 99)

@@ -1,7 +1,7 @@
 /** The card for heavy traffic: what the picture shows, what to try next, and how much each number of shards took. */
 import { address } from "../../core/connection.js";
 import { announce } from "../../core/announcer.js";
-import { make, makeButton, setText } from "../../core/dom.js";
+import { byId, make, makeButton, setText } from "../../core/dom.js";
 import { countedAs } from "../../core/vocabulary.js";
 import { isMeasuring, perSecond, stopCommands } from "../../core/traffic.js";
 import { makeOfferButton, take } from "./offers.js";
@@ -9,6 +9,8 @@ import { makeOfferButton, take } from "./offers.js";
 const ROWS_MAX = 5;
 /** Holds the main button's place, and so the focus, until there's a next step. @type {OfferState} */
 const MEASURING = { label: "Measuring…", commands: [], settings: null, refusal: "" };
+/** Ends a story, by pressing the button of that name below the chart. */
+const EVERY_MODE = { ...MEASURING, label: "Play this run in every mode" };
 
 export class LoadCard {
   /** The setups that have been measured, oldest first, by their description. @type {Map<string, ReturnType<typeof makeRow>>} */
@@ -45,6 +47,7 @@ export class LoadCard {
 
   /** @param {OfferState} offer */
   #take(offer) {
+    if (offer === EVERY_MODE) return byId("every-mode").click();
     this.#isContinued = offer.settings !== null;
     void take(this.page, offer);
   }
@@ -78,7 +81,7 @@ export class LoadCard {
     if (demand === null) return setText(this.says, "No requests are being sent.");
     const { guide } = demand;
     const hint = shards.length > 1 ? "" : "Watch the columns, or turn the dials above them.";
-    const words = guide?.is_last ? `${guide.says} Now play this run in every mode.` : (guide?.says ?? hint);
+    const words = guide?.says ?? hint;
     // A step's figures keep changing, so it's announced only once.
     const step = guide?.is_last ? "last" : guide?.action?.label;
     if (step && step !== this.#announced) announce(words);
@@ -120,7 +123,7 @@ export class LoadCard {
     const isFine = hasShards && served !== null && !cause;
     const next = guide?.action ?? (isMeasuring(demand) ? MEASURING : isFine ? keys : null);
     const other = isFine ? offers.find(({ label, refusal }) => label !== next?.label && !refusal) : null;
-    this.buttons[0].show(next, next === MEASURING ? wait : "");
+    this.buttons[0].show(guide?.is_last ? EVERY_MODE : next, next === MEASURING ? wait : "");
     this.buttons[1].show(other ?? null);
     const limit = next === null && cause === "capacity" ? (addShard?.refusal ?? "") : "";
     setText(this.limit, next?.note ?? other?.note ?? limit);
