@@ -13,8 +13,6 @@ from tests.support import tiers
 from tests.support.playground import Player
 from tests.support.traffic import SECOND, play, playground, story_commands
 
-pytestmark = pytest.mark.slow
-
 
 def story(system="textbook"):
     return Player(f"try-sync-or-async-{system}")
@@ -59,6 +57,7 @@ def test_the_main_button_shows_a_loss_longer_waits_a_stop_and_its_end(system, pa
 
 
 @pytest.mark.parametrize("system", tiers.cases(TRADE_OFF.variants, by_day=["kafka"]))
+@pytest.mark.slow
 def test_slow_motion_leaves_a_minute_for_reading(system):
     player = story(system)
     while not (step := player.run.next_step() or {}).get("is_last"):
@@ -82,6 +81,7 @@ def test_the_timeouts_of_a_failover_are_not_blamed_on_slow_links():
 
 @pytest.mark.parametrize("system", TRADE_OFF.variants)
 @pytest.mark.parametrize("seed", tiers.cases(range(4), by_day=[0]))
+@pytest.mark.slow
 def test_off_the_path_it_stays_true_and_its_buttons_work(system, seed):
     run, chance = story(system).run, random.Random(seed)
     modes = [[f'set {name} "{value}"' for name, value in each.values.items()] for each in MODES[system]]
@@ -93,6 +93,7 @@ def test_off_the_path_it_stays_true_and_its_buttons_work(system, seed):
             checked_step(play(run, *action["commands"], seconds=4))
 
 
+@pytest.mark.slow
 def test_its_commands_alone_start_it_and_an_overload_gets_the_diagnosis():
     run = playground()
     before = run.simulation.settings
@@ -104,6 +105,7 @@ def test_its_commands_alone_start_it_and_an_overload_gets_the_diagnosis():
     assert "story" not in play(run, *story_commands(), seconds=1).state["traffic"]["demand"]
 
 
+@pytest.mark.slow
 def test_the_modes_differ_in_share_the_reads_too():
     totals = []
     for mode in ("async", "quorum"):
@@ -115,6 +117,7 @@ def test_the_modes_differ_in_share_the_reads_too():
 
 
 @pytest.mark.parametrize("system", ["textbook", "kafka"])
+@pytest.mark.slow
 def test_an_overload_starts_by_name_like_any_recipe(system):
     run = play(Player(f"try-overload-the-leader-{system}").run, seconds=6)
     assert run.state["traffic"]["demand"]["served"] == pytest.approx(50, rel=0.1)

@@ -80,7 +80,7 @@ export class LoadCard {
   #drawWords({ shards }, demand) {
     if (demand === null) return setText(this.says, "No requests are being sent.");
     const { guide } = demand;
-    const hint = shards.length > 1 ? "" : "Watch the columns, or turn the dials above them.";
+    const hint = shards.length > 1 || demand.story ? "" : "Watch the columns, or turn the dials above them.";
     const words = guide?.says ?? hint;
     // A step's figures keep changing, so it's announced only once.
     const step = guide?.is_last ? "last" : guide?.action?.label;
