@@ -6,7 +6,7 @@ import { skinOf } from "./vocabulary.js";
 
 /** The recipes that send traffic, by id. @type {Record<string, TrafficRecipe>} */
 export const TRAFFIC_RECIPES = JSON.parse(
-  globalThis.document?.getElementById("traffic-recipes")?.textContent ?? "{}",
+  globalThis.document?.getElementById("traffic-recipes")?.dataset.recipes ?? "{}",
 );
 
 /**
