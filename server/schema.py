@@ -896,6 +896,35 @@ class GaugesState(TypedDict):
     """Only in a run that draws its load."""
 
 
+ArrowKind = Literal["writes", "copies", "reads", "votes", "silence", "lost"]
+
+
+class WhiteboardArrow(TypedDict):
+    """A path that was taken. Each end is a node, or `clients`."""
+
+    kind: ArrowKind
+    source: str
+    target: str
+
+
+class WhiteboardNode(TypedDict):
+    """A node at the end of the stretch that's drawn."""
+
+    state: Literal["up", "dead", "paused"]
+    is_fenced: bool
+    is_leader: bool
+    shards: list[int]
+    side: int
+    """The same for nodes on one side of a partition."""
+
+
+class WhiteboardState(TypedDict):
+    """The picture to redraw, in a lesson or an interview answer that has one."""
+
+    nodes: dict[str, WhiteboardNode]
+    arrows: list[WhiteboardArrow]
+
+
 class ShardState(TypedDict):
     """The traffic and keys of one shard. Rates are operations a second, averaged over 2.5 s."""
 
@@ -1106,6 +1135,7 @@ class ClusterState(TypedDict):
     first_own_write: NotRequired[int]
     """Only in a playground: the first write that doesn't belong to its set-up or to a scenario's story."""
     recipe: NotRequired[RecipeState | None]
+    whiteboard: NotRequired[WhiteboardState]
     gauges: NotRequired[GaugesState]
     """Only in a lesson that has a gauge."""
     pace: NotRequired[PaceState]

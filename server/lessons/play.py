@@ -27,6 +27,7 @@ from server.lessons.position import LESSON_LINE, LessonPosition
 from server.lessons.records import Lesson, Step
 from server.lessons.session import Session
 from server.lessons.timing import Timing
+from server.lessons.whiteboard import PathRecorder
 from server.run.run import END_US
 from server.run.sampled_run import SampledRun
 from server.run.scenario import ScriptLine
@@ -70,6 +71,12 @@ class LessonPlay(LessonPosition, SampledRun):
         self._gauges = GaugeReader(
             lesson, self.sentence.picture if self.sentence else None, is_sentence=self.sentence is not None
         )
+        sketch = lesson.sketch
+        is_sketched = (
+            sketch is not None and bool(sketch.callouts) and self._place == f"item:{sketch.sentence}"
+        )
+        first = self.opening.prelude[0] if self.opening.prelude else step
+        self._paths = PathRecorder() if is_sketched or first.id in lesson.whiteboard_steps else None
         self._act_captions = ActCaptions(lesson.is_plain, is_sentence=self.sentence is not None)
         self._names = {str(number): name for number, name in enumerate(lesson.clients, 1)}
         SampledRun.__init__(self, scenario=self.opening.scenario, scenario_id=self.opening.scene)
@@ -91,7 +98,8 @@ class LessonPlay(LessonPosition, SampledRun):
     # --- watching ---
 
     def _additions(self, event: Event, findings: list[Finding]) -> list[Patch]:
-        return self._gauges.patches(self, event)
+        patches = self._gauges.patches(self, event)
+        return patches if self._paths is None else patches + self._paths.patches(self, event)
 
     def _first_names(self) -> dict[str, str]:
         return self._names
@@ -164,6 +172,8 @@ class LessonPlay(LessonPosition, SampledRun):
 
     def enter(self, step: Step) -> None:
         """Begin a step in this run, applying its scene's changes first."""
+        if self.sentence is None and step.id not in self.session.lesson.whiteboard_steps:
+            self._paths = None
         setup = step.setup
         if setup is not None and not setup.is_fresh and self.session.is_home:
             # The first step's commands are already part of the opening.

@@ -21,6 +21,7 @@ from server.lessons.blocks.sentences import Sentence, Sentences
 from server.lessons.blocks.sketch import Sketch
 from server.lessons.blocks.task import Task
 from server.lessons.blocks.texts import Explain, Prose
+from server.lessons.blocks.whiteboard import Whiteboard
 from server.lessons.marks import topics_by_step
 from server.lessons.plan import StepPlan, plan_of
 from server.systems.versions import FIRST_VERSION
@@ -209,6 +210,12 @@ class Lesson:
         """The picture that the short answer ends on."""
         sketches = [each.sketch for each in self.blocks() if isinstance(each, Sentences) and each.sketch]
         return sketches[-1] if sketches else None
+
+    @cached_property
+    def whiteboard_steps(self) -> list[str]:
+        """The steps whose paths its whiteboard block draws; empty if it has none."""
+        until = next((each.until for each in self.blocks() if isinstance(each, Whiteboard)), None)
+        return [] if until is None else [*(each.step.id for each in self.plan[until].earlier), until]
 
     @property
     def said(self) -> list[Sentence]:

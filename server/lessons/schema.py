@@ -20,7 +20,7 @@ class Callout(TypedDict):
     """A few words on a picture, numbered like the point of an outline that they stand for."""
 
     at: str
-    """The place that it points at, such as `node:A` or `log:B:2`."""
+    """The place that it points at, such as `node:A` or `reads`."""
     text: str
 
 

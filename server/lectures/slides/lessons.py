@@ -129,6 +129,16 @@ class LessonLayout:
         html = self._images.placed(fields.pop("html", ""), is_named=True)
         self._add(name, "poster", press, None, html=html, **fields)
 
+    def whiteboard(self, point_count: int) -> None:
+        """Add the picture to redraw, one point at a time. The text above it stays on all its slides."""
+        has_text = bool(self.drafts) and self.drafts[-1].id.startswith(f"{self.step.id}/prose/")
+        html = self.drafts.pop().fields["html"] if has_text else ""
+        for number in range(1, point_count + 1):
+            shot = Shot(self._runs.opening(self.step), "after", self._look | {"callouts_shown": number})
+            name = "whiteboard" if number == point_count else f"whiteboard/{number}"
+            draft = self._add(name, "words", f"Draw point {number}", shot, title=self._heading, html=html)
+            draft.paper = None if number == point_count else "nothing"
+
     def note(self, label: str, lines: list[str]) -> None:
         """Add a note for the presenter."""
         notes = self._notes if self._block.is_for_presenter else self._later_notes

@@ -136,7 +136,9 @@ class SlidePicture(TypedDict):
     marks: NotRequired[list[str]]
     """The marks on the diagram, for a sentence of an interview answer."""
     callouts: NotRequired[list[Callout]]
-    """The points of an interview answer, on the picture that it ends on."""
+    """The numbered points of a picture to redraw. With them, that's shown instead of the cluster."""
+    callouts_shown: NotRequired[int]
+    """How many of them have been drawn so far; without it, all."""
     below: NotRequired[str]
     """The picture that goes under the diagram, for such a sentence."""
     proof: NotRequired[str]

@@ -26,6 +26,7 @@ from server.lessons.blocks.task import Task
 from server.lessons.blocks.texts import Explain, Senior
 from server.lessons.blocks.track import Track
 from server.lessons.blocks.tries import Tries
+from server.lessons.blocks.whiteboard import Whiteboard
 from server.lessons.blocks.your_system import YourSystem
 
 LESSON: dict[str, type[Block]] = {
@@ -41,13 +42,14 @@ LESSON: dict[str, type[Block]] = {
     "explain": Explain,
     "quiz": Question,
     "poster": Poster,
+    "whiteboard": Whiteboard,
     "track": Track,
     "code": ProgramCode,
     "your_system": YourSystem,
     "note": Note,
 }
 INTERVIEW: dict[str, type[Block]] = {
-    **{name: kind for name, kind in LESSON.items() if name != "reflect"},
+    **{name: kind for name, kind in LESSON.items() if name not in ("reflect", "whiteboard")},
     "short_answer": Sentences,
     "hides": Sentences,
     "senior": Senior,
@@ -57,7 +59,7 @@ INTERVIEW: dict[str, type[Block]] = {
 CHALLENGE = {
     name: kind
     for name, kind in LESSON.items()
-    if name not in ("predict", "observe", "reflect", "try", "drag", "your_system")
+    if name not in ("predict", "observe", "reflect", "try", "drag", "your_system", "whiteboard")
 }
 OUTAGE: dict[str, type[Block]] = {**LESSON, "decide": Decision, "report": Report}
 ASSESSMENT = {name: LESSON[name] for name in ("scene", "predict", "run")}

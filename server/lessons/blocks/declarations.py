@@ -80,6 +80,9 @@ class Wall(Protocol):
     def poster(self, name: str, press: str, **fields: str) -> None:
         """Add a slide with a `title` in large type, and optionally a `kicker` and `html`."""
 
+    def whiteboard(self, point_count: int) -> None:
+        """Add the picture to redraw, with a press for each point. Only the whole one is printed."""
+
     def play(self, stage: str, press: str, kicker: str) -> None:
         """Add an act's run and its result, then the answers that it gives."""
 

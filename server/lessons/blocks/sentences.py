@@ -144,8 +144,8 @@ class Sentences(Block):
             }
             for item in self.items
         ]
-        callouts = {"callouts": list(self.sketch.callouts)} if self.sketch else {}
-        return {"kind": self.block, "items": items, **callouts}
+        ending = self.sketch and {"sketch": self.sketch.sentence, "callouts": list(self.sketch.callouts)}
+        return {"kind": self.block, "items": items, **(ending or {})}
 
     def is_done(self, played: Mapping[str, bool]) -> bool:
         """Return whether the learner has played every sentence; `played` says whether each one held."""

@@ -1362,6 +1362,29 @@ interface GaugesState {
   answered?: AnsweredState;
 }
 
+/** A path that was taken. Each end is a node, or `clients`. */
+interface WhiteboardArrow {
+  kind: "writes" | "copies" | "reads" | "votes" | "silence" | "lost";
+  source: string;
+  target: string;
+}
+
+/** A node at the end of the stretch that's drawn. */
+interface WhiteboardNode {
+  state: "up" | "dead" | "paused";
+  is_fenced: boolean;
+  is_leader: boolean;
+  shards: number[];
+  /** The same for nodes on one side of a partition. */
+  side: number;
+}
+
+/** The picture to redraw, in a lesson or an interview answer that has one. */
+interface WhiteboardState {
+  nodes: Record<string, WhiteboardNode>;
+  arrows: WhiteboardArrow[];
+}
+
 /** The traffic and keys of one shard. Rates are operations a second, averaged over 2.5 s. */
 interface ShardState {
   rate: number;
@@ -1558,6 +1581,7 @@ interface ClusterState {
   /** Only in a playground: the first write that doesn't belong to its set-up or to a scenario's story. */
   first_own_write?: number;
   recipe?: RecipeState | null;
+  whiteboard?: WhiteboardState;
   /** Only in a lesson that has a gauge. */
   gauges?: GaugesState;
   /** Only in a run in real time, where it sets the speed of playback instead of `moment`. */
@@ -1850,7 +1874,7 @@ interface ComparisonVerdict {
 
 /** A few words on a picture, numbered like the point of an outline that they stand for. */
 interface Callout {
-  /** The place that it points at, such as `node:A` or `log:B:2`. */
+  /** The place that it points at, such as `node:A` or `reads`. */
   at: string;
   text: string;
 }
@@ -2588,8 +2612,10 @@ interface SlidePicture {
   offers?: Record<string, Record<string, string | number | boolean>>;
   /** The marks on the diagram, for a sentence of an interview answer. */
   marks?: string[];
-  /** The points of an interview answer, on the picture that it ends on. */
+  /** The numbered points of a picture to redraw. With them, that's shown instead of the cluster. */
   callouts?: Callout[];
+  /** How many of them have been drawn so far; without it, all. */
+  callouts_shown?: number;
   /** The picture that goes under the diagram, for such a sentence. */
   below?: string;
   /** The place that shows what happened, such as `lost` or `log:B:6`. */

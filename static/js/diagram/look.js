@@ -89,8 +89,8 @@ export const DEFAULT_LOOK = {
   pointed: null,
   /** Nodes that get a tick. @type {string[]} */
   holders: [],
-  /** The numbered points of an outline, each at its place. @type {Callout[]} */
-  callouts: [],
+  /** The points of a picture to redraw, which then replaces the cluster, and how many are shown. @type {{ callouts: Callout[], shown?: number } | null} */
+  whiteboard: null,
 };
 
 /** The marks that mean nothing until they've been introduced, by topic. */
@@ -115,5 +115,6 @@ export const attributesOf = (look) => ({
   "data-marks": look.marks?.join(" ") ?? null,
   "data-chart": look.chart || null,
   "data-gauge": look.gauge || null,
+  "data-whiteboard": look.whiteboard && "",
   "data-points-at": look.pointed,
 });

@@ -16,15 +16,15 @@
  * makes each message restyle much of the page.
  */
 import { Diagram } from "./diagram.js";
-import { drawCallouts } from "./emphasis/callouts.js";
 import { Focus } from "./emphasis/focus.js";
 import { makeGauge } from "./gauges/gauges.js";
 import { attributesOf, DEFAULT_LOOK } from "./look.js";
 import { Painter } from "./painter.js";
 import { Overview } from "./shards/overview.js";
 import { SpaceTimePicture } from "./spacetime/spacetime.js";
-import { inPrint, shape } from "./svg.js";
+import { inPrint } from "./svg.js";
 import { Dials } from "./traffic/dials.js";
+import { Whiteboard } from "./whiteboard/whiteboard.js";
 import "./skin/skins.js";
 import { ShardedDiagram } from "./shards/sharded.js";
 
@@ -79,7 +79,8 @@ export class Stage {
   #sharded;
   #focus;
   #dials;
-  #callouts = shape("g", { class: "callouts" });
+  /** @type {Whiteboard | null} */
+  #whiteboard = null;
   #sizes = new ResizeObserver(([entry]) => this.resize(entry.contentRect));
 
   /** @param {HTMLElement} host an empty `.diagram`, which dispatches `drawn` and `chosen` @param {Partial<Look>} [look] @param {Listener} [listener] */
@@ -144,6 +145,9 @@ export class Stage {
         : getComputedStyle(host).getPropertyValue("--excerpt") !== "",
       rowsMax: Number(getComputedStyle(host).getPropertyValue("--rows-max")) || Infinity,
     });
+    if (look.whiteboard) return this.#drawWhiteboard(view, setup);
+    this.#whiteboard?.root.remove();
+    this.#whiteboard = null;
     if (!look.isOverview || look.isSpaceTime) {
       this.#sharded.clear();
       this.#overview?.root.remove();
@@ -167,7 +171,6 @@ export class Stage {
     if (!isNew) return;
     this.#dials?.draw(view.state, this.#overview || look.isSpaceTime ? null : this.layout);
     this.#focus.draw(look, this.layout);
-    this.#drawCallouts();
     for (const each of host.matches(".passive") ? host.querySelectorAll('[tabindex="0"]') : [])
       each.setAttribute("tabindex", "-1");
     host.dispatchEvent(new Event("drawn"));
@@ -183,19 +186,16 @@ export class Stage {
     return isNew;
   }
 
-  #drawCallouts() {
-    const { look, layout } = this;
-    const { space } = look.isOverview ? this.#sharded : this.#diagram;
-    this.#callouts.remove();
-    if (look.callouts.length === 0 || look.isSpaceTime || this.#overview || !layout || !space) return;
-    this.#callouts.replaceChildren();
-    this.#diagram.above.append(this.#callouts);
-    const findSpot = look.isOverview ? () => null : this.#diagram.pointer.boxOf;
-    drawCallouts(this.#callouts, look.callouts, layout, space, findSpot);
+  /** @param {View} view @param {Setup} setup */
+  #drawWhiteboard({ state }, setup) {
+    const whiteboard = (this.#whiteboard ??= new Whiteboard(this.host));
+    const isNew = inPrint(this.look.isLargePrint, () => whiteboard.draw(state, setup));
+    this.onDraw();
+    if (isNew) this.host.dispatchEvent(new Event("drawn"));
   }
 
   #placeGauge() {
-    const name = this.look.isSpaceTime ? "" : this.look.gauge;
+    const name = this.look.isSpaceTime || this.look.whiteboard ? "" : this.look.gauge;
     if (name === this.#gauge.name) return;
     this.#gauge.root?.remove();
     this.#gauge = { name, ...makeGauge(name, this.host, this.#diagram.above) };
@@ -236,7 +236,7 @@ export class Stage {
    * @param {Spot} spot
    */
   anchor(spot) {
-    if (this.look.isSpaceTime) return null;
+    if (this.look.isSpaceTime || this.look.whiteboard) return null;
     return this.look.isOverview ? (this.#overview ?? this.#sharded).anchor() : this.#diagram.anchor(spot);
   }
 

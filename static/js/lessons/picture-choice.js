@@ -1,4 +1,4 @@
-/** Shows the space-time figure when a step or a sentence asks for it. The learner's own choice lasts until the next run. */
+/** Shows the whiteboard or the space-time figure when a step or a sentence asks for it. The learner's own choice lasts until the next run. */
 
 let situation = "";
 
@@ -8,7 +8,14 @@ export function choosePicture({ stage, still }, step, { place, playing, has_play
   const sentence = step.querySelector(`[data-sentence="${CSS.escape(item)}"][data-gauge="space-time"]`);
   const when = sentence ? "result" : step.querySelector("[data-space-time]")?.getAttribute("data-space-time");
   const isOver = playing === null && Boolean(item ? items[item] : has_played);
-  const needsCluster = place === "explore" || stage.look.callouts.length > 0;
+  const isSummary = playing === null && (place === null || document.body.dataset.screen === "sketch");
+  const points =
+    isSummary && step.querySelector(place ? `[data-sketch="${CSS.escape(item)}"]` : ".whiteboard-points");
+  stage.set({
+    whiteboard: points ? { callouts: JSON.parse(points.getAttribute("data-callouts") ?? "") } : null,
+  });
+  document.body.toggleAttribute("data-whiteboard", Boolean(points));
+  const needsCluster = place === "explore" || Boolean(points);
   const isSpaceTime = !needsCluster && (when === "always" || (when === "result" && isOver));
   document.body.toggleAttribute("data-two-pictures", isSpaceTime && !sentence);
   const next = [step.dataset.step, place, isSpaceTime].join();

@@ -26,20 +26,14 @@ export class Evidence {
     byId("diagram").addEventListener("drawn", () => this.#drawPromises());
   }
 
-  /** @param {LessonState} lesson @param {HTMLElement} step @param {string} [sketched] the sentence that the answer ends on */
-  draw({ place, playing, items }, step, sketched) {
+  /** @param {LessonState} lesson @param {HTMLElement} step */
+  draw({ place, playing, items }, step) {
     const id = place?.startsWith("item:") ? place.slice("item:".length) : "";
     /** @type {HTMLElement | null} */
     const sentence = document.querySelector(`.sentences [data-sentence="${CSS.escape(id)}"]`);
-    const isSketch = document.body.dataset.screen === "sketch" && id === sketched && playing === null;
-    const callouts = JSON.parse((isSketch && sentence?.parentElement?.dataset.callouts) || "[]");
-    this.page.stage.set({
-      hidesIdleClients: this.page.stage.look.isPlain,
-      callouts,
-      dropsDetails: sentence !== null,
-    });
+    this.page.stage.set({ hidesIdleClients: this.page.stage.look.isPlain, dropsDetails: sentence !== null });
     if ((sentence ?? step) !== this.#subject) this.#show(sentence, step);
-    this.#drawResult(sentence !== null && playing === null && callouts.length === 0 ? items[id] : null);
+    this.#drawResult(sentence !== null && playing === null ? items[id] : null);
   }
 
   /** @param {HTMLElement | null} sentence @param {HTMLElement} step */

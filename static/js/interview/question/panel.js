@@ -40,8 +40,7 @@ export class QuestionPanel extends LessonPanel {
   /** @param {LessonState} lesson */
   drawMore(lesson) {
     this.walkthrough.draw(lesson);
-    const sketch = this.plan.screens.find(({ kind }) => kind === "sketch");
-    this.evidence.draw(lesson, this.current.element, sketch?.request?.item ?? undefined);
+    this.evidence.draw(lesson, this.current.element);
   }
 
   forgetAnswers() {

@@ -131,7 +131,6 @@ export function lookOf(picture, state, { isPlaying = false, isAsked = false }) {
     shows: focus?.shows ?? [],
     values: focus?.values ?? [],
     targets: focus?.targets ?? [],
-    callouts: picture.callouts ?? [],
     // Lost writes have a frame already.
     spot: spot === null || "lost" in spot || "chart" in spot ? null : spot,
   };

@@ -24,7 +24,6 @@ const HEIGHTS = {
   line: 20,
   lane: 42,
   figure: 90,
-  callouts: 50,
   entry: 22,
 };
 /** The entries in a stack of the least height. */
@@ -207,10 +206,9 @@ export class Fitter {
       : forms.map((form) => this.#heightOf(states, width, form));
     const isChartBelow = this.#hasChart && isWhole && width < BESIDE_FROM;
     const below = isChartBelow ? HEIGHTS.chart : gauge === "outage" ? HEIGHTS.outage : 0;
-    const callouts = this.look.callouts.length > 0 ? HEIGHTS.callouts : 0;
     const promises = marks?.includes("promises") ? 2 * HEIGHTS.line : 0;
     const entries = forms[0].logs === "columns" ? this.#moreEntries(states[0]) * HEIGHTS.entry : 0;
-    return Math.max(...own, this.#hasChart ? HEIGHTS.chart : 0) + below + promises + entries + callouts;
+    return Math.max(...own, this.#hasChart ? HEIGHTS.chart : 0) + below + promises + entries;
   }
 
   /**

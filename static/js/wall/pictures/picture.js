@@ -9,6 +9,7 @@ import { modesScene } from "./modes.js";
 import { enlarge, makeSheet, ZOOM } from "./print.js";
 import { recordingOf } from "./recordings.js";
 import { StoryScene } from "./story.js";
+import { whiteboardScene } from "./whiteboard.js";
 
 /** @typedef {{ kind: "live", page: string, from: SlidePicture | null, isWhatIf?: boolean }} LiveRoom `from` is the picture that it continues */
 /** @typedef {{ text: string, tone: string }} Caption */
@@ -49,6 +50,7 @@ async function sceneOf(sheet, picture, showing) {
   const recording = await recordingOf(picture.recording);
   if (picture.kind === "story") return new StoryScene(sheet, recording, showing);
   if (picture.kind === "modes") return modesScene(sheet, recording, picture);
+  if (picture.callouts) return whiteboardScene(sheet, recording, picture);
   const Kind = picture.kind === "comparison" ? ComparisonScene : ClusterScene;
   return Kind.of(sheet, recording, picture, showing);
 }

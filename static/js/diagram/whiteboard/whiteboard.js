@@ -1,0 +1,187 @@
+/**
+ * The picture to redraw: nodes, clients, and an arrow for each path that the server saw being taken. It has no logs,
+ * values or times. Each numbered point has a layer with its arrows, so the picture can build up without moving.
+ */
+import { capital } from "../../core/phrases.js";
+import { wordsOf } from "../../core/vocabulary.js";
+import { cross } from "../cluster/nodes.js";
+import { centreOf, padded } from "../layout/box.js";
+import { circleOf, layOut } from "../layout/layout.js";
+import { Placer } from "../layout/placer.js";
+import { keepLegible, SANS, set, shape, textWidth, write } from "../svg.js";
+import { headOf, routesOf } from "./arrows.js";
+import { anchorsAlong, anchorsAround, drawCallout, routesAt } from "./callouts.js";
+
+/** @import { Box } from "../layout/box.js" */
+/** @import { Layout } from "../layout/layout.js" */
+/** @import { Route } from "./arrows.js" */
+
+/** The least height at which it needn't shrink, with room for its points. */
+export const WHITEBOARD_HEIGHT = 290;
+/** More than a number without its words costs. */
+const ON_ARROW = 20;
+
+export class Whiteboard {
+  root = shape("svg", { class: "whiteboard-picture", role: "img" });
+  #drawn = "";
+
+  /** @param {HTMLElement} host */
+  constructor(host) {
+    this.host = host;
+    host.append(this.root);
+  }
+
+  /** Return whether anything new was drawn. @param {ClusterState} state @param {import("../stage.js").Setup} setup */
+  draw(state, { size, look }) {
+    if (!state.whiteboard || !look.whiteboard || size.width === 0 || size.height === 0) return false;
+    const drawn = JSON.stringify([size, look.whiteboard, state.whiteboard]);
+    if (drawn === this.#drawn) return false;
+    this.#drawn = drawn;
+    const { nodes, arrows } = state.whiteboard;
+    const { callouts, shown = callouts.length } = look.whiteboard;
+    const shards = shardsOf(nodes);
+    const row = shards.length > 0 ? shards.flat() : Object.keys(nodes);
+    // The arrows that pass below the nodes take the room of the logs.
+    const columns = size.height < WHITEBOARD_HEIGHT ? 1 : 2;
+    const layout = layOut(size, { nodes: row, clients: [], lanes: 1, logs: "columns", columns });
+    keepLegible(this.host, layout.scale);
+    const routes = routesOf(arrows, layout);
+    const placer = new Placer({ x: 4, y: 0, width: layout.width - 8, height: layout.height });
+    this.root.replaceChildren();
+    const boxes = drawShapes(this.root, state, state.whiteboard, shards, layout, placer);
+    const layers = callouts.map((_, place) => {
+      const layer = shape("g", { class: "point", ...(place >= shown && { display: "none" }) }, this.root);
+      layer.style.setProperty("--place", String(place));
+      return layer;
+    });
+    for (const route of routes) {
+      // An arrow comes with the first point that names its kind, or else with the last.
+      const first = callouts.findIndex(({ at }) => routesAt(at, routes)[0]?.kind === route.kind);
+      drawArrow(/** @type {SVGElement} */ (layers.at(first)), route, placer);
+    }
+    const foot = { x: layout.width / 2, y: layout.tops.columns, width: 0, height: 0 };
+    callouts.forEach(({ at, text }, place) => {
+      const named = routesAt(at, routes);
+      const box = boxes[at.replace(/^log(:\w).*/, "node$1").replace(/^client.*/, "clients")] ?? foot;
+      const anchors = named.length > 0 ? named.flatMap(anchorsAlong) : anchorsAround(box);
+      drawCallout(layers[place], place + 1, text, anchors, placer);
+    });
+    set(this.root, {
+      viewBox: `0 0 ${layout.width} ${layout.height}`,
+      "aria-label": describe(state, state.whiteboard, callouts.slice(0, shown)),
+    });
+    this.root.classList.toggle("builds-up", !look.isLargePrint);
+    return true;
+  }
+}
+
+/** Return the nodes of each shard, if there are several and no node has two. @param {WhiteboardState["nodes"]} nodes */
+function shardsOf(nodes) {
+  const names = Object.keys(nodes);
+  if (names.some((name) => nodes[name].shards.length !== 1)) return [];
+  const shards = [...new Set(names.map((name) => nodes[name].shards[0]))].sort((a, b) => a - b);
+  return shards.length < 2
+    ? []
+    : shards.map((shard) => names.filter((name) => nodes[name].shards[0] === shard));
+}
+
+/**
+ * Draw all but the arrows and the points, and return the box of each place that a point can name.
+ * @param {Element} root @param {ClusterState} state @param {WhiteboardState} picture @param {string[][]} shards
+ * @param {Layout} layout @param {Placer} placer
+ */
+function drawShapes(root, state, picture, shards, layout, placer) {
+  const { nodes, column, radius, y, tops, heights } = layout;
+  /** @type {Record<string, Box>} */
+  const boxes = {};
+  /** @param {string[]} names neighbours @param {number} margin @param {number} top @param {number} height */
+  const over = (names, margin, top, height) => {
+    const x = nodes[names[0]].x - margin;
+    return { x, y: top, width: nodes[names[names.length - 1]].x + margin - x, height };
+  };
+  const margin = Math.min(radius + 16, column / 2 - 3);
+  shards.forEach((names, shard) => {
+    const box = over(names, margin, y - radius - 10, 2 * radius + 34 + (names.length > 2 ? 24 : 0));
+    shape("rect", { ...box, rx: 12, class: "shard" }, root);
+    const name = { x: centreOf(box).x, y: box.y + box.height - 7, "font-size": 13 };
+    write(shape("text", name, root), `${capital(wordsOf(state).shard)} ${shard}`);
+    placer.marks.push((boxes[`shard:${shard}`] = box));
+  });
+  /** Each side of a partition has its own clients. @type {string[][]} */
+  const sides = [];
+  for (const name of Object.keys(nodes)) {
+    const side = sides.at(-1);
+    if (side && picture.nodes[side[0]].side === picture.nodes[name].side) side.push(name);
+    else sides.push([name]);
+    const box = drawNode(root, name, roleOf(state, picture, name), picture.nodes[name], layout);
+    placer.marks.push((boxes[`node:${name}`] = box));
+  }
+  for (const [place, names] of sides.entries()) {
+    const box = over(names, margin, tops.clients, heights.clients);
+    shape("rect", { ...box, rx: 10, class: "clients-box" }, root);
+    write(shape("text", { ...centreOf(box), dy: "0.36em", "font-size": 16 }, root), "Clients");
+    placer.marks.push((boxes.clients = box));
+    if (place === 0) continue;
+    const [top, bottom] = [tops.clients, tops.sideNames].map((y) => ({
+      x: nodes[names[0]].x - column / 2,
+      y,
+    }));
+    shape("path", { d: `M${top.x},${top.y}V${bottom.y}`, class: "partition" }, root);
+    placer.lines.push([[top, bottom], ON_ARROW]);
+  }
+  return boxes;
+}
+
+/** @param {ClusterState} state @param {WhiteboardState} picture @param {string} name */
+function roleOf(state, { nodes, arrows }, name) {
+  const { leader, follower } = wordsOf(state);
+  if (nodes[name].state !== "up") return capital(nodes[name].state);
+  if (!nodes[name].is_leader) return capital(follower);
+  const silence = arrows.filter(({ kind }) => kind === "silence");
+  if (silence.some(({ source }) => source === name)) return `Old ${leader}`;
+  return silence.some(({ target }) => target === name) ? `New ${leader}` : capital(leader);
+}
+
+/** Return its box. @param {Element} layer @param {string} name @param {string} role @param {WhiteboardNode} node @param {Layout} layout */
+function drawNode(layer, name, role, { state, is_leader, is_fenced }, layout) {
+  const { radius, nodes } = layout;
+  const box = padded(circleOf(layout, name), is_fenced ? 8 : 0);
+  if (is_fenced) shape("rect", { ...box, rx: 12, class: "fence" }, layer);
+  const kind = state === "dead" ? "dead" : is_leader ? "leader" : "follower";
+  const root = shape(
+    "g",
+    { class: `node ${kind}`, transform: `translate(${nodes[name].x} ${layout.y})` },
+    layer,
+  );
+  shape("circle", { class: "body", r: radius }, root);
+  if (state === "dead") shape("path", { class: "cross", d: cross(radius * 0.7), "stroke-width": 4 }, root);
+  const hasRole = state !== "dead" && textWidth(role, `600 12px ${SANS}`) < radius * 1.85;
+  const size = Math.round(radius * 0.56);
+  write(shape("text", { class: "letter", y: hasRole ? -2 : size * 0.36, "font-size": size }, root), name);
+  if (hasRole) write(shape("text", { class: "role", y: 6 + radius / 4, "font-size": 12 }, root), role);
+  return box;
+}
+
+/** @param {Element} layer @param {Route} route @param {Placer} placer */
+function drawArrow(layer, { kind, points }, placer) {
+  const root = shape("g", { class: "arrow", "data-path": kind }, layer);
+  shape("polyline", { points: points.map(({ x, y }) => `${x},${y}`).join(" ") }, root);
+  const [tip, before] = points.toReversed();
+  if (kind === "lost") shape("path", { d: cross(7), transform: `translate(${tip.x} ${tip.y})` }, root);
+  else if (kind !== "silence") shape("path", { d: headOf(tip, before) }, root);
+  if (kind === "votes") shape("path", { d: headOf(points[0], points[1]) }, root);
+  points.slice(1).forEach((to, leg) => placer.lines.push([[points[leg], to], ON_ARROW]));
+}
+
+/** Return the picture in words. @param {ClusterState} state @param {WhiteboardState} picture @param {Callout[]} callouts */
+function describe(state, picture, callouts) {
+  const nodes = Object.entries(picture.nodes).map(
+    ([name, { is_fenced }]) => `${name}: ${roleOf(state, picture, name)}${is_fenced ? ", fenced" : ""}`,
+  );
+  const arrows = picture.arrows.map(
+    ({ kind, source, target }) =>
+      `${kind === "lost" ? "A lost answer" : capital(kind)} from ${source} to ${target}`,
+  );
+  const points = callouts.map(({ text }, place) => `Point ${place + 1}: ${text}`);
+  return `${["A picture to redraw", ...nodes, ...arrows, ...points].join(". ")}.`;
+}
