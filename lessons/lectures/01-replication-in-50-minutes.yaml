@@ -1,102 +1,151 @@
 version: 1
 title: Replication in 50 minutes
 about: >-
-  A first lecture on leaders and followers: why databases keep copies, and what it means when one says OK.
-  It has six predictions, and assumes only that you've used a database.
+  A first lecture on leaders and followers. One shop grows from a single machine to two shards, and pays for each step.
+  It has five predictions, and assumes only that you've used a database.
 minutes: 50
 order:
   - show: join
-    minutes: 2
+    minutes: 1.5
     notes: |
       Leave this up while people sit down. Anyone can vote by holding up fingers, even the whole class.
       Say: “One copy of your data is one accident away from none. Today is about what copies give us, and what they cost.”
       Say: “You'll predict, and then we'll run it.” If they vote by phone, add: “Nobody sees who voted for what.”
 
-  - lesson: one-writer
-    steps: [alone, copy, meet]
+  - lesson: whole-pattern
+    steps: [one, followers, copy]
     title: Why keep copies?
-    minutes: 4
+    minutes: 5
     notes: |
-      Ask who has ever lost a phone or a disk. That's the first reason for copies: the data outlives a machine.
       Teach the picture: each circle is a machine, its log is stacked below it, and the crown marks the leader.
       Write three words on the board, and leave them there: leader, follower, log.
       To move on, say: “Copies also earn their keep on days when nothing breaks.”
 
-  - scenario: standard-read-replicas
-    title: Copies share the reads
-    minutes: 4
+  - lesson: whole-pattern
+    steps: [reads, stale]
+    title: Reading from the copies
+    minutes: 5
     notes: |
-      That's the second reason. Here, the column below a machine shows how busy it is.
-      The first vote is practice. Give it half a minute, and don't vote twice.
-      To move on, say: “Copying takes time. What can happen in the meantime?”
+      Here, the column below a machine shows how busy it is.
+      After the vote, stress that nothing is broken. Every machine did its job, and the shop still showed the old price.
+      To move on, say: “So why not wait for the copies?”
 
-  - lesson: lag
-    steps: [moved, instant]
-    title: Where is the parcel?
-    minutes: 6
+  - lesson: whole-pattern
+    steps: [sync]
+    title: Waiting for the copies
+    minutes: 1.5
     notes: |
-      After the vote, ask someone who expected an error: how would C find out that it's behind?
-      Stress that nothing is broken here. Every machine did its job, and the parcel still went to Rome.
-      To move on, say: “Oslo gets there in the end, as long as A stays alive. Suppose it doesn't.”
+      Start a table on the board, with a row for async and one for sync. Its columns are: How fast is an OK? What if a follower dies? What if the leader dies?
 
-  - lesson: lost-after-ok
-    steps: [orders, bet, fix, moment]
-    title: The OK that didn't last
-    minutes: 13
+  - scenario_file: |
+      version: 1
+      title: A follower dies
+      settings: { clients: 1, replication: sync, latency: 200ms, client-latency: 100ms, jitter: 0 }
+      figure: { focus: { entries: 3 } }
+      script:
+        - write order 1
+        - wait until last_write.ok
+        - kill C
+        - wait 1s
+        - stop: Replication is synchronous, and C has just died. A and B are fine.
+        - ask
+        - write order 2
+        - wait until not last_write.pending within 20s
+        - expect log(B).writes == 2 and last_write.outcome == unknown
+      predict:
+        premise: "Replication is synchronous. C is dead, and A and B are fine."
+        ask: "You send another order. What happens?"
+        measure: { probe: "last_write.latency", means: "After {x}, you gave up. A was still waiting for C." }
+        options:
+          - { id: copied, text: "It gets an OK once B has it.", match: "x >= 500ms and x < 2s", why: "A synchronous leader waits for every follower." }
+          - { id: waits, text: "It waits, and gets no answer.", match: "x >= 2s", why: "With sync, one dead follower stops every write." }
+          - { id: refused, text: "A refuses it straight away.", match: "x < 500ms", why: "A took the order, and even copied it to B." }
+    minutes: 3.5
     notes: |
-      This is the heart of the lecture, so take your time.
-      After the first vote, give people two minutes to convince a neighbour who disagrees. Then vote again.
-      Name it: an OK that waits for nobody is asynchronous replication.
-      Write the estimate on the board: lost writes = writes per second × seconds of lag.
-      The fix only needs a quick vote. Make sure that everyone sees its price: every OK is slower.
-      The slider goes back to the shop that doesn't wait. Each press lets A last a little longer.
-      To move on, say: “Waiting for one follower closed that gap. So why not wait for all of them?”
+      If the class is split, let neighbours talk, and vote again.
+      Fill in the second column: async carries on, and sync stops.
+      To move on, say: “That's too high a price for our shop, so we go back to async. Then the leader dies.”
 
-  - lesson: what-ok-promises
-    steps: [all, race]
-    title: How many copies should we wait for?
-    minutes: 6
+  - lesson: whole-pattern
+    steps: [failover, back]
+    title: Failover
+    minutes: 5.5
     notes: |
-      Waiting for nobody loses orders. Waiting for everybody is synchronous replication, and it stops the shop. The compromise is a majority, or quorum.
-      After the result, ask: “Can two groups of three, out of five nodes, have nobody in common?” They can't, and that's why a majority works.
-      You should be 35 minutes in at the end of this. If you're late, skip the next item.
+      The picture has new marks. The moving dots are heartbeats, a ring is a follower's timer, and a term is the number of an election.
+      Fill in the third column: async loses whatever the leader hadn't sent.
+      To move on, say: “Waiting for nobody loses writes, and waiting for everybody stops them. Is there something in between?”
 
-  - scenario: quorum-survives
-    title: With a majority, a crash loses nothing
-    minutes: 2
+  - scenario_file: |
+      version: 1
+      title: Waiting for a majority
+      settings: { clients: 1, replication: quorum, latency: 200ms, client-latency: 100ms, jitter: 0, staggered-timeouts: on }
+      figure: { focus: { entries: 3 } }
+      script:
+        - wait 1s
+        - cut A B
+        - wait 100ms
+        - stop: Now A waits for a *quorum*, which is two of the three nodes. Its wire to B has just broken.
+        - write order 1
+        - wait until last_write.ok
+        - expect log(B).writes == 0 and log(C).writes == 1
+        - stop: A and C have your order. That's a majority, so you get an `OK`.
+        - ask
+        - kill A
+        - wait until node(B).term == 2 within 10s
+        - wait 700ms
+        - expect leader == none and node(C).term == 2
+        - stop: A dies, and B asks for C's vote. C says no, because its own log is newer.
+        - wait until leader != none within 20s
+        - wait until log(B).writes == 1
+        - wait 1s
+        - expect lost == 0
+      predict:
+        premise: "A and C have your order, but B doesn't. A new leader needs two votes, and its own counts."
+        ask: "A dies, and B asks for votes first. Who takes over?"
+        measure: { probe: "leader", means: "{x} took over, and copied your order to B. Nothing is lost." }
+        options:
+          - { id: b, text: "B, and your order is lost.", match: "x == B", why: "A node doesn't vote for a log that's older than its own." }
+          - { id: c, text: "C, and your order survives.", match: "x == C", why: "Any two majorities share a node, so some voter has the order." }
+          - { id: nobody, text: "Nobody, until A comes back.", match: "x == none", why: "B and C are a majority without A." }
+    minutes: 5
     notes: |
-      There's no vote here. Ask the class to follow x=1: which nodes have it when A dies?
-      The new leader needs a majority of the votes, and every confirmed write is on a majority. So some voter has it, and won't vote for a node that doesn't.
-      To move on, say: “This leader really was dead. But how did the others know?”
+      Take your time over this vote. If the class is split, let neighbours talk, and vote again.
+      After the result, ask: “Can two groups of two, out of three nodes, have nobody in common?” They can't, and that's why a majority works.
+      Add a row for quorum to the table, and leave it empty.
 
-  - lesson: split-brain
-    steps: [cut, promote]
-    title: Two leaders at once
-    minutes: 6
+  - scenario: standard-every-mode
+    title: The three modes, side by side
+    minutes: 5
     notes: |
-      The picture has one new mark: the moving dots are heartbeats, by which a leader says that it's alive.
-      They didn't know. From the outside, a dead node and an unreachable one look the same.
-      After the result, ask which rule from today would have saved Jo. It's the majority: on its own, A could never have said OK.
-      Name the other cure, too. Fencing means switching the old leader off before you promote a new one.
+      This is the heart of the lecture. Walk along the first row from left to right, and name each fault.
+      Before each press, let the class say what the next row will look like. Then finish the table on the board.
+      Ask which mode they'd choose for payments, and which for page views.
+      You should be 32 minutes in at the end of this. Then say: “Our shop survives now. Can it grow?”
 
-  - story: leader-dies
-    title: What real databases do
-    minutes: 4
+  - lesson: whole-pattern
+    steps: [writes, shards]
+    title: More writes than one leader can take
+    minutes: 5
     notes: |
-      Here's a leader that's cut off and dies, on five real systems with their default settings.
-      Before the crash, split the class into five groups, and give each one a system to watch. Did it say OK to x=2?
-      The point isn't which one is best. Each default is a choice that somebody made for you.
+      The columns show how busy each machine is again.
+      Write on the board: followers share the reads, and shards share the writes.
 
-  - show: playground
-    title: Your turn
-    minutes: 2
+  - try: spread-a-topic
+    title: The same pattern in Kafka
+    minutes: 3.5
     notes: |
-      Ask: “What do you want to break?” Take one suggestion, have its author predict the result, and try it.
-      If nobody speaks up, write once, kill the leader, and watch the election.
-      An election brings two new marks. A ring is a follower's timer, and a term is the number of an election.
-      This is your buffer. Skip it if you're out of time.
+      Kafka calls a node a broker, and a shard a partition. An offset is a position in a log.
+      The line in each log is the high watermark: readers only see what every in-sync replica has.
+      Skip this if you're late.
+
+  - lesson: whole-pattern
+    steps: [names, keep]
+    title: What to take home
+    minutes: 3.5
+    notes: |
+      Ask who uses one of these systems, and whether they know what its OK waits for.
 
   - end: An OK is only as safe as the copies it waited for.
     minutes: 1
     notes: |
-      Set one task for next time: find out what an OK waits for in a database that you've used.
+      You have five minutes left for questions. To try one out, go back to its slide and press W.

@@ -14,7 +14,7 @@ order:
   - lesson: dead-or-quiet
     steps: [night, freeze]
     title: Is the leader dead?
-    minutes: 5
+    minutes: 6
     notes: |
       Take one vote on each question. There's no time for a second.
       Say: “All you ever know is that you haven't heard from it. A short timeout gives you false alarms, and a long one gives you long outages.”
@@ -24,7 +24,7 @@ order:
   - lesson: failover
     steps: [night, emergency]
     title: Who takes over?
-    minutes: 5
+    minutes: 5.5
     notes: |
       Let the result sink in: a healthy server deleted confirmed orders, and it was following the rules.
       Ask who should have been promoted, and how you'd know. It's B, and you'd compare where the logs end.
@@ -34,22 +34,14 @@ order:
   - lesson: split-brain
     steps: [cut, promote]
     title: What about the old leader?
-    minutes: 5
+    minutes: 6.5
     notes: |
       The run is drawn as a space-time diagram: each node has a line, time runs to the right, and an arrow is a message.
       Point back at the first line on the board. The engineer guessed that A was dead, and the guess was wrong.
       Write on the board: 3. Stop the old leader first. That's called fencing.
-      To move on, say: “Can a cluster get all three right while you sleep?”
-
-  - scenario: quorum-survives
-    title: A failover that goes well
-    minutes: 3
-    notes: |
-      Tick off the three lines as they happen. A timer runs out, and that's the guess.
-      Nodes only vote for a log that's at least as up to date as their own, and that's the choice.
-      An OK needs a majority, so an old leader on its own can't confirm anything. For writes, that's the fence.
 
   - end: You can't know that a leader is dead, so make it safe to be wrong.
     minutes: 1
     notes: |
+      Tick off the board for a cluster that votes: a timer is the guess, the newest log wins, and an old leader on its own has no majority.
       Ask everyone to look up one thing today: the first line of their own failover checklist.

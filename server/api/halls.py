@@ -141,6 +141,18 @@ def preview(service: Service, call: Call) -> Work[Reply]:
     return data_reply({"ok": True, "slides": slides})
 
 
+def length(service: Service, call: Call) -> Work[Reply]:
+    """Return the minutes that a running order's runs, words and votes take."""
+    minutes = 0.0
+    try:
+        for entry in order.parse_order(decode(call.body, order.CALLED)).entries:
+            work = service.decks.length(entry.item)
+            minutes += (yield from service.host.in_slices(work, is_prefetch=True)).minutes
+    except CommandRefused as problem:
+        return order_refusal(problem)
+    return data_reply({"ok": True, "minutes": minutes})
+
+
 def order_refusal(problem: CommandRefused) -> Reply:
     """Return the refusal of a running order, worded for its file and for its editor."""
     error = {"says": str(problem)}

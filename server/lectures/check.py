@@ -42,18 +42,23 @@ def check_lecture(library: Library, path: Path, out: TextIO, is_strict: bool) ->
         print(f"✗ {problem}", file=out)
         return 0, 1
     count, findings = 1, list(_check_minutes(order))
-    introduced = set[str]()
+    introduced, minutes = set[str](), 0.0
     for entry in order.entries:
         try:
             slides = finish(_slides(decks, entry))
         except CommandRefused as problem:
             findings.append(LectureFault(entry.line, str(problem), is_warning=False))
             continue
-        count += len(slides)
+        count, minutes = count + len(slides), minutes + finish(decks.length(entry.item)).minutes
         unshown = own.faults_of(entry.item, library.images, is_named=True)
         findings += [LectureFault(entry.line, says, is_warning=False) for says in unshown]
         findings += dict.fromkeys(found for slide in slides for found in _check_slide(entry, slide))
         findings += _check_marks(decks, entry, slides, introduced)
+    if round(minutes) > order.minutes:
+        says = f"its runs, words and votes take about {minutes:.0f} minutes, but the lecture has"
+        findings.append(
+            LectureFault(order.entries[-1].line, f"{says} {order.minutes:g}. Leave something out.")
+        )
     failures = [each for each in findings if is_strict or not each.is_warning]
     totals = counted(count, len(failures), len(findings) - len(failures))
     print(f"{mark_of(len(failures), len(findings))} {path.name}: {totals}", file=out)

@@ -17,6 +17,7 @@ from server.lessons.library import Library
 from server.lessons.practice.kinds import CLASS_NUMBERS, PRACTICE_KINDS, set_of
 from server.lessons.records import Lesson, Step
 from server.lessons.stories.cache import VOCABULARY
+from server.playground.recipes import RECIPES
 from server.systems import SYSTEMS, TEXTBOOK
 from server.work import Work
 
@@ -41,6 +42,14 @@ def offered(library: Library) -> dict[str, list[dict[str, Any]]]:
             | figures.get(name, {})
             for name, each in scenarios
             if each.script
+        ],
+        "try": [
+            {
+                "id": each.id,
+                "title": each.title,
+                "systems": {name: SYSTEMS[name].title for name in each.variants},
+            }
+            for each in RECIPES
         ],
         "story": [
             {"id": name, "title": each.title} for name, each in library.stories.items() if name != VOCABULARY

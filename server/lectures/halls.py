@@ -135,7 +135,7 @@ class Halls:
             yield from self._presses.go(hall, 0, step)
         # A hall that has begun an earlier edition of this lecture finishes that one.
         if hall.order != order and (_source(hall.order) == source or not hall.stopped_at):
-            hall.order, hall.is_stored = order, False
+            hall.order, hall.source, hall.is_stored = order, source, False
         self._stop_forgotten_clock(hall)
         self._publish(hall)
         return hall

@@ -27,7 +27,7 @@ MINUTES_MAX = 600
 TITLE_CHARACTERS_MAX = 170
 """The longest title or closing sentence that the wall has room for."""
 
-NAMED = ("lesson", "question", "scenario", "story")
+NAMED = ("lesson", "question", "scenario", "story", "try")
 """Fields whose value is an id."""
 WRITTEN = ("link", "compare", "playground", "end")
 """Fields whose value is an address or a sentence."""
@@ -155,6 +155,8 @@ def _item(fields: Fields) -> Item:
         return _poll(fields)
     if key in WRITTEN:
         return Item(kind, text=_short_text(fields, key) if key == "end" else fields.text(key))
+    if key == "try":
+        return Item(kind, fields.text(key), text=fields.text("system", ""))
     if key in ("scenario", "story"):
         return Item(kind, fields.text(key))
     name, _, step = fields.text(key).partition("/")
@@ -217,7 +219,8 @@ def entry_fields(entry: Entry) -> dict[str, Any]:
     value = item.name or item.text
     shown = {key: value} if value or key not in SHOWN else {"show": item.kind}
     poll = {"options": list(item.options), "answer": item.answer, "why": item.why}
-    rest = {"steps": list(item.steps), "language": item.language, "title": entry.title}
+    system = item.text if item.kind == "try" else ""
+    rest = {"system": system, "steps": list(item.steps), "language": item.language, "title": entry.title}
     pages = PdfPages.of(item).fields() if item.kind == "pdf" else {}
     return shown | _given({**pages, **poll, **rest, "minutes": entry.minutes, "notes": entry.notes})
 

@@ -18,9 +18,14 @@ SWEEP_SECONDS = 60.0
 """How often to look for unused halls."""
 EARLIER_SOURCES = {
     # replication-in-50-minutes
-    "9002647e0fbdb5b0c03129080f6bbe952e7e481266f319cfc00c3f9119277d55": (
+    "e881464de21131dee59339f0f27c28c81e34a5d965fb48ac09ddd8cbbc96dd0f": (
+        "9002647e0fbdb5b0c03129080f6bbe952e7e481266f319cfc00c3f9119277d55",
         "5f45eb66f982eda5ed51a2c0da6463a7d1a4eea279082bab1faadb417b3aa889",
         "bcbf7d3591fa93120cc710d3dfba16b3628354a2565a6cc1c15fd549addeb68b",
+    ),
+    # failover-in-20-minutes
+    "1455329d7a99133d83f0858ac43c30c86622d1c48e4ff61b5cd4e3a627fcf858": (
+        "e3ce07abc2fbb550780e7975f389e1b0f4d7078dacecf59847e4b50962cf296d",
     ),
     # kafka-and-postgresql-in-45-minutes
     "592d887d28f0dfd92991aa44a6fb5cc66caa739e5c8b8cd366370359e6dfbe42": (

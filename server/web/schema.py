@@ -309,6 +309,13 @@ class DescribedItem(TypedDict):
     warnings: NotRequired[list[str]]
 
 
+class OrderLength(TypedDict):
+    """How long a running order's runs, words and votes take."""
+
+    ok: Literal[True]
+    minutes: float
+
+
 class OpenedOrder(TypedDict):
     """A running order for the editor."""
 
@@ -391,6 +398,7 @@ ANSWERS: dict[str, object] = {
     "hall/*/outline.json": HallOutline,
     "embed/slides.json*": FramedSlides | Refused,
     "teach/order.json": OpenedOrder | Refused,
+    "teach/length.json": OrderLength | Refused,
     "teach/preview.json": PreviewedSlides | Refused,
     "teach/new/print*": PrintedOrder | Refused,
     "practice/*/print*": PrintedOrder | Refused,

@@ -28,8 +28,8 @@ def test_a_handout_prints_its_pictures_and_shows_answers_on_request(page: Page) 
 
 
 def test_a_story_keeps_its_names_and_verdicts_on_paper(page: Page) -> None:
-    page.goto("/teach/replication-in-50-minutes/print")
-    story = page.locator(f"{PICTURES}[data-drawn]:has(.take-verdict)")
+    page.goto("/teach/kafka-and-postgresql-in-45-minutes/print")
+    story = page.locator(f"{PICTURES}[data-drawn]:has(.take-verdict)").first
     expect(story).to_be_visible(timeout=60_000)
     frame, name, verdict = (
         each.first.bounding_box() for each in (story, story.locator("h3"), story.locator(".take-verdict"))

@@ -25,6 +25,9 @@ def test_a_lecture_is_put_together_saved_and_opened_again(page: Page) -> None:
     expect(page.get_by_role("button", name="Move up: How to vote")).to_be_focused()
     page.get_by_label("Minutes: A sample lesson").fill("50")
     expect(page.locator("#total")).to_have_text("52 of 50 minutes planned: 2 too many.")
+    expect(page.locator("#length")).to_contain_text("before any discussion", timeout=30_000)
+    page.get_by_label("Minutes you have").fill("2")
+    expect(page.locator("#length.problem")).to_contain_text("too many. Leave something out.")
     page.get_by_label("What it’s about").fill(PASTED)
     page.reload()
     with page.expect_download() as download:

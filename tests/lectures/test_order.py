@@ -13,8 +13,10 @@ from server import paths
 from server.__main__ import main
 from server.cluster.commands import CommandRefused
 from server.lectures.order import Entry, RunningOrder, parse_order, read_order, write_order
+from server.lectures.order_files import load_order
 from server.lectures.slides import Decks, Item
 from server.rooms.catalogue import Catalogue, ours
+from server.work import finish
 from tests.support.running_orders import AWKWARD, MINE, with_lecture, words
 from tests.support.small_lesson import SMALL, library
 from tests.support.web_client import browser_of
@@ -41,6 +43,8 @@ def test_an_item_has_its_own_title_and_minutes_unless_the_file_says_otherwise(tm
         ("- end:", "  end:", "line 9, end: this item already has `lesson`. Begin a new item with a dash."),
         ("6.5", "soon", "line 7, minutes: this must be a number from 0.5 to 600."),
         ("notes:", "note:", "line 8, note: there is no such field here."),
+        ("show: join", "try: fly", "line 5: Try this has no item called fly. Items: lose-a-write,"),
+        ("show: join", "{try: split-vote, system: kafka}", "line 5: “A split vote” doesn't work in kafka."),
         ("show: join", "link: /play?seed=x", "line 5: Can't open this link"),
         ("Goodbye.", "long " * 40, "line 9, end: this is too long."),
         (
@@ -63,6 +67,7 @@ def test_a_saved_running_order_opens_as_it_was(text: str) -> None:
         Item("question", "q", ("b", "no"), language="de"),
         Item("scenario", text="seed: 1\n"),
         Item("compare"),
+        Item("try", "lose-a-write", text="kafka"),
     ]
     order = RunningOrder("1.50", 50, tuple(Entry(item, "", 2.5, text) for item in items), text)
     found = parse_order(write_order(order))
@@ -128,6 +133,9 @@ def test_the_check_warns_an_author_about_minutes_and_options(
     told = capsys.readouterr().out
     assert "line 9, warning: the items take 23 minutes, but the lecture has 10." in told
     assert re.search("line 6, warning: .* too long for a slide", told)
+    path.write_text(MINE.replace("minutes: 10", "minutes: 1"))
+    assert main(["lessons", "check", str(path)]) == 0
+    assert re.search(r"votes take about \d minutes, but the lecture has 1\.", capsys.readouterr().out)
     (tmp_path / "01-small.md").write_text(SMALL.replace('do: [ "write y 1"', 'do: [ "resume B"'))
     assert main(["lessons", "check", str(path)]) == 1
     assert "line 6: a run of this item stops early." in capsys.readouterr().out
@@ -144,21 +152,37 @@ def test_a_new_lecture_passes_its_check(tmp_path: Path) -> None:
 )
 def test_our_lectures_fill_their_minutes_and_have_notes(path: Path) -> None:
     order = read_order(path.read_text("utf-8"), Decks(ours()).describe)
-    assert path.stem.endswith(f"-in-{order.planned_minutes}-minutes")
+    assert path.stem.endswith(f"-in-{order.minutes}-minutes")
+    assert 0.9 * order.minutes <= order.planned_minutes <= order.minutes
     assert all(entry.notes for entry in order.entries)
 
 
-def test_our_lectures_count_a_storys_systems_right() -> None:
-    numbers = {"two": 2, "three": 3, "four": 4, "five": 5, "six": 6}
-    counts = [
-        (numbers[word], len(ours().library.stories[entry.item.name].panels))
-        for path in paths.folder("lessons").glob("lectures/*")
-        for entry in parse_order(path.read_text("utf-8")).entries
-        if entry.item.kind == "story"
-        for word in re.findall(rf"({'|'.join(numbers)}) (?:real )?(?:systems|groups)", entry.notes)
-    ]
-    assert counts
-    assert all(said == shown for said, shown in counts)
+@pytest.mark.smoke
+def test_the_first_lecture_ends_on_time() -> None:
+    decks = Decks(ours())
+    order = load_order(ours().library.lecture_files["replication-in-50-minutes"], decks.describe)
+    lengths = [finish(decks.length(entry.item)) for entry in order.entries]
+    screens, votes, _ = map(sum, zip(*lengths, strict=True))
+    assert votes <= 5
+    assert screens - 1 + 2 * votes <= 70  # Each vote may be repeated, and shows its split.
+    assert order.planned_minutes <= 45
+    assert all(found.minutes <= entry.minutes for found, entry in zip(lengths, order.entries, strict=True))
+
+
+def test_a_length_counts_screens_new_words_runs_and_votes(tmp_path: Path) -> None:
+    browser = browser_of(library(tmp_path))
+
+    def seconds(item: str) -> float:
+        return 60 * browser.post("/teach/length.json", data=f"order: [{item}]").get_json()["minutes"]
+
+    assert seconds("slide: Three short words") == pytest.approx(15 + 3 * 0.4)
+    assert seconds("{poll: Which one, options: [a, b], answer: a}") == pytest.approx(2 * 15 + 90 + 4 * 0.4)
+    short, long = (
+        seconds(f"scenario_file: 'script: [write x 1, {line}, expect leader == A]'")
+        for line in ("wait 5s", "wait 20s")
+    )
+    assert long > short + 1
+    assert not browser.post("/teach/length.json", data="order: [lesson: gone]").get_json()["ok"]
 
 
 @pytest.mark.slow

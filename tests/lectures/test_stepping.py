@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+import subprocess
 from functools import cache
 from pathlib import Path
 
@@ -9,14 +11,20 @@ import pytest
 
 from server.lectures.halls import _source
 from server.lectures.handout import handout
-from server.lectures.order import Entry, parse_order
+from server.lectures.order import Entry, parse_order, read_order
 from server.lectures.slides import Deck, Decks, Item, Slide
 from server.lectures.slides.stepping import stepped_slide
 from server.lectures.table import EARLIER_SOURCES
+from server.playground.recipes import RECIPES, VARIANTS
 from server.rooms.catalogue import ours
 from server.work import finish
+from tests.support import tiers
 from tests.support.halls import ORDER, Lecture
 from tests.support.slides import end_of, recording_of
+
+RELEASED = Path(__file__).parents[1] / "released"
+FIRST_VARIANTS = [next(iter(each.variants.values())).name for each in RECIPES]
+QUICK = [name for name in FIRST_VARIANTS if VARIANTS[name].steps]
 
 
 @cache
@@ -26,10 +34,14 @@ def decks() -> Decks:
 
 def pressed(lesson: str, step: str) -> tuple[Deck, list[Slide]]:
     deck = finish(decks().deck(Item("lesson", lesson, (step,))))
+    return deck, walked(deck)
+
+
+def walked(deck: Deck) -> list[Slide]:
     slides = [finish(stepped_slide(deck, deck.first))]
     while press := slides[-1]["speaker"]["next"]:
         slides.append(finish(stepped_slide(deck, deck.find(press["to"]))))
-    return deck, slides
+    return slides
 
 
 def state_of(slide: Slide) -> dict:
@@ -75,6 +87,48 @@ def test_earlier_editions_lead_to_todays_lectures() -> None:
     """If you change a lecture's items, its new source becomes the key, and a released one joins the list."""
     files = ours().library.lecture_files.values()
     assert EARLIER_SOURCES.keys() <= {_source(parse_order(each.read_text("utf-8"))) for each in files}
+
+
+def test_an_earlier_hall_that_never_began_becomes_todays(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """A saved copy of the earlier lecture then gets a hall of its own, with its own slides."""
+    lecture = Lecture(tmp_path)
+    newer = ORDER.replace("- show: join", "- show: join\n  - slide: New")
+    monkeypatch.setitem(EARLIER_SOURCES, _source(parse_order(newer)), (_source(parse_order(ORDER)),))
+    assert lecture.start(order=newer)["code"] == lecture.code
+    lecture.wall.act("next")
+    assert lecture.wall.last()["slide"]["id"] == "slide/1"
+    assert lecture.start(order=ORDER)["code"] != lecture.code
+
+
+@pytest.mark.parametrize("name", sorted(ours().library.lecture_files))
+def test_each_releases_edition_of_a_lecture_is_found(name: str) -> None:
+    path = ours().library.lecture_files[name]
+    today = _source(parse_order(path.read_text("utf-8")))
+    for release in (each.name for each in RELEASED.iterdir() if (each / "lessons/lectures").is_dir()):
+        shown = subprocess.run(
+            ["git", "show", f"{release}:lessons/lectures/{path.name}"], cwd=RELEASED, capture_output=True
+        )
+        if shown.returncode:
+            pytest.skip("This copy has no history.")
+        order = read_order(shown.stdout.decode(), decks().describe)
+        assert _source(order) in (today, *EARLIER_SOURCES.get(today, ()))
+
+
+@pytest.mark.parametrize("name", tiers.cases(list(VARIANTS), by_day=QUICK, in_full=FIRST_VARIANTS))
+def test_an_item_of_try_this_plays_forwards_and_back(name: str) -> None:
+    variant = VARIANTS[name]
+    slides = walked(finish(decks().deck(Item("try", variant.recipe, text=variant.system))))
+    rests = [each for each in slides if each["kind"] != "run"]
+    assert [each["speaker"]["back"] for each in rests] == [None, *(each["id"] for each in rests[:-1])]
+    assert all(each["html"] and not each["speaker"]["notes"] for each in rests)
+    state = recording_of(decks(), rests[-1])["state"]
+    if variant.steps:
+        assert (len(rests), state["result"]["kind"]) == (len(variant.steps) + 1, variant.result)
+    else:
+        guide = state["traffic"]["demand"]["guide"]
+        assert guide.get("is_last") or re.search("share the writes|split the data", guide["says"])
 
 
 def test_a_students_handout_has_a_picture_once_and_no_result() -> None:

@@ -202,6 +202,12 @@ class Deck:
             return None
         return (span.first if shot.part == "before" else span.last)[0].run
 
+    def playing_ms(self, name: str) -> Work[int]:
+        """Return how long the whole run in a slide's picture plays."""
+        shot = self._draft(name).shot
+        span = shot and _span((yield from self._clips.clip(shot.recipe)), shot)
+        return span.playing_ms if span else 0
+
     def slide(self, name: str) -> Work[Slide]:
         """Return a slide, playing the runs that it needs. If one fails, the speaker's notes say why."""
         draft = self._draft(name)

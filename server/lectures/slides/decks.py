@@ -14,8 +14,9 @@ from server.lectures.slides.clips import Clips, fingerprint
 from server.lectures.slides.deck import Deck, Draft
 from server.lectures.slides.items import Item
 from server.lectures.slides.lessons import LessonLayout
-from server.lectures.slides.minutes import minutes_of
+from server.lectures.slides.minutes import Length, length_of, minutes_of
 from server.lectures.slides.pdfs import PdfPages, pdf_deck
+from server.lectures.slides.recipes import recipe_drafts, variant_of
 from server.lectures.slides.scenarios import figure_of, prediction_of, scenario_drafts
 from server.lectures.slides.stories import story_drafts
 from server.lessons.lookup import BrokenFile, NoSuchPage, find_story
@@ -38,7 +39,7 @@ COMPARED = ("power-failure", "async,quorum,sync")
 """The scenario and the runs of a comparison that names none. Old lectures rely on them."""
 MINUTES = {
     "scenario": 4, "link": 3, "compare": 4, "story": 5, "playground": 5, "join": 2, "end": 1,
-    "slide": 2, "poll": 2,
+    "slide": 2, "poll": 2, "try": 4,
 }  # fmt: skip
 """How long each kind of item usually takes. For a lesson or a question, that depends on its steps."""
 
@@ -54,7 +55,7 @@ class Decks:
     """Makes decks. One serves all halls, so that they share its recordings."""
 
     def __init__(self, catalogue: Catalogue, clips: Clips | None = None) -> None:
-        self.library = catalogue.library
+        self._catalogue, self.library = catalogue, catalogue.library
         self.clips = clips or Clips()
 
     def describe(self, item: Item) -> Summary:
@@ -74,6 +75,8 @@ class Decks:
                 title = scenario.title
             case "pdf":
                 return Summary(PdfPages.of(item).title, PdfPages.of(item).minutes)
+            case "try":
+                title = variant_of(item).title
             case "story":
                 title = self._story(item)[1].title
             case "playground":
@@ -105,6 +108,8 @@ class Decks:
                     drafts += yield from self._other_ending(figure.then)
             case "pdf":
                 return pdf_deck(self.clips, PdfPages.of(item))
+            case "try":
+                drafts = yield from recipe_drafts(self.clips, self._catalogue, variant_of(item))
             case "story":
                 drafts = yield from story_drafts(self.clips, *self._story(item))
             case "playground":
@@ -118,6 +123,13 @@ class Decks:
             case _:
                 drafts = [Draft("end", "end", "Show the last slide", {"title": item.text or "Thank you."})]
         return Deck(self.clips, title, drafts)
+
+    def length(self, item: Item) -> Work[Length]:
+        """Return how long an item takes, playing its runs. Raises `CommandRefused`."""
+        if item.kind in ("join", "playground", "pdf"):  # Their slides say nothing about that.
+            pages = PdfPages.of(item).minutes if item.kind == "pdf" else 0
+            return Length(pages or 1, 0, pages or 1)
+        return (yield from length_of((yield from self.deck(item))))
 
     def recording(self, key: str) -> Work[bytes | None]:
         """Return a recording as JSON, or `None` if no slide has named this key."""

@@ -7,7 +7,7 @@ from typing import Literal
 
 ItemKind = Literal[
     "lesson", "question", "scenario", "link", "compare", "story", "playground", "join", "end",
-    "slide", "poll", "pdf",
+    "slide", "poll", "pdf", "try",
 ]  # fmt: skip
 
 
@@ -17,12 +17,14 @@ class Item:
 
     kind: ItemKind
     name: str = ""
-    """The id of a lesson, question, scenario or story; the name of a PDF, whose `text` `PdfPages` reads."""
+    """The id of a lesson, question, scenario, story or recipe; the name of a PDF, whose `text` `PdfPages`
+    reads."""
     steps: tuple[str, ...] = ()
     """The steps of a lesson or question to show; all of them if empty."""
     text: str = ""
     """The closing sentence of `end`, the file of an author's own scenario, or the address or query of a
-    link, a comparison or the playground's first run. A slide's Markdown, or a poll's question."""
+    link, a comparison or the playground's first run. A slide's Markdown, a poll's question, or a
+    recipe's system."""
     language: str | None = None
     """The language of a lesson or question; `None` for the original."""
     options: tuple[str, ...] = ()

@@ -79,6 +79,7 @@ class ClipSpan:
     moments: Sequence[KeyMoment] = ()
     stops_ms: Sequence[int] = ()
     """The positions in its `stepped` part of its beginning, each of those moments and its end."""
+    playing_ms: int = 0
 
 
 def packed(document: Mapping[str, Any]) -> Work[Packed]:
@@ -148,7 +149,8 @@ class Recorder:
         steps = self.steps if len(self.steps) <= EXACT_STEPS_MAX else (yield from self._frames())
         playing = yield from self._packed(state, steps, self._beats)
         after = yield from self._packed(run.state, [], self._still())
-        return ClipSpan({"before": before, "playing": playing, "after": after}, first, _sides(run))
+        parts: dict[Part, Packed] = {"before": before, "playing": playing, "after": after}
+        return ClipSpan(parts, first, _sides(run), playing_ms=self._beats[-1]["position_ms"])
 
     def add_moments(self, span: ClipSpan, moments: Sequence[KeyMoment]) -> Work[ClipSpan]:
         """Return the recorded span with a part that goes briskly from each moment to the next."""

@@ -29,6 +29,7 @@ type AnswerTo<T extends string> =
   T extends `hall/${string}/outline.json` ? HallOutline :
   T extends `embed/slides.json${string}` ? FramedSlides | Refused :
   T extends `teach/order.json` ? OpenedOrder | Refused :
+  T extends `teach/length.json` ? OrderLength | Refused :
   T extends `teach/preview.json` ? PreviewedSlides | Refused :
   T extends `teach/new/print${string}` ? PrintedOrder | Refused :
   T extends `practice/${string}/print${string}` ? PrintedOrder | Refused :
@@ -339,6 +340,12 @@ interface DescribedItem {
   minutes: number;
   problem: string | null;
   warnings?: string[];
+}
+
+/** How long a running order's runs, words and votes take. */
+interface OrderLength {
+  ok: true;
+  minutes: number;
 }
 
 /** A running order for the editor. */

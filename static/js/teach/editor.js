@@ -6,7 +6,7 @@ import { choose } from "../core/choice.js";
 import { address } from "../core/connection.js";
 import { byId, make, setText } from "../core/dom.js";
 import { requestPersistence } from "../core/persistence.js";
-import { stopwatch } from "../core/phrases.js";
+import { counted, stopwatch } from "../core/phrases.js";
 import { isOutsideLink } from "../links/outside-link.js";
 import { PdfEditing } from "../pdf/editing.js";
 import {
@@ -25,6 +25,7 @@ import {
 } from "./draft.js";
 import { offerSearch } from "./item-search.js";
 import { KINDS, firstOf, kindOf, pickerFor, summaryOf } from "./kinds.js";
+import { Lengths } from "./lengths.js";
 import { ENTRIES_MAX, warningFor } from "./limits.js";
 import { OpenDraft } from "./open-draft.js";
 import { FIRST } from "./own-items.js";
@@ -78,6 +79,29 @@ const pdfs = new PdfEditing({
       .map(nameOf),
 });
 
+const lengths = new Lengths(drawLengths);
+
+/** Say how long the items take, and warn if that's more than the lecture has. */
+function drawLengths() {
+  const all = lengths.of(draft.entries);
+  draft.entries.forEach(({ fields }, place) => {
+    const minutes = Math.round(all[place] ?? 0);
+    const note = find(list.children[place], ".length");
+    setText(note, minutes > 0 ? `Takes about ${counted(minutes, "minute")}.` : "");
+    note.classList.toggle("problem", minutes > Math.ceil(fields.minutes ?? Infinity));
+  });
+  const minutes = Math.round(all.reduce((/** @type {number} */ sum, each) => sum + (each ?? 0), 0));
+  const over = minutes - (draft.head.minutes ?? plannedMinutes());
+  const amount = `${all.includes(null) ? "at least" : "about"} ${counted(minutes, "minute")}`;
+  const advice = over > 0 ? `: ${+over.toFixed(1)} too many. Leave something out` : ", before any discussion";
+  const isKnown = minutes > 0 && (over > 0 || !all.includes(null));
+  setText(byId("length"), isKnown ? `Its runs, words and votes take ${amount}${advice}.` : "");
+  byId("length").classList.toggle("problem", over > 0);
+}
+
+const plannedMinutes = () =>
+  draft.entries.reduce((sum, { fields, own }) => sum + (fields.minutes ?? own.minutes), 0);
+
 /** Store the draft, and update everything that follows from it. The form's fields stay as they are. */
 function update() {
   let minutes = 0;
@@ -105,6 +129,7 @@ function update() {
   const warning = warningFor(draft);
   setText(byId("near-limit"), warning);
   byId("near-limit").hidden = warning === "";
+  drawLengths();
   pdfs.update();
   save();
 }

@@ -11,12 +11,12 @@ const wordsOf = (text) =>
   (text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []).map((word) => word.replace(/s$/, ""));
 
 /** Figures come first, because they need no earlier step. */
-const ITEMS = ["scenario", "lesson", "question"]
+const ITEMS = ["scenario", "try", "lesson", "question"]
   .flatMap((kind) =>
     OFFERED[kind].flatMap((offer) =>
       (offer.steps ?? [offer]).map(({ id, title, terms = "" }) => ({
         title,
-        within: offer.steps ? offer.title : offer.group,
+        within: offer.steps ? offer.title : (offer.group ?? "Try this"),
         rank: offer.steps ? 1 : terms ? 0 : 2,
         words: wordsOf(`${title} ${offer.title} ${terms}`),
         fields: { [kind]: offer.id, ...(offer.steps && { steps: [id] }) },

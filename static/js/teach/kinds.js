@@ -5,7 +5,7 @@ import { drawPractice, nextNumbers } from "./practice-preview.js";
 import { drawStep } from "./step-preview.js";
 
 /** @import { Fields } from "./draft.js" */
-/** @typedef {{id: string, title: string, group?: string, numbers?: string, terms?: string, steps?: {id: string, title: string, terms: string, has_vote: boolean}[]}} Offer */
+/** @typedef {{id: string, title: string, group?: string, numbers?: string, terms?: string, systems?: Record<string, string>, steps?: {id: string, title: string, terms: string, has_vote: boolean}[]}} Offer */
 
 /** This server's materials, by kind. @type {Record<string, Offer[]>} */
 export const OFFERED = JSON.parse(byId("main").dataset.offered ?? "{}");
@@ -20,6 +20,7 @@ export const KINDS = {
   practice: ["Practice question"],
   slide: ["Your own slide"],
   poll: ["Your own poll"],
+  try: ["Item of Try this"],
   scenario: ["Scenario"],
   scenario_file: ["Scenario file", "The text of your file"],
   link: ["Shared run", "Its link, from Share in the playground"],
@@ -73,11 +74,12 @@ export function pickerFor(fields, changed) {
     host.append(...practiceFor(fields, changed));
   } else if (OFFERED[kind]) {
     const steps = make("div");
-    const showSteps = () => steps.replaceChildren(stepsFor(fields, changed));
+    const showSteps = () => steps.replaceChildren(stepsFor(fields, changed), systemFor(fields, changed));
     const select = selectOf(OFFERED[kind], fields[kind]);
     select.addEventListener("change", () => {
       fields[kind] = select.value;
       delete fields.steps;
+      delete fields.system;
       showSteps();
       changed();
     });
@@ -161,6 +163,18 @@ function selectOf(offers, chosen) {
   }
   select.value = chosen;
   return select;
+}
+
+/** Return the choice of system for an item of *Try this*. @param {Fields} fields @param {() => void} changed */
+function systemFor(fields, changed) {
+  const systems = Object.entries(offerOf(fields)?.systems ?? {}).map(([id, title]) => ({ id, title }));
+  if (systems.length < 2 && !fields.system) return "";
+  const select = selectOf(systems, fields.system ?? systems[0].id);
+  select.onchange = () => {
+    fields.system = select.value;
+    changed();
+  };
+  return make("label.field", "System", select);
 }
 
 /** Return a checkbox for each step of a lesson or question. @param {Fields} fields @param {() => void} changed */

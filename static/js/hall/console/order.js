@@ -9,6 +9,7 @@ const KINDS = {
   question: "interview question",
   compare: "comparison",
   link: "run",
+  try: "Try this",
   story: "systems",
   join: "join slide",
   end: "last slide",
