@@ -139,13 +139,13 @@ order:
       Skip this if you're late.
 
   - lesson: whole-pattern
-    steps: [names, keep]
+    steps: [names, draw]
     title: What to take home
     minutes: 3.5
     notes: |
       Ask who uses one of these systems, and whether they know what its OK waits for.
 
-  - end: An OK is only as safe as the copies it waited for.
+  - end: One leader takes the writes. Followers copy them, share the reads, and can take over.
     minutes: 1
     notes: |
       You have five minutes left for questions. To try one out, go back to its slide and press W.
