@@ -15,7 +15,8 @@ from server.guarantees import Judges
 
 HEAVY_PAUSE_US = 2_500_000
 """Under heavy traffic, the same trouble happens all the time. It gets one caption in this long."""
-_HEAVY_BELOW_US = SECOND // 20
+_HEAVY_ABOVE_PER_SECOND = 20
+"""Writes and reads together, from all clients."""
 
 
 class Memory(Account):
@@ -113,8 +114,8 @@ class Memory(Account):
                 self.regions.remove(event.region)
             case events.LoadChanged():
                 self.loads[event.client, event.operation_kind] = event.interval_us
-                intervals_us = (each for each in self.loads.values() if each is not None)
-                self.is_traffic_heavy = any(each < _HEAVY_BELOW_US for each in intervals_us)
+                rate = sum(SECOND / each for each in self.loads.values() if each is not None)
+                self.is_traffic_heavy = rate > _HEAVY_ABOVE_PER_SECOND
 
     def _note_roles(self, event: Event) -> None:
         match event:

@@ -122,3 +122,11 @@ def test_an_overload_starts_by_name_like_any_recipe(system):
     run = play(Player(f"try-overload-the-leader-{system}").run, seconds=6)
     assert run.state["traffic"]["demand"]["served"] == pytest.approx(50, rel=0.1)
     assert re.search("shard|partition", run.next_step()["action"]["label"])
+
+
+def test_the_narration_does_not_tell_of_every_stale_read():
+    run = story().run
+    run.take_steps()
+    run.advance(run.now_us + 10 * SECOND)
+    told = [step for step in run.take_steps() if step["text"] and "answered" in step["text"]]
+    assert 0 < len(told) < run.state["costs"]["total"]["stale"] / 2

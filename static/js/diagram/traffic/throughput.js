@@ -36,14 +36,9 @@ export class Throughput {
     const rows = this.rows.filter(({ kind }) => demand.shares[kind]);
     const size = Math.max(isNarrow ? 11 : 13, print.legibleSize);
     const pitch = size + BAR_HEIGHT + 4;
-    const forms = ["/s get through", "/s"].map((ending, rank) => {
-      const texts = rows.map(({ kind }) => {
-        const isWaiting = demand.short.includes(kind) && sample[kind].waiting_us >= 1e6;
-        return (
-          demand.shares[kind] +
-          (isWaiting && rank === 0 ? `/s, ${number(sample[kind].waiting)} waiting` : ending)
-        );
-      });
+    const endings = rows.map(({ kind }) => endingOf(sample[kind], demand.short.includes(kind)));
+    const forms = [endings, rows.map(() => "/s")].map((each, rank) => {
+      const texts = rows.map(({ kind }, place) => demand.shares[kind] + each[place]);
       const widest = Math.max(0, ...texts.map((text) => textWidth(text, `600 ${size}px ${SANS}`)));
       return { texts, width: widest, height: rows.length * pitch - 2, cost: 3 * rank };
     });
@@ -85,4 +80,14 @@ export class Throughput {
       ],
     });
   }
+}
+
+/**
+ * Return the words after "6 of 6 writes". After a failover, all new writes get through while older ones still time out.
+ * @param {OutcomeRates} rates @param {boolean} isShort
+ */
+function endingOf({ started, answered, unanswered, waiting, waiting_us }, isShort) {
+  if (isShort && unanswered > 0 && answered + unanswered > started + 1 && answered > 0)
+    return "/s, older ones time out";
+  return isShort && waiting_us >= 1e6 ? `/s, ${number(waiting)} waiting` : "/s get through";
 }
