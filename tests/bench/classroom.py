@@ -49,7 +49,7 @@ def whole_class() -> list[Row]:
         alone = Learner(empty, lesson, selector, 0)
         alone.pause_seconds = 0.0  # So that its server is idle while the other one has most to do.
         _learn([alone, *learners], selector)
-        megabytes, own_megabytes = _megabytes(crowded), _megabytes(empty)
+        megabytes, own_megabytes = resident_megabytes(crowded), resident_megabytes(empty)
     answer, own_answer = (
         percentile([each for learner in some for each in learner.answers_ms], 99)
         for some in (learners, [alone])
@@ -117,7 +117,7 @@ def _learn(learners: list[Learner], selector: selectors.BaseSelector) -> None:
         key.fileobj.close()  # type: ignore[union-attr]
 
 
-def _megabytes(address: str) -> float:
+def resident_megabytes(address: str) -> float:
     """Return a server's resident memory. Only Linux tells."""
     with urlopen(f"{address}/metrics") as metrics:
         found = re.search(r"^process_resident_memory_bytes (\S+)", metrics.read().decode(), re.MULTILINE)

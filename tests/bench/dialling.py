@@ -1,4 +1,4 @@
-"""Part `traffic`: how soon the columns follow a dial in *Share the reads*.
+"""Part `traffic`: how soon the columns follow a dial in *Share the reads*, and the chart an OK.
 
 Then a class plays *Sync or async?*, and each visitor also turns a dial twice a second.
 """
@@ -19,7 +19,7 @@ from .websockets import Clients
 if TYPE_CHECKING:
     from playwright.sync_api import Browser
 
-FOLLOW_MS_MAX, SETTLE_MS_MAX, ANSWER_MS_MAX = 300, 4000, 250
+FOLLOW_MS_MAX, SETTLE_MS_MAX, BAR_MS_MAX, ANSWER_MS_MAX = 300, 4000, 500, 250
 VISITORS, TURNS, TURN_SECONDS = 30, 10, 0.5
 STORY = (
     "kill A",
@@ -51,6 +51,16 @@ TURN = """async (rate) => {
 }"""
 """Turns the dial. Times the columns' first pixel in that direction, and their last wrong figure."""
 
+WRITE = """async () => {
+  const bars = () => document.querySelector("#costs .waits")?.getAttribute("d").split("M").length ?? 0;
+  const [before, began] = [bars(), performance.now()];
+  document.querySelector("[data-verb=write]").click();
+  do await new Promise((go) => requestAnimationFrame(() => setTimeout(go)));
+  while (bars() === before && performance.now() - began < 6000);
+  return performance.now() - began;
+}"""
+"""Presses *Write* while the traffic only reads, and times its bar. That includes the write's own wait."""
+
 
 def traffic() -> list[Row]:
     """Measure one page, and then a class on the same server."""
@@ -75,12 +85,18 @@ def _page_rows(browser: Browser, server: str) -> list[Row]:
         page.get_by_role("button", name="Add a follower").wait_for()
         rate = 1000 / median(page.evaluate(COLLECT_FRAMES, FRAME_SECONDS))
         followed, settled = map(median, zip(*(page.evaluate(TURN, each) for each in RATES), strict=True))
+        page.locator(".dial[name=write]").fill("0")
+        bars_ms = []
+        for _ in range(TURNS):
+            page.wait_for_timeout(1100)
+            bars_ms.append(page.evaluate(WRITE))
         page.get_by_role("button", name="Pause playback").click()
     rows = [
         Row(f"traffic: {what}, median", f"{ms:.0f} ms", target=f"< {most} ms", is_met=ms < most)
         for what, ms, most in (
             ("a dial to the columns' first move", followed, FOLLOW_MS_MAX),
             ("… until they've settled", settled, SETTLE_MS_MAX),
+            ("Write to its bar in the chart", median(bars_ms), BAR_MS_MAX),
         )
     ]
     cells = f"{rate:.0f} fps median", f"{calm:.0f} fps, without traffic", calm / rate

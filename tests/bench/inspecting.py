@@ -1,6 +1,7 @@
 """Part `inspect`: how soon each tab of Inspect opens after ten minutes of traffic, and its frame rate.
 
 The page watches the whole run at top speed, so it holds as much of the past as a visitor's would.
+On the way, it compares the memory in the second five minutes with that in the first five.
 """
 
 from __future__ import annotations
@@ -9,6 +10,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from .browser import COLLECT_FRAMES, FRAME_SECONDS, FRAMES_PER_SECOND, SERVE, in_chromium, served, visited
+from .classroom import resident_megabytes
 from .report import Row
 
 if TYPE_CHECKING:
@@ -16,6 +18,7 @@ if TYPE_CHECKING:
 
 TRAFFIC_SECONDS = 600
 MILLISECONDS_MAX = 100
+GROWTH_MAX = 1.3
 RUN = (
     "v=1&set=nodes:5,capacity:50/s,keys:300,outstanding:none,send-delay:500ms,discovery:connections"
     "&do=0:load+writes+4/s+by+2;0:load+reads+16/s+by+2;10000:kill+A&end=10000"
@@ -39,13 +42,29 @@ def open_tabs() -> list[Row]:
         with served(*SERVE) as server, visited(browser, f"{server}/play?{RUN}") as page:
             page.locator("#speed").select_option("20", force=True)
             page.locator(".node.dead").wait_for(timeout=120_000)
-            while float(page.locator("#time").inner_text().split()[0]) < TRAFFIC_SECONDS:
-                page.locator("#play").evaluate("button => button.ariaLabel === 'Play' && button.click()")
-                page.wait_for_timeout(1000)
+            early, late = (_peak_megabytes(page, server, TRAFFIC_SECONDS * part) for part in (0.5, 1))
             page.locator("#speed").select_option("1", force=True)
-            return list(_rows(page))
+            return [*_rows(page), *(_memory_row(name, early[name], late[name]) for name in late)]
 
     return in_chromium("inspect", measure)
+
+
+def _peak_megabytes(page: Page, server: str, until_seconds: float) -> dict[str, float]:
+    """Play on, and return the most memory in use. Both sides drop their past in batches."""
+    devtools, heaps = page.context.new_cdp_session(page), []
+    while float(page.locator("#time").inner_text().split()[0]) < until_seconds:
+        page.locator("#play").evaluate("button => button.ariaLabel === 'Play' && button.click()")
+        page.wait_for_timeout(1000)
+        devtools.send("HeapProfiler.collectGarbage")
+        heaps.append(devtools.send("Runtime.getHeapUsage")["usedSize"] / 1e6)
+    return {"page": max(heaps), "server": resident_megabytes(server)}
+
+
+def _memory_row(name: str, early: float, late: float) -> Row:
+    cells = f"{late:.0f} MB", f"{early:.0f} MB, five minutes", late / early
+    return Row(
+        f"inspect: the {name}'s memory, ten minutes", *cells, f"≤ {GROWTH_MAX}×", late <= GROWTH_MAX * early
+    )
 
 
 def _frame_rate(page: Page) -> float:
