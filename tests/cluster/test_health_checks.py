@@ -59,3 +59,11 @@ def test_a_moved_replica_has_to_catch_up_too():
     assert not replica(run, "C").check_health()
     run.advance(run.now_us + 9_000_000)
     assert replica(run, "C").check_health()
+
+
+@pytest.mark.parametrize("family", ["textbook", "postgresql", "mysql"])
+def test_a_new_follower_gets_no_read_until_it_has_the_log(family):
+    run = played(family, f"set outstanding none; load writes 4/s by 2; 5; set capacity 20/s; {READS}; add D")
+    logged = replica(run, "A").log.last_index
+    run.advance(run.now_us + 6_000_000)
+    assert min(each.applied_index for each in answers(run, "D")) >= logged
