@@ -18,7 +18,7 @@ _WORDS = {
     "read_your_writes": ("You see your own writes", "Own write missing"),
     "monotonic_reads": ("Reads never go back in time", "A read went back"),
     "monotonic_writes": ("Your writes keep their order", "Writes out of order"),
-    "writes_follow_reads": ("A reply follows what it replies to", "Writes out of order"),
+    "writes_follow_reads": ("A reply follows what it replies to", "A reply came first"),
     "consistent_prefix": ("You never see a gap", "A read saw a gap"),
     "bounded_staleness": ("Reads are never too old", "Read too old"),
 }

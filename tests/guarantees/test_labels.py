@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from server.guarantees import labels
 from server.run.run import Run
 from server.run.scenario import Scenario
 
@@ -49,3 +50,8 @@ def test_a_broken_promise_has_a_headline(
 ) -> None:
     """The headline names what a client would notice."""
     assert headlines(replication, *lines) == broken
+
+
+def test_no_two_promises_have_the_same_words() -> None:
+    words = [each for pair in labels._WORDS.values() for each in pair]
+    assert len(words) == len(set(words))

@@ -10,7 +10,7 @@ const ROWS_MAX = 5;
 /** Holds the main button's place, and so the focus, until there's a next step. @type {OfferState} */
 const MEASURING = { label: "Measuring…", commands: [], settings: null, refusal: "" };
 /** Ends a story, by pressing the button of that name below the chart. */
-const EVERY_MODE = { ...MEASURING, label: "Play this run in every mode" };
+const EVERY_MODE = { ...MEASURING, label: "Play every mode" };
 
 export class LoadCard {
   /** The setups that have been measured, oldest first, by their description. @type {Map<string, ReturnType<typeof makeRow>>} */
