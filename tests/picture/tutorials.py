@@ -7,6 +7,7 @@ from __future__ import annotations
 import io
 import re
 from collections.abc import Iterator
+from itertools import pairwise
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -79,6 +80,23 @@ def share_reads(app: SteppedApp) -> None:
     app.advance(4 * SETTLE_MS)
 
 
+def sync_or_async(app: SteppedApp) -> Iterator[str]:
+    """Follow *Sync or async?* to its rows, and yield a picture's name whenever the page shows it."""
+    app.advance(SETTLE_MS)
+    labels = ["Sync or async?", "Kill the leader", "Bring A back", "Switch to Sync", "Slow C down", "Kill C"]
+    for label, following in pairwise([*labels, "Switch to Quorum", "With Quorum, writes go on"]):
+        press(app, label, until=following)
+        app.advance(2 * SETTLE_MS)
+    yield "costs"
+    press(app, "Play this run in every mode", until="In this run")
+    yield "every-mode"
+    press(app, "Back to my run", until="What clients got")
+    press(app, "Inspect", until="Requests")
+    app.page.get_by_role("tab", name="Requests").click()
+    press(app, "Lost", until="Lost")
+    yield "inspect"
+
+
 def show_topic(app: SteppedApp) -> None:
     app.advance_until(app.page.locator(".map-part"))
     app.advance(SETTLE_MS)
@@ -91,11 +109,18 @@ def record(folder: Path = STILLS) -> None:
     with TemporaryDirectory() as mine:
         Path(mine, "30-cut-off.md").write_text(lesson, "utf-8")
         catalogue = ours(Path(mine))
-        for path, height, follow in (("/play", 660, first_write), ("/lessons/cut-off", 800, first_lesson)):
+        tours = (
+            ("/play", 660, first_write),
+            ("/lessons/cut-off", 800, first_lesson),
+            ("/play", 720, sync_or_async),
+        )
+        for path, height, follow in tours:
             crop: FloatRect = {"x": 0, "y": HEADER_HEIGHT, "width": WIDTH, "height": height - HEADER_HEIGHT}
             with stepped_app(path, {"width": WIDTH, "height": height}, SCALE, catalogue) as app:
                 for name in follow(app):
-                    save(app.page.screenshot(clip=crop, animations="disabled"), folder / f"{name}.png")
+                    dialog = app.page.locator("dialog[open]")
+                    box = dialog.bounding_box() if dialog.count() else crop
+                    save(app.page.screenshot(clip=box, animations="disabled"), folder / f"{name}.png")
     for name, path, prepare in (("traffic", "/play", share_reads), ("topic", TOPIC, show_topic)):
         with stepped_app(path, {"width": WIDTH, "height": 720}, SCALE) as app:
             prepare(app)
@@ -105,5 +130,5 @@ def record(folder: Path = STILLS) -> None:
 
 def save(screenshot: bytes, file: Path) -> None:
     image = Image.open(io.BytesIO(screenshot)).convert("RGB")
-    image.quantize(128, Image.Quantize.MAXCOVERAGE, kmeans=1).save(file, optimize=True)
+    image.quantize(256, Image.Quantize.MAXCOVERAGE, kmeans=1).save(file, optimize=True)
     print(f"Wrote {file}.")
