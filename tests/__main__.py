@@ -2,9 +2,13 @@
 
 usage: python3 -m tests [COMMAND] [FILE …] [PYTEST OPTION …]
 
+Every change must pass these two:
+    quick             the core, and the main job in Chromium; this runs if you give no command
+    rest              the linters, every lesson, each release's data, PostgreSQL and each kind of page
+
 Tiers, each of which includes the one before:
-    fast              no browser, linters or long runs
-    default           what every change must pass; this runs if you give no command
+    fast              all the unit tests: no browser, linters or long runs
+    ci                quick and rest together; default is another name for it
     full              every test function that isn't in a job; needs only Chromium and PostgreSQL
     night             everything: all seeds and combinations, and all the jobs
 
@@ -45,7 +49,16 @@ from xml.etree import ElementTree
 from tests.support import installing
 from tests.support.installing import PYTHON, ROOT
 
-TIERS = ("fast", "default", "full", "night")
+TIERS = ("fast", "ci", "full", "night")
+ALIASES = {"default": "ci"}
+HALVES = ("quick", "rest")
+"""They divide the tests of `ci` between them."""
+CORE = (
+    "account", "api", "captions", "cluster", "guarantees", "language", "mechanisms", "narration", "page",
+    "playground", "run", "view", "why",
+)  # fmt: skip
+QUICK_PATHS = {"Python": [f"tests/{name}" for name in CORE], "browser": ["tests/browser/test_main_job.py"]}
+"""`quick` has the unit tests of these folders, and this file."""
 PARTS = {"Python": "--ignore=tests/browser", "browser": "--override-ini=testpaths=tests/browser"}
 """They run one after the other, because Playwright's event loop leaves no room for a test's own."""
 JOBS = {
@@ -65,7 +78,8 @@ TOOLS = {
     "gallery": "tests.gallery",
     "picture": "tests.picture",
 }
-OWN_WORDS = ("help", *TIERS, *JOBS, *TOOLS)
+COMMANDS = (*HALVES, *TIERS, *ALIASES, *JOBS, *TOOLS)
+OWN_WORDS = ("help", *COMMANDS)
 NOTHING_SELECTED = 5
 """One of pytest's exit codes."""
 
@@ -74,7 +88,8 @@ def main(words: list[str]) -> int:
     """Check the arguments, install what they need and run the tests. Return the exit code."""
     if sys.version_info < (3, 11):  # noqa: UP036 - people may run this file with an older Python.
         return refuse(f"Python 3.11 or later is needed; this is {sys.version.split()[0]}.")
-    command, *rest = words if words and words[0] in (*TIERS, *JOBS, *TOOLS) else ["", *words]
+    command, *rest = words if words and words[0] in COMMANDS else ["", *words]
+    command = ALIASES.get(command, command)
     if {"-h", "--help"} & set(rest) and command != "gallery":
         print(__doc__)
         return 0
@@ -85,14 +100,16 @@ def main(words: list[str]) -> int:
     if unknown := [path for path in paths if not (ROOT / path).exists()]:
         return refuse(f"Couldn't find the command or file {unknown[0]}. See python3 -m tests --help.")
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)  # Each worker and server would compile everything again.
-    if not installing.install_tools():
+    is_narrowed = bool(paths) or any(
+        re.match(r"-[vqxs]*k|--(lf|last-failed|co|collect-only)$", w) for w in rest
+    )
+    if not command and not paths:
+        command = "ci" if is_narrowed else "quick"
+    if not installing.install_tools("quick-test" if command == "quick" else "test"):
         return 2
     if command in TOOLS:
         installing.provide_programs(command, has_browser=True, may_add_servers=True)
         return subprocess.run([PYTHON, "-m", TOOLS[command], *rest], cwd=ROOT, check=False).returncode
-    is_narrowed = bool(paths) or any(
-        re.match(r"-[vqxs]*k|--(lf|last-failed|co|collect-only)$", w) for w in rest
-    )
     # Only pytest knows its options, so let it refuse a mistyped one before any server is installed.
     if rest and not is_narrowed and not installing.run(PYTHON, "-m", "pytest", "--markers", *rest):
         return 2
@@ -100,11 +117,9 @@ def main(words: list[str]) -> int:
         phases = {"tests": options_of(command) if command else []}
         has_browser = any("browser" in path.parts or path.name == "tests" for path in paths)
     else:
-        phases = phases_of(command or "default")
-        has_browser = command == "release" or any(PARTS["browser"] in each for each in phases.values())
-    installing.provide_programs(
-        command or "default", has_browser=has_browser, may_add_servers=not is_narrowed
-    )
+        phases = phases_of(command)
+        has_browser = command == "release" or any(name.endswith("browser") for name in phases)
+    installing.provide_programs(command, has_browser=has_browser, may_add_servers=not is_narrowed)
     return run_phases({name: [*options, *rest] for name, options in phases.items()})
 
 
@@ -129,13 +144,18 @@ def options_of(command: str, part: str = "Python") -> list[str]:
 
     A short tier keeps each file on one worker, so that its servers start once. The others have files that are
     too long for that. Their tests often wait, as a browser's do, and a spare worker fills that time."""
-    is_short, cores = command in ("fast", "default"), min(8, os.cpu_count() or 1)
+    is_short, cores = command in ("fast", "ci", *HALVES), min(8, os.cpu_count() or 1)
     workers = cores if is_short and part == "Python" else cores + 1
     return [f"--tier={command}", f"-n{workers}", "--dist=loadfile" if is_short else "--dist=worksteal"]
 
 
 def phases_of(command: str) -> dict[str, list[str]]:
     """Return the name and the options of each run of pytest that a tier or a job takes."""
+    if command == "quick":
+        return {
+            "quick, Python": [*options_of(command), *QUICK_PATHS["Python"]],
+            "quick, browser": ["--tier=quick", "-v", *QUICK_PATHS["browser"]],
+        }
     parts = ["Python"] if command == "fast" else JOBS.get(command, PARTS)
     phases = {f"{command}, {part}": [*options_of(command, part), PARTS[part]] for part in parts}
     if command == "night":
@@ -149,7 +169,9 @@ def phases_of(command: str) -> dict[str, list[str]]:
 def run_phases(phases: Mapping[str, Sequence[str]]) -> int:
     """Run each phase, even after one has failed, and sum them up. Return the first failure's code, or 0."""
     codes, results, skips = [], [], Counter[str]()
-    for name, options in phases.items():
+    for number, (name, options) in enumerate(phases.items(), 1):
+        if len(phases) > 1:
+            print(f"\nPart {number} of {len(phases)}: {name}", flush=True)
         began = time.monotonic()
         with TemporaryDirectory() as folder:
             report = Path(folder, "report.xml")
@@ -166,7 +188,9 @@ def run_phases(phases: Mapping[str, Sequence[str]]) -> int:
         minutes, seconds = divmod(round(time.monotonic() - began), 60)
         results.append(f"{name}: {outcome} in {minutes} min {seconds} s")
     print("", *results, *(f"{count} skipped: {reason}" for reason, count in skips.items()), sep="\n")
-    if any(name.startswith(TIERS[:-1]) for name in phases):
+    if any(name.startswith("quick") for name in phases):
+        print("Before you send a change, run the rest too: python3 -m tests rest")
+    elif any(name.startswith(("rest", *TIERS[:-1])) for name in phases):
         print(f"Not part of this tier: longer tests, and the jobs ({', '.join(JOBS)}). See --help.")
     return next(filter(None, codes), 0) if codes else NOTHING_SELECTED
 

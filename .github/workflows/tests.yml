@@ -1,4 +1,4 @@
-# A change gets the default tests. The rest run every week, or by hand, each with its own result.
+# A change gets the tier ci. The rest run every week, or by hand, each with its own result.
 name: Tests
 on:
   push: { branches: [main] }
@@ -12,7 +12,7 @@ jobs:
       fail-fast: false
       matrix:
         command: >-
-          ${{ fromJSON((github.event_name == 'push' || github.event_name == 'pull_request') && '["default"]'
+          ${{ fromJSON((github.event_name == 'push' || github.event_name == 'pull_request') && '["ci"]'
           || '["full", "servers", "browsers", "orca", "wine", "pythons", "seeds", "presses", "release"]') }}
     name: ${{ matrix.command }}
     runs-on: ubuntu-latest

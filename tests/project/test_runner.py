@@ -40,6 +40,7 @@ def test_tiers_and_reruns_select_their_tests_and_every_phase_is_reported(tmp_pat
     selected = {
         "": "plain smoke[1]",
         "--tier=fast": "plain",
+        "--tier=default": "plain smoke[1]",
         "--tier=full test_a.py": "plain smoke[1] smoke[2] night[1]",
         "test_a.py": "plain smoke[1] smoke[2] night[1] night[2] job",
         "--tier=fast test_a.py::test_night[2]": "night[2]",
@@ -53,6 +54,20 @@ def test_tiers_and_reruns_select_their_tests_and_every_phase_is_reported(tmp_pat
     assert re.search(r"lf: FAILED.*\n.*no test.*\n.*wine: skipped.*\n2 skipped: It needs Wine.\n$", runs[-1])
 
 
+@pytest.mark.smoke
+def test_quick_and_rest_divide_the_tests_of_ci_between_them():
+    def selected(tier):
+        paths = "tests/view/test_offers.py", "tests/files", "tests/browser/test_main_job.py"
+        command = [sys.executable, "-m", "pytest", "--collect-only", "-q", f"--tier={tier}", *paths]
+        printed = subprocess.run(command, cwd=runner.ROOT, capture_output=True, text=True, check=True).stdout
+        return [line for line in printed.splitlines() if "::" in line]
+
+    quick, rest, whole = map(selected, ("quick", "rest", "ci"))
+    assert sorted(quick + rest) == sorted(whole)
+    assert {each.split("/")[1] for each in quick} == {"view", "browser"}
+    assert {each.split("/")[1] for each in rest} == {"view", "files"}
+
+
 @pytest.mark.parametrize(
     ("words", "code", "installed"),
     [
@@ -61,11 +76,13 @@ def test_tiers_and_reruns_select_their_tests_and_every_phase_is_reported(tmp_pat
         ("--hlep", 2, ""),
         ("--full", 2, ""),
         ("full -v tests/nowhere.py", 2, ""),
-        ("--mistyped", 2, ".[test]"),
+        ("--mistyped", 2, ".[quick-test]"),
         ("fast", 0, ".[test]"),
         ("-x tests/cluster/test_roles.py::a", 0, ".[test]"),
         ("-k roles", 0, ".[test] chromium"),
-        ("", 0, ".[test] postgresql chromium"),
+        ("", 0, ".[quick-test] chromium"),
+        ("rest", 0, ".[test] postgresql chromium"),
+        ("default", 0, ".[test] postgresql chromium"),
         ("full -v --durations 0", 0, ".[test] postgresql chromium"),
         ("wine", 0, ".[test] wine wine64 chromium"),
     ],

@@ -49,7 +49,7 @@ PACKAGES = {
 """Debian's packages that a command needs besides Chromium and PostgreSQL, and a program of each."""
 PACKAGES["night"] = {name: program for each in PACKAGES.values() for name, program in each.items()}
 PACKAGES["bench"] = PACKAGES["servers"]
-WITH_POSTGRESQL = ("default", "full", "night", "servers", "release", "bench", "freeze")
+WITH_POSTGRESQL = ("rest", "ci", "full", "night", "servers", "release", "bench", "freeze")
 NO_SERVICES = Path("/usr/sbin/policy-rc.d")
 """Debian starts no service after an installation if this program exits with 101."""
 
@@ -71,21 +71,22 @@ def install(what: str, *steps: Sequence[str | Path], has_other_way: bool = False
     return is_installed
 
 
-def install_tools() -> bool:
-    """Install the package and its test tools in .venv, unless they're up to date. Return False on failure."""
+def install_tools(extra: str = "test") -> bool:
+    """Install the package with an extra in .venv, unless it's up to date. Return False on failure."""
     digest = hashlib.sha256(f"{sys.version} {ROOT}".encode())
     for name in ("pyproject.toml", ".build/hook.py", ".build/package-lock.json"):
         digest.update((ROOT / name).read_bytes())
     stamp = VENV / "installed"
-    if not stamp.is_file() or stamp.read_text("ascii") != digest.hexdigest():
-        steps = [[PYTHON, "-m", "pip", "install", "--quiet", "--editable", ".[test]"]]
+    wanted, complete = (f"{digest.hexdigest()} {name}" for name in (extra, "test"))
+    if not stamp.is_file() or stamp.read_text("ascii") not in (wanted, complete):
+        steps = [[PYTHON, "-m", "pip", "install", "--quiet", "--editable", f".[{extra}]"]]
         if not PYTHON.exists():  # One that's there may hold a person's own packages.
             steps.insert(0, [sys.executable, "-m", "venv", VENV])
         else:  # uv makes environments without pip.
             run(PYTHON, "-m", "ensurepip", is_probe=True)
-        if not install("the package and its test tools into .venv and .build (about 1 GB)", *steps):
+        if not install("the package and its test tools into .venv and .build (up to 1 GB)", *steps):
             return False
-        stamp.write_text(digest.hexdigest(), "ascii")
+        stamp.write_text(wanted, "ascii")
     return subprocess.run([PYTHON, ".build/hook.py"], cwd=ROOT, check=False).returncode == 0
 
 

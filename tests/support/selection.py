@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import pytest
 
-from tests.__main__ import JOBS, TIERS
+from tests.__main__ import ALIASES, HALVES, JOBS, QUICK_PATHS, TIERS
 
-FAST, DEFAULT, FULL, NIGHT = range(len(TIERS))
-MARKS = {"smoke": DEFAULT, "slow": FULL, "night": NIGHT}
+FAST, CI, FULL, NIGHT = range(len(TIERS))
+MARKS = {"smoke": CI, "slow": FULL, "night": NIGHT}
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    parser.addoption("--tier", choices=[*TIERS, *JOBS], help="the tier or job to run")
+    parser.addoption("--tier", choices=[*HALVES, *TIERS, *ALIASES, *JOBS], help="the tier or job to run")
 
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
@@ -24,13 +24,23 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
         chosen = {item for item in items if any(node.nodeid in failed for node in item.listchain())}
     elif asked in JOBS:
         chosen = {item for item in items if any(asked in mark.args for mark in item.iter_markers("job"))}
+    elif asked in HALVES:
+        tiers = first_tiers(items).items()
+        chosen = {item for item, tier in tiers if tier <= CI and is_quick(item, tier) == (asked == "quick")}
     else:
-        last = TIERS.index(asked or "default")
+        last = TIERS.index(ALIASES.get(asked, asked or "ci"))
         chosen = {
             item for item, tier in first_tiers(items).items() if tier <= last or item.path in whole_files
         }
     config.hook.pytest_deselected(items=[item for item in items if item not in chosen])
     items[:] = [item for item in items if item in chosen]
+
+
+def is_quick(item: pytest.Item, tier: int) -> bool:
+    """Return whether the README's command runs a test of `ci`."""
+    path = item.nodeid.partition("::")[0]
+    is_core = any(path.startswith(f"{folder}/") for folder in QUICK_PATHS["Python"])
+    return path in QUICK_PATHS["browser"] or (is_core and tier == FAST)
 
 
 def first_tiers(items: list[pytest.Item]) -> dict[pytest.Item, int]:
