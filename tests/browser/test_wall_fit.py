@@ -9,7 +9,7 @@ from playwright.sync_api import Page, expect
 
 from server.cluster import LIMITS
 from server.rooms.catalogue import ours
-from tests.support.browser.wall import Projector
+from tests.support.browser.wall import CIRCLES, Projector
 from tests.support.serving import ROOT
 from tests.support.tiers import cases
 
@@ -70,7 +70,7 @@ PRESSES_MAX = 600
 
 @pytest.mark.parametrize("address", cases(ADDRESSES, in_full=[*ADDRESSES[2::12], *CROWDED]))
 def test_next_leads_to_the_end_and_everything_fits(page: Page, address: str) -> None:
-    """Nothing is cropped, overlapping or too small. The hall always says 1, which also brings detours."""
+    """Nothing is cropped, overlapping, too small or moved. The hall always says 1, which brings detours."""
     page.set_viewport_size({"width": 1280, "height": 720})
     projector = Projector(page, f"{address}?present")
     faults = []
@@ -79,7 +79,7 @@ def test_next_leads_to_the_end_and_everything_fits(page: Page, address: str) -> 
             projector.pick(1)
         if projector.data("kind") == "playground":
             expect(page.locator(".wall-live .node").first).to_be_visible()
-        faults += projector.faults()
+        faults += projector.faults() + projector.moves()
         if (
             page.locator(".overview .shard:only-child:visible").count()
             and "shard" not in page.inner_text(".wall").lower()
@@ -90,6 +90,19 @@ def test_next_leads_to_the_end_and_everything_fits(page: Page, address: str) -> 
             break
     assert re.fullmatch(r"0 (.+/)?end(\.\d)?", f"{projector.data('items-left')} {projector.data('slide')}")
     assert not faults, "\n".join(faults)
+
+
+@pytest.mark.smoke
+@pytest.mark.parametrize("size", [(1280, 720), pytest.param((1024, 768), marks=pytest.mark.slow)])
+def test_the_nodes_hold_still(page: Page, size: tuple[int, int]) -> None:
+    """From a premise through its vote, its run and its answer, to the explanation."""
+    page.set_viewport_size({"width": size[0], "height": size[1]})
+    projector, moves = Projector(page, "/lessons/lost-after-ok?present&step=bet"), []
+    while projector.data("slide") != "fix/prose/1":
+        assert len(page.evaluate(CIRCLES)) == 3, projector.data("slide")
+        moves += projector.moves()
+        projector.press()
+    assert not moves, "\n".join(moves)
 
 
 @pytest.mark.parametrize("name", cases(LARGE_ADDRESSES, in_full=["shards-alone", "nodes-twice", "kafka"]))

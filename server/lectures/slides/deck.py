@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
+from itertools import groupby
 from typing import Any, NamedTuple, cast
 
 from server.cluster.commands import CommandRefused
@@ -59,6 +60,14 @@ class Shot:
     """The moment at which that story begins."""
     whole: Shot | None = None
     """The end of the run that it replays a part of."""
+
+    @property
+    def has_only_nodes(self) -> bool:
+        """True if its look asks for no logs, and for nothing in their place."""
+        focus = self.look.get("focus", {})
+        has_chart = focus.get("gauge") in ("ring", "costs") or "chart:" in "".join(focus.get("targets", ()))
+        has_more = any(map(self.look.get, ("marks", "below", "track", "is_space_time", "ends_in_space_time")))
+        return focus.get("logs") == "none" and not has_chart and not has_more
 
     def at(self, part: Part, **look: Any) -> Shot:
         """Return another part of the same span."""
@@ -135,6 +144,12 @@ class Deck:
         """The first slide that plays each clip."""
         self.ids = list(self._drafts)
         """All slides, with the detours."""
+        self._tall_steps: set[str] = set()
+        """The steps that show more than nodes, or follow or lead to one that does without a slide between."""
+        for _, group in groupby(drafts, lambda draft: draft.shot is None):
+            stretch = list(group)
+            if any(each.shot and not each.shot.has_only_nodes for each in stretch):
+                self._tall_steps |= {each.step for each in stretch}
         firsts = {draft.step: draft.id for draft in reversed(drafts)}
         self.steps = [
             DeckStep(step, (step_titles or {}).get(step, title), firsts[step])
@@ -220,6 +235,8 @@ class Deck:
                 notes.insert(0, {"label": "Problem", "lines": [clip.problem]})
             if (span := _span(clip, shot)) is not None:
                 picture = fields["picture"] = self._picture(shot, clip)
+                if draft.step not in self._tall_steps:
+                    picture["has_only_nodes"] = True
                 if picture.get("is_space_time"):  # A page fetches several at once, so they must be ready.
                     yield from self._clips.file(picture["history"])
                 if draft.kind == "result" or (shot.part == "after" and draft.kind != "ask"):

@@ -2615,6 +2615,8 @@ interface SlidePicture {
   is_asked?: boolean;
   /** True if it's one of a run's key moments, which share one layout. `history` then goes on past it. */
   is_moment?: boolean;
+  /** True if nothing stands below the nodes, here or in the pictures just before and after. */
+  has_only_nodes?: boolean;
   /** The settings that its "what if" offers. Each has its values as they're typed, and as they're stored. */
   offers?: Record<string, Record<string, string | number | boolean>>;
   /** The marks on the diagram, for a sentence of an interview answer. */

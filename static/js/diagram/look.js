@@ -51,6 +51,8 @@ export const DEFAULT_LOOK = {
   hasExactTimes: false,
   /** True for a wall or paper: no text is small, and what doesn't fit is left out. */
   isLargePrint: false,
+  /** True on a slide: only the box and the number of nodes place the circles, whatever stands above or below them. */
+  hasFixedNodes: false,
   /** True if no text depends on the picture, so that a low box can drop details to keep the nodes and their roles readable. */
   dropsDetails: false,
   /** True if a region has buttons for its faults. */

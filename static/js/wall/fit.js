@@ -4,18 +4,23 @@
 const SIZE_PX_MIN = 28;
 /** The numbers of columns to try, by the number of options. */
 const COLUMNS = [[1], [1], [2, 1], [3, 1], [2, 1], [3, 2, 1], [3, 2, 1]];
-/** In a narrower list, fewer columns win a tie, because more would break words. */
+/** A narrower list has one column. */
 const NARROW_PX = 960;
 
 /**
  * Set the largest type, up to `sizePx`, in which an element is at most `heightPx` high. Return whether there is one.
- * If not, the element keeps the smallest type and takes its room from the picture.
+ * If not, the element keeps the smallest type.
  * @param {HTMLElement} element @param {number} sizePx @param {number} heightPx
  */
 export function fitText(element, sizePx, heightPx) {
   for (let size = sizePx; size >= SIZE_PX_MIN; size -= size > 60 ? 4 : 2) {
     element.style.fontSize = `${size}px`;
-    if (element.offsetHeight <= heightPx && element.scrollWidth <= element.clientWidth + 1) return true;
+    if (
+      element.offsetHeight <= heightPx &&
+      element.scrollHeight <= heightPx + size / 4 &&
+      element.scrollWidth <= element.clientWidth + 1
+    )
+      return true;
   }
   return false;
 }
@@ -31,8 +36,7 @@ export function fitOptions(list, sizePx, heightPx) {
     const fits = fitText(list, sizePx, heightPx);
     return { columns, cost: fits ? -parseFloat(list.style.fontSize) : list.offsetHeight };
   };
-  const tried = (COLUMNS[list.childElementCount] ?? [3, 2]).map(arrange);
-  if (list.clientWidth < NARROW_PX) tried.reverse();
-  const [best] = tried.sort((a, b) => a.cost - b.cost);
+  if (list.clientWidth < NARROW_PX) return void arrange(1);
+  const [best] = (COLUMNS[list.childElementCount] ?? [3, 2]).map(arrange).sort((a, b) => a.cost - b.cost);
   arrange(best.columns);
 }

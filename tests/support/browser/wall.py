@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import math
+
 from playwright.sync_api import Page, expect
 
 from tests.support.browser.learner import LONG_MS
@@ -75,6 +77,17 @@ FAULTS = """() => {
 }"""
 """JavaScript that lists every text on the wall that's cropped, covered, crossed by a ring or too small."""
 
+CIRCLES = """() => {
+  const wall = document.querySelector(".wall");
+  const frame = wall.getBoundingClientRect();
+  const circles = [...wall.querySelectorAll(".wall-picture svg:not([data-part=rows]) .node .body")]
+    .map((body) => [body.closest(".node").dataset.id, body.getBoundingClientRect()])
+    .filter(([, { width }]) => width > 0);
+  return Object.fromEntries(circles.map(([id, { x, y, width }]) =>
+    [id, [x - frame.x, y - frame.y, width].map((length) => Math.round((length * 1920) / frame.width))]));
+}"""
+"""JavaScript that returns the left, top and width of each node's circle, in the wall's own pixels."""
+
 FROZEN = """{
   const ask = requestAnimationFrame;
   window.requestAnimationFrame = (paint) => ask((atMs) => paint(window.plays ? atMs : 0));
@@ -106,6 +119,7 @@ class Projector:
         page.goto(address)
         self.position = ""
         """The slide and its phase, or `ignored` once a press has led nowhere."""
+        self._circles: dict[str, list[int]] = {}
         self.follow()
 
     def follow(self) -> None:
@@ -128,6 +142,16 @@ class Projector:
     def data(self, name: str) -> str:
         """Return the wall's `slide`, `kind`, `phase` or `items-left`."""
         return self.wall.get_attribute(f"data-{name}") or ""
+
+    def moves(self) -> list[str]:
+        """Return the nodes that have another place or size than at the last call, unless the cluster changed."""
+        before, now = self._circles, self.page.evaluate(CIRCLES)
+        self._circles = now
+        return [
+            f"{self.data('slide')}: {node} moved from {before[node]} to {now[node]}"
+            for node in (now if now.keys() == before.keys() else ())
+            if math.dist(before[node], now[node]) > 2
+        ]
 
     def faults(self) -> list[str]:
         """Return what's cropped, overlapping or too small, in both sizes of window."""

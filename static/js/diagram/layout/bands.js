@@ -50,6 +50,9 @@ const FORMS = [
 /** For a low box and a step about many entries. Its circles have no labels. */
 const DENSE = { radius: 17, count: 3, pitch: 19, wires: 48, client: 34, meter: 22, box: 16 };
 
+/** With fixed nodes, all forms share these, and the top of their circles. */
+const FIXED = { form: { radius: 41, wires: 70, client: 36 }, top: 126 };
+
 /** Return whether each node has a column below it, for its log or its work. @param {Cast} cast */
 export const hasColumns = ({ logs = "columns", part = "all" }) =>
   logs === "work" || (logs === "columns" && part === "all");
@@ -158,15 +161,27 @@ export function heightRange(cast, hasOthersRow) {
   return { least: stackBands(small, cast, frame).height, roomy: stackBands(large, cast, frame).height + 16 };
 }
 
+/** Return the forms whose circles have one place and size, largest first. @param {Cast} cast @param {Frame} frame */
+function fixedForms(cast, frame) {
+  const forms = FORMS.slice(1).map((each) => fitted({ ...each, ...FIXED.form }, cast, frame));
+  const wires = forms[0].wires + FIXED.top - stackBands(forms[0], cast, frame).tops.circles;
+  const tight = { ...forms[forms.length - 1], rows: { ...rowsOf(cast, true, true) } };
+  return [...forms, tight].map((each) => ({ ...each, wires, drop: Math.min(each.drop, wires - 24) }));
+}
+
 /** Choose the largest form that fits. Spare height goes to the logs, and then above the lanes, for captions. @param {number} height @param {Cast} cast @param {Frame} frame */
 export function divideHeight(height, cast, frame) {
   const spareOf = (/** @type {Form} */ each) => height + 0.01 - stackBands(each, cast, frame).height;
   const forms = FORMS.slice(frame.isNarrow ? 1 : 0).map((each) => fitted(each, cast, frame));
   // The entries that a step asks for matter more than their size.
   const count = hasColumns(cast) && !cast.shards ? (cast.columns ?? 0) : 0;
-  const full = forms.map((each) => ({ ...each, count: Math.max(each.count, count) }));
+  const withCount = (/** @type {Form} */ each) => ({ ...each, count: Math.max(each.count, count) });
+  const fixed = cast.look?.hasFixedNodes && cast.part !== "rows" ? fixedForms(cast, frame) : [];
+  const still = [...fixed.map(withCount), ...fixed.slice(-4)].find((each) => spareOf(each) >= 0);
+  const full = forms.map(withCount);
   if (count >= DENSE.count) full.push(fitted(DENSE, cast, frame));
-  const form = [...full, ...forms.slice(-2)].find((each) => spareOf(each) >= 0) ?? forms[forms.length - 1];
+  const form =
+    still ?? [...full, ...forms.slice(-2)].find((each) => spareOf(each) >= 0) ?? forms[forms.length - 1];
   /** Return how many times a height still fits, up to a limit. @param {number} step @param {number} most */
   const affordable = (step, most) => clamp(0, Math.floor(spareOf(form) / step), most);
   if (cast.shards && form.count === 0)
@@ -174,6 +189,7 @@ export function divideHeight(height, cast, frame) {
   else if (hasColumns(cast)) form.count += affordable(form.pitch, (cast.columns ?? COUNT_MAX) - form.count);
   const pitchMax = form.rows.pitch < ROW_PITCH.least ? ROW_PITCH.least : rowPitchFor(rowCount(cast));
   form.rows.pitch += affordable(rowCount(cast), pitchMax - form.rows.pitch);
+  if (still) return stackBands(form, cast, frame);
   form.wires += affordable(1, hasClients(cast) ? 36 : 10);
   // On a phone, a lesson's steps have boxes of several heights. A centred picture would move with each.
   return stackBands(form, cast, frame, frame.isNarrow ? 0 : affordable(2, Infinity));

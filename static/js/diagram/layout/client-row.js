@@ -23,8 +23,8 @@ export const needsOthersRow = (width, cast) =>
   Boolean(cast.others?.length) && (boxesWidth(cast) > width || cast.row?.hasGuests === true);
 
 /** Return the most that a client's box needs. @param {NodeLayout} layout */
-export const clientWidth = ({ subjects, hasReads, logs }) =>
-  (subjects?.hasFaces || logs === "work" ? WIDTH.withFace : WIDTH.usual) +
+export const clientWidth = ({ subjects, hasReads, logs, look }) =>
+  (subjects?.hasFaces || (logs === "work" && !look.hasFixedNodes) ? WIDTH.withFace : WIDTH.usual) +
   (hasReads && logs !== "work" ? WIDTH.forReads : 0);
 
 /** Return how far left of a node's centre the clients' links arrive. @param {NodeLayout} layout */

@@ -67,7 +67,8 @@ const spanOf = ({ row, shards, nodes, subjects, logs }) =>
 function insetOf(cast, width) {
   if (hasShardRows(cast)) return MAP_WIDTH[width < NARROW_BELOW ? "narrow" : "wide"];
   const column = (width - 2 * MARGIN) / spanOf(cast);
-  const isNumbered = cast.logs === "columns" && cast.look?.isGradual && !cast.shards;
+  const isNumbered =
+    (cast.logs === "columns" || cast.look?.hasFixedNodes) && cast.look?.isGradual && !cast.shards;
   if (isNumbered && column < TIGHT_BELOW) return ANSWER_INSET;
   return isNumbered && column >= NUMBERED_FROM + (cast.subjects?.keyWidth ?? 0) ? INDEX_WIDTH + 4 : 0;
 }

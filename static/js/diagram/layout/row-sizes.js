@@ -34,8 +34,8 @@ export const rowPitchFor = (count) => Math.floor(clamp(ROW_PITCH.least, 160 / co
 const hasRowDetails = ({ logs, look, aside }) => logs === "rows" && look?.hasRowDetails === true && !aside;
 
 /** Return the least heights of logs as rows. @param {Cast} cast @param {boolean} isLow true in a low box */
-export function rowsOf(cast, isLow) {
-  if (!isLow || !cast.look?.hasTightRows || cast.aside)
+export function rowsOf(cast, isLow, canBeTight = cast.look?.hasTightRows) {
+  if (!isLow || !canBeTight || cast.aside)
     return { head: ANSWERS_HEIGHT, pitch: ROW_PITCH.least, foot: ROWS_NOTE_HEIGHT };
   return rowCount(cast) >= CROWDED_ROWS.from ? CROWDED_ROWS : TIGHT_ROWS;
 }

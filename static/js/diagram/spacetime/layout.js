@@ -54,7 +54,7 @@ export function layOut(model, untilUs, setting) {
     const crowding = itemCost * Math.max(0, count - (box.width * box.height) / itemArea);
     // A drag always runs to the right, so a figure with handles avoids running down.
     const turning = figure.items.some(({ handle }) => handle) ? 6 : 3;
-    for (const isDownward of size.width < DOWNWARD_BELOW ? [false, true] : [false])
+    for (const isDownward of size.width < DOWNWARD_BELOW && !look.hasFixedNodes ? [false, true] : [false])
       for (const isEven of [false, true]) {
         const panel = new Panel(figure, box, { size: labelSize(setting), isDownward, isEven, measure });
         panel.writeHeadings("");

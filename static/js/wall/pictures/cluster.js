@@ -14,6 +14,8 @@ import { recordingOf, statesOf } from "./recordings.js";
 /** @import { Showing } from "./picture.js" */
 
 const TRACK_HEIGHT = 90;
+/** Up to this many nodes leave room for larger print on a 4:3 wall. */
+const FEW_NODES_MAX = 5;
 
 export class ClusterScene {
   trackHeight = 0;
@@ -41,6 +43,9 @@ export class ClusterScene {
     // The part to show is chosen once, so that nothing jumps when a node or a shard is added.
     this.states = [this.stateAt(Infinity), this.stateAt(-Infinity)];
     const look = lookOf(picture, this.states[0], showing);
+    const hasFewNodes = Object.keys(this.states[0].nodes).length <= FEW_NODES_MAX;
+    sheet.classList.toggle("few-nodes", hasFewNodes && !picture.is_space_time);
+    sheet.classList.toggle("only-nodes", picture.has_only_nodes === true);
     this.followsRun = picture.topics === undefined;
     this.fitter = new Fitter(sheet, look, { paint: showing.redraw }, recording.lag);
     this.picture = picture;
@@ -109,7 +114,7 @@ export const addNeeded = (stage, needed) =>
   stage.set({ topics: [...new Set([...stage.look.topics, "majority", ...needed])] });
 
 /** @param {Partial<SlidePicture>} picture @param {ClusterState | null} state @param {Partial<Showing>} showing @returns {Partial<Look>} */
-export function lookOf(picture, state, { isPlaying = false, isAsked = false }) {
+export function lookOf(picture, state, { isPlaying = false, isAsked = false, hasFixedNodes = false }) {
   const { is_plain = false, is_moment = false, topics = [], focus, marks, below = "", proof } = picture;
   // A key moment is a film that has been stopped.
   const isFilm = isPlaying || is_moment;
@@ -120,6 +125,7 @@ export function lookOf(picture, state, { isPlaying = false, isAsked = false }) {
     ...plainLook(is_plain),
     isFilm,
     isAsked,
+    hasFixedNodes,
     topics,
     hidesIdleClients: !isFigure && (!is_plain || marks !== undefined || state?.run.names?.[2] === undefined),
     losses: is_plain && isPlaying && !is_moment ? "delayed" : "shown",

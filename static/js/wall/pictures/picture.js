@@ -6,14 +6,14 @@ import { ClusterScene } from "./cluster.js";
 import { ComparisonScene } from "./comparison.js";
 import { LiveScene } from "./live.js";
 import { modesScene } from "./modes.js";
-import { enlarge, makeSheet, ZOOM } from "./print.js";
+import { makeSheet, ZOOM } from "./print.js";
 import { recordingOf } from "./recordings.js";
 import { StoryScene } from "./story.js";
 import { whiteboardScene } from "./whiteboard.js";
 
 /** @typedef {{ kind: "live", page: string, from: SlidePicture | null, isWhatIf?: boolean }} LiveRoom `from` is the picture that it continues */
 /** @typedef {{ text: string, tone: string }} Caption */
-/** @typedef {{ isPlaying?: boolean, isAsked?: boolean, redraw(): void }} Showing */
+/** @typedef {{ isPlaying?: boolean, isAsked?: boolean, hasFixedNodes?: boolean, redraw(): void }} Showing */
 
 /**
  * One kind of picture. Lengths are in its own units: see `print.js`.
@@ -98,10 +98,10 @@ export class Picture {
   /**
    * Replace the picture. It resolves once the new one is drawn, and keeps the old one if it's rejected.
    * @param {SlidePicture | LiveRoom | null} picture
-   * @param {{ still?: boolean, isAsked?: boolean, playedMs?: number }} [options] `still` shows the last moment without playing;
+   * @param {{ still?: boolean, isAsked?: boolean, playedMs?: number, hasFixedNodes?: boolean }} [options] `still` shows the last moment without playing;
    *   `isAsked` hides the marks that would answer a question; `playedMs` resumes a run
    */
-  async show(picture, { still = false, isAsked = false, playedMs = 0 } = {}) {
+  async show(picture, { still = false, isAsked = false, playedMs = 0, hasFixedNodes = false } = {}) {
     const turn = ++this.#turn;
     if (picture === null) return this.#replace(null);
     if (picture.kind === "live") return this.#showLive(picture);
@@ -109,13 +109,13 @@ export class Picture {
     const scene = await sceneOf(sheet, picture, {
       isPlaying: !still,
       isAsked: isAsked || picture.is_asked,
+      hasFixedNodes,
       redraw: () => this.#painter.request(),
     });
     const { beats } = await recordingOf(picture.recording);
     if (turn !== this.#turn) return scene.close();
     this.box.append(sheet);
     scene.layOut();
-    if (scene instanceof ClusterScene) enlarge(sheet, scene.fitter, scene.states, scene.trackHeight);
     this.#replace({ sheet, scene });
     const untilMs = picture.until_ms ?? beats[beats.length - 1].position_ms;
     this.#playedMs = playedMs;
