@@ -14,19 +14,14 @@ WRAP_UP = "Wrap-up"
 
 
 def screens_of(lesson: Lesson) -> list[QuestionScreen]:
-    """Return all screens in order, beginning with the choice of a way in.
-
-    The comparison shows the model answer, so it waits for the predictions that stand above that answer."""
+    """Return all screens in order, beginning with the choice of a way in."""
     first, parts = lesson.steps[0], _parts(lesson.steps[0])
     # A first step with nothing to do only says what the answer should cover.
     is_opening = all(part.kind == "text" for part in parts)
     screens = [_screen(first, "ask", "question", "Answer", list(range(len(parts))) if is_opening else [])]
+    screens.append(_screen(first, "compare", "compare", "Compare", []))
     for step in lesson.steps[is_opening:]:
         screens += _senior_last(_screens_of_step(step, step is lesson.steps[-1]))
-    stages = [each["stage"] for each in screens]
-    above = stages[: stages.index("Play")] if "Play" in stages else []
-    place = max((place for place, stage in enumerate(above, 1) if stage == "Predict"), default=1)
-    screens.insert(place, _screen(first, "compare", "compare", "Compare", []))
     if lesson.sketch is not None:
         last = max(place for place, each in enumerate(screens) if each["stage"] == "Play")
         ending = screens[last].copy()

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from typing import NamedTuple
 
 from server.cluster import events
@@ -67,6 +68,17 @@ class PathRecorder:
                 self._paths |= {_Path("votes", voter, node) for voter in event.votes if voter != node}
             case events.NodeRestarted(node=node) | events.LeaderStepped(node=node, was="leader"):
                 self._paths = {path for path in self._paths if node not in (path.source, path.target)}
+
+
+def has_place(picture: WhiteboardState, place: str) -> bool:
+    """Return whether a picture has the arrow or the shape that a callout names, such as `reads:B`."""
+    kind, *names = re.split("[:-]", place)
+    if kind in ("node", "log"):
+        return names[0] in picture["nodes"]
+    if kind == "shard":
+        return any(node["shards"] == [int(names[0])] for node in picture["nodes"].values())
+    arrows = (each for each in picture["arrows"] if kind in (each["kind"], "link"))
+    return kind.startswith("client") or any({each["source"], each["target"]} >= set(names) for each in arrows)
 
 
 def _picture(paths: set[_Path], state: ClusterState) -> WhiteboardState:

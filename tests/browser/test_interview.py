@@ -164,9 +164,9 @@ def test_play_is_stepped_with_one_button_or_skipped(page: Page) -> None:
     Learner(page).open("/interview/usual?step=say&at=compare")
     button(page, "Skip Play").click()
     expect(page.locator(".stage-bar [aria-current=step]")).to_have_text("What it hides")
-    Learner(page).open("/interview/write-heavy?step=say&at=compare")
+    Learner(page).open("/interview/write-heavy")
     page.request.get("/stop-clock")
-    button(page, "Play this answer").click()
+    button(page, "Walk me through it").click()
     button(page, "Show the result").click()
     expect(page.locator(".sentence-result")).not_to_be_empty()
     first = page.locator(".sentences > a").first.inner_text()
@@ -176,13 +176,13 @@ def test_play_is_stepped_with_one_button_or_skipped(page: Page) -> None:
     expect(page.locator(".sentences [aria-current]")).not_to_have_text(first)
 
 
-def test_the_model_answer_comes_after_the_prediction_and_a_seniors_notes_after_the_quiz(page: Page) -> None:
+def test_compare_follows_the_answer_and_a_seniors_notes_follow_the_quiz(page: Page) -> None:
     learner = Learner(page).open("/interview/handle-failover?step=say&at=question")
     button(page, "Skip").click()
+    expect(page.locator("#turn .model-answer")).to_be_visible()
+    button(page, "Next: Predict").click()
     expect(learner.step.locator(".predict")).to_be_visible()
     expect(page.locator(".model-answer:visible, .sentences:visible")).to_have_count(0)
-    button(page, "Model answer").click()
-    expect(page.locator("#turn .model-answer")).to_be_visible()
     learner.open("/interview/handle-failover?step=more&at=forgotten")
     expect(learner.step.locator(".quiz")).to_be_visible()
     expect(page.locator(".senior")).to_be_hidden()
@@ -200,6 +200,7 @@ def test_watching_earns_no_score_and_ends_on_a_moment_for_the_playground(page: P
     for name in ("Next sentence", "Show the result", "Sum it up"):
         press(button(page, name))
     expect(page.locator(".callout")).to_have_count(2)
+    expect(page.get_by_role("link", name="Next question: ")).to_be_visible()
     assert not page.evaluate("JSON.parse(localStorage.progress).drills")
     press(button(page, "Open in the playground"))
     expect(page).to_have_url(re.compile("/play"))
@@ -283,7 +284,7 @@ def test_on_a_phone_the_sentence_its_evidence_and_the_way_on_share_the_screen(
     Learner(page).open("/interview/usual?step=hidden")
     result_of(page, "A leader has a limit.")
     expect(page.locator(".sentence-result")).to_contain_text("22 writes")  # In four seconds.
-    expect(page.locator(".load-gauge")).to_contain_text(re.compile(r"20/s sent\s*5\.5/s served"))
+    expect(page.locator(".load-gauge")).to_contain_text(re.compile(r"8/s sent\s*5\.5/s served"))
     for part in (".sentences [aria-current]", "#diagram", ".sentence-result", ".load-gauge", "#go-on"):
         expect(page.locator(part)).to_be_in_viewport(ratio=0.99)
     page.get_by_role("combobox", name="Stage").select_option(label="Follow-ups · 6 of 7")

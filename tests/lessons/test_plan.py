@@ -135,12 +135,12 @@ def test_a_senior_comes_after_the_follow_ups_and_quizzes() -> None:
     ]  # fmt: skip
 
 
-def test_our_questions_show_the_model_answer_only_after_their_predictions() -> None:
+def test_our_questions_compare_right_after_the_answer() -> None:
     """The comparison has the model answer. A step's own address never leads to it."""
     for lesson in ours().library.interview.values():
         plan = page_plan(lesson)
         stages = [stage for stage, _ in groupby(each["stage"] for each in plan["screens"])]
-        assert stages[:5] == ["Start", "Answer", "Predict", "Compare", "Play"], lesson.id
+        assert stages[:5] == ["Start", "Answer", "Compare", "Predict", "Play"], lesson.id
         assert "compare" not in [plan["screens"][step["screen"]]["kind"] for step in plan["steps"]]
 
 

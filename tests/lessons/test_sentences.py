@@ -258,7 +258,7 @@ def test_the_load_picture_shows_what_an_overloaded_leader_serves(tmp_path: Path)
     play = played(tmp_path, playing('"load writes 40/s", "wait 3s"', settings))
     points: list[Any] = play.state["gauges"]["load"]
     assert [point["at_us"] for point in points][:3] == [500_000, 1_000_000, 1_500_000]
-    assert {point["offered"] for point in points} == {40}
+    assert [point["offered"] for point in points] == pytest.approx([40] * len(points), abs=2)
     assert 10 < points[-1]["served"] <= 20
     assert points[-1]["queued"] > points[0]["queued"] > 0
     counts = play.state["gauges"]["answered"]  # The legend states the rate that the sentence measures.

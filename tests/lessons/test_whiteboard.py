@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 from server.lectures.slides.lessons import LessonLayout
+from server.lessons.check.player import play_lesson
 from server.lessons.library import Library
 from server.lessons.play import LessonPlay
 from server.lessons.requests import start_of
@@ -108,3 +109,34 @@ def test_the_whole_pattern_ends_on_the_design_working() -> None:
     assert [(each.shot.look["callouts_shown"], each.paper) for each in drafts] == [
         (1, "nothing"), (2, "nothing"), (3, "nothing"), (4, "text"),
     ]  # fmt: skip
+
+
+@pytest.mark.parametrize(("commands", "count"), [(WRITE, 0), ("wait 1s", 1)])
+def test_the_check_warns_of_a_point_without_its_arrow(tmp_path: Path, commands: str, count: int) -> None:
+    library = library_of(tmp_path, commands)
+    _, broken = play_lesson(library, library.find("mine"))
+    assert sum("the picture has no `writes`" in each.says for each in broken) == count
+
+
+@pytest.mark.parametrize(
+    "name", [name for name, each in ours().library.interview.items() if each.sketch.callouts]
+)
+def test_an_answers_picture_is_simple_and_has_a_failure_only_if_asked(name: str) -> None:
+    library = ours().library
+    question = library.find(name)
+    step = question.step("answer")
+    start = start_of(question, step, {}, f"end:item:{question.sketch.sentence}")
+    nodes, arrows = LessonPlay(start, question, step, library).state["whiteboard"].values()
+    assert len(nodes) + len(arrows) <= 12
+    assert {"writes", "copies"} <= {each["kind"] for each in arrows}
+    has_fault = any(each["state"] != "up" or each["side"] for each in nodes.values())
+    has_fault |= any(each["kind"] in ("votes", "silence", "lost") for each in arrows)
+    assert has_fault == (name in ("handle-failover", "retry-a-write", "prevent-split-brain"))
+
+
+def test_a_basic_answer_has_at_most_two_fresh_starts() -> None:
+    basic = [each for each in ours().library.interview.values() if each.source == "seed"]
+    starts = {each.id: [item.id for item in each.short_answer if item.is_fresh_start] for each in basic}
+    assert starts["real-system"] == ["degrades", "controller"]
+    assert len(starts) == 6
+    assert max(map(len, starts.values())) <= 2

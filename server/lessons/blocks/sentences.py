@@ -67,6 +67,8 @@ class Sentence:
     """True for the best choice of a decision."""
     heading: str = ""
     """The point of the answer's outline that begins with this sentence, if one does."""
+    is_fresh_start: bool = False
+    """True if it leaves the cluster of the sentence before it, in a short answer. Pages and slides say so."""
 
     @property
     def act(self) -> Act:
@@ -91,7 +93,7 @@ class Sentences(Block):
         items: list[Sentence] = []
         is_answer = fields.called != "hides"
         name = "sentences" if is_answer else "points"
-        fields.records(name, lambda each: items.append(_read_next(each, items)), at_least=1)
+        fields.records(name, lambda each: items.append(_read_next(each, items, is_answer)), at_least=1)
         if not is_answer:
             return cls(tuple(items))
         # Without a `sketch`, the answer ends on its first space-time figure, or else on its first picture.
@@ -107,6 +109,7 @@ class Sentences(Block):
         for number, item in enumerate(self.items, 1):
             count = f"{number} of {len(self.items)}"
             press, kicker = f"Play sentence {count}", f"{title} · {count}"
+            kicker += " · new cluster" if item.is_fresh_start else ""
             wall.sentence(item, press, kicker, has_marks=has_marks, heading=heading if number == 1 else "")
 
     def screen(self) -> list[ScreenPart]:
@@ -136,6 +139,7 @@ class Sentences(Block):
                 "id": item.id,
                 "say": item.say,
                 "heading": item.heading,
+                "fresh_start": item.is_fresh_start,
                 "lines": [line.text for line in item.script],
                 "expect": item.expect,
                 "covers": list(item.covers),
@@ -177,11 +181,11 @@ class Answers(Sentences):
         return {**Sentences.page(self), "ask": self.ask}
 
 
-def _read_next(fields: Fields, earlier: list[Sentence]) -> Sentence:
+def _read_next(fields: Fields, earlier: list[Sentence], is_answer: bool) -> Sentence:
     """Read a sentence that may begin a point, or continue the previous sentence's run."""
     item = replace(read_sentence(fields), heading=fields.optional_text("heading") or "")
     if not fields.flag("continues", False):
-        return item
+        return replace(item, is_fresh_start=is_answer and bool(earlier))
     if not earlier:
         raise fields.error("continues", "the first sentence has no run to continue.")
     if item.setup.use or item.setup.settings:

@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from server.lessons.records import Lesson, Step
 
 _PLACE = re.compile(
-    r"writes|copies|reads|votes|silence|lost|clients|shard:\d|node:[A-Z]|link:[A-Z]-[A-Z]"
+    r"(writes|reads)(:[A-Z])?|copies|votes|silence|lost|clients|shard:\d|node:[A-Z]|link:[A-Z]-[A-Z]"
     r"|client:\d|log:[A-Z](:\d+)?"  # Older files have these, which now mean the clients and the node.
 )
 

@@ -16,8 +16,9 @@ from server.language.facts import Facts
 from server.lessons import results
 from server.lessons.blocks.declarations import Act
 from server.lessons.blocks.questions import Option, Question
-from server.lessons.blocks.sentences import Sentence
+from server.lessons.blocks.sentences import Sentence, Sentences
 from server.lessons.blocks.task import Nudge, Task
+from server.lessons.blocks.whiteboard import Whiteboard
 from server.lessons.check.answers import count_claim, played_claims
 from server.lessons.check.challenges import check_impossible, check_par
 from server.lessons.check.charts import chart_of, has_curve, remedy
@@ -29,8 +30,10 @@ from server.lessons.check.verdicts import LINGER_US, WHERE, Outcome, Where, said
 from server.lessons.fields import Commands
 from server.lessons.library import Library
 from server.lessons.limits import locked, refusal
+from server.lessons.opening import END
 from server.lessons.play import SETTLE_US, LessonPlay
 from server.lessons.records import Lesson, Step
+from server.lessons.whiteboard import has_place
 from server.run.start import Start
 
 IDLE_US = 60_000_000
@@ -120,6 +123,7 @@ class Player:
         self.effort = Effort()
         for step in self.lesson.steps:
             self._picture(step)
+            self._whiteboard(step)
             if (chart := chart_of(step)) and self._has_curve.get(step.id) is False:
                 stages = tuple(act.stage for act in self.lesson.plan[step.id].acts)
                 says = f"{step.id}: {chart} stays empty. {remedy(chart)}"
@@ -381,6 +385,23 @@ class Player:
         if found := unpictured(picture.state, run.state):
             says = f"the picture beside the question isn't this run's cluster, which has {found[0]}."
             self.hold(act.line, ADVICE, False, f"{act.name}: {says} Set that up in the step's `scene`.")
+
+    def _whiteboard(self, step: Step) -> None:
+        """Check that the picture to redraw has every place that its points name."""
+        seed = self.lesson.seeds[0]
+        for block in step.blocks:
+            if isinstance(block, Whiteboard):
+                callouts, play = block.callouts, self.open(step, seed)
+            elif isinstance(block, Sentences) and block.sketch and block.sketch.callouts:
+                callouts = block.sketch.callouts
+                play = self.open(step, seed, f"{END}item:{block.sketch.sentence}")
+            else:
+                continue
+            if play is None:
+                continue
+            for place in (each["at"] for each in callouts):
+                says = f"callouts: the picture has no `{place}`. Name a place that its run has."
+                self.hold(block.line, ADVICE, has_place(play.state["whiteboard"], place), says)
 
     def _premise(self, step: Step, act: Act, seed: int) -> None:
         """Check that a prediction doesn't rest on an untouched cluster if its story has begun by then."""

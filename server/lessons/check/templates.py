@@ -141,15 +141,21 @@ Replication takes messages, and messages take time.
 ## answer: The short answer
 
 ```short_answer
+callouts:
+  - { at: copies, text: "one message later" }
+  - { at: writes, text: "lost if it isn't copied" }
+  - { at: "node:C", text: "watch its lag" }
 sentences:
   - id: later
+    heading: "One message later"
     say: "A follower gets a write one message after its leader, so the delay depends on the network."
     covers: [later]
-    play: [ "write x 1", "wait until lag(B) == 1", "wait until lag(B) == 0" ]
+    play: [ "write x 1", "wait until lag(B) == 1", "wait until lag(B) == 0 and lag(C) == 0" ]
     expect: "store(A).x == 1 and log(B) == log(A)"
     number: "{time}"
-    measured: "after the client sent it, B had the write."
+    measured: "after the client sent it, both followers had the write."
   - id: then
+    heading: "Until then, it can be lost"
     say: "If the leader dies first, the write is lost. Waiting for a follower is safer, but slower."
     covers: [failure, trade-off]
     set: { replication: async }
@@ -159,6 +165,7 @@ sentences:
     number: "{lost} {write|writes}"
     measured: "{was|were} only on A."
   - id: shown
+    heading: "Watch the lag"
     say: "PostgreSQL shows how far behind each follower is in pg_stat_replication."
     covers: [system]
     marks: [logs, lag]

@@ -17,8 +17,10 @@ const BARE = { lines: /** @type {string[]} */ ([]), width: 2 * RADIUS, height: 2
 /** Return the arrows that a place names. @param {string} place such as `reads` or `link:A-B` @param {Route[]} routes */
 export function routesAt(place, routes) {
   const [kind, ...ends] = place.split(/[:-]/);
-  if (kind !== "link") return routes.filter((route) => route.kind === kind);
-  return routes.filter(({ source, target }) => ends.includes(source) && ends.includes(target));
+  return routes.filter(
+    (route) =>
+      [route.kind, "link"].includes(kind) && ends.every((end) => [route.source, route.target].includes(end)),
+  );
 }
 
 /** Return the places beside an arrow, the best first. @param {Route} route @returns {Anchor[]} */
@@ -44,7 +46,7 @@ export const anchorsAround = (box) =>
 
 /** @param {Element} layer @param {number} number @param {string} text @param {Anchor[]} anchors @param {Placer} placer */
 export function drawCallout(layer, number, text, anchors, placer) {
-  const found = placer.find([...formsOf(text), BARE], anchors, Infinity);
+  const found = placer.find(text ? [...formsOf(text), BARE] : [BARE], anchors, Infinity);
   if (found === null) return;
   placer.placed.push(padded(found, 0, 3));
   const root = shape("g", { class: "callout" }, layer);
@@ -69,6 +71,6 @@ function formsOf(text) {
     const lines = rows.map((row) => row.join(" ")).filter(Boolean);
     const width = Math.max(...lines.map((line) => textWidth(line, `600 ${TEXT_SIZE}px ${SANS}`)));
     const cost = lines.length - 1 + width / 200;
-    return { lines, width: width + INDENT, height: lines.length * LINE_HEIGHT + 4, cost };
+    return { lines, width: width + INDENT + 5, height: lines.length * LINE_HEIGHT + 4, cost };
   });
 }

@@ -5,7 +5,7 @@
 import { capital } from "../../core/phrases.js";
 import { wordsOf } from "../../core/vocabulary.js";
 import { cross } from "../cluster/nodes.js";
-import { centreOf, padded } from "../layout/box.js";
+import { centred, centreOf, padded } from "../layout/box.js";
 import { circleOf, layOut } from "../layout/layout.js";
 import { Placer } from "../layout/placer.js";
 import { keepLegible, SANS, set, shape, textWidth, write } from "../svg.js";
@@ -64,7 +64,9 @@ export class Whiteboard {
       const named = routesAt(at, routes);
       const box = boxes[at.replace(/^log(:\w).*/, "node$1").replace(/^client.*/, "clients")] ?? foot;
       const anchors = named.length > 0 ? named.flatMap(anchorsAlong) : anchorsAround(box);
-      drawCallout(layers[place], place + 1, text, anchors, placer);
+      // On a phone, words would stand beside the wrong arrow. The page lists them right below.
+      const words = layout.isNarrow && !look.isLargePrint ? "" : text;
+      drawCallout(layers[place], place + 1, words, anchors, placer);
     });
     set(this.root, {
       viewBox: `0 0 ${layout.width} ${layout.height}`,
@@ -91,7 +93,7 @@ function shardsOf(nodes) {
  * @param {Layout} layout @param {Placer} placer
  */
 function drawShapes(root, state, picture, shards, layout, placer) {
-  const { nodes, column, radius, y, tops, heights } = layout;
+  const { nodes, column, radius, tops, heights } = layout;
   /** @type {Record<string, Box>} */
   const boxes = {};
   /** @param {string[]} names neighbours @param {number} margin @param {number} top @param {number} height */
@@ -100,12 +102,24 @@ function drawShapes(root, state, picture, shards, layout, placer) {
     return { x, y: top, width: nodes[names[names.length - 1]].x + margin - x, height };
   };
   const margin = Math.min(radius + 16, column / 2 - 3);
+  /** Draw a line on the left of a node. @param {string} name @param {number} top @param {string} kind */
+  const divide = (name, top, kind) => {
+    const x = nodes[name].x - column / 2;
+    shape("path", { d: `M${x},${top}V${tops.regionNames}`, class: kind }, root);
+    placer.lines.push([
+      [
+        { x, y: top },
+        { x, y: tops.regionNames },
+      ],
+      ON_ARROW,
+    ]);
+  };
   shards.forEach((names, shard) => {
-    const box = over(names, margin, y - radius - 10, 2 * radius + 34 + (names.length > 2 ? 24 : 0));
-    shape("rect", { ...box, rx: 12, class: "shard" }, root);
-    const name = { x: centreOf(box).x, y: box.y + box.height - 7, "font-size": 13 };
-    write(shape("text", name, root), `${capital(wordsOf(state).shard)} ${shard}`);
-    placer.marks.push((boxes[`shard:${shard}`] = box));
+    if (shard > 0) divide(names[0], tops.wires + 12, "shard-border");
+    const centre = centreOf(over(names, 0, tops.wires + 8, 18));
+    const name = `${capital(wordsOf(state).shard)} ${shard}`;
+    write(shape("text", { ...centre, dy: "0.36em", "font-size": 14, class: "shard-name" }, root), name);
+    placer.marks.push((boxes[`shard:${shard}`] = centred(centre, textWidth(name, `600 14px ${SANS}`), 18)));
   });
   /** Each side of a partition has its own clients. @type {string[][]} */
   const sides = [];
@@ -121,13 +135,7 @@ function drawShapes(root, state, picture, shards, layout, placer) {
     shape("rect", { ...box, rx: 10, class: "clients-box" }, root);
     write(shape("text", { ...centreOf(box), dy: "0.36em", "font-size": 16 }, root), "Clients");
     placer.marks.push((boxes.clients = box));
-    if (place === 0) continue;
-    const [top, bottom] = [tops.clients, tops.sideNames].map((y) => ({
-      x: nodes[names[0]].x - column / 2,
-      y,
-    }));
-    shape("path", { d: `M${top.x},${top.y}V${bottom.y}`, class: "partition" }, root);
-    placer.lines.push([[top, bottom], ON_ARROW]);
+    if (place > 0) divide(names[0], tops.clients, "partition");
   }
   return boxes;
 }

@@ -69,7 +69,7 @@ export class Walkthrough {
     for (const [id, stage] of Object.entries(WAYS_IN))
       document.getElementById(id)?.addEventListener("click", () => {
         this.#isWatchingFirst = stage === "Play";
-        void this.#open(this.screens.find((each) => each.stage === stage) ?? this.screens[0]);
+        void this.#open(this.#firstIn(stage));
       });
     byId("play-again").addEventListener("click", () => void this.playAgain());
     byId("skip-play").addEventListener("click", () => {
@@ -88,8 +88,7 @@ export class Walkthrough {
   }
 
   /**
-   * Return where the onward button leads, and its words. A sentence's result comes before the next sentence, and a
-   * candidate who doesn't want to predict goes straight to the model answer.
+   * Return where the onward button leads, and its words. A sentence's result comes before the next sentence.
    * @param {LessonState} lesson
    * @returns {{ kind: "result", words: string } | { kind: "screen", screen: Screen, words: string } | null}
    */
@@ -101,21 +100,20 @@ export class Walkthrough {
     const later = this.screens.slice(this.screens.indexOf(screen) + 1);
     if (later.length === 0) return null;
     const isSkipped = ["cluster", "quiz"].includes(screen.kind) && !this.#isDone(screen, lesson);
-    const compare = later.find(({ kind }) => kind === "compare");
-    if (isSkipped && compare) return { kind: "screen", screen: compare, words: "Model answer" };
     return { kind: "screen", screen: later[0], words: isSkipped ? "Skip" : onward(screen, later[0]) };
   }
 
   /** Return the first screen after the stage *Play*, if that stage comes next. */
   #afterPlay() {
     const later = this.#screen ? this.screens.slice(this.screens.indexOf(this.#screen) + 1) : [];
-    return later[0]?.stage === "Play" ? later.find(({ stage }) => stage !== "Play") : undefined;
+    const isNext = this.#screen?.stage !== "Play" && later[0]?.stage === "Play";
+    return isNext ? later.find(({ stage }) => stage !== "Play") : undefined;
   }
 
   /** Go to the next or the previous screen, and return whether there is one. @param {1 | -1} by */
   async move(by) {
     const screen = this.#screen && this.screens[this.screens.indexOf(this.#screen) + by];
-    const isToStart = by < 0 && screen?.kind === "compare" && this.#isWatchingFirst;
+    const isToStart = by < 0 && this.#isWatchingFirst && this.#screen === this.#firstIn("Play");
     if (screen) await this.#open(isToStart ? this.screens[0] : screen);
     return Boolean(screen);
   }
@@ -164,6 +162,11 @@ export class Walkthrough {
   #named(step) {
     const at = new URLSearchParams(location.search).get("at");
     return this.screens.find((screen) => screen.step === step && screen.id === at);
+  }
+
+  /** @param {string} stage */
+  #firstIn(stage) {
+    return this.screens.find((each) => each.stage === stage) ?? this.screens[0];
   }
 
   /** Return the screen that a step's own address leads to. @param {string} step */
@@ -252,7 +255,7 @@ export class Walkthrough {
     const isPlaying = lesson.playing !== null;
     const isReady = screen.kind === "compare" || this.#isDone(screen, lesson);
     go.classList.toggle("primary", screen.kind === "sentence" || (isReady && !isPlaying));
-    byId("skip-play").hidden = screen.kind !== "compare" || this.#afterPlay() === undefined;
+    byId("skip-play").hidden = this.#afterPlay() === undefined;
     const way = this.#wayOn(lesson);
     if (way === null) {
       if (hasPlan()) setText(go, "Back to your plan");
