@@ -4,6 +4,7 @@ about: >-
   A first lecture on leaders and followers. One shop grows from a single machine to two shards, and pays for each step.
   It has five predictions, and assumes only that you've used a database.
 minutes: 50
+terms: [node, log, replication, leader, follower, stale read, asynchronous, synchronous, majority, quorum, heartbeat, failover, shard]
 order:
   - show: join
     minutes: 1.5
@@ -135,7 +136,7 @@ order:
     minutes: 3.5
     notes: |
       Kafka calls a node a broker, and a shard a partition. An offset is a position in a log.
-      The line in each log is the high watermark: readers only see what every in-sync replica has.
+      The high watermark is how far every in-sync replica has got. Readers see no further.
       Skip this if you're late.
 
   - lesson: whole-pattern

@@ -8,7 +8,7 @@ from typing import Any
 from server.api.calls import Call, Reply, data_reply
 from server.api.halls import described, order_refusal
 from server.api.service import Service
-from server.lectures.handout import answer_picture, handout, pictured_sentence
+from server.lectures.handout import answer_picture, handout, pictured_sentence, summary_of, terms_of
 from server.lectures.order import Entry, RunningOrder, read_order
 from server.lectures.slides import Item
 from server.lectures.slides.schema import AnswerPicture
@@ -30,7 +30,9 @@ def sheet(service: Service, lecture: RunningOrder, has_answers: bool) -> Work[di
     """Return the values for `teach/sheet.html`. Raises `CommandRefused`."""
     work = handout(service.decks, lecture.entries, has_answers=has_answers)
     chapters = yield from service.host.in_slices(work)
-    return {"lecture": lecture, "chapters": chapters, "has_answers": has_answers}
+    terms = terms_of(lecture, service.library.glossary)
+    summary = summary_of(chapters) | {"terms": terms} if terms else None
+    return {"lecture": lecture, "chapters": chapters, "summary": summary, "has_answers": has_answers}
 
 
 def answer_sheet(library: Library, language: str | None) -> dict[str, Any]:

@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import NamedTuple, TextIO
 
 from server.cluster.commands import CommandRefused
+from server.lectures.handout import terms_of
 from server.lectures.order import Entry, RunningOrder
 from server.lectures.order_files import load_order
 from server.lectures.slides import Decks, Slide, own
@@ -42,6 +43,8 @@ def check_lecture(library: Library, path: Path, out: TextIO, is_strict: bool) ->
         print(f"✗ {problem}", file=out)
         return 0, 1
     count, findings = 1, list(_check_minutes(order))
+    unknown = (name for name, term in terms_of(order, library.glossary).items() if term is None)
+    findings += [LectureFault(1, f"the glossary has no term “{name}”.") for name in unknown]
     introduced, minutes = set[str](), 0.0
     for entry in order.entries:
         try:

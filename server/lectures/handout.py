@@ -3,18 +3,18 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from itertools import pairwise
 
 from server.cluster.commands import CommandRefused
-from server.lectures.order import Entry
+from server.lectures.order import Entry, RunningOrder
 from server.lectures.presses import left_out
 from server.lectures.slides import Deck, Decks, Item, Slide
 from server.lectures.slides.schema import SlidePicture
 from server.lessons.blocks.reflection import ASK
 from server.lessons.blocks.sentences import Sentence
-from server.lessons.records import Lesson
+from server.lessons.records import Lesson, Term
 from server.work import Work
 
 NOT_PRINTED = ("run", "join", "playground")
@@ -114,6 +114,24 @@ def handout(decks: Decks, entries: Iterable[Entry], *, has_answers: bool) -> Wor
             sections = [Section(entry.title, [Printed(note, True, None)])]
         chapters += [Chapter(entry, sections, _has_heading(entry, sections[0]))] if sections else []
     return chapters
+
+
+def terms_of(order: RunningOrder, glossary: Mapping[str, Term]) -> dict[str, Term | None]:
+    """Return a lecture's terms with their entries, found by any of their names. None if there's no entry."""
+    known = {name.casefold(): term for term in glossary.values() for name in term.also}
+    known |= {name.casefold(): term for name, term in glossary.items()}
+    return {name: known.get(name.casefold()) for name in map(str.strip, order.terms.split(",")) if name}
+
+
+def summary_of(chapters: Iterable[Chapter]) -> dict[str, list[Printed]]:
+    """Return what a short handout keeps: the questions, the whiteboards and the runs in every mode."""
+    parts = [part for chapter in chapters for section in chapter.sections for part in section.parts]
+    pictured = [(part, part.slide["picture"]) for part in parts if part.slide["picture"]]
+    return {
+        "questions": [part for part in parts if part.slide["kind"] == "ask"],
+        "whiteboards": [part for part, picture in pictured if "callouts_shown" in picture],
+        "modes": [part for part, picture in pictured if picture["kind"] == "modes"],
+    }
 
 
 def _has_heading(entry: Entry, first: Section) -> bool:

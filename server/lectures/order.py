@@ -70,6 +70,8 @@ class RunningOrder:
     """How long the room is booked for."""
     entries: tuple[Entry, ...]
     about: str = ""
+    terms: str = ""
+    """Glossary terms, with commas between them. With these, the handout is a summary."""
 
     @property
     def planned_minutes(self) -> float:
@@ -110,6 +112,8 @@ def parse_order(text: str, file: str = CALLED, bytes_max: int = ORDER_BYTES_MAX)
         raise fields.error(None, "this isn't a lecture. A lecture lists what to show under `order`.")
     title = _short_text(fields, "title") or "Untitled lecture"
     about, minutes = fields.text("about", ""), _minutes(fields)
+    is_text = isinstance(fields.take("terms"), str)
+    terms = fields.text("terms", "") if is_text else ", ".join(fields.words("terms"))
     if isinstance(listed := fields.take("order"), list) and len(listed) > ENTRIES_MAX:
         raise fields.error("order", f"this has {len(listed):,} items, and the limit is {ENTRIES_MAX}.")
     items = fields.items("order")
@@ -120,7 +124,7 @@ def parse_order(text: str, file: str = CALLED, bytes_max: int = ORDER_BYTES_MAX)
             raise Place(file, line).error("say what kind of item this is, as in `- lesson: lag`.")
         entries.append(_entry(item))
     check_page_count(fields, (entry.item for entry in entries))
-    return RunningOrder(title, minutes, tuple(entries), about)
+    return RunningOrder(title, minutes, tuple(entries), about, terms)
 
 
 def _entry(fields: Fields) -> Entry:
@@ -209,7 +213,10 @@ def _plain(number: float) -> float:
 def fields_of(order: RunningOrder) -> dict[str, Any]:
     """Return the fields of a running order's file. As JSON, they're a valid file too."""
     head = {"version": VERSION, "title": order.title, "about": order.about, "minutes": order.minutes}
-    return {**_given(head), "order": [entry_fields(entry) for entry in order.entries]}
+    return {
+        **_given(head | {"terms": order.terms}),
+        "order": [entry_fields(entry) for entry in order.entries],
+    }
 
 
 def entry_fields(entry: Entry) -> dict[str, Any]:

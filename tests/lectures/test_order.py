@@ -123,6 +123,18 @@ def test_only_the_key_has_answers_and_no_handout_has_code_or_notes(tmp_path: Pat
     assert browser.post("/teach/new/print", data={"order": "order: []"}).status_code == 400
 
 
+def test_terms_make_a_short_handout_with_the_questions_first(tmp_path: Path) -> None:
+    (tmp_path / "glossary.yaml").write_text("leader: {says: It takes the writes., also: [primary]}")
+    browser, text = browser_of(library(tmp_path)), f"terms: [Primary, <b>own]\n{MINE}"
+    blank, key = (
+        words(browser.post("/teach/new/print", data={"order": text, **more}).text)
+        for more in ({}, {"answers": ""})
+    )
+    assert re.search("1. How many followers have it at once.* Primary It takes the writes. <b>own", blank)
+    assert ("None yet ✓" in key, "✓" in blank, "Goodbye" in blank) == (True, False, False)
+    assert parse_order(write_order(parse_order(text))).terms == "Primary, <b>own"
+
+
 def test_the_check_warns_an_author_about_minutes_and_options(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -190,7 +190,8 @@ function rowOf(entry) {
 
 /** Show the whole draft. */
 function show() {
-  for (const name of ["title", "minutes", "about"]) bind(find(form, `[name=${name}]`), draft.head, name);
+  for (const name of ["title", "minutes", "about", "terms"])
+    bind(find(form, `[name=${name}]`), draft.head, name);
   setText(byId("add-says"), "");
   list.replaceChildren(...draft.entries.map(rowOf));
   update();

@@ -36,8 +36,9 @@ export class Figure {
     const { root, picture, isWhole } = this;
     const shown = run ?? this.still;
     if (!picture.box.isConnected) root.append(picture.box);
-    const width = isWhole ? Math.min(WIDE_PX, (ZOOM * root.clientWidth) / SCALE_MIN) || WIDE_PX : WIDE_PX;
-    const height = await heightFor(shown, isWhole ? width : undefined);
+    const widePx = Number(getComputedStyle(root).getPropertyValue("--drawn-width")) || WIDE_PX;
+    const width = isWhole ? Math.min(widePx, (ZOOM * root.clientWidth) / SCALE_MIN) || widePx : widePx;
+    const height = await heightFor(shown, isWhole || width < WIDE_PX ? width : undefined);
     // It doesn't shrink at the end of a run, which would move the text that's being read.
     [this.#width, this.#height] = [width, Math.max(height, width === this.#width ? this.#height : 0)];
     root.style.setProperty("--width", String(width));
