@@ -5,7 +5,7 @@ about: >-
 figure:
   source: DDIA, chapter 6 (1st edition) or 7 (2nd)
   also: Kafka shards sharding brokers keys
-  offers: { shards: [1, 3] }
+  offers: { shards: [2, 3, 6] }  # With only one partition, B would be a follower.
 system: kafka
 settings: { shards: 3, clients: 1, jitter: 0 }
 script:

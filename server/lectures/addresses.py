@@ -11,6 +11,7 @@ from server.lessons.documents import FOLDERS
 from server.lessons.library import Library
 from server.lessons.lookup import find_practice
 from server.lessons.practice.kinds import PRACTICE_KINDS
+from server.playground.recipes import VARIANTS
 
 OF_THE_PAGE = ("present", "notes", "name", "step", "language", "theme", "picture", "")
 """The fields of an address that aren't part of a run's link."""
@@ -55,6 +56,10 @@ def presented(
                 (step,) if is_one_step and step else (),
                 language=language if language in library.languages() else None,
             )
+        case ["play"] if variant := VARIANTS.get(fields.get("scenario", "")):
+            item = Item("try", variant.recipe, text=variant.system)
+            slides = {str(number + 1): f"run/{number or 'start'}" for number in range(len(variant.steps))}
+            step = slides.get(fields.get("step", ""))
         case ["play"] if "scenario" in fields:
             item = Item("scenario", fields["scenario"])
         case ["play"]:

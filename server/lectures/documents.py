@@ -97,7 +97,7 @@ def for_console(hall: Hall, wall: float) -> schema.ConsoleDocument:
         "hands": asked is not None,
         "leave": can_leave(hall),
     }
-    return {
+    document: schema.ConsoleDocument = {
         **_common(hall, hall.slide),
         "vote": None if hall.vote is None else _console_vote(hall.vote),
         "next": None if press is None else press.says,
@@ -130,6 +130,29 @@ def for_console(hall: Hall, wall: float) -> schema.ConsoleDocument:
         "runs": hall.runs,
         "csv": f"hall/{hall.code}/votes.csv",
     }
+    if "question_within" in hall.slide["speaker"] and not hall.position.is_ended:
+        document["covered"] = _covered(document, is_moving=press is not None and press.does == "move")
+    return document
+
+
+def _covered(document: schema.ConsoleDocument, *, is_moving: bool) -> schema.ConsoleCover:
+    """Return a console without whatever could answer a question.
+
+    No machine can tell what a person's words give away, so it leaves out all that the hall hasn't seen."""
+    slide, item, order = document["slide"], document["item"], list(document["order"])
+    speaker, says = slide["speaker"], document["next"]
+    order[item] = order[item] | {"notes": ""}
+    if speaker["question_within"] == "item":
+        return {"slide": slide, "next": says, "upcoming": document["upcoming"], "order": order}
+    for place, entry in enumerate(order[item:], item):
+        steps = [step | {"title": f"Step {number}"} for number, step in enumerate(entry["steps"], 1)]
+        order[place] = entry | {"title": f"Item {place + 1}", "notes": "", "steps": steps}
+    # Without votes, the choice that's tried next is the right one.
+    if is_moving and (speaker["next"] is None or "/try/" in speaker["next"]["to"]):
+        says = "Go on"
+    crumb = "" if slide["question"] else slide["crumb"]
+    bare = slide | {"crumb": crumb, "speaker": speaker | {"notes": []}}
+    return {"slide": bare, "next": says, "upcoming": None, "order": order}
 
 
 def _common(hall: Hall, slide: Slide) -> schema.SpeakerDocument:

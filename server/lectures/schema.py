@@ -166,6 +166,15 @@ class ConsoleResult(TypedDict):
     link: str | None
 
 
+class ConsoleCover(TypedDict):
+    """What a console shows in place of these fields, if the class can see it and a question is unanswered."""
+
+    slide: Slide
+    next: str | None
+    upcoming: Slide | None
+    order: list[ConsoleEntry]
+
+
 class ConsoleDocument(SpeakerDocument):
     """The console's document."""
 
@@ -181,6 +190,7 @@ class ConsoleDocument(SpeakerDocument):
     results: list[ConsoleResult]
     runs: list[ShownRun]
     csv: str
+    covered: NotRequired[ConsoleCover]
 
 
 class PhoneVote(TypedDict):

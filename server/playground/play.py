@@ -211,7 +211,8 @@ class RecipeRun(PlaygroundRun):
     def _offer(self, verb: str) -> OfferState | None:
         """Return the label and the commands of a press."""
         state, aim, leader = self.state, self._aim() or {}, self.account.leader()
-        client, node = aim.get("client", "1"), aim.get("node")
+        has_reader = verb == "read" and "2" in self._first_names()  # Such as Kafka's consumer.
+        client, node = aim.get("client", "2" if has_reader else "1"), aim.get("node")
         keys = [shard["example_key"] for shard in state["shards"]] or ["x"]
         key, value = keys[self._number % len(keys)], self.simulation.operation_count + 1
         dead = next((name for name in state["nodes"] if self.account.state(name) == "dead"), None)

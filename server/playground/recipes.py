@@ -144,14 +144,15 @@ def _load(path: Path) -> Recipe:
 RECIPES = [_load(path) for path in sorted(Path(__file__).with_suffix("").glob("*.toml"))]
 VARIANTS = {variant.name: variant for recipe in RECIPES for variant in recipe.variants.values()}
 TRADE_OFF = next(recipe for recipe in RECIPES if recipe.id == "sync-or-async")
-TRAFFIC_RECIPES = {
+PAGE_RECIPES = {
     recipe.id: {
         "title": recipe.title, "keeps_cluster": recipe.keeps_cluster,
-        "setups": {system: variant.setup for system, variant in recipe.variants.items()},
+        "place": place, "systems": list(recipe.variants),
+        "setups": {name: each.setup for name, each in recipe.variants.items() if recipe.traffic},
     }
-    for recipe in RECIPES if recipe.traffic
+    for place, recipe in enumerate(RECIPES)
 }  # fmt: skip
-"""The recipes with traffic, as a page gets them."""
+"""The recipes as a page gets them. It only needs the setups of those with traffic."""
 _TRAFFIC_LINES = [line.split() for each in VARIANTS.values() if not each.steps for line in each.setup]
 RESTORED = tuple(dict.fromkeys(words[1] for words in _TRAFFIC_LINES if words[0] == "set"))[::-1]
 """The settings that they change. The capacity is restored last."""

@@ -162,7 +162,7 @@ def start_playing(app: flask.Flask) -> None:
 def _add_data(app: flask.Flask, catalogue: Catalogue) -> None:
     app.jinja_env.globals.update(
         recipes=recipes.RECIPES,
-        traffic_recipes=recipes.TRAFFIC_RECIPES,
+        page_recipes=recipes.PAGE_RECIPES,
         by_system=worded_by_system,
         card_lessons=catalogue.card_titles,
     )

@@ -203,9 +203,10 @@ def test_a_mirrored_console_hides_the_vote(server: Server, device: Devices) -> N
     console.page.keyboard.down("c")
     expect(console.counts).to_have_text(["0", "1", "0", "0"])
     expect(right).to_have_text(["", "", "right", ""])
+    expect(console.page.locator("#notes h2")).to_contain_text(["Result"])
     console.page.keyboard.up("c")
     expect(right).to_have_text([""] * 4)
-    expect(console.page.locator("#notes")).not_to_contain_text("still on their way")
+    expect(console.page.locator("#notes h2")).to_have_text(["Hidden"])
     move = """(value) => {
       Object.defineProperties(screen, { isExtended: { value: true }, availLeft: { value, configurable: true } });
       screen.dispatchEvent(new Event("change"));

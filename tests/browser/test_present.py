@@ -90,6 +90,37 @@ def test_a_clicker_gets_past_a_live_run_that_never_rests(page: Page) -> None:
     expect(projector.wall).to_have_attribute("data-kind", "end", timeout=LONG_MS)
 
 
+def test_a_clicker_takes_a_live_guides_steps_and_takes_them_back(page: Page) -> None:
+    page.goto("/play?present")
+    for label in ("Try this…", "Lose a write"):
+        page.get_by_role("button", name=label).click(timeout=LONG_MS)
+    step, caption = (
+        page.locator(".picture-verbs [data-kind=move]"),
+        page.locator(".wall-live .picture-caption"),
+    )
+    for key, label in (
+        ("PageDown", "Write x=2"),
+        ("PageDown", "Kill leader"),
+        ("PageUp", None),
+        ("PageDown", "Kill leader"),
+    ):
+        expect(step).to_have_text([label] if label else [], timeout=LONG_MS)
+        page.keyboard.press(key)
+    expect(caption).to_contain_text("took over without it", timeout=LONG_MS)
+
+
+def test_present_keeps_a_guide_and_its_step(page: Page) -> None:
+    page.goto("/play#spread-a-topic")
+    page.get_by_role("button", name="Write ann=1").click(timeout=LONG_MS)
+    expect(page.locator("#recipe-count")).to_contain_text("Step 2", timeout=LONG_MS)
+    page.get_by_role("button", name="Present").click()
+    expect(page.locator(".wall-text")).to_contain_text("Another key", timeout=LONG_MS)
+    page.keyboard.press("PageUp")
+    expect(page.locator(".wall-text")).to_contain_text("three partitions")
+    page.keyboard.press("Escape")
+    expect(page.locator("#recipe-count")).to_contain_text("Step", timeout=LONG_MS)
+
+
 def test_each_address_shows_its_own_run(page: Page) -> None:
     other = page.context.new_page()
     for tab, nodes in ((page, 2), (page, 5), (page, 2), (other, 5)):

@@ -207,8 +207,8 @@ def test_a_what_if_needs_no_console(page: Page) -> None:
 def test_a_what_if_with_the_mouse_leaves_no_focus_ring(page: Page) -> None:
     projector = Projector(page, QUESTION)
     page.keyboard.press("w")
-    page.get_by_role("button", name="Read x").click()
-    expect(page.get_by_role("button", name="From A")).to_be_focused()
+    page.get_by_role("button", name="Mode: async").click()
+    expect(page.get_by_role("button", name="async", exact=True)).to_be_focused()
     page.keyboard.press("w")
     expect(page.locator(".wall-live")).to_be_hidden()
     projector.press()

@@ -20,7 +20,7 @@ from server.rooms.catalogue import ours
 from server.work import finish
 from tests.support import tiers
 from tests.support.halls import ORDER, Lecture
-from tests.support.slides import end_of, recording_of
+from tests.support.slides import end_of, recording_of, walked
 
 RELEASED = Path(__file__).parents[1] / "released"
 FIRST_VARIANTS = [next(iter(each.variants.values())).name for each in RECIPES]
@@ -35,13 +35,6 @@ def decks() -> Decks:
 def pressed(lesson: str, step: str) -> tuple[Deck, list[Slide]]:
     deck = finish(decks().deck(Item("lesson", lesson, (step,))))
     return deck, walked(deck)
-
-
-def walked(deck: Deck) -> list[Slide]:
-    slides = [finish(stepped_slide(deck, deck.first))]
-    while press := slides[-1]["speaker"]["next"]:
-        slides.append(finish(stepped_slide(deck, deck.find(press["to"]))))
-    return slides
 
 
 def state_of(slide: Slide) -> dict:

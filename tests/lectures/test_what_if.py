@@ -201,7 +201,7 @@ def test_a_read_after_the_ok_waits_for_the_slower_ok() -> None:
         ("election", "failover manual", "leader == none"),
         ("quorum-overlap", "read-quorum 1", "last_read.value == 1"),
         ("read-replicas", "capacity 40/s", "refused == 0"),
-        ("partitioned-topic", "shards 1", "node(C).leads == 0"),
+        ("partitioned-topic", "shards 6", "node(A).leads + node(C).leads == 6"),
         ("read-repair", "read-quorum 3", "last_read.latency > 500ms"),
         ("raft-7", "truncate-on-rejoin off", "log(D).kept == 12"),
         ("raft-8", "truncate-on-rejoin off", "log(B).kept == 2"),
@@ -220,6 +220,14 @@ def test_a_figure_offers_a_setting_that_changes_its_outcome(figure: str, change:
             press(run)
     assert [run.evaluate(outcome) for run in runs] == [False, True]
     assert [run.script_frame["about"] for run in runs] == ["", f"What if {name} is {value}?"]
+
+
+def test_the_topics_what_if_kills_a_leader_under_each_setting() -> None:
+    item = Item("scenario", "standard-partitioned-topic")
+    deck = finish(decks().deck(item))
+    for count in finish(deck.slide(deck.first))["speaker"]["endings"][0]["offers"]["shards"]:
+        run = ask(in_a_room(item, "run/answer/bet"), f"set shards {count}")
+        assert (buttons(run), run.evaluate("node(B).leads > 0")) == (["Kill B"], True)
 
 
 def test_the_story_isnt_over_until_its_last_move_has_played_out() -> None:

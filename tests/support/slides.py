@@ -7,6 +7,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from server.lectures.slides import Deck, Decks, Slide, following
+from server.lectures.slides.stepping import stepped_slide
 from server.work import finish
 
 
@@ -44,3 +45,11 @@ def end_of(recording: dict[str, Any]) -> dict[str, Any]:
             case _:
                 del holder[path[-1]][slice(rest[0], None) if kind == "<" else slice(rest[0])]
     return state
+
+
+def walked(deck: Deck) -> list[Slide]:
+    """Return the slides that *Next* visits on the projector."""
+    slides = [finish(stepped_slide(deck, deck.first))]
+    while press := slides[-1]["speaker"]["next"]:
+        slides.append(finish(stepped_slide(deck, deck.find(press["to"]))))
+    return slides

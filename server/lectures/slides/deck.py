@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from itertools import groupby
-from typing import Any, NamedTuple, cast
+from typing import Any, Literal, NamedTuple, cast
 
 from server.cluster.commands import CommandRefused
 from server.language import parse_saved
@@ -261,7 +261,22 @@ class Deck:
             "sides": sides,
             "endings": (yield from self._endings(shot.whole or shot)) if shot else [],
         }
+        if within := self._question_within(draft):
+            speaker["question_within"] = within
         return cast(Slide, {**fields, "ahead": self._ready_ahead(draft), "speaker": speaker})
+
+    def _question_within(self, draft: Draft) -> Literal["step", "item", None]:
+        """Return how near the next question is that the hall has no answer to. One that's open counts too."""
+        if draft.kind == "ask":
+            return "step"
+        later = self._next[draft.id]
+        while later is not None:
+            if later.kind == "ask" or later.paper == "lines":
+                return "step" if later.step == draft.step else "item"
+            if later.kind == "result" and "question" in later.fields:
+                return "step"
+            later = self._next[later.id]
+        return None
 
     def _picture(self, shot: Shot, clip: Clip) -> dict[str, Any]:
         span = clip.spans[shot.span]

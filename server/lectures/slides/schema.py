@@ -238,6 +238,8 @@ class SlideSpeaker(TypedDict):
     """The titles of the runs that the picture has side by side; empty if it has only one."""
     endings: list[SlidePicture]
     """The end of each of the picture's runs, with which a "what if" is compared."""
+    question_within: NotRequired[Literal["step", "item"]]
+    """Present while its step, or a later one of its item, has a question that hasn't been answered."""
 
 
 class Slide(TypedDict):

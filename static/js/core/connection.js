@@ -85,6 +85,8 @@ const whole = (us) => Math.floor(us);
 
 /** Names the latest click or key press. It starts anywhere, so that two tabs don't share a name. */
 let press = Math.floor(Math.random() * 2 ** 48);
+/** Count a press that the page's listeners don't hear, such as a clicker's. */
+export const beginPress = () => void press++;
 
 /**
  * Open a socket that reconnects by itself. Rejects if the socket library can't be loaded.

@@ -2,11 +2,11 @@
 import { CALM } from "./store.js";
 import { skinOf } from "./vocabulary.js";
 
-/** @typedef {{ title: string, keeps_cluster: boolean, setups: Record<string, string[]> }} TrafficRecipe */
+/** @typedef {{ title: string, place: number, systems: string[], keeps_cluster: boolean, setups: Record<string, string[]> }} Recipe */
 
-/** The recipes that send traffic, by id. @type {Record<string, TrafficRecipe>} */
-export const TRAFFIC_RECIPES = JSON.parse(
-  globalThis.document?.getElementById("traffic-recipes")?.dataset.recipes ?? "{}",
+/** The items of *Try this*, by id. @type {Record<string, Recipe>} */
+export const RECIPES = JSON.parse(
+  globalThis.document?.getElementById("page-recipes")?.dataset.recipes ?? "{}",
 );
 
 /**
@@ -16,7 +16,7 @@ export const TRAFFIC_RECIPES = JSON.parse(
  * @param {string} id
  */
 export function setupInPlace({ whole, start }, id) {
-  if (!whole || start.scenario !== CALM || !TRAFFIC_RECIPES[id]?.keeps_cluster) return null;
+  if (!whole || start.scenario !== CALM || !RECIPES[id]?.keeps_cluster) return null;
   const { nodes, clients, links, leaders, settings, next_node, regions, run } = whole;
   const isFit =
     Object.values(nodes).filter(({ state }) => state === "up").length === 3 &&
@@ -29,5 +29,5 @@ export function setupInPlace({ whole, start }, id) {
     !skinOf(whole)?.fetches &&
     (settings.program ?? "none") === "none" &&
     !regions;
-  return isFit ? (TRAFFIC_RECIPES[id].setups[run.system] ?? null) : null;
+  return isFit ? (RECIPES[id].setups[run.system] ?? null) : null;
 }

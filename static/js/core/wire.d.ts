@@ -2716,6 +2716,8 @@ interface SlideSpeaker {
   sides: string[];
   /** The end of each of the picture's runs, with which a "what if" is compared. */
   endings: SlidePicture[];
+  /** Present while its step, or a later one of its item, has a question that hasn't been answered. */
+  question_within?: "step" | "item";
 }
 
 /** The wall after one press. A `run` slide moves on by itself when its picture has played. */
@@ -2928,6 +2930,14 @@ interface ConsoleResult {
   link: string | null;
 }
 
+/** What a console shows in place of these fields, if the class can see it and a question is unanswered. */
+interface ConsoleCover {
+  slide: Slide;
+  next: string | null;
+  upcoming: Slide | null;
+  order: ConsoleEntry[];
+}
+
 /** The console's document. */
 interface ConsoleDocument {
   number: number;
@@ -2962,6 +2972,7 @@ interface ConsoleDocument {
   results: ConsoleResult[];
   runs: ShownRun[];
   csv: string;
+  covered?: ConsoleCover;
 }
 
 /** A vote on a phone. The counts come with the split, and the rest with the result. */

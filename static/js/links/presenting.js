@@ -7,6 +7,10 @@ import { whenReady } from "./opening.js";
 export async function present(page) {
   await whenReady(page);
   await page.connection.playback("pause"); // The room waits for the speaker to come back.
+  const { whole, start } = page.store;
+  // A link has no guide, so an item of *Try this* goes on as slides.
+  if (whole?.recipe && !whole.recipe.is_missed)
+    return location.assign(`?present&scenario=${start.scenario}&step=${whole.recipe.step}`);
   const answer = await page.connection.share(page.store.shownUs);
   const look = lookFields(page);
   const { item } = answer;

@@ -29,7 +29,7 @@ async function liveLink({ live, isInLecture }) {
 function slideLink({ link }, presented, atUs) {
   const query = new URLSearchParams(link?.split("?")[1] ?? presented);
   if (!hasLink(query) && !query.has("scenario")) return null;
-  for (const field of ["present", "picture", "name"]) query.delete(field);
+  for (const field of ["present", "picture", "name", "step"]) query.delete(field);
   query.set("look", String(Math.min(atUs / 1000, Number(query.get("end")) || Infinity)));
   return String(query);
 }

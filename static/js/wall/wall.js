@@ -99,7 +99,8 @@ export class Wall {
     const [{ shown }, { live }] = [this.#position, this];
     if (!live || shown?.blank || shown?.join || (action !== "next" && action !== "back"))
       return this.presses.press(action, fields);
-    const move = () => {
+    const move = async () => {
+      if (await live.stepGuide(action, this.isInLecture)) return true;
       if (!shown?.live?.what_if) return live.moments[action](this.isInLecture);
       // The slide's own outcome would answer an open question.
       return live.stepWhatIf(action, shown.slide.kind === "ask" ? null : shown.live.ending);

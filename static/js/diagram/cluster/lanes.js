@@ -102,7 +102,9 @@ function tallyOnLane(state, { isStacked, lanes, look }, node) {
   // Once an election is won, only the votes that won it are worth a mark. A plain picture soon drops those too.
   const { commit_index, log, term } = replicaOf(state, node);
   const isSettled = log.some((entry) => entry.term === term && entry.index <= commit_index);
-  if (isSettled && (look.isCloseUp || hiddenBy(look).includes("bookkeeping"))) return null;
+  // Traffic never replaces the votes with a write's copies, so they would stay for good.
+  const hasTraffic = Object.values(state.clients).some(({ load }) => load.write !== null);
+  if (isSettled && (hasTraffic || look.isCloseUp || hiddenBy(look).includes("bookkeeping"))) return null;
   return tally.isMet ? only("counted") : tally;
 }
 

@@ -2,11 +2,13 @@
 import { connect } from "../../core/connection.js";
 import { byId, make, makeButton, setText } from "../../core/dom.js";
 import { Store } from "../../core/store.js";
+import { Requests } from "../../panels/controls/requests.js";
 import { needsTime, verbsOf } from "../../wall/pictures/verbs.js";
 import { redraw } from "./redraw.js";
 
 export class LiveControls {
   #store = new Store();
+  #requests = new Requests(this.#store, true);
   /** @type {Connection | null} */
   #connection = null;
   /** @type {SlidePicture["offers"]} */
@@ -53,7 +55,7 @@ export class LiveControls {
   }
 
   #draw() {
-    const verbs = verbsOf(this.#store, this.#offered);
+    const verbs = verbsOf(this.#requests, this.#offered);
     redraw(byId("live-verbs"), verbs, () => verbs.map((verb, place) => this.#control(verb, `verb-${place}`)));
     const names = Object.entries(this.#store.whole?.run.names ?? {});
     const numbers = names.map(([id, name]) => `${name} is client ${id}`).join(", ");

@@ -9,9 +9,6 @@ import { redraw } from "./redraw.js";
 /** How far a vote has come, by phase. @type {Record<string, number>} */
 const PHASES = { open: 0, split: 1, run: 2, told: 2 };
 
-/** The notes in which the server states the answer. */
-const ANSWER_NOTES = ["Result", "Why not", "About"];
-
 /** Set a button's words, after its key. @param {string} id @param {string} text */
 export const label = (id, text) => setText(byId(id).querySelector("span"), text);
 
@@ -19,8 +16,8 @@ export const label = (id, text) => setText(byId(id).querySelector("span"), text)
 export const movesByMoments = ({ items, slide, live, blank, join }) =>
   !blank && !join && (live?.what_if || (items === 1 && slide.kind === "playground"));
 
-/** @param {ConsoleDocument} doc @param {boolean} isCovered */
-export function drawNow(doc, isCovered) {
+/** @param {ConsoleDocument} doc @param {boolean} hidesNotes */
+export function drawNow(doc, hidesNotes) {
   const { slide, live, item, items, order } = doc;
   const title = doc.ended
     ? "The lecture has ended"
@@ -56,13 +53,11 @@ export function drawNow(doc, isCovered) {
   byId("what-if").toggleAttribute("disabled", !live?.what_if && !doc.can.includes("leave"));
   const invitation = doc.reach.problem ?? `${counted(doc.here, "phone")} at ${doc.address}, code ${doc.code}`;
   setText(byId("joined"), doc.join || slide.kind === "join" ? invitation : "");
-  drawNotes(doc, isCovered);
+  drawNotes(doc, hidesNotes);
 }
 
-/** @param {ConsoleDocument} doc @param {boolean} isCovered */
-function drawNotes({ slide, live, order, item }, isCovered) {
-  // A figure's key moments lead up to its question.
-  const hidesAnswer = isCovered && (slide.question || slide.picture?.is_moment) && slide.answer === null;
+/** @param {ConsoleDocument} doc @param {boolean} hidesNotes */
+function drawNotes({ slide, live, order, item }, hidesNotes) {
   const sides = (slide.speaker?.sides ?? []).map((title, place) => `${place + 1} for ${title}`);
   const whatIf = [
     "The projector shows a live copy of the run. A filled button does what the slide does. Change something, ask for a prediction, then try it. Your slide and its votes stay as they were.",
@@ -72,13 +67,15 @@ function drawNotes({ slide, live, order, item }, isCovered) {
   /** @type {SlideNote[]} */
   const notes = [
     ...(live?.what_if ? [{ label: "What if", lines: whatIf }] : []),
-    ...(slide.speaker?.notes ?? []).filter(({ label }) => !(hidesAnswer && ANSWER_NOTES.includes(label))),
+    ...(slide.speaker?.notes ?? []),
     ...(own ? [{ label: "For this part", lines: own.trim().split(/\s*\n\s*/) }] : []),
+    ...(hidesNotes
+      ? [{ label: "Hidden", lines: ["Your notes could give an answer away. Hold C to read them."] }]
+      : []),
   ];
-  const empty = slide.speaker?.notes.length ? "Hold C to see how it ends." : "This slide has no notes.";
-  const isNew = redraw(byId("notes"), [notes, empty], () =>
+  const isNew = redraw(byId("notes"), notes, () =>
     notes.length === 0
-      ? [make("p", empty)]
+      ? [make("p", "This slide has no notes.")]
       : notes.flatMap(({ label, lines }) => [
           make("h2", label),
           ...lines.map((line) => make("p", ...words(line))),
@@ -107,8 +104,8 @@ export class Previews {
   #box = /** @type {HTMLElement} */ (document.querySelector(".desk-previews"));
   #playedMs = 0;
 
-  /** @param {ConsoleDocument} doc @param {boolean} isCovered */
-  draw({ slide, upcoming, live, phase, played_ms: playedMs }, isCovered) {
+  /** @param {ConsoleDocument} doc */
+  draw({ slide, upcoming, live, phase, played_ms: playedMs }) {
     this.#playedMs = playedMs;
     // A PDF's page has no vote, so its copies take that room, and long notes can't push them out.
     const home = slide.pdf && !live ? byId("next").parentElement : byId("notes").parentElement;
@@ -116,10 +113,7 @@ export class Previews {
       home?.append(this.#box);
       fitNotes();
     }
-    // The slide after a question gives its answer away.
-    const isAnswerNext = slide.answer === null && upcoming?.question && upcoming.kind !== "ask";
-    const isSecret = isCovered && (slide.kind === "ask" || phase === "run" || isAnswerNext);
-    const slides = [live ? null : slide, isSecret ? null : upcoming];
+    const slides = [live ? null : slide, upcoming];
     for (const [place, preview] of this.#views.entries()) {
       const shown =
         slides[place]?.kind === "join" || slides[place]?.kind === "playground" ? null : slides[place];

@@ -107,14 +107,20 @@ function drawBanner() {
   setText(byId("banner"), news);
 }
 
+/** @param {ConsoleDocument} doc */
+const noteCount = ({ slide, order, item }) =>
+  (slide.speaker?.notes.length ?? 0) + Number(order[item].notes !== "");
+
 function draw() {
   drawBanner();
   if (doc === null) return;
   byId("main").hidden = false;
   byId("open-wall").setAttribute("href", address(`hall/${document.body.dataset.hall}`));
-  drawNow(doc, privacy.isCovered);
+  const shown = privacy.isCovered ? { ...doc, ...doc.covered } : doc;
+  byId("cover").hidden = privacy.isOnOwnScreen() || !doc.covered;
+  drawNow(shown, noteCount(shown) < noteCount(doc));
   drawVote(doc, privacy, act);
-  drawOrder(doc, act);
+  drawOrder(shown, act);
   drawResults(doc, privacy.isCovered);
-  previews.draw(doc, privacy.isCovered);
+  previews.draw(shown);
 }

@@ -57,7 +57,6 @@ export function drawVote({ slide, vote, phase, live, ended, here, can }, privacy
   }
   const advice = isCovered || slide.kind !== "ask" ? "" : (vote?.advice ?? "");
   setText(byId("advice"), advice || (takesHands ? HANDS_ADVICE : ""));
-  byId("cover").hidden = privacy.isOnOwnScreen() || isTold;
   for (const action of ["again", "hands", "skip"]) byId(action).hidden = !can.some((each) => each === action);
   label("hands", vote?.hands ? NO_HANDS : "Add hands");
 }

@@ -1,14 +1,13 @@
 /** The card beside the diagram: what to try, the step that's next, and then what happened. */
 import { byId, setText } from "../../core/dom.js";
 import { kept } from "../../core/kept.js";
-import { setupInPlace } from "../../core/recipes.js";
 import { programOf } from "../../core/state.js";
 import { isGuided } from "../../core/traffic.js";
 import { whenReady } from "../../links/opening.js";
 import { editLogs } from "../controls/logs-dialog.js";
 import { chooseScenario, Progress } from "../controls/scenarios.js";
 import { GivenCard } from "./given-logs.js";
-import { take } from "./offers.js";
+import { startRecipe } from "./offers.js";
 import { LoadCard } from "./overload.js";
 import { PreviewCard } from "./preview.js";
 import { Result } from "./result.js";
@@ -79,13 +78,8 @@ export class Card {
   }
 
   /** Set up a recipe. */
-  async #start(recipe = "") {
-    const { page } = this;
-    const systems = systemsOf(this.#items.find(({ dataset }) => dataset.recipe === recipe));
-    const system = systems.includes(this.#system) ? this.#system : systems[0];
-    const commands = setupInPlace(page.store, recipe);
-    if (commands) await take(page, { settings: null, commands });
-    else await page.restart({ scenario: `try-${recipe}-${system}` });
+  #start(recipe = "") {
+    return startRecipe(this.page, recipe);
   }
 
   /** @param {HTMLElement[]} items @param {HTMLElement} button */

@@ -1,10 +1,36 @@
 /** Buttons for what the server suggests about heavy traffic: a remedy, one more shard, other keys. */
 import { block, makeButton, setText } from "../../core/dom.js";
+import { RECIPES, setupInPlace } from "../../core/recipes.js";
+import { programOf } from "../../core/state.js";
+import { isMeasuring } from "../../core/traffic.js";
+
+/** @typedef {Pick<Page, "store" | "say" | "restart" | "send" | "play">} Taker */
+
+/** Holds the main button's place, and so the focus, until there's a next step. @type {OfferState} */
+export const MEASURING = { label: "Measuring…", commands: [], settings: null, refusal: "" };
+/** Ends a story. @type {OfferState} */
+export const EVERY_MODE = { ...MEASURING, label: "Play every mode" };
+
+/** Return the main button under traffic. @param {DemandState | null | undefined} demand @returns {OfferState | null} */
+export function nextOffer(demand) {
+  if (demand?.guide?.is_last) return EVERY_MODE;
+  return demand?.guide?.action ?? (isMeasuring(demand) ? MEASURING : null);
+}
+
+/** Set up an item of *Try this*, in the present system if it works there. @param {Taker} page @param {string} id */
+export async function startRecipe(page, id) {
+  const { whole } = page.store;
+  const [systems, present] = [RECIPES[id].systems, programOf(whole) || whole?.run.system];
+  const commands = setupInPlace(page.store, id);
+  if (commands) await take(page, { settings: null, commands });
+  else
+    await page.restart({ scenario: `try-${id}-${systems.find((each) => each === present) ?? systems[0]}` });
+}
 
 /** True while an offer is being carried out: a second press would repeat it. */
 let isTaking = false;
 
-/** Carry out an offer, and let time pass, so that its effect shows. @param {Page} page @param {Pick<OfferState, "settings" | "commands">} offer */
+/** Carry out an offer, and let time pass, so that its effect shows. @param {Taker} page @param {Pick<OfferState, "settings" | "commands">} offer */
 export async function take(page, { settings, commands }) {
   if (isTaking) return page.say("Still working on your last request.");
   isTaking = true;

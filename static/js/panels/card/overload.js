@@ -3,14 +3,10 @@ import { address } from "../../core/connection.js";
 import { announce } from "../../core/announcer.js";
 import { byId, make, makeButton, setText } from "../../core/dom.js";
 import { countedAs } from "../../core/vocabulary.js";
-import { isMeasuring, perSecond, stopCommands } from "../../core/traffic.js";
-import { makeOfferButton, take } from "./offers.js";
+import { perSecond, stopCommands } from "../../core/traffic.js";
+import { EVERY_MODE, makeOfferButton, MEASURING, nextOffer, take } from "./offers.js";
 
 const ROWS_MAX = 5;
-/** Holds the main button's place, and so the focus, until there's a next step. @type {OfferState} */
-const MEASURING = { label: "Measuring…", commands: [], settings: null, refusal: "" };
-/** Ends a story, by pressing the button of that name below the chart. */
-const EVERY_MODE = { ...MEASURING, label: "Play every mode" };
 
 export class LoadCard {
   /** The setups that have been measured, oldest first, by their description. @type {Map<string, ReturnType<typeof makeRow>>} */
@@ -114,16 +110,16 @@ export class LoadCard {
    * @param {boolean} hasShards
    */
   #drawOffers(demand, hasShards) {
-    const { guide, cause, served, offers = [] } = demand ?? {};
+    const { cause, served, offers = [] } = demand ?? {};
     const [addShard = null, keys = null] = offers;
     const wait = this.page.isPlaying
       ? "Still measuring. Try again in a moment."
       : "Press Play to measure this first.";
     // A hot key only shows something where there are shards to defeat.
     const isFine = hasShards && served !== null && !cause;
-    const next = guide?.action ?? (isMeasuring(demand) ? MEASURING : isFine ? keys : null);
+    const next = nextOffer(demand) ?? (isFine ? keys : null);
     const other = isFine ? offers.find(({ label, refusal }) => label !== next?.label && !refusal) : null;
-    this.buttons[0].show(guide?.is_last ? EVERY_MODE : next, next === MEASURING ? wait : "");
+    this.buttons[0].show(next, next === MEASURING ? wait : "");
     this.buttons[1].show(other ?? null);
     const limit = next === null && cause === "capacity" ? (addShard?.refusal ?? "") : "";
     setText(this.limit, next?.note ?? other?.note ?? limit);

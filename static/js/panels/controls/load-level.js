@@ -1,7 +1,7 @@
 /** The choice of background load: off, gentle, busy or too much. */
 import { byId, setText } from "../../core/dom.js";
 import { capital, withArticle } from "../../core/phrases.js";
-import { TRAFFIC_RECIPES } from "../../core/recipes.js";
+import { RECIPES } from "../../core/recipes.js";
 import { wordsOf } from "../../core/vocabulary.js";
 import { KINDS, MANY_KEYS, stopCommands } from "../../core/traffic.js";
 
@@ -22,7 +22,7 @@ export function loadCommands(state, level) {
   // Background traffic uses the last client, and leaves the others to the visitor.
   const client = Object.keys(clients).at(-1);
   if (level === "overload") {
-    const setup = isFree ? TRAFFIC_RECIPES["overload-the-leader"].setups.textbook : [];
+    const setup = isFree ? RECIPES["overload-the-leader"].setups.textbook : [];
     const limits = setup.filter((line) => line.startsWith("set "));
     return [...limits, "load stop", `load writes ${RATES.overload}/s by ${client}`];
   }

@@ -30,10 +30,7 @@ export class Verbs {
   constructor(page) {
     this.page = page;
     this.#kill.addEventListener("click", () => {
-      const { nodes, noun } = victimsOf(page);
-      if (nodes.length === 0) return void page.send("kill leader"); // The first frame isn't here yet.
-      const kills = nodes.map((node) => ({ label: `Kill ${node}`, commands: [`kill ${node}`] }));
-      this.#act(kills.length > 1 ? { label: `Kill which ${noun}?`, more: kills } : kills[0], this.#kill);
+      this.#act(killAction(page), this.#kill);
     });
     // These buttons change with the first click of a double click, so the second would press another.
     for (const id of ["split", "repairs"])
@@ -44,12 +41,7 @@ export class Verbs {
       );
     addEventListener("resize", () => page.store.state && this.#drawRepairs(page.store.state));
     const split = byId("split");
-    split.addEventListener("click", () => {
-      if (split.dataset.verb === "heal") return void page.send("heal");
-      const { whole, shard } = page.store;
-      if (whole === null) return;
-      void page.send(...isolationCommands(whole, [whole.leaders[shard] ?? Object.keys(whole.nodes)[0]]));
-    });
+    split.addEventListener("click", () => this.#act(networkAction(page), split));
     byId("split-options").addEventListener("click", () => chooseSides(page, byId("split-options")));
   }
 
@@ -62,15 +54,12 @@ export class Verbs {
   /** @param {ClusterState} state */
   draw(state) {
     const { page } = this;
-    const { nodes, noun } = victimsOf(page);
-    setText(this.#kill, `Kill ${noun}`);
-    offer(page, this.#kill, `kill ${nodes[0] ?? "leader"}`, nodes[0] ? "" : `There’s no ${noun} right now.`);
-    const heals = isCut(state);
-    const split = byId("split");
-    split.dataset.verb = heals ? "heal" : "split";
-    setText(split, heals ? "Heal" : "Split network");
-    const isAlone = !heals && Object.keys((page.store.whole ?? state).nodes).length < 2;
-    offer(page, split, heals ? "heal" : "partition A | B", isAlone ? "A split needs two nodes." : "");
+    const [kill, network, split] = [killAction(page), networkAction(page), byId("split")];
+    setText(this.#kill, kill.name);
+    offer(page, this.#kill, firstCommand(kill), kill.whyNot);
+    split.dataset.verb = network.verb;
+    setText(split, network.label);
+    offer(page, split, network.verb === "heal" ? "heal" : "partition A | B", network.whyNot);
     offer(page, byId("split-options"), "partition A | B");
     this.#drawRepairs(state);
     const verbs = [...byId("verbs").querySelectorAll("[data-verb]")];
@@ -82,8 +71,7 @@ export class Verbs {
   #drawRepairs(state) {
     const { page } = this;
     const host = byId("repairs");
-    const ofRegions = regionVerbs(state, leadersOf(page)[0]);
-    const all = [...ofRegions, ...firstCopy(state), ...destruction(page), ...neededRepairs(page, state)];
+    const all = furtherVerbs(page, state, destruction(page));
     const hadFocus = host.contains(document.activeElement);
     const labels = `${innerWidth} ${all.map(({ label }) => label)}`;
     const isNew = host.dataset.for !== labels;
@@ -145,13 +133,39 @@ export function actingLeadersOf(page) {
   return [...new Set([...leadersOf(page), ...acting])].sort();
 }
 
-/** Return the nodes that *Kill* chooses from, and what they're called. Under a program, they're all alike. @param {Acting} page */
-function victimsOf(page) {
+/** Return *Kill*. Its `name` is on its button, and its `label` above its menu. Under a program, all nodes are alike. @param {Acting} page */
+export function killAction(page) {
   const { state } = page.store;
   const noun = programOf(state) === "quorums" ? "replica" : wordsOf(state).leader;
-  if (!state || !programOf(state)) return { nodes: actingLeadersOf(page), noun };
-  return { nodes: Object.keys(state.nodes).filter((node) => state.nodes[node].state !== "dead"), noun };
+  const running = Object.keys(state?.nodes ?? {}).filter((node) => state?.nodes[node].state !== "dead");
+  const nodes = programOf(state) ? running : actingLeadersOf(page);
+  const kills = nodes.map((node) => ({ label: `Kill ${node}`, commands: [`kill ${node}`] }));
+  // Before the first frame, only the server knows who leads.
+  const choice = kills.length > 1 ? { more: kills } : { commands: [`kill ${nodes[0] ?? "leader"}`] };
+  const whyNot = nodes.length > 0 ? "" : `There’s no ${noun} right now.`;
+  return { verb: "kill", name: `Kill ${noun}`, label: `Kill which ${noun}?`, ...choice, whyNot };
 }
+
+/** Return *Split network*, or *Heal* while something is cut. @param {Acting} page */
+export function networkAction({ store: { state, whole, shard } }) {
+  if (state && isCut(state)) return { verb: "heal", label: "Heal", commands: ["heal"], whyNot: "" };
+  const nodes = Object.keys(whole?.nodes ?? {});
+  const commands = whole ? isolationCommands(whole, [whole.leaders[shard] ?? nodes[0]]) : [];
+  return {
+    verb: "split",
+    label: "Split network",
+    commands,
+    whyNot: nodes.length < 2 ? "A split needs two nodes." : "",
+  };
+}
+
+/** Return the verbs that only some clusters have, and the repairs that this one needs. @param {Acting} page @param {ClusterState} state @param {Repair[]} [own] a lesson's */
+export const furtherVerbs = (page, state, own = []) => [
+  ...regionVerbs(state, leadersOf(page)[0]),
+  ...firstCopy(state),
+  ...own,
+  ...neededRepairs(page, state),
+];
 
 /** Return the verb that gives a single node its first follower. @param {ClusterState} state @returns {Repair[]} */
 function firstCopy(state) {

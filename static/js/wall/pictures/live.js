@@ -1,11 +1,13 @@
 /** A live cluster in large print: its picture, one caption, and a row of verbs. Pressing a node puts its actions in that row. */
-import { connect } from "../../core/connection.js";
+import { beginPress, connect } from "../../core/connection.js";
 import { make, makeButton, replaceKeepingFocus, setText, isOpening } from "../../core/dom.js";
 import { Clock, Playback } from "../../core/playback.js";
 import { Store } from "../../core/store.js";
 import { isGuided } from "../../core/traffic.js";
 import { needsOf } from "../../diagram/legend/needs.js";
 import { sentenceOf } from "../../diagram/wording.js";
+import { EVERY_MODE } from "../../panels/card/offers.js";
+import { Requests } from "../../panels/controls/requests.js";
 import { showEveryMode } from "../../panels/pictures/every-mode.js";
 import { offerDrag } from "../../panels/pictures/own-drag.js";
 import { choice } from "./choice.js";
@@ -15,11 +17,12 @@ import { KeyMoments } from "./moments.js";
 import { makeNameKey } from "./node-names.js";
 import { Outcomes } from "./outcomes.js";
 import { enlarge, sizeOf } from "./print.js";
-import { foldForFigure, menuOf, needsTime, shardVerbs, verbsOf, withTraffic } from "./verbs.js";
+import { foldForFigure, menuOf, needsTime, shardVerbs, verbsOf, withGuide } from "./verbs.js";
 import { showsWork } from "../../diagram/traffic/rates.js";
 
 /** How long a refusal, or the news that the run is slowed, takes the caption's place. */
 const REFUSAL_MS = 6000;
+const COSTS = /** @type {const} */ ({ gauge: "costs", logs: "none" });
 
 export class LiveScene {
   store = new Store();
@@ -40,6 +43,8 @@ export class LiveScene {
   #laidOut = "";
   /** The link of the speaker's own run, while it's replaced by one in another mode. @type {string | undefined} */
   #ownLink;
+  /** The gauge and the logs that it shows without a story. */
+  #ownParts;
   #redraw = () => this.stage.redraw();
 
   /**
@@ -49,12 +54,12 @@ export class LiveScene {
   constructor(sheet, page, verbs = verbsOf, from = null, isWhatIf = false) {
     const { store } = this;
     this.sheet = sheet;
-    const restart = async (/** @type {string} */ scenario) =>
-      this.report(await this.connection.restart({ scenario }));
+    const requests = new Requests(store, true);
     this.verbs = () => {
-      if (isWhatIf && from?.is_moment && from.until_ms === undefined)
-        return foldForFigure(verbs(store, from.offers));
-      return verbs === verbsOf && !isWhatIf ? withTraffic(store, verbs(store), restart) : verbs(store);
+      if (!isWhatIf && verbs === verbsOf) return withGuide(this, verbs(requests), this.#modeVerbs());
+      if (!isWhatIf) return [...verbs(requests), ...this.#modeVerbs()];
+      const isFigure = from?.is_moment && from.until_ms === undefined;
+      return isFigure ? foldForFigure(verbs(requests, from.offers)) : verbs(requests);
     };
     /** The picture to show unless the speaker chooses the other. */
     this.isSpaceTime = isWhatIf && from?.is_space_time === true;
@@ -68,10 +73,11 @@ export class LiveScene {
         paint: (atMs) => sheet.isConnected && this.#paint(atMs),
         turn: (command) => this.#act({ label: "", commands: [command] }),
         choose: (target) =>
-          target.kind === "shard" ? store.showShard(target.id) : this.#open(menuOf(store, target)),
+          target.kind === "shard" ? store.showShard(target.id) : this.#open(menuOf(requests, target)),
       },
     );
     this.stage = this.fitter.stage;
+    this.#ownParts = { gauge: this.stage.look.gauge, logs: this.stage.look.logs };
     sheet.append(makeNameKey(), this.#caption, this.#row);
     sheet.addEventListener(
       "keydown",
@@ -123,6 +129,52 @@ export class LiveScene {
     return ending !== null && outcomes?.show(ending);
   }
 
+  /** True if an item of *Try this* has set up the run. */
+  get #isRecipe() {
+    return Boolean(this.store.start.scenario?.startsWith("try-"));
+  }
+
+  /** Take a guide's next step, or take back the last one. Return false if there's no such step. @param {"next" | "back"} action @param {boolean} isInLecture */
+  async stepGuide(action, isInLecture) {
+    const { store, connection } = this;
+    const isStarted = this.#isRecipe || (isGuided(store.whole) && (this.moments.isTouched || !isInLecture));
+    if (!isStarted || this.outcomes || store.viewUs !== null) return false;
+    const dialog = /** @type {HTMLDialogElement | null} */ (
+      document.querySelector("dialog.every-mode[open]")
+    );
+    dialog?.close();
+    if (dialog) return action === "back";
+    if (action === "back") return this.moments.isTouched && this.report(await connection.undo());
+    beginPress();
+    const step = this.verbs().find(({ kind }) => kind === "move");
+    const { recipe } = store.whole ?? {};
+    // *Kill* and *Restart* have a menu if several nodes would do.
+    if (step && !step.isEarly) await this.#act(step.more?.[0] ?? step);
+    else if (step || (recipe && !recipe.is_missed))
+      await connection.playback(store.isPlaying ? "ahead" : "play");
+    else return false;
+    return true;
+  }
+
+  /** @param {Parameters<Connection["restart"]>[0]} options */
+  async restart(options) {
+    return this.report(await this.connection.restart(options));
+  }
+
+  /** Send commands until one is refused. One that's given in the past starts a branch. @param {string[]} commands */
+  async send(...commands) {
+    for (const command of commands) {
+      const [{ viewUs }, { connection }] = [this.store, this];
+      const sent = viewUs === null ? connection.command(command) : connection.branch(viewUs, command);
+      if (!this.report(await sent)) return false;
+    }
+    return true;
+  }
+
+  play() {
+    void this.connection.playback("play");
+  }
+
   /** @param {number} atMs */
   #paint(atMs) {
     const timeUs = this.playback.read(atMs);
@@ -146,7 +198,10 @@ export class LiveScene {
       this.stage.set({ hides: this.stage.look.topics.includes("bookkeeping") ? [] : ["bookkeeping"] });
     }
     this.fitter.shard = showsAll ? null : shard;
+    // *Sync or async?* speaks of what clients got.
+    const story = whole.traffic?.demand?.story && !this.outcomes ? COSTS : null;
     const cast = JSON.stringify([
+      story,
       this.fitter.shard,
       Object.keys(nodes),
       shards?.length,
@@ -157,6 +212,8 @@ export class LiveScene {
     ]);
     const shape = () => cast + JSON.stringify(sizeOf(this.fitter.root));
     if (shape() !== this.#laidOut) {
+      this.stage.set(story ?? this.#ownParts);
+      Object.assign(this.fitter.look, story ?? this.#ownParts);
       this.fitter.layOut([whole]);
       enlarge(this.sheet, this.fitter, [whole], this.sheet.clientHeight - this.fitter.root.clientHeight);
       this.#laidOut = shape();
@@ -186,9 +243,14 @@ export class LiveScene {
     const isNews = atMs - this.#slowedAtMs < REFUSAL_MS;
     const trouble = (atMs < this.#trouble.untilMs && this.#trouble.says) || (isNews ? notice : "");
     const demand = isGuided(state) && !this.outcomes ? state?.traffic?.demand : null;
-    const news = demand?.guide?.says ?? (state?.summary?.is_aside ? demand?.says : null);
+    const result = state?.result && this.#isRecipe && !demand ? state.result.says : null;
+    const news =
+      state?.recipe?.says ??
+      result ??
+      demand?.guide?.says ??
+      (state?.summary?.is_aside ? demand?.says : null);
     const between = { text: news ?? (state?.summary ? sentenceOf(state.summary) : ""), tone: "info" };
-    const isTold = demand?.story && demand.guide && !demand.guide.is_waiting;
+    const isTold = state?.recipe?.press || result || (demand?.guide && !demand.guide.is_waiting);
     const said = state && !isTold && !this.outcomes?.isShown ? captionOf(state, timeUs) : null;
     const caption = hold ? { text: hold.says, tone: "info" } : said;
     const { text, tone } = trouble ? { text: trouble, tone: "bad" } : (caption ?? between);
@@ -205,7 +267,7 @@ export class LiveScene {
     }
     const hasWrites = Object.values(this.store.newest?.clients ?? {}).some(({ load }) => load.write);
     const run = () => showEveryMode(this, ({ own_link }) => (this.#ownLink = own_link));
-    return hasWrites && !this.outcomes ? [{ label: "Every mode", run }] : [];
+    return hasWrites ? [{ label: EVERY_MODE.label, run }] : [];
   }
 
   #drawRow() {
@@ -213,13 +275,8 @@ export class LiveScene {
     const pause = () => (playback.isPlaying ? playback.pause() : playback.play());
     this.#actions = this.#menu?.more
       ? [...this.#menu.more, { label: "Cancel" }]
-      : [
-          ...shardVerbs(store),
-          ...this.verbs(),
-          ...this.#modeVerbs(),
-          { label: playback.isPlaying ? "Pause" : "Play", run: pause },
-        ];
-    const shown = this.#actions.map(({ label, isEarly }) => [label, isEarly]);
+      : [...shardVerbs(store), ...this.verbs(), { label: playback.isPlaying ? "Pause" : "Play", run: pause }];
+    const shown = this.#actions.map(({ label, kind, isEarly }) => [label, kind, isEarly]);
     const labels = JSON.stringify([this.#menu?.label, ...shown]);
     if (labels === this.#row.dataset.for) return;
     this.#row.dataset.for = labels;
@@ -247,15 +304,11 @@ export class LiveScene {
   /** @param {Action} action */
   async #act(action) {
     const { commands = [], run } = action;
-    run?.(); // First, so that the row gets the verbs of the shard that it leads to.
+    const running = run?.(); // First, so that the row gets the verbs of the shard that it leads to.
     this.#open(action);
-    for (const command of commands) {
-      const [{ viewUs }, { connection }] = [this.store, this];
-      const sent = viewUs === null ? connection.command(command) : connection.branch(viewUs, command);
-      if (!this.report(await sent)) return;
-    }
     // A "what if" begins paused, and nothing would come of the command.
-    if (needsTime(this.store, commands)) void this.connection.playback("play");
+    if ((await this.send(...commands)) && needsTime(this.store, commands)) this.play();
+    await running;
   }
 
   /** Show an answer if it's a refusal, and return whether it's OK. @param {Answer} answer */

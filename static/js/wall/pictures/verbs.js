@@ -1,72 +1,62 @@
-/** The few verbs of a live cluster on the wall. */
-import { setupInPlace, TRAFFIC_RECIPES } from "../../core/recipes.js";
+/** The verbs of a live cluster on the wall: the playground's own, and those of a "what if". */
+import { RECIPES } from "../../core/recipes.js";
 import { programOf } from "../../core/state.js";
-import { isGuided, isMeasuring, stopCommands } from "../../core/traffic.js";
+import { isGuided, stopCommands } from "../../core/traffic.js";
 import { skinOf, wordsOf } from "../../core/vocabulary.js";
+import { EVERY_MODE, MEASURING, nextOffer, startRecipe, take } from "../../panels/card/offers.js";
+import { furtherVerbs, killAction, networkAction, promotions } from "../../panels/controls/verbs.js";
 import { linkActions } from "../../panels/menus/menus.js";
-import { actionsOf, isolationCommands } from "../../panels/menus/node-actions.js";
+import { actionsOf } from "../../panels/menus/node-actions.js";
 import { foldRareActions, readActions } from "../../panels/menus/node-menu.js";
-import { actingLeadersOf, isCut, leadersOf, neededRepairs, promotions } from "../../panels/controls/verbs.js";
 
 /** @import { Store } from "../../core/store.js" */
+/** @import { Requests } from "../../panels/controls/requests.js" */
 
-const KEY = "x";
 const REPLICATIONS = ["async", "semi-sync", "quorum", "sync"];
 
 /**
  * Return what can be done to the cluster as a whole. An action has `commands`, or `more` to choose from.
- * @param {Store} store
+ * @param {Requests} requests
  * @param {SlidePicture["offers"]} [offers] the settings that a figure is about, which take the place of the mode
  * @returns {Action[]}
  */
-export function verbsOf(store, offers) {
+export function verbsOf(requests, offers) {
+  const { store } = requests;
   const { state, whole } = store;
   if (state === null || whole === null) return [];
+  requests.follow();
   const page = { store, nodeActions: (/** @type {string} */ node) => actionsOf(store, node) };
-  const value = nextValue(whole);
-  const isAlive = (/** @type {string} */ node) => whole.nodes[node].state !== "dead";
-  const leaders = actingLeadersOf(page).filter(isAlive);
-  const leader = leadersOf(page).find(isAlive);
   const move = nextMove(store);
   // Beside the slide's own fault, a verb that only resembles it would seem to prove another answer.
   const isFree = (/** @type {string} */ verb) => !move?.verbs.includes(verb);
-  const reads = Object.keys(whole.nodes).map((node) => sends(`From ${node}`, `read ${KEY} from ${node}`));
+  const { aim, press } = whole.recipe ?? {};
+  const [kill, network, further] = [killAction(page), networkAction(page), furtherVerbs(page, state)];
+  // A class asks about the other candidates too, not only about the best one.
+  const mayPromote =
+    !store.showsAll && !press && (!isFree("promote") || further.some(({ verb }) => verb === "promote"));
+  const candidates = mayPromote ? promotable(page, state) : [];
+  /** @type {(Action & { verb: string })[]} */
+  const plain = [
+    ...["write", "read"].map((verb) => ({
+      verb,
+      ...requests.actionFor(verb, aim?.verb === verb ? aim : {}, { hasNames: true }),
+    })),
+    // Without a leader, it's disabled but stays, so that no other verb takes its place.
+    ...(isFree("kill")
+      ? [{ ...kill, label: kill.name, tone: /** @type {const} */ ("danger"), isEarly: kill.whyNot !== "" }]
+      : []),
+    ...(isFree(network.verb === "heal" ? "heal" : "partition")
+      ? [{ ...network, kind: "network", isEarly: network.whyNot !== "" }]
+      : []),
+    ...(candidates.length > 0 ? [{ verb: "promote", label: "Promote…", more: candidates }] : []),
+    ...further.filter(({ verb }) => isFree(verb) && !(mayPromote && verb === "promote")),
+  ];
   /** @type {Action[]} */
   const verbs = [
     ...(move ? [move] : []),
     ...(move?.skip ? [{ ...sends("Skip that", move.skip), kind: "skip", isEarly: move.isEarly }] : []),
-    sends(`Write ${KEY}=${value}`, `write ${KEY} ${value}`),
-    { label: `Read ${KEY}`, more: reads },
+    ...plain.map((action) => (action.verb === press ? { ...action, kind: "move" } : action)),
   ];
-  const kill = (/** @type {string} */ label, /** @type {string} */ node) =>
-    /** @type {Action} */ ({ ...sends(label, `kill ${node}`), tone: "danger" });
-  const label = `Kill ${wordsOf(state).leader}`;
-  if (leaders.length > 1)
-    verbs.push({ label, tone: "danger", more: leaders.map((node) => kill(node, node)) });
-  // Without a leader, these two are disabled but stay, so that no other verb takes their place.
-  else if (isFree("kill")) verbs.push(leader ? kill(label, leader) : { label, isEarly: true });
-  if (isCut(whole)) verbs.push(...(isFree("heal") ? [{ ...sends("Heal", "heal"), kind: "network" }] : []));
-  else if (isFree("partition"))
-    verbs.push({
-      label: "Split network",
-      kind: "network",
-      isEarly: !leader,
-      commands:
-        leader === undefined
-          ? []
-          : isolationCommands(
-              whole,
-              [leader, "1"],
-              ["2"].filter((id) => id in whole.clients),
-            ),
-    });
-  const repairs = neededRepairs(page, state);
-  // A class asks about the other candidates too, not only about the best one.
-  const mayPromote =
-    !store.showsAll && (!isFree("promote") || repairs.some(({ verb }) => verb === "promote"));
-  const candidates = mayPromote ? promotable(page, state) : [];
-  if (candidates.length > 0) verbs.push({ label: "Promote…", more: candidates });
-  verbs.push(...repairs.filter(({ verb }) => isFree(verb) && !(mayPromote && verb === "promote")));
   for (const [name, values] of Object.entries(offers ?? {})) {
     const texts = Object.keys(values);
     const current = texts.find((text) => values[text] === state.settings[name]) ?? "other";
@@ -84,33 +74,31 @@ export function verbsOf(store, offers) {
 }
 
 /**
- * Add the recipes with traffic to a playground's verbs. While one runs, its next step leads, and the rarer verbs fold away.
- * @param {Store} store
+ * Add *Try this* to a playground's verbs. Under traffic, its next step leads, and the rarer verbs fold away.
+ * @param {import("../../panels/card/offers.js").Taker} page
  * @param {Action[]} verbs
- * @param {(scenario: string) => void} restart
+ * @param {Action[]} everyMode the verb that plays the run in every mode, if there's one
  * @returns {Action[]}
  */
-export function withTraffic(store, verbs, restart) {
-  const { whole } = store;
-  if (whole === null) return verbs;
-  if (!isGuided(whole)) {
-    const system = programOf(whole) || whole.run.system;
-    const more = Object.entries(TRAFFIC_RECIPES)
-      .filter(([, { setups }]) => system in setups)
-      .map(([id, { title: label }]) => {
-        const commands = setupInPlace(store, id);
-        return commands ? { label, commands } : { label, run: () => restart(`try-${id}-${system}`) };
-      });
-    return more.length > 0 ? [...verbs, { label: "Try…", more }] : verbs;
-  }
-  const demand = whole.traffic?.demand;
-  const next = demand?.guide ? demand.guide.action : demand?.remedy;
-  const waiting = isMeasuring(demand) ? [{ label: "Measuring…", isEarly: true }] : [];
-  const steps = next && !next.settings ? [{ label: next.label, commands: next.commands }] : waiting;
+export function withGuide(page, verbs, everyMode) {
+  const { whole } = page.store;
+  const more = Object.entries(RECIPES)
+    .sort(([, a], [, b]) => a.place - b.place)
+    .map(([id, { title }]) => ({
+      label: title,
+      run: () => startRecipe(page, id),
+    }));
+  const tries = more.length > 0 ? [{ label: "Try this…", more }] : [];
+  if (!isGuided(whole)) return [...verbs, ...tries, ...everyMode];
+  const next = nextOffer(whole?.traffic?.demand);
+  const offered = next
+    ? [{ label: next.label, isEarly: next === MEASURING, run: () => take(page, next) }]
+    : [];
+  const rest = [...verbs.slice(2), ...tries, ...(next === EVERY_MODE ? [] : everyMode)];
   return [
-    ...steps.map((step) => ({ ...step, kind: "move" })),
+    ...(next === EVERY_MODE ? everyMode : offered).map((step) => ({ ...step, kind: "move" })),
     ...verbs.slice(0, 2),
-    { label: "More…", more: verbs.slice(2) },
+    { label: "More…", more: rest },
     { label: "Stop the traffic", commands: stopCommands(whole) },
   ];
 }
@@ -157,12 +145,16 @@ export function shardVerbs(store) {
   return [{ label: `Show ${words.shard}`, more }];
 }
 
-/** Return what can be done to a part of the picture. @param {Store} store @param {Target} target @returns {Action | null} */
-export function menuOf(store, target) {
+/** Return what can be done to a part of the picture. @param {Requests} requests @param {Target} target @returns {Action | null} */
+export function menuOf(requests, target) {
+  const { store } = requests;
   const { state } = store;
   if (state === null) return null;
   if (target.kind === "node") {
-    const actions = [...readActions(state, target.id, KEY), ...actionsOf(store, target.id)];
+    const actions = [
+      ...readActions(state, target.id, requests.keyFor("read"), requests.clientFor("read")),
+      ...actionsOf(store, target.id),
+    ];
     return { label: target.id, more: foldRareActions(state, actions) };
   }
   if (target.kind === "actor") return { label: "", more: skinOf(state)?.actorActions?.(state, target.id) };
@@ -172,11 +164,3 @@ export function menuOf(store, target) {
 
 /** @param {string} label @param {string} command @returns {Action} */
 const sends = (label, command) => ({ label, commands: [command] });
-
-/** Return a number that hasn't been written to the key yet. @param {ClusterState} state */
-function nextValue({ operations }) {
-  const written = Object.values(operations).map(({ key, value, background }) =>
-    !background && key === KEY && /^\d{1,8}$/.test(value ?? "") ? Number(value) : 0,
-  );
-  return Math.max(0, ...written) + 1;
-}
