@@ -377,7 +377,7 @@ class Replica:
         """Note what a new or restarted replica has to apply: the leader's log, or else the longest one."""
         leader = self.placement.leader()
         sources = self.placement.replicas() if leader is None else [leader]
-        self._catch_up_index = max(each.log.last_index for each in sources)
+        self._catch_up_index = max((each.log.last_index for each in sources), default=0)
         self._end_catch_up_if_done()
 
     def _end_catch_up_if_done(self) -> None:

@@ -39,7 +39,7 @@ def return_commands(account: Account, node: str) -> list[str] | None:
     start = {"dead": [f"restart {node}"], "paused": [f"resume {node}"]}.get(account.state(node), [])
     if node in account.fenced:
         return None
-    if node in account.actors or account.family.protocol in ("votes", "fetch"):
+    if node in account.actors or account.family.has_elections:
         return start
     shard = next((each for each, nodes in account.placed.items() if node in nodes), 0)
     leader = account.leadership.newest.get(shard, ("", 0))[0]

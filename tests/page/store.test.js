@@ -62,13 +62,16 @@ test("a caption is neither ahead of the painted time nor of the newest frame", (
 /** Runs with random commands, and the server's document at random moments: `random_story` makes them. */
 const stories = JSON.parse(readFileSync(process.env.STORIES, "utf-8"));
 
+/** Return a document as a page gets it: JavaScript puts keys that are numbers in order. */
+const received = (document) => JSON.stringify(JSON.parse(document));
+
 for (const { seed, blank, steps, now_us, states } of stories) {
   const frame = { number: 1, now_us, playing: false, speed: 1 };
 
   test(`any moment of run ${seed} is as the server had it, for a page that was there from the start`, () => {
     const store = storeAt(blank, 0, -1);
     store.takeFrame({ ...frame, steps });
-    for (const [us, document] of states) assert.equal(JSON.stringify(store.stateAt(us)), document);
+    for (const [us, document] of states) assert.equal(JSON.stringify(store.stateAt(us)), received(document));
   });
 
   test(`and for a page that came in the middle of run ${seed} and was sent the rest later`, () => {
@@ -82,7 +85,7 @@ for (const { seed, blank, steps, now_us, states } of stories) {
     assert.ok(store.takeHistory({ run: 1, state: blank, steps }));
     assert.equal(store.steps.length, steps.length, "a past that comes twice counts once");
     assert.equal(store.takeHistory({ run: 2, state: blank, steps }), false, "another run's past is not ours");
-    for (const [us, document] of states) assert.equal(JSON.stringify(store.stateAt(us)), document);
+    for (const [us, document] of states) assert.equal(JSON.stringify(store.stateAt(us)), received(document));
   });
 }
 

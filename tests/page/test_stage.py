@@ -19,6 +19,7 @@ FOR_THE_BOX = re.compile(
 """The properties that a host may give the diagram's box."""
 SHARED_CLASSES = {"diagram", "badge", "rows", "overview", "answer", "legend", "gauge", "outage", "load-gauge"}
 """Classes that the diagram's sheets style, and that also exist outside of its box."""
+SHARED_CLASSES |= {"chart-box", "curves", "cost-figure"}  # A chart takes its size from its page.
 
 
 def rules(sheet: str) -> Iterator[tuple[str, list[str]]]:

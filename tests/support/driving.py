@@ -93,6 +93,9 @@ class HandMachine:
     def leader(self) -> None:
         return None
 
+    def replicas(self) -> list[Any]:
+        return []
+
     def placement(self, shard: int) -> HandMachine:
         return self
 

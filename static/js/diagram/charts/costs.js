@@ -70,7 +70,7 @@ export function costDrawing(
       const faults = costs.faults.filter(isInView);
       for (const { kind, from_us, until_us } of faults)
         plot.rect(
-          `fault ${kind}`,
+          `fault-span ${kind}`,
           x(from_us),
           top,
           x(until_us ?? nowUs) - x(from_us),
@@ -83,7 +83,7 @@ export function costDrawing(
       for (const { kind, label, from_us, until_us } of faults) {
         const middle = (x(from_us) + x(until_us ?? nowUs)) / 2;
         (hasModes && bottom - top > 4 * em ? [0.7, 1.8] : [-0.65, 0.7]).some((line) =>
-          plot.label(`fault ${kind}`, [label], middle, top + line * em),
+          plot.label(`fault-span ${kind}`, [label], middle, top + line * em),
         );
       }
       if (costs.total.unasked && !bins.some(({ ok }) => ok))

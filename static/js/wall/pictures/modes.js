@@ -9,6 +9,7 @@ export const rowsOf = ({ rows = [], from_us = 0, beats }) => [rows, from_us, bea
 /** @param {HTMLElement} sheet @param {SlideRecording} recording @param {SlidePicture} picture @returns {import("./picture.js").Scene} */
 export function modesScene(sheet, recording, picture) {
   const rows = new CostRows();
+  rows.root.classList.add("on-slide");
   sheet.append(rows.root);
   return {
     heightFor: () => HEIGHT_MIN,
