@@ -92,9 +92,9 @@ order:
         - stop: A and C have your order. That's a majority, so you get an `OK`.
         - ask
         - kill A
-        - wait until node(B).term == 2 within 10s
-        - wait 700ms
-        - expect leader == none and node(C).term == 2
+        - wait until node(C).term == 2 within 10s
+        - wait 100ms
+        - expect leader == none and node(B).term == 2
         - stop: A dies, and B asks for C's vote. C says no, because its own log is newer.
         - wait until leader != none within 20s
         - wait until log(B).writes == 1

@@ -30,7 +30,7 @@ def sheet(service: Service, lecture: RunningOrder, has_answers: bool) -> Work[di
     """Return the values for `teach/sheet.html`. Raises `CommandRefused`."""
     work = handout(service.decks, lecture.entries, has_answers=has_answers)
     chapters = yield from service.host.in_slices(work)
-    terms = terms_of(lecture, service.library.glossary)
+    terms = terms_of(lecture, service.library.glossary) if lecture.terms else {}
     summary = summary_of(chapters) | {"terms": terms} if terms else None
     return {"lecture": lecture, "chapters": chapters, "summary": summary, "has_answers": has_answers}
 

@@ -129,6 +129,7 @@ def for_console(hall: Hall, wall: float) -> schema.ConsoleDocument:
         "results": [_result(vote) for vote in hall.votes.values() if vote.has_answers or vote.link],
         "runs": hall.runs,
         "csv": f"hall/{hall.code}/votes.csv",
+        "covered": None,
     }
     if "question_within" in hall.slide["speaker"] and not hall.position.is_ended:
         document["covered"] = _covered(document, is_moving=press is not None and press.does == "move")

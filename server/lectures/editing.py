@@ -47,7 +47,7 @@ def offered(library: Library) -> dict[str, list[dict[str, Any]]]:
             {
                 "id": each.id,
                 "title": each.title,
-                "systems": {name: SYSTEMS[name].title for name in each.variants},
+                "systems": [{"id": name, "title": SYSTEMS[name].title} for name in each.variants],
             }
             for each in RECIPES
         ],

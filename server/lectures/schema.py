@@ -190,7 +190,7 @@ class ConsoleDocument(SpeakerDocument):
     results: list[ConsoleResult]
     runs: list[ShownRun]
     csv: str
-    covered: NotRequired[ConsoleCover]
+    covered: ConsoleCover | None
 
 
 class PhoneVote(TypedDict):

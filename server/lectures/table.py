@@ -18,7 +18,7 @@ SWEEP_SECONDS = 60.0
 """How often to look for unused halls."""
 EARLIER_SOURCES = {
     # replication-in-50-minutes
-    "78e393cec0bbbee1bdbc8187e02b87f3a02172ae2fd3806ad818c7059624fd4f": (
+    "3c785958f0b86fe391c886c547259cbb39c7de9037c84920f45b7a2ba021ef77": (
         "9002647e0fbdb5b0c03129080f6bbe952e7e481266f319cfc00c3f9119277d55",
         "5f45eb66f982eda5ed51a2c0da6463a7d1a4eea279082bab1faadb417b3aa889",
         "bcbf7d3591fa93120cc710d3dfba16b3628354a2565a6cc1c15fd549addeb68b",

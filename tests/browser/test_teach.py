@@ -47,6 +47,18 @@ def test_a_lecture_is_put_together_saved_and_opened_again(page: Page) -> None:
     expect(titles(page)).to_have_text(["How to vote", "A sample lesson"])
 
 
+def test_an_item_of_try_this_is_added_in_the_system_that_its_picker_shows(page: Page) -> None:
+    page.goto("/teach/new")
+    page.locator("#add [name=kind]").select_option("try")
+    system = page.locator("#add-fields").get_by_label("System")
+    expect(system).to_have_value("textbook")
+    system.select_option("kafka")
+    press(page, "Add")
+    expect(titles(page)).to_have_text(["Lose a write"])
+    press(page, "Start")
+    expect(page.locator(".wall-text")).to_contain_text("acks=1", timeout=30_000)
+
+
 def test_bad_input_gets_a_sentence_and_loses_nothing(page: Page) -> None:
     page.goto("/teach/new")
     open_file(page, FILE)

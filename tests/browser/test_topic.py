@@ -30,5 +30,5 @@ def test_a_system_without_shards_is_overloaded_as_the_textbook(page: Page) -> No
     page.locator("#start-over").click()
     expect(page.locator("#shard-stepper")).to_be_hidden()
     page.locator("#scenarios").click()
-    page.get_by_role("menuitem", name="Overload the leader").get_by_text("Switches to Textbook.").click()
+    page.get_by_role("menuitem", name="Overload the primary").get_by_text("Switches to Textbook.").click()
     expect(page.locator("#system-title")).to_have_text("Textbook")

@@ -32,8 +32,8 @@ def test_a_covered_console_keeps_its_secrets_until_the_last_answer(kind: str) ->
         hall.show(0, slide)
         hall.upcoming = slides[(place + 1) % len(slides)]
         document = for_console(hall, 0.0)
-        assert ("covered" in document) == (place < last), slide["id"]
-        shown = document.get("covered", document)
+        assert bool(document["covered"]) == (place < last), slide["id"]
+        shown = document["covered"] or document
         assert shown["order"][0]["notes"] == ("" if place < last else "SECRET")
         if place < last and slide["id"].startswith(asking):
             assert (shown["slide"]["speaker"]["notes"], shown["upcoming"]) == ([], None)

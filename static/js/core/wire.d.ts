@@ -2972,7 +2972,7 @@ interface ConsoleDocument {
   results: ConsoleResult[];
   runs: ShownRun[];
   csv: string;
-  covered?: ConsoleCover;
+  covered: ConsoleCover | null;
 }
 
 /** A vote on a phone. The counts come with the split, and the rest with the result. */

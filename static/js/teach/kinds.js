@@ -5,7 +5,7 @@ import { drawPractice, nextNumbers } from "./practice-preview.js";
 import { drawStep } from "./step-preview.js";
 
 /** @import { Fields } from "./draft.js" */
-/** @typedef {{id: string, title: string, group?: string, numbers?: string, terms?: string, systems?: Record<string, string>, steps?: {id: string, title: string, terms: string, has_vote: boolean}[]}} Offer */
+/** @typedef {{id: string, title: string, group?: string, numbers?: string, terms?: string, systems?: Offer[], steps?: {id: string, title: string, terms: string, has_vote: boolean}[]}} Offer */
 
 /** This server's materials, by kind. @type {Record<string, Offer[]>} */
 export const OFFERED = JSON.parse(byId("main").dataset.offered ?? "{}");
@@ -167,7 +167,7 @@ function selectOf(offers, chosen) {
 
 /** Return the choice of system for an item of *Try this*. @param {Fields} fields @param {() => void} changed */
 function systemFor(fields, changed) {
-  const systems = Object.entries(offerOf(fields)?.systems ?? {}).map(([id, title]) => ({ id, title }));
+  const systems = offerOf(fields)?.systems ?? [];
   if (systems.length < 2 && !fields.system) return "";
   const select = selectOf(systems, fields.system ?? systems[0].id);
   select.onchange = () => {
