@@ -16,7 +16,7 @@ order:
   - lesson: whole-pattern
     steps: [one, followers, copy]
     title: Why keep copies?
-    minutes: 5
+    minutes: 4
     notes: |
       Teach the picture: each circle is a machine, its log is stacked below it, and the crown marks the leader.
       Write three words on the board, and leave them there: leader, follower, log.
@@ -25,7 +25,7 @@ order:
   - lesson: whole-pattern
     steps: [reads, stale]
     title: Reading from the copies
-    minutes: 5
+    minutes: 5.5
     notes: |
       Here, the column below a machine shows how busy it is.
       After the vote, stress that nothing is broken. Every machine did its job, and the shop still showed the old price.
@@ -116,12 +116,12 @@ order:
 
   - scenario: standard-every-mode
     title: The three modes, side by side
-    minutes: 5
+    minutes: 6
     notes: |
       This is the heart of the lecture. Walk along the first row from left to right, and name each fault.
       Before each press, let the class say what the next row will look like. Then finish the table on the board.
       Ask which mode they'd choose for payments, and which for page views.
-      You should be 32 minutes in at the end of this. Then say: “Our shop survives now. Can it grow?”
+      You should be about 33 minutes in at the end of this. Then say: “Our shop survives now. Can it grow?”
 
   - lesson: whole-pattern
     steps: [writes, shards]
@@ -142,7 +142,7 @@ order:
   - lesson: whole-pattern
     steps: [names, draw]
     title: What to take home
-    minutes: 3.5
+    minutes: 3
     notes: |
       Ask who uses one of these systems, and whether they know what its OK waits for.
 
