@@ -35,6 +35,7 @@ aren't tests: a missed target shows up as ✗ in the table and in the exit statu
 - `presenting.py`: how soon a standard figure is on the wall.
 - `walkthrough.py`: how soon an interview answer's next sentence moves.
 - `premises.py`: how soon a lesson's step shows its resting picture.
+- `story.py`: how soon each step of *The whole pattern* opens.
 - `turning.py`: how soon the wall turns a PDF's page, compared with pdf.js alone.
 - `homework.py`: how fast a large class hands in and its results open, compared with `bare_homework.py`.
 - `workers.py`: how many rooms two workers hold, compared with one. `school.py` starts them behind nginx.
@@ -76,6 +77,7 @@ from . import (
     slow_phone,
     starting,
     static_site,
+    story,
     sweeping,
     turning,
     typing_ahead,
@@ -117,6 +119,7 @@ PARTS: dict[str, Callable[[], list[Row]]] = {
     "present": presenting.present,
     "walkthrough": walkthrough.walk_through,
     "premises": premises.open_steps,
+    "story": story.open_story,
     "pdf": turning.turn,
     "homework": homework.homework,
     "workers": workers.workers,

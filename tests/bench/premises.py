@@ -6,7 +6,6 @@ One learner opens every step of every lesson, in order, so no run is shared or r
 from __future__ import annotations
 
 from contextlib import closing
-from itertools import pairwise
 from typing import TYPE_CHECKING
 
 from server.rooms.catalogue import ours
@@ -42,32 +41,9 @@ def open_steps() -> list[Row]:
                 page.locator(".steps [aria-current]").wait_for()
                 for step in lesson.required_steps()[1:]:
                     times[lesson.plan[step.id].premise is not None].append(page.evaluate(OPEN, step.id))
-            story = ours().library.lessons["whole-pattern"]
-            linked, continued = [], []
-            for step in story.steps[1:]:  # A jump replays the earlier steps, as a link does.
-                page.goto(f"{server}/lessons/{story.id}?step={story.steps[0].id}")
-                page.locator(".steps [aria-current]").wait_for()
-                linked.append(page.evaluate(OPEN, step.id))
-            page.evaluate(OPEN, story.steps[1].id)
-            for step, following in pairwise(story.steps[1:]):
-                if step.questions:
-                    page.locator(".step:not([hidden]) .option label").first.click()
-                if step.experiments:
-                    page.get_by_role("button", name=step.experiments[0].text).last.click()
-                    page.locator("#skip-film").click()
-                    page.locator("body:not([data-film])").wait_for()
-                continued.append(page.evaluate(OPEN, following.id))
         own, others = percentile(times[True], 95), percentile(times[False], 95)
         cells = f"{own:.0f} ms", f"{others:.0f} ms, other steps", own / others
         what = f"premises: click to the resting picture, {len(times[True])} steps, p95"
-        return [
-            Row(what, *cells),
-            Row(
-                "premises: the slowest Next in The whole pattern",
-                f"{max(continued):.0f} ms",
-                f"{max(linked):.0f} ms, by a jump",
-                max(continued) / max(linked),
-            ),
-        ]
+        return [Row(what, *cells)]
 
     return in_chromium("premises", measure)
