@@ -1,7 +1,7 @@
 # Short ways through the lessons. The list of lessons offers them, and adds up their minutes.
 
 quick:
-  title: 15 minutes
+  title: 12 minutes
   about: One shop, from one node to shards.
   lessons: [whole-pattern]
 pattern:

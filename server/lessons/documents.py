@@ -8,6 +8,7 @@ from typing import Any, TypeVar
 from server.lessons.answers import terms_of
 from server.lessons.library import Library
 from server.lessons.outline import Outline
+from server.lessons.overview import overview_picture
 from server.lessons.plan import StepPlan
 from server.lessons.practice.kinds import kinds_taught_by, set_of
 from server.lessons.records import Lesson, Step
@@ -200,7 +201,9 @@ def _planned_step(plan: StepPlan, screens: list[QuestionScreen]) -> PlannedStep:
 
 def index_page(library: Library, kind: str, language: str | None) -> dict[str, Any]:
     """Return the values for the page that lists one kind."""
+    first = library.lessons.get(OVERVIEW) if kind == "lesson" else None
     return {
+        "overview": first and overview_picture(library, library.translated(first, language)),
         NAMES[kind]: index(library, kind, language),
         "cases": case_index(library) if kind == "interview" else [],
         "paths": _path_index(library) if kind == "lesson" else [],

@@ -212,10 +212,13 @@ def _answer(run: LessonPosition, question: str, answer: Any) -> str:
 
 
 def _run(run: LessonPosition, name: str) -> Plan:
-    session, act = run.session, run.act_of("run", name)
+    session = run.session
+    left_by = session.plan.cluster_left_by(name)
+    # This cluster can't repeat an experiment that continues another, but a new one can.
+    is_repeat = left_by is not None and name in session.played
+    act = session.lesson.act(f"run:{name}")[1] if is_repeat else run.act_of("run", name)
     if act.place is None and session.is_home and session.act is None and run.may_measure(name):
         return Plan(line=LESSON_LINE + act.command)
-    left_by = session.plan.cluster_left_by(name)
     if left_by is not None:
         start = start_of(session.lesson, session.step, run.memory, f"{END}run:{left_by.id}")
         return Plan(start, LESSON_LINE + act.command, session.plan.scene.speed)

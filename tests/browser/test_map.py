@@ -18,32 +18,33 @@ test_back_goes_a_step_back = journeys.test_back_goes_a_step_back_and_changes_no_
 @pytest.mark.smoke
 def test_a_path_leads_to_its_own_next_lesson_and_the_list_says_where_you_are(learner: Learner) -> None:
     page, library = learner.page, ours().library
-    first, last = (library.lessons[each] for each in library.learning_paths["quick"].lessons)
+    path = [library.lessons[each] for each in library.learning_paths["pattern"].lessons]
     page.goto("/lessons")
     expect(
         page.get_by_role("radio", name="Everything")
     ).to_be_checked()  # This server has a teacher's lessons.
-    page.get_by_role("radio", name="15 minutes").check()
-    expect(page.locator("#path .entry-head")).to_have_text([first.title, last.title])
+    page.get_by_role("radio", name="One hour").check()
+    expect(page.locator("#path .entry-head")).to_have_text([each.title for each in path])
     page.get_by_role("link", name="Start with the first lesson").click()
     expect(page.locator(".steps [aria-current]")).to_have_count(1)
     page.locator(".steps a").last.click()
     expect(page.locator(".steps a").last).to_have_attribute("aria-current", "step")
     read_on(page)
     page.get_by_role("button", name="Next lesson").click()
-    expect(page.locator(".crumb")).to_contain_text("15 minutes: 2 of 2")
+    expect(page.locator(".crumb")).to_contain_text("One hour: 2 of 5")
+    page.goto(f"/lessons/{path[-1].id}?path=pattern")
     expect(page.locator(".steps [aria-current]")).to_have_count(1)
     page.locator(".steps a").last.click()
     expect(page.locator(".steps a").last).to_have_attribute("aria-current", "step")
     read_on(page)
     page.get_by_role("button", name="Finish").click()
-    expect(page).to_have_url("/lessons?path=quick")
+    expect(page).to_have_url("/lessons?path=pattern")
     page.goto("/lessons")
     expect(page.locator("#path > [aria-current]")).to_contain_text(
-        re.compile(f"{re.escape(last.title)}.*You’re here", re.S)
+        re.compile(f"{re.escape(path[-1].title)}.*You’re here", re.S)
     )
     expect(page.locator("#so-far")).to_have_text(
-        f"0 of 2 lessons done, {first.minutes + last.minutes} min to go"
+        f"0 of 5 lessons done, {sum(each.minutes for each in path)} min to go"
     )
 
 
@@ -74,12 +75,12 @@ def test_back_goes_a_screen_back_in_a_question(learner: Learner) -> None:
     body = page.locator("body")
     page.get_by_role("button", name="Let me try first").click()
     page.get_by_role("button", name="That’s my answer").click()
-    expect(body).to_have_attribute("data-screen", "cluster")
-    for stage, screen in (("Compare", "compare"), ("Play", "sentence")):
+    expect(body).to_have_attribute("data-screen", "compare")
+    for stage, screen in (("Predict", "cluster"), ("Play", "sentence")):
         page.locator("#stage-bar").get_by_role("button", name=stage).click()
         expect(body).to_have_attribute("data-screen", screen)
     back, forward = page.go_back, page.go_forward
-    for move, screen in ((back, "compare"), (back, "cluster"), (back, "ask"), (forward, "cluster")):
+    for move, screen in ((back, "cluster"), (back, "compare"), (back, "ask"), (forward, "compare")):
         move()
         expect(body).to_have_attribute("data-screen", screen)
 
@@ -110,7 +111,11 @@ def test_a_newcomer_starts_on_the_shortest_path_and_can_leave_it(chromium: Brows
     with Server() as server, chromium.new_context(base_url=server.url) as context:
         page = context.new_page()
         page.goto("/lessons")
-        expect(page.get_by_role("radio", name="15 minutes")).to_be_checked()
+        expect(page.get_by_role("radio", name="12 minutes")).to_be_checked()
+        page.set_viewport_size({"width": 1280, "height": 585})
+        expect(page.locator("#overview .arrow")).to_have_count(6)
+        for part in ("#overview", "#continue"):
+            expect(page.locator(part)).to_be_in_viewport(ratio=1)
         page.get_by_role("radio", name="Everything").check()
         page.reload(wait_until="networkidle")
         expect(page.locator("#path .entry-head")).to_have_count(len(ours().library.lessons))

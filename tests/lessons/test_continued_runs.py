@@ -1,5 +1,6 @@
 """A lesson that tells one story on one cluster."""
 
+import re
 from itertools import pairwise
 
 import pytest
@@ -59,3 +60,16 @@ def test_an_experiment_that_continues_another_can_be_repeated():
     again = send(run, "run", run="majority")
     assert again is not run
     assert again.evaluate("acknowledged") == run.evaluate("acknowledged") == 3
+
+
+def test_the_whole_pattern_is_brief_and_opens_an_hour():
+    library = ours().library
+    lesson, hour = library.lessons["whole-pattern"], library.learning_paths["pattern"].lessons
+    for step in lesson.steps:
+        prose = " ".join(block.markdown for block in step.blocks if block.block == "prose")
+        assert 0 < len(re.findall(r"\w[^\s|]*", re.sub(r"\(/.*?\)", "", prose))) <= 40, step.id
+        assert len(lesson.plan[step.id].acts) <= 1
+        assert lesson.plan[step.id].start is lesson.steps[0].setup
+    assert len(lesson.questions()) <= 3
+    assert hour[0] == lesson.id
+    assert sum(library.lessons[each].minutes for each in hour) <= 60

@@ -144,11 +144,11 @@ def test_the_list_names_each_path_above_its_first_lesson(browser: FlaskClient) -
 def test_paths_are_true_to_their_names(browser: FlaskClient) -> None:
     """A path takes at most the time in its name, and nearly that. The list shows the sum of its lessons."""
     found, page = ours().library, browser.get("/lessons").text
-    for name, promised in {"quick": 15, "pattern": 60, "hour": 60}.items():
+    for name, promised in {"quick": 12, "pattern": 60, "hour": 60}.items():
         lessons = [found.lessons[each] for each in found.learning_paths[name].lessons]
         minutes = sum(each.minutes for each in lessons)
         assert 0.85 * promised <= minutes <= promised
-        assert f"{len(lessons)} lessons, {minutes} min" in page
+        assert re.search(f"{len(lessons)} lessons?, {minutes} min", page)
     assert {"election", "split-brain"} <= {topic for each in lessons for topic in each.concepts}
     hours, minutes = divmod(sum(each.minutes for each in found.lessons.values()), 60)
     assert f"{len(found.lessons)} lessons, {hours} h" + f" {minutes} min" * (minutes > 0) in page

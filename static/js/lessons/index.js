@@ -169,6 +169,8 @@ function showAll() {
   if (!isEmpty(load())) requestPersistence();
 }
 
+const overview = find("overview");
+if (overview) void import("./overview.js").then(({ drawOverview }) => drawOverview(overview));
 const pathChoice = find("path-choice");
 if (pathChoice) offerPaths(pathChoice, showProgress);
 showAll();

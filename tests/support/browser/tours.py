@@ -102,10 +102,9 @@ def question(page: Page) -> Iterator[str]:
     yield "asked"
     page.get_by_role("textbox", name="Your answer").fill("A follower takes over.")
     page.get_by_role("button", name="That’s my answer").click()
-    page.locator(".stage-bar button", has_text="Compare").dispatch_event("click")
     page.get_by_role("checkbox").first.check()
     yield "compared"
-    page.get_by_role("button", name="Play this answer").click()
+    page.locator(".stage-bar button", has_text="Play").dispatch_event("click")
     hurry(page)
     expect(page.locator(".sentence-result")).not_to_be_empty(timeout=LONG_MS)
     yield "played"

@@ -31,7 +31,7 @@ export class Whiteboard {
     host.append(this.root);
   }
 
-  /** Return whether anything new was drawn. @param {ClusterState} state @param {import("../stage.js").Setup} setup */
+  /** Return whether anything new was drawn. @param {ClusterState} state @param {Pick<import("../stage.js").Setup, "size" | "look">} setup */
   draw(state, { size, look }) {
     if (!state.whiteboard || !look.whiteboard || size.width === 0 || size.height === 0) return false;
     const drawn = JSON.stringify([size, look.whiteboard, state.whiteboard]);
