@@ -25,12 +25,14 @@ from server.run.start import Start
 from server.sharing.links import read_link, shared_run
 from server.web.stores.store import Store
 from server.work import finish
+from tests.support import tiers
 from tests.support.real_rooms import opened_harness
 from tests.support.rooms import Harness
 from tests.support.slides import recording_of
 
 LOST = Item("lesson", "lost-after-ok")
 RESULT = "bet/answer/bet"
+LECTURES = list(ours().library.lecture_files)
 
 
 @cache
@@ -68,7 +70,9 @@ def items(path: Path) -> Iterator[Item]:
     return (entry.item for entry in load_order(path, decks().describe).entries)
 
 
-@pytest.mark.parametrize("lecture", ours().library.lecture_files)
+@pytest.mark.parametrize(
+    "lecture", tiers.cases(LECTURES, by_day=["failover-in-20-minutes"], in_full=LECTURES)
+)
 def test_the_slides_own_buttons_give_the_slides_own_result(lecture: str) -> None:
     tried, drawn = set[str](), 0
     for item in items(ours().library.lecture_files[lecture]):
