@@ -81,6 +81,8 @@ def caption(account: Account, grounds: Grounds, write: Life, policy: str, level:
     node, noun, others = grounds.node, write.noun, [named(each) for each in grounds.followers]
     if policy == "async" or grounds.reason == "errant":
         followers = [name for name in account.full_members(write.shard) if name != node]
+        if not followers:
+            return f"{node} has {noun}, so it says OK."
         return f"{node} says OK without waiting for {some(followers, 'the others')}."
     if account.family.followers_fetch and grounds.reason == "alone":
         return f"{node} is the only replica in sync, so it says OK."

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import html
 import re
 import subprocess
 from functools import cache
@@ -57,6 +58,26 @@ def test_a_crash_and_its_failover_take_a_press_each() -> None:
     assert state_of(slides[slides.index(answer) - 1]) == recording_of(decks(), answer)["state"]
     assert finish(deck.live(crash["id"])) == finish(deck.live(ask["id"]))
     assert finish(stepped_slide(deck, "bet/run/crash/moment/99"))["id"] == "bet/run/crash"
+
+
+@pytest.mark.parametrize(
+    ("step", "sentences"),
+    [
+        ("one", ["A has price=1, so it says OK."]),
+        ("followers", ["B copies A's log.", "So does C."]),
+        ("copy", ["A says OK without waiting for B and C.", "price=2 is on all three nodes."]),
+        ("reads", ["Each node now answers a third of the reads."]),
+    ],
+)
+def test_each_rest_of_a_run_says_what_its_picture_shows(step: str, sentences: list[str]) -> None:
+    _, slides = pressed("whole-pattern", step)
+    said = [html.unescape(re.sub("<.*?>", "", each["html"])) for each in slides if each["kind"] == "result"]
+    assert said == sentences
+
+
+def test_a_table_gets_the_whole_slide() -> None:
+    (slide,) = pressed("whole-pattern", "names")[1]
+    assert (slide["picture"], slide["html"].count("<tr>")) == (None, 7)
 
 
 def test_a_story_that_tells_of_a_fault_shows_it() -> None:

@@ -210,6 +210,11 @@ class Deck:
                 return (run, span) if span and span.moments else None
         return None
 
+    def closing(self, name: str) -> Work[str]:
+        """Return a sentence about the end of a lesson's run, for a result without words. It may be empty."""
+        shot = self._draft(name).shot
+        return str((yield from self._clips.clip(shot.recipe)).facts.get("closing", "")) if shot else ""
+
     def run_shown(self, name: str) -> Work[SharedRun | None]:
         """Return the run in a slide's picture, up to the moment shown."""
         shot = self._draft(name).shot

@@ -21,6 +21,8 @@ class KeyMoment(NamedTuple):
     at_us: int
     sentence: str
     is_fault: bool = False
+    is_passing: bool = False
+    """True if the sentence is about a message on its way, so it's wrong for the end of the run."""
 
 
 def key_moments(steps: Sequence[StepFrame], end_us: int, authors: Container[str | None]) -> list[KeyMoment]:
@@ -37,7 +39,7 @@ def key_moments(steps: Sequence[StepFrame], end_us: int, authors: Container[str 
         if len(texts) > 1 and (is_repeated or name.startswith("entry.")):
             del texts[0]
         sent = next((patch[2] for patch in step["patches"] if _is_new_message(patch)), None)
-        moment = KeyMoment(until_us, " ".join(texts), name in FAULTS)
+        moment = KeyMoment(until_us, " ".join(texts), name in FAULTS, name == "copies.released")
         midway = KeyMoment((step["at_us"] + min(until_us, first["until_us"])) // 2, texts[0])
         before, reply = reply, None
         if name == "operation.ended" and before is not None:
@@ -56,13 +58,17 @@ def key_moments(steps: Sequence[StepFrame], end_us: int, authors: Container[str 
             elif not sent["source"].isdigit():
                 # A copy stays in sight when it has arrived, but a vote doesn't.
                 arrival = midway._replace(at_us=min(next_us + 1, first["until_us"], end_us))
-                messages.setdefault(sent["kind"], midway if first["tone"] == "vote" else arrival)
+                messages.setdefault(
+                    sent["kind"], (midway if first["tone"] == "vote" else arrival)._replace(is_passing=True)
+                )
         elif not name.startswith("entry.") or len(cues) > 1:
             changes.append(moment)
     for step in (each for each in steps if each["name"] == "node.added" and each["text"]):
         next_us = next((each["at_us"] - 1 for each, _ in captions if each["at_us"] > step["at_us"]), end_us)
         node = next(path[1] for _, path, *_ in step["patches"] if path[0] == "nodes")
-        changes.append(KeyMoment(next_us, f"{node} has joined the cluster."))  # It gets no caption.
+        told = next((cues[0]["text"] for each, cues in captions if each["at_us"] == step["at_us"]), "")
+        if told not in authors:
+            changes.append(KeyMoment(next_us, f"{node} has joined the cluster."))  # It gets no caption.
     chosen = [*answers, *changes][-MOMENTS_MAX:]
     chosen += list(messages.values())[: max(0, MOMENTS_WANTED - len(chosen))]
     return sorted(chosen)

@@ -83,13 +83,20 @@ class LessonRuns:
         recorder = Recorder(play, speed, lag)
         span = yield from recorder.record(_playing(play, act))
         has_traffic = any(each["background"] for each in play.state["operations"].values())
+        captions = [line.caption for line in act.lines if line.caption] if act else []
+        summary = play.state.get("summary")
+        closing = summary["text"] if summary else ""
         if act and play.sentence is None and not has_traffic and len(recorder.steps) <= EXACT_STEPS_MAX:
-            moments = key_moments(recorder.steps, play.now_us, {line.caption for line in act.lines})
+            moments = key_moments(recorder.steps, play.now_us, captions)
             span = yield from recorder.add_moments(span, moments)
+            if moments and not (moments[-1].is_passing and closing):
+                closing = moments[-1].sentence
+        elif captions:
+            closing = captions[-1]
         memory = play.session.memory
         item = self._lesson.sentence(act.name) if act and act.kind == "sentence" else None
         facts = {"measured": memory.measured, "sentence": item and sentence_result(item, memory)}
-        return Clip((span,), facts, play.session.stopped, play.premise_start)
+        return Clip((span,), {**facts, "closing": closing}, play.session.stopped, play.premise_start)
 
     def _replayed(self, stage: str, name: str) -> Work[Clip]:
         """Record the part of a run that an option names, which may begin in an earlier step.

@@ -116,7 +116,7 @@ class LessonLayout:
         points: Iterable[str] = (), has_picture: bool = True, paper: Paper | None = None, **fields: str,
     ) -> None:  # fmt: skip
         """Add a text, on as many slides as it needs."""
-        shot = self._shot if has_picture and not prose.has_image(markdown) else None
+        shot = self._shot if has_picture and not prose.fills_slide(markdown) else None
         space, name = prose.space_beside(shot), name or self._name(self._block)
         pages = prose.pages(markdown, space) + prose.paragraphs(plain, space) + prose.listing(points, space)
         for number, html in enumerate(pages, 1):
@@ -220,7 +220,7 @@ class LessonLayout:
             pages = prose.pages(explain.text, prose.space_beside(self._shot))
             last = self.drafts[-1] if self.drafts else None
             is_bare = last is not None and last.id.endswith("/result") and "html" not in last.fields
-            is_bare &= not prose.has_image(explain.text)
+            is_bare &= not prose.fills_slide(explain.text)
             if last and is_bare and last.step == self.step.id and len(pages) == 1 and not explain.reveal_if:
                 last.fields["html"] = pages[0]
             else:

@@ -60,9 +60,11 @@ def own_pages(nodes: Sequence[SyntaxTreeNode]) -> list[str]:
     return _pages(nodes, OWN_SLIDE)
 
 
-def has_image(markdown: str) -> bool:
-    """Return whether a text has an image, which takes the place of the cluster on its slides."""
-    return "![" in markdown and _has_image([parsed(markdown)])
+def fills_slide(markdown: str) -> bool:
+    """Return whether a text has an image or a table, which takes the place of the cluster on its slides."""
+    if "![" not in markdown and "|" not in markdown:
+        return False
+    return any(each.type in ("image", "table") for each in parsed(markdown).walk())
 
 
 def _has_image(nodes: Sequence[SyntaxTreeNode]) -> bool:

@@ -15,6 +15,8 @@ from server.work import Work
 def stepped_slide(deck: Deck, name: str) -> Work[Slide]:
     """Return a slide as the projector shows it. A moment that the run doesn't have leads to its start."""
     slide, found = (yield from deck.slide(name)), (yield from deck.run_around(name))
+    if slide["id"].endswith("/result") and not slide["html"]:
+        slide["html"] = paragraph((yield from deck.closing(name)))
     if found is None or (picture := slide["picture"]) is None:
         return slide
     (run, span), speaker = found, slide["speaker"]
@@ -39,8 +41,6 @@ def stepped_slide(deck: Deck, name: str) -> Work[Slide]:
         return slide
     if slide["id"] != run.id:
         speaker["back"] = ids[-2] if count > shown else speaker["back"]
-        if not is_asked and not slide["html"]:
-            slide["html"] = paragraph(span.moments[-1].sentence)
         return slide
 
     slide["id"] = name if name in stops else run.id

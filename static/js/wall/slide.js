@@ -17,11 +17,15 @@ const TITLE_PX = { poster: 112, prose: 72, beside: 54, above: 54 };
 /** A 4:3 wall has fewer pixels, and more height for words. */
 const STRETCHED_TITLE_PX = 60;
 /** The largest type of a premise and its options. */
-const OPTIONS_PX = 40;
+const OPTIONS_PX = { usual: 40, roomy: 44 };
 /** The height of the words above a wide picture. */
 const ABOVE_PX = 200;
-/** The heights in which a premise and the options are fitted. Options keep theirs, so the words above don't move them. */
-const [PREMISE_HEIGHT_PX, OPTIONS_HEIGHT_PX] = [230, 500];
+/** The heights in which a premise and the options are fitted. */
+const [PREMISE_HEIGHT_PX, OPTIONS_HEIGHT_PX] = [270, 500];
+/** Beside a picture, options get at least this much of the bottom, so the words above don't move them. */
+const OPTIONS_HEIGHT_PX_MIN = 430;
+/** A longer title is a sentence, and gets lighter type. */
+const HEADING_CHARACTERS_MAX = 110;
 /** A longer text goes beside its image. */
 const ABOVE_IMAGE_CHARACTERS_MAX = 170;
 
@@ -46,7 +50,7 @@ function headingsOf(slide) {
   const { kind, kicker, crumb, title, question, chosen, picture } = slide;
   if (kind === "ask") return ["", title];
   if (!question?.options.length || (isMidway(slide) && picture?.is_moment))
-    return [kicker || (crumb === title ? "" : crumb), title];
+    return [kicker || (title.startsWith(crumb) ? "" : crumb), title];
   return ["", kind === "run" && chosen !== null ? `${chosen} · ${question.options[chosen - 1]}` : title];
 }
 
@@ -165,6 +169,7 @@ export class SlideView {
       line.replaceChildren(...words(text));
       line.hidden = text === "";
     });
+    this.#title.classList.toggle("sentence", slide.title.length > HEADING_CHARACTERS_MAX);
     writeProse(this.#text, slide.html);
     liftImages(this.#text, this.#images);
     markAll(this.#text);
@@ -177,20 +182,24 @@ export class SlideView {
 
   /** Choose the sizes of the words. Those of a premise and its options depend only on their question. @param {Slide} slide */
   #fit(slide) {
-    const [layout, premise, options] = [layoutOf(slide), this.#premise, this.#options];
-    const optionsPx = (layout === "above" ? ABOVE_PX : OPTIONS_HEIGHT_PX) * this.#stretch;
+    const [layout, premise, options, stretch] = [
+      layoutOf(slide),
+      this.#premise,
+      this.#options,
+      this.#stretch,
+    ];
+    const hasOptions = options.hasChildNodes();
     [premise.hidden, options.style.minHeight] = [false, ""];
-    fitText(
-      premise,
-      layout === "prose" || this.#stretch > 1 ? 44 : OPTIONS_PX,
-      PREMISE_HEIGHT_PX * this.#stretch,
-    );
-    if (options.hasChildNodes()) fitOptions(options, parseFloat(premise.style.fontSize), optionsPx);
+    const premisePx = (PREMISE_HEIGHT_PX + (hasOptions ? 0 : OPTIONS_HEIGHT_PX_MIN)) * stretch;
+    fitText(premise, layout === "prose" || stretch > 1 ? OPTIONS_PX.roomy : OPTIONS_PX.usual, premisePx);
+    const optionsPx = (layout === "above" ? ABOVE_PX : OPTIONS_HEIGHT_PX) * stretch;
+    if (hasOptions) fitOptions(options, parseFloat(premise.style.fontSize), optionsPx);
     // A run's words take its place. A quiz keeps it for its answer, so that nothing moves.
     premise.hidden = !premise.hasChildNodes() || (slide.picture !== null && slide.kind !== "ask");
-    const heightPx = layout === "above" ? ABOVE_PX * this.#stretch : this.#words.clientHeight;
-    if (layout === "beside") options.style.minHeight = `${optionsPx}px`;
-    const titlePx = Math.max(TITLE_PX[layout], this.#stretch > 1 ? STRETCHED_TITLE_PX : 0);
+    if (layout === "beside")
+      options.style.minHeight = `${OPTIONS_HEIGHT_PX_MIN + (HEIGHT * (stretch - 1)) / 2}px`;
+    const heightPx = layout === "above" ? ABOVE_PX * stretch : this.#words.clientHeight;
+    const titlePx = Math.max(TITLE_PX[layout], stretch > 1 ? STRETCHED_TITLE_PX : 0);
     if (fitText(this.#words, titlePx, heightPx) || layout !== "beside") return;
     options.style.minHeight = "";
     fitText(this.#words, titlePx, heightPx);

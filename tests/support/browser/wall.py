@@ -68,8 +68,8 @@ FAULTS = """() => {
   }
   const styleOf = (selector) => getComputedStyle(wall.querySelector(selector) ?? wall);
   const isWeaker = (one, other, zoom = 1) => zoom * parseFloat(one.fontSize) < parseFloat(other.fontSize) || one.color !== other.color;
-  const [premise, options] = [".wall-premise:not(:empty)", ".wall-options:not(:empty)"].map(styleOf);
-  if (wall.querySelector(".wall-premise:not(:empty)") && isWeaker(premise, options)) faults.push("the premise is smaller or paler than the options");
+  const [premise, options] = [".wall-premise", ".wall-options:not(:empty)"].map(styleOf);
+  if (wall.querySelector(".wall-premise:not([hidden])") && isWeaker(premise, options)) faults.push("the premise is smaller or paler than the options");
   if (isWeaker(styleOf(".take-note"), getComputedStyle(wall), 2.34)) faults.push("the systems' notes are smaller or paler than the wall's text");
   if (lines.length === 0) faults.push("nothing is shown");
   if (wall.querySelector("[data-missing]")) faults.push("the picture is missing");
@@ -83,8 +83,9 @@ CIRCLES = """() => {
   const circles = [...wall.querySelectorAll(".wall-picture svg:not([data-part=rows]) .node .body")]
     .map((body) => [body.closest(".node").dataset.id, body.getBoundingClientRect()])
     .filter(([, { width }]) => width > 0);
+  const shards = wall.querySelectorAll(".wall-picture .map-part").length;
   return Object.fromEntries(circles.map(([id, { x, y, width }]) =>
-    [id, [x - frame.x, y - frame.y, width].map((length) => Math.round((length * 1920) / frame.width))]));
+    [shards ? `${id} of ${shards} shards` : id, [x - frame.x, y - frame.y, width].map((length) => Math.round((length * 1920) / frame.width))]));
 }"""
 """JavaScript that returns the left, top and width of each node's circle, in the wall's own pixels."""
 

@@ -61,7 +61,9 @@ function gridOf(state, layout, segment) {
   const pitch = chip.width + 3 + offsetWidth(state);
   // Below a column of work, a replica only shows its role.
   const fitting = logs === "work" ? 0 : Math.floor((width - CROWN_WIDTH - 1) / pitch);
-  const { rows, subject } = shownIn(state, { ...layout, columns: Math.max(2, fitting) }, null);
+  // A slide is about its newest entry, so one says more there than a count.
+  const least = layout.look.hasFixedNodes && fitting > 0 ? 1 : 2;
+  const { rows, subject } = shownIn(state, { ...layout, columns: Math.max(least, fitting) }, null);
   const boxOf = (/** @type {string} */ node) => ({ x: nodes[node].x - width / 2, y, width, height });
   /** Return an entry's cell, or the nearest one that's shown. @param {string} node @param {number} index */
   const cellOf = (node, index) => {
@@ -70,7 +72,7 @@ function gridOf(state, layout, segment) {
       rows.findLastIndex((row) => row.index <= index),
     );
     const x =
-      fitting < 2
+      fitting < least
         ? nodes[node].x + 10
         : boxOf(node).x + CROWN_WIDTH + (place + 1) * pitch - 3 - chip.width / 2;
     return centred({ x, y: y + height / 2 }, chip.width, chip.height);
@@ -78,7 +80,7 @@ function gridOf(state, layout, segment) {
   return {
     rows,
     subject,
-    hasEntries: fitting >= 2,
+    hasEntries: fitting >= least,
     boxOf,
     cellOf,
     segment,

@@ -69,7 +69,9 @@ export class Work {
         size: 12,
         anchors: nextTo(tank, ["below", "left", "right"]),
       });
-      const isNamed = capacity > 0 && node === nodes.find((each) => capacityOf(state, each) === capacity);
+      const isRepeated = layout.look.hasFixedNodes && !(Object.keys(layout.nodes)[0] in state.nodes); // By a later shard.
+      const isNamed =
+        capacity > 0 && !isRepeated && node === nodes.find((each) => capacityOf(state, each) === capacity);
       space.offer(figure.limit, {
         kind: "position",
         wordings: isNamed ? [`full: ${perSecond(capacity)}`, perSecond(capacity)] : [],

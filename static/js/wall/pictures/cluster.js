@@ -43,8 +43,7 @@ export class ClusterScene {
     // The part to show is chosen once, so that nothing jumps when a node or a shard is added.
     this.states = [this.stateAt(Infinity), this.stateAt(-Infinity)];
     const look = lookOf(picture, this.states[0], showing);
-    const hasFewNodes = Object.keys(this.states[0].nodes).length <= FEW_NODES_MAX;
-    sheet.classList.toggle("few-nodes", hasFewNodes && !picture.is_space_time);
+    this.sheet = sheet;
     sheet.classList.toggle("only-nodes", picture.has_only_nodes === true);
     this.followsRun = picture.topics === undefined;
     this.fitter = new Fitter(sheet, look, { paint: showing.redraw }, recording.lag);
@@ -76,12 +75,21 @@ export class ClusterScene {
   }
 
   layOut() {
-    return this.fitter.layOut(this.states);
+    this.#choosePrint(this.states[0]);
+    this.fitter.layOut(this.states);
+  }
+
+  /** Choose the size of print for a state, and return whether that's another one. @param {ClusterState} state */
+  #choosePrint({ nodes }) {
+    const { classList } = this.sheet;
+    const hasFew = Object.keys(nodes).length <= FEW_NODES_MAX && !this.fitter.stage.look.isSpaceTime;
+    return classList.contains("few-nodes") !== classList.toggle("few-nodes", hasFew);
   }
 
   /** @param {number} timeUs */
   draw(timeUs, isMoving = false) {
     const state = this.stateAt(timeUs);
+    if (this.#choosePrint(state)) this.fitter.layOut(this.states);
     if (this.followsRun) addNeeded(this.fitter.stage, neededIn(state));
     // The next moment's command is given at the very instant at which this one rests.
     const endsAtCommand = this.picture.is_moment === true && this.picture.until_ms === undefined;

@@ -225,6 +225,7 @@ export class Fitter {
     const { root, stage } = this;
     const [last] = states;
     root.classList.toggle("beside", this.#hasChart && root.clientWidth >= BESIDE_FROM);
+    root.classList.toggle("without-logs", this.#logsOf(last) === "none");
     // A table takes its room first.
     this.#drawPromises(last);
     if (stage.look.gauge === "status") stage.drawGauge({ state: ofShard(last, 0), timeUs: 0 });
