@@ -111,7 +111,7 @@ def test_a_measured_sentence_comes_with_a_reason(tmp_path: Path) -> None:
     """If the right option has none, the result gives one against a wrong option."""
     _, deck = small(tmp_path, small_lesson.SMALL.replace('lag(C)" }', 'lag(C)", means: "{x} have it." }'))
     result = finish(deck.slide("bet/answer/bet"))
-    assert (result["title"], result["html"]) == ("0 have it.", "<p>Not 2: It must travel.</p>")
+    assert (result["title"], result["html"]) == ("0 have it.", "<p>Why not option 2? It must travel.</p>")
 
 
 def test_nothing_public_tells_the_answer_before_the_result(tmp_path: Path) -> None:

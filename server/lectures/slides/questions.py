@@ -98,7 +98,7 @@ class Asked:
         if self._why(right) or not (right and question.measure and question.measure.means):
             return self._why(right)
         against = (
-            f"Not {number}: {each.why}"
+            f"Why not option {number}? {each.why}"
             for number, each in enumerate(question.options, 1)
             if each.why and number not in right
         )

@@ -21,7 +21,7 @@ const OPTIONS_PX = { usual: 40, roomy: 44 };
 /** The height of the words above a wide picture. */
 const ABOVE_PX = 200;
 /** The heights in which a premise and the options are fitted. */
-const [PREMISE_HEIGHT_PX, OPTIONS_HEIGHT_PX] = [270, 500];
+const [PREMISE_HEIGHT_PX, OPTIONS_HEIGHT_PX] = [{ withOptions: 270, alone: 340 }, 500];
 /** Beside a picture, options get at least this much of the bottom, so the words above don't move them. */
 const OPTIONS_HEIGHT_PX_MIN = 430;
 /** A longer title is a sentence, and gets lighter type. */
@@ -36,9 +36,9 @@ const ABOVE_IMAGE_CHARACTERS_MAX = 170;
 const isMidway = ({ kind, picture, answer }) =>
   kind === "run" || (kind === "result" && picture?.is_moment && answer === null);
 
-/** Return a slide's layout. With a picture, only its kind decides. @param {Slide} slide */
+/** Return a slide's layout. With a picture, only its kind decides. @param {Slide} slide @returns {keyof typeof TITLE_PX} */
 function layoutOf({ kind, question, picture, html }) {
-  if (picture) return picture.kind === "cluster" ? "beside" : "above";
+  if (picture) return picture.kind === "cluster" && !picture.callouts ? "beside" : "above";
   if (question?.options.length) return "prose";
   if (html.includes("<img "))
     return html.replace(/<[^>]*>/g, "").length > ABOVE_IMAGE_CHARACTERS_MAX ? "beside" : "above";
@@ -176,6 +176,7 @@ export class SlideView {
     if (slide.number !== "") this.#text.prepend(make("b.wall-number", ...words(slide.number)), " ");
     this.#say("");
     drawOptions(this.#options, isMidway(slide) ? null : slide);
+    this.root.toggleAttribute("data-track", slide.picture?.track !== undefined);
     this.root.toggleAttribute("data-options", this.#options.hasChildNodes());
     this.#drawVotes();
   }
@@ -190,7 +191,7 @@ export class SlideView {
     ];
     const hasOptions = options.hasChildNodes();
     [premise.hidden, options.style.minHeight] = [false, ""];
-    const premisePx = (PREMISE_HEIGHT_PX + (hasOptions ? 0 : OPTIONS_HEIGHT_PX_MIN)) * stretch;
+    const premisePx = PREMISE_HEIGHT_PX[hasOptions ? "withOptions" : "alone"] * stretch;
     fitText(premise, layout === "prose" || stretch > 1 ? OPTIONS_PX.roomy : OPTIONS_PX.usual, premisePx);
     const optionsPx = (layout === "above" ? ABOVE_PX : OPTIONS_HEIGHT_PX) * stretch;
     if (hasOptions) fitOptions(options, parseFloat(premise.style.fontSize), optionsPx);

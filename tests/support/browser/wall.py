@@ -36,7 +36,7 @@ FAULTS = """() => {
     const zoom = matrix ? Math.hypot(matrix.a, matrix.b) : block.getBoundingClientRect().width / block.offsetWidth;
     const size = (parseFloat(getComputedStyle(element).fontSize) * zoom) / scale;
     if (size < 27.5) faults.push(`too small (${size.toFixed(0)} px): ${text}`);
-    const holder = element.closest(".wall-picture, .wall-live, .wall-options li, .wall").getBoundingClientRect();
+    const holder = element.closest(".drag-track, .wall-picture, .wall-live, .wall-options li, .wall").getBoundingClientRect();
     for (const { left, top, width, height } of boxes) {
       // A line's box is higher than its letters.
       const box = new DOMRect(left, top + height * 0.2, width, height * 0.6);
@@ -84,10 +84,13 @@ CIRCLES = """() => {
     .map((body) => [body.closest(".node").dataset.id, body.getBoundingClientRect()])
     .filter(([, { width }]) => width > 0);
   const shards = wall.querySelectorAll(".wall-picture .map-part").length;
+  const regions = [...wall.querySelectorAll(".wall-picture .regions > * > rect:first-child")].map((each) => each.getAttribute("width"));
   return Object.fromEntries(circles.map(([id, { x, y, width }]) =>
-    [shards ? `${id} of ${shards} shards` : id, [x - frame.x, y - frame.y, width].map((length) => Math.round((length * 1920) / frame.width))]));
+    [[id, shards, ...regions].join(" "), [x - frame.x, y - frame.y, width].map((length) => Math.round((length * 1920) / frame.width))]));
 }"""
-"""JavaScript that returns the left, top and width of each node's circle, in the wall's own pixels."""
+"""JavaScript that returns the left, top and width of each node's circle, in the wall's own pixels.
+
+A node's key changes with the shards and the regions, because those may move it."""
 
 FROZEN = """{
   const ask = requestAnimationFrame;

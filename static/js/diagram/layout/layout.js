@@ -54,6 +54,8 @@ const NUMBERED_FROM = 100;
 const [TIGHT_BELOW, ANSWER_INSET] = [70, 14];
 /** Enough for `city=Oslo` in the largest type, and for `status=shipped` in a small one. */
 const CELL_WIDTH = 108;
+/** On a slide, a column of work leaves room for the large words beside it. */
+const SLIDE_WORK_WIDTH = 72;
 /** The widths that a picture needs before it's enlarged. */
 const ROOMY = { column: 124, width: 660, cell: 32, shardRow: 320, withColumns: 760 };
 /** The least widths in large print: of a node's column, of one with its work, and of a client with its gap. */
@@ -120,7 +122,8 @@ function chipOf(cast, column, pitch) {
     return { width: column < 200 ? 54 : 58, height: pitch < 44 ? 18 : 22, pitch, size: 13 };
   const gap = column < TIGHT_BELOW ? 6 : column < 100 ? 20 : column < 120 || !cast.look?.isCloseUp ? 30 : 42; // An OK stands there.
   const { keyWidth = 0 } = cast.subjects ?? {};
-  const width = Math.floor(Math.min(CELL_WIDTH + keyWidth, column - (keyWidth ? Math.min(gap, 20) : gap)));
+  const most = cast.logs === "work" && cast.look?.hasFixedNodes ? SLIDE_WORK_WIDTH : CELL_WIDTH + keyWidth;
+  const width = Math.floor(Math.min(most, column - (keyWidth ? Math.min(gap, 20) : gap)));
   const size = width < 72 || pitch < 24 ? 12 : pitch < 28 ? 13 : pitch < 32 ? 14 : 16;
   return { width, height: pitch - (pitch < 32 ? 4 : 6), pitch, size };
 }

@@ -343,7 +343,7 @@ function drawReplica(figure, node, state, layout, { rows, subject, hasEntries, b
   const behind = layout.look.marks?.includes("lag") ? apartWords(state, node) : "";
   const remarks = [
     lost && `${lost.label} is lost`,
-    isHiding && "high watermark",
+    isHiding && !(layout.isNarrow && formerLeader(state)) && "high watermark",
     isOut && "out of sync",
     !isDead && replica.role === "candidate" && "asks for votes",
     !isDead && replica.role === "leader" && node !== leader && `old ${wordsOf(state).leader}`,

@@ -69,7 +69,8 @@ export class Work {
         size: 12,
         anchors: nextTo(tank, ["below", "left", "right"]),
       });
-      const isRepeated = layout.look.hasFixedNodes && !(Object.keys(layout.nodes)[0] in state.nodes); // By a later shard.
+      const isRepeated =
+        layout.look.hasFixedNodes && !nodes.includes(Object.keys(layout.shards?.centres ?? layout.nodes)[0]); // By a later shard.
       const isNamed =
         capacity > 0 && !isRepeated && node === nodes.find((each) => capacityOf(state, each) === capacity);
       space.offer(figure.limit, {
