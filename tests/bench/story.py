@@ -45,7 +45,7 @@ def _by_next(browser: Browser) -> dict[str, float]:
         page = _first_step(context.new_page(), server)
         for step, following in pairwise(ours().library.lessons[LESSON].steps):
             if step.task:
-                page.get_by_role("button", name="Write").click()
+                page.get_by_role("button", name="Write price").click()
             if step.questions:
                 page.locator(".step:not([hidden]) .option label").first.click()
             if step.experiments:
