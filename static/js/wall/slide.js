@@ -36,8 +36,10 @@ const ABOVE_IMAGE_CHARACTERS_MAX = 170;
 const isMidway = ({ kind, picture, answer }) =>
   kind === "run" || (kind === "result" && picture?.is_moment && answer === null);
 
-/** Return a slide's layout. With a picture, only its kind decides. @param {Slide} slide @returns {keyof typeof TITLE_PX} */
+/** Return a slide's layout. With a picture, the words don't matter. @param {Slide} slide @returns {keyof typeof TITLE_PX} */
 function layoutOf({ kind, question, picture, html }) {
+  // A story's chart of what clients got spans many changes, so it needs the width.
+  if (picture?.is_moment && picture.focus?.gauge === "costs") return "above";
   if (picture) return picture.kind === "cluster" && !picture.callouts ? "beside" : "above";
   if (question?.options.length) return "prose";
   if (html.includes("<img "))
