@@ -134,7 +134,7 @@ def test_a_new_lesson_is_plain_and_listed_after_ours_as_the_authors_own(tmp_path
     (tmp_path / "03-old.md").write_text(re.sub("course: .*\n", "", text).replace("id: mine", "id: old"))
     (tmp_path / "04-lag.md").write_text((paths.folder("lessons") / "04-lag.md").read_text("utf-8"), "utf-8")
     found = Library([paths.folder("lessons"), tmp_path], is_lazy=True)
-    browser, count = browser_of(found), len(ours().library.lessons)
+    browser, count = browser_of(found), len(ours().library.lessons) - 1  # The first has no number.
     assert found.lessons["mine"].is_plain
     assert ">Your own lessons: 2 of 2<" in browser.get("/lessons/old").text
     assert f">Lesson 4 of {count}<" in browser.get("/lessons/lag").text

@@ -11,11 +11,17 @@ from pathlib import Path
 
 import pytest
 
+from server.rooms.catalogue import ours
 from tests.support.serving import ROOT
+from tests.support.workloads import School
 
 RECORD = Path(__file__).with_name("work.json")
 SLACK = 1.2
 """A count may grow by this factor. It must be recorded again once it has fallen by as much, too."""
+OPENING_EVENTS_MAX = 4_000
+"""A learner waits while a step plays up to its opening. This many events take about 300 ms."""
+LINKED_EVENTS_MAX = 10_000
+"""A link into *The whole pattern* plays all the earlier steps too. *Next* goes on from where they ended."""
 
 
 @pytest.mark.smoke
@@ -31,3 +37,15 @@ def test_no_workload_takes_much_more_or_less_than_its_record(pytestconfig):
     # These two hold whatever is on record.
     assert counts["a run of ten times the length"] < 13 * counts["a run"]
     assert counts["that step for twenty learners"] < 2 * counts["a lesson's step"]
+
+
+@pytest.mark.smoke
+@pytest.mark.parametrize("lesson", ours().library.lessons)
+def test_no_step_plays_long_before_it_opens(lesson):
+    school, events = School(1), {}
+    (name,) = school.learners
+    for step in ours().library.find(lesson).steps:
+        school.do(name, "lesson", action="open", lesson=lesson, step=step.id, still=True)
+        events[step.id] = school.run(name).event_count
+    most = LINKED_EVENTS_MAX if lesson == "whole-pattern" else OPENING_EVENTS_MAX
+    assert {step: count for step, count in events.items() if count > most} == {}

@@ -71,7 +71,7 @@ def test_only_an_untouched_earlier_package_is_replaced(tmp_path: Path) -> None:
     ("line", "says"),
     [
         ("a.zip --scorm lag failovr", "There's no lesson called failovr. Did you mean failover?"),
-        ("a.zip --scorm ???", "Choose from one-writer, "),
+        ("a.zip --scorm ???", "Choose from whole-pattern, "),
         ("a.zip --scorm retry-a-write", "is interview practice"),
         ("a.zip --scorm lag --language xx", "no translation into xx"),
         ("a --scorm lag", "such as homework.zip"),
