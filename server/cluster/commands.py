@@ -7,7 +7,7 @@ carried out. A link end is a node's letter or a client's number. Either may also
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import NoReturn
 
 from server.cluster.messages import Address, ClientId
@@ -314,7 +314,7 @@ class MoveShard(Command):
 class AddShard(Command):
     """`add shard`: add a shard, and new nodes to hold it."""
 
-    is_equal: bool = False
+    is_equal: bool = field(default=False, repr=False)  # Runs with `add shard` keep their fingerprints.
     """True if nodes that joined after the run began count towards the replication factor."""
 
 

@@ -87,7 +87,9 @@ class Demand:
         if type(event) is events.LeaderStarted and event.how != "initial":
             self._recovered_us = event.at_us + RECOVERY_US
         if type(event) in CHANGES:
-            self._changed_us, self._is_settled = event.at_us, False
+            # The writes that waited for their keys to move still have to drain.
+            draining_us = AVERAGE_US if type(event) is events.ReshardingEnded else 0
+            self._changed_us, self._is_settled = event.at_us + draining_us, False
             return True
         command = event.command if type(event) is events.CommandAccepted else None
         settings = self._state["settings"]

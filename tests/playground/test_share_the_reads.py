@@ -102,3 +102,9 @@ def test_ten_minutes_reach_no_limit():
     assert player.run.now_us > 590e6
     assert demand(player.run)["guide"]["action"]["label"] == "Kill C"
     assert not any(type(each) is events.LimitReached for each in player.run.simulation.trace)
+
+
+def test_the_backlog_of_a_new_shard_is_no_reason_for_another():
+    run = play(story(SPREAD, seconds=2), "load stop", "load writes 30/s by 2", seconds=8)
+    play(run, "add shard", seconds=0)
+    assert {demand(play(run, seconds=0.5))["cause"] for _ in range(20)} == {None}

@@ -32,7 +32,7 @@ OWN_FORMATS = (
     "names in",
 )
 """Checks that run by default for every release: only an older corpus needs a migration, or has old names."""
-QUICK = ("room", "hall", "postgresql", "link", "/", "ids", "language", "socket", "revisions")
+QUICK = ("room", "hall", "postgresql", "link", "/", "ids", "language", "socket", "revisions", "fingerprints")
 """Checks that run by default for the newest release."""
 SELF_CONTAINED = ("link ", "/", "route ", "flags of ", "command ", "upload ", "configuration ", "advice")
 """Checks that read no store. Their input is their arguments, and the files that those name."""

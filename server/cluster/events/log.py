@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from server.cluster.events.base import Event
 from server.cluster.messages import LogEntry, NodeId
@@ -93,8 +93,10 @@ class EntryApplied(Event):
     value: str | None
     """The key's value now; `None` when it has none."""
     changed: bool
-    is_work: bool = False
-    """True if that took the work of a write. A leader's own entries and those from a backup take none."""
+    is_work: bool = field(default=False, repr=False)
+    """True if that took the work of a write. A leader's own entries and those from a backup take none.
+
+    It's left out of the event's line, so that runs keep their fingerprints."""
 
 
 @dataclass(slots=True)
