@@ -341,9 +341,10 @@ function drawReplica(figure, node, state, layout, { rows, subject, hasEntries, b
     .flatMap(({ writes }) => writes)
     .find(({ isLost, operation }) => isLost && state.operations[operation].node === node);
   const behind = layout.look.marks?.includes("lag") ? apartWords(state, node) : "";
+  const hasMovedCrown = layout.isNarrow && node === leader && formerLeader(state) !== undefined;
   const remarks = [
     lost && `${lost.label} is lost`,
-    isHiding && !(layout.isNarrow && formerLeader(state)) && "high watermark",
+    isHiding && !hasMovedCrown && "high watermark",
     isOut && "out of sync",
     !isDead && replica.role === "candidate" && "asks for votes",
     !isDead && replica.role === "leader" && node !== leader && `old ${wordsOf(state).leader}`,
@@ -353,6 +354,7 @@ function drawReplica(figure, node, state, layout, { rows, subject, hasEntries, b
   ];
   const remark = remarks.find(Boolean) || "";
   const anchors = [
+    ...(hasMovedCrown ? [box.x + box.width - 34] : []), // Clear of its arrow.
     isHiding && hasEntries ? edge : centreOf(box).x,
     box.x + box.width - 45,
     box.x + 45,

@@ -59,6 +59,7 @@ export class Work {
         isDead ? 0 : state.nodes[node].requests_waiting,
         Number(state.settings.queue),
         tank,
+        layout,
         space,
       );
       drawSpill(figure, refusal, fullRate, tank, layout, space);
@@ -136,15 +137,16 @@ function drawShares({ levels, shares }, served, tank, unit, space) {
   });
 }
 
-/** @param {WorkFigure} figure @param {number} waiting @param {number} limit 0 for none @param {Box} tank @param {Space} space */
-function drawQueue(figure, waiting, limit, tank, space) {
+/** @param {WorkFigure} figure @param {number} waiting @param {number} limit 0 for none @param {Box} tank @param {Layout} layout @param {Space} space */
+function drawQueue(figure, waiting, limit, tank, { look }, space) {
   const isShown = waiting > 1; // A single request only waits for the one before it.
   const box = { ...tank, y: tank.y - 12, height: 9 };
   show(figure.queue, isShown);
   const anchors = nextTo(box, ["right", "left"], 10);
+  // From the back row, a bare number would be a riddle.
   space.offer(figure.waiting, {
     kind: "wait",
-    wordings: isShown ? [`${number(waiting)} waiting`, number(waiting)] : [],
+    wordings: isShown ? [`${number(waiting)} waiting`, ...(look.hasFixedNodes ? [] : [number(waiting)])] : [],
     anchors,
   });
   if (!isShown) return;

@@ -80,9 +80,12 @@ export class ClusterScene {
   }
 
   /** Choose the size of print for a state, and return whether that's another one. @param {ClusterState} state */
-  #choosePrint({ nodes }) {
+  #choosePrint({ nodes, shards }) {
     const { classList } = this.sheet;
-    const hasFew = Object.keys(nodes).length <= FEW_NODES_MAX && !this.fitter.stage.look.isSpaceTime;
+    const hasFew =
+      Object.keys(nodes).length <= FEW_NODES_MAX &&
+      !(shards?.length > 1) &&
+      !this.fitter.stage.look.isSpaceTime;
     return classList.contains("few-nodes") !== classList.toggle("few-nodes", hasFew);
   }
 
