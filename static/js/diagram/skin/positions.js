@@ -73,11 +73,15 @@ export class Positions {
       figure.name.classList.toggle("flipped", isFlipped);
       const bottom = layout.logY + layout.rowsHead + Object.keys(state.nodes).length * layout.rowPitch;
       if (edge) set(figure.name, { x: edge.x + edge.width + (isFlipped ? 4 : -4), y: bottom + 12 });
+      // A slide has no room between its stacks, so the name is a legend below them.
+      const isLegend = layout.look.hasFixedNodes;
       if (skin?.fetches && edge && node === subject && hidesPositions && logs.besideOf)
         space.offer(figure.name, {
           kind: "position",
-          wordings: ["← high watermark", "← watermark"],
-          anchors: logs.besideOf(node, edge.index).map((at) => ({ ...at, y: at.y + drop })),
+          wordings: isLegend ? ["—— high watermark"] : ["← high watermark", "← watermark"],
+          anchors: isLegend
+            ? [{ x: layout.width - 20, y: layout.tops.sideNames + 3, dx: -1, dy: 1, cost: 0 }]
+            : logs.besideOf(node, edge.index).map((at) => ({ ...at, y: at.y + drop })),
         });
       drawCascade(figure.cascade, (hasCircles && skin?.cascade?.(state, node)) || null, node, layout);
       const errant = (hasCircles && replica.errant?.map(({ label }) => label).join(" ")) || "";
