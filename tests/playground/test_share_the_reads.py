@@ -39,7 +39,11 @@ def test_the_steps_show_that_followers_share_reads_but_not_writes(system):
         served.append(round(demand(run)["served"]))
         if (action := demand(run)["guide"]["action"]) is None:
             break
-        play(run, *action["commands"], seconds=12 if system == "redis" else 7)
+        play(
+            run,
+            *action["commands"],
+            seconds=12 if system == "redis" or "add shard" in action["commands"] else 7,
+        )
     assert served == [20, 40, 40, 40, 20, 20] + [30] * (system == "textbook")
     assert "shards" in demand(run)["guide"]["says"]
     assert not run.state.get("result")
