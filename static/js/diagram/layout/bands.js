@@ -187,7 +187,9 @@ export function divideHeight(height, cast, frame) {
   if (cast.shards && form.count === 0)
     form.shardPitch += affordable(cast.shards.count, SHARD_PITCH.most - form.shardPitch);
   else if (hasColumns(cast)) form.count += affordable(form.pitch, (cast.columns ?? COUNT_MAX) - form.count);
-  const pitchMax = form.rows.pitch < ROW_PITCH.least ? ROW_PITCH.least : rowPitchFor(rowCount(cast));
+  const fillsSlide = cast.look?.hasFixedNodes && cast.part === "rows";
+  const roomyPitch = fillsSlide ? ROW_PITCH.most : rowPitchFor(rowCount(cast));
+  const pitchMax = form.rows.pitch < ROW_PITCH.least ? ROW_PITCH.least : roomyPitch;
   form.rows.pitch += affordable(rowCount(cast), pitchMax - form.rows.pitch);
   if (still) return stackBands(form, cast, frame);
   form.wires += affordable(1, hasClients(cast) ? 36 : 10);
