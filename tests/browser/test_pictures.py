@@ -131,13 +131,13 @@ def test_the_watermark_waits_for_its_prediction(page: Page) -> None:
 
 
 def test_a_live_cluster_opens_its_shards(page: Page) -> None:
-    """A write leads to the shard of its key, and each leader can be killed from the overview."""
+    """A write has a key of the shard in view, and each leader can be killed from the overview."""
     Projector(page, "/play?present=live&v=1&set=nodes:6,shards:6,replication-factor:3&look=0")
     press(page, "Show shard")
     press(page, "3")
     expect(page.locator(".node .letter:visible")).to_have_text(["D", "E", "F"])
-    press(page, "Write x=1")
-    press(page, "Leave shard 0")
+    page.get_by_role("button", name=re.compile(r"^Write \w+=")).click()
+    press(page, "Leave shard 3")
     press(page, "Kill leader")
     press(page, "E")
     expect(page.locator(".node.dead .grip:visible")).to_have_accessible_name("Node E, dead")
