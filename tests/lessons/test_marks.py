@@ -80,7 +80,7 @@ def test_a_lecture_must_introduce_what_its_lessons_take_as_known(
 ) -> None:
     library = small_lesson.library(tmp_path, PLAIN.replace("needs: []", "needs: [heartbeat]"))
     path, out = tmp_path / "talk.yaml", io.StringIO()
-    path.write_text(f"title: Talk\nminutes: 5\norder:\n  - {{ lesson: small, minutes: 5, notes: {notes} }}\n")
+    path.write_text(f"title: Talk\nminutes: 9\norder:\n  - {{ lesson: small, minutes: 9, notes: {notes} }}\n")
     assert check_lecture(library, path, out, True)[1] == failures, out.getvalue()
 
 
