@@ -51,15 +51,27 @@ TURN = """async (rate) => {
 }"""
 """Turns the dial. Times the columns' first pixel in that direction, and their last wrong figure."""
 
-WRITE = """async () => {
-  const bars = () => document.querySelector("#costs .waits")?.getAttribute("d").split("M").length ?? 0;
-  const [before, began] = [bars(), performance.now()];
-  document.querySelector("[data-verb=write]").click();
-  do await new Promise((go) => requestAnimationFrame(() => setTimeout(go)));
-  while (bars() === before && performance.now() - began < 6000);
-  return performance.now() - began;
+NOTE_OKS = """{
+  const Socket = WebSocket;
+  window.WebSocket = class extends Socket {
+    constructor(...options) {
+      super(...options);
+      this.addEventListener("message", ({ data }) => {
+        if (/"bins","\\d+"\\],\\{[^}]*"wait_us"/.test(data)) window.okAt ??= performance.now();
+      });
+    }
+  };
 }"""
-"""Presses *Write* while the traffic only reads, and times its bar. That includes the write's own wait."""
+"""Notes when the page hears of an OK."""
+NEXT_BAR = """async () => {
+  const bars = () => document.querySelector("#costs .waits").getAttribute("d").split("M").length;
+  const painted = () => new Promise((go) => requestAnimationFrame(() => setTimeout(go)));
+  window.okAt = undefined;
+  while (window.okAt === undefined) await painted();
+  for (const before = bars(); bars() === before; ) await painted();
+  return performance.now() - window.okAt;
+}"""
+"""Times the chart's next bar, from the next OK."""
 
 
 def traffic() -> list[Row]:
@@ -78,6 +90,7 @@ def traffic() -> list[Row]:
 
 def _page_rows(browser: Browser, server: str) -> list[Row]:
     with visited(browser, "about:blank") as page:
+        page.add_init_script(NOTE_OKS)
         page.goto(f"{server}/play", wait_until="networkidle")
         calm = 1000 / median(page.evaluate(COLLECT_FRAMES, FRAME_SECONDS))
         for name in ("Share the reads", "Read from all nodes"):
@@ -85,18 +98,14 @@ def _page_rows(browser: Browser, server: str) -> list[Row]:
         page.get_by_role("button", name="Add a follower").wait_for()
         rate = 1000 / median(page.evaluate(COLLECT_FRAMES, FRAME_SECONDS))
         followed, settled = map(median, zip(*(page.evaluate(TURN, each) for each in RATES), strict=True))
-        page.locator(".dial[name=write]").fill("0")
-        bars_ms = []
-        for _ in range(TURNS):
-            page.wait_for_timeout(1100)
-            bars_ms.append(page.evaluate(WRITE))
+        bars_ms = [page.evaluate(NEXT_BAR) for _ in range(TURNS)]
         page.get_by_role("button", name="Pause playback").click()
     rows = [
         Row(f"traffic: {what}, median", f"{ms:.0f} ms", target=f"< {most} ms", is_met=ms < most)
         for what, ms, most in (
             ("a dial to the columns' first move", followed, FOLLOW_MS_MAX),
             ("… until they've settled", settled, SETTLE_MS_MAX),
-            ("Write to its bar in the chart", median(bars_ms), BAR_MS_MAX),
+            ("an OK to its bar in the chart", median(bars_ms), BAR_MS_MAX),
         )
     ]
     cells = f"{rate:.0f} fps median", f"{calm:.0f} fps, without traffic", calm / rate

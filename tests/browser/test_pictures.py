@@ -139,7 +139,7 @@ def test_a_live_cluster_opens_its_shards(page: Page) -> None:
     page.get_by_role("button", name=re.compile(r"^Write \w+=")).click()
     press(page, "Leave shard 3")
     press(page, "Kill leader")
-    press(page, "E")
+    press(page, "Kill E")
     expect(page.locator(".node.dead .grip:visible")).to_have_accessible_name("Node E, dead")
 
 

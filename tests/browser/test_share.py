@@ -431,6 +431,7 @@ def test_a_frame_plays_in_a_page_of_another_site(
         ).to_have_count(0)
         foot = frame.locator(".credit").bounding_box()
         assert foot is not None
+    course.evaluate("scrollTo(0, 0)")  # The menu opens above its bar, so the whole frame has to be in view.
     first.get_by_role("button", name="Pause playback").click()
     expect(first.get_by_role("button", name="Play", exact=True)).to_be_visible()
     expect(second.get_by_role("button", name="Pause playback")).to_be_visible()
