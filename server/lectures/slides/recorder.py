@@ -27,8 +27,8 @@ from server.work import Work
 
 Part = Literal["before", "playing", "after", "stepped"]
 
-EVENTS_MAX = 80_000
-"""The longest run that slides are made of."""
+EVENTS_MAX = 100_000
+"""The longest run that slides are made of. *Overload the leader* has about 90,000 events."""
 RUN_STEPS_MAX = 5 * EVENTS_MAX
 """The same in steps of the cluster, some of which cause no event."""
 EXACT_STEPS_MAX = 2_000
