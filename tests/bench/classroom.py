@@ -2,7 +2,7 @@
 
 They start within 3 s, pause up to 2 s before each press, and answer at random. The speed is the median
 learner's, in the experiment that's slowed most. JSON is counted before compression. The peer is one learner
-on a second server, for whom nothing is prepared ahead.
+on a second server, for whom nothing is prepared ahead. That learner goes first, on an idle machine.
 """
 
 from __future__ import annotations
@@ -34,10 +34,11 @@ PAUSE_SECONDS = 2.0
 """The longest pause before a learner's next action."""
 PATIENCE_SECONDS = 600.0
 ANSWER_MILLISECONDS = 250.0
+LONE_ANSWER_MILLISECONDS = 300.0
 
 
 def whole_class() -> list[Row]:
-    """Measure the class, beside one learner who has another server to themselves."""
+    """Measure one learner, and then the class on another server."""
     lesson = ours().library.find(LESSON)
     with (
         TemporaryDirectory() as data,
@@ -45,10 +46,11 @@ def whole_class() -> list[Row]:
         served("server", "serve", "--port", "0", "--data", f"{data}/alone") as empty,
         selectors.DefaultSelector() as selector,
     ):
-        learners = [Learner(crowded, lesson, selector, seed) for seed in range(LEARNERS)]
         alone = Learner(empty, lesson, selector, 0)
-        alone.pause_seconds = 0.0  # So that its server is idle while the other one has most to do.
-        _learn([alone, *learners], selector)
+        alone.pause_seconds = 0.0
+        _learn([alone], selector)
+        learners = [Learner(crowded, lesson, selector, seed) for seed in range(LEARNERS)]
+        _learn(learners, selector)
         megabytes, own_megabytes = resident_megabytes(crowded), resident_megabytes(empty)
     answer, own_answer = (
         percentile([each for learner in some for each in learner.answers_ms], 99)
@@ -87,6 +89,8 @@ def whole_class() -> list[Row]:
             f"{longest:.0f} ms",
             f"{median(alone.answers_ms):.0f} ms, their median",
             longest / median(alone.answers_ms),
+            f"< {LONE_ANSWER_MILLISECONDS:g} ms",
+            longest < LONE_ANSWER_MILLISECONDS,
         ),
         Row(
             "class: … JSON for the whole lesson",
@@ -113,8 +117,9 @@ def _learn(learners: list[Learner], selector: selectors.BaseSelector) -> None:
                 del waiting[course]
             else:
                 waiting[course] = is_over
-    for key in selector.get_map().values():
-        key.fileobj.close()  # type: ignore[union-attr]
+    for learner in learners:
+        selector.unregister(learner.socket)
+        learner.socket.close()
 
 
 def resident_megabytes(address: str) -> float:

@@ -20,7 +20,9 @@ if TYPE_CHECKING:
     from playwright.sync_api import Browser
 
 FOLLOW_MS_MAX, SETTLE_MS_MAX, BAR_MS_MAX, ANSWER_MS_MAX = 300, 4000, 500, 250
-VISITORS, TURNS, TURN_SECONDS = 30, 10, 0.5
+VISITORS = (10, 15, 20, 30)
+"""The largest of these classes that meets the target is what one worker holds."""
+TURNS, TURN_SECONDS = 10, 0.5
 STORY = (
     "kill A",
     "restart A",
@@ -75,15 +77,18 @@ NEXT_BAR = """async () => {
 
 
 def traffic() -> list[Row]:
-    """Measure one page, and then a class on the same server."""
+    """Measure one page, and then classes on the same server."""
 
     def measure(browser: Browser) -> list[Row]:
         with served(*SERVE) as server:
             rows = _page_rows(browser, server)
-            alone, together = (_answers_p99_ms(server, count) for count in (1, VISITORS))
-        cells = f"{together:.0f} ms", f"{alone:.0f} ms, alone", together / alone
-        name = f"traffic: answers to {VISITORS} visitors in the story, p99"
-        return [*rows, Row(name, *cells, f"< {ANSWER_MS_MAX} ms", together < ANSWER_MS_MAX)]
+            alone = _answers_p99_ms(server, 1)
+            for count in VISITORS:
+                together = _answers_p99_ms(server, count)
+                cells = f"{together:.0f} ms", f"{alone:.0f} ms, alone", together / alone
+                name = f"traffic: answers to {count} visitors in the story, p99"
+                rows.append(Row(name, *cells, f"< {ANSWER_MS_MAX} ms", together < ANSWER_MS_MAX))
+        return rows
 
     return in_chromium("traffic", measure)
 
