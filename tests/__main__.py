@@ -55,10 +55,10 @@ HALVES = ("quick", "rest")
 """They divide the tests of `ci` between them."""
 CORE = (
     "account", "api", "captions", "cluster", "guarantees", "language", "mechanisms", "narration", "page",
-    "playground", "run", "view", "why",
+    "playground", "run", "view", "why", "lessons/test_whiteboard.py", "lectures/test_try_this.py",
 )  # fmt: skip
 QUICK_PATHS = {"Python": [f"tests/{name}" for name in CORE], "browser": ["tests/browser/test_main_job.py"]}
-"""`quick` has the unit tests of these folders, and this file."""
+"""`quick` has the unit tests of the folders and files in `CORE`, and one file of browser tests."""
 PARTS = {"Python": "--ignore=tests/browser", "browser": "--override-ini=testpaths=tests/browser"}
 """They run one after the other, because Playwright's event loop leaves no room for a test's own."""
 JOBS = {

@@ -167,7 +167,7 @@ class ConsoleResult(TypedDict):
 
 
 class ConsoleCover(TypedDict):
-    """What a console shows in place of these fields, if the class can see it and a question is unanswered."""
+    """Replaces these fields on a console that the class can see, so that they don't give away an answer."""
 
     slide: Slide
     next: str | None

@@ -98,34 +98,6 @@ def test_the_logs_open_at_their_end(page: Page) -> None:
     expect(last).to_be_in_viewport()
 
 
-@pytest.mark.smoke
-def test_the_tables_agree_with_the_state(lost: Visitor) -> None:
-    """The tables of operations and logs match the cluster's state."""
-    page = lost.page
-    state = lost.state()
-    lost.dock("Requests")
-    rows = page.locator(".request-rows [data-key]")
-    expect(rows).to_have_count(len(state["operations"]))
-    for operation in state["operations"].values():
-        row = page.locator(f'.request-rows [data-key="{operation["id"]}"]')
-        expect(row.get_by_role("gridcell").first).to_have_text(f"{operation['called_us'] / 1e6:.2f} s")
-        assert ("Lost" in row.inner_text()) == operation["lost"]
-    page.get_by_label("Kind or client").select_option("read")
-    expect(rows).to_have_count(sum(each["kind"] == "read" for each in state["operations"].values()))
-    lost.dock("Logs")
-    for column, node in enumerate(state["nodes"].values(), 2):
-        replica = node["replicas"][0]
-        for entry in replica["log"]:
-            cell = page.locator(f'.log-rows [data-key="{entry["index"]}"] > :nth-child({column}) > *').last
-            expect(cell).to_have_text(entry["label"])
-            expect(cell).to_have_attribute("data-mark", f"t{entry['term']}")
-            classes = (cell.get_attribute("class") or "").split()
-            assert ("committed" in classes) == (entry["index"] <= replica["commit_index"])
-            for mark in ("flushed", "applied"):
-                assert (f"un{mark}" in classes) == (entry["index"] > replica[f"{mark}_index"])
-    expect(page.locator(".log-rows .lost")).to_have_text("x=3")
-
-
 CUT_OFF = """dock => [...dock.querySelectorAll('.dock-tab, .dock-tools, .rows, .log-entry > span')].filter(
   (each) => each.scrollWidth > each.clientWidth || each.matches('span') && each.scrollHeight > each.clientHeight + 2
 ).length"""

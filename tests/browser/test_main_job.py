@@ -57,6 +57,36 @@ def test_a_full_node_shows_what_it_refuses(page):
     expect(page.locator(".throughput .reads.short")).to_contain_text("20 of 30 reads")
 
 
+def test_inspects_tables_agree_with_the_state(page):
+    """x=2 is read stale and then lost, and x=3 gets no answer."""
+    commands = "0:write+x+1;3000:cut+A+followers;3000:write+x+2;3900:read+x+from+B;4800:kill+A;4800:write+x+3"
+    visitor = Visitor(page).open(f"/play?v=1&do={commands}&end=20000&look=20000")
+    state = visitor.state()
+    visitor.dock("Requests")
+    rows = page.locator(".request-rows [data-key]")
+    expect(rows).to_have_count(len(state["operations"]))
+    for operation in state["operations"].values():
+        row = page.locator(f'.request-rows [data-key="{operation["id"]}"]')
+        expect(row.get_by_role("gridcell").first).to_have_text(f"{operation['called_us'] / 1e6:.2f} s")
+        assert ("Lost" in row.inner_text()) == operation["lost"]
+    filters = page.get_by_role("group", name="Filter").get_by_role("button")
+    expect(filters).to_have_text(["All 4", "Lost 1", "Stale 1", "Failed 1"])
+    page.get_by_label("Kind or client").select_option("read")
+    expect(rows).to_have_count(sum(each["kind"] == "read" for each in state["operations"].values()))
+    visitor.dock("Logs")
+    for column, node in enumerate(state["nodes"].values(), 2):
+        replica = node["replicas"][0]
+        for entry in replica["log"]:
+            cell = page.locator(f'.log-rows [data-key="{entry["index"]}"] > :nth-child({column}) > *').last
+            expect(cell).to_have_text(entry["label"])
+            expect(cell).to_have_attribute("data-mark", f"t{entry['term']}")
+            classes = (cell.get_attribute("class") or "").split()
+            assert ("committed" in classes) == (entry["index"] <= replica["commit_index"])
+            for mark in ("flushed", "applied"):
+                assert (f"un{mark}" in classes) == (entry["index"] > replica[f"{mark}_index"])
+    expect(page.locator(".log-rows .lost")).to_have_text("x=2")
+
+
 def test_a_lessons_main_button_explains_before_it_leaves(page):
     learner = Learner(page).open("/lessons/lag?step=instant")
     learner.answer(learner.step.locator(".predict"))
@@ -78,6 +108,15 @@ def test_a_walkthrough_plays_its_first_sentence(page):
     hurry(page)
     expect(page.locator(".sentence-result")).not_to_be_empty(timeout=LONG_MS)
     expect(page.locator("#diagram .node").first).to_be_visible()
+
+
+def test_the_wall_opens_another_mode_and_comes_back(page):
+    page.goto("/play?present=live&v=1&set=replication:async&do=0:load+writes+2/s&end=3000&look=3000")
+    page.get_by_role("button", name="Play every mode").click(timeout=LONG_MS)
+    page.get_by_role("button", name="Open this run: Sync").click(timeout=LONG_MS)
+    expect(page.get_by_role("button", name="Mode: sync")).to_be_visible()
+    page.locator(".wall").get_by_role("button", name="Back to my run").click()
+    expect(page.get_by_role("button", name="Mode: async")).to_be_visible()
 
 
 def test_a_phones_vote_is_counted_once(make_context):

@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 
 from server.cluster.commands import CommandRefused
-from server.cluster.events import OperationStarted
+from server.cluster.events import MessageSent, OperationStarted
 from server.language import compile_expression
 from server.run.run import Run
 from tests.support.load_scripts import played
@@ -141,8 +141,11 @@ def test_three_retries_ask_for_four_times_as_much() -> None:
     """Long after a burst of one second, 80 writes a second still arrive as 320, and few are answered."""
     lines = ("load writes 80/s", "load writes 400/s for 1s", "wait 9s")
     run = played(*lines, retries=3, operation_timeout=1_000_000, **ONE_QUEUE)
-    flows = {each["source"] + each["target"]: each["rate"] for each in run.state["traffic"]["flows"]}
-    assert flows["1A"] == pytest.approx(320, rel=0.15)
+    recent = (each for each in run.simulation.trace if each.at_us > run.now_us - 3_000_000)
+    requests = sum(
+        isinstance(each, MessageSent) and (each.source, each.target) == ("1", "A") for each in recent
+    )
+    assert requests / 3 == pytest.approx(320, rel=0.15)
     assert run.evaluate("throughput(writes) < 20 and node(A).busy > 0.95")
 
 

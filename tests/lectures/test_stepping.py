@@ -16,16 +16,12 @@ from server.lectures.order import Entry, parse_order, read_order
 from server.lectures.slides import Deck, Decks, Item, Slide
 from server.lectures.slides.stepping import stepped_slide
 from server.lectures.table import EARLIER_SOURCES
-from server.playground.recipes import RECIPES, VARIANTS
 from server.rooms.catalogue import ours
 from server.work import finish
-from tests.support import tiers
 from tests.support.halls import ORDER, Lecture
 from tests.support.slides import end_of, recording_of, walked
 
 RELEASED = Path(__file__).parents[1] / "released"
-FIRST_VARIANTS = [next(iter(each.variants.values())).name for each in RECIPES]
-QUICK = [name for name in FIRST_VARIANTS if VARIANTS[name].steps]
 
 
 @cache
@@ -128,21 +124,6 @@ def test_each_releases_edition_of_a_lecture_is_found(name: str) -> None:
             pytest.skip("This copy has no history.")
         order = read_order(shown.stdout.decode(), decks().describe)
         assert _source(order) in (today, *EARLIER_SOURCES.get(today, ()))
-
-
-@pytest.mark.parametrize("name", tiers.cases(list(VARIANTS), by_day=QUICK, in_full=FIRST_VARIANTS))
-def test_an_item_of_try_this_plays_forwards_and_back(name: str) -> None:
-    variant = VARIANTS[name]
-    slides = walked(finish(decks().deck(Item("try", variant.recipe, text=variant.system))))
-    rests = [each for each in slides if each["kind"] != "run"]
-    assert [each["speaker"]["back"] for each in rests] == [None, *(each["id"] for each in rests[:-1])]
-    assert all(each["html"] and not each["speaker"]["notes"] for each in rests)
-    state = recording_of(decks(), rests[-1])["state"]
-    if variant.steps:
-        assert (len(rests), state["result"]["kind"]) == (len(variant.steps) + 1, variant.result)
-    else:
-        guide = state["traffic"]["demand"]["guide"]
-        assert guide.get("is_last") or re.search("share the writes|split the data", guide["says"])
 
 
 def test_a_students_handout_has_a_picture_once_and_no_result() -> None:

@@ -112,9 +112,26 @@ def writes() -> dict[str, list[dict[str, Any]]]:
     return {name: states_after_each_step(scenario) for name, scenario in scenarios.items()}
 
 
+def run_in_node(inputs: dict[str, str]) -> None:
+    """Run the files that read the environment if there are inputs, and the others if there are none."""
+    paths = sorted((ROOT / "tests/page").glob("*.test.js"))
+    files = [str(path) for path in paths if ("process.env" in path.read_text("utf-8")) == bool(inputs)]
+    done = node(
+        ["--disable-warning=MODULE_TYPELESS_PACKAGE_JSON", "--test", *files],
+        return_completed_process=True,
+        capture_output=True,
+        text=True,
+        env=os.environ | inputs,
+    )
+    assert done.returncode == 0, done.stdout + done.stderr
+
+
+def test_the_pages_modules() -> None:
+    run_in_node({})
+
+
 @pytest.mark.smoke
-def test_the_pages_modules(tmp_path: Path) -> None:
-    """Every test in `tests/page` passes; if not, the output is printed."""
+def test_the_pages_modules_with_the_simulators_runs(tmp_path: Path) -> None:
     inputs = {
         "STORIES": [random_story(*start) for start in STARTS],
         "PHRASES": phrases(),
@@ -124,12 +141,4 @@ def test_the_pages_modules(tmp_path: Path) -> None:
     }
     for name, value in inputs.items():
         (tmp_path / name).write_text(json.dumps(value), encoding="utf-8")
-    files = sorted(str(path) for path in (ROOT / "tests/page").glob("*.test.js"))
-    done = node(
-        ["--disable-warning=MODULE_TYPELESS_PACKAGE_JSON", "--test", *files],
-        return_completed_process=True,
-        capture_output=True,
-        text=True,
-        env=os.environ | {name: str(tmp_path / name) for name in inputs},
-    )
-    assert done.returncode == 0, done.stdout + done.stderr
+    run_in_node({name: str(tmp_path / name) for name in inputs})

@@ -19,7 +19,7 @@ def story(system="textbook"):
 
 
 def checked_step(run):
-    """Return the present step, having checked what it says about losses and OKs."""
+    """Return the present step, having checked what it says about losses, OKs and waits."""
     step = run.next_step() or {"says": "", "action": None}
     writes = [each for each in run.account.operations.values() if each.is_mutation and each.is_acknowledged]
     silence_us = run.now_us - max((each.returned_us for each in writes), default=0)
@@ -27,6 +27,12 @@ def checked_step(run):
         assert silence_us > SECOND
     if re.search("go on|still says OK|still get their|usually", step["says"]):
         assert silence_us < 3 * SECOND
+    if found := re.search(r"usually .*?([\d.]+) (m?s)\b", step["says"]):
+        *_, period = run.state["costs"]["periods"].values()
+        in_mode = [each for each in writes if each.returned_us >= period["from_us"]]
+        waits_us = [each.returned_us - each.called_us for each in in_mode]
+        said_us = float(found[1]) * (SECOND if found[2] == "s" else 1000)
+        assert 0.9 * min(waits_us) <= said_us <= 1.1 * max(waits_us)
     if found := re.search(r"lost (\d+)", step["says"]):
         assert 0 < int(found[1]) <= run.judges.lost_count
     return step

@@ -39,7 +39,7 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 def is_quick(item: pytest.Item, tier: int) -> bool:
     """Return whether the README's command runs a test of `ci`."""
     path = item.nodeid.partition("::")[0]
-    is_core = any(path.startswith(f"{folder}/") for folder in QUICK_PATHS["Python"])
+    is_core = any(path == each or path.startswith(f"{each}/") for each in QUICK_PATHS["Python"])
     return path in QUICK_PATHS["browser"] or (is_core and tier == FAST)
 
 

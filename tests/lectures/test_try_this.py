@@ -1,0 +1,33 @@
+"""The slides of the items under *Try this*."""
+
+import html
+import re
+
+import pytest
+
+from server.lectures.slides import Decks, Item
+from server.playground.recipes import RECIPES, VARIANTS
+from server.rooms.catalogue import ours
+from server.work import finish
+from tests.support import tiers
+from tests.support.slides import recording_of, walked
+
+FIRST_VARIANTS = [next(iter(each.variants.values())).name for each in RECIPES]
+QUICK = [name for name in FIRST_VARIANTS if VARIANTS[name].steps]
+
+
+@pytest.mark.parametrize("name", tiers.cases(list(VARIANTS), by_day=QUICK, in_full=FIRST_VARIANTS))
+def test_an_item_plays_forwards_and_back_and_ends_on_its_result(name):
+    variant, decks = VARIANTS[name], Decks(ours())
+    slides = walked(finish(decks.deck(Item("try", variant.recipe, text=variant.system))))
+    rests = [each for each in slides if each["kind"] != "run"]
+    assert [each["speaker"]["back"] for each in rests] == [None, *(each["id"] for each in rests[:-1])]
+    assert all(each["html"] and not each["speaker"]["notes"] for each in rests)
+    state = recording_of(decks, rests[-1])["state"]
+    if variant.steps:
+        last = state["result"]
+        assert (len(rests), last["kind"]) == (len(variant.steps) + 1, variant.result)
+    else:
+        last = state["traffic"]["demand"]["guide"]
+        assert last.get("is_last") or re.search("share the writes|split the data", last["says"])
+    assert html.unescape(re.sub("<.*?>", "", rests[-1]["html"])) == last["says"]

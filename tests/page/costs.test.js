@@ -1,0 +1,56 @@
+/** The chart of what clients got. */
+import assert from "node:assert/strict";
+import test from "node:test";
+
+import "./drawing.js";
+
+const { Plot } = await import("../../static/js/diagram/charts/chart.js");
+const { costDrawing } = await import("../../static/js/diagram/charts/costs.js");
+
+const TOTAL = { wait_us: 0, stopped_us: 0, lost: 0, stale: 0, reads: 0, failed: 0 };
+
+/** Paint four seconds, with an axis up to 400 ms. Return a function that gives the rectangles of a class. */
+function painted(bins, more = {}) {
+  const costs = { bins, periods: {}, faults: [], stops: [], total: TOTAL, ...more };
+  const drawing = costDrawing(costs, 0, 4e6, { topUs: 400_000 });
+  const plot = new Plot(drawing, { width: 800, height: 300, em: 12 });
+  drawing.paint(plot);
+  const rounded = (value) => Math.round(value * 100) / 100;
+  const across = (x) => rounded((4 * (x - plot.left)) / (plot.right - plot.left));
+  const up = (y) => Math.abs(Math.round((400 * (plot.bottom - y)) / (plot.bottom - plot.top)));
+  return (name) =>
+    [...plot.paths.get(name).matchAll(/M([\d.]+),([\d.]+)h([\d.]+)v([\d.]+)/g)]
+      .map((found) => found.slice(1).map(Number))
+      .map(([x, y, width, height]) => ({
+        middleSeconds: across(x + width / 2),
+        spanSeconds: [across(x), across(x + width)],
+        spanMs: [up(y + height), up(y)],
+      }));
+}
+
+test("a bar stands at its write's moment, and is as tall as its wait", () => {
+  const bins = [50, 400, 200].map((ms, place) => ({ at_us: (place + 1) * 1e6, ok: 1, wait_us: ms * 1000 }));
+  assert.deepEqual(
+    painted(bins)("waits").map(({ middleSeconds, spanMs }) => [middleSeconds, ...spanMs]),
+    [
+      [1, 0, 50],
+      [2, 0, 400],
+      [3, 0, 200],
+    ],
+  );
+});
+
+test("a loss, a stale read, a stop and a fault stand where they happened", () => {
+  const bins = [
+    { at_us: 1e6, ok: 1, wait_us: 1000, lost: 1 },
+    { at_us: 3e6, stale: 1 },
+  ];
+  const rectangles = painted(bins, {
+    stops: [{ from_us: 1e6, until_us: 2.5e6 }],
+    faults: [{ kind: "down", label: "A down", from_us: 2e6, until_us: null }],
+  });
+  assert.equal(rectangles("lost")[0].middleSeconds, 1);
+  assert.equal(rectangles("stale")[0].middleSeconds, 3);
+  assert.deepEqual(rectangles("stop")[0].spanSeconds, [1, 2.5]);
+  assert.deepEqual(rectangles("fault-span down")[0].spanSeconds, [2, 4]);
+});

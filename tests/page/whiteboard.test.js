@@ -1,0 +1,47 @@
+/** The picture to redraw names each node's role, and its arrows point the way that things went. */
+import assert from "node:assert/strict";
+import test from "node:test";
+
+import "./drawing.js";
+
+const { Whiteboard } = await import("../../static/js/diagram/whiteboard/whiteboard.js");
+
+const node = (is_leader, state = "up") => ({ is_leader, state, is_fenced: false, side: 0, shards: [0] });
+
+function drawn(nodes, ...paths) {
+  const arrows = paths
+    .map((path) => path.split(" "))
+    .map(([kind, source, target]) => ({ kind, source, target }));
+  const board = new Whiteboard(document.createElement("div"));
+  const setup = {
+    size: { width: 900, height: 400 },
+    look: { whiteboard: { callouts: [{ at: "node:A", text: "A" }] } },
+  };
+  board.draw({ run: {}, settings: {}, whiteboard: { nodes, arrows } }, setup);
+  return board.root;
+}
+
+const rolesIn = (root) => root.getAttribute("aria-label").split(". ").slice(1, 4);
+
+test("after a failover, the leader that fell silent is the old one", () => {
+  const others = { B: node(true), C: node(false) };
+  assert.deepEqual(rolesIn(drawn({ A: node(true), ...others }, "silence A B")), [
+    "A: Old leader",
+    "B: New leader",
+    "C: Follower",
+  ]);
+  assert.deepEqual(rolesIn(drawn({ A: node(false, "dead"), ...others }, "copies B C")), [
+    "A: Dead",
+    "B: Leader",
+    "C: Follower",
+  ]);
+});
+
+test("a write goes down to the leader, a copy across, and a read up", () => {
+  const root = drawn({ A: node(true), B: node(false) }, "writes clients A", "copies A B", "reads B clients");
+  const direction = (kind, axis) => {
+    const points = root.querySelector(`[data-path=${kind}] polyline`).getAttribute("points").split(" ");
+    return Math.sign(points.at(-1).split(",")[axis] - points[0].split(",")[axis]);
+  };
+  assert.deepEqual([direction("writes", 1), direction("copies", 0), direction("reads", 1)], [1, 1, -1]);
+});
