@@ -133,9 +133,14 @@ def test_an_experiment_ends_with_a_sample() -> None:
     check_drawn(dict(run.page_state()[1]), run.state)
 
 
+def test_light_traffic_is_sampled_if_the_nodes_have_a_capacity() -> None:
+    """The diagram then draws it as a flow."""
+    assert opened("sharding", "split", is_sampled=True).is_sampled
+
+
 @pytest.mark.parametrize(
     ("lesson", "step", "load"),
-    [("sharding", "full", "10/s"), ("lag", "bet", "90/s"), ("ten-times", None, "90/s")],
+    [("sharding", "keys", "10/s"), ("lag", "bet", "90/s"), ("ten-times", None, "90/s")],
 )
 def test_other_runs_send_every_event(lesson: str, step: str | None, load: str) -> None:
     """Their traffic is light, or their page draws more than the diagram."""
