@@ -111,7 +111,7 @@ def test_an_overload_is_relieved_by_shards_and_comes_back_with_a_hot_key(page: P
         expect(card.locator("li[aria-current]")).to_contain_text("measuring")
     expect(page.get_by_text("One key lives in one shard").first).to_be_visible(timeout=SLOW_MS)
     visitor.hold()
-    served = [int(each.split()[0]) for each in card.locator("li b").all_inner_texts()]
+    served = [int(each.removesuffix("/s")) for each in card.locator("li b").all_inner_texts()]
     assert served == pytest.approx([50, 100, 120, 60], rel=0.1)
     expect(page.locator(".map-part.hot")).to_have_count(1)
     visitor.press("Stop the traffic")
