@@ -45,7 +45,7 @@ def test_a_write_is_striped_until_it_is_applied(page: Page) -> None:
     """On a phone, the chart of the step before shrinks to nothing on the way there."""
     page.set_viewport_size({"width": 390, "height": 844})
     page.goto("/lessons/lag?step=recall")
-    expect(page.locator("figure.behind")).to_contain_text("at most")
+    expect(page.get_by_role("group", name="Writes behind: at most")).to_be_attached()
     page.locator(".steps [data-to=task]").click()
     for value in range(2, 6):
         page.get_by_role("button", name=f"Write x={value}").click()

@@ -215,7 +215,7 @@ def test_the_table_breaks_no_word(make_context: MakeContext, width: int) -> None
     expect(visitor.cells("A").filter(has_text=re.compile(r"y=\d\d")).first).to_be_visible()
     visitor.hold()
     page.keyboard.press("t")
-    expect(page.get_by_role("table")).to_have_count(3)
+    expect(page.locator("#table").get_by_role("table")).to_have_count(3)
     assert page.evaluate(SPLIT) == []
 
 

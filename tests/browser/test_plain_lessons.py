@@ -279,9 +279,9 @@ def test_only_what_the_lesson_needs_is_there(page: Page) -> None:
 def test_a_lesson_about_lag_shows_its_curve(page: Page) -> None:
     """A step can show a single curve of how far each follower is behind. The next step puts it away."""
     page.goto("/lessons/lag?step=bet")
-    curve = page.get_by_role("slider", name="Each follower’s lag over time, in writes")
+    curve = page.get_by_role("group", name="Writes behind: at most")
     expect(curve).to_be_visible()
-    expect(page.locator("#dock").get_by_role("slider")).to_have_count(1)
+    expect(page.locator("#dock").get_by_role("figure")).to_have_count(1)
     page.goto("/lessons/lag?step=instant")
     expect(page.locator("#diagram .stacks")).to_contain_text("city=Oslo")
     expect(curve).to_be_hidden()

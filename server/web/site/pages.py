@@ -96,9 +96,8 @@ class Pages:
                 runs |= {f"recordings/{key}.json" for key in RECORDING.findall(html)}
             if address.path == "teach":
                 pictures = self._get(Address("teach/figures.json")).json.values()
-                runs |= {
-                    f"recordings/{each[part]}.json" for each in pictures for part in ("recording", "history")
-                }
+                keys = (each.get(part) for each in pictures for part in ("recording", "history"))
+                runs |= {f"recordings/{key}.json" for key in keys if key}
             if address.path == "interview/sheet":
                 answers = self._get(address._replace(path="interview/sheet/pictures.json")).json.values()
                 for picture in filter(None, (each[part] for each in answers for part in ("picture", "run"))):

@@ -66,7 +66,7 @@ def test_the_presses_tell_the_story(home: Visitor) -> None:
     expect(page.locator("#says")).to_contain_text("x=3 survived")
     expect(home.cells("C")).to_have_text(["x=1", "x=3"])
     expect(page.locator("[data-loss-is-past] .stack-row.survived")).to_contain_text("x=3")
-    for name in ("Start the first lesson", "Practise for interviews"):
+    for name in ("See the whole pattern", "Practise for interviews"):
         expect(page.get_by_role("link", name=name)).to_be_in_viewport()
     press(home, "Try both in the playground")
     expect(page.locator("[data-setting=replication][data-pointed]")).to_be_in_viewport()
