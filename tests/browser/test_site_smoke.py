@@ -16,7 +16,8 @@ from tests.support.browser.visitor import Visitor
 
 @pytest.mark.smoke
 def test_an_early_click_is_carried_out_by_the_engine(chromium: Browser, tmp_path: Path) -> None:
-    with hosted(site_files([], wanted={""}.__contains__), tmp_path) as host, new_context(chromium) as context:
+    files = site_files([], wanted={"", "teach"}.__contains__)  # Teach has every kind of recording.
+    with hosted(files, tmp_path) as host, new_context(chromium) as context:
         host.gives_engine.clear()
         home = Visitor(context.new_page()).open(host.address("/"))
         home.press("Write x=2")
