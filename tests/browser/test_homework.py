@@ -74,8 +74,7 @@ class Campus:
 
     def set_homework(self, *choices: str) -> tuple[Page, str]:
         """Return the teacher's page and the students' link."""
-        page = self.visit("/teach")
-        press(page, "Set homework", "link")
+        page = self.visit("/teach/homework")  # On Teach, a new server would first play every figure.
         page.get_by_label("Title").fill("<i>Week 3</i>")
         tick(page, *choices)
         press(page, "Set this homework")

@@ -125,6 +125,9 @@ def test_an_article_plays_without_the_engine(page: Page) -> None:
     page.on("request", lambda request: asked.append(request.url))
     page.goto("lessons/one-writer/read.html")
     page.get_by_role("link", name="Unfold all options").click()
+    # A picture that arrives above it could push the figure out of sight, which pauses it.
+    page.wait_for_url(re.compile("answers"))
+    expect(page.locator(".sheet-picture:not([data-drawn])")).to_have_count(0, timeout=LONG_MS)
     page.locator("#step-bet").get_by_role("button", name="Play").click()
     expect(page.get_by_role("button", name="Play again")).to_be_visible(timeout=LONG_MS)
     page.goto("interview/sheet.html")

@@ -32,7 +32,8 @@ def test_a_commit_hangs_in_postgresql_until_it_is_cancelled(page: Page) -> None:
     visitor.say("partition A | B C")
     for label in ("Kill primary", "Promote C", "Heal"):
         visitor.press(label)
-    visitor.page.get_by_role("button", name="Rewind and restart").click()
+    visitor.press("Repair…")
+    page.get_by_role("menuitem", name="Rewind and restart").click()
     expect(visitor.node("A")).to_contain_text("Standby")
 
     visitor.press("Behaves like PostgreSQL")

@@ -55,7 +55,7 @@ def test_another_branch_tells_its_own_story(quiet: Visitor) -> None:
     row = quiet.events("A is dead").first
     row.locator(".event-text").click()
     expect(row).to_have_class(re.compile(r"\blit\b"))
-    says = page.locator(".events .dock-says")
+    says = page.get_by_role("region", name="Details")
     expect(says).to_contain_text("A is dead")
     expect(page.locator("#spoken")).not_to_be_empty()
     quiet.jump_back("crash")
@@ -67,7 +67,7 @@ def test_another_branch_tells_its_own_story(quiet: Visitor) -> None:
     expect(page.get_by_label("Branch", exact=True).locator("option")).to_have_count(2)
     quiet.hold()
     expect(page.locator(".node.dead")).to_have_count(0)
-    expect(says).to_be_empty()
+    expect(says).to_be_hidden()
     for place in ("#narration", "#spoken > :last-child"):
         expect(page.locator(place)).to_contain_text("y=2")
         expect(page.locator(place)).not_to_contain_text("dead")

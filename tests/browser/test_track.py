@@ -24,6 +24,7 @@ def test_the_arrow_keys_lead_through_a_write(visitor: Visitor, axe: str) -> None
     visitor.write("x", "7")
     visitor.play()
     visitor.dock("Requests").get_by_role("row", name="x=7").click()
+    visitor.play()  # Choosing a row pauses the run.
     opener = visitor.button("Step by step: x=7")
     opener.click()
     dialog = track(visitor)

@@ -50,7 +50,8 @@ def open_events(page: Page) -> None:
     page.set_viewport_size(
         {"width": 900, "height": 800}
     )  # In a wider window, Inspect has no height to choose.
-    page.locator("#tab-events").dispatch_event("click")  # The tab may be behind Inspect.
+    # The tab may be behind Inspect. Since 0.9.0, Narration has the events.
+    page.locator("#tab-events, #tab-narration").last.dispatch_event("click")
 
 
 def open_help(page: Page) -> None:
