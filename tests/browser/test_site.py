@@ -432,7 +432,7 @@ def test_an_embed_starts_its_engine_only_when_someone_acts(page: Page, server: F
     until(page, lambda: seconds(page) > 1)
     expect(page.locator("html")).to_have_attribute("data-theme", "dark")
     page.goto("/embed/lag/flat")  # It opens its chart with a click of its own.
-    expect(page.locator(".dock canvas:visible").first).to_be_visible()
+    expect(page.locator(".dock figure.curves:visible").first).to_be_visible()
     expect(page.locator("#engine, html[data-engine]")).to_have_count(0)
     for step in ("gap", "bet"):
         page.goto(f"/embed/sample/{step}")
