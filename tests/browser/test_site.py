@@ -32,7 +32,10 @@ from tests.support.browser.visitor import Visitor, until
 from tests.support.serving import ROOT
 
 FOLDERS = [ROOT / "tests/support/lessons", ROOT / "tests/support/questions"]
-KEPT = "|".join([LESSONS[0], "sample", "usual", "async-loss", "failover-in-20-minutes", "new", "slides"])
+TRANSLATED = "one-writer"
+KEPT = "|".join(
+    [LESSONS[0], TRANSLATED, "sample", "usual", "async-loss", "failover-in-20-minutes", "new", "slides"]
+)
 WANTED = re.compile(
     rf"[^/]*|(lessons|interview|embed|teach)/({KEPT})|(lessons/sample|teach/new)/print|experiments/.*"
     "|interview/cases/comments|embed/lag|practice/.*"
@@ -145,7 +148,7 @@ def test_every_page_has_the_policy_and_its_links_stay_below_the_root(files: File
 
 
 @pytest.mark.parametrize(
-    "path", ["/play", "/lessons/sample", "/interview/usual", f"/lessons/{LESSONS[0]}?language=de"]
+    "path", ["/play", "/lessons/sample", "/interview/usual", f"/lessons/{TRANSLATED}?language=de"]
 )
 def test_the_engine_goes_on_where_the_recording_stands(page: Page, server: FileHost, path: str) -> None:
     server.gives_engine.clear()
@@ -472,7 +475,7 @@ def test_the_code_to_embed_a_step_names_a_file(learner: Learner) -> None:
 
 
 def test_the_file_of_a_translation_opens_without_its_query(page: Page, server: FileHost) -> None:
-    page.goto(f"{server.url}lessons/{LESSONS[0]}.de.html")
+    page.goto(f"{server.url}lessons/{TRANSLATED}.de.html")
     expect(page).to_have_url(re.compile(r"\.de\.html\?.*language=de"))
     expect(page.locator("#lesson")).to_have_attribute("data-language", "de")
 
@@ -483,7 +486,7 @@ def test_the_file_of_a_translation_opens_without_its_query(page: Page, server: F
 )
 def test_the_slides_of_a_translation_keep_its_language(page: Page, server: FileHost, address: str) -> None:
     title = "Einer schreibt, viele haben Kopien"
-    page.goto(server.url + address.format(LESSONS[0]))
+    page.goto(server.url + address.format(TRANSLATED))
     if address.startswith("embed"):
         expect(page.locator(".engine-cover")).to_contain_text(title)
         page.get_by_role("button", name="Start", exact=True).click()
@@ -492,7 +495,7 @@ def test_the_slides_of_a_translation_keep_its_language(page: Page, server: FileH
 
 
 def test_the_code_to_embed_a_translation_keeps_its_language(learner: Learner) -> None:
-    page = learner.open(f"/lessons/{LESSONS[0]}?language=de").page
+    page = learner.open(f"/lessons/{TRANSLATED}?language=de").page
     learner.visitor.press("Share")
     page.get_by_text("Embed this lesson in a web page").click()
     source = page.get_by_label("HTML to embed this lesson").input_value().split('"')[1]
