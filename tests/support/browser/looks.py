@@ -21,7 +21,7 @@ def sideways(page: Page) -> int:
 
 NOT_THERE = """() => [...document.querySelectorAll(
     'button, select, summary, a[href], input:not([type=radio]), label:has(input[type=radio])')]
-  .filter((control) => control.checkVisibility() && !control.matches('.skip'))
+  .filter((control) => control.checkVisibility({ visibilityProperty: true }) && !control.matches('.skip'))
   .flatMap((control) => {
     const name = control.getAttribute('aria-label') || control.textContent.trim() || control.id;
     control.scrollIntoView({ block: 'center', inline: 'center', behavior: 'instant' });
