@@ -2930,7 +2930,7 @@ interface ConsoleResult {
   link: string | null;
 }
 
-/** What a console shows in place of these fields, if the class can see it and a question is unanswered. */
+/** Replaces these fields on a console that the class can see, so that they don't give away an answer. */
 interface ConsoleCover {
   slide: Slide;
   next: string | null;
