@@ -34,6 +34,7 @@ from server.run.scenario import ScriptLine
 from server.run.script_player import Expectation, ScriptPlayer
 from server.run.start import Start
 from server.view.document import Patch
+from server.work import Work, finish
 
 SETTLE_US = 30_000_000
 """How long a goal can take after the last command of its solution."""
@@ -172,21 +173,30 @@ class LessonPlay(LessonPosition, SampledRun):
 
     def enter(self, step: Step) -> None:
         """Begin a step in this run, applying its scene's changes first."""
+        finish(self._enter_slowly(step))
+
+    def _enter_slowly(self, step: Step) -> Work[None]:
         if self.sentence is None and step.id not in self.session.lesson.whiteboard_steps:
             self._paths = None
         setup = step.setup
         if setup is not None and not setup.is_fresh and self.session.is_home:
             # The first step's commands are already part of the opening.
             script = setup.script if self.session.lesson.plan[step.id].earlier else ()
-            self.perform(Act("setup", step.id, (*setting_lines(setup.settings), *script)))
+            act = Act("setup", step.id, (*setting_lines(setup.settings), *script))
+            self.begin(act)
+            yield from self._finish_script()
+            self._performed(act)
         self.is_touched = False
         self.entered_us = self.now_us
         self.session.enter(step, self.facts())
 
-    def _play_before(self, lesson: Lesson, step: Step) -> Iterator[None]:
+    def _finish_script(self) -> Work[None]:
         while not self.script.is_done and self.now_us < END_US:
             self._play_script(END_US, 1)
             yield
+
+    def _play_before(self, lesson: Lesson, step: Step) -> Iterator[None]:
+        yield from self._finish_script()
         if self.notice is not None:
             raise CommandRefused(f"The scene {self.opening.scene} can't be opened. {self.notice}")
         start = self.lesson_start
@@ -197,11 +207,11 @@ class LessonPlay(LessonPosition, SampledRun):
         self.attach(self.session)
         self.session.counts = False
         for earlier in self.opening.prelude:
-            self.enter(earlier)
+            yield from self._enter_slowly(earlier)
             for act in self.session.plan.path:
                 yield from self.performing(act, 1)
         self.session.counts = True
-        self.enter(step)
+        yield from self._enter_slowly(step)
         if self.sentence is not None and self.sentence.before:
             self.session.watch(self.sentence, self.facts())
             yield from self.performing(Act("setup", self.sentence.id, self.sentence.before), 1)
@@ -218,9 +228,7 @@ class LessonPlay(LessonPosition, SampledRun):
         self.session.measure(act, self.facts())
         self._load(act)
         self.script.end_line = act.premise_lines
-        while not self.script.is_done and self.now_us < END_US:
-            self._play_script(END_US, 1)
-            yield
+        yield from self._finish_script()
         if self.notice is not None:
             raise CommandRefused(f"The step {self.session.step.id} can't be opened. {self.notice}")
         self._resting, self.entered_us = act, self.now_us

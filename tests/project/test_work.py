@@ -7,11 +7,13 @@ import json
 import os
 import subprocess
 import sys
+from itertools import pairwise
 from pathlib import Path
 
 import pytest
 
 from server.rooms.catalogue import ours
+from server.run.start import Start
 from tests.support.serving import ROOT
 from tests.support.workloads import School
 
@@ -22,6 +24,8 @@ OPENING_EVENTS_MAX = 4_000
 """A learner waits while a step plays up to its opening. This many events take about 300 ms."""
 LINKED_EVENTS_MAX = 10_000
 """A link into *The whole pattern* plays all the earlier steps too. *Next* goes on from where they ended."""
+UNPAUSED_EVENTS_MAX = 150
+"""Everybody else waits until an opening pauses. This many events take about one slice."""
 
 
 @pytest.mark.smoke
@@ -49,3 +53,12 @@ def test_no_step_plays_long_before_it_opens(lesson):
         events[step.id] = school.run(name).event_count
     most = LINKED_EVENTS_MAX if lesson == "whole-pattern" else OPENING_EVENTS_MAX
     assert {step: count for step, count in events.items() if count > most} == {}
+
+
+@pytest.mark.smoke
+@pytest.mark.parametrize("lesson", ours().library.lessons)
+def test_an_opening_pauses_for_other_visitors(lesson):
+    for step in ours().library.find(lesson).steps:
+        run, opening = ours().open_run(Start(lesson=lesson, step=step.id))
+        counts = [run.event_count, *(run.event_count for _ in opening), run.event_count]
+        assert max(after - before for before, after in pairwise(counts)) <= UNPAUSED_EVENTS_MAX, step.id
