@@ -4,6 +4,7 @@ import test from "node:test";
 
 import { fittingCast, layOut, leastHeight } from "../../static/js/diagram/layout/layout.js";
 import { busY, clientPath, lanePath, laneY } from "../../static/js/diagram/layout/wires.js";
+import { DEFAULT_LOOK } from "../../static/js/diagram/look.js";
 import { SCALE_MIN } from "../../static/js/diagram/svg.js";
 
 const ROOMS = [
@@ -195,4 +196,20 @@ test("a low box drops the clients before the stacks, and never the roles", () =>
       }
       assert.deepEqual([...forms].slice(0, 2), ["whole", "no clients"]);
     }
+});
+
+test("a slide's nodes stay where they are above a chart, a table or given logs", () => {
+  const look = { ...DEFAULT_LOOK, hasFixedNodes: true, isLargePrint: true };
+  const circles = (letters, height, more) => {
+    const cast = { nodes: [...letters], clients: ["1"], lanes: 1, logs: "columns", look, ...more };
+    const { nodes, radius, scale } = layOut({ width: 473, height }, cast);
+    return { nodes, radius, scale };
+  };
+  for (const [letters, height, more] of [
+    ["AB", 307, { logs: "work" }],
+    ["ABCD", 307, {}],
+    ["ABC", 238, { logs: "none" }],
+    ["ABCDE", 414, { logs: "rows", aside: 150, columns: 4 }],
+  ])
+    assert.deepEqual(circles(letters, height, more), circles(letters, 414), letters);
 });

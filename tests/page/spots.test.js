@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import test from "node:test";
 
 import { layOut } from "../../static/js/diagram/layout/layout.js";
-import { boxOf, withTouchingLabels } from "../../static/js/diagram/emphasis/spots.js";
+import { boxOf, withAnswer, withTouchingLabels } from "../../static/js/diagram/emphasis/spots.js";
 
 const node = (lane) => ({ replicas: [{ lane }] });
 /** A leads, C is a candidate, and the logs are drawn elsewhere. */
@@ -66,4 +66,10 @@ test("a ring takes in the label below its column, but not its neighbour's", () =
     { x: 182, y: 0, width: 60, height: 12 },
   ];
   assert.deepEqual(withTouchingLabels(column, labels), { ...column, height: 116 });
+});
+
+test("a ring takes in the OK on its entry's edge, but not its neighbour's", () => {
+  const entry = { x: 100, y: 0, width: 80, height: 24 };
+  const answers = [80, 178].map((x) => ({ kind: "answer", x, y: 3, width: 24, height: 18 }));
+  assert.deepEqual(withAnswer(entry, answers), { ...entry, x: 80, width: 100 });
 });

@@ -54,7 +54,7 @@ export function drawShares(list, { counts, before, picked }) {
   const [now, earlier] = [percentages(counts ?? []), percentages(before ?? [])];
   list.querySelectorAll("li").forEach((item, index) => {
     const was = earlier ? [" ", make("small", `was ${earlier[index]}%`)] : [];
-    const picks = index + 1 === picked ? [make("small", "your pick")] : [];
+    const picks = index + 1 === picked ? [make("small.wall-pick", "your pick")] : [];
     item.lastElementChild?.replaceChildren(...(now ? [`${now[index]}%`, ...was] : picks));
     item.toggleAttribute("data-picked", index + 1 === picked);
     item.style.setProperty("--share", `${now?.[index] ?? 0}%`);

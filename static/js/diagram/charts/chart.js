@@ -61,7 +61,8 @@ export class Plot {
     this.right = width - right * em;
     this.top = above * em;
     const axisY = height - (title ? 2 * em : 0);
-    this.bottom = axisY - (below + (hasXAxis ? 1.4 : 0.3)) * em;
+    // Half of the lowest tick's label hangs below the plot.
+    this.bottom = axisY - Math.max(0.5, below + (hasXAxis ? 1.4 : 0.3)) * em;
     const scaleOf = (/** @type {Axis} */ axis) =>
       /** @type {any} */ (axis.isLog ? scaleLog : scaleLinear)().domain(axis.domain).clamp(true);
     /** @type {Scale} */

@@ -30,7 +30,7 @@ const outcomes = (kind) => (samples) => ({
 
 /** @param {"write" | "read"} kind @returns {LoadChart} */
 const latency = (kind) => (samples) => ({
-  title: `How long a ${kind} takes`,
+  title: `Time per ${kind}`,
   format: roughly,
   least: 1000,
   curves: [

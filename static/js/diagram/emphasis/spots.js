@@ -55,8 +55,17 @@ export function withTouchingLabels(box, labels) {
       overlaps(label, padded(box, SPREAD.other + 2)) &&
       Math.abs(centreOf(label).x - centreOf(box).x) < box.width / 2,
   );
-  const xs = [box, ...touching].flatMap(({ x, width }) => [x, x + width]);
-  const ys = [box, ...touching].flatMap(({ y, height }) => [y, y + height]);
+  return around([box, ...touching]);
+}
+
+/** Return an entry's box together with the OK that lies on its edge, if one does. @param {Box} box @param {(Box & { kind?: string })[]} marks */
+export const withAnswer = (box, marks) =>
+  around([box, ...marks.filter((mark) => mark.kind === "answer" && mark.x < box.x && overlaps(mark, box))]);
+
+/** @param {Box[]} boxes */
+function around(boxes) {
+  const xs = boxes.flatMap(({ x, width }) => [x, x + width]);
+  const ys = boxes.flatMap(({ y, height }) => [y, y + height]);
   return spanning({ x: Math.min(...xs), y: Math.min(...ys) }, { x: Math.max(...xs), y: Math.max(...ys) });
 }
 
@@ -103,7 +112,7 @@ export class Pointer {
     const labels = isCircle ? nodes.labelsOutside(emphasised.node, layout.radius) : [];
     const isRound = isCircle && labels.length === 0;
     if (labels.length > 0) box = withLabels(box, labels);
-    if (!isCircle) box = withTouchingLabels(box, space?.placed ?? []);
+    if (!isCircle) box = withTouchingLabels(withAnswer(box, space?.marks ?? []), space?.placed ?? []);
     const spread = isRound ? SPREAD.node : SPREAD.other;
     const [width, height] = [box.width + 2 * spread, box.height + 2 * spread];
     for (const line of this.lines)

@@ -50,8 +50,8 @@ const FORMS = [
 /** For a low box and a step about many entries. Its circles have no labels. */
 const DENSE = { radius: 17, count: 3, pitch: 19, wires: 48, client: 34, meter: 22, box: 16 };
 
-/** With fixed nodes, all forms share these, and the top of their circles. */
-const FIXED = { form: { radius: 41, wires: 70, client: 36 }, top: 126 };
+/** With fixed nodes, all forms share these, and the top of their circles. Given logs may have lower rows. */
+const FIXED = { form: { radius: 41, wires: 70, client: 36 }, top: 126, givenPitch: 22 };
 
 /** Return whether each node has a column below it, for its log or its work. @param {Cast} cast */
 export const hasColumns = ({ logs = "columns", part = "all" }) =>
@@ -97,6 +97,7 @@ function fitted(form, cast, { column, radiusMax }) {
     drop: Math.max(21, Math.round(form.wires * 0.42)),
     rows: { ...rowsOf(cast, form.radius < FORMS[0].radius) },
     shardPitch: 0,
+    sideNames: SIDE_NAME_HEIGHT,
     ...(cast.shards && withShards(form, cast, cast.shards)),
   };
 }
@@ -121,7 +122,7 @@ function bandsOf(form, cast, { hasOthersRow }) {
     columns: form.count * form.pitch,
     spills: logs === "work" && hasShardRows(cast) ? HEAD_HEIGHT : 0,
     shardRows: (cast.shards?.count ?? 0) * form.shardPitch,
-    sideNames: SIDE_NAME_HEIGHT,
+    sideNames: form.sideNames,
     regionNames: row?.foot ?? 0,
     meters: (subjects?.meters ?? 0) * meter,
     inside: subjects?.hasInside ? Math.max(INSIDE_HEIGHT_MIN, meter * 2) : 0,
@@ -166,7 +167,20 @@ function fixedForms(cast, frame) {
   const forms = FORMS.slice(1).map((each) => fitted({ ...each, ...FIXED.form }, cast, frame));
   const wires = forms[0].wires + FIXED.top - stackBands(forms[0], cast, frame).tops.circles;
   const tight = { ...forms[forms.length - 1], rows: { ...rowsOf(cast, true, true) } };
+  if (cast.aside) tight.rows.pitch = FIXED.givenPitch;
   return [...forms, tight].map((each) => ({ ...each, wires, drop: Math.min(each.drop, wires - 24) }));
+}
+
+/** Return a fixed form without the lines that its picture leaves empty. @param {Form} form @param {Cast} cast @returns {Form} */
+function withoutEmptyLines(form, cast) {
+  // A column of work has its load below its role, and what it refuses below its foot.
+  if (cast.logs === "work") return form;
+  const hasFoot = Boolean(cast.sides) || (hasColumns(cast) && Boolean(cast.positions));
+  return {
+    ...form,
+    hasStatusBelow: form.hasStatusBelow && needsStatus(cast),
+    sideNames: hasFoot ? form.sideNames : 0,
+  };
 }
 
 /** Choose the largest form that fits. Spare height goes to the logs, and then above the lanes, for captions. @param {number} height @param {Cast} cast @param {Frame} frame */
@@ -177,7 +191,8 @@ export function divideHeight(height, cast, frame) {
   const count = hasColumns(cast) && !cast.shards ? (cast.columns ?? 0) : 0;
   const withCount = (/** @type {Form} */ each) => ({ ...each, count: Math.max(each.count, count) });
   const fixed = cast.look?.hasFixedNodes && cast.part !== "rows" ? fixedForms(cast, frame) : [];
-  const still = [...fixed.map(withCount), ...fixed.slice(-4)].find((each) => spareOf(each) >= 0);
+  const lowest = fixed.slice(-4).flatMap((each) => [each, withoutEmptyLines(each, cast)]);
+  const still = [...fixed.map(withCount), ...lowest].find((each) => spareOf(each) >= 0);
   const full = forms.map(withCount);
   if (count >= DENSE.count) full.push(fitted(DENSE, cast, frame));
   const form =

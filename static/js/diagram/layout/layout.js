@@ -62,8 +62,11 @@ const ROOMY = { column: 124, width: 660, cell: 32, shardRow: 320, withColumns: 7
 const PRINT_MIN = { column: 42, work: 48, client: 74 };
 
 /** Return the width of the row of nodes, in columns. @param {Cast} cast */
-const spanOf = ({ row, shards, nodes, subjects, logs }) =>
-  Math.max(1, (row ?? shards)?.span ?? nodes.length) + (subjects?.hasIndex && logs === "columns" ? 1 : 0);
+function spanOf({ row, shards, nodes, subjects, logs, look }) {
+  // A search index keeps its column on slides without logs, or the nodes would move when the logs appear.
+  const hasIndexColumn = subjects?.hasIndex && (logs === "columns" || look?.hasFixedNodes);
+  return Math.max(1, (row ?? shards)?.span ?? nodes.length) + (hasIndexColumn ? 1 : 0);
+}
 
 /** Return the width on the left of the nodes, for the shards' map or a lesson's numbers and OKs. @param {Cast} cast @param {number} width */
 function insetOf(cast, width) {
