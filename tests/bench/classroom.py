@@ -1,8 +1,9 @@
-"""Part `class`: a hundred learners do the sharding lesson together, on one real server.
+"""Part `class`: a hundred learners do a lesson with heavy traffic together, on one real server.
 
-They start within 3 s, pause up to 2 s before each press, and answer at random. The speed is the median
-learner's, in the experiment that's slowed most. JSON is counted before compression. The peer is one learner
-on a second server, for whom nothing is prepared ahead. That learner goes first, on an idle machine.
+They start within 3 s, pause up to 2 s before each press, and answer at random. In a task, they give the
+solution's commands, so each has a run of their own there. The speed is the median learner's, in the
+experiment that's slowed most. JSON is counted before compression. The peer is one learner on a second server,
+for whom nothing is prepared ahead. That learner goes first, on an idle machine.
 """
 
 from __future__ import annotations
@@ -18,6 +19,10 @@ from time import perf_counter
 from typing import Any
 from urllib.request import urlopen
 
+from server.cluster.commands import Command
+from server.cluster.settings import SECOND
+from server.language import Wait
+from server.lessons.blocks.task import Task
 from server.lessons.records import Lesson
 from server.rooms.catalogue import ours
 from server.web.visitors import COOKIE
@@ -27,7 +32,7 @@ from .measure import percentile
 from .report import Row
 from .websockets import Client
 
-LESSON = "sharding"
+LESSONS = ("whole-pattern", "scaling-reads", "sharding")
 LEARNERS = 100
 ARRIVE_SECONDS = 3.0
 PAUSE_SECONDS = 2.0
@@ -36,10 +41,16 @@ PATIENCE_SECONDS = 600.0
 ANSWER_MILLISECONDS = 250.0
 LONE_ANSWER_MILLISECONDS = 300.0
 
+Condition = Callable[[], object]
+
 
 def whole_class() -> list[Row]:
+    """Measure each of the lessons."""
+    return [row for name in LESSONS for row in _measure(ours().library.find(name))]
+
+
+def _measure(lesson: Lesson) -> list[Row]:
     """Measure one learner, and then the class on another server."""
-    lesson = ours().library.find(LESSON)
     with (
         TemporaryDirectory() as data,
         served("server", "serve", "--port", "0", "--data", f"{data}/class") as crowded,
@@ -65,7 +76,7 @@ def whole_class() -> list[Row]:
     sent, class_sent = alone.json_bytes / 1e6, max(each.json_bytes for each in learners) / 1e6
     return [
         Row(
-            f"class: {LEARNERS} learners, answers p99",
+            f"class: {LEARNERS} learners in {lesson.id}, answers p99",
             f"{answer:.0f} ms",
             f"{own_answer:.0f} ms, one alone",
             answer / own_answer,
@@ -103,7 +114,7 @@ def whole_class() -> list[Row]:
 
 def _learn(learners: list[Learner], selector: selectors.BaseSelector) -> None:
     """Let everybody do the lesson. Raises `TimeoutError`."""
-    waiting: dict[Iterator[Callable[[], object]], Callable[[], object]] = {
+    waiting: dict[Iterator[Condition], Condition] = {
         learner.learn(): lambda: True for learner in learners
     }
     until = perf_counter() + PATIENCE_SECONDS
@@ -120,6 +131,11 @@ def _learn(learners: list[Learner], selector: selectors.BaseSelector) -> None:
     for learner in learners:
         selector.unregister(learner.socket)
         learner.socket.close()
+
+
+def _after(seconds: float) -> Condition:
+    until = perf_counter() + seconds
+    return lambda: perf_counter() >= until
 
 
 def resident_megabytes(address: str) -> float:
@@ -148,7 +164,7 @@ class Learner(Client):
         self._lesson, self._random = lesson, random.Random(seed)
         self._asked_at = self._ended_at = 0.0
 
-    def learn(self) -> Iterator[Callable[[], object]]:
+    def learn(self) -> Iterator[Condition]:
         """Do the lesson, yielding each condition to wait for."""
         yield lambda: self.is_connected
         for step in self._lesson.steps:
@@ -158,10 +174,12 @@ class Learner(Client):
                 if is_first
                 else {"action": "next"}
             )
-            is_still = step.setup is None or step.setup.is_still
+            is_still = self._lesson.plan[step.id].is_paused
             yield from self._press(
                 ARRIVE_SECONDS if is_first else self.pause_seconds, **request, still=is_still
             )
+            if step.task is not None:
+                yield from self._solve(step.task)
             for question in step.questions:
                 answer = self._random.choice(question.options).id
                 yield from self._press(
@@ -172,14 +190,20 @@ class Learner(Client):
             for item in self._random.sample(step.sentences, len(step.sentences)):
                 yield from self._play(item.id, action="sentence", item=item.id)
 
-    def _press(self, pause_seconds: float, **request: Any) -> Iterator[Callable[[], object]]:
-        until, oks = perf_counter() + self._random.uniform(0, pause_seconds), self.oks
-        yield lambda: perf_counter() >= until
-        self._asked_at = perf_counter()
-        self.emit("lesson", request)
+    def _solve(self, task: Task) -> Iterator[Condition]:
+        for line in task.solution:
+            if isinstance(line.action, Command):
+                yield from self._press(self.pause_seconds, event="command", text=line.text)
+            elif isinstance(line.action, Wait):
+                yield _after(line.action.time_us / SECOND)
+
+    def _press(self, pause_seconds: float, event: str = "lesson", **request: Any) -> Iterator[Condition]:
+        yield _after(self._random.uniform(0, pause_seconds))
+        self._asked_at, oks = perf_counter(), self.oks
+        self.emit(event, request)
         yield lambda: self.oks > oks
 
-    def _play(self, name: str, **request: Any) -> Iterator[Callable[[], object]]:
+    def _play(self, name: str, **request: Any) -> Iterator[Condition]:
         yield from self._press(self.pause_seconds, **request)
         yield lambda: self._ended_at > self._asked_at
         self.played_seconds[name] = self._ended_at - self._asked_at

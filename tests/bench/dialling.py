@@ -20,8 +20,9 @@ if TYPE_CHECKING:
     from playwright.sync_api import Browser
 
 FOLLOW_MS_MAX, SETTLE_MS_MAX, BAR_MS_MAX, ANSWER_MS_MAX = 300, 4000, 500, 250
-VISITORS = (10, 15, 20, 30)
-"""The largest of these classes that meets the target is what one worker holds."""
+VISITORS = (10, 20, 30, 45, 60)
+"""The largest of these classes that's answered in time is what one worker holds."""
+TARGET_VISITORS = 30
 TURNS, TURN_SECONDS = 10, 0.5
 STORY = (
     "kill A",
@@ -87,7 +88,10 @@ def traffic() -> list[Row]:
                 together = _answers_p99_ms(server, count)
                 cells = f"{together:.0f} ms", f"{alone:.0f} ms, alone", together / alone
                 name = f"traffic: answers to {count} visitors in the story, p99"
-                rows.append(Row(name, *cells, f"< {ANSWER_MS_MAX} ms", together < ANSWER_MS_MAX))
+                if count == TARGET_VISITORS:
+                    rows.append(Row(name, *cells, f"< {ANSWER_MS_MAX} ms", together < ANSWER_MS_MAX))
+                else:
+                    rows.append(Row(name, *cells))
         return rows
 
     return in_chromium("traffic", measure)

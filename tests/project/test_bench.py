@@ -214,7 +214,7 @@ def test_every_phone_of_a_real_hall_is_counted_once(monkeypatch: pytest.MonkeyPa
 
 def test_a_real_class_gets_to_the_end(monkeypatch: pytest.MonkeyPatch) -> None:
     """The part `class` runs on real sockets, and every learner's every press is accepted."""
-    for name, value in {"LESSON": "scaling-reads", "LEARNERS": 3, "PAUSE_SECONDS": 0.0}.items():
+    for name, value in {"LESSONS": ["scaling-reads"], "LEARNERS": 3, "PAUSE_SECONDS": 0.0}.items():
         monkeypatch.setattr(classroom, name, value)
     assert len(classroom.whole_class()) == 5
 
