@@ -20,6 +20,8 @@ if TYPE_CHECKING:
 LESSON = "whole-pattern"
 NEXT_MS_MAX = 300
 LINK_MS_MAX = 1000
+READ_MS = 500
+"""A learner's pause before a press. The button's label changes a frame after the words do."""
 SETTLE_MS = 15_000
 """A new server reads its other lessons in the background."""
 
@@ -52,9 +54,11 @@ def _by_next(browser: Browser) -> dict[str, float]:
                 page.get_by_role("button", name=step.experiments[0].text).last.click()
                 page.locator("#skip-film").click()
             page.locator(f'[data-to="{step.id}"].done').wait_for(state="attached")
+            page.wait_for_timeout(READ_MS)
             # The button first shows whatever explanation is still unread.
             while page.locator("#go-on").inner_text() != "Next →":
                 page.locator("#go-on:visible, #lesson-foot .primary:visible").first.click()
+                page.wait_for_timeout(READ_MS)
             page.locator("#go-on").click()
             times[following.id] = _opening_ms(page, following.id)
     return times
