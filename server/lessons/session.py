@@ -222,7 +222,7 @@ class Session:
         for gauge in self._gauges:
             gauge.observe(facts)
         if self._expectation is not None:
-            self._expectation.observe(facts)
+            self._expectation.expression.observe(facts)  # It only has to hold at the sentence's end.
         for value in self._values:
             value.observe(facts)
         for replay in self.replays.values():

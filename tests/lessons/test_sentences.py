@@ -16,6 +16,7 @@ from server.lessons.check.player import Player, play_lesson
 from server.lessons.fields import LessonError
 from server.lessons.library import Library
 from server.lessons.play import LessonPlay
+from server.lessons.rehearsals import COPIED_FROM_EVENTS, Rehearsals
 from server.lessons.requests import LessonRequest, plan, start_of
 from server.lessons.results import sentence_result
 from server.lessons.translation import texts_of
@@ -389,3 +390,17 @@ def test_our_answers_are_outlines_and_the_basic_and_essential_ones_have_a_sketch
         headings = [item.heading for item in question.short_answer if item.heading]
         assert 3 <= len(headings) <= 5, question.id
         assert bool(question.sketch.callouts) == (question.is_first or question.source == "seed"), question.id
+
+
+@pytest.mark.parametrize("item", ["simple", "writes"])
+def test_a_copy_rehearses_like_a_run_that_is_played_again(item: str) -> None:
+    library = ours().library
+    question = library.find("pros-and-cons")
+    step = question.step("answer")
+    start = start_of(question, step, {}, f"item:{item}")
+    copied = Catalogue(library).start_run(start)
+    replayed = LessonPlay(start, question, step, library, is_ready=False)
+    list(Rehearsals().opening(replayed, replayed.before))
+    assert copied.event_count >= COPIED_FROM_EVENTS
+    assert copied.state["timing"] is not None
+    assert copied.state == replayed.state

@@ -10,6 +10,7 @@ from contextlib import contextmanager
 from server import Cluster
 from server.rooms.catalogue import ours
 from server.rooms.limits import RoomLimits
+from server.run.start import Start
 from server.web.app import create_app, open_rooms
 from server.web.stores.store import Store
 from tests.support.classroom import Classroom
@@ -107,6 +108,13 @@ def open_shared_step():
         school.do(last, "lesson", **request)
 
 
+def open_late_sentence():
+    start = Start(lesson="write-heavy", step="answer", place="item:faster")
+    ours().library.find(start.lesson)
+    with counting("a sentence that continues three others"):
+        ours().start_run(start)
+
+
 def play_run(seconds, name):
     cluster = Cluster()
     cluster.do("load writes 5/s")
@@ -121,6 +129,7 @@ if __name__ == "__main__":
     take_lesson(1, "a lesson's step")
     take_lesson(20, "that step for twenty learners")
     open_shared_step()
+    open_late_sentence()
     play_run(6, "a run")
     play_run(60, "a run of ten times the length")
     print(json.dumps(COUNTS, indent=2))
