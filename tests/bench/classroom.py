@@ -114,9 +114,7 @@ def _measure(lesson: Lesson) -> list[Row]:
 
 def _learn(learners: list[Learner], selector: selectors.BaseSelector) -> None:
     """Let everybody do the lesson. Raises `TimeoutError`."""
-    waiting: dict[Iterator[Condition], Condition] = {
-        learner.learn(): lambda: True for learner in learners
-    }
+    waiting: dict[Iterator[Condition], Condition] = {learner.learn(): lambda: True for learner in learners}
     until = perf_counter() + PATIENCE_SECONDS
     while waiting:
         if perf_counter() > until:
