@@ -385,3 +385,17 @@ def test_a_wrong_quiz_answer_leaves_the_way_on_free_on_a_phone(make_context: Mak
     expect(page.locator(".quiz")).to_have_attribute("data-result", "wrong")
     for selector in ("#go-back", "#go-on"):
         page.locator(selector).tap(trial=True)
+
+
+def test_the_load_charts_follow_the_clock_after_the_last_sample_has_arrived(page: Page) -> None:
+    Learner(page).open("/interview/usual")
+    legends = page.evaluate("""async () => {
+      const { loadCharts } = await import("/static/js/diagram/gauges/load.js");
+      const { root, draw } = loadCharts(document.getElementById("diagram"));
+      const load = [5, 8].map((offered, second) => ({ at_us: second * 1e6, offered, served: 0, queued: 0 }));
+      return [0.9e6, 1.5e6].map((timeUs) => {
+        draw({ gauges: { load } }, timeUs);
+        return root.querySelector("span.sent").textContent;
+      });
+    }""")
+    assert legends == ["5/s sent", "8/s sent"]

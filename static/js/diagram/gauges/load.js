@@ -5,17 +5,22 @@ import { perSecond } from "../../core/traffic.js";
 import { CurveFigure } from "../charts/curves.js";
 import { curveOf, growingSpan } from "../charts/load.js";
 
+/** The charts follow the clock too, because a sample can arrive before the page has reached its time. */
+const REDRAW_US = 100_000;
+
 /** @param {HTMLElement} host */
 export function loadCharts(host) {
   const [rates, queue] = [new CurveFigure(), new CurveFigure()];
   const root = make("div.gauge.load-gauge", rates.root, queue.root);
   host.after(root);
-  /** @type {unknown} */
-  let drawn = null;
+  /** @type {{ points?: unknown, period?: number }} */
+  let drawn = {};
   const drawBoth = (/** @type {ClusterState} */ { gauges }, /** @type {number} */ timeUs) => {
     const served = servedWords(gauges?.answered, timeUs);
-    if (gauges?.load === drawn) return setText(root.querySelector("span.served"), served);
-    drawn = gauges?.load;
+    const period = Math.floor(timeUs / REDRAW_US);
+    if (gauges?.load === drawn.points && period === drawn.period)
+      return setText(root.querySelector("span.served"), served);
+    drawn = { points: gauges?.load, period };
     const points = gauges?.load ?? [];
     const span = growingSpan(points[0]?.at_us ?? timeUs, timeUs);
     const curves = [
