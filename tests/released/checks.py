@@ -352,7 +352,7 @@ def see_socket(program: Program) -> dict[str, Any]:
 
 def see_route(program: Program, address: str) -> dict[str, Any]:
     """Open an address, in a room with a run if it's about one. Return its fields if it's JSON."""
-    if address.startswith(("/export/", "/history", "/moved", "/track", "/why", "/winners")):
+    if address.startswith(("/export/", "/history", "/mode", "/moved", "/track", "/why", "/winners")):
         with PausingTab(Client(program.url)) as tab:
             tab.call("open", link=program.corpus.given["run for routes"])
             tab.look()

@@ -46,6 +46,7 @@ PLANS: dict[str, tuple[str | None, Callable[[Tab], None]]] = {
     "without its cause": (None, rooms.remove_cause),
     "home page": ("home", rooms.lose_unsent),
     "recipe": (None, partial(rooms.lose_unsent, scenario="try-lose-a-write-textbook")),
+    "recipe with traffic": (None, partial(rooms.lose_unsent, scenario="try-sync-or-async-textbook")),
     "our scenario": (None, partial(rooms.watch, scenario="copies-not-sent")),
     "comparison": ("compare", rooms.compare),
     "mid-lesson": ("lesson", partial(rooms.learn, address="/lessons/lost-after-ok", step_count=2)),

@@ -106,6 +106,8 @@ order:
     why: The other three are a majority.
   - { pdf: talk.pdf, digest: "DIGEST", pages: 1-2 }
   - lesson: ok-wait-17
+  - try: sync-or-async
+    system: kafka
   - end: Count the copies.
 """.replace("DIGEST", sha256(OWN_PDF).hexdigest()[:16])
 CONFIGURATIONS = {
@@ -306,6 +308,7 @@ ROUTES = (
     "/practice/ok-wait/print?n=17-18",
     "/why.json?operation=1",
     "/winners.json",
+    "/mode.json?position=0",
     "/moved.json?handle=crash&from_us=500000&at_us=2500000&to_us=1100000",
 )
 """Addresses that no earlier corpus has and that the home page doesn't link to."""
