@@ -21,6 +21,7 @@ const ENTRIES = [
   "js/pages/start/question.js",
   "js/pages/start/real.js",
   "js/pages/compare/compare.js",
+  "js/pages/compare/front.js",
   "js/pages/experiments/experiment.js",
   "js/pages/manual.js",
   "js/systems/story.js",

@@ -61,6 +61,8 @@ HANDLERS = {
     "configuration_search": Route("GET", "/configuration/search.json", "configurations:search"),
     "case_search": Route("GET", "/interview/cases/<name>/search.json", "cases:search"),
     "drag_runs": Route("GET", "/drags/<name>/<language>/<step>.json", "drags:runs"),
+    "mode_table": Route("GET", "/compare/tables/<system>.json", "mode_table:table"),
+    "mode_traffic": Route("GET", "/compare/traffic.json", "mode_table:traffic"),
     "practice_steps": Route("GET", "/practice/<name>/steps.json", "practice:steps"),
     "practice_print": Route("GET", "/practice/<name>/print", "handouts:practice_part", is_part=True),
     "recording": Route("GET", "/recordings/<key>.json", "halls:recording"),
@@ -78,8 +80,8 @@ HANDLERS = {
 """The routes that Flask and the engine both serve."""
 
 WRITTEN = {
-    "static", "home", "play", "compare", "embed", "real", "experiments", "systems", "mistakes",
-    "configuration", "learn", "playground", "lab", "lab_sandbox", "lab_program",
+    "static", "home", "play", "compare", "own_comparison", "embed", "real", "experiments", "systems",
+    "mistakes", "configuration", "learn", "playground", "lab", "lab_sandbox", "lab_program",
     "scenarios", "presets", "language", "glossary", "glossary_data", "misconceptions_data", "quizzes_data",
     "lessons", "lessons_index_data", "lesson_page", "lesson_data", "lesson_print", "lesson_read",
     "interview", "interview_index_data", "interview_page", "interview_data", "interview_print",

@@ -11,6 +11,7 @@ from server.lessons.documents import FOLDERS
 from server.lessons.library import Library
 from server.lessons.lookup import find_practice
 from server.lessons.practice.kinds import PRACTICE_KINDS
+from server.playground.mode_table import RECIPE
 from server.playground.recipes import VARIANTS
 
 OF_THE_PAGE = ("present", "notes", "name", "step", "language", "theme", "picture", "")
@@ -69,7 +70,9 @@ def presented(
             item = Item("link" if is_played else "playground", text=link * is_link)
         case ["join"] if is_one_step:
             item = Item("join")
-        case ["compare"]:
+        case ["compare"] if "table" in fields:
+            item = Item("try", RECIPE, text=fields["table"])
+        case ["compare"] | ["compare", "own"]:
             item = Item("compare", text=link)
         case ["systems"]:
             item = Item("story")

@@ -17,6 +17,7 @@ from server.lessons.library import Library
 from server.lessons.practice.kinds import CLASS_NUMBERS, PRACTICE_KINDS, set_of
 from server.lessons.records import Lesson, Step
 from server.lessons.stories.cache import VOCABULARY
+from server.playground.mode_table import RECIPE, table_of
 from server.playground.recipes import RECIPES
 from server.systems import SYSTEMS, TEXTBOOK
 from server.work import Work
@@ -31,6 +32,7 @@ def offered(library: Library) -> dict[str, list[dict[str, Any]]]:
         name: {"group": "Standard figures", "terms": f"{each.source} {each.also}"}
         for name, each in standard_figures(library).items()
     }
+    rows = [{"id": row.id, "title": row.title} for row in table_of(TEXTBOOK.name).rows]
     return {
         "lesson": [_with_steps(each) for each in (*library.lessons.values(), *library.outages.values())],
         "question": [_with_steps(each) for each in library.interview.values()],
@@ -48,6 +50,7 @@ def offered(library: Library) -> dict[str, list[dict[str, Any]]]:
                 "id": each.id,
                 "title": each.title,
                 "systems": [{"id": name, "title": SYSTEMS[name].title} for name in each.variants],
+                "rows": rows if each.id == RECIPE else [],
             }
             for each in RECIPES
         ],

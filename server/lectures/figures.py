@@ -25,9 +25,10 @@ def standard_figures(library: Library) -> dict[str, StandardFigure]:
 def figure_pictures(decks: Decks) -> Work[dict[str, SlidePicture | None]]:
     """Play each figure, and return its picture: the given logs if it has some, or else the end of its run."""
     pictures = {}
-    for name in standard_figures(decks.library):
+    for name, figure in standard_figures(decks.library).items():
         with suppress(CommandRefused):
             deck = yield from decks.deck(Item("scenario", name))
             has_logs = "logs" in decks.library.scenarios[name].settings
-            pictures[name] = (yield from deck.slide(deck.first if has_logs else deck.last))["picture"]
+            last = deck.last if figure.table_votes is None else deck.path[-2]  # Its last slide is advice.
+            pictures[name] = (yield from deck.slide(deck.first if has_logs else last))["picture"]
     return pictures

@@ -60,8 +60,11 @@ def group(hall: Hall, role: Role) -> str:
 def _source(order: RunningOrder) -> str:
     """Return the name under which a hall for these items is found again, whatever their notes."""
     items = [asdict(entry.item) for entry in order.entries]
-    for item in (each for each in items if each["kind"] != "poll"):  # Stored halls were named without these.
-        del item["options"], item["answer"], item["why"]
+    for item in items:  # Stored halls were named without these.
+        if item["kind"] != "poll":
+            del item["options"], item["answer"], item["why"]
+        if not item["votes"]:
+            del item["votes"]
     return hashlib.sha256(json.dumps(items).encode()).hexdigest()
 
 

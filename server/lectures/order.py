@@ -160,16 +160,22 @@ def _item(fields: Fields) -> Item:
     if key in WRITTEN:
         return Item(kind, text=_short_text(fields, key) if key == "end" else fields.text(key))
     if key == "try":
-        return Item(kind, fields.text(key), text=fields.text("system", ""))
+        return Item(kind, fields.text(key), text=fields.text("system", ""), votes=_listed(fields, "votes"))
     if key in ("scenario", "story"):
         return Item(kind, fields.text(key))
     name, _, step = fields.text(key).partition("/")
-    is_one = isinstance(fields.take("steps"), str)
-    steps = [each.strip() for each in fields.text("steps").split(",")] if is_one else fields.words("steps")
+    steps = _listed(fields, "steps")
     if step and steps:
         raise fields.error("steps", f"name the steps in one place: remove /{step} after {name}.")
-    fields.unique("steps", list(steps))
-    return Item(kind, name, (step,) if step else tuple(steps), language=fields.optional_text("language"))
+    return Item(kind, name, (step,) if step else steps, language=fields.optional_text("language"))
+
+
+def _listed(fields: Fields, name: str) -> tuple[str, ...]:
+    """Read a list of ids, or a text with commas between them."""
+    is_text = isinstance(fields.take(name), str)
+    ids = [each.strip() for each in fields.text(name).split(",")] if is_text else list(fields.words(name))
+    fields.unique(name, ids)
+    return tuple(ids)
 
 
 def _poll(fields: Fields) -> Item:
@@ -227,7 +233,8 @@ def entry_fields(entry: Entry) -> dict[str, Any]:
     shown = {key: value} if value or key not in SHOWN else {"show": item.kind}
     poll = {"options": list(item.options), "answer": item.answer, "why": item.why}
     system = item.text if item.kind == "try" else ""
-    rest = {"system": system, "steps": list(item.steps), "language": item.language, "title": entry.title}
+    rest: dict[str, Any] = {"system": system, "steps": list(item.steps), "votes": list(item.votes)}
+    rest |= {"language": item.language, "title": entry.title}
     pages = PdfPages.of(item).fields() if item.kind == "pdf" else {}
     return shown | _given({**pages, **poll, **rest, "minutes": entry.minutes, "notes": entry.notes})
 

@@ -26,6 +26,7 @@ from server.run.run import Run
 from server.run.start import Start
 from server.run.verdict import Figures, LastWrite, verdict
 from server.systems import TEXTBOOK
+from server.systems.modes import mode_name
 from server.view.abridged import abridged
 
 LANES_MIN, LANES_MAX = 2, 3
@@ -66,6 +67,8 @@ class Lane:
     leaderless_us: int = 0
     leaderless_since_us: int | None = None
     last_write: LastWrite | None = None
+    shares_system: bool = False
+    """True if another lane runs the same system."""
 
     def watch(self, step: StepFrame) -> None:
         """Add an event to the figures."""
@@ -135,9 +138,11 @@ class Lane:
 
     @property
     def title(self) -> str:
-        """Its system, or how it replicates if it's the textbook's."""
-        state = self.run.state
-        return state["run"].get("title") or capital(str(state["settings"]["replication"]))
+        """Its system, or how it replicates if it's the textbook's. Lanes of one system add their modes."""
+        title, settings = self.run.state["run"].get("title"), self.run.state["settings"]
+        if not title:
+            return capital(str(settings["replication"]))
+        return f"{title} {mode_name(self.run.system, settings)}".strip() if self.shares_system else title
 
     def figures(self) -> Figures:
         """Return this lane's figures so far."""
@@ -185,6 +190,8 @@ class Lanes:
                 Start(start.seed, settings, start.scenario, file=start.file, version=start.version)
             )
             self.lanes.append(Lane(str(number), run))
+        for lane in self.lanes:
+            lane.shares_system = sum(each.run.system is lane.run.system for each in self.lanes) > 1
         self._has_story = any(line.caption for line in self.lanes[0].run.script.script)
         """False once a person has acted, because the script's captions may then be untrue."""
         self._steps: list[StepFrame] = []

@@ -21,7 +21,7 @@ from server.cluster import phrases
 from server.lab.peers.programs import program_text
 from server.lectures.storage import LectureStorage
 from server.lessons.lookup import BrokenFile, NoSuchPage
-from server.playground import recipes
+from server.playground import mode_table, recipes
 from server.rooms.catalogue import Catalogue, describe_language
 from server.rooms.first_runs import FIRST_SCENARIO
 from server.rooms.leases import Interrupted
@@ -66,6 +66,8 @@ BYTES_MAX = {
 }
 """Higher size limits for some paths: one byte more than the largest file, so that a larger one can be refused
 with a reason."""
+PAGES = {"/": "home", "/play": "play", "/compare": "compare", "/compare/own": "own_comparison"}
+"""The pages that need nothing but their template."""
 COMPRESSED = [
     "application/json",
     "image/svg+xml",
@@ -110,7 +112,7 @@ def create_app(rooms: Rooms, catalogue: Catalogue, *, async_mode: str = "threadi
     sockets = app.extensions["sockets"] = Sockets(socketio, rooms, catalogue.library, visitors)
     visitors.meter(app)
     routing.add_to(app, rooms, visitors)
-    for address, name in {"/": "home", "/play": "play", "/compare": "compare"}.items():
+    for address, name in PAGES.items():
         app.add_url_rule(address, name, lambda name=name: pages.page(visitors, f"{name}.html"))
     host = FlaskHost(sockets, catalogue)
     host.add_routes(app)
@@ -162,6 +164,7 @@ def start_playing(app: flask.Flask) -> None:
 def _add_data(app: flask.Flask, catalogue: Catalogue) -> None:
     app.jinja_env.globals.update(
         recipes=recipes.RECIPES,
+        mode_tables=mode_table.tables,
         page_recipes=recipes.PAGE_RECIPES,
         by_system=worded_by_system,
         card_lessons=catalogue.card_titles,

@@ -11,7 +11,14 @@ from server.configurations.schema import FaultRow, Setup, SetupAdvice
 from server.explore.sweeps.results import Spread
 from server.language.typed_logs import LogsPreview, TypedLogs
 from server.lectures.schema import HallOutline
-from server.lectures.slides.schema import AnswerPicture, DragTrack, Slide, SlideRecording
+from server.lectures.slides.schema import (
+    AnswerPicture,
+    DragTrack,
+    ModesPage,
+    Slide,
+    SlideRecording,
+    TablePage,
+)
 from server.lessons.schema import PagePlan
 from server.lessons.stories.film import Film
 from server.playground.cures import CureFrame
@@ -379,6 +386,8 @@ ANSWERS: dict[str, object] = {
     "interview/sheet/pictures.json*": dict[str, AnswerPicture],
     "interview/*.json*": DrilledQuestion,
     "drags/*": DragRuns | Refused,
+    "compare/traffic.json": ModesPage | Refused,
+    "compare/tables/*": TablePage | Refused,
     "recordings/*": Annotated[SlideRecording | Film, "SlideRecording & Film"],
     "history.json*": RunHistory | Refused,
     "track.json*": TrackFrame | Refused,

@@ -8,6 +8,7 @@ aren't tests: a missed target shows up as ✗ in the table and in the exit statu
 - `core.py`: the cost of an event, compared with `peer.py`, the same protocol on SimPy.
 - `pipeline.py`: what the picture, the judges and the narrator add to that.
 - `modes.py`: a run in every mode, compared with playing those runs undrawn.
+- `mode_table.py`: presses, frames and a hundred visitors in the table of modes.
 - `replaying.py`: how fast a stored room comes back, compared with the command `run`.
 - `undoing.py`: how long *Undo* and a step take under the heaviest load.
 - `starting.py`: how soon a new server sends its first page, compared with bare Flask-SocketIO.
@@ -66,6 +67,7 @@ from . import (
     lab_page,
     lecture,
     losses,
+    mode_table,
     modes,
     neighbours,
     pipeline,
@@ -93,6 +95,7 @@ PARTS: dict[str, Callable[[], list[Row]]] = {
     "memory": core.memory,
     "pipeline": pipeline.pipeline,
     "modes": modes.modes,
+    "table": mode_table.measure_table,
     "replay": replaying.replay,
     "undo": undoing.undo,
     "start": starting.start,

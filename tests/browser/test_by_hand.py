@@ -78,7 +78,7 @@ def test_a_kill_two_seconds_after_the_ok(app: SteppedApp, mode: tuple[str, str, 
     expect(page.locator("#diagram :is(.of-term, .cell.noop):visible")).to_have_count(0)
 
 
-@pytest.mark.parametrize("path", ["/compare", "/play?present"])
+@pytest.mark.parametrize("path", ["/compare/own", "/play?present"])
 def test_other_pages_hold_for_the_hand_too(chromium: Browser, path: str) -> None:
     with chromium.new_context(viewport={"width": 1366, "height": 657}) as context:
         context.set_default_timeout(PATIENCE_MS)

@@ -15,7 +15,7 @@ LOST = "lost"
 def arrive(page: Page) -> Visitor:
     """Open the comparison page and wait until all three runs have acknowledged their first write."""
     visitor = Visitor(page)
-    page.goto("/compare")
+    page.goto("/compare/own")
     expect(page.locator(".lane .node")).to_have_count(9)
     expect(page.locator("#figures small")).to_have_text(["1 write told OK"] * 3)
     return visitor

@@ -88,14 +88,16 @@ def test_the_playground_goes_to_the_wall_as_it_is(quiet: Visitor) -> None:
     expect(page.get_by_role("button", name="Mode: quorum")).to_be_visible()
 
 
-@pytest.mark.parametrize("address", ["/compare", *(f"/systems/{name}" for name in ours().library.stories)])
+@pytest.mark.parametrize(
+    "address", ["/compare/own", *(f"/systems/{name}" for name in ours().library.stories)]
+)
 def test_runs_side_by_side_fit(page: Page, address: str) -> None:
     """*Present* leads to the wall, where nothing is cropped, overlapping or too small."""
     page.set_viewport_size({"width": 1280, "height": 720})
     page.goto(address)
     page.get_by_role("button", name="Menu", exact=True).click()
     link = page.get_by_role("link", name="Present", exact=True)
-    if address == "/compare":
+    if address == "/compare/own":
         expect(link).to_have_attribute("href", re.compile("runs=async"))
     projector = Projector(page, f"{address}{link.get_attribute('href')}")
     expect(page.locator(".side-by-side section").first).to_be_visible()

@@ -38,7 +38,7 @@ KEPT = "|".join(
 )
 WANTED = re.compile(
     rf"[^/]*|(lessons|interview|embed|teach)/({KEPT})|(lessons/sample|teach/new)/print|experiments/.*"
-    "|interview/cases/comments|embed/lag|practice/.*"
+    "|compare/own|interview/cases/comments|embed/lag|practice/.*"
 )
 """Handouts and recordings take most of a build's time, so most lessons are left out."""
 STARTS_ENGINE = re.compile(r"/(play|(lessons|interview)/[^/?]+)?(\?|$)|http.*play")
@@ -501,6 +501,19 @@ def test_the_code_to_embed_a_translation_keeps_its_language(learner: Learner) ->
     source = page.get_by_label("HTML to embed this lesson").input_value().split('"')[1]
     page.goto(html.unescape(source))
     expect(page.locator("#lesson")).to_have_attribute("data-language", "de")
+
+
+def test_the_table_of_modes_needs_no_engine(page: Page) -> None:
+    asked: list[str] = []
+    page.on("request", lambda request: asked.append(request.url))
+    page.goto("/compare?table=mysql&played=follower-dies,advice")
+    expect(page.locator("tbody tr").last).to_contain_text("fell back to async")
+    page.get_by_role("button", name="See it under traffic").click()
+    expect(page.locator("dialog [data-figure=lost]")).to_have_text(["2", "0", "0"])
+    assert [each for each in asked if "worker" in each] == []
+    page.keyboard.press("Escape")
+    page.get_by_role("link", name="Break them yourself").click()
+    expect(page.locator(".lane option:checked").last).to_have_text("MySQL Semi-sync 2")
 
 
 def test_a_handout_needs_no_engine(page: Page, server: FileHost) -> None:

@@ -50,7 +50,7 @@ def test_a_long_walk(make_context: MakeContext, window: str, name: str) -> None:
 
 @pytest.mark.parametrize("window", WINDOWS)
 def test_a_walk_in_a_comparison(make_context: MakeContext, window: str) -> None:
-    arrive(make_context, window, "compare", "/compare").walk(40)
+    arrive(make_context, window, "compare", "/compare/own").walk(40)
 
 
 def test_a_walk_notices_each_kind_of_fault(make_context: MakeContext) -> None:

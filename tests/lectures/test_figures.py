@@ -23,7 +23,9 @@ def decks() -> Decks:
     return Decks(ours())
 
 
-@pytest.mark.parametrize("name", [each for each in NAMES if each != "standard-every-mode"])
+@pytest.mark.parametrize(
+    "name", [each for each in NAMES if each not in ("standard-every-mode", "standard-mode-table")]
+)
 def test_a_figure_goes_from_moment_to_moment_and_asks_one_question(name: str) -> None:
     assert "edition" in (source := standard_figures(ours().library)[name].source) or "DDIA" not in source
     deck = finish(decks().deck(Item("scenario", name)))

@@ -23,7 +23,7 @@ from server.lessons.cases.requests import CaseRequest
 from server.lessons.requests import LessonRequest
 from server.lessons.schema import LessonState
 from server.lessons.stories import film
-from server.playground import cures, elections, every_mode
+from server.playground import cures, elections, every_mode, mode_table
 from server.rooms import dispatcher
 from server.rooms.catalogue import ours
 from server.rooms.requests import RestartRequest
@@ -62,7 +62,7 @@ CALLED = {
 MODULES = (
     answers, configurations, results, search_index,
     document, frames, moves, stops, track, verdict, shown, assessments, film, dispatcher, cures, cases,
-    slides, halls, homework, explanation, typed_logs, elections, ledger, lab, every_mode,
+    slides, halls, homework, explanation, typed_logs, elections, ledger, lab, every_mode, mode_table,
 )  # fmt: skip
 KINDS = {
     CALLED.get(name, name): kind

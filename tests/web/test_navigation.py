@@ -47,6 +47,7 @@ def browser(harness: Harness, library: Library) -> FlaskClient:
         ("/systems/configuration", None, "Your configuration"),
         ("/systems/mistakes", "Interview", None),
         ("/compare", "Playground", None),
+        ("/compare/own", "Playground", None),
         ("/outages", "Learn", "Outages"),
         ("/interview/sheet", "Interview", None),
         ("/real", None, "Real servers"),

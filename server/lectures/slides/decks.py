@@ -15,6 +15,7 @@ from server.lectures.slides.deck import Deck, Draft
 from server.lectures.slides.items import Item
 from server.lectures.slides.lessons import LessonLayout
 from server.lectures.slides.minutes import Length, length_of, minutes_of
+from server.lectures.slides.mode_table import check_votes, table_deck
 from server.lectures.slides.pdfs import PdfPages, pdf_deck
 from server.lectures.slides.recipes import recipe_drafts, variant_of
 from server.lectures.slides.scenarios import figure_of, prediction_of, scenario_drafts
@@ -24,6 +25,7 @@ from server.lessons.records import Lesson, Step
 from server.lessons.stories.cache import VOCABULARY
 from server.lessons.stories.story import SystemsStory
 from server.narration.words import listed
+from server.playground.mode_table import RECIPE, Table, table_of
 from server.rooms.catalogue import Catalogue
 from server.run.comparison import AnyRun, Lanes
 from server.run.run import Run
@@ -71,12 +73,14 @@ class Decks:
                 scenario, start = self._scenario(item)
                 prediction_of(scenario)
                 figure_of(scenario)
+                self._table(item)
                 start()
                 title = scenario.title
             case "pdf":
                 return Summary(PdfPages.of(item).title, PdfPages.of(item).minutes)
             case "try":
                 title = variant_of(item).title
+                self._table(item)
             case "story":
                 title = self._story(item)[1].title
             case "playground":
@@ -90,6 +94,8 @@ class Decks:
     def deck(self, item: Item) -> Work[Deck]:
         """Return an item's slides. A lesson's runs are played later, others' now. Raises `CommandRefused`."""
         title = self.describe(item).title
+        if (shown := self._table(item)) is not None:
+            return (yield from table_deck(self.clips, title, *shown))
         match item.kind:
             case "lesson" | "question":
                 lesson, steps = self._lesson(item)
@@ -145,6 +151,22 @@ class Decks:
                 raise CommandRefused(f"The lesson {lesson.id} has no step {name[:60]}. Steps: {known}.")
             steps[found[1].id] = found[1]
         return lesson, list(steps.values() or lesson.steps)
+
+    def _table(self, item: Item) -> tuple[Table, tuple[str, ...]] | None:
+        """Return the table of modes and its votes, if an item shows it. Raises `CommandRefused`."""
+        if item.kind == "try" and item.name == RECIPE:
+            system, votes = variant_of(item).system, item.votes
+        elif item.votes:
+            raise CommandRefused(f"Only {RECIPE} has rows to vote on. Remove `votes`.")
+        elif item.kind == "scenario":
+            scenario = self._scenario(item)[0]
+            if (figure := figure_of(scenario)) is None or figure.table_votes is None:
+                return None
+            system, votes = scenario.system, figure.table_votes
+        else:
+            return None
+        check_votes(table_of(system), votes)
+        return table_of(system), votes
 
     def _story(self, item: Item) -> tuple[str, SystemsStory]:
         name = item.name or next((name for name in self.library.stories if name != VOCABULARY), "")

@@ -32,7 +32,10 @@ class Item:
     """The text of a poll's right option; empty if it has none."""
     why: str = ""
     """The explanation of that answer."""
+    votes: tuple[str, ...] = ()
+    """The rows of the table of modes that the hall votes on."""
 
     def __post_init__(self) -> None:
         object.__setattr__(self, "steps", tuple(self.steps))  # JSON has only lists.
         object.__setattr__(self, "options", tuple(self.options))
+        object.__setattr__(self, "votes", tuple(self.votes))

@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
+import gzip
+import json
 from collections.abc import Hashable
 from dataclasses import replace
 from functools import partial
 
 from server.cluster.commands import CommandRefused
 from server.lectures.slides import prose
-from server.lectures.slides.clips import Clip, ClipRecipe, Clips
+from server.lectures.slides.clips import Clip, ClipRecipe, Clips, fingerprint
 from server.lectures.slides.deck import Draft, Shot
 from server.lectures.slides.recorder import ClipSpan, Side, packed, skip, steps_until
+from server.lectures.slides.schema import ModesPage
 from server.playground.every_mode import EveryMode, summary
 from server.run.run import Run
 from server.run.scenario import Scenario
@@ -39,6 +42,20 @@ def mode_drafts(clips: Clips, name: Hashable, scenario: Scenario) -> Work[list[D
         draft.notes = [{"label": "About", "lines": [scenario.about or KEY]}]
         drafts.append(draft)
     return drafts
+
+
+def modes_page(clips: Clips, scenario: Scenario) -> Work[ModesPage]:
+    """Play a scenario in every mode, and return all its rows at once. Raises `CommandRefused`."""
+    clip = yield from clips.clip(
+        ClipRecipe(("scenario", fingerprint("", scenario)), partial(_recorded, scenario))
+    )
+    if not clip.spans:
+        raise CommandRefused(clip.problem)
+    still = json.loads(gzip.decompress(clip.spans[0].parts["after"].data))
+    return {
+        "title": scenario.title, "says": clip.facts["says"], "note": clip.facts["note"],
+        "rows": still["rows"], "from_us": still["from_us"], "until_us": still["beats"][0]["at_us"],
+    }  # fmt: skip
 
 
 def _recorded(scenario: Scenario) -> Work[Clip]:

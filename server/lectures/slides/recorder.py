@@ -26,6 +26,8 @@ from server.sharing.pieces import json_pieces
 from server.work import Work
 
 Part = Literal["before", "playing", "after", "stepped"]
+Pace = Callable[[Sequence[StepFrame], int, int], list[SlideBeat]]
+"""Returns the beats for some steps, between two times."""
 
 EVENTS_MAX = 100_000
 """The longest run that slides are made of. *Overload the leader* has about 90,000 events."""
@@ -128,7 +130,9 @@ class Recorder:
         self._beats: list[SlideBeat] = []
         self._cue = playback_cue(run.state, run.moment, run.now_us, speed)
 
-    def record(self, work: Iterable[None], *, is_brisk: bool = False) -> Work[ClipSpan]:
+    def record(
+        self, work: Iterable[None], *, is_brisk: bool = False, pace: Pace | None = None
+    ) -> Work[ClipSpan]:
         """Record what `work` does to the run. Raises `CommandRefused` if the run gets too long.
 
         A brisk span leaves no time to read captions: the speaker talks once it has come to rest."""
@@ -146,6 +150,8 @@ class Recorder:
         self._add_beat()
         if is_brisk:
             self._beats = self._brisk_beats(self._beats[0], run.now_us)
+        elif pace is not None:
+            self._beats = pace(self.steps, self._beats[0]["at_us"], run.now_us)
         steps = self.steps if len(self.steps) <= EXACT_STEPS_MAX else (yield from self._frames())
         playing = yield from self._packed(state, steps, self._beats)
         after = yield from self._packed(run.state, [], self._still())

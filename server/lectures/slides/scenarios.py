@@ -66,6 +66,8 @@ class StandardFigure(NamedTuple):
     """The key moment whose picture goes with its explanation, from 1; 0 for the last."""
     has_modes: bool = False
     """True to show what clients got in every mode, instead of the key moments."""
+    table_votes: tuple[str, ...] | None = None
+    """If it shows its system's table of modes instead: the rows that the hall votes on."""
 
 
 def figure_of(scenario: Scenario) -> StandardFigure | None:
@@ -83,6 +85,10 @@ def _read_figure(text: str, title: str) -> StandardFigure | None:
         focus.end()
     if (offers := fields.mapping("offers")) is not None:
         look = look | {"offers": {name: _offered_values(offers, name) for name in map(str, offers.values)}}
+    votes = None
+    if (table := fields.mapping("table")) is not None:
+        votes = tuple(table.words("votes"))
+        table.end()
     figure = StandardFigure(
         title,
         fields.text("source", ""),
@@ -91,6 +97,7 @@ def _read_figure(text: str, title: str) -> StandardFigure | None:
         fields.text("then", ""),
         fields.whole("moment", 0, MOMENTS_MAX, 0),
         fields.flag("modes", False),
+        votes,
     )
     fields.end()
     return figure

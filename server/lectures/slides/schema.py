@@ -9,6 +9,7 @@ from typing import Literal, NotRequired, TypedDict
 
 from server.lessons.schema import Callout
 from server.playground.every_mode import ModeRow
+from server.playground.mode_table import TableState
 from server.run.frames import StartFrame, State, StepFrame
 
 SlideKind = Literal["poster", "words", "ask", "run", "result", "playground", "join", "end", "pdf"]
@@ -113,7 +114,9 @@ class DragTrack(TypedDict):
 class SlidePicture(TypedDict):
     """The picture on a slide. It plays on a `run` slide, and stands still on all others."""
 
-    kind: Literal["cluster", "comparison", "story", "modes"]
+    kind: Literal["cluster", "comparison", "story", "modes", "table"]
+    table: NotRequired[TableState]
+    """For the table of modes: its cells so far. The recording has its three clusters."""
     rows: NotRequired[int]
     """How many of the modes are shown."""
     recording: str
@@ -154,6 +157,38 @@ class SlidePicture(TypedDict):
     """The question that each frame of a story answers, such as `The client was told`."""
     columns: NotRequired[list[str]]
     """The titles of the cells in each frame's row."""
+
+
+class PlayedRow(TypedDict):
+    """A row of the table of modes, as its page plays it."""
+
+    press: str
+    ask: str
+    says: str
+    recording: SlideRecording
+
+
+class TablePage(TypedDict):
+    """One system's table of modes with all its cells, and the words around it."""
+
+    table: TableState
+    rows: dict[str, PlayedRow]
+    opening: str
+    scale: str
+    advice: str
+    """The question that `ending` answers."""
+    ending: str
+
+
+class ModesPage(TypedDict):
+    """The rows of a scenario in every mode, outside its slides."""
+
+    title: str
+    says: str
+    note: str
+    rows: list[ModeRow]
+    from_us: int
+    until_us: int
 
 
 class PdfFile(TypedDict):

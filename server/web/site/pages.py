@@ -38,7 +38,7 @@ HANDLED = [re.sub(r"<\w+>", "[^/?]+", re.escape(each.rule[1:])) for each in rout
 PROGRAM = re.compile(rf'<script type="module" src="{PREFIX}/([^"]+)"></script>')
 SERVERS_OWN = re.compile(r'\s*<link [^>]*socket\.io[^>]*>|(?<=data-room=")[^"]+')
 RECORDING = re.compile(r'"(?:recording|history(?=[^{}]*"is_space_time"))": ?"([^"]+)"')
-DRAG_RUNS = re.compile(r'data-runs="(drags/[^"]+)"')
+PLAYED_RUNS = re.compile(r'data-runs="((?:drags|compare)/[^"]+)"')
 SEARCH_INDEX = "search.json"
 CHARSET = '<meta charset="utf-8">'
 
@@ -89,7 +89,7 @@ class Pages:
             pages[address] = html
             progress(f"Pages written so far: {len(pages):,}")
             found = [Address.linked(link) for link in LINK.finditer(html)]
-            runs = set(DRAG_RUNS.findall(html))
+            runs = set(PLAYED_RUNS.findall(html))
             if address.path.endswith("/print"):
                 found.append(address.having("answers"))
             if 'data-page="print"' in html:

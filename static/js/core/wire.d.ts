@@ -10,6 +10,8 @@ type AnswerTo<T extends string> =
   T extends `interview/sheet/pictures.json${string}` ? Record<string, AnswerPicture> :
   T extends `interview/${string}.json${string}` ? DrilledQuestion :
   T extends `drags/${string}` ? DragRuns | Refused :
+  T extends `compare/traffic.json` ? ModesPage | Refused :
+  T extends `compare/tables/${string}` ? TablePage | Refused :
   T extends `recordings/${string}` ? SlideRecording & Film :
   T extends `history.json${string}` ? RunHistory | Refused :
   T extends `track.json${string}` ? WriteTrack | Refused :
@@ -2597,7 +2599,9 @@ interface DragTrack {
 
 /** The picture on a slide. It plays on a `run` slide, and stands still on all others. */
 interface SlidePicture {
-  kind: "cluster" | "comparison" | "story" | "modes";
+  kind: "cluster" | "comparison" | "story" | "modes" | "table";
+  /** For the table of modes: its cells so far. The recording has its three clusters. */
+  table?: TableState;
   /** How many of the modes are shown. */
   rows?: number;
   /** The key of a `SlideRecording` or, for a story, of a `Film`. */
@@ -2638,6 +2642,35 @@ interface SlidePicture {
   question?: string;
   /** The titles of the cells in each frame's row. */
   columns?: string[];
+}
+
+/** A row of the table of modes, as its page plays it. */
+interface PlayedRow {
+  press: string;
+  ask: string;
+  says: string;
+  recording: SlideRecording;
+}
+
+/** One system's table of modes with all its cells, and the words around it. */
+interface TablePage {
+  table: TableState;
+  rows: Record<string, PlayedRow>;
+  opening: string;
+  scale: string;
+  /** The question that `ending` answers. */
+  advice: string;
+  ending: string;
+}
+
+/** The rows of a scenario in every mode, outside its slides. */
+interface ModesPage {
+  title: string;
+  says: string;
+  note: string;
+  rows: ModeRow[];
+  from_us: number;
+  until_us: number;
 }
 
 /** A PDF that the lecturer's browser keeps. */
@@ -3557,6 +3590,48 @@ interface ModeFrame {
   /** Empty until the last row. */
   says: string;
   note: string;
+}
+
+/** The heading of one cluster, and when to choose its mode. */
+interface TableColumn {
+  name: string;
+  /** Its real setting or, for the textbook, whom it waits for. */
+  about: string;
+  short_about: string;
+  is_setting: boolean;
+  advice: string;
+}
+
+/** The result of one row in one cluster. */
+interface TableCell {
+  text: string;
+  tone: "plain" | "good" | "bad";
+  note: string;
+  short_note: string;
+  /** For a bar: how long the OK took. */
+  wait_us: number | null;
+  /** The moment at which its cluster stops. */
+  stops_us: number;
+}
+
+/** One question. */
+interface TableRow {
+  id: string;
+  title: string;
+  short_title: string;
+  /** Empty until it has been played. */
+  cells: TableCell[];
+}
+
+/** The table at one moment. */
+interface TableState {
+  columns: TableColumn[];
+  rows: TableRow[];
+  /** The wait that fills a bar. One that ended in a timeout is off the scale. */
+  longest_us: number;
+  /** The row that the clusters show. */
+  row: string | null;
+  shows_advice: boolean;
 }
 
 /** Something a learner wants to do in a lesson. */

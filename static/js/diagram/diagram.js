@@ -187,7 +187,12 @@ export class Diagram {
     logs.draw(state, layout, look.spot, space);
     for (const figures of [this.answers, this.positions, this.subjects])
       figures.draw(state, layout, logs, space);
-    const isTopic = dialectOf(state).fetches && skinOf(state) && layout.isStacked && state.shards.length < 2;
+    const isTopic =
+      dialectOf(state).fetches &&
+      skinOf(state) &&
+      layout.isStacked &&
+      state.shards.length < 2 &&
+      !look.isCompact;
     const anchors = nextTo({ x: layout.width / 2, y: layout.tops.sideNames }, ["below"], 3);
     set(this.topic, { "font-size": 11 }); // While drawing, so that large print applies.
     space.offer(this.topic, {
@@ -353,11 +358,21 @@ function shownOf(state, look) {
   const isPremature = look.isAsking || look.isAsked || look.shows.includes("leaders");
   const losses = look.losses === "shown" && isPremature ? "delayed" : look.losses;
   if (hasWriters(state, look)) return asEquals(state);
+  if (look.isCompact) return withoutActors(state);
   if (losses === "shown" || (losses === "delayed" && dialectOf(state).hasEquals)) return state;
   const leaders = Object.values(state.nodes).filter(
     ({ state, replicas }) => state === "up" && replicas[0]?.role === "leader",
   );
   return losses === "hidden" || leaders.length > 1 ? withoutLosses(state) : state;
+}
+
+/** Return a state with only its nodes and clients. @param {ClusterState} state @returns {ClusterState} */
+function withoutActors(state) {
+  const isActor = (/** @type {string} */ address) => state.others.includes(address);
+  const messages = Object.entries(state.messages).filter(
+    ([, each]) => !isActor(each.source) && !isActor(each.target),
+  );
+  return { ...state, others: [], messages: Object.fromEntries(messages) };
 }
 
 /** Return a state in which each node has only its own writes: no lanes, empty entries or outcomes. @param {ClusterState} state @returns {ClusterState} */

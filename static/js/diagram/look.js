@@ -55,6 +55,8 @@ export const DEFAULT_LOOK = {
   hasFixedNodes: false,
   /** True if no text depends on the picture, so that a low box can drop details to keep the nodes and their roles readable. */
   dropsDetails: false,
+  /** True for one of several small clusters: its circles have no labels, and other actors are left out. */
+  isCompact: false,
   /** True if a region has buttons for its faults. */
   hasButtons: false,
   /** True if the traffic's rates can be changed on the picture. The stage needs a listener that can `turn`. */

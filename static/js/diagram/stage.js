@@ -209,6 +209,11 @@ export class Stage {
     if (this.layout) drawOn?.(state, this.layout, timeUs);
   }
 
+  /** The size of its box. */
+  get size() {
+    return this.#size;
+  }
+
   /** The layout that was drawn last. */
   get layout() {
     return this.#sharded.layout ?? this.#diagram.layout;

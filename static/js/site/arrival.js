@@ -6,7 +6,7 @@ import { ROOT, address, course, freshName, here, isEmbed, prefixOf } from "./her
 const query = new URLSearchParams(location.search);
 const { body } = document;
 const PRESENTED =
-  /^(play|compare|systems(\/[^/]+)?|(lessons|interview|challenges|outages|practice|teach)\/[^/]+)$/;
+  /^(play|compare(\/own)?|systems(\/[^/]+)?|(lessons|interview|challenges|outages|practice|teach)\/[^/]+)$/;
 /** The fields of a frame's address that set up the frame and not its run. */
 const FRAME_FIELD = /^(theme|start|size)=/;
 

@@ -13,7 +13,7 @@ export const isHandled = (path) => HANDLED.test(path) && !isWritten(path);
 
 /** @template {string} P @param {P} path @param {RequestInit} [options] @returns {Promise<ResponseTo<P>>} */
 export async function request(path, options = {}) {
-  if (isWritten(path) || /^(preludes\/|drags\/|search\.json)/.test(path))
+  if (isWritten(path) || /^(preludes\/|drags\/|compare\/|search\.json)/.test(path))
     return unzipped(path.replace(/json$/, "json.bin"), options);
   if (!isHandled(path))
     return fetch(address(path.replace(/^static\//, here.worker.replace(/(built|js)\/.*/, ""))), options);

@@ -1,11 +1,11 @@
 /** The standard figures on Teach: their thumbnails, which are also the pictures to save. */
 import { request } from "../core/connection.js";
 import { make, saveFile } from "../core/dom.js";
-import { saveRows } from "../panels/sharing/rows-picture.js";
+import { saveRows, saveTable } from "../panels/sharing/rows-picture.js";
 import { rasterize, standalone } from "../panels/sharing/snapshot.js";
 import { rowsOf } from "../wall/pictures/modes.js";
 import { Picture } from "../wall/pictures/picture.js";
-import { recordingOf } from "../wall/pictures/recordings.js";
+import { lanesOf, recordingOf } from "../wall/pictures/recordings.js";
 
 /** @type {Promise<Record<string, SlidePicture>> | undefined} */
 let pictures;
@@ -35,7 +35,10 @@ async function draw(card) {
   frame.replaceChildren(box);
   sizes.observe(frame);
   const picture = (await pictures)[card.id];
-  frame.classList.toggle("close-up", picture.focus === undefined && picture.kind !== "modes");
+  frame.classList.toggle(
+    "close-up",
+    picture.focus === undefined && !["modes", "table"].includes(picture.kind),
+  );
   await new Picture(box).show(picture, { still: true });
   frame.dataset.drawn = "";
 }
@@ -57,6 +60,10 @@ export async function savePicture(card) {
   const shown = (await pictures)?.[card.id];
   if (shown?.kind === "modes")
     return saveRows(rowsOf(await recordingOf(shown.recording)), [title, "Follow the Leader"]);
+  if (shown?.table) {
+    const [{ table }, lanes] = [shown, lanesOf(await recordingOf(shown.recording))(Infinity)];
+    return saveTable(table, (view) => view.draw(table, lanes, Infinity), [title, "Follow the Leader"]);
+  }
   const picture = standalone(layers, title, [title, "Follow the Leader"]);
   saveFile(`${card.id.replace("standard-", "")}.png`, await rasterize(picture));
 }

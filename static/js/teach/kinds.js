@@ -5,7 +5,7 @@ import { drawPractice, nextNumbers } from "./practice-preview.js";
 import { drawStep } from "./step-preview.js";
 
 /** @import { Fields } from "./draft.js" */
-/** @typedef {{id: string, title: string, group?: string, numbers?: string, terms?: string, systems?: Offer[], steps?: {id: string, title: string, terms: string, has_vote: boolean}[]}} Offer */
+/** @typedef {{id: string, title: string, group?: string, numbers?: string, terms?: string, systems?: Offer[], rows?: Offer[], steps?: {id: string, title: string, terms: string, has_vote: boolean}[]}} Offer */
 
 /** This server's materials, by kind. @type {Record<string, Offer[]>} */
 export const OFFERED = JSON.parse(byId("main").dataset.offered ?? "{}");
@@ -74,12 +74,14 @@ export function pickerFor(fields, changed) {
     host.append(...practiceFor(fields, changed));
   } else if (OFFERED[kind]) {
     const steps = make("div");
-    const showSteps = () => steps.replaceChildren(stepsFor(fields, changed), systemFor(fields, changed));
+    const showSteps = () =>
+      steps.replaceChildren(stepsFor(fields, changed), systemFor(fields, changed), votesFor(fields, changed));
     const select = selectOf(OFFERED[kind], fields[kind]);
     select.addEventListener("change", () => {
       fields[kind] = select.value;
       delete fields.steps;
       delete fields.system;
+      delete fields.votes;
       showSteps();
       changed();
     });
@@ -175,6 +177,23 @@ function systemFor(fields, changed) {
     changed();
   };
   return make("label.field", "System", select);
+}
+
+/** Return a checkbox for each row of the table of modes. @param {Fields} fields @param {() => void} changed */
+function votesFor(fields, changed) {
+  const rows = offerOf(fields)?.rows ?? [];
+  if (rows.length === 0) return "";
+  const boxes = rows.map(({ id }) =>
+    make("input", { type: "checkbox", value: id, checked: fields.votes?.includes(id) ?? false }),
+  );
+  const labels = rows.map(({ title }, place) => make("label.check", boxes[place], title));
+  const group = make("fieldset", make("legend", "Rows to vote on"), ...labels);
+  group.addEventListener("change", () => {
+    fields.votes = boxes.filter((box) => box.checked).map((box) => box.value);
+    if (fields.votes.length === 0) delete fields.votes;
+    changed();
+  });
+  return group;
 }
 
 /** Return a checkbox for each step of a lesson or question. @param {Fields} fields @param {() => void} changed */

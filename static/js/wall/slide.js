@@ -13,7 +13,7 @@ const [WIDTH, HEIGHT] = [1920, 1080];
  * The layouts, each with the largest type of its title. The style sheet gives the picture its box, and the words
  * shrink to fit the rest.
  */
-const TITLE_PX = { poster: 112, prose: 72, beside: 54, above: 54 };
+const TITLE_PX = { poster: 112, prose: 72, beside: 54, above: 54, table: 46 };
 /** A 4:3 wall has fewer pixels, and more height for words. */
 const STRETCHED_TITLE_PX = 60;
 /** The largest type of a premise and its options. */
@@ -40,6 +40,7 @@ const isMidway = ({ kind, picture, answer }) =>
 function layoutOf({ kind, question, picture, html }) {
   // A story's chart of what clients got spans many changes, so it needs the width.
   if (picture?.is_moment && picture.focus?.gauge === "costs") return "above";
+  if (picture?.table) return "table";
   if (picture) return picture.kind === "cluster" && !picture.callouts ? "beside" : "above";
   if (question?.options.length) return "prose";
   if (html.includes("<img "))
@@ -196,7 +197,8 @@ export class SlideView {
     const premisePx = PREMISE_HEIGHT_PX[hasOptions ? "withOptions" : "alone"] * stretch;
     fitText(premise, layout === "prose" || stretch > 1 ? OPTIONS_PX.roomy : OPTIONS_PX.usual, premisePx);
     const optionsPx = (layout === "above" ? ABOVE_PX : OPTIONS_HEIGHT_PX) * stretch;
-    if (hasOptions) fitOptions(options, parseFloat(premise.style.fontSize), optionsPx);
+    if (layout === "table") options.style.fontSize = "";
+    else if (hasOptions) fitOptions(options, parseFloat(premise.style.fontSize), optionsPx);
     // A run's words take its place. A quiz keeps it for its answer, so that nothing moves.
     premise.hidden = !premise.hasChildNodes() || (slide.picture !== null && slide.kind !== "ask");
     if (layout === "beside")

@@ -24,6 +24,7 @@ PLAIN_PAGES = [
     "/systems",
     "/systems/mistakes",
     "/compare",
+    "/compare/own",
     "/teach",
     "/teach/homework",
     "/homework",

@@ -138,7 +138,8 @@ function drawLabels(figure, node, state, label, layout, space) {
   const origin = layout.nodes[node];
   const circle = space.register("circle", circleOf(layout, node));
   space.corridors.push([padded(circle, 9, 0), CORRIDOR]); // Its halo or its timer.
-  const isTermInside = !hasStatus && !isDead && !isLeading && radius >= 28 && !skinOf(state);
+  const isTermInside =
+    !hasStatus && !isDead && !isLeading && radius >= 28 && !skinOf(state) && !look.isCompact;
   const letterSize = isInside ? Math.round(26 * scale) : Math.round(clamp(18, radius * 0.6, 30));
   write(figure.letter, node);
   set(figure.letter, {

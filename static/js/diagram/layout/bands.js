@@ -49,6 +49,16 @@ const FORMS = [
 ];
 /** For a low box and a step about many entries. Its circles have no labels. */
 const DENSE = { radius: 17, count: 3, pitch: 19, wires: 48, client: 34, meter: 22, box: 16 };
+/** For `isCompact`, largest first. The last ones are a strip: the nodes and one row. */
+const COMPACT = [
+  { radius: 30, count: 2, pitch: 32, wires: 52, client: 36 },
+  { radius: 25, count: 2, pitch: 28, wires: 46, client: 34 },
+  { radius: 20, count: 2, pitch: 24, wires: 42, client: 32 },
+  { radius: 17, count: 2, pitch: 22, wires: 36, client: 30 },
+  { radius: 18, count: 1, pitch: 26, wires: 38, client: 30 },
+  { radius: 16, count: 1, pitch: 24, wires: 36, client: 30 },
+  { radius: 14, count: 1, pitch: 22, wires: 34, client: 30 },
+].map((form) => ({ ...form, meter: 22, box: 16 }));
 
 /** With fixed nodes, all forms share these, and the top of their circles. Given logs may have lower rows. */
 const FIXED = { form: { radius: 41, wires: 70, client: 36 }, top: 126, givenPitch: 22 };
@@ -83,7 +93,9 @@ function fitted(form, cast, { column, radiusMax }) {
   // Once its labels fit inside, a circle leaves the rest of its column to captions.
   const modest = Math.max(LABELS_INSIDE_FROM + 2, column * (hasColumns(cast) ? 0.17 : 0.24));
   const radius = Math.floor(Math.min(form.radius, radiusMax, hasShardRows(cast) ? MACHINE_RADIUS : modest));
-  const hasRoleBelow = form !== DENSE && radius < LABELS_INSIDE_FROM && column >= LABELS_BELOW_FROM;
+  const isCompact = COMPACT.includes(form);
+  const hasRoleBelow =
+    form !== DENSE && !isCompact && radius < LABELS_INSIDE_FROM && column >= LABELS_BELOW_FROM;
   return {
     ...form,
     radius,
@@ -99,6 +111,11 @@ function fitted(form, cast, { column, radiusMax }) {
     shardPitch: 0,
     sideNames: SIDE_NAME_HEIGHT,
     ...(cast.shards && withShards(form, cast, cast.shards)),
+    ...(isCompact && {
+      wires: form.wires - (hasClients(cast) ? 0 : 16),
+      drop: hasClients(cast) ? 17 : 13,
+      sideNames: 0,
+    }),
   };
 }
 
@@ -113,12 +130,13 @@ function bandsOf(form, cast, { hasOthersRow }) {
     wires: form.wires,
     circles: 2 * form.radius,
     labels:
-      form.pitch === DENSE.pitch
+      form.pitch === DENSE.pitch || cast.look?.isCompact
         ? 2
         : LABELS_HEIGHT[form.hasStatusBelow ? "status" : form.hasRoleBelow ? "role" : "value"] +
           (subjects?.hasCards && (form.hasRoleBelow || subjects.hasStamps) ? CARD_GAP : 0),
     cards: subjects?.hasCards ? Math.round((meter * 4) / 3) + (subjects.hasStamps ? 2 * STAMP_HEIGHT : 0) : 0,
-    heads: hasColumns(cast) && (logs === "work" || !hasShardRows(cast)) ? HEAD_HEIGHT : 4,
+    heads:
+      hasColumns(cast) && !cast.look?.isCompact && (logs === "work" || !hasShardRows(cast)) ? HEAD_HEIGHT : 4,
     columns: form.count * form.pitch,
     spills: logs === "work" && hasShardRows(cast) ? HEAD_HEIGHT : 0,
     shardRows: (cast.shards?.count ?? 0) * form.shardPitch,
@@ -154,6 +172,10 @@ function stackBands(form, cast, frame, margin = 0) {
 /** Return the height of a picture's smallest form, and the one from which it's enlarged. @param {Cast} cast @param {boolean} hasOthersRow */
 export function heightRange(cast, hasOthersRow) {
   const frame = { column: Infinity, radiusMax: Infinity, isNarrow: false, hasOthersRow };
+  if (cast.look?.isCompact) {
+    const [roomy, ...rest] = COMPACT.map((each) => stackBands(fitted(each, cast, frame), cast, frame).height);
+    return { least: rest[rest.length - 1], roomy };
+  }
   const small = fitted(FORMS[FORMS.length - 1], cast, frame);
   const large = fitted(FORMS[hasColumns(cast) ? 2 : 0], { ...cast, columns: COUNT_MAX }, frame);
   if (cast.shards && large.count === 0) large.shardPitch = SHARD_PITCH.most;
@@ -186,6 +208,10 @@ function withoutEmptyLines(form, cast) {
 /** Choose the largest form that fits. Spare height goes to the logs, and then above the lanes, for captions. @param {number} height @param {Cast} cast @param {Frame} frame */
 export function divideHeight(height, cast, frame) {
   const spareOf = (/** @type {Form} */ each) => height + 0.01 - stackBands(each, cast, frame).height;
+  if (cast.look?.isCompact) {
+    const compact = COMPACT.map((each) => fitted(each, cast, frame));
+    return stackBands(compact.find((each) => spareOf(each) >= 0) ?? compact[compact.length - 1], cast, frame);
+  }
   const forms = FORMS.slice(frame.isNarrow ? 1 : 0).map((each) => fitted(each, cast, frame));
   // The entries that a step asks for matter more than their size.
   const count = hasColumns(cast) && !cast.shards ? (cast.columns ?? 0) : 0;

@@ -57,7 +57,7 @@ const CELL_WIDTH = 108;
 /** On a slide, a column of work leaves room for the large words beside it. */
 const SLIDE_WORK_WIDTH = 72;
 /** The widths that a picture needs before it's enlarged. */
-const ROOMY = { column: 124, width: 660, cell: 32, shardRow: 320, withColumns: 760 };
+const ROOMY = { column: 124, width: 660, cell: 32, shardRow: 320, withColumns: 760, compact: 330 };
 /** The least widths in large print: of a node's column, of one with its work, and of a client with its gap. */
 const PRINT_MIN = { column: 42, work: 48, client: 74 };
 
@@ -108,7 +108,11 @@ function frameOf(room, cast) {
     cast.others?.length ? boxesWidth(cast) : 0,
     cast.aside ? cast.aside + Number(cast.columns) * ROOMY.cell : 0,
   );
-  const scale = scaleToFit(room, { width: roomyWidth, height: roomy }, least);
+  const scale = scaleToFit(
+    room,
+    { width: cast.look?.isCompact ? ROOMY.compact : roomyWidth, height: roomy },
+    least,
+  );
   const [width, height] = [room.width / scale, room.height / scale];
   const isNarrow = width < NARROW_BELOW;
   const inset = insetOf(cast, width);
@@ -123,6 +127,13 @@ function chipOf(cast, column, pitch) {
   if (!hasColumns(cast)) return { width: 40, height: 20, pitch: 24, size: 12 };
   if (hasShardRows(cast) && cast.logs !== "work")
     return { width: column < 200 ? 54 : 58, height: pitch < 44 ? 18 : 22, pitch, size: 13 };
+  if (cast.look?.isCompact)
+    return {
+      width: Math.floor(Math.min(CELL_WIDTH, Math.max(52, column - 32))),
+      height: pitch - 4,
+      pitch,
+      size: pitch < 28 ? 12 : 14,
+    };
   const gap = column < TIGHT_BELOW ? 6 : column < 100 ? 20 : column < 120 || !cast.look?.isCloseUp ? 30 : 42; // An OK stands there.
   const { keyWidth = 0 } = cast.subjects ?? {};
   const most = cast.logs === "work" && cast.look?.hasFixedNodes ? SLIDE_WORK_WIDTH : CELL_WIDTH + keyWidth;

@@ -72,7 +72,7 @@ export function shownIn(state, layout, spot) {
   const newest = askedBy(state).at(-1);
   const source = (newest && readingOf(state, newest.client)?.answer?.version) || Infinity;
   const kept =
-    (spot && "index" in spot) || hasNews || hasTraffic
+    (spot && "index" in spot) || hasNews || hasTraffic || count === 1
       ? spot
       : { node: "", index: Math.min(index ?? Infinity, source) };
   const rows = alignLogs(state, count, kept, look, isArriving ? index : 0);
@@ -102,6 +102,8 @@ export function confirmationPlace(shown, node) {
   const cell = confirmations && boxIn(shown, { node: confirmations.leader, index });
   const place = confirmations?.marks.findIndex(([each]) => each === node) ?? -1;
   if (!cell || place < 0) return null;
+  if (layout.look.isCompact)
+    return { ...answerPlace(layout, confirmations.leader), y: cell.y + cell.height / 2 };
   const { length } = confirmations.marks;
   const room = roomBeside(layout, confirmations.leader);
   const pitch = CONFIRMATION_PITCH[length * CONFIRMATION_PITCH.wide <= room ? "wide" : "narrow"];

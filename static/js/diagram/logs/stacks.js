@@ -153,6 +153,11 @@ export class Stacks {
   #drawConfirmations(shown, space) {
     const { confirmations, index, subject } = shown;
     const isShown = confirmations && this.boxOf({ node: confirmations.leader, index: Number(index) });
+    if (shown.layout.look.isCompact)
+      return this.#drawWait(
+        isShown && confirmations.marks.length > 0 && subject?.acknowledged_us === null ? [confirmations] : [],
+        shown,
+      );
     this.confirmations.update(
       // After the OK, nobody waits for the rest.
       isShown
@@ -170,6 +175,25 @@ export class Stacks {
         set(pill, { x: -width / 2, y: -8, width, height: 16 });
         write(words, width > CONFIRMATION_PITCH.narrow ? `${node} ${isCounted ? "✓" : "?"}` : node);
         space.register("confirmation", centred({ x, y }, width, 16));
+      },
+    );
+  }
+
+  /** In a compact picture, one mark keeps the OK's place. It names a follower if only that one is missing. @param {NonNullable<Shown["confirmations"]>[]} waits @param {Shown} shown */
+  #drawWait(waits, shown) {
+    this.confirmations.update(
+      waits,
+      ({ leader }) => leader,
+      ({ root, pill, words }, { marks }) => {
+        const { x, y, width } = /** @type {Point & { width: number }} */ (
+          confirmationPlace(shown, marks[0][0])
+        );
+        const { outcome, waits_for } = /** @type {Operation} */ (shown.subject);
+        const silent = marks.filter(([, isCounted]) => !isCounted).map(([node]) => node);
+        const missing = outcome === "pending" ? (waits_for?.nodes ?? []) : silent;
+        set(root, { class: "confirmation", transform: `translate(${x},${y})`, "aria-label": "No OK yet" });
+        set(pill, { x: -width / 2, y: -9, width, height: 18 });
+        write(words, missing.length === 1 ? `${missing[0]}?` : "?");
       },
     );
   }
@@ -239,7 +263,7 @@ function drawLog(figure, node, { state, layout, rows }, space) {
   );
   const count =
     end - drawn.length - skipped.filter(({ index }) => index <= end && !drawn.includes(index)).length;
-  const earlier = count > 0 ? `${count} ${rows[0].isApart ? "more" : "earlier"}` : "";
+  const earlier = count > 0 && !look.isCompact ? `${count} ${rows[0].isApart ? "more" : "earlier"}` : "";
   // The rows show a small lag by themselves.
   const lags = look.isBare || look.marks?.includes("lag") === false ? [] : lagsOf(state, node, look.isPlain);
   const lag = lagWords(lags.filter(({ count, what }) => count >= rows.length || what === "not applied"));
@@ -247,7 +271,7 @@ function drawLog(figure, node, { state, layout, rows }, space) {
   set(figure.head, { class: lag ? "lag" : "title" });
   space.offer(figure.head, {
     kind: "lag",
-    wordings: lag ? [lag, ...lags.map((each) => lagWords([each]))] : [earlier, count > 0 ? `+${count}` : ""],
+    wordings: lag ? [lag, ...lags.map((each) => lagWords([each]))] : [earlier, earlier && `+${count}`],
     widthMax: layout.column - 4,
     anchors:
       isRinged && !lag ? [] : [...nextTo(column, ["above"], 1.5), ...nextTo(column, ["aboveRight"], 2, 1)],

@@ -5,7 +5,7 @@
 import { replicaOf } from "../../core/state.js";
 import { dialectOf } from "../../core/vocabulary.js";
 import { padded } from "../layout/box.js";
-import { columnOf } from "../layout/layout.js";
+import { circleOf, columnOf } from "../layout/layout.js";
 import { arrowheadOf, pathOf } from "../layout/paths.js";
 import { nextTo } from "../layout/placer.js";
 import { answerPath } from "../layout/wires.js";
@@ -28,6 +28,22 @@ function answered(state, { look, clients, nodes, part }) {
       ({ read, node, answer }) =>
         answer && read.id > newest && node in nodes && state.nodes[node].state !== "dead",
     );
+}
+
+/**
+ * Say what a node answered, in a compact picture that has no client to send it to.
+ * @param {Record<"root" | "line" | "head" | "source" | "passed" | "note", SVGElement>} figure
+ * @param {string} label @param {import("../layout/box.js").Box} circle @param {Space} space
+ */
+function drawBrief({ root, line, head, source, passed, note }, label, circle, space) {
+  for (const each of [line, head]) set(each, { d: "" });
+  for (const each of [source, passed]) show(each, false);
+  set(root, { "aria-label": `Answered ${label}` });
+  space.offer(note, {
+    kind: "fate",
+    wordings: [`read ${label}`],
+    anchors: nextTo(circle, ["left", "right"], 4),
+  });
 }
 
 export class Answers {
@@ -58,6 +74,8 @@ export class Answers {
             each.index === version && (each.kind !== "write" || each.label === label || state.computed),
         );
         const cell = isKept ? logs.boxOf({ node, index: version }) : null;
+        if (layout.look.isCompact && layout.tops.clients < 0)
+          return drawBrief(figure, label, circleOf(layout, node), space);
         const path = answerPath(layout, read.client, node, cell);
         set(figure.line, { d: pathOf(path) });
         set(figure.head, arrowheadOf(path));

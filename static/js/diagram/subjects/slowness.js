@@ -1,9 +1,9 @@
 /** A tag on each node that's slower than the others, for a question that depends on it. */
 import { duration } from "../../core/phrases.js";
-import { padded } from "../layout/box.js";
+import { centred, padded } from "../layout/box.js";
 import { circleOf } from "../layout/layout.js";
 import { nextTo } from "../layout/placer.js";
-import { Keyed, set, shape, show } from "../svg.js";
+import { Keyed, set, shape, show, write } from "../svg.js";
 
 /** @import { Space } from "../layout/space.js" */
 /** @import { Layout } from "../layout/layout.js" */
@@ -30,6 +30,7 @@ export class Slowness {
 
   /** @param {ClusterState} state @param {Layout} layout @param {unknown} _logs @param {Space} space */
   draw(state, layout, _logs, space) {
+    if (layout.look.isCompact) return this.#drawSlowLinks(state, layout);
     const nodes = layout.look.shows.includes("slowness") ? Object.keys(layout.nodes) : [];
     const tags = nodes.flatMap((node) => {
       const own = state.nodes[node]?.settings ?? {};
@@ -58,5 +59,17 @@ export class Slowness {
         });
       },
     );
+  }
+
+  /** Tag the node at the end of a slow link. A compact picture has no room on the link. @param {ClusterState} state @param {Layout} layout */
+  #drawSlowLinks({ links, leaders }, { nodes, radius }) {
+    const slow = Object.keys(nodes).filter((node) => links[`${leaders[0]}>${node}`]?.latency_us);
+    this.figures.update(slow, String, ({ root, box, words }, node) => {
+      const [x, y] = [nodes[node].x, nodes[node].y + radius - Math.min(5, radius / 8)];
+      set(root, { "aria-label": `${node} is slow` });
+      set(box, { ...centred({ x, y }, 38, 14), rx: 7 });
+      set(words, { x, y: y + 4, "font-size": 11 });
+      write(words, "slow");
+    });
   }
 }

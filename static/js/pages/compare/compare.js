@@ -60,7 +60,10 @@ byId("figures").append(rows.root);
 let rowsTimer;
 
 const connection = connect({
-  keyframe: (keyframe) => store.takeKeyframe(keyframe),
+  keyframe(keyframe) {
+    store.takeKeyframe(keyframe);
+    takeTable();
+  },
   frame: (frame) => void (store.takeFrame(frame) || connection.resync()),
   status(status, says) {
     document.body.dataset.connection = status;
@@ -156,6 +159,15 @@ function begin({ lanes = laneSettings(), seed = store.start.seed, scenario = sto
   void connection.restart({ seed, scenario, lanes }).then(report);
 }
 
+/** Start the three clusters of the table of modes, if the visitor has come from there to break them. */
+function takeTable() {
+  const system = new URLSearchParams(location.search).get("table");
+  if (system === null) return;
+  history.replaceState(null, "", location.pathname); // A reload mustn't start again.
+  const tables = JSON.parse(byId("main").dataset.tables ?? "{}");
+  if (Object.hasOwn(tables, system)) begin({ lanes: tables[system], seed: 1, scenario: CALM });
+}
+
 /** @param {string} name @returns {Lane} */
 function makeLane(name) {
   const choice = make(
@@ -166,11 +178,13 @@ function makeLane(name) {
   void systems.then((all) => {
     const options = all
       .filter(({ parameters }) => parameters.length > 0)
-      .map(({ name, title }) => new Option(title, name));
+      .map(({ name, title }) => make("option", { value: name, "data-title": title }, title));
     choice.append(make("optgroup", { label: "Real systems" }, ...options));
     change();
   });
   choice.addEventListener("change", () => {
+    for (const option of choice.querySelectorAll("option[data-title]"))
+      setText(option, option.getAttribute("data-title") ?? "");
     const own = { [REPLICATIONS.includes(choice.value) ? "replication" : "system"]: choice.value };
     begin({ lanes: laneSettings().map((old, place) => (String(place + 1) === name ? own : old)) });
   });
@@ -214,6 +228,8 @@ function change() {
     const own = laneSettings()[Number(name) - 1];
     const chosen = String(own?.system ?? comparison.lanes[name].settings.replication ?? own?.replication);
     if (choice.value !== chosen && document.activeElement !== choice) choice.value = chosen;
+    // Runs of one system differ in their modes, which their titles name.
+    if (own?.system === choice.value) setText(choice.selectedOptions[0], comparison.figures[name].title);
     const differs = difference?.at_us === store.viewUs ? difference.says[name] : "";
     root.classList.toggle("differs", differs !== "");
     const { summary } = comparison.lanes[name];

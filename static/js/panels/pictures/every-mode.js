@@ -9,18 +9,31 @@ const TITLE = "Your run in every mode";
 const KEY =
   "The same requests and faults. Each orange bar is a write, and × a failed one. Blue ticks are stale reads.";
 
+/** Open the dialog without its rows, and return its parts. @param {string} title @param {string} backLabel */
+export function openRows(title, backLabel) {
+  const [rows, says, note] = [new CostRows(), make("p.says", { role: "status" }), make("p")];
+  const progress = make("progress", { "aria-label": "Modes played" });
+  const back = makeButton(backLabel, () => dialog.close(), { className: "button primary" });
+  const body = make(
+    "div",
+    make("header", make("h2", title), back),
+    make("p", KEY),
+    rows.root,
+    progress,
+    says,
+    note,
+  );
+  const dialog = make("dialog.every-mode", { "aria-label": title }, body);
+  showDialog(dialog);
+  return { dialog, rows, progress, says, note, back };
+}
+
 /** @param {Pick<Page, "store" | "connection" | "report">} page @param {(frame: ModeFrame) => void} onOpened is told which row has become the run */
 export async function showEveryMode(page, onOpened) {
   const { store, connection } = page;
   let resumes = store.isPlaying;
-  const [rows, says, note] = [new CostRows(), make("p.says", { role: "status" }), make("p")];
-  const progress = make("progress", { "aria-label": "Modes played" });
-  const back = makeButton("Back to my run", () => dialog.close(), { className: "button primary" });
-  const head = make("header", make("h2", TITLE), back);
-  const body = make("div", head, make("p", KEY), rows.root, progress, says, note);
-  const dialog = make("dialog.every-mode", { "aria-label": TITLE }, body);
+  const { dialog, rows, progress, says, note, back } = openRows(TITLE, "Back to my run");
   dialog.addEventListener("close", () => resumes && void connection.playback("play"));
-  showDialog(dialog);
   if (resumes) await connection.playback("pause");
 
   /** @param {ModeFrame} frame */

@@ -9,6 +9,7 @@ import { modesScene } from "./modes.js";
 import { makeSheet, ZOOM } from "./print.js";
 import { recordingOf } from "./recordings.js";
 import { StoryScene } from "./story.js";
+import { tableScene } from "./table.js";
 import { whiteboardScene } from "./whiteboard.js";
 
 /** @typedef {{ kind: "live", page: string, from: SlidePicture | null, isWhatIf?: boolean }} LiveRoom `from` is the picture that it continues */
@@ -50,6 +51,7 @@ async function sceneOf(sheet, picture, showing) {
   const recording = await recordingOf(picture.recording);
   if (picture.kind === "story") return new StoryScene(sheet, recording, showing);
   if (picture.kind === "modes") return modesScene(sheet, recording, picture);
+  if (picture.table) return tableScene(sheet, recording, picture.table, showing);
   if (picture.callouts) return whiteboardScene(sheet, recording, picture);
   const Kind = picture.kind === "comparison" ? ComparisonScene : ClusterScene;
   return Kind.of(sheet, recording, picture, showing);

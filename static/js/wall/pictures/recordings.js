@@ -39,3 +39,10 @@ export function statesOf({ state: first, steps }) {
     return state;
   };
 }
+
+/** Return such a function for the runs of a comparison. @param {SlideRecording} recording */
+export function lanesOf(recording) {
+  const stateAt = statesOf(recording);
+  return (/** @type {number} */ timeUs) =>
+    /** @type {ClusterState & { lanes: Record<string, ClusterState> }} */ (stateAt(timeUs)).lanes;
+}
