@@ -1136,6 +1136,8 @@ class ClusterState(TypedDict):
     """Only in a playground: the first write that doesn't belong to its set-up or to a scenario's story."""
     recipe: NotRequired[RecipeState | None]
     whiteboard: NotRequired[WhiteboardState]
+    earlier: NotRequired[ClusterState]
+    """Only in a lesson: the result that a later step shows beside the cluster."""
     gauges: NotRequired[GaugesState]
     """Only in a lesson that has a gauge."""
     pace: NotRequired[PaceState]

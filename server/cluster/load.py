@@ -30,7 +30,8 @@ class LoadGenerator:
     """The background traffic of one client. Its tables are by kind: `write` or `read`."""
 
     __slots__ = (
-        "_burst_ends", "_next", "_stream", "client", "current", "outstanding", "simulation", "steady",
+        "_burst_ends", "_next", "_stream", "_turn", "client", "current", "outstanding", "simulation",
+        "steady",
     )  # fmt: skip
 
     def __init__(self, client: Client) -> None:
@@ -43,6 +44,7 @@ class LoadGenerator:
         """How many background operations haven't ended."""
         self._next: dict[str, Timer] = {}
         self._burst_ends: dict[str, Timer] = {}
+        self._turn = 0
         self._stream = self.simulation.stream(f"load/{client.name}")
 
     def start(self, load: StartLoad) -> None:
@@ -105,9 +107,17 @@ class LoadGenerator:
         if load.hot_key is not None and stream.random() * 100 < load.hot_percent:
             return load.hot_key
         while True:
-            key = key_at(draw_zipf(stream, count) if load.is_skewed else int(stream.random() * count))
+            key = key_at(self._draw_place(load, count))
             if key != load.hot_key or count == 1:  # The hot key already has its share.
                 return key
+
+    def _draw_place(self, load: StartLoad, count: int) -> int:
+        if load.is_skewed:
+            return draw_zipf(self._stream, count)
+        if self.simulation.settings.key_order == "in-turn":
+            self._turn += 1
+            return (self._turn - 1) % count
+        return int(self._stream.random() * count)
 
 
 def check_load(load: StartLoad, clients: Iterable[Client]) -> None:

@@ -206,6 +206,7 @@ class Settings:
     healthy_reads: bool = False
     fair_queue: bool = False
     backup_lag: int = 0
+    key_order: str = "random"
 
     @property
     def routing(self) -> Routing:
@@ -794,6 +795,10 @@ _TABLE = (
             choices=("even", "poisson", "regular")),
     Setting("keys", "keys", "number", "How many different keys background operations use.",
             minimum=1, maximum=100_000),
+    Setting("key-order", "key_order", "choice",
+            "How background operations choose among the keys: by chance (random), or one after the other "
+            "(in-turn). Skewed traffic always chooses by chance.",
+            choices=("random", "in-turn")),
 )  # fmt: skip
 
 

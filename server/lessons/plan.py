@@ -92,9 +92,12 @@ class StepPlan:
         return [each for each in takewhile(lambda each: each is not act, self.acts) if each.place is None]
 
     def runs_before(self, run: str) -> list[Experiment]:
-        """Return the experiments above one that must run first, because they answer other predictions."""
+        """Return the experiments above one that must run first: it continues them, or they answer other
+        predictions."""
         own = self.lesson.predictions(run)
         above = takewhile(lambda each: each.id != run, self.step.experiments)
+        if any(each.id == run and each.continues for each in self.step.experiments):
+            return list(above)
         return [each for each in above if any(bet not in own for bet in self.lesson.predictions(each.id))]
 
     def cluster_left_by(self, run: str) -> Experiment | None:

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import suppress
+from copy import deepcopy
 from dataclasses import replace
 from typing import Any
 
@@ -78,6 +79,10 @@ class LessonPlay(LessonPosition, SampledRun):
         )
         first = self.opening.prelude[0] if self.opening.prelude else step
         self._paths = PathRecorder() if is_sketched or first.id in lesson.whiteboard_steps else None
+        self._compared = {each.focus.beside for each in lesson.steps if each.focus is not None}
+        """The experiments whose results stand beside a later step's cluster."""
+        self._earlier: dict[str, Any] | None = None
+        """Such a result, until the next event puts it into the state."""
         self._act_captions = ActCaptions(lesson.is_plain, is_sentence=self.sentence is not None)
         self._names = {str(number): name for number, name in enumerate(lesson.clients, 1)}
         SampledRun.__init__(self, scenario=self.opening.scenario, scenario_id=self.opening.scene)
@@ -100,6 +105,8 @@ class LessonPlay(LessonPosition, SampledRun):
 
     def _additions(self, event: Event, findings: list[Finding]) -> list[Patch]:
         patches = self._gauges.patches(self, event)
+        if self._earlier is not None:
+            patches, self._earlier = [*patches, self.projection.amend(["earlier"], self._earlier)], None
         return patches if self._paths is None else patches + self._paths.patches(self, event)
 
     def _first_names(self) -> dict[str, str]:
@@ -292,6 +299,10 @@ class LessonPlay(LessonPosition, SampledRun):
         if self.script.is_done:
             stopped, self.notice = self.notice, None
             self.expectations += [(self.session.act, each) for each in self.script.expectations]
+            if self.session.act.kind == "run" and self.session.act.name in self._compared:
+                left_out = ("earlier", "costs", "whiteboard")
+                shown = {name: part for name, part in self.state.items() if name not in left_out}
+                self._earlier = deepcopy({**shown, "messages": {}})
             self.session.end(self.facts(), stopped)
 
     # --- lines ---

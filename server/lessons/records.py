@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from functools import cached_property
+from itertools import dropwhile, islice, takewhile
 from pathlib import Path
 
 from server.lessons.blocks.block import Block
@@ -162,8 +163,11 @@ class Lesson:
         return next((plan, act) for plan in self.plan.values() if (act := plan.act(stage)) is not None)
 
     def predictions(self, run: str) -> list[Question]:
-        """Return the predictions that an experiment answers."""
-        return [each for each in self._questions if each.is_prediction and f"run:{run}" in each.stages]
+        """Return the predictions that an experiment answers, by itself or with those that continue it."""
+        runs = (each for step in self.steps for each in step.experiments)
+        later = islice(dropwhile(lambda each: each.id != run, runs), 1, None)
+        stages = {f"run:{run}", *(f"run:{each.id}" for each in takewhile(lambda each: each.continues, later))}
+        return [each for each in self._questions if each.is_prediction and not stages.isdisjoint(each.stages)]
 
     def required_steps(self) -> list[Step]:
         """Return the steps that it takes to finish the lesson."""

@@ -357,7 +357,7 @@ def _run_state(session: Session, run: str) -> str:
     act = session.act
     if act is not None and act.kind == "run" and act.name == run:
         return "playing"
-    if run in session.memory.runs:
+    if session.is_done(run):
         return "done"
     if session.waiting_for(run):
         return "locked"

@@ -10,6 +10,7 @@ import math
 from collections.abc import Mapping
 from copy import copy
 from dataclasses import replace
+from itertools import pairwise
 from typing import Any, NamedTuple
 
 from server.cluster.commands import CommandRefused
@@ -412,7 +413,20 @@ class Session:
         if self.lesson.kind == "practice" and question.id in self.memory.answers:  # It's marked.
             return self.act is None and question.id not in self.memory.measured
         is_answered = question.id in self.memory.answers
-        return not (is_answered and results.is_measured(question, self.memory.measured))
+        # The first of several runs that continue each other already shows a part of the answer.
+        has_begun = any(
+            question in self.lesson.predictions(run) for run in self.played if self._is_continued(run)
+        )
+        return not (is_answered and (has_begun or results.is_measured(question, self.memory.measured)))
+
+    def _is_continued(self, run: str) -> bool:
+        return any(early.id == run and late.continues for early, late in pairwise(self.step.experiments))
+
+    def is_done(self, run: str) -> bool:
+        """Return whether an experiment has been run. One that another continues has to be played again if
+        the learner left before the last of them."""
+        is_left = self._is_continued(run) and self.step.experiments[-1].id not in self.memory.runs
+        return run in self.memory.runs and not (is_left and run not in self.played)
 
     # --- the page ---
 

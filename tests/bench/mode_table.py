@@ -70,7 +70,9 @@ def _page_rows(browser: Browser, ours: str, bare: str) -> list[Row]:
                 button.click()
                 presses_ms.append(page.evaluate("window.moved"))
                 frames_ms += page.evaluate(COLLECT_FRAMES, FRAME_SECONDS)
-                page.wait_for_function("!document.querySelector('#next').textContent.startsWith('Skip')")
+                page.wait_for_function(
+                    "() => !document.querySelector('#next').textContent.startsWith('Skip')"
+                )
     with visited(browser, f"{bare}/dots") as page:
         bare_ms = page.evaluate(COLLECT_FRAMES, FRAME_SECONDS)
     late_ms = percentile(presses_ms, 95)

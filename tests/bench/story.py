@@ -50,8 +50,8 @@ def _by_next(browser: Browser) -> dict[str, float]:
                 page.get_by_role("button", name="Write price").click()
             if step.questions:
                 page.locator(".step:not([hidden]) .option label").first.click()
-            if step.experiments:
-                page.get_by_role("button", name=step.experiments[0].text).last.click()
+            for experiment in step.experiments:
+                page.get_by_role("button", name=experiment.text).last.click()
                 page.locator("#skip-film").click()
             page.locator(f'[data-to="{step.id}"].done').wait_for(state="attached")
             page.wait_for_timeout(READ_MS)

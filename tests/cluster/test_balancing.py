@@ -27,6 +27,11 @@ def read_from(run: Run) -> Counter[str]:
     return Counter(each.target for each in started(run) if each.operation_kind == "read")
 
 
+def test_keys_in_turn_come_one_after_the_other() -> None:
+    run = played("set keys 4", "set key-order in-turn", "load writes 20/s", "wait 1s")
+    assert [each.key for each in started(run)][:6] == ["x", "y", "z", "k4", "x", "y"]
+
+
 # --- routes --------------------------------------------------------------------------------------
 
 

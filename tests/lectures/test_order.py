@@ -175,8 +175,8 @@ def test_the_first_lecture_ends_on_time() -> None:
     order = load_order(ours().library.lecture_files["replication-in-50-minutes"], decks.describe)
     lengths = [finish(decks.length(entry.item)) for entry in order.entries]
     screens, votes, _ = map(sum, zip(*lengths, strict=True))
-    assert votes <= 5
-    assert screens - 1 + 2 * votes <= 70  # Each vote may be repeated, and shows its split.
+    assert votes <= 6
+    assert screens - 1 + 2 * votes <= 75  # Each vote may be repeated, and shows its split.
     assert order.planned_minutes <= 45
     assert all(found.minutes <= entry.minutes for found, entry in zip(lengths, order.entries, strict=True))
 

@@ -35,7 +35,9 @@ def pressed(lesson: str, step: str) -> tuple[Deck, list[Slide]]:
 
 
 def state_of(slide: Slide) -> dict:
-    recording, until_ms = recording_of(decks(), slide), slide["picture"]["until_ms"]
+    recording, until_ms = recording_of(decks(), slide), slide["picture"].get("until_ms")
+    if until_ms is None:
+        return end_of(recording)
     at_us = next(beat["at_us"] for beat in recording["beats"] if beat["position_ms"] == until_ms)
     return end_of(recording | {"steps": [step for step in recording["steps"] if step["at_us"] <= at_us]})
 
@@ -60,9 +62,14 @@ def test_a_crash_and_its_failover_take_a_press_each() -> None:
     ("step", "sentences"),
     [
         ("one", ["A has price=1, so it says OK."]),
-        ("followers", ["B copies A's log.", "So does C."]),
-        ("copy", ["A says OK without waiting for B and C.", "price=2 is on all three nodes."]),
-        ("reads", ["Each node now answers a third of the reads."]),
+        ("copy", ["Every node has the same writes, in the same order."]),
+        (
+            "sync",
+            [
+                "The leader has the write, but it holds the OK for both followers.",
+                "Both have confirmed. This OK took 1.1 s, instead of 0.2 s.",
+            ],
+        ),
     ],
 )
 def test_each_rest_of_a_run_says_what_its_picture_shows(step: str, sentences: list[str]) -> None:
@@ -71,9 +78,28 @@ def test_each_rest_of_a_run_says_what_its_picture_shows(step: str, sentences: li
     assert said == sentences
 
 
+def test_the_first_failover_rests_on_the_crash_the_votes_and_the_outcome() -> None:
+    rests = [each for each in pressed("whole-pattern", "failover")[1] if each["kind"] != "run"][-4:]
+    states = [state_of(each) for each in rests]
+    seen = [(each["leaders"], each["nodes"]["B"]["replicas"][0]["role"]) for each in states]
+    assert seen == [(["A"], "follower"), ([None], "follower"), ([None], "candidate"), (["B"], "leader")]
+    assert [each["answer"] is None for each in rests] == [True, True, True, False]
+
+
+def test_a_lecture_saved_with_0_9_0_shows_sync_before_anything_has_failed() -> None:
+    """It has `sync` as an item of its own, before `failover` and `back`, which are votes."""
+    for slide in pressed("whole-pattern", "sync")[1]:
+        state = state_of(slide)
+        assert state["leaders"] == ["A"]
+        assert not any(each.get("lost") for each in state["operations"].values())
+    in_order = walked(finish(decks().deck(Item("lesson", "whole-pattern", ("sync", "kept")))))
+    assert state_of(in_order[0])["leaders"] == ["B"]
+    assert in_order[-1]["picture"]["has_earlier"]
+
+
 def test_a_table_gets_the_whole_slide() -> None:
-    (slide,) = pressed("whole-pattern", "names")[1]
-    assert (slide["picture"], slide["html"].count("<tr>")) == (None, 7)
+    slide = pressed("whole-pattern", "names")[1][-1]
+    assert (slide["picture"], slide["html"].count("<tr>")) == (None, 6)
 
 
 def test_a_story_that_tells_of_a_fault_shows_it() -> None:

@@ -5,8 +5,12 @@ from itertools import pairwise
 
 import pytest
 
+from server.cluster import CommandRefused
+from server.lessons.carry_over import carried_over
+from server.lessons.library import Library
 from server.lessons.requests import LessonRequest, start_of
 from server.rooms.catalogue import ours
+from tests.support.serving import ROOT
 
 
 def send(run, action, /, **fields):
@@ -37,10 +41,10 @@ def opened(lesson, step):
 def test_next_goes_on_in_the_same_run_and_a_link_finds_the_same_cluster():
     lesson = ours().library.lessons["whole-pattern"]
     run = opened(lesson, lesson.steps[1])
-    for step, following in pairwise(lesson.steps[1:]):
+    for step, following in pairwise(lesson.steps[1:-3]):
         assert send(work_through(run), "next") is run, step.id
         assert run.lesson["played_us"] is None
-        if following.id in ("failover", "names"):
+        if following.id in ("failover", "kept", "shards"):
             linked = opened(lesson, following)
             assert (linked.now_us, linked.state["costs"]) == (run.now_us, run.state["costs"])
     assert all(each.held for _, each in run.expectations)
@@ -62,14 +66,69 @@ def test_an_experiment_that_continues_another_can_be_repeated():
     assert again.evaluate("acknowledged") == run.evaluate("acknowledged") == 3
 
 
+def test_a_failover_rests_three_times_and_its_answer_stands_from_the_first():
+    lesson = ours().library.lessons["whole-pattern"]
+    run = opened(lesson, lesson.step("failover"))
+    assert [run.lesson["runs"][name] for name in ("crash", "votes", "after")] == ["locked"] * 3
+    run = send(run, "answer", question="failover", answer="new")
+    with pytest.raises(CommandRefused):
+        send(run, "run", run="votes")
+    rests = []
+    for name in ("crash", "votes", "after"):
+        run = send(run, "run", run=name)
+        rests.append((list(run.state["leaders"]), run.evaluate("node(B).term"), run.evaluate("lost")))
+        with pytest.raises(CommandRefused):
+            send(run, "answer", question="failover", answer="old")
+    assert rests == [([None], 1, 0), ([None], 2, 0), (["B"], 2, 1)]
+
+
+def test_a_learner_who_left_between_two_rests_begins_with_the_first_again():
+    lesson = ours().library.lessons["whole-pattern"]
+    record = {"runs": ["sync"], "digests": {}}
+    run = ours().start_run(start_of(lesson, lesson.step("sync"), record))
+    assert run.lesson["runs"]["sync"] != "done"
+
+
+def test_the_kept_write_stands_beside_the_lost_one():
+    lesson = ours().library.lessons["whole-pattern"]
+    assert "earlier" not in opened(lesson, lesson.step("failover")).state
+    kept = work_through(opened(lesson, lesson.step("kept"))).state
+    seen = [(each["settings"]["replication"], each["leaders"]) for each in (kept["earlier"], kept)]
+    assert seen == [("async", ["B"]), ("sync", ["C"])]
+    assert kept["earlier"]["nodes"]["C"]["replicas"][0]["store"]["price"]["value"] == "3"
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "says"),
+    [
+        ("beside: after", "beside: quorum", "focus.beside"),
+        ("alone_after: consistent", "alone_after: kept", "scene.alone_after"),
+        ('text: "Kill A"', 'text: "Kill A"\ncontinues: true', "needs a `run` above it"),
+    ],
+)
+def test_a_step_can_only_go_on_from_what_comes_before_it(tmp_path, old, new, says):
+    text = ours().library.lessons["whole-pattern"].path.read_text("utf-8")
+    (tmp_path / "00-whole-pattern.md").write_text(text.replace(old, new), "utf-8")
+    (broken,) = Library([ROOT / "lessons", tmp_path]).broken
+    assert says in str(broken)
+
+
+def test_a_learner_who_finished_the_shorter_lesson_keeps_every_step_and_answer():
+    library = ours().library
+    steps = ["one", "followers", "copy", "reads", "stale", "sync", "failover", "back", "writes", "shards"]
+    answers = {"stale": "old", "back": "follows", "writes": "ten"}
+    stored = {"finished": steps, "answers": answers, "digests": {}}
+    record = carried_over(library, library.lessons["whole-pattern"], stored)
+    assert (record.finished, record.answers) == (steps, answers)
+
+
 def test_the_whole_pattern_is_brief_and_opens_an_hour():
     library = ours().library
     lesson, hour = library.lessons["whole-pattern"], library.learning_paths["pattern"].lessons
     for step in lesson.steps:
         prose = " ".join(block.markdown for block in step.blocks if block.block == "prose")
         assert 0 < len(re.findall(r"\w[^\s|]*", re.sub(r"\(/.*?\)", "", prose))) <= 40, step.id
-        assert len(lesson.plan[step.id].acts) <= 1
-        assert lesson.plan[step.id].start is lesson.steps[0].setup
-    assert len(lesson.questions()) <= 3
+    assert all(lesson.plan[step.id].start is lesson.steps[0].setup for step in lesson.steps[:-3])
+    assert len(lesson.questions()) == 4
     assert hour[0] == lesson.id
     assert sum(library.lessons[each].minutes for each in hour) <= 60

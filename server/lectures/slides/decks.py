@@ -150,6 +150,8 @@ class Decks:
                 known = ", ".join(step.id for step in lesson.steps)
                 raise CommandRefused(f"The lesson {lesson.id} has no step {name[:60]}. Steps: {known}.")
             steps[found[1].id] = found[1]
+        if len(steps) == 1:
+            lesson = _shown_alone(lesson, *steps.values())
         return lesson, list(steps.values() or lesson.steps)
 
     def _table(self, item: Item) -> tuple[Table, tuple[str, ...]] | None:
@@ -230,6 +232,15 @@ class Decks:
 
         start = partial(Lanes, Start(plain.seed, lanes=lanes), start_run)
         return replace(plain, title=listed([lane.title for lane in start().lanes]) + ", side by side"), start
+
+
+def _shown_alone(lesson: Lesson, step: Step) -> Lesson:
+    """Return a lesson without the steps that one of them leaves out when it's a whole item."""
+    if step.setup is None or step.setup.alone_after is None:
+        return lesson
+    ids = list(lesson.plan)
+    steps = (*lesson.steps[: ids.index(step.setup.alone_after) + 1], *lesson.steps[ids.index(step.id) :])
+    return replace(lesson, steps=steps, revision=f"{lesson.revision}/{step.id}")
 
 
 def _query(text: str) -> str:

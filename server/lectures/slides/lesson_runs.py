@@ -81,12 +81,17 @@ class LessonRuns:
         # A sentence of an answer has its own timing.
         speed = play.session.plan.speed if play.sentence is None else 1.0
         recorder = Recorder(play, speed, lag)
-        span = yield from recorder.record(_playing(play, act))
+        experiment = self._lesson.experiment(act.name) if act and act.kind == "run" else None
+        says = experiment.says if experiment else None
+        is_one_press = experiment is not None and bool(says or experiment.continues)
+        span = yield from recorder.record(_playing(play, act), is_brisk=is_one_press)
         has_traffic = any(each["background"] for each in play.state["operations"].values())
         captions = [line.caption for line in act.lines if line.caption] if act else []
         summary = play.state.get("summary")
         closing = summary["text"] if summary else ""
-        if act and play.sentence is None and not has_traffic and len(recorder.steps) <= EXACT_STEPS_MAX:
+        if is_one_press:
+            closing = says or closing
+        elif act and play.sentence is None and not has_traffic and len(recorder.steps) <= EXACT_STEPS_MAX:
             moments = key_moments(recorder.steps, play.now_us, captions)
             span = yield from recorder.add_moments(span, moments)
             if moments and not (moments[-1].is_passing and closing):

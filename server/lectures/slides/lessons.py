@@ -155,6 +155,7 @@ class LessonLayout:
         if not question.is_observation:
             shot = self._shot
             is_to_come = stages and stages[0] not in self._played and not self._is_follow_up(question)
+            is_to_come = is_to_come and not any(each.continues for each in self.step.experiments)
             if is_to_come and self.lesson.plan[self.step.id].act(stages[0]):
                 shot = Shot(asked.stages[stages[0]], "before", self._look)
             self.drafts.append(asked.asking(self.step.id, shot))
@@ -176,6 +177,8 @@ class LessonLayout:
         asked = next((each for each in self._due() if not each.question.is_observation), None)
         if asked is None:
             result = self._add(f"{name}/result", "result", SKIP, self._shot, title=title, kicker=kicker)
+            if (experiment := self.lesson.experiment(stage.removeprefix("run:"))) and experiment.says:
+                result.fields["html"] = prose.paragraph(experiment.says)
             result.has_own_scene = self.lesson.act(stage)[1].place is not None
         else:
             run.fields |= {"title": asked.question.ask, "kicker": "", "question": asked.shown}

@@ -134,6 +134,8 @@ class SlidePicture(TypedDict):
     """True before a prediction: the picture hides the marks that would give its answer away."""
     is_moment: NotRequired[bool]
     """True if it's one of a run's key moments, which share one layout. `history` then goes on past it."""
+    has_earlier: NotRequired[bool]
+    """True if an earlier result of its run stands beside the cluster."""
     has_only_nodes: NotRequired[bool]
     """True if nothing stands below the nodes, here or in the pictures just before and after."""
     offers: NotRequired[dict[str, dict[str, str | int | bool]]]

@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import Any, Self
+from typing import TYPE_CHECKING, Any, Self
 
 from server.lessons.blocks.block import Reading
 from server.lessons.blocks.declarations import Wall
-from server.lessons.fields import Fields
+from server.lessons.fields import Fields, Place
+
+if TYPE_CHECKING:
+    from server.lessons.records import Lesson, Step
 
 SUBJECTS = (
     "keys",
@@ -53,6 +56,8 @@ class Focus(Reading):
     """One of `PICTURES`."""
     result: str = "cluster"
     """The picture once a run has played."""
+    beside: str | None = None
+    """An earlier experiment in the same run, whose last picture stands beside the cluster."""
 
     once_per = "step"
     is_about_cluster = True
@@ -73,7 +78,17 @@ class Focus(Reading):
         picture = fields.choice("picture", PICTURES, "cluster")
         result = fields.choice("result", (SPACE_TIME,), SPACE_TIME) if "result" in fields else picture
         targets, dim = fields.words("targets"), fields.flag("dim", True)
-        return cls(targets, dim, logs, entries, gauge, shows, values, picture, result)
+        return cls(
+            targets, dim, logs, entries, gauge, shows, values, picture, result, fields.optional_text("beside")
+        )
+
+    def linked(self, lesson: Lesson, step: Step) -> Self:
+        """Check that `beside` is an experiment that has been played in this run."""
+        known = [act.name for each in lesson.plan[step.id].earlier for act in each.path if act.kind == "run"]
+        if self.beside not in (None, *known):
+            says = f"name a `run` of a step that this one continues: {', '.join(known) or 'there is none'}."
+            raise Place(lesson.file, self.line).error(says, "focus.beside")
+        return self
 
     def slides(self, wall: Wall) -> None:
         """Add none: it only changes the step's `look`."""
@@ -84,4 +99,7 @@ class Focus(Reading):
         lists = {"targets": list(self.targets), "shows": list(self.shows), "values": list(self.values)}
         focus = {**self._own(), **lists}
         pictures = {"is_space_time": focus.pop("picture"), "ends_in_space_time": focus.pop("result")}
-        return {"focus": focus} | {name: True for name, each in pictures.items() if each == SPACE_TIME}
+        beside = {"has_earlier": True} if focus.pop("beside") else {}
+        return (
+            {"focus": focus} | beside | {name: True for name, each in pictures.items() if each == SPACE_TIME}
+        )

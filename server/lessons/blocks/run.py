@@ -27,6 +27,10 @@ class Experiment(Block):
     """True if the captions leave out the steps that every operation takes."""
     premise_lines: int | None = None
     """How many lines of `script` come from `before`; `None` if the file doesn't say."""
+    continues: bool = False
+    """True if it goes on from where the experiment above it rests."""
+    says: str | None = None
+    """The sentence for its resting picture. With one, it takes a single press on the projector."""
 
     paper = "answer"
     is_about_cluster = True
@@ -43,7 +47,11 @@ class Experiment(Block):
             says = "a question rests on the step's own run, so move `use`, `set` and `logs` to its `scene`."
             raise fields.error("before", says)
         premise_lines = len(before) if "before" in fields else None
-        return cls(name, text, setup, joined(before, script), fields.flag("brief", False), premise_lines)
+        continues = fields.flag("continues", False)
+        if continues and (number == 1 or setup is not None):
+            raise fields.error("continues", "this needs a `run` above it, and no `use`, `set` or `logs`.")
+        is_brief, says = fields.flag("brief", False), fields.optional_text("says")
+        return cls(name, text, setup, joined(before, script), is_brief, premise_lines, continues, says)
 
     def linked(self, lesson: Lesson, step: Step) -> Self:
         """Refuse a premise that anything else in the step's own run would have to start from, or precede."""
@@ -65,14 +73,14 @@ class Experiment(Block):
         return [ScreenPart("activity", "Predict", [self.id], {"kind": "run", "ids": [self.id]})]
 
     def translated(self, translate: Translate, key: str) -> Block:
-        """Replace the button's text."""
+        """Replace the button's text, and the sentence."""
         return Block.translated(self, translate, f"run.{self.id}")
 
     def page(self) -> dict[str, Any]:
         """Return the experiment with its commands as text."""
         lines = [line.text for line in self.script]
-        fresh = self.setup is not None
-        return {"kind": self.block, "id": self.id, "text": self.text, "fresh": fresh, "lines": lines}
+        fresh, says = self.setup is not None, {"says": self.says} if self.says else {}
+        return {"kind": self.block, "id": self.id, "text": self.text, "fresh": fresh, "lines": lines} | says
 
     @property
     def acts(self) -> list[Act]:

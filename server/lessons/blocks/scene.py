@@ -3,13 +3,16 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field
-from typing import Any, Self
+from typing import TYPE_CHECKING, Any, Self
 
 from server.lessons.blocks.block import Reading
 from server.lessons.blocks.declarations import Wall
-from server.lessons.fields import Commands, Fields
+from server.lessons.fields import Commands, Fields, Place
 from server.run.frames import SPEED_MAX, SPEED_MIN
 from server.run.scenario_reader import GIVEN
+
+if TYPE_CHECKING:
+    from server.lessons.records import Lesson, Step
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,6 +31,8 @@ class Setup(Reading):
     """First words of the only commands that the step offers; `None` for all."""
     is_still: bool = False
     """True if time stands still until something is played, always from the same moment."""
+    alone_after: str | None = None
+    """The earlier step that it goes on from, if it's the only step of an item in a running order."""
 
     once_per = "step"
     is_about_cluster = True
@@ -43,12 +48,21 @@ class Setup(Reading):
             lock=fields.words("lock"),
             only=fields.words("only") if "only" in fields else None,
             is_still=fields.flag("still", False),
+            alone_after=fields.optional_text("alone_after"),
         )
         if setup.at_us is not None and not setup.is_fresh:
             raise fields.error("at", "`at` works only in a new run: name its scene with `use`.")
         if "logs" in setup.settings and not setup.is_fresh:
             raise fields.error("logs", "`logs` works only in a new run: add `use: given-logs`.")
         return setup
+
+    def linked(self, lesson: Lesson, step: Step) -> Self:
+        """Check that `alone_after` is a step whose run this one continues."""
+        earlier = [each.step.id for each in lesson.plan[step.id].earlier]
+        if self.alone_after not in (None, *earlier):
+            says = f"name a step whose run this one continues: {', '.join(earlier) or 'there is none'}."
+            raise Place(lesson.file, self.line).error(says, "scene.alone_after")
+        return self
 
     @property
     def is_fresh(self) -> bool:

@@ -1591,6 +1591,8 @@ interface ClusterState {
   first_own_write?: number;
   recipe?: RecipeState | null;
   whiteboard?: WhiteboardState;
+  /** Only in a lesson: the result that a later step shows beside the cluster. */
+  earlier?: ClusterState;
   /** Only in a lesson that has a gauge. */
   gauges?: GaugesState;
   /** Only in a run in real time, where it sets the speed of playback instead of `moment`. */
@@ -2619,6 +2621,8 @@ interface SlidePicture {
   is_asked?: boolean;
   /** True if it's one of a run's key moments, which share one layout. `history` then goes on past it. */
   is_moment?: boolean;
+  /** True if an earlier result of its run stands beside the cluster. */
+  has_earlier?: boolean;
   /** True if nothing stands below the nodes, here or in the pictures just before and after. */
   has_only_nodes?: boolean;
   /** The settings that its "what if" offers. Each has its values as they're typed, and as they're stored. */

@@ -22,6 +22,7 @@ import { rowOf, standInRegions } from "./layout/region-row.js";
 import { COLUMNS_MIN } from "./layout/row-sizes.js";
 import { Space } from "./layout/space.js";
 import { Rows } from "./logs/rows.js";
+import { subjectOf } from "./logs/stack-rows.js";
 import { Stacks } from "./logs/stacks.js";
 import { castOfWhole } from "./logs/whole-logs.js";
 import { hiddenBy } from "./look.js";
@@ -53,6 +54,9 @@ const CROWDED_FROM = 40;
 
 /** The most nodes whose logs are stacks, unless a lesson asks for them or rows don't fit. */
 const STACKS_MAX = 5;
+
+/** In a lower box, a compact picture is a strip without its clients. */
+const COMPACT_CLIENTS_FROM = 140;
 
 /** Stands in for the logs where they aren't drawn. */
 const NO_LOGS = { draw() {}, boxOf: () => null };
@@ -287,9 +291,13 @@ export class Diagram {
       ...given,
     };
     // The clients hold the evidence of a read, and the rates of traffic. A search index stands among them.
-    const needsClients = isStacked && (cast.hasReads || logs === "work" || cast.subjects.hasIndex);
+    const needsClients =
+      isStacked &&
+      (look.shows.includes("clients") || cast.hasReads || logs === "work" || cast.subjects.hasIndex);
     this.host.classList.toggle("needs-clients", needsClients);
-    cast.lacksClients ||= isExcerpt && isStacked && !needsClients;
+    cast.lacksClients ||= look.isCompact
+      ? size.height < COMPACT_CLIENTS_FROM
+      : isExcerpt && isStacked && !needsClients;
     const key = JSON.stringify(cast);
     if (this.layout && !isStale && key === this.#cast) return this.layout;
     this.#cast = key;
@@ -353,8 +361,9 @@ function hasOwnLanes(state) {
   );
 }
 
-/** Return a state without the losses that a look holds back. @param {ClusterState} state @param {Look} look */
-function shownOf(state, look) {
+/** Return a state without the losses that a look holds back. @param {ClusterState} given @param {Look} look */
+function shownOf(given, look) {
+  const state = look.shows.includes("writes") ? withoutPastLosses(given) : given;
   const isPremature = look.isAsking || look.isAsked || look.shows.includes("leaders");
   const losses = look.losses === "shown" && isPremature ? "delayed" : look.losses;
   if (hasWriters(state, look)) return asEquals(state);
@@ -364,6 +373,17 @@ function shownOf(state, look) {
     ({ state, replicas }) => state === "up" && replicas[0]?.role === "leader",
   );
   return losses === "hidden" || leaders.length > 1 ? withoutLosses(state) : state;
+}
+
+/** Return a state that has forgotten its lost writes, once a newer write is the subject. @param {ClusterState} state @returns {ClusterState} */
+function withoutPastLosses(state) {
+  const kept = Object.entries(state.operations).filter(([, { lost }]) => !lost);
+  if (subjectOf(state)?.lost || kept.length === Object.keys(state.operations).length) return state;
+  const nodes = Object.entries(state.nodes).map(([id, node]) => [
+    id,
+    { ...node, replicas: node.replicas.map((each) => each && { ...each, discarded: [] }) },
+  ]);
+  return { ...state, nodes: Object.fromEntries(nodes), operations: Object.fromEntries(kept) };
 }
 
 /** Return a state with only its nodes and clients. @param {ClusterState} state @returns {ClusterState} */

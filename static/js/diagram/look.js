@@ -57,6 +57,8 @@ export const DEFAULT_LOOK = {
   dropsDetails: false,
   /** True for one of several small clusters: its circles have no labels, and other actors are left out. */
   isCompact: false,
+  /** True to show the state's `earlier` result beside the cluster. Both are then compact. */
+  hasEarlier: false,
   /** True if a region has buttons for its faults. */
   hasButtons: false,
   /** True if the traffic's rates can be changed on the picture. The stage needs a listener that can `turn`. */

@@ -19,6 +19,7 @@ import { Diagram } from "./diagram.js";
 import { Focus } from "./emphasis/focus.js";
 import { makeGauge } from "./gauges/gauges.js";
 import { attributesOf, DEFAULT_LOOK } from "./look.js";
+import { Pair } from "./pair.js";
 import { Painter } from "./painter.js";
 import { Overview } from "./shards/overview.js";
 import { SpaceTimePicture } from "./spacetime/spacetime.js";
@@ -81,6 +82,8 @@ export class Stage {
   #dials;
   /** @type {Whiteboard | null} */
   #whiteboard = null;
+  /** @type {Pair | null} */
+  #pair = null;
   #sizes = new ResizeObserver(([entry]) => this.resize(entry.contentRect));
 
   /** @param {HTMLElement} host an empty `.diagram`, which dispatches `drawn` and `chosen` @param {Partial<Look>} [look] @param {Listener} [listener] */
@@ -128,7 +131,14 @@ export class Stage {
     this.#refresh();
   }
 
+  /** Take the host's size now. */
+  measure() {
+    const { width, height } = getComputedStyle(this.host);
+    this.resize({ width: parseFloat(width) || 0, height: parseFloat(height) || 0 });
+  }
+
   close() {
+    this.#pair?.close();
     this.#sizes.disconnect();
     stillness.removeEventListener("change", this.#refresh);
   }
@@ -145,6 +155,10 @@ export class Stage {
         : getComputedStyle(host).getPropertyValue("--excerpt") !== "",
       rowsMax: Number(getComputedStyle(host).getPropertyValue("--rows-max")) || Infinity,
     });
+    if (look.hasEarlier && view.state.earlier && !look.isSpaceTime && !look.isOverview)
+      return this.#drawPair(view, setup);
+    this.#pair?.close();
+    this.#pair = null;
     if (look.whiteboard) return this.#drawWhiteboard(view, setup);
     this.#whiteboard?.root.remove();
     this.#whiteboard = null;
@@ -194,6 +208,13 @@ export class Stage {
     if (isNew) this.host.dispatchEvent(new Event("drawn"));
   }
 
+  /** @param {View} view @param {Setup} setup */
+  #drawPair(view, setup) {
+    (this.#pair ??= new Pair(this.host, (box) => new Stage(box))).draw(view, setup);
+    if (view.isPlaying) this.redraw();
+    this.onDraw();
+  }
+
   #placeGauge() {
     const name = this.look.isSpaceTime || this.look.whiteboard ? "" : this.look.gauge;
     if (name === this.#gauge.name) return;
@@ -207,11 +228,6 @@ export class Stage {
     if (this.look.isOverview) return drawShards?.(state, timeUs);
     draw?.(state, timeUs);
     if (this.layout) drawOn?.(state, this.layout, timeUs);
-  }
-
-  /** The size of its box. */
-  get size() {
-    return this.#size;
   }
 
   /** The layout that was drawn last. */
@@ -241,7 +257,7 @@ export class Stage {
    * @param {Spot} spot
    */
   anchor(spot) {
-    if (this.look.isSpaceTime || this.look.whiteboard) return null;
+    if (this.look.isSpaceTime || this.look.whiteboard || this.#pair) return null;
     return this.look.isOverview ? (this.#overview ?? this.#sharded).anchor() : this.#diagram.anchor(spot);
   }
 

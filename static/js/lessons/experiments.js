@@ -1,5 +1,6 @@
 /** Shows the state of a step's experiments, and the commands of whatever is playing. */
 import { byId, make } from "../core/dom.js";
+import { reveal } from "./reveal.js";
 
 /** The note below an experiment, by its state. @type {Record<string, string>} */
 const RUN_NOTES = {
@@ -13,8 +14,10 @@ const RUN_NOTES = {
 export function drawExperiments({ element, afterwards }, { runs, playing, goal, done, step }) {
   const isSolving = goal !== null && !goal.reached && !done.includes(step);
   let isNext = true;
-  for (const each of element.querySelectorAll("[data-experiment]")) {
-    const run = each.getAttribute("data-experiment") ?? "";
+  const all = [...element.querySelectorAll("[data-experiment]")];
+  const ids = all.map((each) => each.getAttribute("data-experiment") ?? "");
+  for (const [index, each] of all.entries()) {
+    const run = ids[index];
     const [state, isAfterwards] = [runs[run], isSolving && afterwards.includes(run)];
     const press = /** @type {HTMLButtonElement} */ (each.querySelector("button"));
     // It keeps the focus while it's unavailable, and pressing it still explains why.
@@ -22,7 +25,16 @@ export function drawExperiments({ element, afterwards }, { runs, playing, goal, 
     // Highlight only one button at a time. Experiments below an unsolved task come later.
     press.classList.toggle("primary", isNext && state !== "done" && !isAfterwards);
     each.toggleAttribute("data-later", !isNext && state !== "done");
+    // A run that goes on from another is replayed by the first one's button.
+    each.toggleAttribute("hidden", state === "done" && each.hasAttribute("data-continues"));
     isNext &&= state === "done";
+    const says = element.querySelector(`[data-says="${CSS.escape(run)}"]`);
+    // A sentence describes the picture on which its run rests, so it goes when the next run starts.
+    const isOnShow = state === "done" && !["playing", "done"].includes(runs[ids[index + 1]]);
+    if (says instanceof HTMLElement && says.hidden === isOnShow) {
+      says.hidden = !isOnShow;
+      reveal(says);
+    }
     const note = /** @type {HTMLElement} */ (each.querySelector(".hint"));
     note.textContent =
       RUN_NOTES[state] ?? (isAfterwards ? "Try it yourself first. This is for afterwards." : "");

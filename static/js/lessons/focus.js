@@ -14,11 +14,13 @@ export function lookOf(focus) {
     entries,
     gauge,
     subjects,
+    hasEarlier,
   } = focus instanceof HTMLElement ? focus.dataset : {};
   return {
     logs: /** @type {Look["logs"]} */ (logs ?? "columns"),
     entries: Number(entries) || undefined,
     gauge: gauge ?? "",
+    hasEarlier: hasEarlier !== undefined,
     ...JSON.parse(subjects ?? '{ "shows": [], "values": [] }'),
     targets: targets ? targets.split(" ") : [],
     dims: dim === "yes",

@@ -41,7 +41,8 @@ function layoutOf({ kind, question, picture, html }) {
   // A story's chart of what clients got spans many changes, so it needs the width.
   if (picture?.is_moment && picture.focus?.gauge === "costs") return "above";
   if (picture?.table) return "table";
-  if (picture) return picture.kind === "cluster" && !picture.callouts ? "beside" : "above";
+  if (picture)
+    return picture.kind === "cluster" && !picture.callouts && !picture.has_earlier ? "beside" : "above";
   if (question?.options.length) return "prose";
   if (html.includes("<img "))
     return html.replace(/<[^>]*>/g, "").length > ABOVE_IMAGE_CHARACTERS_MAX ? "beside" : "above";

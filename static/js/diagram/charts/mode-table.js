@@ -13,8 +13,6 @@ const LOOK = {
       " ",
     ),
 };
-/** In a lower box, a cluster is a strip without its client. The cells say what the client got. */
-const CLIENT_FROM = 140;
 const SIGNS = { plain: "", good: "✓ ", bad: "✗ " };
 
 /** The style sheet shows the one that fits. @param {string} long @param {string} short */
@@ -60,10 +58,7 @@ export class ModeTable {
 
   /** Fit the clusters to their boxes now. The stages would only notice in the next frame. */
   layOut() {
-    for (const stage of this.#stages) {
-      const { width, height } = getComputedStyle(stage.host);
-      stage.resize({ width: parseFloat(width) || 0, height: parseFloat(height) || 0 });
-    }
+    for (const stage of this.#stages) stage.measure();
   }
 
   /**
@@ -77,7 +72,6 @@ export class ModeTable {
     Object.values(lanes).forEach((state, place) => {
       const [stage, stopsUs] = [this.#stages[place], present?.cells[place]?.stops_us ?? Infinity];
       stage.host.classList.toggle("stopped", timeUs >= stopsUs);
-      stage.set({ lacksClients: stage.size.height < CLIENT_FROM });
       stage.draw({
         state: ofShard(state, 0),
         timeUs: Math.min(timeUs, stopsUs),

@@ -31,7 +31,7 @@ const SECOND_US = 1_000_000;
 export function queuesOf(state, isSketch = false) {
   return Object.keys(state.nodes).flatMap((node) => {
     const { unsent, log } = replicaOf(state, node);
-    if (!unsent) return [];
+    if (!unsent || Object.keys(state.nodes).length === 1) return []; // Nobody waits for a lone node's copy.
     const count = unsent.last_index - unsent.first_index + 1;
     const only = count === 1 && !isSketch && log.find(({ index }) => index === unsent.first_index);
     const label = only ? only.label : counted(count, "write");

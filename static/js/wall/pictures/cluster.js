@@ -137,6 +137,7 @@ export function lookOf(picture, state, { isPlaying = false, isAsked = false, has
     isFilm,
     isAsked,
     hasFixedNodes,
+    hasEarlier: picture.has_earlier === true,
     topics,
     hidesIdleClients: !isFigure && (!is_plain || marks !== undefined || state?.run.names?.[2] === undefined),
     losses: is_plain && isPlaying && !is_moment ? "delayed" : "shown",
