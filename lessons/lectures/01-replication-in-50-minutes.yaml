@@ -54,6 +54,7 @@ order:
     minutes: 9
     notes: |
       This is the heart of the lecture. All three clusters get the same write and the same fault, and each press fills a row.
+      Say: “Now you're the shop, and x is your price.”
       Where there's no vote, let the class call out the next row before you press.
       Ask which mode they'd choose for payments, and which for page views.
       You should be about 32 minutes in at the end of this. Then say: “Our shop survives now. Can it grow?”
@@ -79,9 +80,9 @@ order:
     title: What to take home
     minutes: 3.5
     notes: |
-      Ask who uses one of these systems, and whether they know what its OK waits for.
+      Ask who uses one of these systems.
 
-  - end: One leader takes the writes. Followers copy them, share the reads, and can take over.
+  - end: What does your own database wait for before it says OK?
     minutes: 1
     notes: |
       You have five minutes left for questions. To try one out, go back to its slide and press W.

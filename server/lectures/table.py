@@ -18,7 +18,7 @@ SWEEP_SECONDS = 60.0
 """How often to look for unused halls."""
 EARLIER_SOURCES = {
     # replication-in-50-minutes
-    "dd58c3b30a60205b34066c49b950188f25649f27398bc05ba502539f2ec67c92": (
+    "0dd742b25e6af82f73d0c3f877f1aa3c09de9d2e3c19144982f6462cfe72d945": (
         "3c785958f0b86fe391c886c547259cbb39c7de9037c84920f45b7a2ba021ef77",
         "9002647e0fbdb5b0c03129080f6bbe952e7e481266f319cfc00c3f9119277d55",
         "5f45eb66f982eda5ed51a2c0da6463a7d1a4eea279082bab1faadb417b3aa889",
