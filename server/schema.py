@@ -631,14 +631,14 @@ class GuideState(TypedDict):
     is_waiting: NotRequired[bool]
     """True if the next step only takes time."""
     is_last: NotRequired[bool]
-    """True at the end of *Sync or async?*."""
+    """True at the end of a recipe."""
 
 
 class DemandState(TypedDict):
     """The background traffic that the clients were asked to send, and how much of it gets through."""
 
     story: NotRequired[str]
-    """The title of *Sync or async?*, if it started this traffic."""
+    """The title of the recipe that this traffic belongs to."""
     offered: float
     """Requests a second."""
     served: float | None

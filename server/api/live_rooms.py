@@ -9,6 +9,7 @@ from server.cluster.commands import CommandRefused
 from server.language.imperatives import in_words
 from server.language.settings import print_value
 from server.lectures.documents import LIVE_PAGE
+from server.playground.recipes import TRY_LINE
 from server.playground.what_if import MOVE_LINE, SKIP, WhatIfRun
 from server.rooms.broadcast import Delivery
 from server.rooms.registry import Rooms
@@ -41,7 +42,8 @@ class SpeakersRooms:
                 raise CommandRefused("A comparison has no link.")
             changed = room.start.settings if room.start.what_if else {}
             done = [f"Set {name} to {print_value(name, value)}" for name, value in changed.items()]
-            return shared_run(room.run), done + [_in_words(room.run, each.text) for each in room.commands()]
+            lines = (each.text for each in room.commands() if not each.text.startswith(TRY_LINE))
+            return shared_run(room.run), done + [_in_words(room.run, line) for line in lines]
 
     @contextmanager
     def _tab(self, speaker: str) -> Iterator[tuple[str, list[Delivery]]]:

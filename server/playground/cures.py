@@ -41,7 +41,7 @@ SETTLED_US = 60_000_000
 HEALTHY_US = 10_000_000
 """How long a write to a healthy cluster may take."""
 PAUSE_US = 1_000_000
-"""The time between the end of the story and the new write."""
+"""The time between the end of the replay and the new write."""
 NEW_KEY = "new"
 ADDED_LINES_MAX = 12
 """A replay adds a wait, a check, and a line for each follower that it points at the leader."""
@@ -158,12 +158,12 @@ class _CureTrial(Rerun):
         self.given, self.left_out = commands, [each for each in commands if _sets(each, candidate, run)]
         self.retiming = Retiming(run.scenario, self)
         self.end_us = result.at_us
-        """When the story is over."""
+        """When the replay is over."""
         self.had_leader = run.account.leader() is not None
         self.events_max = min(run.event_count, EVENTS_MAX) + EVENTS_AFTER_MAX
         self.new_write: Life | None = None
         self.broken: set[str] = set()
-        """The kinds of promise that have broken since the result's story began."""
+        """The kinds of promise that have broken since the result's `from_us`."""
         super().__init__(_under(run.scenario, candidate))
 
     def _additions(self, event: events.Event, findings: list[Finding]) -> list[Patch]:
@@ -177,7 +177,7 @@ class _CureTrial(Rerun):
         return super().counterpart(operation) if number is None else self.judges.life(number)
 
     def _give_all(self) -> Work[None]:
-        """Give the commands at the times at which they mean the same, and note when the story ends."""
+        """Give the commands at the times at which they mean the same, and note when the replay ends."""
         retiming, from_us, at_us = self.retiming, self.result.from_us, self.result.at_us
         if from_us > 0:
             yield from retiming.give([each for each in self.given if each.at_us < from_us], self.left_out)

@@ -3,20 +3,22 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from functools import cache
+from contextlib import suppress
 from typing import TYPE_CHECKING, NamedTuple
 
 from server.cluster import events
-from server.cluster.commands import Command, CommandRefused, StartLoad
+from server.cluster.commands import Command, CommandRefused
 from server.guarantees import Finding
-from server.language import Directive, Expect, Expression, compile_condition, parse, print_command
+from server.language import Expect, parse
 from server.narration.client_names import YOU, fits_roles
-from server.playground.recipes import RESTORED, TRADE_OFF, VERBS, RecipeStep, Variant
+from server.playground.recipes import TRY_LINE, VARIANTS, VERBS, RecipeStep, Variant, condition
 from server.playground.results import WATCHED, Results
+from server.playground.rules import PlaygroundDemand
 from server.run.calm import SETTLING_EVENTS_MAX
 from server.run.frames import ScriptFrame
 from server.run.run import Run
 from server.run.scenario import Scenario
+from server.run.start import Start
 from server.schema import GuideState, OfferState, RecipeState
 from server.view.document import Patch
 from server.view.lookups import demand_of, replica_of
@@ -46,18 +48,26 @@ class PlaygroundRun(Run):
 
     _added_to: frozenset[type[events.Event]] | None = frozenset(WATCHED)
     _explains_jargon = True
+    _demand_class = PlaygroundDemand
+    demand: PlaygroundDemand
 
     def __init__(
         self, scenario: Scenario, scenario_id: str | None = None, client_names: dict[str, str] | None = None
     ) -> None:
         self._client_names = client_names
-        self.card = Results(self, is_story=any(isinstance(line.action, Expect) for line in scenario.script))
+        self.card = Results(
+            self, is_scripted=any(isinstance(line.action, Expect) for line in scenario.script)
+        )
         self.cures: dict[int, Cure] = {}
         """The outcome of replaying each result under other settings."""
         self.own_write: int | None = None
         """The newest write that a person gave, until they give a command after its end."""
         super().__init__(scenario=scenario, scenario_id=scenario_id)
-        self.demand.restored = RESTORED
+
+    @property
+    def recipe_id(self) -> str | None:
+        """The recipe that the run follows."""
+        return self.demand.recipe_id
 
     def next_step(self) -> GuideState | None:
         """Return the present sentence of any recipe and, once it can be pressed, its button."""
@@ -66,6 +76,9 @@ class PlaygroundRun(Run):
 
     def command(self, text: str) -> None:
         """Carry out a person's command. Those of a script or of traffic don't come this way."""
+        if text.startswith(TRY_LINE) and self.feed is None:
+            self.demand.follow(text.removeprefix(TRY_LINE))
+            return
         number = self.simulation.operation_count + 1
         super().command(text)
         earlier, new = (self.state["operations"].get(str(each)) for each in (self.own_write, number))
@@ -73,14 +86,6 @@ class PlaygroundRun(Run):
             self.own_write = number
         elif earlier and earlier["outcome"] != "pending":
             self.own_write = None
-
-    def execute(self, command: Command | Directive) -> None:
-        """Carry out a command. A link has nothing but commands, so *Sync or async?* is recognised by them."""
-        if isinstance(command, StartLoad) and self.system.name in TRADE_OFF.variants:
-            earlier = (each.text for each in self.commands[1 - len(TRADE_OFF.traffic) :])
-            if (*earlier, print_command(command)) == TRADE_OFF.traffic:
-                self.demand.story = TRADE_OFF.title
-        super().execute(command)
 
     def unsent_ok_at(self, now_us: int) -> UnsentOk | None:
         """Return the person's write, if it got its OK at this instant and only a running leader has it."""
@@ -100,7 +105,7 @@ class PlaygroundRun(Run):
         if self._client_names is not None:
             return dict(self._client_names)
         roles = self.system.client_roles
-        can_have_roles = self.simulation.settings.clients == len(roles) and not self.card.is_story
+        can_have_roles = self.simulation.settings.clients == len(roles) and not self.card.is_scripted
         if can_have_roles and all(fits_roles(line.action) for line in self.scenario.script):
             return roles
         return super()._first_names()
@@ -119,13 +124,8 @@ class PlaygroundRun(Run):
     def _is_first_own_write(self, event: events.OperationStarted) -> bool:
         if "first_own_write" in self.state or event.operation_kind == "read" or event.at_us == 0:
             return False
-        is_scripted = self.card.is_story and not self.script.is_done
-        return not is_scripted and event.operation in self.account.asked
-
-
-@cache
-def _condition(text: str) -> Expression:
-    return compile_condition(text)
+        is_in_script = self.card.is_scripted and not self.script.is_done
+        return not is_in_script and event.operation in self.account.asked
 
 
 class RecipeRun(PlaygroundRun):
@@ -134,8 +134,11 @@ class RecipeRun(PlaygroundRun):
     plays_batches = False
     _added_to: frozenset[type[events.Event]] | None = None
 
-    def __init__(self, scenario: Scenario, variant: Variant) -> None:
+    def __init__(self, scenario: Scenario, variant: Variant, scenario_id: str | None = None) -> None:
         self.variant = variant
+        setup = variant.scenario_for(scenario.settings).script
+        self._setup_count = sum(isinstance(line.action, Command) for line in setup)
+        """How many commands the setup has. In a link's script, the presses follow them."""
         self._number = 0
         """The present step, counted from 0."""
         self._pressed_us: int | None = None
@@ -143,7 +146,12 @@ class RecipeRun(PlaygroundRun):
         self._is_over = self._is_missed = self._is_released = False
         if not variant.steps:  # Traffic has too many events to look at each.
             self._is_over, self.plays_batches, self._added_to = True, True, PlaygroundRun._added_to
-        super().__init__(scenario, variant.name)
+        super().__init__(scenario, scenario_id or variant.name)
+
+    @property
+    def recipe_id(self) -> str | None:
+        """The recipe that the run follows."""
+        return self.variant.recipe if self.variant.steps else super().recipe_id
 
     def _first_names(self) -> dict[str, str]:
         # The other recipes speak of "your write", in words that all systems share.
@@ -152,7 +160,7 @@ class RecipeRun(PlaygroundRun):
 
     @property
     def script_frame(self) -> ScriptFrame | None:
-        """Always `None`, because the setup isn't a story to follow."""
+        """Always `None`, because the card shows the steps, and not the setup."""
         return None
 
     @property
@@ -234,7 +242,7 @@ class RecipeRun(PlaygroundRun):
         if self._is_over:
             return patches
         shown = self.card.shown
-        if self.commands and self.script.is_done:
+        if len(self.commands) > self._setup_count or (self.commands and self.script.is_done):
             self._follow(event)
         if self.card.shown is not shown:
             patches.append(self.projection.amend(["result"], self.card.frame()))
@@ -252,8 +260,8 @@ class RecipeRun(PlaygroundRun):
             if isinstance(event, events.CommandAccepted) and isinstance(event.command, VERBS[step.press]):
                 self._pressed_us, self._is_released = event.at_us, False
             else:
-                self._is_missed = not self.holds(_condition(step.needs))
-        elif not self.holds(_condition(step.until)):
+                self._is_missed = not self.holds(condition(step.needs))
+        elif not self.holds(condition(step.until)):
             self._is_missed = event.at_us > self._pressed_us + PATIENCE_US
         elif self._next is not None:
             self._number, self._pressed_us = self._number + 1, None
@@ -286,3 +294,18 @@ class RecipeRun(PlaygroundRun):
             "aim": self._aim(),
             "holds": step is not None and step.holds and not is_pressed, "is_missed": self._is_missed,
         }  # fmt: skip
+
+
+def playground_run(scenario: Scenario, start: Start) -> PlaygroundRun:
+    """Return a new run, which follows the recipe that its scenario or its link names, if there's one."""
+    named = VARIANTS.get(start.scenario or "")
+    variant = named or VARIANTS.get(f"try-{start.recipe}-{scenario.system}")
+    run: PlaygroundRun
+    if variant is not None and (named or variant.steps):
+        run = RecipeRun(scenario, variant, start.scenario)
+    else:
+        run = PlaygroundRun(scenario, start.scenario, start.client_names)
+    if recipe_id := named.recipe if named else start.recipe:
+        with suppress(CommandRefused):  # It's unknown, or has no rules.
+            run.demand.follow(recipe_id)
+    return run

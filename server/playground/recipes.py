@@ -1,19 +1,20 @@
 """The items under *Try this*: each sets a cluster up and names the buttons to press, one after another.
 
-A recipe is a TOML file in `recipes/`, with a variant for each group of systems in which it works. One with
-`traffic` lists no steps: they follow from what's measured, in `view/scaling.py` and `view/trade_off.py`.
+A recipe is a TOML file in `recipes/`, with a variant for each system in which it works. It has `steps` that
+are taken in order, or `traffic` and the rules that `rules.py` applies to it, or it opens a `page`.
 """
 
 from __future__ import annotations
 
 import tomllib
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from functools import cached_property
+from functools import cache, cached_property
 from pathlib import Path
 from typing import Any
 
 from server.cluster import commands
+from server.language import Expression, compile_condition
 from server.run.scenario import Scenario
 from server.run.scenario_reader import building_scenario
 from server.systems import system_named
@@ -31,6 +32,14 @@ VERBS: dict[str, type[commands.Command]] = {
     "heal": commands.Heal,
 }
 """The buttons under the diagram, and the command that each one gives."""
+TRY_LINE = "try "
+"""Begins a line that names the recipe of a run's traffic. A room stores it, but the cluster never sees it."""
+
+
+@cache
+def condition(text: str) -> Expression:
+    """Return a recipe's condition. Runs keep only its text, so that they can be copied."""
+    return compile_condition(text)
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,6 +59,21 @@ class RecipeStep:
     """The `client` and the `node` of a write or a read."""
     holds: bool = False
     """True if time stops until the press, because the chance would pass."""
+
+
+@dataclass(frozen=True, slots=True)
+class Rule:
+    """A sentence and its button, for a recipe with traffic. Texts can have `rules.py`'s placeholders."""
+
+    says: str
+    traffic: str = "served"
+    """How the traffic must be doing: one of `rules.SITUATIONS`."""
+    when: str = "true"
+    """A further condition."""
+    offer: str = ""
+    """The button, as one of `rules.OFFERS`. Without it or a `label`, the recipe ends here."""
+    label: str = ""
+    commands: Sequence[str] = ()
 
 
 @dataclass(frozen=True)
@@ -114,6 +138,11 @@ class Recipe:
     of a setup, because stopping the traffic restores what came before that."""
     keeps_cluster: bool = False
     """True if it starts in the visitor's own cluster, as long as that's healthy."""
+    rules: tuple[Rule, ...] = ()
+    expect: str = ""
+    """A condition that holds at its end. The tests play every recipe, and check it."""
+    page: str = ""
+    """The page that it opens. Its variants then only serve the rooms and links that name them."""
 
     @property
     def first_system(self) -> str:
@@ -137,22 +166,36 @@ def _load(path: Path) -> Recipe:
     }  # fmt: skip
     return Recipe(
         name, file["title"], file["about"], variants, file.get("is_in_menu", False), file.get("first_in", ""),
-        traffic, file.get("keeps_cluster", False),
+        traffic, file.get("keeps_cluster", False), tuple(Rule(**row) for row in file.get("rules", ())),
+        file.get("expect", ""), file.get("page", ""),
     )  # fmt: skip
 
 
-RECIPES = [_load(path) for path in sorted(Path(__file__).with_suffix("").glob("*.toml"))]
-VARIANTS = {variant.name: variant for recipe in RECIPES for variant in recipe.variants.values()}
-TRADE_OFF = next(recipe for recipe in RECIPES if recipe.id == "sync-or-async")
-PAGE_RECIPES = {
-    recipe.id: {
-        "title": recipe.title, "keeps_cluster": recipe.keeps_cluster,
-        "place": place, "systems": list(recipe.variants),
-        "setups": {name: each.setup for name, each in recipe.variants.items() if recipe.traffic},
-    }
-    for place, recipe in enumerate(RECIPES)
-}  # fmt: skip
+RECIPES: list[Recipe] = []
+VARIANTS: dict[str, Variant] = {}
+PAGE_RECIPES: dict[str, dict[str, Any]] = {}
 """The recipes as a page gets them. It only needs the setups of those with traffic."""
-_TRAFFIC_LINES = [line.split() for each in VARIANTS.values() if not each.steps for line in each.setup]
-RESTORED = tuple(dict.fromkeys(words[1] for words in _TRAFFIC_LINES if words[0] == "set"))[::-1]
-"""The settings that they change. The capacity is restored last."""
+RESTORED: dict[str, None] = {}
+"""The names of the settings that those change, beginning with the capacity."""
+
+
+def add_recipe(path: Path) -> None:
+    """Read a recipe's file, and add it to the tables above."""
+    RECIPES.append(recipe := _load(path))
+    VARIANTS.update({each.name: each for each in recipe.variants.values()})
+    setups = {name: each.setup for name, each in recipe.variants.items() if recipe.traffic}
+    PAGE_RECIPES[recipe.id] = {
+        "title": recipe.title, "keeps_cluster": recipe.keeps_cluster, "page": recipe.page,
+        "place": len(RECIPES), "systems": list(recipe.variants), "setups": setups,
+    }  # fmt: skip
+    lines = (line.split() for setup in setups.values() for line in setup)
+    RESTORED.update({words[1]: None for words in lines if words[0] == "set"})
+
+
+def recipe_named(name: str | None) -> Recipe | None:
+    """Return the recipe with an id, if there's one."""
+    return next((each for each in RECIPES if each.id == name), None)
+
+
+for _path in sorted(Path(__file__).with_suffix("").glob("*.toml")):
+    add_recipe(_path)

@@ -61,7 +61,7 @@ class Result:
     """The event at which it happened, which identifies it."""
     at_us: int
     from_us: int
-    """When its story begins."""
+    """When the events that led to it begin."""
     operations: tuple[Life, ...] = ()
     """The operations that it's about. It happened to the last one."""
     recipe: str | None = None
@@ -132,7 +132,7 @@ def diagnosed(run: Run, result: Result) -> Result:
 
 
 def _loss_says(context: Context, result: Result) -> str:
-    """Join a loss's sentences: its story, the mode if that was changed, and the other lost writes."""
+    """Join a loss's sentences: its cause, the mode if that was changed, and the other lost writes."""
     *earlier, write = result.operations
     more = [mode_at_ok(context, write)]
     if earlier and result.kind == "lost":
@@ -156,10 +156,10 @@ def _is_own_result(event: events.Event, writes: list[Life]) -> bool:
 class Results(PartOfRun):
     """Follows one run. `observe` takes each event that's `WATCHED` or has findings."""
 
-    def __init__(self, run: Run, *, is_story: bool = False) -> None:
+    def __init__(self, run: Run, *, is_scripted: bool = False) -> None:
         super().__init__(run)
-        self.is_story = is_story
-        """True if the script tells a story of its own. Only broken promises are shown for its part."""
+        self.is_scripted = is_scripted
+        """True if the script expects results of its own. Only broken promises are shown for its part."""
         self._story_ends_us = -1
         self.shown: Result | None = None
         self.kept: BoundedCache[int, Result] = BoundedCache(KEPT_MAX)
@@ -212,7 +212,7 @@ class Results(PartOfRun):
             mild = mild or self._ongoing(event)  # The write that it invited may have its OK.
         if mild is None and isinstance(event, events.LeaderStarted):
             mild = self._survived(event)
-        if self.is_story and run.commands and not run.script.is_done:
+        if self.is_scripted and run.commands and not run.script.is_done:
             self._story_ends_us = event.at_us
         if mild is not None and mild.from_us > self._story_ends_us:
             found.append(mild)
@@ -297,7 +297,7 @@ class Results(PartOfRun):
         kind = "outage" if result.kind in OUTAGES else result.kind
         if not is_loss and demand_of(self.run.state):
             return False  # Under heavy load, the card is about the load.
-        if not result.operations[-1].is_mutation and not self.is_story:
+        if not result.operations[-1].is_mutation and not self.is_scripted:
             return False
         if self.shown is not None and self.shown.rank >= result.rank + is_loss:
             return False

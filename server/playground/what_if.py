@@ -38,7 +38,7 @@ class _Move(NamedTuple):
     lines: list[ScriptLine]
 
 
-class Story(NamedTuple):
+class Course(NamedTuple):
     """A "what if" as it would go if the speaker made all its remaining moves."""
 
     given: list[TimedCommand]
@@ -100,7 +100,7 @@ class WhatIfRun(PlaygroundRun):
             return [line]
         return [each.text for each in self._moves[int(line.split()[1]) - 1].lines]
 
-    def story(self) -> Story:
+    def course(self) -> Course:
         """Return the commands so far, and those still to come."""
 
         def timed(lines: Sequence[ScriptLine], late_us: int = 0) -> list[TimedCommand]:
@@ -111,10 +111,10 @@ class WhatIfRun(PlaygroundRun):
         waits_us = max(self.now_us, self.script.script[-1].at_us or 0 if self.script.script else 0)
         if self._is_overruled or self._made == len(self._moves):
             end_us = max(waits_us, self._end_us) if not self._moves else waits_us
-            return Story(given, end_us, [], end_us)
+            return Course(given, end_us, [], end_us)
         late_us = waits_us - self._moves[self._made].from_us
         coming = timed([line for move in self._moves[self._made :] for line in move.lines], late_us)
-        return Story(given, waits_us, coming, self._end_us + late_us)
+        return Course(given, waits_us, coming, self._end_us + late_us)
 
     def command(self, text: str) -> None:
         """Carry out a command, or make the next move. Raises `CommandRefused`."""
@@ -165,7 +165,7 @@ class WhatIfRun(PlaygroundRun):
 
     @property
     def script_frame(self) -> ScriptFrame:
-        """The moves, each after the wait for it, and the wait for the story's end."""
+        """The moves, each after the wait for it, and the wait for the course's end."""
         lines: list[LineFrame] = []
         for number in range(1, len(self._moves) + 1):
             texts = self.commands_of(line := f"{MOVE_LINE}{number}")

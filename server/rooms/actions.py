@@ -1,7 +1,8 @@
-"""Carries out what a visitor does in the present: commands, playback, new runs, lesson steps and cases."""
+"""Carries out what a visitor does in the present: playback, new runs, lesson steps and cases."""
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import replace
 from typing import Any
@@ -23,6 +24,7 @@ from server.rooms.requests import PlaybackRequest, RestartRequest
 from server.rooms.room import Check, Replay, Room
 from server.rooms.shared_runs import SharedRuns
 from server.rooms.slices import Slice, Slices
+from server.rooms.space import command_bytes
 from server.rooms.table import SUPERSEDED, RoomTable
 from server.rooms.ticker import Ticker
 from server.rooms.undo import ANOTHER_RUN
@@ -58,19 +60,6 @@ class Actions:
         self._shared = shared
 
     # --- the current run ---
-
-    def command(self, connection: str, text: str, press: int | None = None) -> list[Delivery]:
-        """Carry out a command in the connection's room now. Raises `CommandRefused`."""
-        with self._table.lock:
-            room = self._ticker.caught_up(connection)
-            self._saver.space.check_command(room, text)
-            point = room.undo_point(f"“{text}”", press)
-            accepted = room.command(text, self._longer_slice())
-            room.undo.push(point)
-            self._saver.save_command(room, accepted)
-            if room.is_held:
-                room.play()
-            return self._ticker.flush(room)
 
     def playback(self, connection: str, request: PlaybackRequest) -> list[Delivery]:
         """Play, pause, step, or change the speed. Raises `CommandRefused`."""
@@ -108,8 +97,8 @@ class Actions:
 
     # --- new runs ---
 
-    def restart(self, connection: str, request: RestartRequest) -> list[Delivery]:
-        """Start a new run in the same room, at the same speed. Raises `CommandRefused`."""
+    def restart(self, connection: str, request: RestartRequest, texts: Sequence[str] = ()) -> list[Delivery]:
+        """Start a new run in the same room, with any first commands. Raises `CommandRefused`."""
         with self._table.lock:
             old = self._table.room_for(connection)
             file = old.start.file if request.scenario == OWN else None
@@ -120,7 +109,7 @@ class Actions:
             start = new_playground(start)
             if request.look_us is not None:
                 return self.begin(connection, start, request.look_us)
-            return self._ticker.flush(self._begin(old, start, request.press))
+            return self._ticker.flush(self._begin(old, start, request.press, texts))
 
     def retry(self, connection: str, result_id: int) -> list[Delivery]:
         """Play the run's commands again under the setting that `cure` has found. Raises `CommandRefused`."""
@@ -203,7 +192,7 @@ class Actions:
                 self._ticker.work_safely(room)
             return self._ticker.flush(room)
 
-    def _begin(self, old: Room, start: Start, press: int | None = None) -> Room:
+    def _begin(self, old: Room, start: Start, press: int | None = None, texts: Sequence[str] = ()) -> Room:
         """Replace a room's run with a new one."""
         wall = self._table.clock()
         start = replace(start, kept=_other_progress(old, start))
@@ -214,6 +203,8 @@ class Actions:
             run = finish(self._shared.start(old.key, start))
         room = Room(old.key, start, run, self._table.limits, wall=wall, seen_at=wall)
         room.skip_opening()
+        self._saver.space.check_command(room, *texts)
+        growth_bytes += sum(command_bytes(each.text) for each in room.give(texts, self._longer_slice()))
         # Lessons and cases have their own ways back, and real servers have none.
         if (
             old.start.lesson is None

@@ -27,6 +27,7 @@ from server.work import Work
 _UNDOABLE = (
     requests.CommandRequest, requests.RestartRequest, requests.BranchRequest, requests.EnterRequest,
     requests.RetryRequest, requests.WithoutRequest, requests.MoveRequest, requests.OpenRequest,
+    requests.PressRequest,
 )  # fmt: skip
 
 
@@ -96,6 +97,13 @@ class Dispatcher:
 
     def carry_out(self, connection: str, request: Request) -> Work[Done]:
         """Carry out a checked request, pausing during long work. Raises `CommandRefused`."""
+        work = self._carry_out(connection, request)
+        if isinstance(request, requests.PressRequest):
+            done = yield from self.rooms.once(connection, request.id, work)
+            return done or Done({"ok": True}, [])
+        return (yield from work)
+
+    def _carry_out(self, connection: str, request: Request) -> Work[Done]:
         rooms, deliveries = self.rooms, list[Delivery]()
         answer: Answer = {"ok": True}
         if _needs_cluster(request, room := rooms.table.by_connection.get(connection)):
@@ -103,6 +111,8 @@ class Dispatcher:
         if room is not None and isinstance(request, _UNDOABLE):
             yield from rooms.ticker.prepare_undo(room)
         line = request.text if isinstance(request, requests.CommandRequest | requests.BranchRequest) else None
+        if isinstance(request, requests.PressRequest) and request.settings is None:
+            line = request.commands[0] if len(request.commands) == 1 else None
         if line and room is not None and room.start.what_if:
             replayed = yield from rooms.replay_under(connection, line)
             if replayed is not None:
@@ -110,6 +120,8 @@ class Dispatcher:
         match request:
             case requests.CommandRequest():
                 deliveries = rooms.command(connection, request.text, request.press)
+            case requests.PressRequest():
+                deliveries = yield from rooms.press(connection, request)
             case requests.PlaybackRequest():
                 deliveries = rooms.playback(connection, request)
             case LessonRequest():
@@ -180,7 +192,11 @@ def _needs_cluster(request: Request, room: Room | None) -> bool:
     if room is None or room.shared is None:
         return False
     match request:
-        case requests.CommandRequest() | requests.PlaybackRequest(action="play" | "step" | "ahead"):
+        case (
+            requests.CommandRequest()
+            | requests.PressRequest()
+            | requests.PlaybackRequest(action="play" | "step" | "ahead")
+        ):
             return room.shared.is_at_stop
         case (
             requests.LedgerRequest()

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
 
 from server.cluster.commands import CommandRefused
@@ -34,15 +34,19 @@ class RoomSaver:
         room.is_stand_in = False
         room.lease.add(self.store.whole_change(room.stored()))
 
-    def save_command(self, room: Room, accepted: TimedCommand) -> None:
-        """Save a room's newest command. With its first one, a stand-in replaces the stored room."""
-        self.space.used_bytes += command_bytes(accepted.text)
-        if room.is_stand_in:
+    def save_commands(self, room: Room, accepted: Sequence[TimedCommand]) -> None:
+        """Save a room's newest commands together. With its first one, a stand-in replaces the stored room."""
+        self.space.used_bytes += sum(command_bytes(each.text) for each in accepted)
+        if room.is_stand_in and accepted:
             self.save_whole(room)
             return
         number = room.branches.shown
-        position = len(room.branches.own[number])
-        room.lease.add(self.store.command_change(room.key, number, position, accepted))
+        for position, each in enumerate(accepted, len(room.branches.own[number]) - len(accepted) + 1):
+            room.lease.add(self.store.command_change(room.key, number, position, each))
+
+    def save_command(self, room: Room, accepted: TimedCommand) -> None:
+        """Save a room's newest command."""
+        self.save_commands(room, [accepted])
 
     def save_position(self, room: Room, *, is_needed: bool = True) -> None:
         """Save how far a room has played, and its learner's progress if that has changed."""

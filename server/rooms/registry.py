@@ -12,7 +12,7 @@ Each part uses only those before it:
     loader        creates and restores rooms
     table         holds the rooms in memory, and their connections
     ticker        advances them with the clock
-    actions, drags, timelines and past carry out requests
+    actions, drags, timelines, presses and past carry out requests
 """
 
 from __future__ import annotations
@@ -34,6 +34,7 @@ from server.rooms.limits import RoomLimits
 from server.rooms.loader import RoomLoader
 from server.rooms.past import Past
 from server.rooms.persistence import RoomSaver
+from server.rooms.presses import Presses
 from server.rooms.replayer import Replayer
 from server.rooms.shares import Shares
 from server.rooms.slices import Slices
@@ -77,11 +78,13 @@ class Rooms:
         actions = Actions(self.table, self.ticker, self.saver, catalogue, self.slices, self.shared)
         drags = Drags(self.table, replayer, self.slices)
         timelines = Timelines(self.table, self.ticker, self.saver, replayer)
+        presses = Presses(self.table, self.ticker, self.saver, self.slices, replayer, actions, timelines)
         past = Past(self.table, replayer, self.slices, actions.own)
 
         # These are the parts' own methods, and they're documented there.
         self.close, self.room_for, self.look = self.table.disconnect, self.table.room_for, self.table.look
-        self.command, self.playback, self.resync = actions.command, actions.playback, actions.resync
+        self.command, self.press, self.once = presses.command, presses.press, presses.once
+        self.playback, self.resync = actions.playback, actions.resync
         self.restart, self.retry, self.begin = actions.restart, actions.retry, actions.begin
         self.lesson, self.prepare, self.case = actions.lesson, actions.prepare, actions.case
         self.own, self.open_link, self.drop_future = actions.own, actions.open_link, actions.drop_future

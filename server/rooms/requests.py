@@ -19,6 +19,8 @@ from server.run.frames import SPEED_MAX, SPEED_MIN
 COMMAND_CHARACTERS_MAX = 200
 LINK_CHARACTERS_MAX = 8_000
 """Far longer than a valid link, so that `links` can explain what's wrong with a long one."""
+PRESS_COMMANDS_MAX = 100
+"""Commands in one press. Splitting nine nodes link by link takes fewer."""
 SETTINGS_MAX = 40
 """Settings that one restart can change."""
 INTEGER_MAX = 2**53 - 1
@@ -44,6 +46,22 @@ class CommandRequest:
 
     text: Line
     press: Press = None
+
+
+@dataclass(frozen=True, slots=True)
+class PressRequest:
+    """Carry out a button's commands at one instant: all of them, or none if one is refused."""
+
+    id: Word
+    """Names this request. If it comes again, it gets the same answer and has no effect."""
+    commands: Annotated[list[Line], MaxLen(PRESS_COMMANDS_MAX)]
+    press: Press = None
+    at_us: Whole | None = None
+    """A moment of the past. The commands begin a branch there, which plays on."""
+    settings: Values | None = None
+    """The settings of a new run. The commands are its first, whatever `at_us` says."""
+    plays: bool = False
+    """True if a paused run plays on."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -178,6 +196,7 @@ class MoveRequest:
 
 Request = (
     CommandRequest
+    | PressRequest
     | PlaybackRequest
     | RestartRequest
     | ResyncRequest
@@ -199,6 +218,7 @@ Request = (
 
 REQUESTS: dict[str, type[Request]] = {
     "command": CommandRequest,
+    "press": PressRequest,
     "playback": PlaybackRequest,
     "restart": RestartRequest,
     "resync": ResyncRequest,

@@ -112,6 +112,8 @@ class Room:
     mustn't replace it."""
     branches: Branches = field(default_factory=Branches)
     undo: UndoStack = field(default_factory=UndoStack)
+    refusals: dict[str, str] = field(default_factory=dict)
+    """By the id of each recent press, oldest first: why it was refused, or "" if it wasn't."""
     skips_idle: bool = False
     """True if idle time is skipped."""
     follows: bool = True
@@ -171,7 +173,7 @@ class Room:
         if self.start.scenario == CALM and isinstance(self.run, Run):
             settle(self.run)
             self.told_at_us = self.run.now_us
-        elif isinstance(self.run, RecipeRun):
+        elif isinstance(self.run, RecipeRun) and self.start.recipe is None:  # A link shows its setup.
             self.run.set_up()
             self.told_at_us = self.run.now_us
 
@@ -396,7 +398,11 @@ class Room:
         if self.is_over:
             raise CommandRefused(self.notice or "This run is over. Start a new run to continue.")
 
-    def command(self, text: str, time_slice: Slice) -> TimedCommand:
+    def give(self, texts: Sequence[str], time_slice: Slice) -> list[TimedCommand]:
+        """Carry out commands at one instant. Raises `CommandRefused`, after those before the refused one."""
+        return [self.command(text, time_slice, may_skip=place == 0) for place, text in enumerate(texts)]
+
+    def command(self, text: str, time_slice: Slice, *, may_skip: bool = True) -> TimedCommand:
         """Carry out a command now. Raises `CommandRefused`, in which case nothing has changed."""
         self.check_ready()
         if self.commands_count >= self.limits.commands_max:
@@ -404,7 +410,7 @@ class Room:
                 f"This run has reached the limit of {self.limits.commands_max:,} commands. Start a new run "
                 "to continue."
             )
-        if isinstance(self.run, RecipeRun):
+        if may_skip and isinstance(self.run, RecipeRun):
             self.run.catch_up(text, time_slice.is_over)
         self._finish_moment(time_slice)
         at_us, moment = self.run.now_us, pacing_cue(self)

@@ -48,8 +48,6 @@ def is_hurried(room: Room) -> bool:
         is_told_by_hold = cue["from_us"] == room.timed_hold.at_us
         if is_told_by_hold or run.moments.topic == ROUTINE:
             return True
-    if run.demand.story:
-        return True  # The story has its own sentences, and its chart needs time to pass.
     if room.explained is None:
         return False
     if demand_of(run.state) and run.state["summary"]["is_aside"]:

@@ -43,10 +43,10 @@ class StoreSpace:
         """Return how many bytes a room would grow by with another run. Raises `CommandRefused`."""
         return self._check(room, _room_bytes(room), start_bytes(start))
 
-    def check_command(self, room: Room, text: str) -> None:
-        """Raise `CommandRefused` if there's no space for a command."""
+    def check_command(self, room: Room, *texts: str) -> None:
+        """Raise `CommandRefused` if there's no space for some commands."""
         before = _room_bytes(room)
-        self._check(room, before, before + command_bytes(text))
+        self._check(room, before, before + sum(map(command_bytes, texts)))
 
     def _check(self, room: Room, before: int, after: int) -> int:
         limits = room.limits

@@ -161,7 +161,7 @@ class RoomTable:
         room.number = room.asked = self.take_number()
         room.speed, room.skips_idle, room.follows = old.speed, old.skips_idle, old.follows
         room.explained = old.explained and old.explained.for_another_run()
-        room.tabs, room.lease, old.lease = old.tabs, old.lease, Lease()
+        room.tabs, room.refusals, room.lease, old.lease = old.tabs, old.refusals, old.lease, Lease()
         for tab in room.tabs.values():
             tab.start_anew()
             self.by_connection[tab.connection] = room

@@ -8,6 +8,7 @@ from itertools import zip_longest
 
 from server.cluster.commands import CommandRefused
 from server.playground.play import PlaygroundRun, RecipeRun
+from server.playground.recipes import TRY_LINE
 from server.rooms.actions import Actions
 from server.rooms.broadcast import Delivery
 from server.rooms.checkpoints import still_to_give
@@ -18,6 +19,7 @@ from server.rooms.requests import BranchRequest, EnterRequest, MoveRequest, With
 from server.rooms.room import Room, StillLoading
 from server.rooms.table import RoomTable
 from server.rooms.ticker import Ticker
+from server.rooms.undo import first_command
 from server.run.branches import BRANCHES_MAX, TimedCommand
 from server.run.comparison import AnyRun, canonical_line
 from server.run.frames import Preview
@@ -45,10 +47,14 @@ class Timelines:
         self._saver = saver
         self._replayer = replayer
 
-    def branch(self, connection: str, request: BranchRequest) -> Work[list[Delivery]]:
+    def branch(
+        self, connection: str, request: BranchRequest, texts: Sequence[str] = ()
+    ) -> Work[list[Delivery]]:
         """Start a new branch from an earlier moment of the run. The current branch is kept.
 
-        Raises `CommandRefused`, in which case nothing has changed."""
+        `texts` are its first commands, unless the request has one. Raises `CommandRefused`, in which case
+        nothing has changed."""
+        texts = texts if request.text is None else [request.text]
         with self._table.lock:
             room = self._ticker.caught_up(connection)
             room.check_ready()
@@ -56,20 +62,21 @@ class Timelines:
                 room.branches.check_room_for_one()
             if request.at_us > room.run.now_us:
                 raise CommandRefused("A branch can only start at a moment that has already happened.")
-            self._saver.space.check_command(room, request.text or "")
+            self._saver.space.check_command(room, *(texts or [""]))
             commands = [each for each in room.commands() if each.at_us <= request.at_us]
             number = room.number
             checkpoint = room.checkpoints.find(room.branches, room.branches.shown, request.at_us)
         run = yield from self._replayer.played(room, checkpoint, commands, request.at_us)
         with self._table.lock:
             self._table.check_unchanged(room, number)
-            text = None if request.text is None else canonical_line(request.text)
-            if request.text is not None:
-                run.command(request.text)
-            point = room.undo_point("the new timeline" if text is None else f"“{text}”", request.press)
+            for text in texts:
+                run.advance(request.at_us)  # A replay also plays what's due before each command.
+                run.command(text)
+            own = [TimedCommand(request.at_us, canonical_line(text)) for text in texts]
+            name = first_command([each.text for each in own])
+            point = room.undo_point(f"“{name}”" if name else "the new timeline", request.press)
             room.undo.push(replace(point, was_playing=room.playing or request.resumes))
-            own = [] if text is None else [TimedCommand(request.at_us, text)]
-            return self._add_branch(room, run, text, request.at_us, own, plays=request.resumes)
+            return self._add_branch(room, run, name, request.at_us, own, plays=request.resumes)
 
     def _add_branch(
         self,
@@ -99,10 +106,9 @@ class Timelines:
             room.checkpoints = room.checkpoints.before(room.branches)
             self._saver.save_whole(room)
         self._saver.save_position(room)
-        for accepted in own:
-            room.branches.own[room.branches.shown].append(accepted)
-            room.commands_count += 1
-            self._saver.save_command(room, accepted)
+        room.branches.own[room.branches.shown] += own
+        room.commands_count += len(own)
+        self._saver.save_commands(room, own)
         return self._ticker.flush(room)
 
     def without(self, connection: str, request: WithoutRequest, actions: Actions) -> Work[list[Delivery]]:
@@ -125,8 +131,9 @@ class Timelines:
             name, at_us = f"Without {', '.join(each.text for each in omitted)}", omitted[0].at_us - 1
             own = [each for each in room.commands() if each.at_us <= until_us]
             earlier = [each for each in own if each.at_us <= at_us]
-            is_own = len(own) - len(earlier) == sum(each.at_us > at_us for each in given)
-            is_branch = is_own and at_us >= 0 and run.script.is_done
+            is_branch = (
+                _count_after(own, at_us) == _count_after(given, at_us) and at_us >= 0 and run.script.is_done
+            )
             self._saver.space.check_command(room, name)
         other = Rerun(run.scenario)
         work = other.play_without(given, set(request.omitted), self._table.limits.events_kept)
@@ -162,7 +169,7 @@ class Timelines:
             earlier = [each for each in own if each.at_us <= from_us]
             is_branch = False
             if isinstance(run, Run) and run.script.is_done:
-                is_branch = len(own) - len(earlier) == sum(each.at_us > from_us for each in run.commands)
+                is_branch = _count_after(own, from_us) == _count_after(run.commands, from_us)
             self._saver.space.check_command(room, name)
             checkpoint = room.checkpoints.find(room.branches, room.branches.shown, from_us)
         other, _, selection = yield from drags.tried(room, request)
@@ -301,6 +308,11 @@ class Timelines:
         return (
             yield from self._replayer.played(room, checkpoint, commands, branch.now_us, branch.events or None)
         ), None
+
+
+def _count_after(commands: Sequence[TimedCommand], at_us: int) -> int:
+    """Return how many commands the cluster got after a moment."""
+    return sum(each.at_us > at_us and not each.text.startswith(TRY_LINE) for each in commands)
 
 
 def _fork_us(own: Sequence[TimedCommand], other: Sequence[TimedCommand]) -> int | None:

@@ -8,8 +8,10 @@ moment at which commands were given.
 from __future__ import annotations
 
 from collections import deque
+from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
+from server.playground.recipes import TRY_LINE
 from server.rooms.checkpoints import Checkpoints
 from server.run.branches import Branch, Branches, TimedCommand
 from server.run.frames import UndoFrame
@@ -20,6 +22,11 @@ POINTS_MAX = 50
 ANOTHER_RUN = "the new start"
 NOTHING = "There's nothing to undo yet."
 IN_LESSON = "There's nothing to undo. Answers, experiments and reached goals stay as they are."
+
+
+def first_command(texts: Sequence[str]) -> str | None:
+    """Return the command that a press is named after."""
+    return next((text for text in texts if not text.startswith(TRY_LINE)), None)
 
 
 @dataclass(frozen=True, slots=True)

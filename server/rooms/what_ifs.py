@@ -39,25 +39,25 @@ def replay_under(
         run, number = room.run, room.number
         if not isinstance(run, WhatIfRun) or (change := _setting_in(text, run)) is None:
             return None
-        story, opening_us = run.story(), next(iter((room.start.what_if or [])[2:]), 0)
+        course, opening_us = run.course(), next(iter((room.start.what_if or [])[2:]), 0)
     settings = {**room.start.settings, change.setting: change.value}
     retiming = Retiming(
         run.scenario, replace(run.scenario, settings=overridden(run.scenario.settings, settings))
     )
     earlier = [
         each
-        for each in (*story.given, *story.coming)
+        for each in (*course.given, *course.coming)
         if (other := _setting_in(each.text, run)) and other.setting == change.setting
     ]
 
     def retime() -> Work[tuple[list[int], int]]:
-        yield from retiming.give([each for each in story.given if each.at_us < opening_us], earlier)
+        yield from retiming.give([each for each in course.given if each.at_us < opening_us], earlier)
         new_opening_us = yield from retiming.reach(opening_us)
-        yield from retiming.give([each for each in story.given if each.at_us >= opening_us], earlier)
-        waits_us = yield from retiming.reach(story.waits_us)
+        yield from retiming.give([each for each in course.given if each.at_us >= opening_us], earlier)
+        waits_us = yield from retiming.reach(course.waits_us)
         what_if = [len(retiming.new.commands), waits_us, new_opening_us]
-        yield from retiming.give(story.coming, earlier)
-        return what_if, (yield from retiming.reach(story.end_us))
+        yield from retiming.give(course.coming, earlier)
+        return what_if, (yield from retiming.reach(course.end_us))
 
     what_if, end_us = yield from replayer.sliced(room, retime())
     file = as_start(retiming.new, run.scenario.title, "", end_us).file

@@ -77,7 +77,7 @@ class Pipeline:
     _added_to: frozenset[type[Event]] | None = frozenset()
     """The kinds of event that `_additions` sees, besides any with a finding. None stands for all, and
     then `_captions` sees them all, too."""
-    _meter_class = Meter
+    _meter_class, _demand_class = Meter, Demand
     _has_captions = True
     """False for a kind of run without key moments and a summary."""
     _surveys_reads = True
@@ -125,7 +125,7 @@ class Pipeline:
             self.state, self.judges, self._wording, self.account
         )
         simulated = self.simulation if isinstance(self.simulation, Simulation) else None
-        self.demand = Demand(self.state, simulated, self.system, self.account)
+        self.demand = self._demand_class(self.state, simulated, self.system, self.account)
         self.meter = self._meter_class(self.projection, self.judges, self.demand)
         self.costs = CostRecorder(self.projection, self.judges, self.system)
         context = Context(self.account, self.system, 0)

@@ -226,6 +226,11 @@ class Run(Pipeline):
         return {"seed": scenario.seed, "settings": scenario.settings, "scenario": self.scenario_id}
 
     @property
+    def recipe_id(self) -> str | None:
+        """The item of *Try this* that the run follows, as only a playground's can."""
+        return None
+
+    @property
     def is_sampled(self) -> bool:
         """True if the steps are samples of heavy traffic (`sampling.py`), as only a lesson's can be."""
         return False
@@ -242,7 +247,7 @@ class Run(Pipeline):
     def script_frame(self) -> ScriptFrame | None:
         """The script's lines and which of them are done.
 
-        `None` if there is no story to follow: no script, or one that only prepares the cluster.
+        `None` if there is nothing to follow: no script, or one that only prepares the cluster.
         """
         if not any(isinstance(line.action, Directive) for line in self.scenario.script):
             return None

@@ -47,3 +47,5 @@ class Start:
     the time at which its story opens. An earlier release stored only the first two."""
     presented_by: str | None = None
     """For a speaker's live run: the source of the hall that started it."""
+    recipe: str | None = None
+    """For a link's run: the id of the recipe that it was following."""

@@ -14,8 +14,9 @@ FRAME_FIELDS = ("theme=", "start=", "size=", "keys=")
 
 
 def run_link(query: str) -> str:
-    """Return a frame's query without the fields that set up the frame."""
-    return "&".join(part for part in query.split("&") if part and not part.startswith(FRAME_FIELDS))
+    """Return a frame's query without the fields that set up the frame. It has no card for a recipe."""
+    ignored = (*FRAME_FIELDS, "recipe=")
+    return "&".join(part for part in query.split("&") if part and not part.startswith(ignored))
 
 
 def read_start(start: str) -> str:

@@ -36,7 +36,7 @@ def open_link(link: str) -> tuple[Start, int | None]:
     """Return the start of a link's run, and the moment to pause at, if any. Raises `CommandRefused`."""
     shared = links.read_link(link)
     scenario = links.scenario_of(shared, LINKED)
-    return Start(scenario=OWN, file=write_scenario(scenario)), shared.look_us
+    return Start(scenario=OWN, file=write_scenario(scenario), recipe=shared.recipe), shared.look_us
 
 
 def check_link(link: str, events_max: int) -> Work[str | None]:

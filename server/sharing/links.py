@@ -19,6 +19,8 @@ such as `/play?v=1&seed=7&set=nodes:5,replication:quorum&do=1000:write+x+1;2500:
               fault.
     digest    How the run had turned out at `end`, as `digest.py` works it out. If it now turns out
               differently, the page says so. Optional.
+    recipe    The id of the item of *Try this* that the run was following. It changes only what the card says,
+              and an unknown one is ignored. Optional.
 
 A time can be followed by `@` and a number: `1000@42:kill+leader` gives the command right after event 42,
 between two events of the same instant. Only a script that waits for a condition gives such a command. A
@@ -56,7 +58,7 @@ LINK_CHARACTERS_MAX = 4_000
 SETTINGS_NAMED = 4
 """Settings that a description lists by name."""
 
-FIELDS = ("v", "system", "seed", "set", "do", "end", "look", "digest")
+FIELDS = ("v", "system", "seed", "set", "do", "end", "look", "digest", "recipe")
 _IGNORED = re.compile(r"utm_\w+|fbclid|gclid|picture")
 """Fields that trackers add, and one that only the page reads."""
 _QUOTED = re.compile(f"({QUOTED})")
@@ -80,6 +82,7 @@ class SharedRun:
     """The version whose defaults apply to whatever `settings` leaves out."""
     digest: str | None = None
     """The digest of the run's outcome at `end_us`, if it's known."""
+    recipe: str | None = None
 
 
 def shared_run(run: Run, look_us: int | None = None) -> SharedRun:
@@ -97,6 +100,7 @@ def shared_run(run: Run, look_us: int | None = None) -> SharedRun:
         look_us,
         run.scenario.version,
         digest_of(run) if run.commands else None,
+        run.recipe_id,
     )
 
 
@@ -153,6 +157,8 @@ def write_link(shared: SharedRun) -> str:
         fields.append(f"end={_milliseconds(shared.end_us)}")
         if shared.digest is not None:
             fields.append(f"digest={shared.digest}")
+    if shared.recipe is not None:
+        fields.append(f"recipe={quote_plus(shared.recipe)}")
     if shared.look_us is not None:
         fields.append(f"look={_milliseconds(shared.look_us)}")
     link = "&".join(fields)
@@ -204,9 +210,8 @@ def read_link(query: str) -> SharedRun:
     commands = _commands(values["do"]) if "do" in values else ()
     end_us = _end(values, commands)
     seed, settings = _seed(values), _settings(values, system, version)
-    return SharedRun(
-        system, seed, settings, commands, end_us, _look(values, end_us), version, _digest(values)
-    )
+    look_us, digest, recipe = _look(values, end_us), _digest(values), values.get("recipe") or None
+    return SharedRun(system, seed, settings, commands, end_us, look_us, version, digest, recipe)
 
 
 def _refusal(says: str) -> CommandRefused:

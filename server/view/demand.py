@@ -8,7 +8,7 @@ from typing import Any
 
 from server.account.account import Account
 from server.cluster import Simulation, events
-from server.cluster.commands import AddShard, CommandRefused, SetSetting, StartLoad
+from server.cluster.commands import AddShard, CommandRefused, StartLoad
 from server.cluster.inbox import AVERAGE_US
 from server.cluster.load import FIRST_KEYS
 from server.cluster.phrases import capital, counted, number
@@ -25,10 +25,9 @@ from server.schema import (
     by_name,
 )
 from server.systems import System
+from server.view.diagnosis import diagnosis
 from server.view.remedies import offer
-from server.view.scaling import guide
 from server.view.shortfalls import HOT_SHARE, KINDS, Measures, OperationKind, Shortfall, explain, stoppage
-from server.view.trade_off import TradeOff
 
 SETTLING_US = AVERAGE_US + SECOND
 """How long after a change the rates are trusted. They're averages, and answers take a moment."""
@@ -40,8 +39,6 @@ OVERDUE_US = SECOND
 """Requests aren't piling up until one has waited this long."""
 MANY_KEYS = 300
 HOT_PERCENT = 90
-STORY_CAUSES = (None, "no-leader", "follower", "refused", "slow")
-"""The shortfalls that *Sync or async?* brings about itself."""
 
 CHANGES = frozenset({
     events.LoadChanged, events.SettingChanged, events.ReshardingStarted, events.ReshardingEnded,
@@ -75,12 +72,6 @@ class Demand:
         self._samples: deque[TrafficSample] = deque(maxlen=6)
         """The newest, back to the one with which its window began."""
         self._is_settled = False
-        self.restored: tuple[str, ...] = ()
-        """The settings that stopping the traffic restores."""
-        self.story = ""
-        """The title of *Sync or async?*, until its traffic stops."""
-        self._earlier: dict[str, Any] = {}
-        """The values of `restored` when the nodes last had no capacity."""
 
     def observe(self, event: events.Event) -> bool:
         """Take in an event. Return whether it's one of the `CHANGES`."""
@@ -92,18 +83,13 @@ class Demand:
             self._changed_us, self._is_settled = event.at_us + draining_us, False
             return True
         command = event.command if type(event) is events.CommandAccepted else None
-        settings = self._state["settings"]
         if isinstance(command, StartLoad) and command.burst_us is None:
             self._loads[command.client, command.operation_kind] = command
-        elif isinstance(command, SetSetting) and not settings.get("capacity"):
-            self._earlier = {name: settings[name] for name in self.restored if name in settings}
         return False
 
     def restoring_commands(self) -> list[str]:
-        """Return the commands that bring back the settings from before the nodes got a capacity."""
-        settings = self._state["settings"]
-        earlier = self._earlier.items() if settings.get("capacity") else ()
-        return [print_command(SetSetting(name, value)) for name, value in earlier if value != settings[name]]
+        """Return the commands that go with stopping the traffic. Only the playground has any."""
+        return []
 
     def describe(self, sample: TrafficSample | None, keys: Counter[str]) -> DemandState | None:
         """Return the demand, given the newest sample and its writes by key. None without any traffic."""
@@ -115,7 +101,6 @@ class Demand:
         if sample is not None:
             self._samples.append(sample)
         if not (offered := float(f"{sum(rates.values()):.3g}")):
-            self.story = ""
             return None
         kinds = [kind for kind in KINDS if rates[kind]]
         loads = [load for (client, kind), load in self._loads.items() if self._is_running(client, kind)]
@@ -150,27 +135,17 @@ class Demand:
             "remedy": shortfall.remedy if shortfall else None,
             "offers": [add_shard, spread if is_hot else self._heat_key(loads)], "guide": None,
         }  # fmt: skip
-        if self.story:
-            demand["story"] = self.story
-        step = demand["guide"] = self._guide(demand, shortfall, loads)
+        step = demand["guide"] = self._guide(demand, shortfall) if self._account else None
         if step is not None:
             step["says"] = self._system.wording.say(step["says"])
         for each in filter(None, (demand["remedy"], *demand["offers"], step and step["action"])):
             each["label"] = self._system.wording.say(each["label"])
         return demand
 
-    def _guide(
-        self, demand: DemandState, shortfall: Shortfall | None, loads: list[StartLoad]
-    ) -> GuideState | None:
-        state, account = self._state, self._account
-        if account is None:
-            return None
-        is_told = self.story and "write" in demand["shares"] and demand["cause"] in STORY_CAUSES
-        if is_told and "costs" in state and state["settings"]["shards"] == 1 and not account.rivals():
-            now_us = self._samples[-1]["at_us"]
-            if step := TradeOff(state, account, now_us, self._changed_us).guide(demand["cause"]):
-                return step
-        return guide(state, account, demand, shortfall, loads)
+    def _guide(self, demand: DemandState, shortfall: Shortfall | None) -> GuideState:
+        """Return the card's sentence and button."""
+        assert self._account is not None
+        return diagnosis(self._state, self._account, demand, shortfall)
 
     def _is_running(self, client: str, kind: str) -> bool:
         return by_name(self._state["clients"][client]["load"], kind) is not None

@@ -72,6 +72,26 @@ def promotion(account: Account) -> OfferState | None:
     return offer(f"Promote {running[0]}", f"promote {running[0]}", *(f"rejoin {node}" for node in others))
 
 
+def last_resort(account: Account) -> OfferState | None:
+    """Return the next step towards a healthy cluster. Its label warns if that isn't certain to be safe."""
+    shards, nodes = range(account.cluster.shard_count), list(account.cluster.machines)
+    rivals = [node for shard in shards for node in account.rivals(shard)]
+    vacancies = [each.reason for shard in shards if (each := account.vacancy(shard))]
+    warning = ", which may lose writes"
+    if "manual" in vacancies and len(shards) == 1 and (found := promotion(account)):
+        return {**found, "label": found["label"] + warning}
+    found = repair(account, [*nodes, *account.actors])
+    if found := found or (offer("Heal the network", "heal") if account.cuts else None):
+        return {**found, "label": found["label"] + warning * bool(rivals or vacancies)}
+    if vacancies:
+        dead = [node for node in nodes if account.state(node) == "dead"]
+        return offer(f"Restart {dead[0]}{warning}", f"restart {dead[0]}") if dead else None
+    stuck = [node for node in nodes if return_commands(account, node) is None]
+    if stuck and stuck[0] in account.fenced:
+        return offer(f"Restart {stuck[0]}{warning}", f"restart {stuck[0]}")
+    return offer(f"Rebuild {stuck[0]}{warning * bool(rivals)}", f"rebuild {stuck[0]}") if stuck else None
+
+
 def more_followers(
     state: ClusterState, account: Account | None, unused: Iterable[str] = ()
 ) -> OfferState | None:

@@ -68,6 +68,8 @@ class Shortfall(NamedTuple):
     remedy: OfferState | None = None
     advice: str = ""
     """The card's words, if it has more to say about the same cause."""
+    is_passing: bool = False
+    """True if it ends by itself."""
 
 
 def explain(measures: Measures) -> Shortfall:
@@ -91,15 +93,16 @@ def no_leader(state: ClusterState, account: Account | None = None) -> Shortfall 
     """Explain that a shard has no running leader."""
     leaders = state["leaders"][: state["settings"]["shards"]] if family_of(state["settings"]).has_log else []
     for shard, leader in enumerate(leaders):
-        if leader is not None and state["nodes"][leader]["state"] == "up":
+        is_fenced = account is not None and leader in account.fenced
+        if leader is not None and state["nodes"][leader]["state"] == "up" and not is_fenced:
             continue
         where = "there's" if len(leaders) == 1 else f"shard {shard} has"
-        because = f"{where} no leader." if leader is None else f"the leader, {leader}, is paused."
+        how = "fenced" if is_fenced else "paused"
+        because = f"{where} no leader." if leader is None else f"the leader, {leader}, is {how}."
         vacancy = account and account.vacancy(shard)
         if vacancy and not vacancy.is_stuck:
-            return Shortfall(
-                "no-leader", because, None, f"{capital(because)} Wait for a follower to take over."
-            )
+            advice = f"{capital(because)} Wait for a follower to take over."
+            return Shortfall("no-leader", because, None, advice, is_passing=True)
         return Shortfall("no-leader", because, _bring_leader_back(account, shard) if account else None)
     return None
 
@@ -175,16 +178,19 @@ def idle_follower(state: ClusterState, account: Account, nodes: Sequence[str]) -
             if trouble == "not replicating" and upstream not in (None, leader):
                 why = f"still follows the old leader, {upstream}"
             remedy = None if return_commands(account, node) is None else repair(account, [node])
+            if (node, leader) in account.cuts and (leader, node) not in account.cuts:
+                return Shortfall("capacity", f"{node}'s messages can't reach {leader}.", remedy)
             return Shortfall("capacity", f"{node} {why}, so it gets no writes.", remedy)
         count = replicas[leader]["applied_index"] - replicas[node]["applied_index"]
         if (
             count >= BEHIND_FROM
+            and state["settings"]["capacity"]
             and not _reads_at_leader(state)
             and readers(state)
             and node not in readers(state)
         ):
             because = f"{node} answers no reads yet. It still has {counted(count, 'write')} to apply."
-            return Shortfall("capacity", because)
+            return Shortfall("capacity", because, is_passing=True)
     return None
 
 
@@ -250,7 +256,7 @@ def _too_many_reads(measures: Measures, full: Sequence[str], because: str) -> Sh
     is_shared = state["settings"]["reads"] not in ("leader", "sticky", "nearest")
     unused = [name for name in state["nodes"] if name not in readers(state)]
     if is_shared and account and (idle := idle_follower(state, account, unused)):
-        return Shortfall("capacity", because, idle.remedy, f"{capital(because)} {idle.because}")
+        return idle._replace(because=because, advice=f"{capital(because)} {idle.because}")
     if _reads_at_leader(state) and _has_idle_followers(measures, full):
         advice = "Only a leader answers reads, and it's full. Its followers have the data, and time to spare."
         remedy = offer("Read from all nodes", "set reads round-robin")

@@ -88,7 +88,9 @@ class Meter:
         patches = self._take_samples(due_us, event.at_us) if event.at_us >= due_us else []
         if kind in _COUNTERS:
             _COUNTERS[kind](self, event, self._recent[-1])
-        return patches + self._show_demand(None) + self._show_restore() if is_change else patches
+        if is_change:
+            patches += self._show_demand(None)
+        return patches + self._show_restore() if kind in NOTED else patches
 
     def count_losses(self, finding: Finding) -> list[Patch]:
         """Count writes that are lost or have turned up again, and return what changed."""

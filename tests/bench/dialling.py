@@ -1,6 +1,6 @@
 """Part `traffic`: how soon the columns follow a dial in *Share the reads*, and the chart an OK.
 
-Then a class plays *Sync or async?*, and each visitor also turns a dial twice a second.
+Then a class has traffic and faults, and each visitor also turns a dial twice a second.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ VISITORS = (10, 20, 30, 45, 60)
 """The largest of these classes that's answered in time is what one worker holds."""
 TARGET_VISITORS = 30
 TURNS, TURN_SECONDS = 10, 0.5
-STORY = (
+PRESSES = (
     "kill A",
     "restart A",
     "set replication sync",
@@ -123,7 +123,7 @@ def _page_rows(browser: Browser, server: str) -> list[Row]:
 
 
 def _answers_p99_ms(server: str, count: int) -> float:
-    """Let visitors play the story, with two requests a second each."""
+    """Let visitors press buttons under traffic, with two requests a second each."""
     tabs: list[Tab] = []
     with closing(Clients()) as clients:
         for _ in range(count):
@@ -131,7 +131,7 @@ def _answers_p99_ms(server: str, count: int) -> float:
                 tabs += clients.add([Tab(server, visitor.token)])
         sent_at: dict[tuple[Tab, int], float] = {}
         turns = [f"load reads {16 + 2 * (turn % 3)}/s by 2" for turn in range(TURNS)]
-        lines = [*turns, *(line for press in STORY for line in (press, *turns))]
+        lines = [*turns, *(line for press in PRESSES for line in (press, *turns))]
         start = "restart", {"scenario": "try-sync-or-async-textbook"}
         for number, request in enumerate([start, *(("command", {"text": line}) for line in lines)], 1):
             for tab in tabs:

@@ -228,4 +228,4 @@ def test_what_a_challenge_forbids_is_locked_and_says_why(page: Page) -> None:
     lesson_tool(player.page, "Explore freely").click()
     expect(page.locator("[data-locked]")).to_have_count(0)
     expect(capacity).to_be_enabled()
-    assert player.wire.answers_to("command") == []
+    assert player.wire.answers_to("press") == []

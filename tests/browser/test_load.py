@@ -81,11 +81,11 @@ def test_one_client_gets_its_own_route(quiet: Visitor) -> None:
     quiet.say("load reads 2/s by 2")
     quiet.settings()
     page.get_by_text("Rates, capacity and balancing").click()
-    answered = len(quiet.wire.answers_to("command"))
+    answered = len(quiet.wire.answers_to("press"))
     page.get_by_label("client 2’s go to").select_option("nearest")
     page.get_by_label("find a new leader by").select_option("proxy")
     expect(page.get_by_label("client 1’s go to")).to_be_hidden()
-    until(page, lambda: len(quiet.wire.answers_to("command")) >= answered + 2)
+    until(page, lambda: len(quiet.wire.answers_to("press")) >= answered + 2)
     state = quiet.state()
     assert state["clients"]["2"]["load_commands"]["read"] == "load reads 2/s from nearest by 2"
     assert state["settings"]["discovery"] == "proxy"
@@ -118,7 +118,7 @@ def test_an_overload_is_relieved_by_shards_and_comes_back_with_a_hot_key(page: P
     expect(page.locator("#tries")).to_be_visible()
 
 
-def test_the_story_is_in_sight_on_a_phone_and_leaves_the_settings_as_they_were(page: Page) -> None:
+def test_the_recipe_is_in_sight_on_a_phone_and_leaves_the_settings_as_they_were(page: Page) -> None:
     page.set_viewport_size({"width": 390, "height": 664})
     visitor = Visitor(page).open("/play#share-the-reads")
     expect(page.locator("#costs")).to_be_visible()
@@ -134,16 +134,26 @@ def test_the_story_is_in_sight_on_a_phone_and_leaves_the_settings_as_they_were(p
 
 
 @pytest.mark.parametrize("size", [(1280, 585), (390, 664)], ids=str)
-def test_every_step_of_sync_or_async_fits_in_the_card(page: Page, size: tuple[int, int]) -> None:
+def test_every_step_of_share_the_reads_fits_in_the_card(page: Page, size: tuple[int, int]) -> None:
     page.set_viewport_size({"width": size[0], "height": size[1]})
-    visitor, card = Visitor(page).open("/play#sync-or-async"), page.locator("#card")
-    for label in ("Kill the leader", "Bring A back", "to Sync", "Slow C down", "Kill C", "to Quorum"):
+    visitor, card = Visitor(page).open("/play#share-the-reads"), page.locator("#card")
+    for label in ("from all nodes", "Add a follower", "Kill C", "Swap reads", "Bring C back", "Add a shard"):
         button = card.get_by_role("button", name=label)
         expect(button).to_be_in_viewport(ratio=0.99, timeout=SLOW_MS)
         assert card.evaluate("card => card.scrollHeight <= card.clientHeight"), label
         button.click()
-    expect(card).to_contain_text("every mode", timeout=SLOW_MS)
+    expect(card).to_contain_text("shards share the writes", timeout=SLOW_MS)
+    assert len(visitor.wire.answers_to("press")) == 7
     visitor.press("Stop the traffic")
+
+
+def test_a_recipe_with_a_page_opens_it_and_back_returns_to_the_paused_run(page: Page) -> None:
+    visitor = Visitor(page).open("/play?system=postgresql")
+    expect(page.locator("#diagram")).to_contain_text("primary", ignore_case=True)
+    page.get_by_role("button", name="Sync or async?").click()
+    page.wait_for_url("**/compare?table=postgresql")
+    page.go_back()
+    expect(visitor.button("Play")).to_be_visible()
 
 
 @pytest.mark.parametrize("way", ["pointer", "touch", "keys"])

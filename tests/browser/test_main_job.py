@@ -34,12 +34,12 @@ def test_a_write_and_a_failover(visitor, mode, value, verdict):
 
 
 def test_traffic_shows_a_loss_and_the_price_of_sync(page):
-    Visitor(page).open("/play#sync-or-async")
+    visitor = Visitor(page).open("/play?scenario=try-sync-or-async-textbook")
     card, costs = page.locator("#card"), page.locator("#costs")
-    card.get_by_role("button", name="Kill the leader").click(timeout=LONG_MS)
+    expect(card).to_contain_text("keeps up", timeout=LONG_MS)
+    visitor.do("kill")
     card.get_by_role("button", name="Bring A back").wait_for(timeout=LONG_MS)
-    lost = re.search(r"we lost (\d+) write", card.inner_text())[1]
-    expect(costs.locator("svg")).to_contain_text(f"{lost} lost")
+    lost = re.search(r"(\d+) lost", costs.locator("svg").text_content())[1]
     expect(costs.locator("[data-figure=lost] td").first).to_have_text(lost)
     page.locator("#every-mode").click()
     rows = page.get_by_role("dialog")

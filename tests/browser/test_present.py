@@ -90,7 +90,7 @@ def test_a_clicker_gets_past_a_live_run_that_never_rests(page: Page) -> None:
     expect(projector.wall).to_have_attribute("data-kind", "end", timeout=LONG_MS)
 
 
-def test_a_clicker_takes_a_live_guides_steps_and_takes_them_back(page: Page) -> None:
+def test_a_clicker_takes_a_live_recipes_steps_and_takes_them_back(page: Page) -> None:
     page.goto("/play?present")
     for label in ("Try this…", "Lose a write"):
         page.get_by_role("button", name=label).click(timeout=LONG_MS)
@@ -109,7 +109,7 @@ def test_a_clicker_takes_a_live_guides_steps_and_takes_them_back(page: Page) -> 
     expect(caption).to_contain_text("took over without it", timeout=LONG_MS)
 
 
-def test_present_keeps_a_guide_and_its_step(page: Page) -> None:
+def test_present_keeps_a_recipe_and_its_step(page: Page) -> None:
     page.goto("/play#spread-a-topic")
     page.get_by_role("button", name="Write ann=1").click(timeout=LONG_MS)
     expect(page.locator("#recipe-count")).to_contain_text("Step 2", timeout=LONG_MS)

@@ -224,8 +224,8 @@ def test_a_refused_act_in_the_past_changes_nothing(quiet: Visitor) -> None:
     field = quiet.palette()
     field.fill("kill Q")
     field.press("Enter")
-    until(quiet.page, lambda: len(quiet.wire.answers_to("branch")) == 1)
-    assert not quiet.wire.answers_to("branch")[0]["ok"]
+    until(quiet.page, lambda: len(quiet.wire.answers_to("press")) == 1)
+    assert not quiet.wire.answers_to("press")[0]["ok"]
     field.press("Escape")
     assert seconds(quiet) == moment
     with quiet.time_tools():
@@ -304,5 +304,5 @@ def test_acting_during_a_replay_branches(visitor: Visitor) -> None:
     visitor.see()
     visitor.do("write")
     visitor.settle()
-    assert [answer["ok"] for answer in visitor.wire.answers_to("branch")] == [True]
+    assert [answer["ok"] for answer in visitor.wire.answers_to("press")] == [True]
     expect(page.locator("#branches option")).to_have_count(2)

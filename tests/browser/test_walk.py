@@ -38,7 +38,7 @@ def test_a_short_walk_through_the_systems(make_context: MakeContext, window: str
     for name in list(STARTS)[half::2]:
         walker.walk(4, STARTS[name])
         walker.page.keyboard.press("Escape")
-    assert walker.wire.answers_to("command")
+    assert walker.wire.answers_to("press")
 
 
 @pytest.mark.night

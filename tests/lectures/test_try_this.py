@@ -2,6 +2,7 @@
 
 import html
 import re
+from itertools import chain
 
 import pytest
 
@@ -12,11 +13,12 @@ from server.work import finish
 from tests.support import tiers
 from tests.support.slides import recording_of, walked
 
-FIRST_VARIANTS = [next(iter(each.variants.values())).name for each in RECIPES]
+PLAYED = [[each.name for each in recipe.variants.values()] for recipe in RECIPES if not recipe.page]
+FIRST_VARIANTS = [names[0] for names in PLAYED]
 QUICK = [name for name in FIRST_VARIANTS if VARIANTS[name].steps]
 
 
-@pytest.mark.parametrize("name", tiers.cases(list(VARIANTS), by_day=QUICK, in_full=FIRST_VARIANTS))
+@pytest.mark.parametrize("name", tiers.cases(list(chain(*PLAYED)), by_day=QUICK, in_full=FIRST_VARIANTS))
 def test_an_item_plays_forwards_and_back_and_ends_on_its_result(name):
     variant, decks = VARIANTS[name], Decks(ours())
     slides = walked(finish(decks.deck(Item("try", variant.recipe, text=variant.system))))
@@ -29,5 +31,5 @@ def test_an_item_plays_forwards_and_back_and_ends_on_its_result(name):
         assert (len(rests), last["kind"]) == (len(variant.steps) + 1, variant.result)
     else:
         last = state["traffic"]["demand"]["guide"]
-        assert last.get("is_last") or re.search("share the writes|split the data", last["says"])
+        assert last["action"] is None
     assert html.unescape(re.sub("<.*?>", "", rests[-1]["html"])) == last["says"]

@@ -12,7 +12,7 @@ from server.cluster import events
 from tests.support.counting import newest_sample
 from tests.support.serving import ROOT
 from tests.support.tiers import seeds
-from tests.support.traffic import SECOND, play, playground, story_commands
+from tests.support.traffic import SECOND, play, playground, sharing_commands
 
 STEPS = [[], ["set reads round-robin"], ["add D"], ["kill C"], ["load stop", "load writes 30/s by 2"]]
 KINDS = {events.EntryApplied: "writes", events.ReadAnswered: "reads", events.RequestRefused: "refused"}
@@ -35,7 +35,7 @@ def moments(run):
 def test_the_drawn_shares_are_the_operations_that_were_served(arrivals, seeds, tmp_path):
     steps = []
     for seed in seeds:
-        run = play(playground(seed=seed), *story_commands(), f"set arrivals {arrivals}", seconds=0)
+        run = play(playground(seed=seed), *sharing_commands(), f"set arrivals {arrivals}", seconds=0)
         steps += [list(moments(play(run, *lines, seconds=6))) for lines in STEPS]
     (tmp_path / "steps").write_text(json.dumps(steps), "utf-8")
     done = node(

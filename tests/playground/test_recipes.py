@@ -6,31 +6,21 @@ import re
 
 import pytest
 
-from server.playground.recipes import RECIPES, VARIANTS
+from server.playground.recipes import RECIPES, VARIANTS, recipe_named
 from server.rooms.catalogue import ours
 from server.rooms.registry import Rooms
+from server.rooms.requests import PressRequest
 from server.schema import ClusterState
+from server.sharing import exchange
 from server.systems import SYSTEMS
 from server.work import finish
 from tests.support import tiers
-from tests.support.playground import Player
+from tests.support.playground import Player, follow_recipe
+from tests.support.traffic import sharing_commands
 from tests.support.wire_types import misfits
 
-MEASURED = {
-    "fool-the-index": "lost == 1 and indexed(x) == 2 and store(leader).x == 1",
-    "lose-a-write": "lost == 1 and last_write.acked and store(leader).x == 1",
-    "read-the-past": "last_read.stale and last_read.value == 1 and last_write.acked",
-    "get-two-leaders": "leaders == 2 and op(2).acked and op(3).acked and op(2).node != op(3).node",
-    "lose-a-region": "lost == 1 and last_write.acked and running(West) == 0 and store(leader).x == 1",
-    "fail-over-postgresql": "leader == B and store(B).x == 1 and lost == 0",
-    "spread-a-topic": "node(A).up and node(A).leads == 0 and leader(1) == B and leader(2) == C and lost == 0",
-    "split-vote": "leader != none and node(leader).term > 2 and node(A).up",
-    "returning-node": "node(A).term > 2 and node(A).up and lost == 0",
-}
-"""The promise of each recipe, in terms that don't depend on the card."""
-
-
 WITH_STEPS = [name for name, variant in VARIANTS.items() if variant.steps]
+PLAYED = [each.name for recipe in RECIPES if not recipe.page for each in recipe.variants.values()]
 PACES = [(name, pause_seconds) for name in WITH_STEPS for pause_seconds in (0.5, 7, 70)]
 BY_DAY = [(name, seconds) for name, seconds in PACES if seconds < 70 or name.endswith("textbook")]
 
@@ -50,7 +40,7 @@ def test_a_recipe_works_at_the_first_try(pace: tuple[str, float]) -> None:
     player.wait_until(lambda: player.state["recipe"] is None)
     player.wait(pause_seconds + 3)
     assert player.state["result"]["kind"] == variant.result
-    assert player.run.evaluate(MEASURED[variant.recipe]) is True
+    assert player.run.evaluate(recipe_named(variant.recipe).expect) is True
 
 
 @pytest.mark.parametrize("name", WITH_STEPS)
@@ -74,13 +64,12 @@ def test_a_step_that_takes_time_says_what_to_wait_for(name: str) -> None:
             assert re.fullmatch(r"(Follow|Wait|Watch) [^.]+\.", recipe["says"])
 
 
-@pytest.mark.parametrize("name", WITH_STEPS)
-def test_the_servers_own_buttons_play_a_recipe(name: str) -> None:
-    player = Player(name)
-    for _ in VARIANTS[name].steps:
-        player.take_step()
-    player.wait_until(lambda: player.run.next_step() is None)
-    assert player.state["result"]["kind"] == VARIANTS[name].result
+@pytest.mark.parametrize(
+    "name",
+    tiers.cases(PLAYED, by_day=[each for each in PLAYED if each in WITH_STEPS or each.endswith("textbook")]),
+)
+def test_the_servers_own_buttons_play_every_recipe(name: str) -> None:
+    follow_recipe(name)
 
 
 @pytest.mark.parametrize("broker", "ABC")
@@ -158,3 +147,53 @@ def test_a_recipe_goes_on_after_the_server_has_restarted() -> None:
     player.press("kill")
     player.wait_until(lambda: player.state["recipe"] is None)
     assert player.state["result"]["kind"] == "lost"
+
+
+def link_of(player: Player) -> str:
+    return exchange.share(player.run, player.run.now_us)[0]
+
+
+def opened(link: str) -> Player:
+    player = Player()
+    finish(player.rooms.open_link("tab", link))
+    player.wait(0.5)
+    player.play()
+    return player
+
+
+@pytest.mark.parametrize("name", WITH_STEPS)
+def test_a_link_from_midway_goes_on_with_the_next_step(name: str) -> None:
+    variant, player = VARIANTS[name], Player(name)
+    for _ in variant.steps[1:]:
+        player.take_step()
+    player.wait_until(lambda: player.state["recipe"]["press"])
+    other = opened(link_of(player))
+    assert other.state["recipe"] == player.state["recipe"]
+    other.take_step()
+    other.wait_until(lambda: other.state["recipe"] is None)
+    assert other.state["result"]["kind"] == variant.result
+
+
+@pytest.mark.parametrize(("field", "title"), [("share-the-reads", "Share the reads"), ("gone", None)])
+def test_a_link_names_the_recipe_of_its_traffic(field: str, title: str | None) -> None:
+    player = Player()
+    player.give(*sharing_commands(), "wait 1")
+    link = link_of(player)
+    assert "&recipe=share-the-reads&" in link
+    other = opened(link.replace("share-the-reads", field))
+    assert other.state["traffic"]["demand"].get("story") == title
+    assert other.run.notice is None  # The digest is the same.
+
+
+def test_stopping_the_traffic_ends_its_recipe_and_undo_and_a_restart_keep_it() -> None:
+    player = Player()
+    player.give(*sharing_commands(), "wait 1")
+    stop = [*player.state["traffic"]["restore"], "load stop", "load reads 9/s"]
+    finish(player.rooms.press("tab", PressRequest("stop", stop)))
+    assert "story" not in player.state["traffic"]["demand"]
+    assert "recipe" not in link_of(player)
+    finish(player.rooms.undo("tab"))
+    player.rooms = Rooms(ours(), player.store, lambda: player.wall)
+    player.rooms.open("visitor", "tab")
+    player.wait(1)
+    assert player.state["traffic"]["demand"]["story"] == "Share the reads"

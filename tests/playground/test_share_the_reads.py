@@ -7,13 +7,13 @@ import pytest
 from server.cluster import events
 from tests.support import tiers
 from tests.support.playground import Player
-from tests.support.traffic import play, playground, story_commands
+from tests.support.traffic import play, playground, sharing_commands
 
 SPREAD = "set reads round-robin"
 
 
-def story(*lines, system="textbook", seconds=4):
-    return play(playground(system), *story_commands(system), *lines, seconds=seconds)
+def sharing(*lines, system="textbook", seconds=4):
+    return play(playground(system), *sharing_commands(system), *lines, seconds=seconds)
 
 
 def demand(run):
@@ -34,7 +34,7 @@ def reads_after(run, *lines, seconds):
     ),
 )
 def test_the_steps_show_that_followers_share_reads_but_not_writes(system):
-    run, served = story(system=system), []
+    run, served = sharing(system=system), []
     for _ in range(7):
         served.append(round(demand(run)["served"]))
         if (action := demand(run)["guide"]["action"]) is None:
@@ -51,14 +51,14 @@ def test_the_steps_show_that_followers_share_reads_but_not_writes(system):
 
 @pytest.mark.parametrize("fault", ["kill C", "pause C", "cut client 2 C"])
 def test_a_missing_followers_share_is_spread_evenly(fault):
-    run = play(story(SPREAD, "add D", seconds=1), fault, seconds=0.5)
+    run = play(sharing(SPREAD, "add D", seconds=1), fault, seconds=0.5)
     assert reads_after(run, seconds=2) == pytest.approx({"A": 24, "B": 24, "D": 24}, abs=1)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("system", ["textbook", "postgresql", "mysql"])
 def test_a_late_follower_gets_no_reads_until_it_has_applied_the_log_and_then_helps(system):
-    run = story(SPREAD, system=system, seconds=60)
+    run = sharing(SPREAD, system=system, seconds=60)
     assert "D" not in reads_after(run, "add D", seconds=1.5)
     assert "caught up" not in run.state["summary"]["text"]
     assert demand(run)["guide"]["says"].startswith("D answers no reads yet. It still has")
@@ -68,14 +68,15 @@ def test_a_late_follower_gets_no_reads_until_it_has_applied_the_log_and_then_hel
     assert "C" in reads_after(run, seconds=10)
 
 
-def test_reads_stay_even_without_a_leader_and_two_leaders_get_no_advice():
-    run = play(story(SPREAD, system="mysql", seconds=1), "kill A", seconds=1)
+def test_reads_stay_even_without_a_leader_and_a_second_leader_is_rebuilt():
+    run = play(sharing(SPREAD, system="mysql", seconds=1), "kill A", seconds=1)
     assert reads_after(run, seconds=3) == pytest.approx({"B": 54, "C": 54}, abs=1)
-    assert demand(play(run, "promote B", "restart A", seconds=1))["guide"] is None
+    step = demand(play(run, "promote B", "restart A", seconds=1))["guide"]
+    assert step["action"]["label"] == "Rebuild A, which may lose writes"
 
 
 def test_a_full_leader_takes_half_of_each_kind_and_all_of_your_own():
-    run = story()
+    run = sharing()
     assert run.state["nodes"]["A"]["write_percent"] == pytest.approx(10, abs=2)
     for value in range(5):
         play(run, f"write mine {value}", "read mine", seconds=0.61)
@@ -90,7 +91,7 @@ def test_a_full_leader_takes_half_of_each_kind_and_all_of_your_own():
 def test_stopping_restores_your_own_settings(system):
     run = play(playground(system), "set latency 70ms", "set reads any", seconds=0)
     before = run.simulation.settings
-    play(run, *story_commands(), SPREAD, "set capacity 40/s", seconds=0.5)
+    play(run, *sharing_commands(), SPREAD, "set capacity 40/s", seconds=0.5)
     play(run, "load stop", *run.state["traffic"]["restore"], seconds=0)
     assert (run.simulation.settings, run.state["traffic"]["restore"]) == (before, [])
 
@@ -98,7 +99,7 @@ def test_stopping_restores_your_own_settings(system):
 @pytest.mark.night
 def test_ten_minutes_reach_no_limit():
     player = Player()
-    player.give(*story_commands(), SPREAD)
+    player.give(*sharing_commands(), SPREAD)
     for second in range(600):
         player.give(f"load reads {30 + second % 10}/s by 2")
         player.wait(1)
@@ -109,6 +110,17 @@ def test_ten_minutes_reach_no_limit():
 
 
 def test_the_backlog_of_a_new_shard_is_no_reason_for_another():
-    run = play(story(SPREAD, seconds=2), "load stop", "load writes 30/s by 2", seconds=8)
+    run = play(sharing(SPREAD, seconds=2), "load stop", "load writes 30/s by 2", seconds=8)
     play(run, "add shard", seconds=0)
     assert {demand(play(run, seconds=0.5))["cause"] for _ in range(20)} == {None}
+
+
+@pytest.mark.slow
+def test_the_modes_differ_in_share_the_reads_too():
+    totals = []
+    for mode in ("async", "quorum"):
+        run = play(playground(), *sharing_commands(), "set reads round-robin", f"set replication {mode}")
+        totals.append(play(run, "kill leader", seconds=5).state["costs"]["total"])
+    assert totals[0]["lost"] > totals[1]["lost"] == 0
+    assert 3 * totals[0]["wait_us"] < totals[1]["wait_us"]
+    assert totals[0]["stale"]

@@ -1,6 +1,7 @@
 """Presses the plain buttons under traffic. Holds each figure against the events, and follows each offer."""
 
 import pickle
+import re
 from collections import Counter
 
 from server.cluster import events
@@ -20,6 +21,7 @@ WORKLOADS = {
     "leader": ["load writes 2/s by 2", "load reads 14/s by 2"],
     "writes": ["load writes 14/s by 2"],
 }
+TYPED = ("cut A B", "cut B -> A", "cut client 2 A", "pause leader", "pause C", "fence A")
 PRESSES = ("kill leader", "kill follower", "restart", "split", "heal", "promote")
 CLUSTERS = {
     **{name: each for name, each in SETUPS.items() if "traffic" not in name and "shards" not in each[1]},
@@ -115,17 +117,40 @@ def check_offer(run):
     assert copy.judges.lost_count <= lost or "may lose" in offer["label"], f"a loss after {said}"
 
 
+def check_card(run):
+    """Hold the card's words against the cluster. If that's in trouble, its buttons have to lead out."""
+    copy, labels = copy_of(run), []
+    for _ in range(40):
+        demand, account = copy.state["traffic"]["demand"], copy.account
+        says, action = demand["guide"]["says"], demand["guide"]["action"]
+        assert says
+        if "keeps up" in says:
+            assert not (demand["short"] or account.cuts), says
+        if "keeps up without" in says:
+            assert all(account.state(node) != "up" for node in re.findall(r"\b[A-I]\b", says)), says
+        if "is cut" in says:
+            assert account.cuts, says
+        if account.is_healthy():
+            return
+        assert action or demand["guide"].get("is_waiting"), f"no way on after {labels}: {says}"
+        labels += [action["label"]] if action else []
+        assert len(labels) <= 6, labels
+        play(copy, *(action["commands"] if action else ()), seconds=7 if action else 3)
+    raise AssertionError(f"still waiting after {labels}: {says}")
+
+
 def pressed(run, press):
     """Return a copy of a run some time after a press, or None if the page doesn't offer it."""
     try:
-        return play(copy_of(run), *lines, seconds=7.1) if (lines := commands_of(run, press)) else None
+        lines = [press] if press in TYPED else commands_of(run, press)
+        return play(copy_of(run), *lines, seconds=7.1) if lines else None
     except CommandRefused:
         return None
 
 
 def faults_of(run, length, presses=()):
     """Yield what's wrong after each sequence of up to `length` presses."""
-    for check in (check_figures, check_offer):
+    for check in (check_figures, check_offer, check_card):
         try:
             check(run)
         except (AssertionError, CommandRefused) as fault:

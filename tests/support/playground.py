@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable
 from typing import Any
 
 from server.playground.cures import CureFrame
 from server.playground.play import PlaygroundRun
+from server.playground.recipes import VARIANTS, recipe_named
+from server.playground.rules import OFFERS, SITUATIONS
 from server.rooms.catalogue import ours
 from server.rooms.registry import Rooms
-from server.rooms.requests import PlaybackRequest, RestartRequest
+from server.rooms.requests import PlaybackRequest, PressRequest, RestartRequest
 from server.run.scenario_reader import read_settings
 from server.run.start import CALM
 from server.web.stores.store import Store
@@ -17,6 +20,7 @@ from server.work import finish
 
 TICK_SECONDS = 0.25
 PATIENCE_SECONDS = 120
+STEPS_MAX = 12
 
 
 class Player:
@@ -86,10 +90,40 @@ class Player:
     def take_step(self) -> None:
         """Wait for the button that the server offers next, and press it."""
         self.wait_until(lambda: (self.run.next_step() or {}).get("action"))
-        self.give(*self.run.next_step()["action"]["commands"])
+        action = self.run.next_step()["action"]
+        request = PressRequest(str(self.wall), action["commands"], settings=action["settings"])
+        finish(self.rooms.press("tab", request))
+        self.run = self._present()
 
     def cure(self) -> CureFrame:
         """Return what the card offers for the result that it shows."""
         found = finish(self.rooms.cure("visitor", self.state["result"]["id"]))
         assert found is not None
         return found
+
+
+def follow_recipe(name: str) -> None:
+    """Play a recipe by the server's buttons, and hold it against its file."""
+    variant, player = VARIANTS[name], Player(name)
+    recipe, said = recipe_named(variant.recipe), []
+    assert recipe.expect, "Its file needs `expect`."
+    assert all(each.traffic in SITUATIONS and each.offer in ("", *OFFERS) for each in recipe.rules)
+    for _ in variant.steps:
+        player.take_step()
+    if variant.steps:
+        player.wait_until(lambda: player.run.next_step() is None)
+        assert player.state["result"]["kind"] == variant.result
+    while recipe.traffic:
+        player.wait(4)
+        player.wait_until(lambda: not player.run.next_step().get("is_waiting"))
+        said.append((step := player.run.next_step())["says"])
+        assert player.state["traffic"]["demand"]["story"]
+        assert len(said) <= STEPS_MAX, said
+        if step["action"] is None:
+            break
+        player.take_step()
+    if variant.system == next(iter(recipe.variants)):  # Another system may lack shards, for example.
+        for rule in recipe.rules:
+            pattern = ".+".join(map(re.escape, re.split(r"\{\w+\}", rule.says)))
+            assert any(re.fullmatch(pattern, each) for each in said), (rule.says, said)
+    assert player.run.evaluate(recipe.expect) is True

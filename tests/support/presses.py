@@ -30,7 +30,7 @@ from server.why.explanation import WhyQuestion, explain
 from server.work import finish
 from tests.support.clauses import false_explanations
 from tests.support.statements import NODES, Statement, falsehoods
-from tests.support.traffic import story_commands
+from tests.support.traffic import sharing_commands
 from tests.support.walks import new_run
 
 SETUPS: dict[str, tuple[str, dict[str, str]]] = {
@@ -168,7 +168,7 @@ class Visit:
         cluster, settings = SETUPS[name]
         run = new_run(cluster, seed, **settings, **({"shards": 3} if "shards" in extras else {}))
         if "traffic" in extras:
-            for line in story_commands(run.system.name):
+            for line in sharing_commands(run.system.name):
                 run.command(line.replace("reads leader", "reads round-robin"))
         run.advance(run.now_us + SETTLING_US_MIN)
         return cls(setup, run, _seen=run.event_count)

@@ -9,9 +9,10 @@ from server.run.start import CALM, Start
 SECOND = 1_000_000
 
 
-def story_commands(system="textbook"):
-    """Kafka has no such story, so it gets the traffic of the other real systems."""
-    return VARIANTS.get(f"try-share-the-reads-{system}", VARIANTS["try-share-the-reads-mysql"]).setup
+def sharing_commands(system="textbook"):
+    """Kafka has no such recipe, so it gets the traffic of the other real systems."""
+    variant = VARIANTS.get(f"try-share-the-reads-{system}", VARIANTS["try-share-the-reads-mysql"])
+    return ["try share-the-reads", *variant.setup]
 
 
 def playground(system="textbook", seed=1):

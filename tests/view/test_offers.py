@@ -4,13 +4,22 @@ from random import Random
 
 import pytest
 
-from tests.support import counting
-from tests.support.counting import CLUSTERS, PRESSES, WORKLOADS, begin, check_figures, check_offer
-from tests.support.traffic import play, playground, story_commands
+from tests.support import counting, tiers
+from tests.support.counting import (
+    CLUSTERS,
+    PRESSES,
+    TYPED,
+    WORKLOADS,
+    begin,
+    check_card,
+    check_figures,
+    check_offer,
+)
+from tests.support.traffic import play, playground, sharing_commands
 
 
 def shared(system, script):
-    run = play(playground(system), *story_commands(system), "set reads round-robin", seconds=1)
+    run = play(playground(system), *sharing_commands(system), "set reads round-robin", seconds=1)
     for line in script.split("; "):
         play(run, seconds=float(line)) if line[0].isdigit() else run.command(line)
     return run
@@ -61,6 +70,15 @@ def test_a_sample_of_presses(setup):
         run = counting.pressed(run, press) or run
         check_figures(run)
         check_offer(run)
+        check_card(run)
+
+
+@pytest.mark.parametrize("setup", tiers.cases(list(CLUSTERS), by_day=["async", "postgresql", "topic"]))
+@pytest.mark.slow
+def test_after_any_press_the_card_has_a_sentence_and_a_way_on(setup):
+    run = begin(setup, "reads")
+    for branch in filter(None, (counting.pressed(run, press) for press in (*PRESSES, *TYPED))):
+        check_card(branch)
 
 
 @pytest.mark.job("presses")

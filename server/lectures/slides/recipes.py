@@ -13,7 +13,7 @@ from server.lectures.slides.deck import SKIP, Draft, Shot
 from server.lectures.slides.items import Item
 from server.lectures.slides.recorder import ClipSpan, Recorder, skip, steps_until
 from server.playground.play import PlaygroundRun
-from server.playground.recipes import RECIPES, TRADE_OFF, Variant
+from server.playground.recipes import RECIPES, Variant, recipe_named
 from server.rooms.catalogue import Catalogue
 from server.rooms.first_runs import new_playground
 from server.run.start import Start
@@ -28,7 +28,7 @@ STEADY_SECONDS = 3
 
 def variant_of(item: Item) -> Variant:
     """Return the recipe that an item names, in its system. Raises `CommandRefused`."""
-    recipe = next((each for each in RECIPES if each.id == item.name), None)
+    recipe = recipe_named(item.name)
     if recipe is None:
         known = ", ".join(each.id for each in RECIPES)
         raise CommandRefused(f"Try this has no item called {item.name[:60]}. Items: {known}.")
@@ -47,8 +47,6 @@ def recipe_drafts(clips: Clips, catalogue: Catalogue, variant: Variant) -> Work[
     look: dict[str, Any] = {"is_plain": True}
     if clip.facts["is_one_run"]:
         look["is_moment"] = True
-    if variant.recipe == TRADE_OFF.id:
-        look["focus"] = {"gauge": "costs", "logs": "none"}
     title, (first, *later) = variant.title, clip.facts["sentences"]
     fields = {"title": title, "html": prose.paragraph(first)}
     drafts = [Draft("run/start", "words", f"Show “{title}”", fields, Shot(recipe, "before", look))]
@@ -66,7 +64,7 @@ def _recorded(catalogue: Catalogue, variant: Variant) -> Work[Clip]:
     run = cast(PlaygroundRun, catalogue.start_run(new_playground(Start(scenario=variant.name))))
     yield from skip(run, _playing(run, variant, []))
     spans, presses, sentences, first = list[ClipSpan](), [], [_sentence(run)], run
-    while (guide := run.next_step()) and (action := guide["action"]) and len(spans) < PRESSES_MAX:
+    while (step := run.next_step()) and (action := step["action"]) and len(spans) < PRESSES_MAX:
         if action["settings"]:  # Kafka needs a new topic for more partitions.
             run = cast(PlaygroundRun, catalogue.start_run(Start(settings=action["settings"])))
         work = _playing(run, variant, action["commands"])
@@ -86,21 +84,19 @@ def _playing(run: PlaygroundRun, variant: Variant, commands: list[str]) -> Work[
         yield from steps_until(run, lambda: run.script.is_done and not _is_waiting(run), until_us)
         yield from steps_until(run, lambda: False, run.now_us)  # A command comes after all that's due.
         return
-    # While a backlog drains, the guide can offer a step that it withdraws a moment later.
+    # While a backlog drains, the card can offer a step that it withdraws a moment later.
     offered, count = "", 0
     while run.now_us < until_us and not (offered and count == STEADY_SECONDS):
         yield from steps_until(run, lambda: False, run.now_us + SECOND)
-        guide, before, offered = run.next_step(), offered, ""
-        if guide and guide.get("is_last"):
-            return
-        if guide and not guide.get("is_waiting"):
-            offered = guide["action"]["label"] if guide["action"] else guide["says"]
+        step, before, offered = run.next_step(), offered, ""
+        if step and not step.get("is_waiting"):
+            offered = step["action"]["label"] if step["action"] else step["says"]
         count = count + 1 if offered == before else 1
 
 
 def _is_waiting(run: PlaygroundRun) -> bool:
-    guide = run.next_step()
-    return guide is not None and guide["action"] is None
+    step = run.next_step()
+    return step is not None and step["action"] is None
 
 
 def _sentence(run: PlaygroundRun) -> str:

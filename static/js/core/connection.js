@@ -140,6 +140,8 @@ export function connect(listener, page = document.body.dataset.page) {
   let isClosed = false;
   /** Why the server has closed the connection, until it shows the run again. */
   let interruption = "";
+  /** The last press, while nothing shows whether it has happened. @type {{ what: string, id: string } | null} */
+  let uncertain = null;
   /** @type {ConnectionStatus} */
   let status = "connecting";
   /** @param {ConnectionStatus} next @param {string} says */
@@ -177,10 +179,13 @@ export function connect(listener, page = document.body.dataset.page) {
     socket.on("keyframe", (keyframe) => {
       // A socket connects before its room is loaded, and until then every request is refused.
       if (status !== "open" && !isClosed) tell("open", "");
-      interruption = "";
+      [interruption, uncertain] = ["", null];
       listener.keyframe(keyframe);
     });
-    socket.on("frame", (frame) => listener.frame(frame));
+    socket.on("frame", (frame) => {
+      if (uncertain && frame.steps.some(({ name }) => name === "command.accepted")) uncertain = null;
+      listener.frame(frame);
+    });
     socket.on("room.closed", ({ says }) => {
       isClosed = true;
       socket.disconnect();
@@ -221,6 +226,15 @@ export function connect(listener, page = document.body.dataset.page) {
 
   return {
     command: (text) => ask("command", { text, press }),
+    async press(commands, { at_us = null, ...options } = {}) {
+      const request = { commands, at_us: at_us === null ? null : whole(at_us), ...options };
+      const what = JSON.stringify(request);
+      // Somebody who presses again for want of an answer means it once.
+      const id = uncertain?.what === what ? uncertain.id : Math.random().toString(36).slice(2);
+      const answer = await ask("press", { ...request, id, press });
+      uncertain = answer.error === NO_ANSWER ? { what, id } : null;
+      return answer;
+    },
     playback: (action, speed) => ask("playback", speed === undefined ? { action } : { action, speed }),
     restart: (options) => ask("restart", { ...options, press }),
     complete: (text) => ask("complete", { text }),

@@ -2,7 +2,7 @@
 import { CALM } from "./store.js";
 import { skinOf } from "./vocabulary.js";
 
-/** @typedef {{ title: string, place: number, systems: string[], keeps_cluster: boolean, setups: Record<string, string[]> }} Recipe */
+/** @typedef {{ title: string, place: number, systems: string[], keeps_cluster: boolean, page: string, setups: Record<string, string[]> }} Recipe */
 
 /** The items of *Try this*, by id. @type {Record<string, Recipe>} */
 export const RECIPES = JSON.parse(
@@ -10,7 +10,7 @@ export const RECIPES = JSON.parse(
 );
 
 /**
- * Return the commands that start a recipe in the visitor's own cluster, or null if it needs a new one.
+ * Return the lines that start a recipe in the visitor's own cluster, or null if it needs a new one.
  * That takes three healthy nodes, with room for a fourth.
  * @param {Page["store"]} store
  * @param {string} id
@@ -29,5 +29,6 @@ export function setupInPlace({ whole, start }, id) {
     !skinOf(whole)?.fetches &&
     (settings.program ?? "none") === "none" &&
     !regions;
-  return isFit ? (RECIPES[id].setups[run.system] ?? null) : null;
+  const setup = RECIPES[id].setups[run.system];
+  return isFit && setup ? [`try ${id}`, ...setup] : null;
 }

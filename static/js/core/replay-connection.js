@@ -149,6 +149,7 @@ export function connect(listener) {
   const refuse = () => Promise.resolve(NOT_LIVE);
   return {
     command: refuse,
+    press: refuse,
     restart: refuse,
     lesson: refuse,
     case: refuse,

@@ -15,15 +15,9 @@ export const FAST = [
 export const MANY_KEYS = 300;
 
 /** Return whether the traffic's next step leads the page. @param {ClusterState | null} state */
-export const isGuided = (state) => Boolean(state?.traffic?.restore.length || state?.traffic?.demand?.story);
+export const isGuided = (state) => Boolean(state?.traffic?.restore.length);
 
-/** Return whether a next step is on its way. @param {DemandState | null | undefined} demand */
-export function isMeasuring(demand) {
-  if (!demand || demand.guide?.is_last) return false;
-  return Boolean(demand.guide?.is_waiting) || (demand.served === null && !demand.cause);
-}
-
-/** Return the commands that stop all traffic, and restore the settings from before it. @param {ClusterState | null} state */
+/** Return the lines that stop all traffic, end its recipe, and restore the settings from before it. @param {ClusterState | null} state */
 export const stopCommands = (state) => [...(state?.traffic?.restore ?? []), "load stop"];
 
 /** Why a node refuses requests, in full and for a narrow place. @type {Record<string, string[]>} */

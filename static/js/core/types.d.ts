@@ -51,8 +51,17 @@ interface ConnectionListener {
 }
 
 /** The only way to talk to the server. */
+interface PressOptions {
+  at_us?: number | null;
+  settings?: OfferState["settings"];
+  /** True if a paused run plays on. */
+  plays?: boolean;
+}
+
 interface Connection {
   command(text: string): Promise<Answer>;
+  /** Give a button's commands at one instant, all or none: now, on a branch from `at_us`, or in a new run with `settings`. */
+  press(commands: string[], options?: PressOptions): Promise<Answer>;
   playback(action: PlaybackAction, speed?: number): Promise<Answer>;
   restart(options: StartOptions): Promise<Answer>;
   complete(text: string): Promise<Answer>;
@@ -168,6 +177,8 @@ interface Page {
   clock: import("./playback.js").Clock;
   /** Send commands one after another. On a refusal, show it and stop. */
   send(...texts: string[]): Promise<boolean>;
+  /** The same, with what else the button needs. */
+  press(texts: string[], options?: PressOptions): Promise<boolean>;
   /** Send one command at the moment shown. The caller shows any refusal. */
   command(text: string): Promise<Answer>;
   playback(action: PlaybackAction, speed?: number): void;

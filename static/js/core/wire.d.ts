@@ -1125,13 +1125,13 @@ interface GuideState {
   action: OfferState | null;
   /** True if the next step only takes time. */
   is_waiting?: boolean;
-  /** True at the end of *Sync or async?*. */
+  /** True at the end of a recipe. */
   is_last?: boolean;
 }
 
 /** The background traffic that the clients were asked to send, and how much of it gets through. */
 interface DemandState {
-  /** The title of *Sync or async?*, if it started this traffic. */
+  /** The title of the recipe that this traffic belongs to. */
   story?: string;
   /** Requests a second. */
   offered: number;

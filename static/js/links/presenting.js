@@ -7,10 +7,12 @@ import { whenReady } from "./opening.js";
 export async function present(page) {
   await whenReady(page);
   await page.connection.playback("pause"); // The room waits for the speaker to come back.
-  const { whole, start } = page.store;
-  // A link has no guide, so an item of *Try this* goes on as slides.
+  const { whole } = page.store;
+  // A recipe's steps are in a fixed order, so they go on as slides.
   if (whole?.recipe && !whole.recipe.is_missed)
-    return location.assign(`?present&scenario=${start.scenario}&step=${whole.recipe.step}`);
+    return location.assign(
+      `?present&scenario=try-${whole.recipe.id}-${whole.run.system}&step=${whole.recipe.step}`,
+    );
   const answer = await page.connection.share(page.store.shownUs);
   const look = lookFields(page);
   const { item } = answer;

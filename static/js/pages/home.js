@@ -317,15 +317,7 @@ export class HomeTour {
     this.#isActing = true;
     this.#seenUs = fromUs ?? this.#seenUs;
     this.#show({}, false);
-    const { connection } = page;
-    const requests = [
-      ...(fromUs === null ? [] : [() => connection.branch(fromUs)]),
-      // Not `page.command`: until the new branch's first state has come, that would start yet another branch.
-      ...commands.map((text) => () => connection.command(text)),
-      () => connection.playback("play"),
-    ];
-    let isDone = true;
-    for (const send of requests) isDone = isDone && page.report(await send());
+    page.report(await page.connection.press(commands, { at_us: fromUs, plays: true }));
     this.#isActing = false;
     this.#shown = "";
     this.change();
@@ -334,7 +326,7 @@ export class HomeTour {
   change() {
     const { page } = this;
     const { state } = page.store;
-    // Between two commands, the state means nothing yet.
+    // Until the press is answered, the state may be that of the branch that was left.
     if (state === null || this.#isActing || this.#stops()) return;
     const turn = (this.#turn = turnOf(state));
     page.stage.set({ losses: turn.isSecret ? "hidden" : "shown", isAsked: turn.isAsked === true });

@@ -100,24 +100,14 @@ export const page = {
     },
     status: showStatus,
   }),
-  async send(...texts) {
-    for (const text of texts) {
-      const reply = page.command(text);
-      page.preparations = texts.slice(0, -1).filter((each) => each.startsWith("set "));
-      if (!report(await reply)) return false;
-    }
-    return true;
+  send: (...texts) => page.press(texts),
+  async press(texts, options) {
+    if (options?.settings) page.select(null);
+    else if (texts.length === 0) return true;
+    return report(await act(texts, options));
   },
   preparations: [],
-  command(text) {
-    page.preparations = [];
-    changeDue = true;
-    document.dispatchEvent(new CustomEvent("page:act"));
-    // A command given in the past starts a branch, so that the original run stays as it was.
-    if (store.viewUs !== null) return page.connection.branch(store.viewUs, text);
-    painter.hold();
-    return page.connection.command(text).finally(() => painter.release());
-  },
+  command: (text) => act([text]),
   seek: (us) => playback.seek(us),
   stepBy: (direction) => playback.stepBy(direction),
   jump: (find) => playback.jump(find),
@@ -185,6 +175,15 @@ const narrator = new Narrator(page);
 panels.push(transport, new Promises(page), new Timeline(page), inspect);
 const undo = document.getElementById("undo") && new Undo(page);
 if (undo) panels.push(undo);
+
+/** Give commands at the moment shown. In the past they start a branch, so the original run stays as it was. @param {string[]} texts @param {PressOptions} [options] */
+function act(texts, options) {
+  page.preparations = texts.slice(0, -1).filter((each) => each.startsWith("set "));
+  changeDue = true;
+  document.dispatchEvent(new CustomEvent("page:act"));
+  if (store.viewUs === null) painter.hold();
+  return page.connection.press(texts, { at_us: store.viewUs, ...options }).finally(() => painter.release());
+}
 
 /** @param {Answer} answer */
 function report(answer) {

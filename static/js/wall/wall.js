@@ -100,7 +100,7 @@ export class Wall {
     if (!live || shown?.blank || shown?.join || (action !== "next" && action !== "back"))
       return this.presses.press(action, fields);
     const move = async () => {
-      if (await live.stepGuide(action, this.isInLecture)) return true;
+      if (await live.stepRecipe(action, this.isInLecture)) return true;
       if (!shown?.live?.what_if) return live.moments[action](this.isInLecture);
       // The slide's own outcome would answer an open question.
       return live.stepWhatIf(action, shown.slide.kind === "ask" ? null : shown.live.ending);

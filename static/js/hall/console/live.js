@@ -43,15 +43,11 @@ export class LiveControls {
     this.#connection ??= connect(listener, live.page);
   }
 
-  /** Send commands until one is refused, and let time pass so that they show. @param {string[]} commands */
+  /** Send a button's commands, and let time pass so that they show. @param {string[]} commands */
   async #run(commands) {
-    for (const command of commands) {
-      const answer = await this.#connection?.command(command);
-      setText(byId("live-says"), answer?.error?.says ?? "");
-      if (!answer?.ok) return false;
-    }
-    if (needsTime(this.#store, commands)) void this.#connection?.playback("play");
-    return true;
+    const answer = await this.#connection?.press(commands, { plays: needsTime(this.#store, commands) });
+    setText(byId("live-says"), answer?.error?.says ?? "");
+    return answer?.ok ?? false;
   }
 
   #draw() {

@@ -22,6 +22,11 @@ export class RealPanel {
     this.page = page;
     page.offers = (text) => this.#isLive && !SIMULATED.test(text);
     page.command = (text) => this.#command(text);
+    // Real servers can't take a command back, so they get one at a time.
+    page.press = async (texts) => {
+      for (const text of texts) if (!page.report(await this.#command(text))) return false;
+      return true;
+    };
     const { restart } = page;
     page.restart = async (options) =>
       options.scenario

@@ -59,7 +59,7 @@ export class Card {
       void whenReady(page).then(() => {
         history.replaceState(null, "", location.pathname + location.search); // A reload mustn't start again.
         this.#setOpen(true);
-        return this.#start(linked);
+        return startRecipe(page, linked, { replaces: true });
       });
   }
 
@@ -104,19 +104,19 @@ export class Card {
     const hadFocus = byId("card").contains(document.activeElement);
     const recipe = whole.recipe ?? null;
     const isOld = hasPreview && (whole.result?.at_us ?? 0) < preview.from_us;
-    // A story tells of its own losses, and a near miss would only distract from the traffic's next step.
+    // A near miss would only distract from the traffic's next step.
     const demand = whole.traffic?.demand;
-    const isAside = isGuided(whole) && (!whole.result?.is_broken || Boolean(demand?.story));
+    const isAside = isGuided(whole) && !whole.result?.is_broken;
     const hasResult =
       recipe === null && !isOld && !isAside && !["", this.#dismissed].includes(keyOf(whole.result));
     const hasLoad = recipe === null && (Boolean(demand) || isGuided(whole));
     // A script without expectations only gives commands, so it has nothing left to tell once they're given.
     const isTelling = script?.lines.some(({ text, done }) => !done || text.startsWith("expect ")) ?? false;
     this.#show("result", hasResult, () => new Result(this.page, (id) => this.#start(id)));
-    // A link's result says more than its preview. Only a preview compares two runs.
+    // A link's result or recipe says more than its preview. Only a preview compares two runs.
     this.#show(
       "preview",
-      hasPreview && (!hasResult || "label" in preview),
+      hasPreview && (!(hasResult || recipe || demand?.story) || "label" in preview),
       () => new PreviewCard(this.page, () => this.#dismiss()),
     );
     this.#show("load", hasLoad, () => new LoadCard(this.page));
@@ -126,7 +126,12 @@ export class Card {
       if (root.nextElementSibling !== next) next.before(root);
     }
     this.#show("given", "given" in whole, () => new GivenCard(this.page));
-    this.#show("script", isTelling && !hasPreview, () => new Progress(this.page), script !== null);
+    this.#show(
+      "script",
+      isTelling && !hasPreview && !demand?.story,
+      () => new Progress(this.page),
+      script !== null,
+    );
     this.#drawRecipe(recipe);
     this.#takeAim(newest.recipe?.aim ?? null);
     const isBusy = recipe !== null || Object.values(this.#parts).some((part) => !part.root.hidden);
@@ -172,9 +177,7 @@ export class Card {
   /** @param {RecipeState | null} recipe */
   #drawRecipe(recipe) {
     setHidden(byId("recipe"), recipe === null);
-    const isAtEnd = this.page.store.whole?.traffic?.demand?.guide?.is_last;
-    const onward = isAtEnd ? document.getElementById("every-mode") : null;
-    const button = recipe?.press ? document.querySelector(`[data-verb=${recipe.press}]`) : onward;
+    const button = recipe?.press ? document.querySelector(`[data-verb=${recipe.press}]`) : null;
     if (button !== this.#pointed) {
       this.#pointed?.removeAttribute("data-pointed");
       (this.#pointed = button)?.setAttribute("data-pointed", "");

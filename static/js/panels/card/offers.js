@@ -1,30 +1,32 @@
 /** Buttons for what the server suggests about heavy traffic: a remedy, one more shard, other keys. */
+import { address } from "../../core/connection.js";
 import { block, makeButton, setText } from "../../core/dom.js";
 import { RECIPES, setupInPlace } from "../../core/recipes.js";
 import { programOf } from "../../core/state.js";
-import { isMeasuring } from "../../core/traffic.js";
 
-/** @typedef {Pick<Page, "store" | "say" | "restart" | "send" | "play">} Taker */
+/** @typedef {Pick<Page, "store" | "say" | "restart" | "press" | "connection">} Taker */
 
 /** Holds the main button's place, and so the focus, until there's a next step. @type {OfferState} */
 export const MEASURING = { label: "Measuring…", commands: [], settings: null, refusal: "" };
-/** Ends a story. @type {OfferState} */
-export const EVERY_MODE = { ...MEASURING, label: "Play every mode" };
 
 /** Return the main button under traffic. @param {DemandState | null | undefined} demand @returns {OfferState | null} */
-export function nextOffer(demand) {
-  if (demand?.guide?.is_last) return EVERY_MODE;
-  return demand?.guide?.action ?? (isMeasuring(demand) ? MEASURING : null);
-}
+export const nextOffer = (demand) => demand?.guide?.action ?? (demand?.guide?.is_waiting ? MEASURING : null);
 
-/** Set up an item of *Try this*, in the present system if it works there. @param {Taker} page @param {string} id */
-export async function startRecipe(page, id) {
+/**
+ * Set up an item of *Try this* or open its page, in the present system if it works there.
+ * @param {Taker} page @param {string} id @param {{ query?: string, replaces?: boolean }} [opening]
+ *   more fields for that page's address, and whether it takes this one's place in the history
+ */
+export async function startRecipe(page, id, { query = "", replaces = false } = {}) {
   const { whole } = page.store;
-  const [systems, present] = [RECIPES[id].systems, programOf(whole) || whole?.run.system];
+  const [{ systems, page: path }, present] = [RECIPES[id], programOf(whole) || whole?.run.system];
+  const system = systems.find((each) => each === present) ?? systems[0];
   const commands = setupInPlace(page.store, id);
-  if (commands) await take(page, { settings: null, commands });
-  else
-    await page.restart({ scenario: `try-${id}-${systems.find((each) => each === present) ?? systems[0]}` });
+  if (path) {
+    await page.connection.playback("pause"); // The room waits for the visitor to come back.
+    location[replaces ? "replace" : "assign"](address(`${path}?${query}table=${system}`));
+  } else if (commands) await take(page, { settings: null, commands });
+  else await page.restart({ scenario: `try-${id}-${system}` });
 }
 
 /** True while an offer is being carried out: a second press would repeat it. */
@@ -35,8 +37,7 @@ export async function take(page, { settings, commands }) {
   if (isTaking) return page.say("Still working on your last request.");
   isTaking = true;
   try {
-    const isReady = settings === null || (await page.restart({ settings }));
-    if (isReady && (await page.send(...commands))) page.play();
+    await page.press(commands, { settings, plays: true });
   } finally {
     isTaking = false;
   }

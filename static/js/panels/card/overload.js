@@ -1,10 +1,10 @@
 /** The card for heavy traffic: what the picture shows, what to try next, and how much each number of shards took. */
 import { address } from "../../core/connection.js";
 import { announce } from "../../core/announcer.js";
-import { byId, make, makeButton, setText } from "../../core/dom.js";
+import { make, makeButton, setText } from "../../core/dom.js";
 import { countedAs } from "../../core/vocabulary.js";
 import { perSecond, stopCommands } from "../../core/traffic.js";
-import { EVERY_MODE, makeOfferButton, MEASURING, nextOffer, take } from "./offers.js";
+import { makeOfferButton, MEASURING, nextOffer, take } from "./offers.js";
 
 const ROWS_MAX = 5;
 
@@ -43,7 +43,6 @@ export class LoadCard {
 
   /** @param {OfferState} offer */
   #take(offer) {
-    if (offer === EVERY_MODE) return byId("every-mode").click();
     this.#isContinued = offer.settings !== null;
     void take(this.page, offer);
   }
@@ -53,11 +52,8 @@ export class LoadCard {
     if (!whole) return;
     const demand = whole.traffic?.demand ?? null;
     const hasShards = Number(whole.settings.shards) > 1;
-    const hasReads = Object.values(whole.clients).some(({ load }) => load.read);
-    const title =
-      !whole.settings.capacity || !demand ? "Traffic" : `Share the ${hasReads ? "reads" : "writes"}`;
-    setText(this.title, demand?.story ?? title);
-    this.#drawWords(whole, demand);
+    setText(this.title, demand?.story ?? "Traffic");
+    this.#drawWords(demand);
     this.#drawOffers(demand, hasShards);
     // With one shard, the picture has the figure.
     this.list.hidden = !hasShards;
@@ -69,15 +65,10 @@ export class LoadCard {
     this.#drawRows(describe(whole), demand);
   }
 
-  /**
-   * @param {ClusterState} state
-   * @param {DemandState | null} demand
-   */
-  #drawWords({ shards }, demand) {
-    if (demand === null) return setText(this.says, "No requests are being sent.");
-    const { guide } = demand;
-    const hint = shards.length > 1 || demand.story ? "" : "Watch the columns, or turn the dials above them.";
-    const words = guide?.says ?? hint;
+  /** @param {DemandState | null} demand */
+  #drawWords(demand) {
+    const guide = demand?.guide;
+    const words = guide?.says ?? "No requests are being sent.";
     // A step's figures keep changing, so it's announced only once.
     const step = guide?.is_last ? "last" : guide?.action?.label;
     if (step && step !== this.#announced) announce(words);
@@ -113,7 +104,7 @@ export class LoadCard {
     const { cause, served, offers = [] } = demand ?? {};
     const [addShard = null, keys = null] = offers;
     const wait = this.page.isPlaying
-      ? "Still measuring. Try again in a moment."
+      ? "This takes a moment. Try again soon."
       : "Press Play to measure this first.";
     // A hot key only shows something where there are shards to defeat.
     const isFine = hasShards && served !== null && !cause;

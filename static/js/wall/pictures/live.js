@@ -6,7 +6,6 @@ import { Store } from "../../core/store.js";
 import { isGuided } from "../../core/traffic.js";
 import { needsOf } from "../../diagram/legend/needs.js";
 import { sentenceOf } from "../../diagram/wording.js";
-import { EVERY_MODE } from "../../panels/card/offers.js";
 import { Requests } from "../../panels/controls/requests.js";
 import { showEveryMode } from "../../panels/pictures/every-mode.js";
 import { offerDrag } from "../../panels/pictures/own-drag.js";
@@ -17,12 +16,11 @@ import { KeyMoments } from "./moments.js";
 import { makeNameKey } from "./node-names.js";
 import { Outcomes } from "./outcomes.js";
 import { enlarge, sizeOf } from "./print.js";
-import { foldForFigure, menuOf, needsTime, shardVerbs, verbsOf, withGuide } from "./verbs.js";
+import { foldForFigure, menuOf, needsTime, shardVerbs, verbsOf, withRecipes } from "./verbs.js";
 import { showsWork } from "../../diagram/traffic/rates.js";
 
 /** How long a refusal, or the news that the run is slowed, takes the caption's place. */
 const REFUSAL_MS = 6000;
-const COSTS = /** @type {const} */ ({ gauge: "costs", logs: "none" });
 
 export class LiveScene {
   store = new Store();
@@ -43,8 +41,6 @@ export class LiveScene {
   #laidOut = "";
   /** The link of the speaker's own run, while it's replaced by one in another mode. @type {string | undefined} */
   #ownLink;
-  /** The gauge and the logs that it shows without a story. */
-  #ownParts;
   #redraw = () => this.stage.redraw();
 
   /**
@@ -56,7 +52,7 @@ export class LiveScene {
     this.sheet = sheet;
     const requests = new Requests(store, true);
     this.verbs = () => {
-      if (!isWhatIf && verbs === verbsOf) return withGuide(this, verbs(requests), this.#modeVerbs());
+      if (!isWhatIf && verbs === verbsOf) return withRecipes(this, verbs(requests), this.#modeVerbs());
       if (!isWhatIf) return [...verbs(requests), ...this.#modeVerbs()];
       const isFigure = from?.is_moment && from.until_ms === undefined;
       return isFigure ? foldForFigure(verbs(requests, from.offers)) : verbs(requests);
@@ -77,7 +73,6 @@ export class LiveScene {
       },
     );
     this.stage = this.fitter.stage;
-    this.#ownParts = { gauge: this.stage.look.gauge, logs: this.stage.look.logs };
     sheet.append(makeNameKey(), this.#caption, this.#row);
     sheet.addEventListener(
       "keydown",
@@ -129,13 +124,14 @@ export class LiveScene {
     return ending !== null && outcomes?.show(ending);
   }
 
-  /** True if an item of *Try this* has set up the run. */
+  /** True if an item of *Try this* has set up the run. A finished one leaves `recipe` null. */
   get #isRecipe() {
-    return Boolean(this.store.start.scenario?.startsWith("try-"));
+    const { whole } = this.store;
+    return whole?.recipe !== undefined || Boolean(whole?.traffic?.demand?.story);
   }
 
-  /** Take a guide's next step, or take back the last one. Return false if there's no such step. @param {"next" | "back"} action @param {boolean} isInLecture */
-  async stepGuide(action, isInLecture) {
+  /** Take a recipe's or the traffic's next step, or take back the last one. Return false if there's no such step. @param {"next" | "back"} action @param {boolean} isInLecture */
+  async stepRecipe(action, isInLecture) {
     const { store, connection } = this;
     const isStarted = this.#isRecipe || (isGuided(store.whole) && (this.moments.isTouched || !isInLecture));
     if (!isStarted || this.outcomes || store.viewUs !== null) return false;
@@ -161,18 +157,9 @@ export class LiveScene {
     return this.report(await this.connection.restart(options));
   }
 
-  /** Send commands until one is refused. One that's given in the past starts a branch. @param {string[]} commands */
-  async send(...commands) {
-    for (const command of commands) {
-      const [{ viewUs }, { connection }] = [this.store, this];
-      const sent = viewUs === null ? connection.command(command) : connection.branch(viewUs, command);
-      if (!this.report(await sent)) return false;
-    }
-    return true;
-  }
-
-  play() {
-    void this.connection.playback("play");
+  /** Give a button's commands. In the past, they start a branch. @param {string[]} commands @param {PressOptions} [options] */
+  async press(commands, options) {
+    return this.report(await this.connection.press(commands, { at_us: this.store.viewUs, ...options }));
   }
 
   /** @param {number} atMs */
@@ -198,10 +185,7 @@ export class LiveScene {
       this.stage.set({ hides: this.stage.look.topics.includes("bookkeeping") ? [] : ["bookkeeping"] });
     }
     this.fitter.shard = showsAll ? null : shard;
-    // *Sync or async?* speaks of what clients got.
-    const story = whole.traffic?.demand?.story && !this.outcomes ? COSTS : null;
     const cast = JSON.stringify([
-      story,
       this.fitter.shard,
       Object.keys(nodes),
       shards?.length,
@@ -212,8 +196,6 @@ export class LiveScene {
     ]);
     const shape = () => cast + JSON.stringify(sizeOf(this.fitter.root));
     if (shape() !== this.#laidOut) {
-      this.stage.set(story ?? this.#ownParts);
-      Object.assign(this.fitter.look, story ?? this.#ownParts);
       this.fitter.layOut([whole]);
       enlarge(this.sheet, this.fitter, [whole], this.sheet.clientHeight - this.fitter.root.clientHeight);
       this.#laidOut = shape();
@@ -267,7 +249,7 @@ export class LiveScene {
     }
     const hasWrites = Object.values(this.store.newest?.clients ?? {}).some(({ load }) => load.write);
     const run = () => showEveryMode(this, ({ own_link }) => (this.#ownLink = own_link));
-    return hasWrites ? [{ label: EVERY_MODE.label, run }] : [];
+    return hasWrites ? [{ label: "Play every mode", run }] : [];
   }
 
   #drawRow() {
@@ -307,7 +289,7 @@ export class LiveScene {
     const running = run?.(); // First, so that the row gets the verbs of the shard that it leads to.
     this.#open(action);
     // A "what if" begins paused, and nothing would come of the command.
-    if ((await this.send(...commands)) && needsTime(this.store, commands)) this.play();
+    if (commands.length > 0) await this.press(commands, { plays: needsTime(this.store, commands) });
     await running;
   }
 

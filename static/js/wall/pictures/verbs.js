@@ -3,7 +3,7 @@ import { RECIPES } from "../../core/recipes.js";
 import { programOf } from "../../core/state.js";
 import { isGuided, stopCommands } from "../../core/traffic.js";
 import { skinOf, wordsOf } from "../../core/vocabulary.js";
-import { EVERY_MODE, MEASURING, nextOffer, startRecipe, take } from "../../panels/card/offers.js";
+import { MEASURING, nextOffer, startRecipe, take } from "../../panels/card/offers.js";
 import { furtherVerbs, killAction, networkAction, promotions } from "../../panels/controls/verbs.js";
 import { linkActions } from "../../panels/menus/menus.js";
 import { actionsOf } from "../../panels/menus/node-actions.js";
@@ -80,13 +80,15 @@ export function verbsOf(requests, offers) {
  * @param {Action[]} everyMode the verb that plays the run in every mode, if there's one
  * @returns {Action[]}
  */
-export function withGuide(page, verbs, everyMode) {
+export function withRecipes(page, verbs, everyMode) {
   const { whole } = page.store;
+  // Only a playground that's presented by itself can be left without losing one's place in a lecture.
   const more = Object.entries(RECIPES)
+    .filter(([, recipe]) => !recipe.page || location.pathname.endsWith("/play"))
     .sort(([, a], [, b]) => a.place - b.place)
     .map(([id, { title }]) => ({
       label: title,
-      run: () => startRecipe(page, id),
+      run: () => startRecipe(page, id, { query: "present&" }),
     }));
   const tries = more.length > 0 ? [{ label: "Try this…", more }] : [];
   if (!isGuided(whole)) return [...verbs, ...tries, ...everyMode];
@@ -94,9 +96,9 @@ export function withGuide(page, verbs, everyMode) {
   const offered = next
     ? [{ label: next.label, isEarly: next === MEASURING, run: () => take(page, next) }]
     : [];
-  const rest = [...verbs.slice(2), ...tries, ...(next === EVERY_MODE ? [] : everyMode)];
+  const rest = [...verbs.slice(2), ...tries, ...everyMode];
   return [
-    ...(next === EVERY_MODE ? everyMode : offered).map((step) => ({ ...step, kind: "move" })),
+    ...offered.map((step) => ({ ...step, kind: "move" })),
     ...verbs.slice(0, 2),
     { label: "More…", more: rest },
     { label: "Stop the traffic", commands: stopCommands(whole) },

@@ -1,0 +1,41 @@
+"""The card's sentence and button under any traffic.
+
+There's always a sentence. Unless the cluster is healthy, there's also a button, or something to wait for.
+"""
+
+from __future__ import annotations
+
+from server.account.account import Account
+from server.cluster.phrases import capital
+from server.narration.words import listed
+from server.schema import ClusterState, DemandState, GuideState
+from server.view.remedies import last_resort
+from server.view.shortfalls import Shortfall, idle_follower
+
+
+def diagnosis(
+    state: ClusterState, account: Account, demand: DemandState, shortfall: Shortfall | None
+) -> GuideState:
+    """Return what holds the traffic up, or else what's wrong with the cluster, or else that nothing is."""
+    if found := shortfall or trouble(state, account):
+        says = found.advice or capital(found.because)
+        if found.is_passing:
+            return {"says": says, "action": None, "is_waiting": True}
+        return {"says": says, "action": found.remedy or last_resort(account)}
+    if demand["served"] is None:
+        kinds = listed([f"{kind}s" for kind in demand["shares"]] or ["requests"])
+        return {"says": f"Watch what happens to the {kinds}.", "action": None, "is_waiting": True}
+    if down := [each for each in (*state["nodes"], *account.actors) if account.state(each) != "up"]:
+        return {"says": f"The cluster keeps up without {listed(down)}.", "action": last_resort(account)}
+    return {"says": "The cluster keeps up. What if you send more, or kill a node?", "action": None}
+
+
+def trouble(state: ClusterState, account: Account) -> Shortfall | None:
+    """Explain what's wrong between the running nodes, even if all traffic gets through."""
+    for shard in range(account.cluster.shard_count):
+        if rivals := account.rivals(shard):
+            says = f"{rivals[0]} still acts as a leader, although it has been replaced."
+            return Shortfall("rivals", says, is_passing=last_resort(account) is None)
+    if account.family.has_log and (idle := idle_follower(state, account, account.running(0))):
+        return idle
+    return Shortfall("cut", "Part of the network is cut.") if account.cuts else None
