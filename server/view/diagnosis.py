@@ -25,7 +25,8 @@ def diagnosis(
     if demand["served"] is None:
         kinds = listed([f"{kind}s" for kind in demand["shares"]] or ["requests"])
         return {"says": f"Watch what happens to the {kinds}.", "action": None, "is_waiting": True}
-    if down := [each for each in (*state["nodes"], *account.actors) if account.state(each) != "up"]:
+    members = (*state["nodes"], *account.actors)
+    if down := [each for each in members if account.state(each) != "up" or each in account.fenced]:
         return {"says": f"The cluster keeps up without {listed(down)}.", "action": last_resort(account)}
     return {"says": "The cluster keeps up. What if you send more, or kill a node?", "action": None}
 

@@ -9,8 +9,7 @@ from server.lectures.slides import Decks, Item
 from server.playground import recipes
 from server.rooms.catalogue import ours
 from server.work import finish
-from tests.playground.test_recipes import link_of, opened
-from tests.support.playground import Player, follow_recipe
+from tests.support.playground import Player, follow_recipe, link_of, opened
 from tests.support.slides import walked
 
 MANUAL = Path(__file__).parents[2] / "docs" / "extending.md"

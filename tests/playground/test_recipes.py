@@ -11,11 +11,10 @@ from server.rooms.catalogue import ours
 from server.rooms.registry import Rooms
 from server.rooms.requests import PressRequest
 from server.schema import ClusterState
-from server.sharing import exchange
 from server.systems import SYSTEMS
 from server.work import finish
 from tests.support import tiers
-from tests.support.playground import Player, follow_recipe
+from tests.support.playground import Player, follow_recipe, link_of, opened
 from tests.support.traffic import sharing_commands
 from tests.support.wire_types import misfits
 
@@ -147,18 +146,6 @@ def test_a_recipe_goes_on_after_the_server_has_restarted() -> None:
     player.press("kill")
     player.wait_until(lambda: player.state["recipe"] is None)
     assert player.state["result"]["kind"] == "lost"
-
-
-def link_of(player: Player) -> str:
-    return exchange.share(player.run, player.run.now_us)[0]
-
-
-def opened(link: str) -> Player:
-    player = Player()
-    finish(player.rooms.open_link("tab", link))
-    player.wait(0.5)
-    player.play()
-    return player
 
 
 @pytest.mark.parametrize("name", WITH_STEPS)

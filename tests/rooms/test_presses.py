@@ -9,7 +9,7 @@ from server.cluster.commands import CommandRefused
 from server.rooms.dispatcher import Dispatcher
 from server.sharing.digest import digest_of
 from server.web.stores.store import Store
-from tests.rooms.test_undo import opened, room, send
+from tests.support.requests import opened, room, send
 
 CUTS = ["cut A B", "cut A C"]
 PLACES = [{}, {"at_us": 500_000}, {"settings": {"nodes": 5}}]
@@ -111,3 +111,13 @@ def test_a_comparison_takes_all_lines_or_none():
     send(harness, "press", id="b", commands=["2: kill B", "write x 1"])
     down = [lane.run.account.running(0) for lane in room(harness).run.lanes]
     assert (down, given(harness)) == ([["A", "B", "C"], ["A", "C"]], ["2: kill B", "write x 1"])
+
+
+def test_a_lesson_stays_on_its_step_after_a_refusal():
+    harness = opened()
+    send(harness, "lesson", action="open", lesson="the-log")
+    send(harness, "lesson", action="explore")
+    before = room(harness).run.lesson, room(harness).run.event_count, given(harness)
+    with pytest.raises(CommandRefused, match="Q"):
+        send(harness, "press", id="a", commands=["kill A", "kill Q"])
+    assert (room(harness).run.lesson, room(harness).run.event_count, given(harness)) == before

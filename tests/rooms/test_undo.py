@@ -8,44 +8,17 @@ from typing import Any
 
 import pytest
 
-from server.api.messages import read_request
 from server.cluster.commands import CommandRefused
 from server.language.given_logs import read_logs
 from server.rooms.catalogue import ours
-from server.rooms.dispatcher import Dispatcher
-from server.rooms.limits import RoomLimits
-from server.rooms.registry import Rooms
-from server.rooms.room import Room
 from server.rooms.undo import IN_LESSON, NOTHING, POINTS_MAX
 from server.run.branches import BRANCHES_MAX, Branches, TimedCommand
 from server.web.stores.store import Store
 from server.work import finish
 from tests.support.given_logs import FIGURE_7
-from tests.support.rooms import FakeClock, Harness
+from tests.support.requests import opened, room, send
+from tests.support.rooms import Harness
 from tests.support.small_lesson import library
-
-
-def opened(store: Store | None = None, **limits: Any) -> Harness:
-    """Return a harness with one tab, whose run has had time to elect a leader."""
-    clock = FakeClock()
-    harness = Harness(Rooms(ours(), store or Store(None), clock, RoomLimits(**limits)), clock)
-    harness.open()
-    harness.pass_time(1)
-    return harness
-
-
-def send(harness: Harness, name: str, **payload: Any) -> None:
-    """Carry out a message as if the tab had sent it."""
-    work = Dispatcher(harness.rooms).carry_out("tab", read_request(name, payload))
-    try:
-        while True:
-            next(work)
-    except StopIteration as end:
-        harness.take(end.value.deliveries)
-
-
-def room(harness: Harness) -> Room:
-    return harness.rooms._rooms["key"]
 
 
 def commands(harness: Harness) -> list[str]:

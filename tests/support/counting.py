@@ -125,9 +125,11 @@ def check_card(run):
         says, action = demand["guide"]["says"], demand["guide"]["action"]
         assert says
         if "keeps up" in says:
-            assert not (demand["short"] or account.cuts), says
+            assert not demand["short"], says
+            assert not account.cuts, says
         if "keeps up without" in says:
-            assert all(account.state(node) != "up" for node in re.findall(r"\b[A-I]\b", says)), says
+            named = set(re.findall(r"\b[A-I]\b", says)) - set(account.fenced)
+            assert all(account.state(node) != "up" for node in named), says
         if "is cut" in says:
             assert account.cuts, says
         if account.is_healthy():

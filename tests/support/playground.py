@@ -15,6 +15,7 @@ from server.rooms.registry import Rooms
 from server.rooms.requests import PlaybackRequest, PressRequest, RestartRequest
 from server.run.scenario_reader import read_settings
 from server.run.start import CALM
+from server.sharing import exchange
 from server.web.stores.store import Store
 from server.work import finish
 
@@ -100,6 +101,20 @@ class Player:
         found = finish(self.rooms.cure("visitor", self.state["result"]["id"]))
         assert found is not None
         return found
+
+
+def link_of(player: Player) -> str:
+    """Return a link to the present moment."""
+    return exchange.share(player.run, player.run.now_us)[0]
+
+
+def opened(link: str) -> Player:
+    """Return somebody who has opened a link, and pressed *Play*."""
+    player = Player()
+    finish(player.rooms.open_link("tab", link))
+    player.wait(0.5)
+    player.play()
+    return player
 
 
 def follow_recipe(name: str) -> None:

@@ -1,0 +1,37 @@
+"""One tab in a room of the real catalogue, which sends messages as a page would."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from server.api.messages import read_request
+from server.rooms.catalogue import ours
+from server.rooms.dispatcher import Dispatcher
+from server.rooms.limits import RoomLimits
+from server.rooms.registry import Rooms
+from server.rooms.room import Room
+from server.web.stores.store import Store
+from tests.support.rooms import FakeClock, Harness
+
+
+def opened(store: Store | None = None, **limits: Any) -> Harness:
+    """Return a harness with one tab, whose run has had time to elect a leader."""
+    clock = FakeClock()
+    harness = Harness(Rooms(ours(), store or Store(None), clock, RoomLimits(**limits)), clock)
+    harness.open()
+    harness.pass_time(1)
+    return harness
+
+
+def send(harness: Harness, name: str, **payload: Any) -> None:
+    """Carry out a message as if the tab had sent it."""
+    work = Dispatcher(harness.rooms).carry_out("tab", read_request(name, payload))
+    try:
+        while True:
+            next(work)
+    except StopIteration as end:
+        harness.take(end.value.deliveries)
+
+
+def room(harness: Harness) -> Room:
+    return harness.rooms._rooms["key"]
