@@ -52,6 +52,8 @@ def return_commands(account: Account, node: str) -> list[str] | None:
     role = account.newest_of((events.LeaderStarted, events.LeaderRecognised), node, shard)
     if isinstance(role, events.LeaderStarted) or _has_diverged(account, node, leader, shard):
         return None
+    if account.state(node) == "paused" and account.rules.chooser != "manual":
+        return start  # A Sentinel's order may be waiting for it, and then `rejoin` would be refused.
     if account.rules.has_upstreams and isinstance(role, events.LeaderRecognised) and role.leader != leader:
         return [*start, f"rejoin {node}"] if account.leader(shard) else None
     return start
@@ -83,13 +85,18 @@ def last_resort(account: Account) -> OfferState | None:
     found = repair(account, [*nodes, *account.actors])
     if found := found or (offer("Heal the network", "heal") if account.cuts else None):
         return {**found, "label": found["label"] + warning * bool(rivals or vacancies)}
-    if vacancies:
-        dead = [node for node in nodes if account.state(node) == "dead"]
-        return offer(f"Restart {dead[0]}{warning}", f"restart {dead[0]}") if dead else None
-    stuck = [node for node in nodes if return_commands(account, node) is None]
-    if stuck and stuck[0] in account.fenced:
-        return offer(f"Restart {stuck[0]}{warning}", f"restart {stuck[0]}")
-    return offer(f"Rebuild {stuck[0]}{warning * bool(rivals)}", f"rebuild {stuck[0]}") if stuck else None
+    for node in nodes:
+        if account.state(node) == "paused":
+            return offer(f"Resume {node}{warning}", f"resume {node}")
+        if node in account.fenced or (vacancies and account.state(node) == "dead"):
+            return offer(f"Restart {node}{warning}", f"restart {node}")
+    if vacancies or (leader := account.leader()) is None:
+        return None
+    for node in (each for each in nodes if each != leader):
+        is_stuck = account.rules.trouble(leader, node, 0) == "not replicating"
+        if is_stuck or return_commands(account, node) is None:
+            return offer(f"Rebuild {node}{warning * bool(rivals)}", f"rebuild {node}")
+    return None
 
 
 def more_followers(

@@ -86,3 +86,20 @@ def test_after_any_press_the_card_has_a_sentence_and_a_way_on(setup):
 @pytest.mark.parametrize("setup", CLUSTERS)
 def test_every_sequence_of_two_presses(setup, workload):
     assert list(counting.faults_of(begin(setup, workload), 2)) == []
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("setup", "workload", "presses"),
+    [
+        ("patroni", "leader", ["fence A", "pause leader", "kill leader"]),
+        ("redis", "leader", ["promote", "pause leader", "kill follower"]),
+        ("redis", "writes", ["kill leader", "pause C"]),
+        ("shards", "reads", ["fence A"]),
+    ],
+)
+def test_the_card_leads_out_of_faults_that_have_no_safe_repair(setup, workload, presses):
+    run = begin(setup, workload)
+    for press in presses:
+        run = counting.pressed(run, press) or run
+    check_card(run)
