@@ -212,7 +212,9 @@ export function promotions(page, state, shard = page.store.shard) {
   const isKept = leader !== null && state.nodes[leader].state === "up";
   if (best === undefined || (isKept && 2 * (others.length + 1) < Object.keys(state.nodes).length)) return [];
   // A real system's replicas don't find the new leader by themselves.
-  const followers = state.run.words ? others.filter((node) => sideOf(node) === sideOf(best)) : [];
+  const mustTurn = (/** @type {string} */ node) =>
+    sideOf(node) === sideOf(best) && replicaOf(state, node).leader !== best;
+  const followers = state.run.words ? others.filter(mustTurn) : [];
   return [
     {
       verb: "promote",
