@@ -7,9 +7,9 @@ from __future__ import annotations
 import io
 import re
 from collections.abc import Iterator
-from itertools import pairwise
 from pathlib import Path
 from tempfile import TemporaryDirectory
+from urllib.parse import urljoin
 
 from PIL import Image
 from playwright.sync_api import FloatRect
@@ -28,6 +28,13 @@ SETTLE_MS = 1_200
 KEYS = ("ann", "bob", "cy", "dee", "eve", "flo")
 WRITES = ";".join(f"{500 * number}:write+{key}+{number}" for number, key in enumerate(KEYS, 1))
 TOPIC = f"/play?v=1&system=kafka&set=shards:3&do={WRITES}&end=9000&look=9000"
+FAULTS_UNDER_TRAFFIC = (
+    "/play?v=1&set=capacity:20/s,latency:50ms,client-latency:1ms,flush:0ms,apply:0ms,send-delay:300ms,"
+    "reads:round-robin,healthy-reads:on,outstanding:none,keys:10,arrivals:regular"
+    "&do=0:load+writes+6/s+by+2;0:load+reads+18/s+by+2;5000:kill+A;12000:restart+A;16000:set+replication+sync;"
+    "22000:kill+B;28000:set+replication+quorum&end=40000&look=40000"
+)
+TABLE = "/compare?table=textbook&played=healthy,slow,read,follower-dies,leader-dies"
 
 
 def press(app: SteppedApp, label: str, until: str) -> None:
@@ -80,13 +87,12 @@ def share_reads(app: SteppedApp) -> None:
     app.advance(4 * SETTLE_MS)
 
 
-def sync_or_async(app: SteppedApp) -> Iterator[str]:
-    """Follow *Sync or async?* to its rows, and yield a picture's name whenever the page shows it."""
+def under_traffic(app: SteppedApp) -> Iterator[str]:
+    """Follow docs/playground.md from a run with traffic, and yield a picture's name whenever it's on show."""
+    app.advance_until(app.page.get_by_text("What clients got"))
+    app.page.get_by_role("button", name="Close").filter(visible=True).first.click()
+    app.page.mouse.move(0, 0)
     app.advance(SETTLE_MS)
-    labels = ["Sync or async?", "Kill the leader", "Bring A back", "Switch to Sync", "Slow C down", "Kill C"]
-    for label, following in pairwise([*labels, "Switch to Quorum", "With Quorum, writes go on"]):
-        press(app, label, until=following)
-        app.advance(2 * SETTLE_MS)
     yield "costs"
     press(app, "Play this run in every mode", until="In this run")
     yield "every-mode"
@@ -112,7 +118,7 @@ def record(folder: Path = STILLS) -> None:
         tours = (
             ("/play", 660, first_write),
             ("/lessons/cut-off", 800, first_lesson),
-            ("/play", 720, sync_or_async),
+            (FAULTS_UNDER_TRAFFIC, 720, under_traffic),
         )
         for path, height, follow in tours:
             crop: FloatRect = {"x": 0, "y": HEADER_HEIGHT, "width": WIDTH, "height": height - HEADER_HEIGHT}
@@ -126,6 +132,13 @@ def record(folder: Path = STILLS) -> None:
             prepare(app)
             box = app.page.locator("#diagram").bounding_box()
             save(app.page.screenshot(clip=box, animations="disabled"), folder / f"{name}.png")
+    with stepped_app("/play", {"width": WIDTH, "height": 720}, SCALE) as app:
+        app.page.goto(urljoin(app.page.url, TABLE))
+        app.page.wait_for_load_state("networkidle")
+        app.page.clock.run_for(SETTLE_MS)
+        app.page.locator("tbody").get_by_text("Lost").wait_for()
+        crop = {"x": 0, "y": HEADER_HEIGHT, "width": WIDTH, "height": 720 - HEADER_HEIGHT}
+        save(app.page.screenshot(clip=crop, animations="disabled"), folder / "mode-table.png")
 
 
 def save(screenshot: bytes, file: Path) -> None:

@@ -61,7 +61,8 @@ export async function savePicture(card) {
   if (shown?.kind === "modes")
     return saveRows(rowsOf(await recordingOf(shown.recording)), [title, "Follow the Leader"]);
   if (shown?.table) {
-    const [{ table }, lanes] = [shown, lanesOf(await recordingOf(shown.recording))(Infinity)];
+    const { table } = shown;
+    const lanes = lanesOf(await recordingOf(shown.recording))(Infinity);
     return saveTable(table, (view) => view.draw(table, lanes, Infinity), [title, "Follow the Leader"]);
   }
   const picture = standalone(layers, title, [title, "Follow the Leader"]);

@@ -132,19 +132,9 @@ function showBanner(says) {
   setText(byId("banner"), words);
 }
 
-/** Send commands, and return whether all were accepted. If the past is shown, they start a new branch. @param {...string} commands */
+/** Give commands at one instant, and return whether they were accepted. In the past, they start a branch. @param {...string} commands */
 async function send(...commands) {
-  if (store.viewUs !== null) {
-    const [first, ...rest] = commands;
-    if (!report(await connection.branch(store.viewUs, first))) return false;
-    commands = rest;
-  }
-  // The clock stops between them, so that no run gets a head start.
-  const mustPause = store.isPlaying && commands.length > 1;
-  if (mustPause) void connection.playback("pause");
-  const answers = Promise.all(commands.map((text) => connection.command(text)));
-  if (mustPause) void connection.playback("play");
-  return (await answers).every(report);
+  return commands.length === 0 || report(await connection.press(commands, { at_us: store.viewUs }));
 }
 
 /** Return the initial settings of each run. */
