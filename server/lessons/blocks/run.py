@@ -50,8 +50,8 @@ class Experiment(Block):
         continues = fields.flag("continues", False)
         if continues and (number == 1 or setup is not None):
             raise fields.error("continues", "this needs a `run` above it, and no `use`, `set` or `logs`.")
-        is_brief, says = fields.flag("brief", False), fields.optional_text("says")
-        return cls(name, text, setup, joined(before, script), is_brief, premise_lines, continues, says)
+        is_brief, sentence = fields.flag("brief", False), fields.optional_text("says")
+        return cls(name, text, setup, joined(before, script), is_brief, premise_lines, continues, sentence)
 
     def linked(self, lesson: Lesson, step: Step) -> Self:
         """Refuse a premise that anything else in the step's own run would have to start from, or precede."""
