@@ -61,3 +61,23 @@ def test_optional_steps_are_passed_over_but_still_open(page: Page) -> None:
     expect(learner.step).to_have_attribute("data-step", "read")
     page.locator("#go-back").dispatch_event("click")
     expect(learner.step).to_have_attribute("data-step", "bet")
+
+
+def test_each_rest_has_one_sentence_and_the_kept_write_stands_beside_the_lost_one(page: Page) -> None:
+    page.set_viewport_size({"width": 390, "height": 740})
+    learner = Learner(page).open("/lessons/whole-pattern?step=sync")
+    expect(page.locator(".steps a").last).to_be_in_viewport(ratio=1)
+    said = page.locator(".run-says:visible")
+    for label, words in (("Set the price to 5", "holds the OK"), ("Send the copies", "took 1.1 s")):
+        learner.start(page.get_by_role("button", name=label))
+        expect(said).to_contain_text([words])
+        expect(said).to_be_in_viewport()
+    expect(page.get_by_role("button", name="Send the copies")).to_be_hidden()
+    learner.press(page.locator("#go-on"))
+    learner.start(page.get_by_role("button", name="Kill B"))
+    expect(said).to_contain_text("durability")
+    expect(page.locator(".pair h2")).to_have_text(["Async", "Sync"])
+    earlier, now = (page.get_by_role("group", name=f"The cluster {each}") for each in ("earlier", "now"))
+    expect(earlier).to_contain_text("missing")
+    expect(now).to_contain_text("price=5")
+    expect(now).not_to_contain_text("missing")

@@ -79,8 +79,10 @@ class Experiment(Block):
     def page(self) -> dict[str, Any]:
         """Return the experiment with its commands as text."""
         lines = [line.text for line in self.script]
-        fresh, says = self.setup is not None, {"says": self.says} if self.says else {}
-        return {"kind": self.block, "id": self.id, "text": self.text, "fresh": fresh, "lines": lines} | says
+        return {
+            "kind": self.block, "id": self.id, "text": self.text, "fresh": self.setup is not None,
+            "lines": lines, "says": self.says, "continues": self.continues,
+        }  # fmt: skip
 
     @property
     def acts(self) -> list[Act]:
