@@ -68,6 +68,12 @@ def test_a_vote_rests_on_its_fault_and_its_run_gives_the_answer(system, answers)
         assert (lane["nodes"]["C"]["state"], list(lane["operations"])) == ("dead", ["1"])
 
 
+def test_a_wait_that_ended_in_a_timeout_is_off_the_scale_of_the_bars():
+    table = slides_of("mysql")[-1]["picture"]["table"]
+    waits_us = {row["id"]: row["cells"][-1]["wait_us"] for row in table["rows"]}
+    assert table["longest_us"] == waits_us["slow"] < waits_us["follower-dies"]
+
+
 def test_a_what_if_begins_before_the_crash_of_the_chosen_cluster():
     deck = finish(decks().deck(Item("try", "sync-or-async")))
     start, at_us = finish(deck.live("leader-dies/result", 2))
