@@ -81,6 +81,20 @@ def test_it_can_be_tried_again_if_the_server_is_away(page):
     expect(page.locator(".mode-table h2")).to_have_text(["Async", "Quorum", "Sync"])
 
 
+def test_a_late_answer_does_not_replace_the_system_that_was_chosen_since(page):
+    held = []
+    page.route("**/tables/mysql.json", lambda route: held.append(route))
+    with page.expect_request("**/tables/mysql.json"):
+        page.goto("/compare?table=mysql")
+    page.get_by_label("System").select_option("textbook")
+    headings = page.locator(".mode-table h2")
+    expect(headings).to_have_text(["Async", "Quorum", "Sync"])
+    with page.expect_request_finished(lambda request: request.url.endswith("mysql.json")):
+        held[0].fulfill(json={"ok": False, "error": {"says": "Too late."}})
+    page.evaluate("new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))")
+    assert headings.all_inner_texts() == ["Async", "Quorum", "Sync"]
+
+
 def test_it_is_saved_and_printed_whole(page):
     page.goto(f"/compare?played={ALL}")
     expect(row(page, 4).first).to_have_text("0.2 s")
