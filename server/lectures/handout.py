@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Container, Iterable, Mapping
 from dataclasses import dataclass, field
 from itertools import pairwise
 
@@ -124,14 +124,18 @@ def terms_of(order: RunningOrder, glossary: Mapping[str, Term]) -> dict[str, Ter
 
 
 def summary_of(chapters: Iterable[Chapter]) -> dict[str, list[Printed]]:
-    """Return what a short handout keeps: the questions, the whiteboards and the runs in every mode."""
+    """Return what a short handout keeps: the questions, the whiteboards and the comparisons of modes."""
     parts = [part for chapter in chapters for section in chapter.sections for part in section.parts]
     pictured = [(part, part.slide["picture"]) for part in parts if part.slide["picture"]]
     return {
         "questions": [part for part in parts if part.slide["kind"] == "ask"],
         "whiteboards": [part for part, picture in pictured if "callouts_shown" in picture],
-        "modes": [part for part, picture in pictured if picture["kind"] == "modes"],
+        "modes": [part for part, picture in pictured if picture["kind"] == "modes" or _is_summary(picture)],
     }
+
+
+def _is_summary(picture: SlidePicture) -> bool:
+    return "table" in picture and picture["table"]["shows_advice"]
 
 
 def _has_heading(entry: Entry, first: Section) -> bool:
@@ -162,6 +166,7 @@ def _sections(decks: Decks, entry: Entry, has_answers: bool) -> Work[list[Sectio
     if not has_answers:
         results = [each["id"] for each in answers.values() if each["id"] in films]
         yield from _omit_extra_pictures(deck, sections, results)
+        _empty_asked_rows(sections, answers)
     return sections
 
 
@@ -179,6 +184,15 @@ def _omit_extra_pictures(deck: Deck, sections: list[Section], results: list[str]
         elif before and run == run_before and part.slide["question"] and not before.slide["question"]:
             before.picture = None
         before, run_before = part, run
+
+
+def _empty_asked_rows(sections: list[Section], asked: Container[str]) -> None:
+    """Take the answers out of each table of modes. The wall shows them, because it asks one at a time."""
+    for part in (each for section in sections for each in section.parts):
+        if (picture := part.slide["picture"]) and (table := picture.get("table")):
+            rows = [each | {"cells": []} if each["id"] in asked else each for each in table["rows"]]
+            picture = picture | {"table": table | {"rows": rows}}
+            part.slide, part.picture = part.slide | {"picture": picture}, part.picture and picture
 
 
 def _unanswered(deck: Deck, slides: list[Slide]) -> list[Slide]:

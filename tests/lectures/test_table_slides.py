@@ -9,7 +9,8 @@ import pytest
 from server.cluster.commands import CommandRefused
 from server.lectures import halls
 from server.lectures.addresses import presented
-from server.lectures.order import parse_order, write_order
+from server.lectures.handout import handout, summary_of
+from server.lectures.order import Entry, parse_order, write_order
 from server.lectures.slides import Decks, Item, public
 from server.lectures.slides.schema import ModesPage, TablePage
 from server.rooms.catalogue import ours
@@ -143,3 +144,15 @@ def test_the_page_gets_a_whole_table_in_one_request():
     assert misfits(browser.get("/compare/traffic.json").json, ModesPage) == []
     refused = browser.get("/compare/tables/redis.json")
     assert (refused.status_code, "Systems: textbook" in refused.json["error"]["says"]) == (404, True)
+
+
+@pytest.mark.parametrize(("has_answers", "filled"), [(False, ["healthy", "slow"]), (True, None)])
+def test_a_students_handout_leaves_the_rows_of_votes_empty(has_answers, filled):
+    votes = ("leader-dies", "read", "follower-dies")
+    entries = [Entry(Item("try", "sync-or-async", votes=votes))]
+    chapters = finish(handout(Decks(ours()), entries, has_answers=has_answers))
+    (ending,) = summary_of(chapters)["modes"]
+    last_asked = summary_of(chapters)["questions"][-1]
+    for picture, count in ((ending.slide["picture"], 5), (last_asked.picture, 4)):
+        rows = picture["table"]["rows"]
+        assert [row["id"] for row in rows if row["cells"]] == (filled or [row["id"] for row in rows[:count]])

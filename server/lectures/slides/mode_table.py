@@ -18,6 +18,7 @@ from server.lectures.slides.recorder import Part, Recorder, packed, skip, steps_
 from server.lectures.slides.schema import SlideBeat, SlideQuestion
 from server.playground.mode_table import Row, RowPlay, Table, TableState
 from server.run.frames import StepFrame
+from server.systems.loader import TEXTBOOK
 from server.work import Work
 
 MOMENTS = frozenset({
@@ -50,6 +51,8 @@ def table_deck(clips: Clips, title: str, table: Table, votes: Sequence[str]) -> 
         return Shot(_recipe(table, row), part, {"kind": "table", "table": state})
 
     first, last = table.rows[0], table.rows[-1]
+    if table.system != TEXTBOOK.name:
+        title = f"{table.title}: {title}"
     fields: dict[str, Any] = {"title": title, "html": prose.paragraph(f"{OPENING} {table.scale}")}
     opening = shot(first, "before", 0, row=None)
     drafts = [Draft(f"{first.id}/start", "words", f"Show “{title}”", fields, opening, paper="nothing")]
@@ -100,7 +103,7 @@ def page_recipe(clips: Clips, table: Table) -> ClipRecipe:
 def _question(table: Table, row: Row) -> SlideQuestion:
     def words(columns: Sequence[int]) -> str:
         names = [f"*{table.columns[place]['name']}*" for place in columns]
-        if len(names) == 1:
+        if len(names) == 1 and "only" not in names[0]:
             return f"Only {names[0]}"
         return {0: "None of them", 3: "All three"}.get(len(names)) or listed(names)
 

@@ -84,13 +84,14 @@ export class ModeTable {
       root.classList.toggle("played", row.cells.length > 0);
       cells.forEach((element, column) => {
         const cell = row.cells.at(column);
-        this.#drawCell(element, row === present && timeUs < (cell?.stops_us ?? 0) ? undefined : cell);
+        const isToCome = row === present && timeUs < (cell?.stops_us ?? 0);
+        this.#drawCell(element, isToCome ? undefined : cell, column === 0);
       });
     });
   }
 
-  /** @param {HTMLElement} element @param {TableCell | undefined} cell */
-  #drawCell(element, cell) {
+  /** @param {HTMLElement} element @param {TableCell | undefined} cell @param {boolean} isFirst its row's first cell says what a time is */
+  #drawCell(element, cell, isFirst) {
     const tone = cell?.tone ?? "open";
     if (element.dataset.tone === tone) return;
     element.dataset.tone = tone;
@@ -98,6 +99,7 @@ export class ModeTable {
       return element.replaceChildren(make("span", { role: "img", ariaLabel: "Not played yet" }, "?"));
     const parts = make("div", make("b", SIGNS[cell.tone] + cell.text));
     if (cell.note) parts.append(" ", make("small", ...inTwoLengths(cell.note, cell.short_note)));
+    else if (isFirst && cell.wait_us !== null) parts.append(" ", make("small", "until the OK"));
     if (cell.wait_us !== null) {
       const [bar, share] = [make("i"), cell.wait_us / this.#table.longest_us];
       bar.style.setProperty("--share", String(Math.min(1, share)));

@@ -93,7 +93,9 @@ function show(plays) {
 /** @param {TablePage} page */
 function tellStep(page) {
   const [row, next] = [presentRow(page), nextRow(page)];
-  const onward = next ? page.rows[next].press : page.advice;
+  let onward = next ? page.rows[next].press : page.advice;
+  // The first row's label would ask for a write that another row has just made.
+  if (row && next === page.table.rows[0].id) onward = `What if ${page.table.rows[0].title.toLowerCase()}?`;
   if (row && isPlaying) tell(page.rows[row].ask, "Skip to the result");
   else if (row) tell(page.rows[row].says, onward);
   else if (played.at(-1) === ADVICE) tell(page.ending, null);
@@ -149,7 +151,8 @@ function back() {
 }
 
 async function showTraffic() {
-  const { rows, progress, says, note } = openRows("What each mode costs", "Back to the table");
+  const title = `What each mode costs${choice.selectedIndex > 0 ? " in the textbook" : ""}`;
+  const { rows, progress, says, note } = openRows(title, "Back to the table");
   setText(says, "Playing every mode…");
   const page = await download("compare/traffic.json");
   progress.remove();
@@ -158,7 +161,7 @@ async function showTraffic() {
   setText(says, page.says);
   setText(
     note,
-    `On the textbook’s cluster, C is slow, then C is dead, and then the leader dies. ${page.note}`,
+    `This cluster is quicker than the textbook’s in the table. C is slow, then C is dead, and then the leader dies. ${page.note}`,
   );
 }
 
@@ -173,7 +176,9 @@ function save() {
 /** A clicker sends these. @type {Record<string, () => void>} */
 const KEYS = { ArrowRight: forward, PageDown: forward, ArrowLeft: back, PageUp: back };
 document.addEventListener("keydown", (event) => {
-  const isTaken = event.target instanceof Element && event.target.closest("input, select, dialog, [popover]");
+  // The menu of systems keeps the focus after a choice, and a clicker mustn't change it.
+  const owners = `input, dialog, [popover]${event.key.startsWith("Page") ? "" : ", select"}`;
+  const isTaken = event.target instanceof Element && event.target.closest(owners);
   if (isTaken || isShortcut(event) || !Object.hasOwn(KEYS, event.key)) return;
   event.preventDefault();
   KEYS[event.key]();

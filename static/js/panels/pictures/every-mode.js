@@ -7,7 +7,7 @@ import { saveRows } from "../sharing/rows-picture.js";
 
 const TITLE = "Your run in every mode";
 const KEY =
-  "The same requests and faults. Each orange bar is a write, and × a failed one. Blue ticks are stale reads.";
+  "The same requests and faults. Each orange bar is a write, and × one without an OK. Blue ticks are stale reads.";
 
 /** Open the dialog without its rows, and return its parts. @param {string} title @param {string} backLabel */
 export function openRows(title, backLabel) {
