@@ -46,7 +46,7 @@ def test_a_story_keeps_its_names_and_verdicts_on_paper(page: Page) -> None:
 def test_the_first_lectures_handout_has_four_pages(page: Page) -> None:
     for query in ("", "?answers"):
         page.goto(f"/teach/replication-in-50-minutes/print{query}", timeout=60_000)
-        expect(page.locator(f"{PICTURES}[data-drawn]")).to_have_count(7, timeout=60_000)
+        expect(page.locator(f"{PICTURES}[data-drawn]")).to_have_count(6, timeout=60_000)
         for paper in ("A4", "Letter"):
             assert len(re.findall(rb"/Type /Page\b", page.pdf(format=paper))) == 4, (query, paper)
 

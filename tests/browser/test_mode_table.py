@@ -118,3 +118,11 @@ def test_every_rest_fits_and_no_node_moves(make_context, system, size):
         page.evaluate("new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))")
         assert (page.evaluate(SPILLS), page.evaluate(SMALL_TEXTS), sideways(page)) == ([], [], 0)
         assert page.evaluate(PLACES) == first
+
+
+def test_a_clicker_plays_on_while_the_menu_of_systems_has_the_focus(page):
+    page.goto("/compare?table=postgresql")
+    expect(page.locator("#next")).to_be_visible()
+    page.get_by_label("System").press("PageDown")
+    expect(page.locator("tbody tr").first).to_contain_text("1.1 ms until the OK")
+    expect(page.get_by_label("System")).to_have_value("postgresql")
