@@ -57,7 +57,7 @@ def test_a_cell_appears_when_its_own_cluster_stops(page):
     assert list(dict.fromkeys(seen)) == ["? ? ?", "0.2 s ? ?", "0.2 s 1.1 s ?", "0.2 s 1.1 s 2.7 s"]
     expect(page.locator(".cell.due")).to_have_count(3)
     expect(page.locator(".slowness")).to_have_count(3)
-    expect(page.locator("#next")).to_have_text("Write x=2")
+    expect(page.locator("#next")).to_have_text("What if nothing fails?")
 
 
 def test_a_link_and_a_clicker_go_forwards_and_back(make_context):
