@@ -12,6 +12,8 @@ from server.lectures.handout import terms_of
 from server.lectures.order import Entry, RunningOrder
 from server.lectures.order_files import load_order
 from server.lectures.slides import Decks, Slide, own
+from server.lessons.check.fairness import MultipleChoice, streaks
+from server.lessons.check.guessing import shares_in
 from server.lessons.check.translating import counted, mark_of
 from server.lessons.library import Library
 from server.lessons.marks import MARKS, named_in
@@ -22,6 +24,8 @@ OPTIONS_MAX = 6
 OPTION_CHARACTERS_MAX = 100
 UNPLANNED_SHARE_MAX = 0.2
 """How much of a lecture's time may be left for questions."""
+PATTERN_VOTES_MIN, PATTERN_SHARE = 4, 0.75
+"""A hall notices a habit, such as picking the longest option, that wins this share of so many votes."""
 
 
 class LectureFault(NamedTuple):
@@ -45,7 +49,7 @@ def check_lecture(library: Library, path: Path, out: TextIO, is_strict: bool) ->
     count, findings = 1, list(_check_minutes(order))
     unknown = (name for name, term in terms_of(order, library.glossary).items() if term is None)
     findings += [LectureFault(1, f"the glossary has no term “{name}”.") for name in unknown]
-    introduced, minutes = set[str](), 0.0
+    introduced, minutes, votes = set[str](), 0.0, list[MultipleChoice]()
     for entry in order.entries:
         try:
             slides = finish(_slides(decks, entry))
@@ -57,6 +61,8 @@ def check_lecture(library: Library, path: Path, out: TextIO, is_strict: bool) ->
         findings += [LectureFault(entry.line, says, is_warning=False) for says in unshown]
         findings += dict.fromkeys(found for slide in slides for found in _check_slide(entry, slide))
         findings += _check_marks(decks, entry, slides, introduced)
+        votes += _votes_in(entry, slides)
+    findings += _check_pattern(votes)
     if round(minutes) > order.minutes:
         says = f"its runs, words and votes take about {minutes:.0f} minutes, but the lecture has"
         findings.append(
@@ -83,6 +89,22 @@ def _check_minutes(order: RunningOrder) -> Iterator[LectureFault]:
         yield LectureFault(order.entries[-1].line, f"{says} Leave something out, or raise its `minutes`.")
     elif order.planned_minutes < (1 - UNPLANNED_SHARE_MAX) * order.minutes:
         yield LectureFault(order.entries[-1].line, f"{says} Add something, or lower its `minutes`.")
+
+
+def _votes_in(entry: Entry, slides: list[Slide]) -> Iterator[MultipleChoice]:
+    for slide in slides:
+        question, right = slide["question"], [number - 1 for number in slide["speaker"]["right"]]
+        if slide["kind"] == "ask" and question and question["is_vote"] and right:
+            yield MultipleChoice(f"“{question['ask']}”", entry.line, question["options"], right)
+
+
+def _check_pattern(votes: list[MultipleChoice]) -> Iterator[LectureFault]:
+    """Find a pattern in the right answers. Each item can be fair, and their sequence still have one."""
+    yield from (LectureFault(*each) for each in streaks(votes))
+    for habit, count, right, _ in shares_in(votes):
+        if count >= PATTERN_VOTES_MIN and right >= PATTERN_SHARE:
+            says = f"the {habit} option is right in {right:.0%} of {count} votes, so a class can guess it."
+            yield LectureFault(votes[-1].line, f"{says} Change some options, or ask another question.")
 
 
 def _check_marks(

@@ -153,6 +153,28 @@ def test_the_check_warns_an_author_about_minutes_and_options(
     assert "line 6: a run of this item stops early." in capsys.readouterr().out
 
 
+@pytest.mark.parametrize(
+    ("answers", "says"),
+    [
+        ("1222", "line 7, warning: “Poll 4?”: the right option is in the same position 3 times in a row."),
+        ("22122", "the second option is right in 80% of 5 votes"),
+        ("21312", "0 failures\n"),
+    ],
+)
+def test_the_check_finds_a_pattern_in_the_right_answers(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str], answers: str, says: str
+) -> None:
+    polls = (
+        f"  - {{ poll: 'Poll {place}?', options: [Red, Tan, Sky], answer: {answer}, minutes: 3 }}\n"
+        for place, answer in enumerate(answers, 1)
+    )
+    with_lecture(tmp_path, f"version: 1\ntitle: Polls\norder:\n{''.join(polls)}")
+    assert main(["lessons", "check", str(tmp_path / "lectures/01-mine.yaml")]) == 0
+    told = capsys.readouterr().out
+    assert says in told
+    assert ("warning" in told) == (answers != "21312")
+
+
 @pytest.mark.slow
 def test_a_new_lecture_passes_its_check(tmp_path: Path) -> None:
     assert main(["lessons", "new", "lectures/04-mine", "--lessons", str(tmp_path)]) == 0

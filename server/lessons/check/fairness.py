@@ -77,7 +77,7 @@ def unfair_questions(lesson: Lesson) -> Iterator[Fault]:
     for choice in choices:
         for says in (*_looks(choice), *_length(choice), *_order(choice)):
             yield choice.line, f"{choice.name}: {says}"
-    yield from _streaks(choices)
+    yield from streaks(choices)
     yield from _told_before(lesson)
     for step in lesson.steps:
         yield from _premises(step)
@@ -119,7 +119,8 @@ def _amount(text: str) -> float | None:
     return None if number is None else number * scale
 
 
-def _streaks(choices: list[MultipleChoice]) -> Iterator[Fault]:
+def streaks(choices: list[MultipleChoice]) -> Iterator[Fault]:
+    """Yield each question whose right option is where those of the questions before it were."""
     for end, choice in enumerate(choices[STREAK_MAX:], STREAK_MAX):
         streak = choices[end - STREAK_MAX : end + 1]
         is_last = all(each.right == [len(each.texts) - 1] for each in streak)

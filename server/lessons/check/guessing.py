@@ -54,7 +54,11 @@ class Share(NamedTuple):
 
 def shares_of(lessons: Iterable[Lesson]) -> list[Share]:
     """Return the result of each habit that these lessons allow."""
-    choices = [choice for lesson in lessons for choice in choices_of(lesson)]
+    return shares_in([choice for lesson in lessons for choice in choices_of(lesson)])
+
+
+def shares_in(choices: Sequence[MultipleChoice]) -> list[Share]:
+    """Return the result of each habit that these questions allow."""
     return [share for habit in HABITS if (share := _share(habit, choices)) is not None]
 
 
