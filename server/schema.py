@@ -467,7 +467,7 @@ class Operation(TypedDict):
     waits_for: AwaitedState | None
     """The followers that keep its OK waiting; only set for the newest few pending writes."""
     routing: NotRequired[KeyRouting]
-    """How its key chose one of several shards, unless it's background traffic."""
+    """How its key chose one of several shards. Background traffic and reads from a killed node have none."""
     ok_under: NotRequired[str]
     """The replication mode under which it got its OK, if the mode has been changed since."""
     redirected_by: NotRequired[str]

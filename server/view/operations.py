@@ -73,6 +73,14 @@ class OperationFold(Fold):
                 return name
         return self._oldest.popleft()
 
+    @on(events.NodeKilled)
+    def _on_killed(self, event: events.NodeKilled) -> None:
+        """Forget the way of the reads that the node has answered, so that a restart doesn't bring it back."""
+        for (_, is_read), number in self._last_own.items():
+            read = self.state["operations"].get(str(number), {})
+            if is_read and "routing" in read and read["node"] == event.node:
+                self.document.delete(["operations", str(number), "routing"])
+
     @on(events.LeaderLearned)
     def _on_learned(self, event: events.LeaderLearned) -> None:
         self.document.set(["clients", event.client, "knows", event.shard], event.leader)

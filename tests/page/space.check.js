@@ -6,6 +6,7 @@ import test from "node:test";
 import { place } from "../../static/js/diagram/emphasis/caption.js";
 import { centred, padded } from "../../static/js/diagram/layout/box.js";
 import { crosses } from "../../static/js/diagram/layout/placer.js";
+import { laneY } from "../../static/js/diagram/layout/wires.js";
 import { extentOf } from "../../static/js/diagram/messages/spacing.js";
 import { drawerFor, PLAYGROUND, shownIn, wordsIn } from "./drawing.js";
 
@@ -241,4 +242,31 @@ test("a lesson's copies are narrow in motion if they share their lane", () => {
     return chipsOf(diagram).some(({ isChip, width }) => isChip && width < diagram.layout.chip.width);
   };
   assert.deepEqual([RUNS["slow link"][5], RUNS["full lane"].at(-3)].map(isNarrow), [false, true]);
+});
+
+const copiesTo = (diagram, node) =>
+  chipsOf(diagram).filter(({ isChip, message }) => isChip && message.target === node);
+
+test("a copy to a dead node is hollow, and a question leaves it out", () => {
+  const looks = (node, look) => [
+    ...new Set(
+      RUNS["dead target"].flatMap((view) =>
+        copiesTo(drawerFor(LAPTOP, look)(view), node)
+          .filter(({ message }) => message.dropped_us === null)
+          .map(({ root }) => root.classList.contains("in-vain")),
+      ),
+    ),
+  ];
+  assert.deepEqual([looks("B", {}), looks("C", {}), looks("C", { isAsked: true })], [[false], [true], []]);
+});
+
+test("a copy that's lost at one node's drop names that node, and leaves the shared lane", () => {
+  const lost = RUNS["cut drop"]
+    .flatMap((view) => copiesTo(drawerFor(LAPTOP)(view), "B"))
+    .filter(({ message }) => message.dropped_us !== null);
+  assert.ok(lost.length > 0);
+  for (const { address, at, height, layout } of lost) {
+    assert.equal(address, " to B");
+    assert.ok(at.y + height / 2 < laneY(layout, 0));
+  }
 });

@@ -36,6 +36,8 @@ SCRIPTS = {
     ),
     "overwritten": ("textbook", "load writes 2/s on x; 3; load stop; 2; read x; 2"),
     "standby read": ("postgresql", "remove C; write x 2; 1; read x from B; 1"),
+    "dead target": ("textbook", "kill C; write x 2; " + "0.2; " * 9 + "0.2"),
+    "cut drop": ("textbook", "cut A B; write x 2; " + "0.2; " * 9 + "0.2"),
     "stuck": ("textbook", "write x 2; delay message {newest} 9s; read x; 2"),
     "errant": ("mysql", "partition A client 1; promote B; 1; write x 2; 15; heal; rejoin A; 5"),
 }
@@ -97,6 +99,15 @@ SHARD_MOVES = ["write {key} {number}"] * 5 + [
     "partition {node}",
     "heal",
 ]
+
+
+def test_a_restart_does_not_bring_back_the_way_of_an_old_read():
+    run, has_way = walks.new_run("kafka", shards=3), []
+    for line in ("write ann 1", "read ann", "kill A", "restart A"):
+        run.command(line)
+        run.advance(run.now_us + 15_000_000)
+        has_way.append("routing" in list(run.state["operations"].values())[-1])
+    assert has_way == [True, True, False, False]
 
 
 def walked_shards(name, seed):

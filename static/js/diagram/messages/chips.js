@@ -22,6 +22,12 @@ const DROP_PART_MIN = 0.02;
 const PAST_ANSWERS_PART = 0.12;
 /** From a node's drop to the chip that waits beside it, so that the marks of a cut stay in view. */
 const PAST_DROP = 14;
+/** From a lane to a lost copy above it. */
+const OFF_LANE = 5;
+
+/** Return whether a speaker's lane goes on past a node. @param {Layout} layout @param {string} speaker @param {string} node */
+const isPassed = ({ nodes }, speaker, node) =>
+  Object.values(nodes).some(({ x }) => (x - nodes[node].x) * (nodes[node].x - nodes[speaker].x) > 0);
 
 /** Return the centre of the copies that wait at a node: on its lane, on the side of the row that has room, but never past a cut. @param {ClusterState} state @param {Layout} layout @param {string} node @param {number} lane @param {number} width of their chip */
 export function waitingPlace(state, layout, node, lane, width) {
@@ -134,7 +140,11 @@ function copyWay(shown, { source, target, sent_us, arrives_us }, { path, isCut }
   if (isCut) {
     // It ends where it touches the mark of the cut.
     const x = corner.x - Math.sign(corner.x - junction.x) * (chip.width / 2 + PAST_DROP);
-    return { path: [...start, { x, y: corner.y }] };
+    // If only the drop is cut, it then leaves the lane, which would seem broken for the nodes further on too.
+    const isOffLane =
+      isStopped && sharedCutX(state, layout, source, target) === null && isPassed(layout, source, target);
+    const y = corner.y - (isOffLane ? chip.height / 2 + OFF_LANE : 0);
+    return { path: [...(isOffLane ? [{ x: junction.x, y }] : start), { x, y }] };
   }
   const lengthTo = (/** @type {Point} */ { x }) => lengthOf([...start, { x, y: corner.y }]);
   const furthest = Math.max(1, ...Object.values(layout.nodes).map(lengthTo));

@@ -35,7 +35,7 @@ import { DOT_SIZE, makeRoom, pointAt, textOf, thin } from "./spacing.js";
  * @property {boolean} [isWhole] true if it doesn't grow out of its sender, because it starts or ends as a mark
  * @property {(part: number) => number} [partAt] the part of its path behind it, after a part of its time
  * @property {Layout | null} layout
- * @property {string} setting its lane and its number when it was last drawn
+ * @property {string} setting its lane, its number and `isInVain` when it was last drawn
  * @property {string} words empty for a message that's only a dot
  * @property {string} address follows the words of a single copy, such as ` to C`
  * @property {number} wordsWidth
@@ -44,6 +44,7 @@ import { DOT_SIZE, makeRoom, pointAt, textOf, thin } from "./spacing.js";
  * @property {boolean} [isFound] true for a read's answer
  * @property {boolean} [isBackground] true for a request of the background load, or its answer
  * @property {boolean} isUnawaited
+ * @property {boolean} [isInVain] true while it travels to a dead node
  * @property {string} name for screen readers
  * @property {number} order the number in that name, or 0
  * @property {string} way messages with the same text on the same way can travel as one
@@ -112,6 +113,7 @@ export class Messages {
         !isInFlow(state, layout, message) &&
         !isRepaired(state, message) &&
         !isMoot(state, message) &&
+        (this.#isByHand || !misleads(state, layout, message)) &&
         !hidesCut(message),
     );
     const messages = withoutClutter(single, this.isRealTime, layout.look.isGradual ? 1 : DROPPED_MAX);
@@ -127,7 +129,8 @@ export class Messages {
         const lane = layout.lanes > 1 ? laneOf(state, message) : 0;
         // By hand, a message shows the number that `deliver message` takes.
         if (isStill) order = state.settings.delivery === "by-hand" ? message.id : order + 1;
-        const setting = `${lane} ${order}`;
+        token.isInVain = isInVain(state, message);
+        const setting = `${lane} ${order} ${token.isInVain}`;
         // Another run gives the same ids to other messages.
         if (isNew || message.sent_us !== token.message?.sent_us) classify(token, state, message);
         const isChanged =
@@ -221,6 +224,11 @@ export class Messages {
 
 /** Return whether a chip can name its target: it stands for no other copy, and the lane has room. @param {MessageState} message @param {MessageState[]} messages @param {Layout} layout */
 function hasAddress(message, messages, { column }) {
+  // On a wire that others share, a lost copy has to say whose it was, unless theirs are lost too.
+  if (message.dropped_us !== null)
+    return !messages.some(
+      (each) => each.dropped_us !== null && each.label === message.label && each.target !== message.target,
+    );
   const others = messages.filter(
     (each) => each !== message && each.source === message.source && isCopy(each),
   );
@@ -277,6 +285,17 @@ const isUnawaited = (state, { kind, success }) =>
 /** Return whether a message was lost to a cut that's gone now. A dead sender's last words stay. @param {ClusterState} state @param {MessageState} message */
 const isRepaired = ({ links, nodes }, { reason, source, target }) =>
   reason === "cut" && !links[`${source}>${target}`]?.cut && nodes[source]?.state !== "dead";
+
+/** Return whether a message is on its way to a dead node. Only a quick restart would let it arrive. @param {ClusterState} state @param {MessageState} message */
+const isInVain = ({ nodes }, { target, dropped_us }) =>
+  dropped_us === null && nodes[target]?.state === "dead";
+
+/** Return whether such a message is better left out: it only announces a leader, or hints at an open question's answer. @param {ClusterState} state @param {Layout} layout @param {MessageState} message */
+function misleads(state, { look }, message) {
+  const { kind, source, label, first = label } = message;
+  if (!isInVain(state, message) || isClient(source)) return false;
+  return look.isAsked || look.isAsking || (kind === "append" && first === "–");
+}
 
 /** Return whether a lost heartbeat would only cover the mark of the cut that ended it. @param {MessageState} message */
 const hidesCut = (message) => message.reason === "cut" && isIdle(message);
@@ -396,15 +415,18 @@ function drawToken(token, message, route, layout, order, whole) {
     message.kind === "append" &&
     message.label !== "–" &&
     message.arrives_us - message.sent_us >= ADDRESSED_FROM_US;
-  token.address = isSlow && order === 0 && !isDropped ? ` to ${message.target}` : "";
+  const isAddressed = isDropped ? isChip && route.isCut && isCopy(message) : isSlow;
+  token.address = isAddressed && order === 0 ? ` to ${message.target}` : "";
   token.wordsWidth = textWidth(token.words + token.address, font);
   token.height = isChip || token.isFound ? chip.height : size + (isCompact ? 6 : 9);
   const direction = path === null ? 0 : Math.sign(path[1].x - path[0].x);
   // Answers name their sender, so only questions can travel as one.
   token.way =
-    isAnswer(message) || isDropped || isChip || words === "" ? "" : `${message.source} ${words} ${direction}`;
+    isAnswer(message) || isDropped || token.isInVain || isChip || words === ""
+      ? ""
+      : `${message.source} ${words} ${direction}`;
   show(token.root, path !== null);
-  token.look = `message ${message.kind}${message.source in layout.others || message.target in layout.others ? " control" : ""}${message.success === false ? " no" : ""}${isDropped ? " dropped" : ""}${words === "" ? " wordless" : ""}${message.more ? " more" : ""}${words === "" && order === 0 ? " faint" : ""}${isChip ? " entry" : ""}${token.isFound ? " found" : ""}${token.isSubject ? " subject" : ""}`;
+  token.look = `message ${message.kind}${message.source in layout.others || message.target in layout.others ? " control" : ""}${message.success === false ? " no" : ""}${isDropped ? " dropped" : ""}${token.isInVain ? " in-vain" : ""}${words === "" ? " wordless" : ""}${message.more ? " more" : ""}${words === "" && order === 0 ? " faint" : ""}${isChip ? " entry" : ""}${token.isFound ? " found" : ""}${token.isSubject ? " subject" : ""}`;
   set(token.root, {
     class: token.look,
     "data-id": message.id,
@@ -451,7 +473,10 @@ function locate(token, part, strength, isMoving) {
   token.isDot = token.words === "" || token.strength === 0;
   token.width = token.isDot ? DOT_SIZE : token.wordsWidth + (token.isFound ? 28 : 14);
   if (token.isChip && !token.isDot)
-    token.width = Math.max(token.wordsWidth + 8, token.layout?.chip.width ?? 0);
+    token.width = Math.max(
+      token.wordsWidth + (token.isCut && token.address ? 18 : 8),
+      token.layout?.chip.width ?? 0,
+    );
   token.isCovered = false;
   token.at = pointAt(token, token.part);
 }

@@ -102,7 +102,8 @@ export function makeRoom(tokens, space, { isMoving, isStill }, taken = []) {
     } else if (isMark) {
       // Chips keep their shape, and overlap like a deck of cards.
       token.isCovered = !isClear(centred(token.at, token.wordsWidth, token.height / 2));
-      if (token.isCovered && isLost(token)) token.count = 0; // Their crosses would pile up.
+      // Crosses would pile up, and a hollow chip would cover one that does arrive.
+      if (token.isCovered && (isLost(token) || token.isInVain)) token.count = 0;
     } else token.isDot = !isClear(extentOf(token)) || isOnLabel(extentOf(token));
     if (!token.isDot && token.count > 0) taken.push(extentOf(token));
   }
@@ -156,14 +157,19 @@ function rankOf({ isChip, isWhole, isUnawaited, message }) {
   return message?.operation === null ? 2 : 1;
 }
 
+/** Sort messages to a dead node last. @param {Token} a @param {Token} b */
+const byProspect = (a, b) => Number(a.isInVain ?? false) - Number(b.isInVain ?? false);
+
 /** Sort the most important first, and then the newest. @param {Token} a @param {Token} b */
 const byImportance = (a, b) =>
+  byProspect(a, b) ||
   Number(b.isSubject) - Number(a.isSubject) ||
   rankOf(a) - rankOf(b) ||
   Number(b.message?.id) - Number(a.message?.id);
 
 /** Sort chips from the top of their deck: the last in the page lies on top. @param {Token} a @param {Token} b */
 function byLayer(a, b) {
+  if (byProspect(a, b) !== 0) return byProspect(a, b);
   if (rankOf(a) > 0 || rankOf(b) > 0) return rankOf(a) - rankOf(b);
   return a.root.compareDocumentPosition(b.root) & Node.DOCUMENT_POSITION_PRECEDING ? -1 : 1;
 }
