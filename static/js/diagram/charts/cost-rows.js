@@ -1,6 +1,6 @@
 /** What clients got in several runs: a row for each, on one scale, with its figures. */
 import { make, setText } from "../../core/dom.js";
-import { Chart } from "./chart.js";
+import { Chart, timeAxis } from "./chart.js";
 import { costDrawing, FIGURES, tallestWaitUs } from "./costs.js";
 
 /** A smaller difference between stops can be the luck of an election, and isn't highlighted. */
@@ -12,11 +12,14 @@ const makeLine = (...cells) => make("div", { role: "row" }, ...cells);
 export class CostRows {
   /** @type {{ root: HTMLElement, name: HTMLElement, about: HTMLElement, chart: Chart, cells: HTMLElement[] }[]} */
   rows = [];
+  /** The rows share one time axis. Above them, it's there from the first row on, and takes no room from any. */
+  #axis = new Chart();
 
   constructor() {
-    const titles = ["Mode", "Each write’s wait", ...FIGURES.map(({ title }) => title)];
+    const titles = ["Mode", "Writes over time", ...FIGURES.map(({ title }) => title)];
     const head = makeLine(...titles.map((title) => make("span", { role: "columnheader" }, title)));
-    this.root = make("div.cost-rows", { role: "table", "aria-label": "What clients got" }, head);
+    const axis = make("div.time-axis", { "aria-hidden": "true" }, make("i"), make("div", this.#axis.root));
+    this.root = make("div.cost-rows", { role: "table", "aria-label": "What clients got" }, head, axis);
   }
 
   #addRow() {
@@ -36,12 +39,14 @@ export class CostRows {
     while (this.rows.length < runs.length) this.#addRow();
     const topUs = Math.max(...runs.map(({ costs }) => tallestWaitUs(Object.values(costs?.bins ?? {}))));
     const leastStopUs = Math.min(...runs.map(({ costs }) => costs?.total.stopped_us ?? Infinity));
+    const y = { domain: [0, 1], format: String, isHidden: true };
+    this.#axis.draw({ label: "", x: timeAxis(fromUs, untilUs), y, paint() {} });
     runs.forEach(({ name, about, costs }, place) => {
       const [row, total] = [this.rows[place], place < shown ? costs?.total : undefined];
       setText(row.name, name);
       setText(row.about, about);
       row.chart.root.hidden = !total;
-      const options = { nowUs, topUs, hasModes: false, hasAxis: place === runs.length - 1 };
+      const options = { nowUs, topUs, hasModes: false, hasAxis: false };
       if (costs) row.chart.draw(costDrawing(costs, fromUs, untilUs, options));
       FIGURES.forEach(({ name, text, isBad }, column) => {
         const isLongStop = name === "stopped" && total && total.stopped_us > leastStopUs + LONGER_STOP_US;
