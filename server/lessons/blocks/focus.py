@@ -27,6 +27,7 @@ SUBJECTS = (
     "usage",
     "writes",
     "fire",
+    "losses",
 )
 """The things that a run's state can't ask for, because only the text makes them matter."""
 VALUES_MAX = 2

@@ -365,7 +365,8 @@ function hasOwnLanes(state) {
 function shownOf(given, look) {
   const state = look.shows.includes("writes") ? withoutPastLosses(given) : given;
   const isPremature = look.isAsking || look.isAsked || look.shows.includes("leaders");
-  const losses = look.losses === "shown" && isPremature ? "delayed" : look.losses;
+  const usual = look.losses === "shown" && isPremature ? "delayed" : look.losses;
+  const losses = look.shows.includes("losses") ? "shown" : usual; // An earlier step has shown them.
   if (hasWriters(state, look)) return asEquals(state);
   if (look.isCompact) return withoutActors(state);
   if (losses === "shown" || (losses === "delayed" && dialectOf(state).hasEquals)) return state;
