@@ -1,8 +1,9 @@
-title: A write lost in a failover
+title: A write, then a failover
 about: >-
   With asynchronous replication, A says OK before its copies leave. It dies in between, so the new leader never gets
   the write.
 figure:
+  title: A write lost in a failover
   source: DDIA, chapter 5 (1st edition) or 6 (2nd)
   also: data loss durability
   focus: { entries: 2, picture: space-time }

@@ -1,8 +1,9 @@
-title: Split brain
+title: A failover in a split network
 about: >-
   A never hears that B was promoted, so both lead, and both say OK. They've sold one seat twice. Only the newer
   leader's log will count.
 figure:
+  title: Split brain
   source: DDIA, chapter 5 (1st edition) or 6 (2nd)
   also: two leaders network partition
   focus: { entries: 2, picture: space-time }

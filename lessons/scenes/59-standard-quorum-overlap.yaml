@@ -1,8 +1,9 @@
-title: Quorum overlap
+title: A read after a missed write
 about: >-
   A and B took the write, and B and C answer the read. With W + R > N, the two groups share a node. Here that's B,
   whose newer value wins. C keeps it too.
 figure:
+  title: Quorum overlap
   source: DDIA, chapter 5 (1st edition) or 6 (2nd) · Cambridge, 5.2
   also: leaderless read and write quorums
   offers: { write-quorum: [1, 2, 3], read-quorum: [1, 2, 3] }

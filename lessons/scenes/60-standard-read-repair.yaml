@@ -32,9 +32,9 @@ script:
   - wait 500ms
   - expect store(C).x == 2
 predict:
-  premise: "There's no leader, and C missed `x=2` while it was down. A client reads x through A, which asks every node."
-  ask: "Which value does C have after the read?"
-  measure: { probe: "store(C).x", means: "After the read, C has {x}." }
+  premise: "C missed `x=2`, and is the slowest to reply. A answers a read once it has two of three values, and repairs any old copy that it finds."
+  ask: "When the client gets its answer, which value does C have?"
+  measure: { probe: "store(C).x", at: "last_read != none and last_read.ok", means: "C still had {x}. Its repair came after the answer." }
   options:
-    - { id: a, text: "Still 1", match: "x == 1", why: "A saw C's old value, and sent it the newer one." }
-    - { id: right, text: "Now 2", match: "x == 2", why: "The read found the old copy." }
+    - { id: right, text: "Still 1", match: "x == 1", why: "A and B were enough to answer, so A hadn't heard from C yet." }
+    - { id: b, text: "Already 2", match: "x == 2", why: "A couldn't repair C before it had seen C's old value." }

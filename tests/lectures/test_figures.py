@@ -61,6 +61,15 @@ def test_the_modes_appear_one_by_one_and_each_has_its_price() -> None:
     assert "replication: sync" in finish(deck.live(deck.last, 2))[0].file
 
 
+def test_a_name_that_tells_the_ending_comes_after_the_answer() -> None:
+    name = standard_figures(ours().library)["standard-lost-write"].title
+    deck = finish(decks().deck(Item("scenario", "standard-lost-write")))
+    slides = [finish(deck.slide(each)) for each in deck.path]
+    assert "lost" in name
+    assert "lost" not in deck.title
+    assert [each["id"] for each in slides if name in (each["title"], each["crumb"])] == ["run/about/1"]
+
+
 def test_figure_8_has_both_endings() -> None:
     deck = finish(decks().deck(Item("scenario", "standard-raft-8")))
     endings = [recording_of(decks(), finish(deck.slide(name))) for name in ("run/about/1", deck.last)]

@@ -114,6 +114,27 @@ def test_a_measured_sentence_comes_with_a_reason(tmp_path: Path) -> None:
     assert (result["title"], result["html"]) == ("0 have it.", "<p>Why not option 2? It must travel.</p>")
 
 
+@pytest.mark.parametrize("means", ["", ', means: "{x} have it."'])
+def test_no_detour_only_repeats_a_reason(tmp_path: Path, means: str) -> None:
+    text = re.sub(r"\n *show: .*", "", small_lesson.SMALL)
+    text = text.replace("```explain\ntext: A **copy** is late.\n```", "")
+    _, deck = small(tmp_path, text.replace('lag(C)" }', f'lag(C)"{means} }}'))
+    assert "bet/why-not/bet.both/run" not in deck.ids
+    assert sum("It must travel." in each["html"] for each in pressed_through(deck, {"bet": [0, 9]})) == 1
+
+
+def test_some_steps_of_a_lesson_show_no_seams() -> None:
+    """They don't name their lesson, and a goal of a few words gets no slide of its own."""
+    deck = finish(Decks(ours()).deck(Item("lesson", "one-writer")))
+    assert finish(deck.slide(deck.first))["crumb"] == deck.title
+    for lesson in ours().library.lessons.values():
+        for step in (each for each in lesson.steps if each.task and len(each.task.goal) == 1):
+            deck = finish(Decks(ours()).deck(Item("lesson", lesson.id, steps=(step.id,))))
+            assert f"{step.id}/goal" not in deck.ids
+    slide = finish(deck.slide([each for each in deck.path if "/prose/" in each][-1]))
+    assert (slide["crumb"], "The goal:" in slide["html"]) == ("", True)
+
+
 def test_nothing_public_tells_the_answer_before_the_result(tmp_path: Path) -> None:
     """The question's slides have no answer, reason or link, and its picture has no future."""
     decks, deck = small(tmp_path)

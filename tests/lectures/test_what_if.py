@@ -286,8 +286,8 @@ def test_the_speaker_and_the_phones_read_no_script_code() -> None:
         "Play 3 of 3: Heal the network and read x",
     ]
     slide = finish(finish(decks().deck(LOST)).slide("bet/why-not/bet.five"))
-    option = slide["title"].removeprefix("Wrong: ").rstrip(".")
-    assert [run["title"] for run in slide["speaker"]["runs"]] == [f"Why it isn't “{option}”"]
+    assert slide["title"].startswith("Why it isn't “")
+    assert [run["title"] for run in slide["speaker"]["runs"]] == [slide["title"]]
 
 
 def test_a_write_keeps_the_mode_of_its_ok() -> None:

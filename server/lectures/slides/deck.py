@@ -30,8 +30,6 @@ from server.sharing.links import SharedRun, scenario_of, write_link
 from server.work import Work
 
 SKIP = "Skip to the result"
-WRONG = "Wrong: "
-"""Marks the title of a slide that refutes an option."""
 MOMENT = "/moment/"
 """Joins the id of a run to the number of one of its key moments."""
 AHEAD = 4
@@ -86,7 +84,8 @@ class Draft:
     """The fields of the slide that are known already."""
     shot: Shot | None = None
     measured: Callable[[Clips], Work[dict[str, Any]]] | None = None
-    """Returns the fields that depend on a run. `right` and `notes` go to the speaker."""
+    """Returns the fields that depend on a run. `right` and `notes` go to the speaker, and `refuted` has the
+    options whose reasons the hall reads without a detour."""
     paper: Paper | None = None
     """`None` leaves it to its block. Without one, a result is an answer and the rest is text."""
     notes: Sequence[SlideNote] = ()
@@ -252,6 +251,7 @@ class Deck:
         if draft.measured is not None:
             fields |= yield from draft.measured(self._clips)
         right, later = fields.pop("right", []), self._next[draft.id]
+        refuted = fields.pop("refuted", ())
         speaker: SlideSpeaker = {
             "notes": [*notes, *fields.pop("notes", [])],
             "right": right,
@@ -260,6 +260,7 @@ class Deck:
                 str(number): _press(detour[0])
                 for number, detour in draft.detours.items()
                 if draft.kind == "ask" or (right and number not in right)
+                if number not in refuted or detour[0].kind == "run"
             },
             "back": self._back[draft.id],
             "runs": runs,
@@ -408,9 +409,7 @@ def _runs(play: Draft, clip: Clip) -> list[SlideRun]:
     """Return a clip's whole runs, named after the slide that plays them."""
     fields = play.fields
     title = ": ".join(filter(None, (fields.get("kicker"), fields["title"])))
-    if "question" not in fields and "chosen" in fields:  # Its title repeats that it's wrong.
-        title = f"Why it isn't “{fields['title'].removeprefix(WRONG).rstrip('.')}”"
-    elif "chosen" in fields:
+    if "question" in fields and "chosen" in fields:
         title += f" {fields['question']['options'][fields['chosen'] - 1]}"
     return [
         {"id": f"{play.id}/{place}", "title": side.title or title, "link": address_of(side.run)}

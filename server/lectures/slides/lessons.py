@@ -42,11 +42,12 @@ class LessonLayout:
         """The questions that wait for a run."""
         self._held: list[Explain] = []
         """The explanations that wait for one of those questions."""
+        # To a hall that sees only some steps, the lesson's title means nothing, or gives an answer away.
+        crumb = lesson.title if len(steps) == len(lesson.steps) else ""
         for place, step in enumerate(steps):
             first = len(self.drafts)
             self._begin(step)
             self._lay_out(steps[place + 1 :])
-            crumb = f"{lesson.title} · {place + 1} of {len(steps)}" if len(steps) > 1 else lesson.title
             for draft in self.drafts[first:]:
                 for each in (draft, *(each for detour in draft.detours.values() for each in detour)):
                     each.fields |= {"crumb": crumb, "language": lesson.language}
@@ -128,6 +129,15 @@ class LessonLayout:
         """Add a slide in large type."""
         html = self._images.placed(fields.pop("html", ""), is_named=True)
         self._add(name, "poster", press, None, html=html, **fields)
+
+    def goal(self, label: str, clauses: Sequence[str]) -> None:
+        """Add a task's goal. A single clause can't fill a slide, so it joins the text above it."""
+        last = self.drafts[-1] if self.drafts else None
+        if len(clauses) == 1 and last and last.id.startswith(f"{self.step.id}/prose/"):
+            last.fields["html"] += prose.with_lead(f"{label}:", clauses[0])
+            last.paper = self._block.paper
+        else:
+            self.words("goal", "Show the goal", points=clauses, kicker=label)
 
     def whiteboard(self, point_count: int) -> None:
         """Add the picture to redraw, one point at a time. The text above it stays on all its slides."""
@@ -234,7 +244,7 @@ class LessonLayout:
         """Add an open question and its answer. A vote's result asks it, before any of its detours explain."""
         last = self.drafts[-1] if self.drafts else None
         if last and last.id.startswith(f"{self.step.id}/answer/") and last.kind == "result" and last.measured:
-            last.measured = partial(_with_words, last.measured, prose.open_question(ask, DISCUSS))
+            last.measured = partial(_with_words, last.measured, prose.with_lead(ask, DISCUSS))
         else:
             html = prose.paragraph(DISCUSS)
             self._add("discuss", "words", "Ask why", self._shot, title=ask, html=html).paper = "nothing"

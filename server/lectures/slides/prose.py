@@ -85,9 +85,9 @@ def paragraph(text: str | None) -> str:
     return f"<p>{_inline(text)}</p>" if text else ""
 
 
-def open_question(ask: str, advice: str) -> str:
-    """Return a question that the hall discusses, and how, as HTML."""
-    return f"<p><strong>{_inline(ask)}</strong> {_inline(advice)}</p>"
+def with_lead(lead: str, text: str) -> str:
+    """Return a paragraph that begins with some words in bold, as HTML."""
+    return f"<p><strong>{_inline(lead)}</strong> {_inline(text)}</p>"
 
 
 def listing(texts: Iterable[str], space: Space) -> list[str]:

@@ -9,7 +9,7 @@ from typing import Any
 
 from server.lectures.slides import prose
 from server.lectures.slides.clips import ClipRecipe, Clips
-from server.lectures.slides.deck import SKIP, WRONG, Draft, Shot
+from server.lectures.slides.deck import SKIP, Draft, Shot
 from server.lectures.slides.prose import BESIDE_OPTIONS_MAX, paragraph
 from server.lectures.slides.schema import SlideNote, SlideQuestion
 from server.lessons import results
@@ -63,8 +63,9 @@ class Asked:
         author's own explanation follows."""
         question, name = self.question, f"{step}/answer/{self.question.id}"
         proved = shot.at(shot.part, proof=question.proof) if shot and question.proof else shot
+        answered = partial(self._answered, is_explained=is_explained)
         result = Draft(
-            name, "result", press, {"title": question.ask, "question": self.shown}, proved, self._answered
+            name, "result", press, {"title": question.ask, "question": self.shown}, proved, answered
         )
         for number, option in enumerate(question.options if question.choice == "one" else (), 1):
             own = disproof(option)
@@ -90,19 +91,26 @@ class Asked:
     def _why(self, numbers: Sequence[int]) -> str:
         return " ".join(filter(None, (self.question.options[number - 1].why for number in numbers)))
 
-    def _beside_options(self, right: Sequence[int]) -> str:
-        """Return the right answer's reason or, if it has only a measured sentence, one against another."""
+    def _beside_options(self, right: Sequence[int]) -> tuple[str, list[int]]:
+        """Return the right answer's reason or, if it has only a measured sentence, one against another.
+
+        Also return the options that this refutes."""
         question = self.question
         if len(self._why(self._likely)) > BESIDE_OPTIONS_MAX:
-            return ""
+            return "", []
         if self._why(right) or not (right and question.measure and question.measure.means):
-            return self._why(right)
+            return self._why(right), []
         against = (
-            f"Why not option {number}? {each.why}"
+            (f"Why not option {number}? {each.why}", [number])
             for number, each in enumerate(question.options, 1)
             if each.why and number not in right
         )
-        return next((text for text in against if len(text) <= BESIDE_OPTIONS_MAX), "")
+        return next((each for each in against if len(each[0]) <= BESIDE_OPTIONS_MAX), ("", []))
+
+    def _lists_wrong(self, is_explained: bool) -> bool:
+        """Return whether nothing explains the right answer, so the reasons against the others follow it."""
+        measure = self.question.measure
+        return not (is_explained or self._why(self._likely) or (measure and measure.means))
 
     def _explanation(self, name: str, shot: Shot | None, is_explained: bool) -> list[Draft]:
         """Return slides for an explanation that's too long for the result's or, if the right answer has
@@ -113,7 +121,7 @@ class Asked:
         def pages(right: Sequence[int]) -> list[str]:
             if len(self._why(likely)) > BESIDE_OPTIONS_MAX:
                 return prose.paragraphs(self._why(right), space)
-            if is_explained or self._why(likely) or (question.measure and question.measure.means):
+            if not self._lists_wrong(is_explained):
                 return []
             wrong = (each for number, each in enumerate(question.options, 1) if number not in right)
             return prose.listing(
@@ -135,7 +143,7 @@ class Asked:
         """Return the slides that show why an option is wrong: a still, after a run if `shot` plays."""
         number = self.question.options.index(option) + 1
         name, press = f"{step}/why-not/{self.question.id}.{option.id}", f"Show why it isn't {number}"
-        fields = {"kicker": f"Why it isn't {number}", "title": WRONG + option.text, "chosen": number}
+        fields = {"title": f"Why it isn't “{option.text.rstrip('.')}”", "chosen": number}
         told = {**fields, "html": paragraph(option.why)}
         if shot is None or shot.part != "playing":
             return [Draft(name, "words", press, told, shot)]
@@ -150,7 +158,7 @@ class Asked:
         coming: list[SlideNote] = [{"label": "Result", "lines": [fields["title"]]}] if self.stages else []
         return {"right": fields["right"], "notes": coming}
 
-    def _answered(self, clips: Clips) -> Work[dict[str, Any]]:
+    def _answered(self, clips: Clips, is_explained: bool = False) -> Work[dict[str, Any]]:
         question, fields = self.question, {}
         correct = [question.answer]
         if question.measure is not None:
@@ -165,9 +173,11 @@ class Asked:
         numbers = {option.id: number for number, option in enumerate(question.options, 1)}
         right = [numbers[name] for name in correct if name in numbers]
         why = [option.why or "" for option in question.options]
+        reason, refuted = self._beside_options(right)
         return {
             **fields,
-            "html": paragraph(self._beside_options(right)),
+            "html": paragraph(reason),
+            "refuted": numbers.values() if self._lists_wrong(is_explained) else refuted,
             "answer": {"right": right, "why": why},
             "right": right,
             "notes": why_not(why, right),

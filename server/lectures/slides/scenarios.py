@@ -55,6 +55,7 @@ class StandardFigure(NamedTuple):
     """A scenario's `figure` block."""
 
     title: str
+    """Its name on *Teach*. The hall reads it only after the answer, which it may give away."""
     source: str
     """The chapter or paper that it goes with."""
     also: str
@@ -90,7 +91,7 @@ def _read_figure(text: str, title: str) -> StandardFigure | None:
         votes = tuple(table.words("votes"))
         table.end()
     figure = StandardFigure(
-        title,
+        fields.text("title", title),
         fields.text("source", ""),
         fields.text("also", ""),
         look,
@@ -156,7 +157,7 @@ def scenario_drafts(
         shot = replace(shot, span=figure.moment - 1)
     # `about` tells how it ends, so the hall reads it last.
     for number, html in enumerate(prose.paragraphs(scenario.about, prose.WITH_PICTURE), 1):
-        fields = {"title": title, "html": html}
+        fields = {"title": figure.title if figure else title, "html": html}
         drafts.append(Draft(f"{STEP}/about/{number}", "words", "Explain it", fields, shot.at("after")))
         drafts[-1].paper = "answer" if asked else None
     for draft in drafts:

@@ -286,7 +286,7 @@ class Slide(TypedDict):
     """Unique within its item, such as `bet/ask/bet`. It's made of the ids in the file."""
     kind: SlideKind
     crumb: str
-    """Its place in the item, such as `Lag · 2 of 6`."""
+    """The title of its item, such as `Lag`; may be empty."""
     kicker: str
     """A short line above the title; may be empty."""
     title: str

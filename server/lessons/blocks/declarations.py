@@ -80,6 +80,9 @@ class Wall(Protocol):
     def poster(self, name: str, press: str, **fields: str) -> None:
         """Add a slide with a `title` in large type, and optionally a `kicker` and `html`."""
 
+    def goal(self, label: str, clauses: Sequence[str]) -> None:
+        """Add a task's goal."""
+
     def whiteboard(self, point_count: int) -> None:
         """Add the picture to redraw, with a press for each point. Only the whole one is printed."""
 

@@ -102,9 +102,9 @@ class Task(Block):
     def slides(self, wall: Wall) -> None:
         """List the goal, then play the solution."""
         kicker = "The goal: any one of these" if self.need == "any" and len(self.goal) > 1 else "The goal"
-        wall.words("goal", "Show the goal", points=(clause.text for clause in self.goal), kicker=kicker)
+        wall.goal(kicker, [clause.text for clause in self.goal])
         if self.solution:
-            wall.play(f"do:{self.id}", "Play the solution", "One solution")
+            wall.play(f"do:{self.id}", "Play the solution", "One solution" if len(self.goal) > 1 else "")
 
     def screen(self) -> list[ScreenPart]:
         """Wait until its step is done."""

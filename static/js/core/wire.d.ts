@@ -999,7 +999,7 @@ interface Operation {
   background: boolean;
   /** The followers that keep its OK waiting; only set for the newest few pending writes. */
   waits_for: AwaitedFollowers | null;
-  /** How its key chose one of several shards, unless it's background traffic. */
+  /** How its key chose one of several shards. Background traffic and reads from a killed node have none. */
   routing?: KeyRouting;
   /** The replication mode under which it got its OK, if the mode has been changed since. */
   ok_under?: string;
@@ -2762,7 +2762,7 @@ interface Slide {
   /** Unique within its item, such as `bet/ask/bet`. It's made of the ids in the file. */
   id: string;
   kind: "poster" | "words" | "ask" | "run" | "result" | "playground" | "join" | "end" | "pdf";
-  /** Its place in the item, such as `Lag · 2 of 6`. */
+  /** The title of its item, such as `Lag`; may be empty. */
   crumb: string;
   /** A short line above the title; may be empty. */
   kicker: string;
