@@ -53,6 +53,8 @@ class RecipeStep:
     """The condition that ends the step, once the button has been pressed."""
     meanwhile: str = ""
     """The words to show until then."""
+    shown: str = ""
+    """The sentence beside its result on a slide, if the next step's `says` is only about what's to come."""
     needs: str = "true"
     """The condition without which pressing the button is no use any more."""
     aim: Mapping[str, str] = field(default_factory=dict)

@@ -33,3 +33,17 @@ def test_an_item_plays_forwards_and_back_and_ends_on_its_result(name):
         last = state["traffic"]["demand"]["guide"]
         assert last["action"] is None
     assert html.unescape(re.sub("<.*?>", "", rests[-1]["html"])) == last["says"]
+
+
+def test_the_kafka_slides_name_their_system_and_describe_their_own_picture():
+    decks = Decks(ours())
+    slides = walked(finish(decks.deck(Item("try", "spread-a-topic"))))
+    assert {each["kicker"] for each in slides} == {"Kafka"}
+    rests = {each["id"]: each for each in slides}
+    for number in (1, 2, 3, 4):
+        state = recording_of(decks, slide := rests[f"run/{number}"])["state"]
+        newest = list(state["operations"].values())[-1]
+        assert re.search(rf"\b{newest['node']}\b", slide["html"])
+        assert f"partition {newest['shard']}" in slide["html"] or f">{newest['key']}<" in slide["html"]
+    state = recording_of(decks, rests["run/5"])["state"]
+    assert (state["nodes"]["A"]["state"], state["leaders"][0]) == ("dead", "B")

@@ -17,6 +17,7 @@ from server.playground.recipes import RECIPES, Variant, recipe_named
 from server.rooms.catalogue import Catalogue
 from server.rooms.first_runs import new_playground
 from server.run.start import Start
+from server.systems import TEXTBOOK, system_named
 from server.work import Work
 
 PRESSES_MAX = 12
@@ -48,12 +49,18 @@ def recipe_drafts(clips: Clips, catalogue: Catalogue, variant: Variant) -> Work[
     if clip.facts["is_one_run"]:
         look["is_moment"] = True
     title, (first, *later) = variant.title, clip.facts["sentences"]
-    fields = {"title": title, "html": prose.paragraph(first)}
+    shown = {span: step.shown for span, step in enumerate(variant.steps)}
+    # The playground's top row names the system, and a slide has no such row.
+    head = {
+        "title": title,
+        "kicker": "" if variant.system == TEXTBOOK.name else system_named(variant.system).title,
+    }
+    fields = {**head, "html": prose.paragraph(first)}
     drafts = [Draft("run/start", "words", f"Show “{title}”", fields, Shot(recipe, "before", look))]
     for span, (press, says) in enumerate(zip(clip.facts["presses"], later, strict=True)):
         shot, name = Shot(recipe, "playing", look, span), f"run/{span + 1}"
-        fields = {"title": title, "html": prose.paragraph(says)}
-        drafts.append(Draft(f"{name}/run", "run", press, {"title": title}, shot))
+        fields = {**head, "html": prose.paragraph(shown.get(span) or says)}
+        drafts.append(Draft(f"{name}/run", "run", press, dict(head), shot))
         drafts.append(Draft(name, "result", SKIP, fields, shot.at("after")))
     for draft in drafts[1:-1]:
         draft.paper = "nothing"
