@@ -270,3 +270,9 @@ test("a copy that's lost at one node's drop names that node, and leaves the shar
     assert.ok(at.y + height / 2 < laneY(layout, 0));
   }
 });
+
+test("a question with two leaders hides a loss, unless its step says that it has been shown", () => {
+  const isShown = (shows) =>
+    shownIn(drawerFor(LAPTOP, { isAsking: true, shows })(RUNS.errant[4]), ".answer.lost").length > 0;
+  assert.deepEqual([isShown([]), isShown(["losses"])], [false, true]);
+});
