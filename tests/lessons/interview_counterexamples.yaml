@@ -396,6 +396,14 @@ real-system/as-in-sync:
     cut A followers; write x 1; wait 20s
   shows: "op(1).pending"
 
+pros-and-cons/every-write:
+  refutes: Each new follower helps less. At a fixed rate of writes, each has the same time left for reads.
+  condition: the rest of its time for reads
+  set: {nodes: 6, capacity: "10/s", arrivals: "regular", outstanding: "none"}
+  do: >-
+    load writes 6/s; wait 8s
+  shows: "all n in nodes: n.busy > 0.5 and n.busy < 0.7"
+
 write-heavy/the-same-row:
   refutes: Waiting for a follower never limits throughput.
   condition: unless they lock the same row
