@@ -1,13 +1,15 @@
 # Short ways through the lessons. The list of lessons offers them, and adds up their minutes.
 
 quick:
-  title: 12 minutes
+  title: 15 minutes
   about: One shop, from one node to shards.
   lessons: [whole-pattern]
+  then: pattern
 pattern:
   title: One hour
   about: The whole pattern, then sync and async, lag, failover and shards.
   lessons: [whole-pattern, what-ok-promises, lag, failover, sharding]
+  then: interview
 # Links and browsers know this path as `hour`.
 hour:
   title: Failures

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import Any, TypeVar
+from typing import Any, TypedDict, TypeVar
 
 from server.lessons.answers import terms_of
+from server.lessons.learning_paths import LearningPath
 from server.lessons.library import Library
 from server.lessons.outline import Outline
 from server.lessons.overview import overview_picture
@@ -31,6 +32,17 @@ Entry = TypeVar("Entry", bound=Lesson | Outline)
 
 OVERVIEW = "whole-pattern"
 """It comes before lesson 1, so that the numbers in people's course notes stay right."""
+FIRST = "first"
+"""The path through the interview questions to do first."""
+
+
+class Onward(TypedDict):
+    """Where the main button leads from the end of a lesson or a question."""
+
+    page: str
+    path: str
+    title: str
+    press: str
 
 
 def summary(lesson: Lesson) -> dict[str, Any]:
@@ -106,6 +118,7 @@ def lesson_page(library: Library, lesson: Lesson, step: str, language: str | Non
         "practice": set_of(lesson.id) if lesson.kind == "practice" else None,
         "practice_kinds": kinds_taught_by(lesson.id) if lesson.kind == "lesson" else [],
         "paths": _places_on_paths(library, lesson, language),
+        "first_questions": _first_questions(library) if lesson.id == OVERVIEW else None,
     }
 
 
@@ -134,29 +147,65 @@ def _translated(library: Library, entry: Lesson | Outline, language: str | None)
 
 
 def _places_on_paths(library: Library, lesson: Lesson, language: str | None) -> dict[str, dict[str, Any]]:
-    """Return the lesson's place and its next lesson on each path that has it."""
-    if lesson.kind != "lesson":
-        return {}
-    places, listed = {}, {each.id: each for each in library.outlines("lesson")}
-    for name, path in library.all_paths.items():
-        if lesson.id in path.lessons and all(each in listed for each in path.lessons):
-            place = path.lessons.index(lesson.id) + 1
-            following = _neighbour(library, [listed[each] for each in path.lessons], place, language)
-            places[name] = {
-                "title": path.title,
-                "place": place,
-                "count": len(path.lessons),
-                "next": following,
-            }
-    return places
+    """Return the lesson's place on each path that has it, and where it leads."""
+
+    def place_on(
+        name: str, title: str, entries: list[Lesson | Outline], end: Onward | None
+    ) -> dict[str, Any]:
+        place = [each.id for each in entries].index(lesson.id) + 1
+        following = _onward(library, entries[place], name, language) if entries[place:] else end
+        return {"title": title, "place": place, "count": len(entries), "next": following}
+
+    if lesson.is_first:
+        first = [each for each in _as_listed(library, "interview") if each.is_first]
+        sheet = Onward(
+            page="interview/sheet", path=FIRST, title="These answers on a sheet", press="To the sheet"
+        )
+        return {FIRST: place_on(FIRST, "Basic questions", first, sheet)}
+    listed = {each.id: each for each in library.outlines("lesson")} if lesson.kind == "lesson" else {}
+    return {
+        name: place_on(
+            name, path.title, [listed[each] for each in path.lessons], _after(library, path, language)
+        )
+        for name, path in library.all_paths.items()
+        if lesson.id in path.lessons and all(each in listed for each in path.lessons)
+    }
 
 
-def _path_index(library: Library) -> list[dict[str, Any]]:
+def _onward(library: Library, entry: Lesson | Outline, path: str, language: str | None) -> Onward:
+    title, noun = (
+        _translated(library, entry, language).title,
+        "lesson" if entry.kind == "lesson" else "question",
+    )
+    return Onward(page=f"{FOLDERS[entry.kind]}/{entry.id}", path=path, title=title, press=f"Next {noun}")
+
+
+def _after(library: Library, path: LearningPath, language: str | None) -> Onward | None:
+    """Return where a path's end leads: to the first new lesson of another, or to the interview questions."""
+    if path.then not in library.all_paths:
+        return _first_questions(library) if path.then else None
+    listed = {each.id: each for each in library.outlines("lesson") if each.id not in path.lessons}
+    new = [listed[each] for each in library.all_paths[path.then].lessons if each in listed]
+    return _onward(library, new[0], path.then, language) if new else None
+
+
+def _first_questions(library: Library) -> Onward | None:
+    first = [each.id for each in _as_listed(library, "interview") if each.is_first]
+    title = f"the {'six ' if len(first) == 6 else ''}basic interview questions"
+    return (
+        Onward(page=f"interview/{first[0]}", path=FIRST, title=title, press="To the questions")
+        if first
+        else None
+    )
+
+
+def _path_index(library: Library, language: str | None) -> list[dict[str, Any]]:
     """Return the paths, each with the minutes of its lessons."""
     return [
         {
             "id": name, "title": path.title, "about": path.about, "lessons": list(path.lessons),
             "minutes": sum(library.lessons[each].minutes for each in path.lessons),
+            "then": _after(library, path, language),
         }
         for name, path in library.learning_paths.items()
     ]  # fmt: skip
@@ -206,7 +255,7 @@ def index_page(library: Library, kind: str, language: str | None) -> dict[str, A
         "overview": first and overview_picture(library, library.translated(first, language)),
         NAMES[kind]: index(library, kind, language),
         "cases": case_index(library) if kind == "interview" else [],
-        "paths": _path_index(library) if kind == "lesson" else [],
+        "paths": _path_index(library, language) if kind == "lesson" else [],
         "languages": languages(library, library.of_kind(kind).values()),
         "language": language,
         "broken": broken(library),
@@ -296,6 +345,7 @@ def _interview_fields(lesson: Lesson) -> dict[str, Any]:
     return {
         "topic": lesson.topic or OTHER_TOPIC,
         "first": lesson.is_first,
+        "table_of_modes": lesson.sketch is not None and lesson.sketch.is_table,
         "system": lesson.settings.get("system"),
         "paragraph": lesson.paragraph,
         "stages": list(dict.fromkeys((each["step"], each["stage"]) for each in screens_of(lesson)[1:])),

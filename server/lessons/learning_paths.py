@@ -19,6 +19,8 @@ class LearningPath:
     about: str
     lessons: tuple[str, ...]
     file: Path
+    then: str | None = None
+    """The path that its end leads to, or `interview` for the questions to do first."""
 
 
 def load_paths(file: Path) -> dict[str, LearningPath]:
@@ -32,6 +34,9 @@ def load_paths(file: Path) -> dict[str, LearningPath]:
         lessons = row.words("lessons")
         if not lessons or len(set(lessons)) < len(lessons):
             raise row.error("lessons", "list at least one lesson, and each only once.")
-        found[name] = LearningPath(row.text("title"), row.text("about", ""), lessons, file)
+        then = row.optional_text("then")
+        if then not in (None, "interview", *table.values):
+            raise row.error("then", "name another path of this file, or write `interview`.")
+        found[name] = LearningPath(row.text("title"), row.text("about", ""), lessons, file, then)
         row.end()
     return found

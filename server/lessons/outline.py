@@ -24,6 +24,7 @@ class Outline:
     level: int
     course: str | None
     topic: str | None
+    is_first: bool
 
 
 def load_outline(path: Path, kind: str) -> Outline:
@@ -40,4 +41,5 @@ def load_outline(path: Path, kind: str) -> Outline:
         level=front.whole("level", 1, 4),
         course=front.optional_text("course") if kind == "lesson" else None,
         topic=front.optional_text("topic") if kind == "interview" else None,
+        is_first=kind == "interview" and front.flag("first", False),
     )

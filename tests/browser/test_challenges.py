@@ -73,7 +73,9 @@ def test_a_challenge_is_completed_by_keyboard_and_the_best_stays(learner: Learne
     entry = page.locator('[data-entry="two-leaders"]')
     expect(entry).to_contain_text("✓ your best 1")
     expect(entry).to_have_attribute("data-state", "done")
-    expect(page.locator("#continue")).to_have_text(f"Next: {shipped('one-follower', 'challenge').title}")
+    expect(page.locator("#continue")).to_have_text(
+        f"Continue with {shipped('one-follower', 'challenge').title}"
+    )
 
 
 def test_the_read_menu_sends_one_read_elsewhere(learner: Learner) -> None:

@@ -156,6 +156,7 @@ def test_a_question_leads_back_to_the_plan_if_there_is_one(page: Page) -> None:
     page.keyboard.press("Enter")
     expect(page.locator("#plan-body")).to_be_visible()
     Learner(page).open("/interview/usual?step=more&at=senior")
+    expect(page.locator("#after-sketch a")).to_have_text("Back to your plan")
     button(page, "Back to your plan").click()
     expect(page.locator("#plan-body")).to_be_visible()
 
@@ -218,6 +219,16 @@ def test_each_of_our_sketches_has_all_its_numbers(make_context: MakeContext, win
         if question.sketch.callouts:
             page.goto(f"/interview/{question.id}?step=answer&at=answer.sketch")
             expect(page.locator(".callout:visible")).to_have_count(len(question.sketch.callouts))
+
+
+def test_sync_or_async_ends_on_the_table_of_modes(page: Page) -> None:
+    for address in (
+        "/interview/sync-or-async?step=answer&at=answer.sketch",
+        "/interview/sheet?question=sync-or-async",
+    ):
+        page.goto(address)
+        expect(page.get_by_role("row", name="The leader dies")).to_contain_text("Lost", timeout=90_000)
+        expect(page.get_by_text("as for page views or likes")).to_be_visible()
 
 
 def test_a_question_starts_bare_and_can_be_started_over(page: Page) -> None:

@@ -37,8 +37,8 @@ def test_a_path_leads_to_its_own_next_lesson_and_the_list_says_where_you_are(lea
     page.locator(".steps a").last.click()
     expect(page.locator(".steps a").last).to_have_attribute("aria-current", "step")
     read_on(page)
-    page.get_by_role("button", name="Finish").click()
-    expect(page).to_have_url("/lessons?path=pattern")
+    page.get_by_role("button", name="To the questions").click()
+    expect(page.locator(".crumb")).to_contain_text("Basic questions: 1 of ")
     page.goto("/lessons")
     expect(page.locator("#path > [aria-current]")).to_contain_text(
         re.compile(f"{re.escape(path[-1].title)}.*You’re here", re.S)
@@ -46,6 +46,45 @@ def test_a_path_leads_to_its_own_next_lesson_and_the_list_says_where_you_are(lea
     expect(page.locator("#so-far")).to_have_text(
         f"0 of 5 lessons done, {sum(each.minutes for each in path)} min to go"
     )
+
+
+def test_the_first_lesson_leads_into_the_hour_and_the_list_continues_there(learner: Learner) -> None:
+    library = ours().library
+    first, second = (library.lessons[each] for each in library.learning_paths["pattern"].lessons[:2])
+    page = learner.open(f"/lessons/{first.id}?step={first.steps[-1].id}").page
+    expect(page.get_by_role("link", name="basic interview questions")).to_be_visible()
+    read_on(page)
+    page.get_by_role("button", name="Next lesson").click()
+    expect(page).to_have_url(re.compile(f"/{second.id}.*step="))
+    page.goto("/lessons")
+    expect(page.get_by_role("radio", name="One hour")).to_be_checked()
+    expect(page.locator("#continue")).to_have_text(f"Continue with {second.title}")
+    page.evaluate(
+        """(keys) => {
+          const progress = JSON.parse(localStorage.progress);
+          for (const key of keys) progress.steps[key] = { ...Object.values(progress.steps)[0], done: true };
+          localStorage.progress = JSON.stringify(progress);
+        }""",
+        [f"{first.id}/{step.id}@{first.rev}" for step in first.steps],
+    )
+    page.goto("/lessons?path=quick")
+    expect(page.locator("#so-far")).to_contain_text("1 of 1 lesson done")
+    expect(page.locator("#continue")).to_have_text(f"Continue with {second.title}")
+
+
+def test_the_basic_questions_continue_and_end_on_three_pages(chromium: Browser) -> None:
+    with Server() as server, chromium.new_context(base_url=server.url) as context:
+        page = context.new_page()
+        Learner(page).open("/interview/write-heavy?step=say")
+        page.goto("/interview")
+        page.get_by_role("link", name="Continue: A write-heavy load").click()
+        expect(page.locator(".crumb")).to_contain_text("Basic questions: 6 of 6")
+        Learner(page).open("/interview/write-heavy?step=more&at=senior&path=first")
+        page.get_by_role("button", name="To the sheet").click()
+        expect(page.locator(".paragraph")).to_have_count(6)
+        expect(page.locator(".sheet-picture[data-drawn]")).to_have_count(6, timeout=90_000)
+        for paper in ("A4", "Letter"):
+            assert len(re.findall(rb"/Type /Page\b", page.pdf(format=paper))) == 3
 
 
 def test_a_summary_opens_at_its_heading_below_the_title(learner: Learner) -> None:
@@ -111,7 +150,7 @@ def test_a_newcomer_starts_on_the_shortest_path_and_can_leave_it(chromium: Brows
     with Server() as server, chromium.new_context(base_url=server.url) as context:
         page = context.new_page()
         page.goto("/lessons")
-        expect(page.get_by_role("radio", name="12 minutes")).to_be_checked()
+        expect(page.get_by_role("radio", name="15 minutes")).to_be_checked()
         page.set_viewport_size({"width": 1280, "height": 585})
         expect(page.locator("#overview .arrow")).to_have_count(6)
         for part in ("#overview", "#continue"):

@@ -88,7 +88,7 @@ def test_two_hours_for_tomorrow_have_the_essentials(page: Page) -> None:
         plan(page, "1")
         today = page.locator("#plan-body > .task-list")
         first = [each.id for each in ours().library.interview.values() if each.is_first]
-        for name in (*first, "keep-consistent", question):
+        for name in (*first, "sync-or-async", "prevent-split-brain", question):
             expect(today.locator(f'a[href$="/{name}"], a[href*="?question={name}"]')).to_have_count(1)
         expect(today.locator("li").last).to_contain_text("Design case")
         page.get_by_role("button", name="Change the plan").click()

@@ -378,6 +378,10 @@ def test_a_result_opens_where_the_sentence_would_have_ended(tmp_path: Path) -> N
         ("sketch: gone", "sketch"),
         ('callouts: [ { at: "node:A", text: leads } ]', "give one for each `heading`. That makes 0, not 1"),
         ("callouts: [ { at: A, text: leads } ]", "name a place such as node:A"),
+        (
+            '    heading: Loss\ntable_of_modes: true\ncallouts: [ { at: "node:A", text: leads } ]',
+            "on a whiteboard or on the table of modes",
+        ),
     ],
 )
 def test_a_wrong_outline_is_refused_with_a_sentence(tmp_path: Path, more: str, says: str) -> None:
@@ -385,11 +389,30 @@ def test_a_wrong_outline_is_refused_with_a_sentence(tmp_path: Path, more: str, s
     assert says in broken.says
 
 
-def test_our_answers_are_outlines_and_the_basic_and_essential_ones_have_a_sketch() -> None:
+def test_our_answers_are_outlines_and_the_basic_ones_come_first_and_have_a_sketch() -> None:
     for question in ours().library.interview.values():
         headings = [item.heading for item in question.short_answer if item.heading]
         assert 3 <= len(headings) <= 5, question.id
-        assert bool(question.sketch.callouts) == (question.is_first or question.source == "seed"), question.id
+        assert question.is_first == (question.source == "seed"), question.id
+        assert question.sketch.callouts or not question.is_first, question.id
+
+
+@pytest.mark.parametrize(
+    ("name", "item", "rests_on"),
+    [
+        ("explain-leader-follower", "reads", "throughput(reads) > 8 and all n in nodes: n.busy < 1"),
+        ("explain-leader-follower", "redundant", "not node(A).up and log(B) == log(A)"),
+        ("keep-consistent", "sync", "term == 3 and lost == 2"),  # Both are from the crash under async.
+        ("handle-failover", "fresh", "log(B).writes > log(C).writes"),
+        ("handle-failover", "fence", "leaders == 1 and lost == 0"),
+        ("write-heavy", "queue", "count(writes.where(unknown)) > 0"),
+        ("diagnose-lag", "no-reads", "last_read.node == B"),
+    ],
+)
+def test_a_sentence_rests_on_what_it_says(name: str, item: str, rests_on: str) -> None:
+    question = ours().library.interview[name]
+    start = start_of(question, question.step("answer"), {}, f"end:item:{item}")
+    assert ours().start_lesson(start, name).evaluate(rests_on)
 
 
 @pytest.mark.parametrize("item", ["simple", "writes"])

@@ -104,7 +104,7 @@ test("the level and the stack choose the questions and their order", () => {
 test("one evening has all the concepts, then the stack's durability and, from senior level, one case", () => {
   const tasks = [
     ...TASKS.map((each) => ({ ...each, minutes: each.kind === "case" ? 35 : 12 })),
-    task("keep-consistent"),
+    task("sync-or-async"),
     task("other", { system: "kafka" }),
     task("acks-all", { system: "kafka", level: 3 }),
   ];
@@ -112,8 +112,8 @@ test("one evening has all the concepts, then the stack's durability and, from se
     shareOfToday(from, {}, 1, 100, wishesOf({ level, stack: "kafka" })).map(({ id }) => id);
   for (const level of [null, "junior", "senior", "staff"]) {
     assert.deepEqual(evening(level).slice(0, 10), [
-      "keep-consistent",
       ...FIRST.map(({ id }) => id),
+      "sync-or-async",
       "acks-all",
     ]);
     assert.equal(evening(level).at(-1) === "a", level === "senior" || level === "staff");

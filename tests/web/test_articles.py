@@ -163,7 +163,7 @@ def test_each_place_on_the_answer_sheet_gets_its_picture(client: FlaskClient) ->
     places = re.findall(r'data-answer-of="([^"]+)"', client.get("/interview/sheet").text)
     pictures = client.get("/interview/sheet/pictures.json").get_json()
     assert sorted(places) == sorted(pictures)
-    assert len(places) == 8 + 3  # The essentials, and the other basic questions.
+    assert len(places) == 6 + 4  # The basic questions, and the essentials that have a whiteboard.
     for each in pictures.values():
         assert client.get(f"/recordings/{each['picture']['recording']}.json").status_code == 200
         assert 3 <= len(each["picture"]["callouts"]) <= 5

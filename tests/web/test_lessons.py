@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import logging
 import re
 from html import unescape
@@ -144,7 +145,7 @@ def test_the_list_names_each_path_above_its_first_lesson(browser: FlaskClient) -
 def test_paths_are_true_to_their_names(browser: FlaskClient) -> None:
     """A path takes at most the time in its name, and nearly that. The list shows the sum of its lessons."""
     found, page = ours().library, browser.get("/lessons").text
-    for name, promised in {"quick": 12, "pattern": 60, "hour": 60}.items():
+    for name, promised in {"quick": 15, "pattern": 60, "hour": 60}.items():
         lessons = [found.lessons[each] for each in found.learning_paths[name].lessons]
         minutes = sum(each.minutes for each in lessons)
         assert 0.85 * promised <= minutes <= promised
@@ -170,6 +171,20 @@ def test_a_path_asks_only_about_what_it_has_taught(path: str) -> None:
     assert untaught == []
 
 
+def test_the_course_leads_from_the_first_lesson_through_the_basic_questions_to_their_sheet(
+    browser: FlaskClient,
+) -> None:
+    library = ours().library
+    basic = [each.id for each in library.interview.values() if each.source == "seed"]
+    onward, visited = {"page": "lessons/whole-pattern", "path": "quick"}, []
+    while onward["page"] != "interview/sheet":
+        visited.append(onward["page"].partition("/")[2])
+        [paths] = re.findall("data-paths='([^']*)'", browser.get(f"/{onward['page']}").text)
+        onward = json.loads(paths)[onward["path"]]["next"]
+    assert visited == [*library.learning_paths["pattern"].lessons, *basic]
+    assert re.findall(r'data-entry="([\w-]+)', browser.get("/interview").text)[:6] == basic
+
+
 def test_the_hour_covers_the_pattern() -> None:
     library = ours().library
     taught = {
@@ -186,6 +201,7 @@ def test_the_hour_covers_the_pattern() -> None:
         ("[small]", "1 lesson, "),
         ("[small, smal]", "paths.yaml, week-1: there is no lesson called smal."),
         ("[small, small]", "list at least one lesson, and each only once."),
+        ("[small], then: week-2", "name another path of this file"),
     ],
 )
 def test_a_teacher_adds_a_path(tmp_path: Path, lessons: str, says: str) -> None:

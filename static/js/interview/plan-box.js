@@ -156,13 +156,19 @@ function fillForm({ minutes, level, stack }, dayCount) {
   select(stacks, stack ?? "");
 }
 
-/** Lead the main button to the first open question, beginning with the essential ones. @param {Task[]} tasks */
+/** Lead the main button to the question that was left open last, or else to the next of those to do first. @param {Task[]} tasks */
 function offerNextQuestion(tasks) {
-  const open = tasks.filter(({ kind, isDone }) => kind === "question" && !isDone);
-  const next = open.find(({ isFirst }) => isFirst) ?? open[0];
+  const questions = tasks.filter(({ kind }) => kind === "question");
+  const visitedAt = (/** @type {Task} */ task) => Number(rows.get(nameOf(task))?.dataset.at);
+  const [latest] = questions.filter(visitedAt).sort((a, b) => visitedAt(b) - visitedAt(a));
+  const next = [latest, ...questions.filter(({ isFirst }) => isFirst), ...questions].find(
+    (task) => !task?.isDone,
+  );
   const link = document.getElementById("start-first");
-  if (!link || !next || !tasks.some((task) => task.isDone || missingOf(task).length > 0)) return;
-  link.setAttribute("href", addressOf(next, []));
+  if (!link || !next) return;
+  const address = new URL(addressOf(next, []));
+  if (next.isFirst) address.searchParams.set("path", "first");
+  link.setAttribute("href", address.href);
   link.textContent = `Continue: ${linkOf(next).dataset.title}`;
 }
 

@@ -6,8 +6,14 @@ const REVIEWING_MINUTES = 10;
 const HARDEST = { junior: 2, senior: 3, staff: 4 };
 /** When there's time to spare, the days are still worth sitting down for, and the last ones are for review. */
 const STUDY_MINUTES_MIN = 20;
-/** The questions that even one evening has, in this order. Most interviews ask them. */
-const ESSENTIAL = ["explain-leader-follower", "keep-consistent", "handle-failover"];
+/** The questions that even one evening has, after those to do first. Most interviews ask them. */
+const ESSENTIAL = [
+  "sync-or-async",
+  "diagnose-lag",
+  "give-read-your-writes",
+  "retry-a-write",
+  "prevent-split-brain",
+];
 /** The question about each stack's own durability setting. @type {Record<string, string>} */
 const DURABILITY = {
   postgresql: "synchronous-commit",
@@ -131,7 +137,7 @@ export function schedule(tasks, dayCount, wishes) {
 /** Return what a short plan must have, done or not: concepts, then the stack, and from senior level one case. @param {Task[]} tasks @param {Wishes} wishes */
 function essentialsOf(tasks, { level, stack }) {
   const first = tasks.filter(({ isFirst }) => isFirst).map(({ id }) => id);
-  const ids = [...new Set([...ESSENTIAL, ...first, DURABILITY[stack ?? ""]])];
+  const ids = [...new Set([...first, ...ESSENTIAL, DURABILITY[stack ?? ""]])];
   const questions = ids.flatMap((id) => tasks.filter((task) => task.id === id && !isCase(task)));
   const cases = tasks.filter(isCase);
   const needsCase = (level === "senior" || level === "staff") && !cases.some(({ isDone }) => isDone);

@@ -4,6 +4,7 @@ import { byId, make } from "../core/dom.js";
 import { markAll } from "../core/word-marks.js";
 import { addPictures } from "../lessons/article.js";
 import { writeProse } from "../wall/prose.js";
+import { drawModes } from "./modes.js";
 
 const unfold = /** @type {HTMLInputElement} */ (byId("unfold"));
 
@@ -21,30 +22,36 @@ function showTarget() {
 /** Take out the answers that the address doesn't name, if it names any that exist. */
 function keepWanted() {
   const address = new URL(location.href);
-  const wanted = address.searchParams.getAll("question");
   const answers = [...document.querySelectorAll(".paragraph")];
+  const isFirst = address.searchParams.get("path") === "first";
+  const first = answers.filter((answer) => answer.hasAttribute("data-first")).map(({ id }) => id);
+  const wanted = isFirst ? first : address.searchParams.getAll("question");
   if (!answers.some(({ id }) => wanted.includes(id))) return;
   for (const answer of answers) if (!wanted.includes(answer.id)) answer.remove();
   for (const topic of document.querySelectorAll(".topics > section:not(:has(.paragraph))")) {
     document.querySelector(`.letters [href="#${topic.id}"]`)?.remove();
     topic.remove();
   }
-  address.searchParams.delete("question");
+  for (const name of ["question", "path"]) address.searchParams.delete(name);
   const all = make("a", { href: address.href }, "Show all the answers");
-  document.querySelector(".lead")?.after(make("p.no-print", "These are your plan’s questions. ", all));
+  byId("main").toggleAttribute("data-only-first", isFirst);
+  const says = isFirst ? "These are the basic questions. " : "These are your plan’s questions. ";
+  document.querySelector(".lead")?.after(make("p.no-print", says, all));
 }
 
 /** Return the answers' figures, ready to draw. The server has to play their runs, so the text doesn't wait for them. */
 async function fetchPictures() {
   const boxes = [.../** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll("[data-answer-of]"))];
   const language = new URLSearchParams(location.search).get("language");
+  const status = make("p.hint.no-print", { role: "status" }, "Drawing the pictures…");
+  document.querySelector(".topics")?.before(status);
   try {
     const query = language ? `?${new URLSearchParams({ language })}` : "";
     const pictures = await (await request(`interview/sheet/pictures.json${query}`)).json();
+    status.remove();
     return boxes.flatMap((box) => fillPicture(box, pictures[box.dataset.answerOf ?? ""]));
   } catch {
-    const says = "Couldn’t load the pictures. Reload the page to try again.";
-    document.querySelector(".lead")?.after(make("p.hint.no-print", { role: "status" }, says));
+    status.textContent = "Couldn’t load the pictures. Reload the page to try again.";
     return [];
   }
 }
@@ -77,4 +84,5 @@ addEventListener("hashchange", () => {
 });
 keepWanted();
 showTarget();
-addPictures(fetchPictures());
+const tables = [...document.querySelectorAll(".answer-modes")].map(drawModes);
+addPictures(Promise.all([fetchPictures(), ...tables]).then(([pictures]) => pictures));

@@ -6,6 +6,7 @@ import { counted } from "../core/phrases.js";
 import "../header/header.js";
 import { offerCode } from "./code.js";
 import { countOwnWords, forgetOwnWords } from "./own-words.js";
+import { addressOnPath } from "./path.js";
 import { offerPaths } from "./path-choice.js";
 import { withLanguage } from "./questions.js";
 import { decoded, exported, imported } from "../learner/progress-file.js";
@@ -47,7 +48,7 @@ function showProgress() {
     const doneCount = counting.filter((step) => done.includes(step)).length;
     const open = isFinished ? undefined : stepToContinue(summary, counting);
     entry.dataset.state = open === undefined ? "done" : done.length > 0 ? "begun" : "";
-    entry.dataset.done = done.join(" ");
+    Object.assign(entry.dataset, { done: done.join(" "), at });
     const says = entry.querySelector(".entry-progress");
     const drill = kind === "interview" ? progress.drills[id] : undefined;
     // A question's page shows stages, so a count of its steps would mean nothing there.
@@ -73,6 +74,7 @@ function showProgress() {
   const here = latest?.entry ?? left[0];
   const isBegun = latest !== null || left.length < entries.length;
   invite(here ?? entries[0], latest?.step, isBegun && here !== undefined);
+  if (here === undefined) inviteBeyondPath();
   if (kind === "lessons") showPlace(entries, left, isBegun ? here : undefined);
   for (const listener of listeners) listener();
 }
@@ -101,7 +103,16 @@ function invite(entry, step, isUnderWay) {
   link.href = address.href;
   const title = withLanguage(make("span", to.textContent ?? ""), to.lang);
   // Wrapped in one span: a flex container would drop the space between the parts.
-  link.replaceChildren(isUnderWay ? make("span", step ? "Continue with " : "Next: ", title) : START);
+  link.replaceChildren(isUnderWay ? make("span", "Continue with ", title) : START);
+}
+
+/** Link to what follows a finished path, if anything does. */
+function inviteBeyondPath() {
+  /** @type {import("./path.js").Onward | null} */
+  const then = JSON.parse(document.querySelector("[name=path]:checked")?.getAttribute("data-then") ?? "null");
+  if (then === null) return;
+  find("continue")?.setAttribute("href", addressOnPath(then));
+  setText(find("continue"), `Continue with ${then.title}`);
 }
 
 /** Mark the learner's lesson, and say how much is left. @param {HTMLElement[]} entries @param {HTMLElement[]} left @param {HTMLElement | undefined} here */

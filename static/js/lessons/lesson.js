@@ -236,8 +236,8 @@ export class LessonPanel {
       return;
     }
     if (isFramed) return;
-    const { next, folder } = this.root.dataset;
-    location.assign(address(`${folder}${next ? `/${next}` : ""}${addressOf("")}`));
+    const { next, folder, onward } = this.root.dataset;
+    location.assign(onward ?? address(`${folder}${next ? `/${next}` : ""}${addressOf("")}`));
   }
 
   /** Clear this lesson's answers and go back to the first step. The button asks for confirmation first. @param {HTMLElement} press */

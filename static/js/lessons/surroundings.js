@@ -64,6 +64,7 @@ export function drawFoot({ current, plan, root, isNew }, lesson, ticks, isOpenin
   go.hidden = isLast && "framed" in document.body.dataset;
   go.classList.toggle("primary", isDone);
   if (!isLast) go.textContent = ticks.done.includes(current.id) ? "Next →" : "Skip →";
+  else if (root.dataset.press) go.textContent = root.dataset.press;
   else go.textContent = root.dataset.next ? `Next ${kind === "interview" ? "question" : kind} →` : "Finish";
   if (kind === "lesson" || kind === "outage") go.dataset.onward = go.textContent;
   const isAgain = challenge !== null && challenge.par !== null && goal?.reached !== true;

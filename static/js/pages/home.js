@@ -77,7 +77,7 @@ export function turnOf(state) {
     return { ...answered("Yes.", `${leader} had its copy in time.`), ...tooLate(write, leader) };
   return {
     ...answered(`Yes. This time, ${what} survived.`, "The OK took longer, but it was true."),
-    asks: "Asynchronous or synchronous: the playground has that switch.",
+    asks: "That’s one part of the pattern. The first lesson builds up the rest.",
     isLast: true,
   };
 }
@@ -290,7 +290,7 @@ export class HomeTour {
     });
     byId("next").addEventListener("click", () => {
       const { next, restarts, isLast } = this.#turn;
-      if (isLast) location.assign(`${address("play")}#replication`);
+      if (isLast) location.assign(address("lessons/whole-pattern?path=pattern"));
       else if (restarts) void this.#startOver();
       else if (next) void this.#act(next);
       else if (!page.isPlaying) page.play();
@@ -381,7 +381,7 @@ const hasButton = ({ next, restarts, isLast }) => Boolean(next || restarts || is
 
 /** @param {Turn} turn @param {boolean} canGoOn */
 function buttonLabel({ next, restarts, isLast }, canGoOn) {
-  if (isLast) return "Try both in the playground";
+  if (isLast) return "See the whole pattern";
   if (restarts) return "Start over";
   return next?.label ?? (canGoOn ? "Go on" : "Watch…");
 }

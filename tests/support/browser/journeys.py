@@ -66,10 +66,10 @@ def test_the_presses_tell_the_story(home: Visitor) -> None:
     expect(page.locator("#says")).to_contain_text("x=3 survived")
     expect(home.cells("C")).to_have_text(["x=1", "x=3"])
     expect(page.locator("[data-loss-is-past] .stack-row.survived")).to_contain_text("x=3")
-    for name in ("See the whole pattern", "Practise for interviews"):
+    for name in ("Try both in the playground", "Practise for interviews"):
         expect(page.get_by_role("link", name=name)).to_be_in_viewport()
-    press(home, "Try both in the playground")
-    expect(page.locator("[data-setting=replication][data-pointed]")).to_be_in_viewport()
+    press(home, "See the whole pattern")
+    expect(page.locator("#lesson-place")).to_have_text("One hour: 1 of 5")
 
 
 def test_the_story_goes_on_after_a_reload(home: Visitor) -> None:

@@ -1,5 +1,5 @@
 /** The page of an interview question: a lesson whose steps are taken screen by screen, and whose sentences play. */
-import { byId } from "../../core/dom.js";
+import { byId, make } from "../../core/dom.js";
 import { LessonPanel } from "../../lessons/lesson.js";
 import { Evidence } from "./evidence.js";
 import { Walkthrough, hasPlan } from "./walkthrough.js";
@@ -11,6 +11,11 @@ export class QuestionPanel extends LessonPanel {
     this.evidence = new Evidence(page, () => this.current.topics);
     /** @type {Walkthrough} */
     this.walkthrough = new Walkthrough(this);
+    const href = byId("to-plan").getAttribute("href");
+    if (hasPlan())
+      document.getElementById("next-question")?.replaceWith(make("a", { href }, "Back to your plan"));
+    const modes = document.getElementById("modes");
+    if (modes) void import("../modes.js").then(({ drawModes }) => drawModes(modes));
   }
 
   async next() {

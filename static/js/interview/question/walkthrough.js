@@ -266,9 +266,11 @@ export class Walkthrough {
   }
 }
 
-/** Return whether a plan says what comes after this question. A frame never leaves its page. */
+/** Return whether a plan says what comes after this question, and not a path. A frame never leaves its page. */
 export const hasPlan = () =>
-  !("framed" in document.body.dataset) && (load().plans.interview?.date ?? "") >= dateOf(Date.now());
+  !("framed" in document.body.dataset) &&
+  !("onward" in byId("lesson").dataset) &&
+  (load().plans.interview?.date ?? "") >= dateOf(Date.now());
 
 /** Return whether a screen asks for the candidate's own words. @param {Screen} screen */
 const isTurn = ({ kind }) => kind === "ask" || kind === "follow-up";
