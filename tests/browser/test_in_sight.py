@@ -67,11 +67,13 @@ def test_the_home_page(make_context: MakeContext, window: str) -> None:
             expect_in_sight(words)
         assert text_over_text(page.locator("body")) == []
         label = button.inner_text()
-        press(button)
-        if "playground" in label:
+        if label == "See the whole pattern":
             break
+        press(button)
         expect(button).not_to_have_text(label)
         hurry(page, "1" if label == "Write x=2" else "5")
+    expect_in_sight(button)
+    press(page.get_by_role("link", name="Try both in the playground"))
     expect_in_sight(page.locator("[data-setting=replication][data-pointed]"))
 
 
