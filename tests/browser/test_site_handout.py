@@ -133,5 +133,5 @@ def test_an_article_plays_without_the_engine(page: Page) -> None:
     page.goto("interview/sheet.html")
     expect(page.locator(".sheet-picture:not([data-drawn])")).to_have_count(0, timeout=LONG_MS)
     assert page.locator(".sheet-picture[data-drawn]").count() >= 8
-    expect(page.locator("#sync-or-async .callout")).to_have_count(4)
+    expect(page.locator("#sync-or-async .mode-table tbody tr")).to_have_count(5)
     assert not [each for each in asked if "pyodide" in each]
