@@ -20,7 +20,7 @@ from server.run.scenario import Scenario
 from server.sharing.links import shared_run
 from server.work import Work
 
-KEY = "Each orange bar is a write, as tall as its wait, and × a failed one. Blue ticks are stale reads."
+KEY = "Each orange bar is a write, as tall as its wait, and × one without an OK. Blue ticks are stale reads."
 
 
 def mode_drafts(clips: Clips, name: Hashable, scenario: Scenario) -> Work[list[Draft]]:
