@@ -8,7 +8,7 @@ terms: [node, log, replication, leader, follower, stale read, consistency, async
   durability, availability, quorum, shard]
 order:
   - show: join
-    minutes: 1.5
+    minutes: 1
     notes: |
       Leave this up while people sit down. Anyone can vote by holding up fingers, even the whole class.
       Say: “One copy of your data is one accident away from none. Today is about what copies give us, and what they cost.”
@@ -17,7 +17,7 @@ order:
   - lesson: whole-pattern
     steps: [one, followers, copy]
     title: Why keep copies?
-    minutes: 3.5
+    minutes: 3
     notes: |
       Teach the picture: each circle is a machine, its log is stacked below it, and the crown marks the leader.
       Write three words on the board, and leave them there: leader, follower, log.
@@ -26,7 +26,7 @@ order:
   - lesson: whole-pattern
     steps: [reads, stale, consistent]
     title: Reading from the copies
-    minutes: 5.5
+    minutes: 6
     notes: |
       Here, the column below a machine shows how busy it is.
       After the vote, stress that nothing is broken. Every machine did its job, and the shop still showed the old price.
@@ -35,7 +35,7 @@ order:
   - lesson: whole-pattern
     steps: [failover, back]
     title: The leader dies
-    minutes: 7.5
+    minutes: 9
     notes: |
       If the class is split, let neighbours talk, and vote again.
       To move on, say: “The shop had an OK, and the write is gone. How could we have kept it?”
@@ -43,7 +43,7 @@ order:
   - lesson: whole-pattern
     steps: [sync, kept, stopped, resumed]
     title: Keeping the write
-    minutes: 5
+    minutes: 4
     notes: |
       Each cure has a price, which the next step shows.
       At the end, ask: “Can two groups of two, out of three nodes, have nobody in common?” They can't, and that's why a majority works.

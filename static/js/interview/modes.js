@@ -10,6 +10,7 @@ export async function drawModes(host) {
     if ("error" in page) throw new Error(page.error.says);
     const table = { ...page.table, shows_advice: true };
     const view = new ModeTable(table, { redraw() {} });
+    view.root.classList.add("only-advice");
     view.draw(table, {}, 0);
     host.replaceChildren(view.root, make("p.hint", page.scale));
   } catch {

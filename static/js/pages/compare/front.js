@@ -18,7 +18,7 @@ import { lanesOf } from "../../wall/pictures/recordings.js";
 const ADVICE = "advice";
 const NO_ANSWER = "Couldn’t load the clusters: the server isn’t responding.";
 
-const choice = /** @type {HTMLSelectElement} */ (byId("system"));
+const choice = /** @type {HTMLSelectElement} */ (byId("table-system"));
 const query = new URLSearchParams(location.search);
 const painter = new Painter(paint);
 /** @type {{ page: TablePage, view: ModeTable } | null} */
