@@ -89,6 +89,12 @@ def test_a_learner_who_left_between_two_rests_begins_with_the_first_again():
     assert run.lesson["runs"]["sync"] != "done"
 
 
+def test_a_run_that_rests_is_done_and_the_one_that_continues_it_is_ready():
+    lesson = ours().library.lessons["whole-pattern"]
+    run = send(opened(lesson, lesson.step("sync")), "run", run="sync")
+    assert [run.lesson["runs"][name] for name in ("sync", "confirmed")] == ["done", "ready"]
+
+
 def test_the_kept_write_stands_beside_the_lost_one():
     lesson = ours().library.lessons["whole-pattern"]
     assert "earlier" not in opened(lesson, lesson.step("failover")).state
