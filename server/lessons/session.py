@@ -414,19 +414,21 @@ class Session:
             return self.act is None and question.id not in self.memory.measured
         is_answered = question.id in self.memory.answers
         # The first of several runs that continue each other already shows a part of the answer.
-        has_begun = any(
-            question in self.lesson.predictions(run) for run in self.played if self._is_continued(run)
-        )
+        begun = (run for run in self.memory.runs if self._last_of(run) != run)
+        has_begun = any(question in self.lesson.predictions(run) for run in begun)
         return not (is_answered and (has_begun or results.is_measured(question, self.memory.measured)))
 
-    def _is_continued(self, run: str) -> bool:
-        return any(early.id == run and late.continues for early, late in pairwise(self.step.experiments))
+    def _last_of(self, run: str) -> str:
+        """Return the last of this step's experiments that continue one, or else that one itself."""
+        for early, late in pairwise(self.step.experiments):
+            if early.id == run and late.continues:
+                run = late.id
+        return run
 
     def is_done(self, run: str) -> bool:
         """Return whether an experiment has been run. One that another continues has to be played again if
         the learner left before the last of them."""
-        is_left = self._is_continued(run) and self.step.experiments[-1].id not in self.memory.runs
-        return run in self.memory.runs and not (is_left and run not in self.played)
+        return run in self.memory.runs and (run in self.played or self._last_of(run) in self.memory.runs)
 
     # --- the page ---
 

@@ -95,6 +95,15 @@ def test_a_run_that_rests_is_done_and_the_one_that_continues_it_is_ready():
     assert [run.lesson["runs"][name] for name in ("sync", "confirmed")] == ["done", "ready"]
 
 
+def test_an_answer_stands_if_the_learner_comes_back_between_two_rests():
+    lesson = ours().library.lessons["whole-pattern"]
+    record = {"answers": {"failover": "new"}, "runs": ["crash"], "digests": {}}
+    run = ours().start_run(start_of(lesson, lesson.step("failover"), record))
+    with pytest.raises(CommandRefused):
+        send(run, "answer", question="failover", answer="old")
+    assert send(run, "run", run="crash").lesson["runs"]["votes"] == "ready"
+
+
 def test_the_kept_write_stands_beside_the_lost_one():
     lesson = ours().library.lessons["whole-pattern"]
     assert "earlier" not in opened(lesson, lesson.step("failover")).state
