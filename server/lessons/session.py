@@ -427,8 +427,11 @@ class Session:
 
     def is_done(self, run: str) -> bool:
         """Return whether an experiment has been run. One that another continues has to be played again if
-        the learner left before the last of them."""
-        return run in self.memory.runs and (run in self.played or self._last_of(run) in self.memory.runs)
+        the learner left before the last of them. A replay of the first leads through them all again."""
+        last = self._last_of(run)
+        if any(self._last_of(each) == last for each in self.played):
+            return run in self.memory.runs and run in self.played
+        return run in self.memory.runs and last in self.memory.runs
 
     # --- the page ---
 

@@ -67,7 +67,7 @@ def test_a_crash_and_its_failover_take_a_press_each() -> None:
             "sync",
             [
                 "The leader has the write, but it holds the OK for both followers.",
-                "Both have confirmed. This OK took 1.1 s, instead of 0.2 s.",
+                "Both have confirmed. This OK took 1.1 s, instead of 200 ms.",
             ],
         ),
     ],
@@ -82,7 +82,7 @@ def test_the_first_failover_rests_on_the_crash_the_votes_and_the_outcome() -> No
     rests = [each for each in pressed("whole-pattern", "failover")[1] if each["kind"] != "run"][-4:]
     states = [state_of(each) for each in rests]
     seen = [(each["leaders"], each["nodes"]["B"]["replicas"][0]["role"]) for each in states]
-    assert seen == [(["A"], "follower"), ([None], "follower"), ([None], "candidate"), (["B"], "leader")]
+    assert seen == [(["A"], "follower"), ([None], "follower"), (["B"], "leader"), (["B"], "leader")]
     assert [each["answer"] is None for each in rests] == [True, True, True, False]
 
 

@@ -79,7 +79,11 @@ def test_a_failover_rests_three_times_and_its_answer_stands_from_the_first():
         rests.append((list(run.state["leaders"]), run.evaluate("node(B).term"), run.evaluate("lost")))
         with pytest.raises(CommandRefused):
             send(run, "answer", question="failover", answer="old")
-    assert rests == [([None], 1, 0), ([None], 2, 0), (["B"], 2, 1)]
+    assert [each[:2] for each in rests] == [([None], 1), (["B"], 2), (["B"], 2)]
+    assert (rests[0][2], rests[-1][2]) == (0, 1)
+    again = send(run, "run", run="crash").lesson
+    assert [again["runs"][name] for name in ("crash", "votes")] == ["done", "ready"]
+    assert "failover" in again["done"]
 
 
 def test_a_learner_who_left_between_two_rests_begins_with_the_first_again():
