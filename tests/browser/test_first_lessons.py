@@ -6,6 +6,7 @@ import re
 
 from playwright.sync_api import Page, Route, expect
 
+from tests.support.browser.course import as_shown, shipped
 from tests.support.browser.learner import Learner
 from tests.support.browser.visitor import until
 
@@ -67,15 +68,16 @@ def test_each_rest_has_one_sentence_and_the_kept_write_stands_beside_the_lost_on
     page.set_viewport_size({"width": 390, "height": 740})
     learner = Learner(page).open("/lessons/whole-pattern?step=sync")
     expect(page.locator(".steps a").last).to_be_in_viewport(ratio=1)
-    said = page.locator(".run-says:visible")
-    for label, words in (("Set the price to 5", "holds the OK"), ("Send the copies", "took 1.1 s")):
-        learner.start(page.get_by_role("button", name=label))
-        expect(said).to_contain_text([words])
+    said, lesson = page.locator(".run-says:visible"), shipped("whole-pattern")
+    for run in lesson.step("sync").experiments:
+        learner.start(page.get_by_role("button", name=run.text))
+        expect(said).to_have_text([as_shown(run.says)])
         expect(said).to_be_in_viewport()
-    expect(page.get_by_role("button", name="Send the copies")).to_be_hidden()
+    expect(page.get_by_role("button", name=run.text)).to_be_hidden()
     learner.press(page.locator("#go-on"))
-    learner.start(page.get_by_role("button", name="Kill B"))
-    expect(said).to_contain_text("durability")
+    (crash,) = lesson.step("kept").experiments
+    learner.start(page.get_by_role("button", name=crash.text))
+    expect(said).to_have_text(as_shown(crash.says))
     expect(page.locator(".pair h2")).to_have_text(["Async", "Sync"])
     earlier, now = (page.get_by_role("group", name=f"The cluster {each}") for each in ("earlier", "now"))
     expect(earlier).to_contain_text("missing")

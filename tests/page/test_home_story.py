@@ -145,7 +145,7 @@ STORY = [
     ("C takes over. Does C know x=3?", "Ask C for x"),
     (
         "Yes. This time, x=3 survived. The OK took longer, but it was true. "
-        "Asynchronous or synchronous: the playground has that switch.",
+        "That’s one part of the pattern. The first lesson builds up the rest.",
         None,
     ),
 ]

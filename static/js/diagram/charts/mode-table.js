@@ -54,6 +54,7 @@ export class ModeTable {
       make("div.clusters", ...clusters.map(({ root }) => root)),
       make("table", make("thead", make("tr", make("td"), ...names)), body),
     );
+    this.root.classList.toggle("tight", isLargePrint);
   }
 
   /** Fit the clusters to their boxes now. The stages would only notice in the next frame. */
