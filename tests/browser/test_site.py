@@ -503,14 +503,12 @@ def test_the_code_to_embed_a_translation_keeps_its_language(learner: Learner) ->
     expect(page.locator("#lesson")).to_have_attribute("data-language", "de")
 
 
-def test_the_table_of_modes_needs_no_engine(page: Page) -> None:
-    asked: list[str] = []
-    page.on("request", lambda request: asked.append(request.url))
+def test_the_table_of_modes_needs_no_engine(page: Page, server: FileHost) -> None:
     page.goto("/compare?table=mysql&played=follower-dies,advice")
     expect(page.locator("tbody tr").last).to_contain_text("fell back to async")
     page.get_by_role("button", name="See it under traffic").click()
     expect(page.locator("dialog [data-figure=lost]")).to_have_text(["2", "0", "0"])
-    assert [each for each in asked if "worker" in each] == []
+    assert not server.has_sent_engine()
     page.keyboard.press("Escape")
     page.get_by_role("link", name="Break them yourself").click()
     expect(page.locator(".lane option:checked").last).to_have_text("MySQL Semi-sync 2")
