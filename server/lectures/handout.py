@@ -45,6 +45,8 @@ class Printed:
     """The run that ends in its picture, or in its result's."""
     heading: str = ""
     """The question that it and the next parts answer."""
+    rests: list[Printed] = field(default_factory=list)
+    """The results that lie between the question that it asks and its answer."""
 
     @property
     def result_picture(self) -> SlidePicture | None:
@@ -147,7 +149,7 @@ def _has_heading(entry: Entry, first: Section) -> bool:
 def _sections(decks: Decks, entry: Entry, has_answers: bool) -> Work[list[Section]]:
     deck = yield from decks.deck(entry.item)
     slides = []
-    for name in deck.path:
+    for name in deck.printed:
         slides.append((yield from deck.slide(name)))
         yield  # Also if all runs have been played before.
     answers = {each["question"]["id"]: each for each in slides if each["question"] and each["answer"]}
@@ -162,12 +164,23 @@ def _sections(decks: Decks, entry: Entry, has_answers: bool) -> Work[list[Sectio
             part.is_answer = part.is_open or part.slide["id"] not in told
             part.heading = deck.heading(part.slide["id"])
             part.film = films.get((part.result or part.slide)["id"])
+        _put_rests_before_answers(section, deck.printed)
         sections += [section] if section.parts else []
     if not has_answers:
         results = [each["id"] for each in answers.values() if each["id"] in films]
         yield from _omit_extra_pictures(deck, sections, results)
         _empty_asked_rows(sections, answers)
     return sections
+
+
+def _put_rests_before_answers(section: Section, names: list[str]) -> None:
+    """Move the runs that lead to an answer into its question, so that they're printed in their order."""
+    for asking in [part for part in section.parts if part.result]:
+        between = names[names.index(asking.slide["id"]) : names.index((asking.result or asking.slide)["id"])]
+        asking.rests = [
+            part for part in section.parts if part.slide["id"] in between and part.slide["kind"] == "result"
+        ]
+        section.parts = [part for part in section.parts if part not in asking.rests]
 
 
 def _omit_extra_pictures(deck: Deck, sections: list[Section], results: list[str]) -> Work[None]:

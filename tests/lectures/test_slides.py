@@ -79,7 +79,7 @@ def test_next_alone_reaches_every_result_and_explanation(tmp_path: Path) -> None
     slides = {slide["id"]: slide for slide in pressed_through(deck)}
     assert list(slides) == deck.path == [
         "look/prose/1", "look/goal", "look/do/look", "look/do/look/result",
-        "bet/prose/1", "bet/ask/bet", "bet/run/bet", "bet/answer/bet", "bet/explain/1",
+        "bet/ask/bet", "bet/run/bet", "bet/answer/bet", "bet/explain/1",
         "bet/ask/later", "bet/answer/later",
         "again/run/apart", "again/run/apart/result", "again/ask/seen", "again/answer/seen",
         "fix/try", "fix/try/sync/run", "fix/try/sync", "fix/end",
@@ -220,7 +220,7 @@ def test_a_position_survives_an_edit(tmp_path: Path) -> None:
     """A slide keeps its id when others are added. One that's gone leads to its step, or to the beginning."""
     _, deck = small(tmp_path, small_lesson.SMALL.replace("## bet:", "## new: New\nMore words.\n\n## bet:"))
     assert deck.find("bet/answer/bet") == "bet/answer/bet"
-    assert deck.find("bet/answer/gone") == deck.find("bet") == "bet/prose/1"
+    assert deck.find("bet/answer/gone") == deck.find("bet") == "bet/ask/bet"
     assert deck.find("fix/try") == deck.first
 
 

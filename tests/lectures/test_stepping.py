@@ -10,12 +10,14 @@ from pathlib import Path
 
 import pytest
 
+from server.lectures.hall import Hall
 from server.lectures.halls import _source
 from server.lectures.handout import handout
 from server.lectures.order import Entry, parse_order, read_order
 from server.lectures.slides import Deck, Decks, Item, Slide
 from server.lectures.slides.stepping import stepped_slide
 from server.lectures.table import EARLIER_SOURCES
+from server.lectures.votes import Round, Vote
 from server.rooms.catalogue import ours
 from server.work import finish
 from tests.support.halls import ORDER, Lecture
@@ -95,6 +97,49 @@ def test_a_lecture_saved_with_0_9_0_shows_sync_before_anything_has_failed() -> N
     in_order = walked(finish(decks().deck(Item("lesson", "whole-pattern", ("sync", "kept")))))
     assert state_of(in_order[0])["leaders"] == ["B"]
     assert in_order[-1]["picture"]["has_earlier"]
+
+
+def test_a_hall_of_0_9_0_keeps_its_counts_and_only_a_changed_question_starts_again() -> None:
+    path = "lessons/lectures/01-replication-in-50-minutes.yaml"
+    shown = subprocess.run(["git", "show", f"5ba9266b:{path}"], cwd=RELEASED, capture_output=True)
+    if shown.returncode:
+        pytest.skip("This copy has no history.")
+    order = read_order(shown.stdout.decode(), decks().describe)
+    stored = {
+        "2/stale/3": ["C answers 3.", "C answers 2.", "C refuses."],
+        "5/back/2": ["It takes over from B.", "It copies B's log."],
+        "8/writes/2": ["An option that has since been reworded", "All 14 of them"],
+    }
+    hall = Hall("code", "speaker", _source(order), order, 0)
+    for number, (key, options) in enumerate(stored.items()):
+        hall.votes[key] = Vote(number, "", options, [], [Round(phones={"phone": 2})])
+    for item in (2, 5, 8):
+        for slide in walked(finish(decks().deck(order.entries[item].item))):
+            hall.show(item, slide)
+    counts = {key: vote.rounds[0].total for key, vote in hall.votes.items()}
+    assert counts == {"2/stale/3": 1, "5/back/2": 1, "8/writes/2/2": 1, "5/failover/2": 0, "8/writes/2": 0}
+
+
+def test_words_that_their_question_repeats_take_no_press_but_are_printed() -> None:
+    deck, slides = pressed("whole-pattern", "stale")
+    assert slides[0]["kind"] == "ask"
+    assert finish(deck.slide("stale/prose/1"))["speaker"]["next"]["to"] == slides[0]["id"]
+    (chapter,) = finish(
+        handout(decks(), [Entry(Item("lesson", "whole-pattern", ("stale",)))], has_answers=False)
+    )
+    assert chapter.sections[0].parts[0].slide["id"] == "stale/prose/1"
+    assert pressed("whole-pattern", "failover")[1][0]["kind"] == "words"  # It says more than its premise.
+
+
+def test_a_failover_is_printed_in_its_order() -> None:
+    entry = Entry(Item("lesson", "whole-pattern", ("failover",)))
+    (chapter,) = finish(handout(decks(), [entry], has_answers=True))
+    asking = chapter.sections[0].parts[-1]
+    assert asking.result is not None
+    assert [each.slide["id"] for each in asking.rests] == [
+        "failover/run/crash/result",
+        "failover/run/votes/result",
+    ]
 
 
 def test_a_table_gets_the_whole_slide() -> None:

@@ -133,7 +133,7 @@ test("a read's answer leaves its entry, and is still plainly stale after the fol
       logs.boxOf({ node: "C", index: 1 }),
     ),
   );
-  assert.deepEqual(held(RUNS.stale[7]), ["read at B", "no y"]);
+  assert.deepEqual(held(RUNS.stale[7]), ["read from B", "no y"]);
   assert.deepEqual(held(RUNS.waiting.at(-1)).slice(2), ["waiting for A", "x?"]);
   assert.deepEqual(wordsIn(draw(RUNS.unapplied.at(-1)), ".read-answer text"), ["not applied yet"]);
 });
@@ -177,7 +177,7 @@ test("a full lane shows every write, and a cut says how many it has dropped", ()
 });
 
 test("a read isn't compared with a write that the client's own traffic has overwritten", () => {
-  assert.deepEqual(wordsIn(inLesson("overwritten"), ".held-chip .title"), ["read at A"]);
+  assert.deepEqual(wordsIn(inLesson("overwritten"), ".held-chip .title"), ["read from A"]);
 });
 
 test("a message isn't taken for the one that had its id in another run", () => {

@@ -16,7 +16,7 @@ FOUR_WRITES = "write x 1, wait 1s, write x 2, wait 1s, write x 3, wait 1s, write
 PLAIN = {"unneeded": ["term", "timer", "commit", "replay"]}
 RUNS: list[tuple[str, dict[str, Any]]] = [
     (f"script: [{WRITTEN}, kill B, pause C, cut A C, write x 2, wait 310ms]", PLAIN),
-    ("script: [write x 1, wait 700ms]", PLAIN),
+    ("script: [kill C, write x 1, wait 700ms]", PLAIN),
     (f"script: [{WRITTEN}]\nsettings: {{replication: sync}}", {"values": ["x"]}),
     ("script: [write x 1, wait 700ms]", {"logs": "rows"}),
     (

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from itertools import groupby
+from itertools import groupby, pairwise
 from typing import Any, Literal, NamedTuple, cast
 
 from server.cluster.commands import CommandRefused
@@ -97,6 +97,8 @@ class Draft:
     """True for the result of a run that doesn't start from its step's picture."""
     told_by: Sequence[str] = ()
     """For a run: the ids of the slides that tell its story before it plays."""
+    is_repeated: bool = False
+    """True if the next slide has all its words. *Next* then passes over it, and only paper has it."""
 
     @property
     def step(self) -> str:
@@ -126,6 +128,10 @@ class Deck:
     ) -> None:
         """`former_steps` has the ids that steps had before they were renamed, each with the new one."""
         self.title = title
+        self.printed = [draft.id for draft in drafts]
+        """The slides of a handout."""
+        repeated = [(draft, later) for draft, later in pairwise(drafts) if draft.is_repeated]
+        drafts = [draft for draft in drafts if not draft.is_repeated]
         self.path = [draft.id for draft in drafts]
         """The slides that Next visits if nobody votes."""
         self.first, self.last = self.path[0], self.path[-1]
@@ -135,6 +141,8 @@ class Deck:
         self._next: dict[str, Draft | None] = {}
         self._back: dict[str, str | None] = {}
         self._link(drafts, None, None)
+        for draft, later in repeated:  # A saved lecture or a link may still rest on one.
+            self._link([draft], self._back[later.id], later)
         self._plays = {
             each.shot.recipe: each
             for each in reversed(self._drafts.values())

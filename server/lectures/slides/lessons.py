@@ -168,6 +168,9 @@ class LessonLayout:
             is_to_come = is_to_come and not any(each.continues for each in self.step.experiments)
             if is_to_come and self.lesson.plan[self.step.id].act(stages[0]):
                 shot = Shot(asked.stages[stages[0]], "before", self._look)
+            last = self.drafts[-1] if self.drafts else None
+            if last and last.id == f"{self.step.id}/prose/1":
+                last.is_repeated = last.fields["html"] == prose.paragraph(asked.premise)
             self.drafts.append(asked.asking(self.step.id, shot))
         self._answer()
 

@@ -28,7 +28,7 @@ MOMENTS = frozenset({
 """The events between which playback takes its time. An election or a timeout passes as one gap."""
 SLOWER = 1.5
 GAP_MS_MIN, GAP_MS_MAX = 450, 1_400
-OPENING = "Three clusters get the same write and the same fault. Each stops at its result."
+OPENING = "You send three clusters the same write, x=2, and they get the same fault."
 ADVICE = "Which should you choose?"
 
 

@@ -171,10 +171,12 @@ const elapsed = (fromUs, toUs, timeUs) =>
 /** @param {ClusterState} state */
 const newestWrite = ({ operations }) => Object.values(operations).findLast(({ kind }) => kind === "write");
 
-/** Say how long the newest write has waited for its answer. @param {ClusterState} state @param {number} timeUs */
+/** Say how long the newest write has waited for its answer, until its client reads. @param {ClusterState} state @param {number} timeUs */
 function writeWait(state, timeUs) {
   const write = newestWrite(state);
   if (write === undefined) return "";
+  // Beside a read, the time would seem to be the read's.
+  if (Object.values(state.operations).findLast(({ client }) => client === write.client) !== write) return "";
   return `${write.returned_us === null ? "waiting" : "waited"} ${elapsed(write.called_us, write.returned_us, timeUs)}`;
 }
 

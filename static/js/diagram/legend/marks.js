@@ -52,6 +52,7 @@ export const PLAIN_MARKS = Object.entries({
   ".stack-row.survived": "Green row: the client was told OK, the leader died, and the new one has the write.",
   ".unsent":
     "Entry on the wire: a copy that the leader hasn’t sent yet. If the leader dies first, the copy never leaves.",
+  ".message.in-vain": "Hollow, dashed message: it’s on its way to a dead node, which won’t get it.",
   ".link.broken .slashes": "Two slashes: a cut link.",
   ".person": "Face: a client in a lesson. It shows how their last request went.",
 });

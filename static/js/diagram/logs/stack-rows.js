@@ -113,7 +113,7 @@ export function confirmationPlace(shown, node) {
   const half = (length * pitch) / 2;
   return {
     x: clamp(half, cell.x + cell.width / 2, layout.width - half) + (place - (length - 1) / 2) * pitch,
-    y: Math.min(cell.y + cell.height + 5, layout.height - 9),
+    y: Math.min(cell.y + cell.height + 8, layout.height - 9),
     width,
   };
 }

@@ -202,8 +202,10 @@ export class Stacks {
   besideOf(node, index) {
     const cell = this.boxOf({ node, index });
     if (cell === null || this.shown === null) return [];
-    const length = Math.floor(roomBeside(this.shown.layout, node) / 12);
-    return Array.from({ length }, (_, step) => nextTo(cell, ["right"], 10 + 12 * step, step / 10)).flat();
+    const room = roomBeside(this.shown.layout, node);
+    const gap = room < 48 ? 4 : 10; // A word in a narrow gap mustn't touch the next stack.
+    const length = Math.floor(room / 12);
+    return Array.from({ length }, (_, step) => nextTo(cell, ["right"], gap + 12 * step, step / 10)).flat();
   }
 
   get indexes() {

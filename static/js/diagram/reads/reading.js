@@ -61,12 +61,12 @@ function readSlot({ read, node, answer, isWaiting }) {
   if (read.outcome === "pending")
     return {
       ...open,
-      titles: [`${isWaiting ? "waiting for" : "reading at"} ${node}`, `asks ${node}`],
+      titles: [`${isWaiting ? "waiting for" : "reading from"} ${node}`, `asks ${node}`],
       tone: "",
     };
   if (read.outcome === "unknown") return { ...open, titles: ["no answer"], tone: "doubt" };
   if (answer === null) return { ...open, titles: ["read refused", "refused"], tone: "bad" };
-  const titles = read.stale ? ["read, stale", "stale"] : [`read at ${node}`, `at ${node}`];
+  const titles = read.stale ? ["read, stale", "stale"] : [`read from ${node}`, `from ${node}`, node];
   return { shape: "found", label: answer.label, titles, tone: read.stale ? "bad" : "" };
 }
 

@@ -110,7 +110,13 @@ export class ShardMap {
         .filter(Boolean)
         .join(", ");
       set(grip, { ...segment, "data-id": shard, "aria-label": `${title}: ${says}` });
-      if (segment.height < 46 && chosen) wordings[isStopped(state, shard) ? 1 : 2] = []; // There's room for two lines.
+      // There's room for two lines, so the facts join the name if they fit.
+      if (segment.height < 46 && chosen && isStopped(state, shard)) wordings[1] = [];
+      else if (segment.height < 46 && chosen) {
+        if (segment.height >= 24)
+          wordings[0] = [...wordings[2].map((facts) => `${names[0]}: ${facts}`), ...names];
+        wordings[2] = [];
+      }
       if (segment.height < 24) {
         const news = [...wordings[1], ...wordings[2]];
         wordings.splice(
