@@ -105,8 +105,8 @@ export class Stacks {
     const band = bandOf(layout);
     set(figure.band, { ...band, y: (chip.height - chip.pitch) / 2, height: chip.pitch });
     const { x: answerX, width: answerWidth } = answerPlace(layout, Object.keys(nodes)[0]);
-    const hasIndex =
-      !isBlank && !hasWriters(state, layout.look) && answerX - answerWidth / 2 >= band.x + INDEX_WIDTH - 2;
+    const isNumbered = !hasWriters(state, layout.look) && !layout.look.shows.includes("writes");
+    const hasIndex = !isBlank && isNumbered && answerX - answerWidth / 2 >= band.x + INDEX_WIDTH - 2;
     write(figure.index, hasIndex ? String(skinOf(state)?.fetches ? index - 1 : index) : ""); // Offsets count from 0.
     set(figure.index, { x: band.x + INDEX_WIDTH / 2, y: chip.height / 2 + 4 });
     if (hasIndex) space.register("index", { x: band.x, y, width: INDEX_WIDTH, height: chip.height });
@@ -140,11 +140,16 @@ export class Stacks {
     // A write's fate stands beside the node that decided it.
     const told = writes.find(({ isLost, hasSurvived }) => isLost || hasSurvived);
     const { node = null, survived_on = null } = told ? state.operations[told.operation] : {};
+    // Without room there, it stands at the start of its row.
+    const first = this.boxOf({ node: Object.keys(nodes)[0], index });
     space.offer(figure.note, {
       kind: "fate",
       wordings:
         fate === "lost" ? [`${fitLabel(told?.label ?? "", 70, WORDS_FONT)} is lost`, "lost"] : [fate, "✓"],
-      anchors: this.besideOf((fate === "lost" ? node : survived_on) ?? "", index),
+      anchors: [
+        ...this.besideOf((fate === "lost" ? node : survived_on) ?? "", index),
+        ...(first && fate === "survived" ? nextTo(first, ["left"], 4, 2) : []),
+      ],
       origin: { x: 0, y },
     });
   }
