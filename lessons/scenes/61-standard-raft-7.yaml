@@ -32,7 +32,7 @@ script:
   - wait 1s
   - expect term == 8 and log(D).kept == 10
 predict:
-  ask: "G leads term 8. How many of its 12 entries does D keep?"
+  ask: "G leads term 8. D has 12 entries: how many does it keep?"
   measure: { probe: "log(D).kept", means: "D keeps {x} of its own entries. Number 11 is G's." }
   options:
     - { id: right, text: "Ten", match: "x == 10", why: "The rest differ from G's log." }

@@ -27,7 +27,7 @@ script:
   - "expect all n in nodes: n.busy > 0.6 and n.busy < 0.8"
   - stop: Now each node answers a third of the reads, and every request gets through.
 predict:
-  premise: "A node can handle 20 requests a second. Clients send 5 writes and 27 reads."
+  premise: "A node can handle 20 requests a second. Clients send 5 writes and 27 reads, so A refuses some of each."
   ask: "You let all three nodes answer reads. How busy is A then?"
   measure: { probe: "node(A).busy" }
   options:

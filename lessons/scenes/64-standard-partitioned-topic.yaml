@@ -32,7 +32,7 @@ script:
   - expect lost == 0
   - stop: The controller gives that partition to a broker that has a copy.
 predict:
-  premise: "Each broker leads one partition, and has a copy of all three."
+  premise: "Each row is a partition, and a crown marks its leader."
   ask: "B dies. How many partitions get a new leader?"
   measure: { probe: "node(A).leads + node(C).leads - 2", means: "Only {x} partition changed its leader, and no record is lost." }
   options:
