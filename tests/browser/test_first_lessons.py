@@ -8,6 +8,7 @@ from playwright.sync_api import Page, Route, expect
 
 from tests.support.browser.course import as_shown, shipped
 from tests.support.browser.learner import Learner
+from tests.support.browser.student import expect_in_sight
 from tests.support.browser.visitor import until
 
 
@@ -62,6 +63,17 @@ def test_optional_steps_are_passed_over_but_still_open(page: Page) -> None:
     expect(learner.step).to_have_attribute("data-step", "read")
     page.locator("#go-back").dispatch_event("click")
     expect(learner.step).to_have_attribute("data-step", "bet")
+
+
+def test_a_small_phone_shows_a_failovers_options_and_the_sentence_of_each_rest(page: Page) -> None:
+    page.set_viewport_size({"width": 390, "height": 664})
+    learner = Learner(page).open("/lessons/whole-pattern?step=failover")
+    expect_in_sight(learner.step.locator("[data-option]").last)
+    learner.answer(learner.step.locator(".predict"))
+    for run in shipped("whole-pattern").step("failover").experiments[:2]:
+        learner.start(page.get_by_role("button", name=run.text))
+        expect(page.locator(".run-says:visible")).to_have_text([as_shown(run.says)])
+        expect_in_sight(page.locator(".run-says:visible"))
 
 
 def test_each_rest_has_one_sentence_and_the_kept_write_stands_beside_the_lost_one(page: Page) -> None:

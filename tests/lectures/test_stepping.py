@@ -68,7 +68,7 @@ def test_a_crash_and_its_failover_take_a_press_each() -> None:
         (
             "sync",
             [
-                "The leader has the write, but it holds the OK for both followers.",
+                "The leader has the write, but it holds the OK back until both followers confirm.",
                 "Both have confirmed. This OK took 1.1 s, instead of 200 ms.",
             ],
         ),
@@ -128,7 +128,7 @@ def test_words_that_their_question_repeats_take_no_press_but_are_printed() -> No
         handout(decks(), [Entry(Item("lesson", "whole-pattern", ("stale",)))], has_answers=False)
     )
     assert chapter.sections[0].parts[0].slide["id"] == "stale/prose/1"
-    assert pressed("whole-pattern", "failover")[1][0]["kind"] == "words"  # It says more than its premise.
+    assert pressed("real-systems", "kafka")[1][0]["kind"] == "words"  # It says more than its premise.
 
 
 def test_a_failover_is_printed_in_its_order() -> None:

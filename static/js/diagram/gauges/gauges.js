@@ -144,7 +144,9 @@ function stopwatch(read, longest) {
       root: label,
       reserve(state, { clients, width }, space) {
         const [box] = Object.values(clients).slice(-1);
-        const corners = [2, box.y + box.height / 2 + 2].map((y) => ({ x: width, y, dx: -1, dy: 1, cost: 1 }));
+        const below = box.y + box.height / 2 + 2;
+        const corners = [2, below].map((y) => ({ x: width, y, dx: -1, dy: 1, cost: 1 }));
+        corners.push({ x: 8, y: below, dx: 1, dy: 1, cost: 2 });
         const writer = clients[newestWrite(state)?.client ?? ""] ?? box;
         const anchors = [
           ...nextTo(centred(box, box.width, box.height), ["right"], 12),

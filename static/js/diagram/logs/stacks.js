@@ -140,16 +140,18 @@ export class Stacks {
     // A write's fate stands beside the node that decided it.
     const told = writes.find(({ isLost, hasSurvived }) => isLost || hasSurvived);
     const { node = null, survived_on = null } = told ? state.operations[told.operation] : {};
-    // Without room there, it stands at the start of its row.
-    const first = this.boxOf({ node: Object.keys(nodes)[0], index });
+    // Without room there, a survivor's tick stands at the start of its row.
+    const first = fate === "survived" ? this.boxOf({ node: Object.keys(nodes)[0], index }) : null;
     space.offer(figure.note, {
       kind: "fate",
       wordings:
         fate === "lost" ? [`${fitLabel(told?.label ?? "", 70, WORDS_FONT)} is lost`, "lost"] : [fate, "✓"],
       anchors: [
         ...this.besideOf((fate === "lost" ? node : survived_on) ?? "", index),
-        ...(first && fate === "survived" ? nextTo(first, ["left"], 4, 2) : []),
+        ...(first ? nextTo(first, ["left"], 4, 2) : []),
       ],
+      widthMax:
+        first && survived_on ? Math.max(roomBeside(layout, survived_on), first.x - band.x - 8) : Infinity,
       origin: { x: 0, y },
     });
   }

@@ -144,7 +144,7 @@ function drawQueue(figure, queue, state, layout, space) {
   show(figure.behind, Object.keys(state.nodes).length > 2); // There's a copy for each follower.
   write(figure.label, label);
   set(figure.label, { x: width / 2, y: height / 2 + size * 0.34, "font-size": size });
-  set(figure.bar, { y: height - 4 });
+  set(figure.bar, { y: height < 24 ? height - 2 : height - 4 }); // In a low chip, it would strike the label out.
   show(figure.cross, isDropped);
   set(figure.cross, { transform: `translate(${width + 2},0)` });
   space.register("unsent", { x: place.x, y: place.y - 4, width: width + 8, height: height + 4 });
