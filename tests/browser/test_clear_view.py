@@ -79,7 +79,7 @@ def test_a_stopwatch_stands_above_the_wires_on_a_phone(make_context: MakeContext
     Learner(page).open("/lessons/dead-or-quiet?step=tune")
     page.get_by_role("slider").first.press("ArrowRight")
     stopwatch = page.locator(".stopwatch")
-    expect(stopwatch).to_contain_text("no leader for", timeout=LONG_MS)
+    expect(stopwatch).to_contain_text("leader", timeout=LONG_MS)
     assert not any(overlap(stopwatch, each) for each in page.locator(".speaker:visible").all())
 
 

@@ -90,7 +90,7 @@ def test_a_sliders_conclusion_comes_into_view(page: Page) -> None:
     step.get_by_role("slider").press("End")
     expect(step.locator(".drag-why")).to_be_in_viewport(ratio=ALL_LINES)
     expect(step.locator(".drag-says")).to_contain_text("20 s")
-    expect(page.locator(".stopwatch")).to_have_text("no leader for 20 s")
+    expect(page.locator(".stopwatch")).to_have_text("new leader after 20 s")
 
 
 def test_a_tasks_new_hint_comes_into_view(page: Page) -> None:

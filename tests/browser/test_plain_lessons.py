@@ -168,7 +168,7 @@ def test_a_failover_has_a_stopwatch(page: Page) -> None:
     page.locator("[data-item=long] button").click()
     hurry(page)
     expect(page.locator(".try-says:visible")).to_be_visible(timeout=LONG_MS)
-    expect(page.locator(".stopwatch")).to_have_text("no leader for 20 s")
+    expect(page.locator(".stopwatch")).to_have_text("new leader after 20 s")
     expect(page.locator("[data-item=long] .measured")).to_contain_text("20 s")
 
 

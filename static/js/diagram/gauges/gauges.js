@@ -39,7 +39,7 @@ const GAUGES = {
   ring: hashRing,
   status: statusView,
   wait: stopwatch(writeWait, "waited 000 ms"),
-  leaderless: stopwatch(leaderWait, "no leader for 00.0 s"),
+  leaderless: stopwatch(leaderWait, "new leader after 0.0 s"),
 };
 
 /** Add a gauge to a stage. @param {string} name @param {HTMLElement} host @param {Element} layer the diagram's upper one */
@@ -185,5 +185,6 @@ function writeWait(state, timeUs) {
 /** Say how long the first crash has left the cluster without a leader. @param {ClusterState} state @param {number} timeUs */
 function leaderWait({ gauges }, timeUs) {
   const [crashedUs, , electedUs = null] = gauges?.outage_us ?? [];
-  return crashedUs === undefined ? "" : `no leader for ${elapsed(crashedUs, electedUs, timeUs)}`;
+  if (crashedUs === undefined) return "";
+  return `${electedUs === null ? "no leader for" : "new leader after"} ${elapsed(crashedUs, electedUs, timeUs)}`;
 }
