@@ -76,6 +76,14 @@ def test_a_small_phone_shows_a_failovers_options_and_the_sentence_of_each_rest(p
         expect_in_sight(page.locator(".run-says:visible"))
 
 
+def test_the_main_button_shows_a_whiteboards_last_point_before_it_leaves(page: Page) -> None:
+    page.set_viewport_size({"width": 390, "height": 664})
+    learner = Learner(page).open("/lessons/whole-pattern?step=draw")
+    expect(page.locator("#go-on")).to_contain_text("Read on")
+    learner.press(page.locator("#go-on"))
+    expect_in_sight(learner.step.locator(".outline-point").last)
+
+
 def test_each_rest_has_one_sentence_and_the_kept_write_stands_beside_the_lost_one(page: Page) -> None:
     page.set_viewport_size({"width": 390, "height": 740})
     learner = Learner(page).open("/lessons/whole-pattern?step=sync")

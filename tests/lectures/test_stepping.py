@@ -69,7 +69,7 @@ def test_a_crash_and_its_failover_take_a_press_each() -> None:
             "sync",
             [
                 "The leader has the write, but it holds the OK back until both followers confirm.",
-                "Both have confirmed. This OK took 1.1 s, instead of 200 ms.",
+                "Both have confirmed. This OK took 1.1 s. With async, it took 0.2 s.",
             ],
         ),
     ],

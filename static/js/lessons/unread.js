@@ -5,7 +5,8 @@
 import { byId } from "../core/dom.js";
 import { wordsTop } from "./reveal.js";
 
-const EXPLANATIONS = ".prose:not(.to-article), .outcome p, .strong-answer p, .drag-why, .try-says";
+const EXPLANATIONS =
+  ".prose:not(.to-article), .outcome p, .strong-answer p, .drag-why, .try-says, .run-says, .whiteboard-points";
 const LINE_PX = 28;
 
 /** Return the open step, unless the page has its own rules for the main button. */
