@@ -6,6 +6,7 @@ from functools import partial
 from typing import Any
 
 from server.account.answers import AwaitedFollowers, Grounds, Obstacle, Takeover, UnsentWrite, Vacancy
+from server.account.fallbacks import Fallbacks
 from server.account.history import History
 from server.account.rules import Rules
 from server.account.timeline import KEPT, KEPT_IF_ASKED, Timeline
@@ -41,6 +42,7 @@ class Account(History):
     def __init__(self, judges: Judges) -> None:
         super().__init__(judges)
         self.timeline = Timeline()
+        self.fallbacks = Fallbacks()
         self.asked: dict[int, None] = {}
         """The pending operations that a command started, rather than background traffic."""
         self.last_operation: int | None = None

@@ -152,3 +152,14 @@ class Grounds(NamedTuple):
     """The timeout after which it stopped waiting for more, if it did."""
     reason: Literal["policy", "timeout", "cancelled", "errant", "alone"] = "policy"
     """`alone` if it would wait for followers, but none counts at present."""
+
+
+class Concession(NamedTuple):
+    """The way in which a leader settles for fewer copies than it was set up to wait for."""
+
+    reason: Literal["timeout", "out of sync"]
+    needed: int
+    """How many followers an OK still takes."""
+    absent: tuple[NodeId, ...]
+    """The followers that it no longer waits for."""
+    timeout_us: int = 0

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from server.account.answers import Takeover, TakeoverReason, Trouble, Vacancy, VacancyReason
+from server.account.answers import Concession, Takeover, TakeoverReason, Trouble, Vacancy, VacancyReason
 from server.account.history import History, majority_of
 from server.cluster import events
 from server.cluster.acknowledge import Condition, SemiSync, condition_of, policy_and_level, wait_of
@@ -52,6 +52,23 @@ class Rules:
             return wait.timeout_us
         is_semi_sync = policy_and_level(self.history.cluster.settings_of(leader), own)[0] == "semi-sync"
         return int(self.history.setting("semi-sync-timeout", leader)) if is_semi_sync else 0
+
+    def concession(self, leader: NodeId, shard: int) -> Concession | None:
+        """Return how a leader now waits for fewer followers than its settings ask for, if it does."""
+        history = self.history
+        followers = tuple(node for node in history.full_members(shard) if node != leader)
+        if followers and self.is_alone(leader, None):
+            return Concession("out of sync", 0, followers)
+        adjusted = history.semi_sync.get((leader, shard))
+        if adjusted is None or history.setting("replication", leader) != "semi-sync":
+            return None
+        if not adjusted.needed and (timeout_us := self.timeout_us(leader, None)):
+            event = history.newest(events.SemiSyncAdjusted, leader, shard)
+            return Concession("timeout", 0, adjusted.nodes, (event and event.waited_us) or timeout_us)
+        listed = SemiSync(0, history.setting("semi-sync-nodes", leader)).counted(followers)
+        absent = tuple(node for node in listed if node not in adjusted.nodes)
+        is_shrunken = absent and history.setting("semi-sync-order", leader) == "in-sync"
+        return Concession("out of sync", adjusted.needed, absent) if is_shrunken else None
 
     def is_alone(self, leader: NodeId, own: str | None) -> bool:
         """Return whether a write that waits for nobody would wait if any follower were in sync."""
@@ -282,6 +299,13 @@ class FetchRules(Rules):
             return view.condition, "received"
         followers = tuple(node for node in history.placed[shard] if node != leader)
         return Condition(min(history.setting("min-in-sync") - 1, len(followers)), followers), "received"
+
+    def concession(self, leader: NodeId, shard: int) -> Concession | None:
+        history, view = self.history, self.history.in_sync.get((leader, shard))
+        if view is None or view.is_frozen or history.setting("wait-for") != "in-sync":
+            return None
+        absent = tuple(node for node in history.placed[shard] if node not in (leader, *view.awaited))
+        return Concession("out of sync", len(view.awaited), absent) if absent else None
 
     def is_alone(self, leader: NodeId, own: str | None) -> bool:
         return own == "sync"

@@ -10,6 +10,7 @@ from typing import Any, NamedTuple
 
 from server.account.account import Account
 from server.account.answers import Grounds
+from server.account.fallbacks import copies_at_ok
 from server.account.history import majority_of
 from server.cluster import events
 from server.cluster.acknowledge import Condition, policy_and_level
@@ -69,11 +70,6 @@ class Acknowledged(NamedTuple):
         """Return the clause `once B or C had confirmed it`. More followers may have had the write."""
         followers = self.grounds.followers
         return f"once {awaited(Condition(min(max(needed, 1), len(followers)), followers))} had confirmed it"
-
-    def holders(self) -> list[str]:
-        """Return the other nodes that had the write by then."""
-        copies = (each for record in self.write.records for each in record.copies.items())
-        return sorted({node for node, copy in copies if node != self.node and copy.received_us <= self.at_us})
 
 
 def caption(account: Account, grounds: Grounds, write: Life, policy: str, level: str) -> str:
@@ -360,6 +356,6 @@ def _did_not_wait(run: Context, ok: Acknowledged) -> Story | None:
         rule = f"{run.switch('commit-level')} didn't ask for the synchronous followers"
     if not run.others(ok.node):
         return story(f"{ok.node} has no follower, so it {ok.said_ok} by itself.")
-    when = "without waiting for a follower" if ok.holders() else "before any follower had it"
+    when = "without waiting for a follower" if copies_at_ok(ok.write) else "before any follower had it"
     short = f"{rule}, so the OK didn't wait for a copy."
     return story(Clause(f"{rule}, so {ok.node} {ok.said_ok} {when}.", short=short))

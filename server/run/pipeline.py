@@ -310,6 +310,11 @@ class Pipeline:
             patches += self.feed.amend(self.projection, event)
             telling = self.feed.marked(event, telling)
         findings = judges.observe(event)
+        if type(event) is events.WriteAcknowledged:
+            if self.account.fallbacks or self.account.family.writes_choose_wait:
+                self.account.fallbacks.count(event, self.account)
+        elif kind in CHANGES_WAITS:
+            self.account.fallbacks.review(event.at_us, self.account)
         if (hanging := judges.availability.hanging) is not None or kind in _MAY_HANG:
             judges.note_hanging(self.account.hanging(hanging))
         told = self._narrate(event, findings, telling) if telling or findings else None
