@@ -1078,6 +1078,20 @@ class GivenLogsState(TypedDict):
     """How many of its given entries each node has never discarded."""
 
 
+class WaitNotice(TypedDict):
+    """The news that writes are slow or hang, or that their OKs mean less than they did."""
+
+    title: str
+    """A few words for the bar and the card, such as `Writes are slow`."""
+    says: str
+    detail: str
+    """The card's sentence: the rule behind it, or its consequence."""
+    operation: int | None
+    """The write that *Why?* explains."""
+    is_stopped: bool
+    """True if writes get no OK."""
+
+
 class ClusterState(TypedDict):
     """The visible state at one moment."""
 
@@ -1132,6 +1146,8 @@ class ClusterState(TypedDict):
     command: str | None
     """The last command."""
     result: NotRequired[ResultState | None]
+    wait: NotRequired[WaitNotice | None]
+    """Only in a playground."""
     first_own_write: NotRequired[int]
     """Only in a playground: the first write that doesn't belong to its set-up or to a scenario's story."""
     recipe: NotRequired[RecipeState | None]

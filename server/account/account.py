@@ -10,6 +10,7 @@ from server.account.fallbacks import Fallbacks
 from server.account.history import History
 from server.account.rules import Rules
 from server.account.timeline import KEPT, KEPT_IF_ASKED, Timeline
+from server.account.waits import Waits
 from server.cluster import commands, events
 from server.cluster.families import load_part
 from server.cluster.messages import Address, ClientReply, ClientRequest, LogEntry, NodeId
@@ -43,6 +44,7 @@ class Account(History):
         super().__init__(judges)
         self.timeline = Timeline()
         self.fallbacks = Fallbacks()
+        self.waits = Waits()
         self.asked: dict[int, None] = {}
         """The pending operations that a command started, rather than background traffic."""
         self.last_operation: int | None = None

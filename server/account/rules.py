@@ -26,6 +26,8 @@ class Rules:
     """True if a follower copies the node that it was pointed at, rather than whichever leads."""
     erases_on_rejoin = True
     """False if a node keeps the entries that its new leader lacks until somebody rewinds it."""
+    sends_from_memory = False
+    """True if a write goes on to the followers, and is applied, without waiting for a disk."""
 
     def __init__(self, history: History) -> None:
         self.history = history
@@ -45,6 +47,10 @@ class Rules:
         )
         followers = tuple(node for node in history.full_members(shard) if node != leader)
         return condition_of(policy, followers, rule, history.semi_sync.get((leader, shard))), level
+
+    def counted_level(self, level: str) -> str:
+        """Return the step of a copy after which its follower reports it, at a `condition`'s level."""
+        return level
 
     def timeout_us(self, leader: NodeId, own: str | None) -> int:
         """Return after how long a leader says OK without the followers that it waits for; 0 for never."""
@@ -287,6 +293,8 @@ _UNFIT = ("lag", "tagged", "unlisted", "async", "ahead")
 class FetchRules(Rules):
     """A write waits for the in-sync set, from which the controller also picks the next leader."""
 
+    sends_from_memory = True
+
     @property
     def chooser(self) -> VacancyReason:
         return "controller"
@@ -342,11 +350,14 @@ class FetchRules(Rules):
 class BacklogRules(UpstreamRules):
     """A majority of the Sentinels lets one of them promote a replica."""
 
-    erases_on_rejoin = True
+    erases_on_rejoin = sends_from_memory = True
 
     @property
     def chooser(self) -> VacancyReason:
         return "sentinels" if self.history.actors else "manual"
+
+    def counted_level(self, level: str) -> str:
+        return "applied" if level == "received" else level  # A replica's offset is what it has executed.
 
     def vacancy(self, shard: int) -> Vacancy:
         history, sentinels = self.history, tuple(self.history.actors)

@@ -15,7 +15,7 @@ from server.cluster.phrases import duration
 from server.guarantees import Life
 from server.guarantees.findings import value_text
 from server.guarantees.losses import Loss
-from server.mechanisms.acknowledgements import ACKNOWLEDGED, Acknowledged, mode_at_ok
+from server.mechanisms.acknowledgements import ACKNOWLEDGED, SHRUNKEN_ISR, Acknowledged, mode_at_ok
 from server.mechanisms.catalogue import Diagnosis, Mechanism, Story, story
 from server.mechanisms.changes import EVENT
 from server.mechanisms.clauses import Clause, declare
@@ -45,6 +45,7 @@ from server.mechanisms.settings import SETTING
 from server.mechanisms.survivals import survival
 from server.mechanisms.takeovers import NEW_LEADER, USUAL_TAKEOVERS, NewLeader
 from server.mechanisms.vacancies import FORMER_LEADER, TOTAL_OUTAGE, VACANCY
+from server.mechanisms.waits import SLOW, rule, wait_of
 from server.mechanisms.writes import WRITTEN
 from server.narration.operation_words import verb_for
 from server.narration.words import listed, opening
@@ -56,6 +57,7 @@ ADDED_WAIT, PATH = declare("added-wait", "effect"), declare("path", "effect")
 UNAWARE, OWN_COPY = declare("unaware", "obstacle"), declare("own-copy", "answer")
 UNAPPLIED, NO_LEADER = declare("unapplied", "gap"), declare("no-leader", "obstacle")
 HOLDERS, REPLACEMENT = declare("holders", "fate"), declare("replacement", "takeover")
+RULE = declare("wait-rule", "grounds")
 LATE_OK, MISSING = declare("late-ok", "fate"), declare("missing", "answer")
 
 
@@ -100,13 +102,32 @@ def of_operation(run: Context, operation: Life) -> Diagnosis | None:
         return of_loss(run, operation, loss)
     if operation.operation in judges.lost:
         return CONFLICT.ask(run, operation)
-    if operation.outcome != "ok":
+    if (slow := of_slowness(run, operation)) is not None:
+        found: Diagnosis | None = slow
+    elif operation.outcome != "ok":
         found = _of_obstacle(run, operation)
     else:
         found = _of_write(run, operation) if operation.is_mutation else _of_read(run, operation)
     if found is None or found.mechanism in (UNSENT_COPY, UNKNOWN_OUTCOME):
         return found
     return _joined(found, wait) if (wait := _added_wait(run, operation)) else found
+
+
+def of_slowness(run: Context, write: Life) -> Diagnosis | None:
+    """Return where a slow write's time went, unless a fault or a timeout has a story of its own for it."""
+    wait = wait_of(run, write)
+    if wait is None or all(stage in ("outage", "timeout", "lock") for stage, _ in wait.causes):
+        return None
+    if write.outcome != "ok":
+        obstacle = run.account.obstacle(write)
+        if obstacle is not None and obstacle.is_stuck:
+            return None
+        why = rule(run, wait)
+        return _joined(SLOW.ask(run, wait), run.clause(RULE, why, operation=write.operation) if why else None)
+    ok = of_ok(run, write)
+    if write.present > 1 or (ok and not ok.mechanism.is_ordinary and ok.mechanism is not SHRUNKEN_ISR):
+        return None
+    return _joined(SLOW.ask(run, wait), ok if any(each.counts for each in wait.lanes) else None)
 
 
 def _added_wait(run: Context, write: Life) -> Clause | None:

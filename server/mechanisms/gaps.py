@@ -303,7 +303,10 @@ def _them(gap: Gap) -> str:
     return "it" if len(gap.nodes) == 1 else "them"
 
 
-@GAP.answered_by(Mechanism("high-watermark", "the high watermark", "lessons/real-systems"))
+HIGH_WATERMARK = Mechanism("high-watermark", "the high watermark", "lessons/real-systems")
+
+
+@GAP.answered_by(HIGH_WATERMARK)
 def _above_watermark(run: Context, gap: Gap) -> Story | None:
     if not (run.account.family.followers_fetch and gap.copy):
         return None

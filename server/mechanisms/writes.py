@@ -8,7 +8,8 @@ from server.guarantees import Life
 from server.mechanisms.catalogue import Mechanism, Question, Story, story
 from server.mechanisms.clauses import Clause
 from server.mechanisms.context import Context
-from server.mechanisms.gaps import APPLY_LAG, BLOCKED_APPLIER, blocked_applier
+from server.mechanisms.gaps import APPLY_LAG, BLOCKED_APPLIER, HIGH_WATERMARK, blocked_applier
+from server.mechanisms.waits import stopped_watermark
 from server.narration.words import entry_text, named
 
 WRITTEN = Question[Life]("written", "effect", lambda run, write: Clause(operation=write.operation))
@@ -36,6 +37,13 @@ def _different_results(run: Context, write: Life) -> Story | None:
 def _not_applied(run: Context, write: Life) -> Story | None:
     blocked = (blocked_applier(run, node) for node in run.account.having(write))
     return next(filter(None, blocked), None)
+
+
+@WRITTEN.answered_by(HIGH_WATERMARK)
+def _hidden(run: Context, write: Life) -> Story | None:
+    if write.records[-1].committed_us is not None or not (stopped := stopped_watermark(run)):
+        return None
+    return story(stopped, f"{write.confirmed_by} said OK to {write.noun}, but consumers can't see it yet.")
 
 
 @WRITTEN.answered_by(APPLY_LAG)

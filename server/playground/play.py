@@ -10,7 +10,9 @@ from server.cluster import events
 from server.cluster.commands import Command, CommandRefused
 from server.guarantees import Finding
 from server.language import Expect, parse
+from server.mechanisms.context import Context
 from server.narration.client_names import YOU, fits_roles
+from server.playground.notices import notice
 from server.playground.recipes import TRY_LINE, VARIANTS, VERBS, RecipeStep, Variant, condition
 from server.playground.results import WATCHED, Results
 from server.playground.rules import PlaygroundDemand
@@ -120,6 +122,11 @@ class PlaygroundRun(Run):
         if isinstance(event, events.OperationStarted) and self._is_first_own_write(event):
             patches.append(self.projection.amend(["first_own_write"], event.operation))
         return patches
+
+    def _wait_changes(self, event: events.Event) -> list[Patch]:
+        has_traffic = any(each["load"]["write"] for each in self.state["clients"].values())
+        found = notice(Context(self.account, self.system, event.at_us), has_traffic)
+        return [] if found == self.state.get("wait") else [self.projection.amend(["wait"], found)]
 
     def _is_first_own_write(self, event: events.OperationStarted) -> bool:
         if "first_own_write" in self.state or event.operation_kind == "read" or event.at_us == 0:

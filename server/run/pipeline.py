@@ -9,6 +9,8 @@ from typing import Any, Protocol, cast
 
 from server.account.account import CHANGES_WAITS, Account
 from server.account.news import NEWSWORTHY
+from server.account.wait_parts import Scale
+from server.account.waits import WHILE_FOLLOWING
 from server.captions.cues import Cue
 from server.captions.glossary import Glossary
 from server.captions.moments import Moments
@@ -55,6 +57,9 @@ _AMENDED = frozenset({events.CommandAccepted, events.SettingChanged, events.Node
 
 _MAY_HANG = CHANGES_WAITS | {events.EntryAppended, events.LogFlushed, events.MessageDropped}
 """Events after which a write may be waiting for followers that can't answer."""
+
+_OF_WAITS = CHANGES_WAITS | {events.CommandAccepted, events.OperationStarted}
+"""Events that the account of waits sees even while it follows no write."""
 
 JUDGED_EVENTS = 20_000
 """How far back the judges of a long run remember everything, in events."""
@@ -117,6 +122,7 @@ class Pipeline:
         self.narrator = Narrator(self.judges)
         self.narrator.memory.is_real = self.feed is not None
         self.account: Account = self.narrator.memory
+        self.account.waits.scale = Scale.of(self.system.defaults)
         self.moments: Moments = load_part(family.captions)(self.state, self.pacer is not None, self.account)
         self._moment: Cue | None = None
         plain_words = self.system.plain_words if self._explains_jargon else {}
@@ -274,6 +280,9 @@ class Pipeline:
             kind in RECORDED or findings or event.at_us >= self.costs.due_us
         ):
             patches += self.costs.observe(event, findings)
+        is_of_waits = kind in _OF_WAITS or (self.account.waits.is_busy and kind in WHILE_FOLLOWING)
+        if is_of_waits and (self.is_drawn or self.keeps_summary) and self._follow_waits(event):
+            patches += self._wait_changes(event)
         if self.is_drawn:
             self._draw(event, findings, telling, patches)
         elif self.keeps_summary and kind not in IN_TRANSIT:
@@ -291,6 +300,22 @@ class Pipeline:
         if self.state["shards"] and hasattr(event, "shard"):
             step["shard"] = event.shard
         self._steps.append(step)
+
+    def _follow_waits(self, event: Event) -> bool:
+        """Show an event to the account of waits, and return whether it may have something new to say."""
+        account = self.account
+        if self.feed is not None:
+            return False  # The times of real servers' messages are only inferred.
+        if type(event) in WHILE_FOLLOWING:
+            return account.waits.observe(event, account)
+        if type(event) is events.OperationStarted:
+            return account.waits.start(event, account)
+        account.waits.review(event, account)
+        return True
+
+    def _wait_changes(self, event: Event) -> list[Patch]:
+        """Update what a kind of run says about slow writes, and return the changes."""
+        return []
 
     def _additions(self, event: Event, findings: list[Finding]) -> list[Patch]:
         """Update what a kind of run adds to the visible state, and return the changes."""

@@ -15,8 +15,11 @@ from server.cluster.families import family_of
 from server.cluster.phrases import capital, conjugated, counted, duration, mention, to_two_digits
 from server.cluster.settings import FETCH_POLICIES
 from server.language.facts import replicas_of
+from server.mechanisms.context import Context
+from server.mechanisms.waits import held_by
 from server.narration.words import listed
 from server.schema import ClusterState, OfferState, TrafficSample, TrafficState
+from server.systems import SYSTEMS
 from server.view.lookups import is_cut
 from server.view.remedies import more_followers, offer, repair, return_commands
 
@@ -368,6 +371,15 @@ def _lossy(measures: Measures) -> Shortfall | None:
     return Shortfall("loss", "the network loses messages.", offer("Heal the network", "heal"))
 
 
+def _held_up(measures: Measures) -> Shortfall | None:
+    if (account := measures.account) is None or (trend := account.waits.trend) is None:
+        return None
+    run = Context(account, SYSTEMS[measures.state["run"]["system"]], measures.sample["at_us"])
+    return Shortfall(
+        "slow-writes", f"writes wait for {held_by(run, trend.example, trend.causes, is_many=True)}."
+    )
+
+
 def _clients_wait(measures: Measures) -> Shortfall | None:
     limit = measures.state["settings"]["outstanding"]
     if not limit or not measures.is_held_back:
@@ -391,5 +403,6 @@ _FAST = ("latency 1ms", "client-latency 1ms", "flush 0ms", "apply 0ms")
 _REFUSALS = {"too few in sync": "too few followers are in sync", "log full": "its log is full"}
 
 _CHECKS: tuple[Callable[[Measures], Shortfall | None], ...] = (
-    _waits_until_timeout, _cut_off, _refused, _at_capacity, _lossy, _unconfirmed, _clients_wait, _slow,
+    _waits_until_timeout, _cut_off, _refused, _at_capacity, _lossy, _unconfirmed, _held_up, _clients_wait,
+    _slow,
 )  # fmt: skip

@@ -15,14 +15,17 @@ from server.language import parse, print_command
 from server.language.imperatives import in_full_words, is_one_deed
 from server.mechanisms.catalogue import Mechanism
 from server.mechanisms.diagnoses import SENTENCES_MAX
+from server.mechanisms.waits import wait_of
 from server.playground.play import PlaygroundRun
 from server.playground.results import Result
 from server.run.branches import TimedCommand
 from server.run.rerun import Rerun
 from server.run.run import Run
+from server.schema import OfferState
 from server.why import outcomes
 from server.why.outcomes import AskedOutcome
 from server.why.search import EVENTS_MAX, OverBudget, Replays
+from server.why.waits import WaitBar, bars, tested_remedy
 from server.work import Work
 
 RUN_EVENTS_MAX = EVENTS_MAX // 3
@@ -69,6 +72,9 @@ class WhyFrame(TypedDict):
     """The read or write that the answer is about."""
     mechanism: MechanismFrame | None
     beside_card: BesideCard | None
+    bars: list[WaitBar]
+    """The parts of the write's wait, if it was slow."""
+    remedy: OfferState | None
 
 
 @dataclass(frozen=True, slots=True)
@@ -87,6 +93,8 @@ class Explanation:
     mechanism: Mechanism | None = field(default=None, repr=False)
     """The known mechanism that `says` tells, with its `id`, its `name` and the path of its `lesson`."""
     beside_card: BesideCard | None = field(default=None, repr=False)
+    bars: list[WaitBar] = field(default_factory=list, repr=False)
+    remedy: OfferState | None = field(default=None, repr=False)
 
     def __str__(self) -> str:
         return self.says
@@ -100,7 +108,7 @@ class Explanation:
             "says": self.says, "causes": self.causes, "is_proven": self.is_proven,
             "omitted": list(self.positions) if can_branch else [], "from_us": self.from_us,
             "until_us": self.until_us, "operation": self.operation, "mechanism": mechanism,
-            "beside_card": self.beside_card,
+            "beside_card": self.beside_card, "bars": self.bars, "remedy": self.remedy if can_branch else None,
         }  # fmt: skip
 
 
@@ -133,8 +141,19 @@ def explain(run: Run, question: WhyQuestion, own: OwnCommands = None) -> Work[Ex
             outcome = _outcome(original, question)
             tested_us = max([settled_us, *(each.at_us for each in given)])
             outcome = replace(outcome, until_us=min(outcome.until_us, tested_us))
-            return (yield from _proven(replays, original, outcome, own, card))
+            answer = _with_bars(original, (yield from _proven(replays, original, outcome, own, card)))
+            write = original.judges.life(outcome.operation or 0)
+            # A remedy is for the present, and only the playground has a button for it.
+            if write and write.is_mutation and run.state.get("wait") and len(given) == len(run.commands):
+                return replace(answer, remedy=(yield from tested_remedy(original, write)))
+            return answer
     return _unproven(run, question, given, until_us, "This run is too long to play again without each fault")
+
+
+def _with_bars(run: Run, answer: Explanation) -> Explanation:
+    write, context = run.judges.life(answer.operation or 0), outcomes.context(run)
+    wait = wait_of(context, write) if write and write.operation not in run.judges.lost else None
+    return replace(answer, bars=bars(context, wait)) if wait else answer
 
 
 def _is_about_summary(run: Run, question: WhyQuestion) -> bool:
@@ -306,7 +325,8 @@ def _unproven(
         with suppress(OverBudget):
             if (outcome := _outcome(run, question)).diagnosis is not None:
                 says, mechanism = " ".join([unproven, *outcome.told(run)]), outcome.diagnosis.mechanism
-                return Explanation(says, is_proven=False, operation=outcome.operation, mechanism=mechanism)
+                answer = Explanation(says, is_proven=False, operation=outcome.operation, mechanism=mechanism)
+                return _with_bars(run, answer)
     changes = (
         each
         for each in reversed(given[-COMMANDS_MAX:])

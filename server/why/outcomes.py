@@ -20,6 +20,7 @@ from server.mechanisms.clauses import Clause
 from server.mechanisms.context import Context
 from server.mechanisms.faults import ABOUT_FOLLOWERS, ABOUT_THE_LEADER
 from server.mechanisms.leaders import is_backed
+from server.mechanisms.waits import SLOW_WRITE, wait_of
 from server.narration import reasons
 from server.run.rerun import Rerun
 from server.run.run import Run
@@ -52,6 +53,8 @@ class AskedOutcome:
     """The account's own sentence about it, for want of a mechanism."""
     shard: int | None = None
     """The shard to name, if the question was about the whole cluster."""
+    presumes_traffic: bool = False
+    """True if the traffic is no cause, although the write wouldn't exist without it."""
 
     def clauses(self, on_card: Collection[str] = ()) -> list[Clause]:
         """Return the clauses to tell. If the card has any of them, return others from the longer story."""
@@ -275,6 +278,9 @@ def _of_takeover(run: Run, started: events.LeaderStarted) -> AskedOutcome:
 
 def of_operation(run: Run, operation: Life) -> AskedOutcome:
     """Return the outcome of a read or a write so far."""
+    diagnosis = diagnoses.of_operation(context(run), operation)
+    if diagnosis and diagnosis.mechanism is SLOW_WRITE:
+        return _of_slow_write(run, operation, diagnosis)
     fate, lacking = _fate(run, operation), {}
     if operation.is_acknowledged and operation.records and fate != "lost":
         lacking = _lacking(run, operation)
@@ -291,14 +297,29 @@ def of_operation(run: Run, operation: Life) -> AskedOutcome:
         return not lacking or (bool(shared) and all(is_alike(node, theirs) for node in shared))
 
     return AskedOutcome(
-        diagnoses.of_operation(context(run), operation),
+        diagnosis,
         happens,
         run.now_us,
         operation.called_us,
         GRACE_US if fate == "lost" or (operation.outcome != "ok" and fate != "under way") else 0,
         operation=operation.operation,
         reason=_reason(run, operation),
+        presumes_traffic=fate.startswith("written") and operation.operation not in run.account.confirmations,
     )
+
+
+def _of_slow_write(run: Run, write: Life, diagnosis: Diagnosis) -> AskedOutcome:
+    """Return the outcome that a write is slow. It still is if a third of its causes' time remains."""
+    wait = wait_of(context(run), write)
+    assert wait is not None
+    least_us = wait.total_us - sum(part.time_us for part in wait.parts if part[:2] in wait.causes) * 2 // 3
+
+    def happens(other: Rerun) -> bool:
+        own = other.counterpart(write)
+        return own is not None and (own.returned_us or other.now_us) - own.called_us >= least_us
+
+    outcome = AskedOutcome(diagnosis, happens, run.now_us, write.called_us, operation=write.operation)
+    return replace(outcome, presumes_traffic=all(stage != "queue" for stage, _ in wait.causes))
 
 
 def _lacking(run: Run, write: Life) -> dict[str, bool]:

@@ -175,9 +175,8 @@ class Replays:
         actions = dict(enumerate(self.actions[: len(self.given)]))
         if outcome.sequence in self.sequences:
             return FoundCauses([[len(self.given) - 1]])  # It's the command itself.
-        suspects = [
-            at for at, each in actions.items() if not isinstance(each, (*commands.OPERATIONS, *_REPAIRS))
-        ]
+        innocent = (*commands.OPERATIONS, *_REPAIRS, *[commands.StartLoad] * outcome.presumes_traffic)
+        suspects = [at for at, each in actions.items() if not isinstance(each, innocent)]
         for pool in (self._recent(outcome, suspects), suspects):
             if pool and not (yield from self.happens(outcome, pool)):
                 return (yield from self._causes_among(outcome, pool))

@@ -1,4 +1,4 @@
-/** The card for heavy traffic: what the picture shows, what to try next, and how much each number of shards took. */
+/** The card for heavy traffic and slow writes: what the picture shows, what to try next, and how much each number of shards took. */
 import { address } from "../../core/connection.js";
 import { announce } from "../../core/announcer.js";
 import { make, makeButton, setText } from "../../core/dom.js";
@@ -28,14 +28,15 @@ export class LoadCard {
     this.buttons = [0, 1].map(() => makeOfferButton((offer) => this.#take(offer)));
     this.buttons[0].root.classList.add("primary");
     this.lesson = make("a.button.primary", { href: address("lessons/sharding") }, "Learn about shards");
-    const stop = makeButton("Stop the traffic", () =>
+    this.why = makeButton("Why?", () => page.why(null, page.store.whole?.wait?.operation ?? undefined));
+    this.stop = makeButton("Stop the traffic", () =>
       take(page, { settings: null, commands: stopCommands(page.store.whole) }),
     );
     this.root = make(
       "section.load-card",
       this.title,
       this.says,
-      make("div.offers", ...this.buttons.map(({ root }) => root), this.lesson, stop),
+      make("div.offers", ...this.buttons.map(({ root }) => root), this.lesson, this.why, this.stop),
       this.limit,
       this.list,
     );
@@ -52,8 +53,11 @@ export class LoadCard {
     if (!whole) return;
     const demand = whole.traffic?.demand ?? null;
     const hasShards = Number(whole.settings.shards) > 1;
-    setText(this.title, demand?.story ?? "Traffic");
-    this.#drawWords(demand);
+    const wait = demand?.story ? null : whole.wait;
+    setText(this.title, demand?.story ?? wait?.title ?? "Traffic");
+    this.#drawWords(demand, [undefined, null, "slow-writes"].includes(demand?.cause) ? wait?.detail : undefined);
+    this.why.hidden = !wait?.operation;
+    this.stop.hidden = Boolean(wait) && stopCommands(whole).length === 0;
     this.#drawOffers(demand, hasShards);
     // With one shard, the picture has the figure.
     this.list.hidden = !hasShards;
@@ -65,10 +69,10 @@ export class LoadCard {
     this.#drawRows(describe(whole), demand);
   }
 
-  /** @param {DemandState | null} demand */
-  #drawWords(demand) {
+  /** @param {DemandState | null} demand @param {string} [detail] takes the place of the guide's words */
+  #drawWords(demand, detail) {
     const guide = demand?.guide;
-    const words = guide?.says ?? "No requests are being sent.";
+    const words = detail ?? guide?.says ?? "No requests are being sent.";
     // A step's figures keep changing, so it's announced only once.
     const step = guide?.is_last ? "last" : guide?.action?.label;
     if (step && step !== this.#announced) announce(words);

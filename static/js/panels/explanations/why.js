@@ -6,7 +6,9 @@ import { announce } from "../../core/announcer.js";
 import { address } from "../../core/connection.js";
 import { block, make, makeButton } from "../../core/dom.js";
 import { operationWords, seconds } from "../../core/vocabulary.js";
+import { take } from "../card/offers.js";
 import { marked } from "../playback/narrator.js";
+import { waitBars } from "./wait-bars.js";
 
 /** True to show indexes, terms and event names. Applies to every explanation. */
 let isPrecise = false;
@@ -95,6 +97,13 @@ export async function explanation(page, close, sequence, operation) {
     list.replaceChildren(...chain.map((reason) => link(page, reason)));
   }
 
+  /** @param {OfferState} remedy */
+  function offerRemedy(remedy) {
+    if (!remedy.commands.every(page.allows)) return;
+    const follow = () => take(page, remedy).then(close);
+    actions.before(make("p.why-remedy", makeButton(remedy.label, follow, small), remedy.note ?? ""));
+  }
+
   /** Show the answer. A saved page, or a server that's busy, has only the chain. */
   async function tell() {
     const cause = await proof;
@@ -107,6 +116,8 @@ export async function explanation(page, close, sequence, operation) {
     } else {
       says.replaceChildren(...marked(besideCard(page, cause) ?? cause.says));
       if (cause.mechanism) says.after(mechanismLine(cause.mechanism));
+      if (cause.bars?.length) says.after(waitBars(cause.bars));
+      if (cause.remedy) offerRemedy(cause.remedy);
       if (cause.omitted.length > 0 && document.body.dataset.page === "play")
         actions.append(withoutButton(page, cause));
       const asked = page.store.newest?.operations[cause.operation ?? ""];

@@ -36,15 +36,24 @@ const WATCHING = "#narration, .bar, #dock, #card, header, dialog, [aria-haspopup
  * @param {boolean} tellsLoad false in a lesson, where that would give away the answer
  * @param {Page["stage"]["look"]} [look] @returns {Line}
  */
-export function lineOf({ summary, traffic }, cue, tellsLoad, look) {
+export function lineOf({ summary, traffic, wait, recipe }, cue, tellsLoad, look) {
   const demand = tellsLoad ? traffic?.demand : null;
   // The summary has more to say about a missing leader, a loss and a person's own request.
   const isCause = ![undefined, null, "no-leader"].includes(demand?.cause) && !summary?.operations.length;
+  const notice = cue === null && !recipe ? wait : null;
+  const operation = notice?.operation ?? undefined;
+  if (notice && summary && summary.operations.includes(operation ?? 0)) {
+    const text = notice.is_stopped ? notice.says : `${sentenceOf(summary, look)} ${notice.says}`;
+    return { ...summary, text, tone: notice.is_stopped ? "bad" : "warning", operation };
+  }
+  if (notice && !demand?.cause && !summary?.operations.length)
+    return { text: notice.says, tone: notice.is_stopped ? "bad" : "warning", load: notice.title, operation };
   if (cue === null && demand && (isCause || summary?.is_aside !== false))
     return {
       text: demand.says,
       tone: demand.cause ? "bad" : demand.served === null ? "info" : "good",
       load: demand.cause ?? "none",
+      operation,
     };
   const told = cue ?? summary;
   return told
@@ -129,7 +138,8 @@ export class Narrator {
     this.#line = line;
     this.#followScene(state);
     const isOpening = store.start.scenario === CALM && line.operation === 1; // Nobody has acted yet.
-    byId("narration-tools").hidden = isOpening || line.sequence === undefined;
+    byId("narration-tools").hidden = isOpening || (line.sequence ?? line.operation) === undefined;
+    byId("narration-replay").hidden = this.#isSlow || line.sequence === undefined;
     if (line.text === before.text) return;
     if (line.load !== undefined && this.#isPlayground) this.#remedy ??= this.#offerRemedy();
     byId("narration-remedy").hidden = line.load === undefined;

@@ -2,9 +2,10 @@
 import { byId, setText } from "../../core/dom.js";
 
 /** Return a run's verdicts, gravest first. @param {ClusterState} state @returns {Record<string, Verdict>} */
-export function verdictsOf({ verdicts, traffic }) {
+export function verdictsOf({ verdicts, traffic, wait }) {
   // Availability is judged by the last request, which says little when many fail and many don't.
-  const headline = traffic?.demand?.headline;
+  const isHung = wait?.is_stopped && verdicts.available?.held;
+  const headline = traffic?.demand?.headline || (isHung ? wait.title : "");
   if (!headline || !verdicts.available) return verdicts;
   return { ...verdicts, available: { ...verdicts.available, held: false, headline, says: `${headline}.` } };
 }
@@ -22,7 +23,7 @@ export class Promises {
 
   change() {
     const { state } = this.page.store;
-    const failing = state?.traffic?.demand?.headline ?? "";
+    const failing = state?.traffic?.demand?.headline || (state?.wait?.title ?? "");
     if (!state?.verdicts?.durable || (state.verdicts === this.#verdicts && failing === this.#failing)) return;
     [this.#verdicts, this.#failing] = [state.verdicts, failing];
     const verdicts = verdictsOf(state);
@@ -31,8 +32,9 @@ export class Promises {
     const chip = byId("verdicts");
     chip.hidden = document.body.dataset.page === "embed";
     chip.dataset.verdict = key;
-    chip.className = `verdicts ${broken.length > 0 ? "broken" : "held"}`;
-    const words = `${broken.length > 0 ? "✗" : "✓"} ${verdicts[key].headline}`;
+    const warning = broken.length === 0 && state.wait?.title;
+    chip.className = `verdicts ${broken.length > 0 ? "broken" : warning ? "warned" : "held"}`;
+    const words = warning ? `! ${warning}` : `${broken.length > 0 ? "✗" : "✓"} ${verdicts[key].headline}`;
     setText(chip, words);
     chip.title = others.length > 0 ? `${broken.length} promises are broken` : "";
     chip.ariaLabel = `Promises: ${words}${chip.title && `. ${chip.title}`}`;

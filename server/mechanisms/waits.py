@@ -1,0 +1,129 @@
+"""Why is a write slow? Puts the account of its wait into words, for the sentence, the card and *Why?*."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from server.account.fallbacks import Fallback
+from server.account.wait_parts import Cause, Stage, Wait
+from server.cluster.phrases import EXACT, conjugated, counted, duration, plural, them
+from server.guarantees import Life
+from server.mechanisms.catalogue import Mechanism, Question, Story, story
+from server.mechanisms.clauses import Clause
+from server.mechanisms.context import Context
+from server.mechanisms.leaders import awaited
+from server.narration.words import listed
+
+SLOW = Question[Wait](
+    "wait",
+    "obstacle",
+    lambda run, wait: Clause(
+        nodes=tuple(node for _, node in wait.causes), other=wait.leader, operation=wait.write.operation
+    ),
+)
+SLOW_WRITE = Mechanism("slow-write", "", "")
+_TROUBLES = {"paused": "frozen"}
+
+
+def wait_of(run: Context, write: Life) -> Wait | None:
+    """Return the wait of a write that was slow, or already is."""
+    return run.account.waits.of(write, run.account, run.now_us)
+
+
+def replay_word(run: Context) -> str:
+    """Return the verb for making a copy readable. Only a log of bytes is said to be replayed."""
+    return "replay" if run.account.family.writes_choose_level else "apply"
+
+
+def held_by(run: Context, wait: Wait, causes: Sequence[Cause] = (), *, is_many: bool = False) -> str:
+    """Return what follows "it waits for": `B's disk`, `the links to B and C`, `B to replay them`."""
+    stages: dict[Stage, list[str]] = {}
+    for stage, node in causes or wait.causes:
+        stages.setdefault(stage, []).append(node)
+    it, its = ("them", "their") if is_many else ("it", "its")
+    is_past = not is_many and wait.write.outcome != "pending"
+    word = "and" if wait.needs_all or any(node == wait.leader for _, node in wait.causes) else "or"
+    phrases = []
+    for stage, nodes in stages.items():
+        nodes.sort()
+        who, count = listed(nodes, word), len(nodes) if word == "and" else 1
+        away = (run.account.waits.absences.get(node, (0, 0, "away"))[2] for node in nodes)
+        troubles = listed([_TROUBLES.get(each, each) for each in dict.fromkeys(away)], "or")
+        owners = listed([f"{node}'s" for node in nodes], word)
+        phrases.append({
+            "client": f"the client's link to {who}",
+            "network": f"the {plural(count, 'link')} to {who}",
+            "disk": f"{owners} {plural(count, 'disk')}",
+            "replay": f"{who} to {replay_word(run)} {it}",
+            "queue": f"{its} turn at {who}",
+            "lock": f"{'earlier writes' if is_many else 'an earlier write'} to the same key",
+            "outage": f"{who}, which {conjugated(len(nodes), 'were' if is_past else 'are')} {troubles}",
+            "timeout": f"{who} until {wait.leader} went on without {them(nodes)}",
+        }[stage])  # fmt: skip
+    lock = f", and for {phrases.pop()}" if "lock" in stages and len(stages) > 1 else ""
+    return f"{',' if 'outage' in stages else ''} {word} for ".join(phrases) + lock
+
+
+def rule(run: Context, wait: Wait) -> str:
+    """Say which rule makes an OK wait for the followers among the causes; empty if there are none."""
+    account, leader = run.account, wait.leader
+    condition, level = account.rules.condition(leader, wait.write.replication, wait.write.shard)
+    if not condition.needed or all(node == leader for _, node in wait.causes):
+        return ""
+    if account.family.followers_fetch:
+        return f"acks=all waits for the whole ISR, whatever {run.switch('min-in-sync')} is."
+    who = awaited(condition)
+    has = "have" if condition.needed > 1 else "has"
+    if level == "applied" and (name := run.name_of("commit-level")) and not wait.write.replication:
+        value = run.system.parameters[name].from_settings(account.cluster.settings_of(leader))
+        return f"With {name} at {value}, an OK waits until {who} {has} {replay_word(run)}ed the write."
+    return f"An OK waits until {who} {has} {had(level, 'the write')}."
+
+
+def had(level: str, noun: str) -> str:
+    """Return what follows "B has" at a level: `it on disk`."""
+    return {"received": f"received {noun}", "flushed": f"{noun} on disk"}.get(level, f"applied {noun}")
+
+
+def concession(run: Context, fallback: Fallback) -> tuple[str, str]:
+    """Return a few words for a fallback, and the sentences that name it and count its OKs."""
+    leader, (reason, needed, absent, timeout_us) = fallback.leader, fallback.concession
+    family, after = run.account.family, f"after {duration(timeout_us, EXACT)}"
+    if reason == "timeout" and family.writes_choose_wait:
+        title, says = "WAIT times out", f"WAIT gives up on {listed(absent)} {after}, which undoes nothing."
+    elif reason == "timeout":
+        title, says = "Fell back to async", f"Semi-sync timed out {after}, so {leader} fell back to async."
+    else:
+        gone = "out of the ISR" if family.followers_fetch else "out of sync"
+        left = f"only waits for {counted(needed, 'follower')}" if needed else "waits for nobody"
+        title = "Fewer copies" if needed else "No copies"
+        says = f"{listed(absent)} {conjugated(len(absent), 'are')} {gone}, so {leader} {left}."
+    if fallback.uncopied_count:
+        says += f" Since then, {counted(fallback.uncopied_count, 'write')} got an OK without a copy."
+    return title, says
+
+
+def stopped_watermark(run: Context) -> str:
+    """Say that too few are in sync for readers to see new writes; empty if they can."""
+    view = run.account.in_sync.get((run.account.leader(run.shard) or "", run.shard))
+    if view is None or not view.is_frozen:
+        return ""
+    minimum = f"{run.switch('min-in-sync')} ({run.account.setting('min-in-sync')})"
+    only = f"Only {listed(view.in_sync)} {conjugated(len(view.in_sync), 'are')} in the ISR"
+    return f"{only}, fewer than {minimum}, so the high watermark has stopped."
+
+
+@SLOW.answered_by(SLOW_WRITE)
+def _slow(run: Context, wait: Wait) -> Story:
+    write, took, cause = wait.write, duration(wait.total_us), held_by(run, wait)
+    first = {
+        "ok": f"The OK for {write.noun} took {took}: it waited for {cause}.",
+        "pending": f"There's no OK for {write.noun} after {took}: it's waiting for {cause}.",
+    }.get(write.outcome, f"The client gave up on {write.noun} after {took}: it was waiting for {cause}.")
+    blamed = {node for _, node in wait.causes}
+    others = [each for each in wait.lanes if each.node not in blamed and each.ready_us is not None]
+    if not others or blamed == {wait.leader}:
+        return story(first)
+    within = duration(max(each.ready_us or 0 for each in others))
+    names = listed([each.node for each in others])
+    return story(first, f"{names} had {had(wait.level, 'it')} after {within}.")

@@ -1,0 +1,103 @@
+"""Chooses what the sentence, the bar and the card say about slow writes, and about OKs that mean less."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from server.account.subject import own_write
+from server.account.waits import Trend
+from server.cluster.phrases import duration, to_two_digits
+from server.mechanisms.context import Context
+from server.mechanisms.waits import concession, held_by, rule, stopped_watermark, wait_of
+from server.schema import WaitNotice
+
+ENDED = ("timeout", "lock")
+"""The stages of a wait that a fallback ends."""
+
+
+def notice(run: Context, has_traffic: bool) -> WaitNotice | None:
+    """Return the news about the person's own write if that's their last command, or else about the rest."""
+    account = run.account
+    own = own_write(account)
+    is_own = own is not None and own.called_sequence > account.command_sequence
+    found = _of_own_write(run) if own and (is_own or own.outcome == "pending") else None
+    trend = account.waits.trend if has_traffic else None
+    if found is None and trend and account.leader(trend.example.write.shard) == trend.example.leader:
+        found = _of_trend(run, trend)
+    if found is None and (has_traffic or (own and is_own and own.is_acknowledged)):
+        found = _of_weaker_oks(run, own.operation if own and not has_traffic else None)
+    if found is not None:
+        say = run.system.wording.say
+        found["title"], found["says"], found["detail"] = map(
+            say, (found["title"], found["says"], found["detail"])
+        )
+    return found
+
+
+def _notice(
+    title: str, says: str, detail: str, operation: int | None, *, is_stopped: bool = False
+) -> WaitNotice:
+    return {
+        "title": title,
+        "says": says,
+        "detail": detail or says,
+        "operation": operation,
+        "is_stopped": is_stopped,
+    }
+
+
+def _of_own_write(run: Context) -> WaitNotice | None:
+    write = own_write(run.account)
+    wait = wait_of(run, write) if write else None
+    if wait is None or wait.write.operation in run.account.judges.lost:
+        return None
+    write, cause, detail = wait.write, held_by(run, wait), rule(run, wait)
+    if write.outcome == "ok":
+        if run.account.fallbacks.get(write.shard):
+            return None
+        says = f"The OK took {duration(wait.total_us)}, because it waited for {cause}."
+        return _notice("A write was slow", says, detail, write.operation)
+    obstacle = run.account.obstacle(write)
+    # The summary and the card already tell of a write that has failed, or can't succeed.
+    if write.outcome != "pending" or (obstacle and obstacle.is_stuck):
+        return None
+    if wait.total_us < run.account.waits.scale.overdue_us:
+        return None
+    says = f"The OK for {write.noun} is still waiting for {cause}."
+    return _notice("Writes are waiting", says, detail, write.operation, is_stopped=True)
+
+
+def _of_trend(run: Context, trend: Trend) -> WaitNotice | None:
+    wait, writes = trend.example, "Writes" if trend.is_general else "Some writes"
+    cause, detail = held_by(run, wait, trend.causes, is_many=True), rule(run, wait)
+    number = wait.write.operation
+    if wait.write.outcome == "pending":
+        return _notice(
+            "Writes are waiting", f"{writes} are waiting for {cause}.", detail, number, is_stopped=True
+        )
+    if wait.write.outcome != "ok":
+        says = f"{writes} time out, because they wait for {cause}."
+        return _notice("Writes time out", says, detail, number, is_stopped=True)
+    took = f"{writes} now take about {duration(to_two_digits(trend.mean_us))} (sampled)"
+    if wait.write.shard in run.account.fallbacks and all(stage in ENDED for stage, _ in wait.causes):
+        return None  # The fallback is the news, and not the wait that led to it.
+    return _notice("Writes are slow", f"{took}, because they wait for {cause}.", detail, number)
+
+
+def _of_weaker_oks(run: Context, own: int | None) -> WaitNotice | None:
+    """Tell of a fallback, or of OKs for writes that nobody can read."""
+    account = run.account
+    for shard in (*account.fallbacks, *(shard for _, shard in account.in_sync)):
+        samples = (each for each in reversed(account.waits.samples) if each.shard == shard)
+        example = own or next((each.operation for each in samples if each.is_acknowledged), None)
+        where = f"Shard {shard}: " if account.cluster.shard_count > 1 else ""
+        if (fallback := account.fallbacks.get(shard)) and fallback.ok_count:
+            title, says = concession(run, fallback)
+            risk = f"A write that only {fallback.leader} has would be lost in a failover, despite its OK."
+            return _notice(title, where + says, "" if fallback.concession.needed else risk, example)
+        if example and (stopped := stopped_watermark(replace(run, shard=shard))):
+            detail = (
+                "Writes with acks=1 still get their OK, but consumers only read up to the high watermark."
+            )
+            return _notice("New writes are hidden", where + stopped, detail, example)
+    return None

@@ -1,0 +1,127 @@
+"""The picture and the offer that *Why?* has for a slow write: its wait as bars, and a tested remedy."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from contextlib import suppress
+from typing import TypedDict
+
+from server.account.fallbacks import copies_at_ok
+from server.account.wait_parts import Part, Wait
+from server.cluster.commands import CommandRefused, SetSetting, Write
+from server.cluster.phrases import duration
+from server.guarantees import Life
+from server.language import print_command
+from server.mechanisms.context import Context
+from server.mechanisms.waits import had, replay_word, stopped_watermark, wait_of
+from server.narration.words import listed
+from server.run.rerun import Rerun
+from server.schema import OfferState
+from server.view.remedies import offer, repair
+from server.why.outcomes import context
+from server.work import Work
+
+PROBES = 5
+PROBE_US = 4_000_000
+"""How long a remedy gets to work before each test write, and how long that write may take."""
+TRIAL_EVENTS_MAX = 30_000
+_SETTINGS = {"disk": ("flush",), "replay": ("apply", "apply-delay"), "queue": ("capacity",)}
+"""The settings that can slow each stage down."""
+
+
+class WaitSegment(TypedDict):
+    """One part of a bar."""
+
+    stage: str
+    label: str
+    time_us: int
+
+
+class WaitBar(TypedDict):
+    """The client's wait, or a follower's progress meanwhile. All bars begin at the call."""
+
+    name: str
+    says: str
+    segments: list[WaitSegment]
+
+
+def bars(run: Context, wait: Wait) -> list[WaitBar]:
+    """Return the bar of a write's wait, and then one for each follower."""
+    say, write, leader = run.system.wording.say, wait.write, wait.leader
+
+    def segments(parts: Iterable[Part]) -> list[WaitSegment]:
+        return [
+            {"stage": stage, "label": say(label(stage, node)), "time_us": us} for stage, node, us in parts
+        ]
+
+    def label(stage: str, node: str) -> str:
+        return {
+            "search": "finding the leader", "client": "client's link", "lock": "locked key",
+            "delay": "send-delay", "network": f"link to {node}", "replay": f"{node}'s {replay_word(run)}",
+            "outage": f"{node} away", "timeout": f"until {leader} gave up",
+        }.get(stage, f"{node}'s {stage}")  # fmt: skip
+
+    says = f"no OK after {duration(wait.total_us)}"
+    if write.outcome == "ok":
+        says = f"OK after {duration(wait.total_us)}, on {listed([leader, *copies_at_ok(write)])} by then"
+    found: list[WaitBar] = [{"name": "Client", "says": says, "segments": segments(wait.parts)}]
+    for lane in wait.lanes:
+        says = "hadn't confirmed it" if write.outcome != "pending" else "hasn't confirmed it"
+        if lane.ready_us is not None:
+            says = f"had {had(wait.level, 'it')} after {duration(lane.ready_us)}"
+        says += "" if lane.counts else " (not waited for)"
+        found.append({"name": lane.node, "says": says, "segments": segments(lane.parts)})
+    return found
+
+
+def tested_remedy(copy: Rerun, write: Life) -> Work[OfferState | None]:
+    """Return the offer that ends a write's trouble, if it does so on a copy of the run, which plays on."""
+    if (remedy := _remedy(context(copy, write.shard), write)) is None:
+        return None
+    events_max, probe = copy.event_count + TRIAL_EVENTS_MAX, None
+    with suppress(CommandRefused):
+        for line in remedy["commands"]:
+            copy.command(line)
+        for _ in range(PROBES + 1):
+            for _ in copy.play_until(copy.now_us + PROBE_US):
+                if copy.event_count > events_max:
+                    return None
+                yield
+            if probe and probe.is_acknowledged and not _has_trouble(context(copy, probe.shard), probe):
+                took = duration((probe.returned_us or 0) - probe.called_us)
+                note = f"We tried that on a copy of this run, and a write then took {took}."
+                return {**remedy, "label": copy.system.wording.say(remedy["label"]), "note": note}
+            copy.command(print_command(Write(write.key, "1", write.client)))
+            probe = copy.judges.life(copy.simulation.operation_count)
+    return None
+
+
+def _has_trouble(run: Context, write: Life) -> bool:
+    return bool(wait_of(run, write) or run.shard in run.account.fallbacks or stopped_watermark(run))
+
+
+def _remedy(run: Context, write: Life) -> OfferState | None:
+    """Return the commands that give the slow stages their usual speed, and bring absent followers back."""
+    account, defaults, wait = run.account, run.system.defaults, wait_of(run, write)
+    if not _has_trouble(run, write) or (leader := account.leader(run.shard)) is None:
+        return None
+    needs_repair = wait is None or any(stage in ("outage", "timeout") for stage, _ in wait.causes)
+    if needs_repair and (found := repair(account, account.placed[run.shard])):
+        return found
+    causes = [*wait.causes] if wait else []
+    if fallback := account.fallbacks.get(run.shard):
+        causes += [("timeout", node) for node in fallback.concession.absent]
+    lines: dict[str, str] = {}
+    for stage, node in causes:
+        names = _SETTINGS.get(stage, sum(_SETTINGS.values(), ()) if stage == "timeout" else ())
+        for name in (each for each in names if account.setting(each, node) != defaults.value(each)):
+            lines[print_command(SetSetting(name, defaults.value(name), node))] = node
+        end, usual_us = (
+            (write.client, defaults.client_latency_us) if stage == "client" else (leader, defaults.latency_us)
+        )
+        if (
+            stage in ("client", "network", "timeout")
+            and max(run.delay_us(end, node), run.delay_us(node, end)) > usual_us
+        ):
+            lines[f"latency {end} {node} {usual_us}us"] = node
+    return offer(f"Speed {listed(sorted({*lines.values()}))} up", *lines) if lines else None

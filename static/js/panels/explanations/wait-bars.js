@@ -1,0 +1,25 @@
+/** One write's wait as a bar of its parts, above each follower's progress on the same scale. */
+import { make } from "../../core/dom.js";
+import { duration } from "../../core/phrases.js";
+
+/** A shorter part has no room for its label, and isn't worth one. */
+const NAMED_SHARE = 0.05;
+
+/** @param {WaitBar[]} bars the client's comes first */
+export function waitBars(bars) {
+  const totalUs = bars[0].segments.reduce((sum, { time_us }) => sum + time_us, 0);
+  return make("ul.wait-bars", { ariaLabel: "Where the time went" }, ...bars.map((bar) => row(bar, totalUs)));
+}
+
+/** @param {WaitBar} bar @param {number} totalUs */
+function row({ name, says, segments }, totalUs) {
+  const track = make("div.wait-track", { ariaHidden: "true" });
+  const key = make("span.wait-key");
+  for (const { stage, label, time_us } of segments) {
+    const words = `${label} ${duration(time_us)}`;
+    const part = track.appendChild(make("i", { className: stage, title: words }));
+    part.style.width = `${(100 * time_us) / totalUs}%`;
+    if (time_us >= NAMED_SHARE * totalUs) key.append(make("span", make("i", { className: stage }), words));
+  }
+  return make("li", make("span.wait-name", make("b", name), ` ${says}`), track, key);
+}
