@@ -1085,7 +1085,7 @@ class WaitNotice(TypedDict):
     """A few words for the bar and the card, such as `Writes are slow`."""
     says: str
     detail: str
-    """The card's sentence: the rule behind it, or its consequence."""
+    """The card's sentence: the rule behind it, or its consequence. May be empty."""
     operation: int | None
     """The write that *Why?* explains."""
     is_stopped: bool

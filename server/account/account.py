@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from functools import partial
 from typing import Any
 
@@ -186,6 +187,10 @@ class Account(History):
         is_for_itself = is_listed and condition.needed > len(condition.nodes)
         counts = condition.needed, len(condition.nodes), more
         return AwaitedFollowers(leader, *counts, missing, is_for_itself, rules.timeout_us(leader, own))
+
+    def pending(self) -> Iterator[Life]:
+        """Return the operations that haven't ended, oldest first."""
+        return filter(None, map(self.operations.get, self._targets))
 
     def awaited(self, write: Life) -> AwaitedFollowers | None:
         """Return the confirmations that keep a pending write from its OK; None if something else does."""

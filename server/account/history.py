@@ -80,7 +80,7 @@ class History:
         """The end of each replica's last time as a leader, if it stepped down."""
         self.fenced: set[NodeId] = set()
         self.leadership = Leadership()
-        self._reported_us: dict[tuple[Address, Address, int], int] = {}
+        self.reported_us: dict[tuple[Address, Address, int], int] = {}
         """When the last message that arrived was sent, by source, target and shard; not for a leader's."""
         self.candidacy_counts: Counter[int] = Counter()
         """How often each shard's nodes have asked for votes since its last leader, or the last command."""
@@ -211,7 +211,7 @@ class History:
 
     def has_reported(self, node: NodeId, leader: NodeId, shard: int, since_us: int) -> bool:
         """Return whether anything that a node has sent its leader since then has arrived, or will."""
-        if self._reported_us.get(link := (node, leader, shard), -1) >= since_us:
+        if self.reported_us.get(link := (node, leader, shard), -1) >= since_us:
             return True
         return (node, leader) not in self.cuts and any(
             (each.source, each.target, each.shard) == link and each.at_us >= since_us
@@ -243,7 +243,7 @@ class History:
             elif event.source in self.actors and sent.message.kind == "position":
                 self.indexed[event.target] = cast("Any", sent.message).position
             else:
-                self._reported_us[event.source, event.target, sent.shard] = sent.at_us
+                self.reported_us[event.source, event.target, sent.shard] = sent.at_us
         elif kind in _OF_OPERATIONS:
             self._note_operation(event)
         elif kind is events.CopiesQueued:

@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 Stage = Literal[
     "search", "client", "queue", "lock", "delay", "network", "disk", "replay", "outage", "timeout"
 ]
-"""A `search` is for the leader, `client` is the client's link, and `delay` is our `send-delay`."""
+"""`search` is the time to reach the leader, `client` the client's link, and `delay` our `send-delay`."""
 Cause = tuple[Stage, NodeId]
 Mark = tuple[int | None, Stage, NodeId]
 """The time at which a stage ends, or None if it hasn't."""
@@ -63,6 +63,8 @@ class Wait(NamedTuple):
     level: str
     causes: tuple[Cause, ...]
     """The stages that made it slow, largest first, including any that tie. Empty if it isn't slow."""
+    excess_us: int
+    """How much longer than usual those stages took."""
     needs_all: bool
     """False if any one of the followers among the causes would have done."""
 
@@ -165,19 +167,23 @@ def split(trail: Trail, account: Account, now_us: int) -> Wait | None:
     whole = (*parts([*path, *tail]), Part("client", leader, now_us - ok_us))
 
     causes = _excess(whole, account)
-    if causes.total() < account.waits.scale.slow_us:
+    if (excess_us := causes.total()) < account.waits.scale.slow_us:
         causes.clear()
     elif any(node != leader for _, node in largest(causes)):
         for node in (*tied, *spares):
             causes |= _excess(parts(routes[node]), account)
+    # Some leaders apply a write while they wait for its copies, which hides that stage.
+    apply_us = account.setting("apply", leader)
+    if causes and own and own.applied_us and 2 * apply_us > excess_us and own.applied_us <= ok_us:
+        causes |= _excess([Part("replay", leader, apply_us)], account)
     lanes = []
     for node in (each for each in routes if each != leader):
         ready_us, counts = trail.ready_us(node), node in trail.first.nodes and trail.first.needed > 0
         took_us = ready_us - write.called_us if ready_us is not None and ready_us <= ok_us else None
         lanes.append(Lane(node, parts(head + _route(trail, node, account)), took_us, counts))
     total_us, whole = now_us - write.called_us, tuple(each for each in whole if each.time_us)
-    needs_all = not spares or len(needed) > 2
-    return Wait(write, leader, total_us, whole, tuple(lanes), trail.level, largest(causes), needs_all)
+    named, needs_all = largest(causes), not spares or len(needed) > 2
+    return Wait(write, leader, total_us, whole, tuple(lanes), trail.level, named, excess_us, needs_all)
 
 
 def largest(added_us: Counter[Cause]) -> tuple[Cause, ...]:
@@ -212,7 +218,9 @@ def _route(trail: Trail, node: NodeId, account: Account) -> list[Mark]:
         before.insert(0, (copies[leader].flushed_us, "disk", leader))
     if out is None:
         return [*before, (None, "network", node)]
-    marks: list[Mark] = [(min(out.sent_us if us is None else us, out.sent_us), *at) for us, *at in before]  # type: ignore[misc]
+    marks: list[Mark] = [
+        (min(out.sent_us if us is None else us, out.sent_us), at, leader) for us, at, _ in before
+    ]
     # Until it left, it waited for the batch before it, which the same thing held up.
     is_queued = account.setting("capacity", node) and (out.handled_us or 0) > 2 * out.due_us - out.sent_us
     marks += [
@@ -256,6 +264,11 @@ def _parts(marks: Iterable[Mark], write: Life, until_us: int, account: Account) 
             continue
         if stage not in ("search", "lock", "timeout") and account.waits.was_away(node, from_us, to_us):
             stage = "outage"
+        # A busy machine only notices that a flush has ended when it gets around to it.
+        is_busy = stage == "disk" and account.setting("capacity", node)
+        if is_busy and (flushed_us := from_us + 2 * account.setting("flush", node)) < to_us:
+            parts.append(Part(stage, node, flushed_us - from_us))
+            stage, from_us = "queue", flushed_us
         before_us = parts.pop().time_us if parts and parts[-1][:2] == (stage, node) else 0
         parts.append(Part(stage, node, before_us + to_us - from_us))
         from_us = to_us

@@ -7,9 +7,10 @@ after the account and the judges.
 from __future__ import annotations
 
 from collections import Counter, deque
+from itertools import islice
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from server.account.answers import Trouble
+from server.account.answers import Grounds, Trouble
 from server.account.wait_parts import Cause, Hop, Scale, Trail, Wait, largest, split
 from server.cluster import events
 from server.cluster.commands import OPERATIONS
@@ -33,7 +34,7 @@ WHILE_FOLLOWING = frozenset({
     events.MessageDelivered, events.MessageDropped, events.EntryAppended, events.EntryReceived,
     events.CopiesQueued, events.WriteBlocked, events.WriteAcknowledged, events.OperationEnded,
 })  # fmt: skip
-"""The events that it needs while it `is_busy`."""
+"""The events that it needs from `due_us` on."""
 
 
 class Trend(NamedTuple):
@@ -52,12 +53,15 @@ class Waits:
 
     def __init__(self) -> None:
         self.scale = Scale.of(Settings())
-        self.is_busy = False
+        self.due_us = 0
+        """When it next needs one of `WHILE_FOLLOWING`; 0 while it needs them all."""
         self.trend: Trend | None = None
         self.samples: deque[Life] = deque(maxlen=SAMPLES_KEPT)
         """The newest samples that have ended, of those that began since a command last changed anything."""
         self.absences: dict[NodeId, tuple[int, int, Trouble]] = {}
         """From when until when each node last couldn't confirm writes, and why."""
+        self.grounds: BoundedCache[int, Grounds] = BoundedCache(WAITS_KEPT)
+        """The grounds for the OK of each write that was followed."""
         self._slow: BoundedCache[int, Wait] = BoundedCache(WAITS_KEPT)
         self._trails: dict[int, Trail] = {}
         self._sampled: set[int] = set()
@@ -92,7 +96,7 @@ class Waits:
         if not is_asked:
             self._sampled.add(number)
             self._sample_us = at_us + SAMPLE_US
-        self._trails[number], self.is_busy = Trail(account.operations[number]), True
+        self._trails[number], self.due_us = Trail(account.operations[number]), 0
         return is_asked
 
     def review(self, event: events.Event, account: Account) -> None:
@@ -136,6 +140,8 @@ class Waits:
                 self._ok_us = event.at_us
             if found := trails.get(event.entry.operation if is_of_entry else event.operation):
                 return self._on_step(event, found, account)
+            if kind is events.WriteAcknowledged and account.fallbacks:
+                return True  # Its count of OKs has changed.
         if event.at_us < self._update_us:
             return False
         self._update(event.at_us, account)
@@ -159,9 +165,13 @@ class Waits:
             trail.copies[event.node] = Hop(sent.at_us, sent.arrives_at_us, event.at_us)
         elif kind is events.WriteBlocked:
             trail.is_locked = True
-            self._follow_holder(event, account)
-        elif kind is events.WriteAcknowledged and len(event.held_by) <= trail.condition.needed:
-            trail.released_us = event.at_us
+            # Only the wait of the write that has the lock can explain this one's.
+            record = account.replica(event.node, event.shard).log.get(event.locked_by or 0)
+            self._adopt(account.operations.get((record and record.entry.operation) or 0), account)
+        elif kind is events.WriteAcknowledged:
+            self.grounds.put(write.operation, account.confirmation(event))
+            if len(event.held_by) <= trail.condition.needed:
+                trail.released_us = event.at_us
         elif kind is events.OperationEnded:
             if write.outcome != "failed" and (wait := self.of(write, account, event.at_us)):
                 self._slow.put(write.operation, wait)
@@ -179,22 +189,35 @@ class Waits:
         trail.first, level = account.rules.condition(trail.leader, write.replication, write.shard)
         trail.condition, trail.level = trail.first, account.rules.counted_level(level)
 
-    def _follow_holder(self, blocked: events.WriteBlocked, account: Account) -> None:
-        """Follow the write that has the lock, too: only its wait can explain the others'."""
-        record = account.replica(blocked.node, blocked.shard).log.get(blocked.locked_by or 0)
-        holder = account.operations.get((record and record.entry.operation) or 0)
-        if record and holder and holder.outcome == "pending" and holder.operation not in self._trails:
-            self._log(trail := self._trails.setdefault(holder.operation, Trail(holder)), account)
-            trail.is_locked = True  # Or it was on its way, which took no time worth naming.
-            ready_us = {node: trail.ready_us(node) for node in record.copies}
-            trail.reports = {node: Hop(us, us, us) for node, us in ready_us.items() if us is not None}
+    def _adopt(self, write: Life | None, account: Account) -> None:
+        """Follow a pending write that's already in its leader's log."""
+        if write is None or write.outcome != "pending" or write.operation in self._trails:
+            return
+        record = write.records[-1]
+        if record.created_by != account.leader(write.shard) or len(self._trails) >= 2 * FOLLOWED_MAX:
+            return
+        self._log(trail := self._trails.setdefault(write.operation, Trail(write)), account)
+        trail.request = Hop(record.created_us, record.created_us, record.created_us)
+        for node in record.copies:
+            ready_us = trail.ready_us(node)
+            if (
+                ready_us is not None
+                and account.reported_us.get((node, trail.leader, write.shard), -1) >= ready_us
+            ):
+                trail.reports[node] = Hop(ready_us, ready_us, ready_us)
 
     def _drop(self, number: int) -> None:
         del self._trails[number]
         self._sampled.discard(number)
 
     def _update(self, now_us: int, account: Account) -> None:
-        self._update_us, self.is_busy = now_us + SAMPLE_US, bool(self._trails or account.fallbacks)
+        if not self._trails:
+            # Clients stop sending once enough writes hang, which can happen between two samples.
+            for write in islice(account.pending(), FOLLOWED_MAX):
+                if write.records and write.called_us < now_us - SAMPLE_US and not self._trails:
+                    self._adopt(write, account)
+        self._update_us = now_us + SAMPLE_US
+        self.due_us = 0 if self._trails or account.fallbacks else self._update_us
         self.trend = self._hanging(now_us, account) or self._slowness()
 
     def _hanging(self, now_us: int, account: Account) -> Trend | None:
@@ -211,6 +234,7 @@ class Waits:
         slow = [self._slow[each.operation] for each in self.samples if each.operation in self._slow]
         if len(slow) < 2:
             return None
-        causes = largest(Counter(cause for each in slow for cause in each.causes))
+        alike = (each for each in slow if each.leader == slow[-1].leader)  # Each leader has its own links.
+        causes = largest(Counter(cause for each in alike for cause in each.causes))
         mean_us = sum(each.total_us for each in slow) // len(slow)
         return Trend(slow[-1], causes, mean_us, len(slow) == len(self.samples))

@@ -21,7 +21,7 @@ from server.mechanisms.changes import EVENT
 from server.mechanisms.clauses import Clause, declare
 from server.mechanisms.context import Context
 from server.mechanisms.faults import AFTERMATH, DISCARD, RIVALS, Aftermath
-from server.mechanisms.gaps import GAP, LAG, UNSENT_COPY, Gap, added_wait, upstream
+from server.mechanisms.gaps import APPLY_LAG, GAP, LAG, UNSENT_COPY, Gap, added_wait, upstream
 from server.mechanisms.losses import (
     CONFLICT,
     FAILOVER_LOSS,
@@ -114,9 +114,11 @@ def of_operation(run: Context, operation: Life) -> Diagnosis | None:
 
 
 def of_slowness(run: Context, write: Life) -> Diagnosis | None:
-    """Return where a slow write's time went, unless a fault or a timeout has a story of its own for it."""
+    """Return where a slow write's time went, unless something graver has a story of its own for it."""
     wait = wait_of(run, write)
     if wait is None or all(stage in ("outage", "timeout", "lock") for stage, _ in wait.causes):
+        return None
+    if wait.leader != run.account.leader(run.shard) or run.account.rivals(run.shard):
         return None
     if write.outcome != "ok":
         obstacle = run.account.obstacle(write)
@@ -124,10 +126,12 @@ def of_slowness(run: Context, write: Life) -> Diagnosis | None:
             return None
         why = rule(run, wait)
         return _joined(SLOW.ask(run, wait), run.clause(RULE, why, operation=write.operation) if why else None)
-    ok = of_ok(run, write)
-    if write.present > 1 or (ok and not ok.mechanism.is_ordinary and ok.mechanism is not SHRUNKEN_ISR):
+    slow, ok = SLOW.ask(run, wait), of_ok(run, write)
+    others = (each.mechanism for each in (ok, WRITTEN.ask(run, write) if write.records else None) if each)
+    if not all(each.is_ordinary or each in (SHRUNKEN_ISR, APPLY_LAG) for each in others):
         return None
-    return _joined(SLOW.ask(run, wait), ok if any(each.counts for each in wait.lanes) else None)
+    is_about_followers = any(node != wait.leader for _, node in wait.causes)
+    return _joined(slow, ok, named=[ok]) if ok and is_about_followers else slow
 
 
 def _added_wait(run: Context, write: Life) -> Clause | None:
@@ -144,12 +148,12 @@ def _added_wait(run: Context, write: Life) -> Clause | None:
 
 def of_ok(run: Context, write: Life) -> Diagnosis | None:
     """Return the grounds for a write's OK."""
-    grounds = run.account.confirmations.get(write.operation) or _grounds_in_traffic(run, write)
-    return ACKNOWLEDGED.ask(run, Acknowledged(write, grounds))
+    grounds = run.account.confirmations.get(write.operation) or run.account.waits.grounds.get(write.operation)
+    return ACKNOWLEDGED.ask(run, Acknowledged(write, grounds or _grounds_in_traffic(run, write)))
 
 
 def _grounds_in_traffic(run: Context, write: Life) -> Grounds:
-    """Work out the grounds for an OK. The account only keeps those of writes that a command started."""
+    """Work out the grounds for an OK. The account only keeps those of the writes that it follows."""
     node, rules = write.confirmed_by or write.answered_by or "", run.account.rules
     ok = Acknowledged(write, Grounds(node, ()))
     is_waiting = ok.policy(run) != "async" and ok.setting(run, "commit-level") not in ("memory", "local")

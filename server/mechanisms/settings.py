@@ -171,6 +171,8 @@ def _in_force(run: Context, event: Event, changed: dict[str, object], now: str) 
             return story(unused)
         away = run.out_of_reach(leader, condition.nodes) if condition.needed else ""
         return story(_next_ok(run, leader, now), outlook=f"At present, {away}." if away else "")
+    if leader is not None and (told := _follower_speed(run, changed, node, leader)):
+        return story(told)
     for name, value in changed.items():
         if effect := _effect(run, name, value, leader or "the leader", now):
             return story(capital(effect), outlook=_present_trouble(run, leader))
@@ -180,6 +182,23 @@ def _in_force(run: Context, event: Event, changed: dict[str, object], now: str) 
     else:
         says = SETTINGS[name := next(iter(changed))].says
     return story(f"From the help for {name}: {sentences_of(says)[0]}")
+
+
+def _follower_speed(run: Context, changed: dict[str, object], node: str | None, leader: str) -> str:
+    """Say whether OKs wait for a follower's disk or replay; empty if something else has changed."""
+    is_disk, rules = "flush" in changed, run.account.rules
+    is_followers = node is not None or "apply-delay" in changed
+    if node == leader or not is_followers or changed.keys().isdisjoint({"flush", "apply", "apply-delay"}):
+        return ""
+    if run.account.cluster.shard_count > 1:
+        return ""  # It may lead another shard.
+    condition, level = leaders.write_condition(run, leader), rules.condition(leader, None, run.shard)[1]
+    levels = ("flushed", "applied") if is_disk else ("applied",)
+    if condition.needed and node in (None, *condition.nodes) and rules.counted_level(level) in levels:
+        return _next_ok(run, leader, "still")
+    who = node or "a follower"
+    stage = f"{who}'s disk" if is_disk else f"{who} to apply a write"
+    return f"No OK waits for {stage}, so only its own copy can fall behind."
 
 
 def _present_trouble(run: Context, leader: str | None) -> str:

@@ -21,8 +21,15 @@ SLOW = Question[Wait](
         nodes=tuple(node for _, node in wait.causes), other=wait.leader, operation=wait.write.operation
     ),
 )
-SLOW_WRITE = Mechanism("slow-write", "", "")
 _TROUBLES = {"paused": "frozen"}
+_OWN_RULES = {
+    "client": "A write and its OK both have to cross that link.",
+    "queue": "{leader} handles one request at a time, so the others queue up.",
+    "lock": "A write keeps its key locked until it gets its OK.",
+    "disk": "{leader} only says OK once the write is on its own disk.",
+    "replay": "{leader} only says OK once it has applied the write.",
+}
+"""The rules behind the stages that involve no follower."""
 
 
 def wait_of(run: Context, write: Life) -> Wait | None:
@@ -43,46 +50,55 @@ def held_by(run: Context, wait: Wait, causes: Sequence[Cause] = (), *, is_many: 
     it, its = ("them", "their") if is_many else ("it", "its")
     is_past = not is_many and wait.write.outcome != "pending"
     word = "and" if wait.needs_all or any(node == wait.leader for _, node in wait.causes) else "or"
-    phrases = []
-    for stage, nodes in stages.items():
+    whose = f"{wait.leader}'s" if run.account.cluster.shard_count > 1 else "the"
+    phrases: list[str] = []
+    absence = ""
+    for stage, nodes in sorted(stages.items(), key=lambda each: each[0] in ("outage", "lock")):
         nodes.sort()
         who, count = listed(nodes, word), len(nodes) if word == "and" else 1
         away = (run.account.waits.absences.get(node, (0, 0, "away"))[2] for node in nodes)
         troubles = listed([_TROUBLES.get(each, each) for each in dict.fromkeys(away)], "or")
+        are_away = f"{conjugated(len(nodes), 'were' if is_past else 'are')} {troubles}"
+        if stage == "outage" and word == "or" and phrases:
+            absence = f" while {listed(nodes)} {are_away}"  # They could have spared it the wait.
+            continue
         owners = listed([f"{node}'s" for node in nodes], word)
-        phrases.append({
+        joint = ", and for " if stage == "lock" else f" {word} for "
+        phrases.append(joint * bool(phrases) + {
             "client": f"the client's link to {who}",
-            "network": f"the {plural(count, 'link')} to {who}",
+            "network": f"{whose} {plural(count, 'link')} to {who}",
             "disk": f"{owners} {plural(count, 'disk')}",
             "replay": f"{who} to {replay_word(run)} {it}",
             "queue": f"{its} turn at {who}",
             "lock": f"{'earlier writes' if is_many else 'an earlier write'} to the same key",
-            "outage": f"{who}, which {conjugated(len(nodes), 'were' if is_past else 'are')} {troubles}",
+            "outage": f"{who}, which {are_away}",
             "timeout": f"{who} until {wait.leader} went on without {them(nodes)}",
         }[stage])  # fmt: skip
-    lock = f", and for {phrases.pop()}" if "lock" in stages and len(stages) > 1 else ""
-    return f"{',' if 'outage' in stages else ''} {word} for ".join(phrases) + lock
+    return "".join(phrases) + absence
 
 
 def rule(run: Context, wait: Wait) -> str:
-    """Say which rule makes an OK wait for the followers among the causes; empty if there are none."""
+    """Say why an OK has to wait for its causes; empty if it no longer does."""
     account, leader = run.account, wait.leader
+    if all(node == leader for _, node in wait.causes):
+        return _OWN_RULES.get(wait.causes[0][0], "").format(leader=leader)
     condition, level = account.rules.condition(leader, wait.write.replication, wait.write.shard)
-    if not condition.needed or all(node == leader for _, node in wait.causes):
+    if not condition.needed:
         return ""
     if account.family.followers_fetch:
         return f"acks=all waits for the whole ISR, whatever {run.switch('min-in-sync')} is."
-    who = awaited(condition)
-    has = "have" if condition.needed > 1 else "has"
+    who_has = f"{awaited(condition)} {'have' if condition.needed > 1 else 'has'}"
+    if account.family.writes_choose_wait:
+        return f"WAIT returns once {who_has} the write."
     if level == "applied" and (name := run.name_of("commit-level")) and not wait.write.replication:
         value = run.system.parameters[name].from_settings(account.cluster.settings_of(leader))
-        return f"With {name} at {value}, an OK waits until {who} {has} {replay_word(run)}ed the write."
-    return f"An OK waits until {who} {has} {had(level, 'the write')}."
+        return f"With {name} at {value}, an OK waits until {who_has} replayed the write."
+    return f"An OK waits until {who_has} {had(level, 'the write')}."
 
 
 def had(level: str, noun: str) -> str:
     """Return what follows "B has" at a level: `it on disk`."""
-    return {"received": f"received {noun}", "flushed": f"{noun} on disk"}.get(level, f"applied {noun}")
+    return {"received": noun, "flushed": f"{noun} on disk"}.get(level, f"applied {noun}")
 
 
 def concession(run: Context, fallback: Fallback) -> tuple[str, str]:
@@ -90,7 +106,7 @@ def concession(run: Context, fallback: Fallback) -> tuple[str, str]:
     leader, (reason, needed, absent, timeout_us) = fallback.leader, fallback.concession
     family, after = run.account.family, f"after {duration(timeout_us, EXACT)}"
     if reason == "timeout" and family.writes_choose_wait:
-        title, says = "WAIT times out", f"WAIT gives up on {listed(absent)} {after}, which undoes nothing."
+        title, says = "WAIT times out", f"WAIT gives up on {listed(absent)} {after}, but the write stays."
     elif reason == "timeout":
         title, says = "Fell back to async", f"Semi-sync timed out {after}, so {leader} fell back to async."
     else:
@@ -113,7 +129,7 @@ def stopped_watermark(run: Context) -> str:
     return f"{only}, fewer than {minimum}, so the high watermark has stopped."
 
 
-@SLOW.answered_by(SLOW_WRITE)
+@SLOW.answered_by(Mechanism("slow-write", "", ""))
 def _slow(run: Context, wait: Wait) -> Story:
     write, took, cause = wait.write, duration(wait.total_us), held_by(run, wait)
     first = {
@@ -124,6 +140,6 @@ def _slow(run: Context, wait: Wait) -> Story:
     others = [each for each in wait.lanes if each.node not in blamed and each.ready_us is not None]
     if not others or blamed == {wait.leader}:
         return story(first)
-    within = duration(max(each.ready_us or 0 for each in others))
-    names = listed([each.node for each in others])
-    return story(first, f"{names} had {had(wait.level, 'it')} after {within}.")
+    names, word = listed([each.node for each in others]), "within" if len(others) > 1 else "after"
+    took = duration(max(each.ready_us or 0 for each in others))
+    return story(first, f"{names} had {had(wait.level, 'it')} {word} {took}.")

@@ -5,14 +5,13 @@ from __future__ import annotations
 from dataclasses import replace
 
 from server.account.subject import own_write
+from server.account.wait_parts import Wait
 from server.account.waits import Trend
 from server.cluster.phrases import duration, to_two_digits
+from server.guarantees import Life
 from server.mechanisms.context import Context
 from server.mechanisms.waits import concession, held_by, rule, stopped_watermark, wait_of
 from server.schema import WaitNotice
-
-ENDED = ("timeout", "lock")
-"""The stages of a wait that a fallback ends."""
 
 
 def notice(run: Context, has_traffic: bool) -> WaitNotice | None:
@@ -20,10 +19,13 @@ def notice(run: Context, has_traffic: bool) -> WaitNotice | None:
     account = run.account
     own = own_write(account)
     is_own = own is not None and own.called_sequence > account.command_sequence
-    found = _of_own_write(run) if own and (is_own or own.outcome == "pending") else None
-    trend = account.waits.trend if has_traffic else None
-    if found is None and trend and account.leader(trend.example.write.shard) == trend.example.leader:
-        found = _of_trend(run, trend)
+    found = _of_own_write(run, own) if own and (is_own or own.outcome == "pending") else None
+    trend = account.waits.trend
+    if trend and account.leader(trend.example.write.shard) == trend.example.leader:
+        # Writes that hang are still news after the traffic has stopped, and graver than one that was slow.
+        is_hung = trend.example.write.outcome == "pending"
+        if (found is None and has_traffic) or (is_hung and not (found and found["is_stopped"])):
+            found = _of_trend(run, trend)
     if found is None and (has_traffic or (own and is_own and own.is_acknowledged)):
         found = _of_weaker_oks(run, own.operation if own and not has_traffic else None)
     if found is not None:
@@ -37,23 +39,15 @@ def notice(run: Context, has_traffic: bool) -> WaitNotice | None:
 def _notice(
     title: str, says: str, detail: str, operation: int | None, *, is_stopped: bool = False
 ) -> WaitNotice:
-    return {
-        "title": title,
-        "says": says,
-        "detail": detail or says,
-        "operation": operation,
-        "is_stopped": is_stopped,
-    }
+    return {"title": title, "says": says, "detail": detail, "operation": operation, "is_stopped": is_stopped}
 
 
-def _of_own_write(run: Context) -> WaitNotice | None:
-    write = own_write(run.account)
-    wait = wait_of(run, write) if write else None
-    if wait is None or wait.write.operation in run.account.judges.lost:
+def _of_own_write(run: Context, write: Life) -> WaitNotice | None:
+    if (wait := wait_of(run, write)) is None or write.operation in run.account.judges.lost:
         return None
-    write, cause, detail = wait.write, held_by(run, wait), rule(run, wait)
+    cause, detail = held_by(run, wait), rule(run, wait)
     if write.outcome == "ok":
-        if run.account.fallbacks.get(write.shard):
+        if _has_led_to_fallback(run, wait):
             return None
         says = f"The OK took {duration(wait.total_us)}, because it waited for {cause}."
         return _notice("A write was slow", says, detail, write.operation)
@@ -78,10 +72,15 @@ def _of_trend(run: Context, trend: Trend) -> WaitNotice | None:
     if wait.write.outcome != "ok":
         says = f"{writes} time out, because they wait for {cause}."
         return _notice("Writes time out", says, detail, number, is_stopped=True)
-    took = f"{writes} now take about {duration(to_two_digits(trend.mean_us))} (sampled)"
-    if wait.write.shard in run.account.fallbacks and all(stage in ENDED for stage, _ in wait.causes):
-        return None  # The fallback is the news, and not the wait that led to it.
+    if _has_led_to_fallback(run, wait):
+        return None
+    took = f"{writes} now take about {duration(to_two_digits(trend.mean_us))}"
     return _notice("Writes are slow", f"{took}, because they wait for {cause}.", detail, number)
+
+
+def _has_led_to_fallback(run: Context, wait: Wait) -> bool:
+    """Return whether a wait ended in the present fallback, which is then the news."""
+    return wait.write.shard in run.account.fallbacks and any(stage == "timeout" for stage, _ in wait.causes)
 
 
 def _of_weaker_oks(run: Context, own: int | None) -> WaitNotice | None:
@@ -94,7 +93,11 @@ def _of_weaker_oks(run: Context, own: int | None) -> WaitNotice | None:
         if (fallback := account.fallbacks.get(shard)) and fallback.ok_count:
             title, says = concession(run, fallback)
             risk = f"A write that only {fallback.leader} has would be lost in a failover, despite its OK."
-            return _notice(title, where + says, "" if fallback.concession.needed else risk, example)
+            if account.family.writes_choose_wait:
+                risk = "A client has to check WAIT's result to know how many followers have its write."
+            elif needed := fallback.concession.needed:
+                risk = f"An OK now only promises that {needed + 1} nodes have the write."
+            return _notice(title, where + says, risk, example)
         if example and (stopped := stopped_watermark(replace(run, shard=shard))):
             detail = (
                 "Writes with acks=1 still get their OK, but consumers only read up to the high watermark."

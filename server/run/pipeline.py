@@ -280,8 +280,12 @@ class Pipeline:
             kind in RECORDED or findings or event.at_us >= self.costs.due_us
         ):
             patches += self.costs.observe(event, findings)
-        is_of_waits = kind in _OF_WAITS or (self.account.waits.is_busy and kind in WHILE_FOLLOWING)
-        if is_of_waits and (self.is_drawn or self.keeps_summary) and self._follow_waits(event):
+        is_due = event.at_us >= self.account.waits.due_us and kind in WHILE_FOLLOWING
+        if (
+            (is_due or kind in _OF_WAITS)
+            and (self.is_drawn or self.keeps_summary)
+            and self._follow_waits(event)
+        ):
             patches += self._wait_changes(event)
         if self.is_drawn:
             self._draw(event, findings, telling, patches)

@@ -375,9 +375,10 @@ def _held_up(measures: Measures) -> Shortfall | None:
     if (account := measures.account) is None or (trend := account.waits.trend) is None:
         return None
     run = Context(account, SYSTEMS[measures.state["run"]["system"]], measures.sample["at_us"])
-    return Shortfall(
-        "slow-writes", f"writes wait for {held_by(run, trend.example, trend.causes, is_many=True)}."
-    )
+    wait = trend.example
+    if all(stage == "network" and not run.delay_us(wait.leader, node) for stage, node in trend.causes):
+        return None  # No link is slower than the others, and the next checks have remedies for that.
+    return Shortfall("slow-writes", f"writes wait for {held_by(run, wait, trend.causes, is_many=True)}.")
 
 
 def _clients_wait(measures: Measures) -> Shortfall | None:

@@ -20,7 +20,7 @@ from server.mechanisms.clauses import Clause
 from server.mechanisms.context import Context
 from server.mechanisms.faults import ABOUT_FOLLOWERS, ABOUT_THE_LEADER
 from server.mechanisms.leaders import is_backed
-from server.mechanisms.waits import SLOW_WRITE, wait_of
+from server.mechanisms.waits import wait_of
 from server.narration import reasons
 from server.run.rerun import Rerun
 from server.run.run import Run
@@ -279,9 +279,10 @@ def _of_takeover(run: Run, started: events.LeaderStarted) -> AskedOutcome:
 def of_operation(run: Run, operation: Life) -> AskedOutcome:
     """Return the outcome of a read or a write so far."""
     diagnosis = diagnoses.of_operation(context(run), operation)
-    if diagnosis and diagnosis.mechanism is SLOW_WRITE:
-        return _of_slow_write(run, operation, diagnosis)
     fate, lacking = _fate(run, operation), {}
+    if fate != "lost" and diagnoses.of_slowness(context(run, operation.shard), operation):
+        return _of_slow_write(run, operation, diagnosis)
+    is_traffic = run.account.timeline.last(events.OperationStarted, operation=operation.operation) is None
     if operation.is_acknowledged and operation.records and fate != "lost":
         lacking = _lacking(run, operation)
 
@@ -304,15 +305,15 @@ def of_operation(run: Run, operation: Life) -> AskedOutcome:
         GRACE_US if fate == "lost" or (operation.outcome != "ok" and fate != "under way") else 0,
         operation=operation.operation,
         reason=_reason(run, operation),
-        presumes_traffic=fate.startswith("written") and operation.operation not in run.account.confirmations,
+        presumes_traffic=is_traffic and (fate.startswith("written") or bool(run.account.awaited(operation))),
     )
 
 
-def _of_slow_write(run: Run, write: Life, diagnosis: Diagnosis) -> AskedOutcome:
-    """Return the outcome that a write is slow. It still is if a third of its causes' time remains."""
+def _of_slow_write(run: Run, write: Life, diagnosis: Diagnosis | None) -> AskedOutcome:
+    """Return the outcome that a write is slow. It still is if a third of the extra time remains."""
     wait = wait_of(context(run), write)
     assert wait is not None
-    least_us = wait.total_us - sum(part.time_us for part in wait.parts if part[:2] in wait.causes) * 2 // 3
+    least_us = wait.total_us - wait.excess_us * 2 // 3
 
     def happens(other: Rerun) -> bool:
         own = other.counterpart(write)

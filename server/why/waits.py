@@ -14,16 +14,15 @@ from server.guarantees import Life
 from server.language import print_command
 from server.mechanisms.context import Context
 from server.mechanisms.waits import had, replay_word, stopped_watermark, wait_of
-from server.narration.words import listed
+from server.narration.words import listed, named
 from server.run.rerun import Rerun
 from server.schema import OfferState
 from server.view.remedies import offer, repair
 from server.why.outcomes import context
 from server.work import Work
 
-PROBES = 5
-PROBE_US = 4_000_000
-"""How long a remedy gets to work before each test write, and how long that write may take."""
+PROBES = 8
+"""How many test writes a remedy gets. A follower may have to catch up first."""
 TRIAL_EVENTS_MAX = 30_000
 _SETTINGS = {"disk": ("flush",), "replay": ("apply", "apply-delay"), "queue": ("capacity",)}
 """The settings that can slow each stage down."""
@@ -56,14 +55,15 @@ def bars(run: Context, wait: Wait) -> list[WaitBar]:
 
     def label(stage: str, node: str) -> str:
         return {
-            "search": "finding the leader", "client": "client's link", "lock": "locked key",
+            "search": "reaching the leader", "client": "client's link", "lock": "locked key",
             "delay": "send-delay", "network": f"link to {node}", "replay": f"{node}'s {replay_word(run)}",
-            "outage": f"{node} away", "timeout": f"until {leader} gave up",
+            "outage": f"{node} unavailable", "timeout": f"until {leader} gave up",
         }.get(stage, f"{node}'s {stage}")  # fmt: skip
 
-    says = f"no OK after {duration(wait.total_us)}"
+    says = f"{'has' if write.outcome == 'pending' else 'had'} no OK after {duration(wait.total_us)}"
     if write.outcome == "ok":
-        says = f"OK after {duration(wait.total_us)}, on {listed([leader, *copies_at_ok(write)])} by then"
+        holders = listed(sorted([leader, *copies_at_ok(write)]))
+        says = f"got its OK after {duration(wait.total_us)}, with the write on {holders}"
     found: list[WaitBar] = [{"name": "Client", "says": says, "segments": segments(wait.parts)}]
     for lane in wait.lanes:
         says = "hadn't confirmed it" if write.outcome != "pending" else "hasn't confirmed it"
@@ -83,7 +83,7 @@ def tested_remedy(copy: Rerun, write: Life) -> Work[OfferState | None]:
         for line in remedy["commands"]:
             copy.command(line)
         for _ in range(PROBES + 1):
-            for _ in copy.play_until(copy.now_us + PROBE_US):
+            for _ in copy.play_until(copy.now_us + copy.account.waits.scale.overdue_us):
                 if copy.event_count > events_max:
                     return None
                 yield
@@ -116,12 +116,11 @@ def _remedy(run: Context, write: Life) -> OfferState | None:
         names = _SETTINGS.get(stage, sum(_SETTINGS.values(), ()) if stage == "timeout" else ())
         for name in (each for each in names if account.setting(each, node) != defaults.value(each)):
             lines[print_command(SetSetting(name, defaults.value(name), node))] = node
-        end, usual_us = (
-            (write.client, defaults.client_latency_us) if stage == "client" else (leader, defaults.latency_us)
-        )
-        if (
-            stage in ("client", "network", "timeout")
-            and max(run.delay_us(end, node), run.delay_us(node, end)) > usual_us
-        ):
-            lines[f"latency {end} {node} {usual_us}us"] = node
-    return offer(f"Speed {listed(sorted({*lines.values()}))} up", *lines) if lines else None
+        if stage in ("client", "network", "timeout"):
+            end, name = (write.client, "client-latency") if stage == "client" else (leader, "latency")
+            usual_us = int(defaults.value(name))
+            if account.setting(name) > usual_us:
+                lines[print_command(SetSetting(name, usual_us))] = "the network"
+            if max(run.delay_us(end, node), run.delay_us(node, end)) > usual_us:
+                lines[f"latency {named(end)} {node} {usual_us}us"] = "the network"
+    return offer(f"Speed up {listed(sorted({*lines.values()}))}", *lines) if lines else None

@@ -9,9 +9,9 @@ from server.why.outcomes import context
 from tests.support import tiers
 from tests.support.mechanism_examples import scripted
 
-SEMI_SYNC = {"rpl_semi_sync_source_enabled": "ON"}
+SYNC, SEMI_SYNC = {"replication": "sync"}, {"rpl_semi_sync_source_enabled": "ON"}
 WAITING = {
-    "textbook": [{"replication": "quorum"}, {"replication": "sync"}, {"replication": "sync", "level": "applied"}],
+    "textbook": [{"replication": "quorum"}, SYNC, {**SYNC, "level": "applied"}],
     "postgresql": [
         {"synchronous_standby_names": names, "synchronous_commit": level}
         for names in ("ANY 1 (*)", "ANY 2 (*)", "FIRST 1 (b, c)")
@@ -64,10 +64,11 @@ def test_the_parts_add_up_and_the_named_causes_are_real(system, seed):
     named = set()
     for stage, node in wait.causes:
         stages = {"timeout": [each for each, _ in faults], "replay": ["replay", "queue"]}.get(stage, [stage])
-        assert (own := {(each, node) for each in stages} & faults.keys()), (stage, node, faults)
+        own = {(each, node) for each in stages} & faults.keys()
+        assert own, (stage, node, faults)
         named |= own
     rest = [line for cause, line in faults.items() if cause not in named]
-    other, shorter_us, hidden = written(system, settings, rest)
+    _, shorter_us, hidden = written(system, settings, rest)
     assert shorter_us < 0.9 * took_us, (wait.causes, faults, hidden and hidden.causes)
 
 

@@ -473,9 +473,20 @@ CHECKS |= {
     "written/duplicate-write": lambda it: (
         sum(each.entry.operation == it.operation for each in it.all(e.EntryAppended)) > 1
     ),
+    "written/high-watermark": lambda it: (
+        len(it.field("in_sync", e.AssignmentChanged)) < it.settings.min_in_sync
+    ),
+    "wait/slow-write": lambda it: _has_waited(it) and it.each(lambda node: node in it.simulation.nodes),
+    "wait-rule": lambda it: _has_waited(it),
     "written/idempotent-retry": lambda it: it.own(e.RequestDeduplicated),
     "written/dual-writes": lambda it: it.settings.search_index == "dual-writes",
 }
+
+
+def _has_waited(it):
+    end_us = getattr(it.own(e.OperationEnded), "at_us", it.simulation.now_us)
+    return end_us - it.own(e.OperationStarted).at_us > SECOND // 50
+
 
 # --- why nobody leads: `other` led last ---
 

@@ -41,6 +41,7 @@ OK = "wait until last_write.ok"
 SYNCHRONOUS = {"synchronous_standby_names": "FIRST 1 (b)"}
 
 EXAMPLES = [
+    Example("slow-write", "mysql", "wait 1s; set flush 90ms on A; write x 1; wait 1s", "waited for A's disk"),
     Example("rebalancing", "kafka", "kill B; wait 15s; rebalance; wait 1s", "B leads none", {"shards": 3}),
     Example(
         "deleted-relay-log",

@@ -116,7 +116,7 @@ export class Card {
     // A link's result or recipe says more than its preview. Only a preview compares two runs.
     this.#show(
       "preview",
-      hasPreview && (!(hasResult || recipe || demand?.story) || "label" in preview),
+      hasPreview && (!(hasResult || recipe || demand?.story || whole.wait) || "label" in preview),
       () => new PreviewCard(this.page, () => this.#dismiss()),
     );
     this.#show("load", hasLoad, () => new LoadCard(this.page));

@@ -24,6 +24,7 @@ export class LoadCard {
     this.list = make("ol");
     this.title = make("h2", { tabIndex: -1 });
     this.says = make("p.guide");
+    this.news = make("p.news");
     this.limit = make("p.hint");
     this.buttons = [0, 1].map(() => makeOfferButton((offer) => this.#take(offer)));
     this.buttons[0].root.classList.add("primary");
@@ -35,6 +36,7 @@ export class LoadCard {
     this.root = make(
       "section.load-card",
       this.title,
+      this.news,
       this.says,
       make("div.offers", ...this.buttons.map(({ root }) => root), this.lesson, this.why, this.stop),
       this.limit,
@@ -55,9 +57,11 @@ export class LoadCard {
     const hasShards = Number(whole.settings.shards) > 1;
     const wait = demand?.story ? null : whole.wait;
     setText(this.title, demand?.story ?? wait?.title ?? "Traffic");
-    this.#drawWords(demand, [undefined, null, "slow-writes"].includes(demand?.cause) ? wait?.detail : undefined);
+    const told = (demand?.cause ?? "slow-writes") === "slow-writes" ? wait : null;
+    setText(this.news, told?.says ?? "");
+    this.#drawWords(demand, told ? told.detail || told.says : undefined);
     this.why.hidden = !wait?.operation;
-    this.stop.hidden = Boolean(wait) && stopCommands(whole).length === 0;
+    this.stop.hidden = Boolean(wait) && !demand;
     this.#drawOffers(demand, hasShards);
     // With one shard, the picture has the figure.
     this.list.hidden = !hasShards;

@@ -46,7 +46,7 @@ export function lineOf({ summary, traffic, wait, recipe }, cue, tellsLoad, look)
     const text = notice.is_stopped ? notice.says : `${sentenceOf(summary, look)} ${notice.says}`;
     return { ...summary, text, tone: notice.is_stopped ? "bad" : "warning", operation };
   }
-  if (notice && !demand?.cause && !summary?.operations.length)
+  if (notice && (demand?.cause ?? "slow-writes") === "slow-writes" && !summary?.operations.length)
     return { text: notice.says, tone: notice.is_stopped ? "bad" : "warning", load: notice.title, operation };
   if (cue === null && demand && (isCause || summary?.is_aside !== false))
     return {

@@ -1,0 +1,116 @@
+"""The sentence, the bar, the card and *Why?* tell of slow writes, hanging ones, and OKs that mean less."""
+
+import pytest
+
+from server.why.explanation import WhyQuestion, explain
+from server.work import finish
+from tests.support.mechanism_examples import scripted
+
+FIRST = {"synchronous_standby_names": "FIRST 1 (b, c)"}
+REMOTE_APPLY = {"nodes": 2, "synchronous_standby_names": "*", "synchronous_commit": "remote_apply"}
+SEMI_SYNC = {"rpl_semi_sync_source_enabled": "ON", "rpl_semi_sync_source_timeout": 1000}
+TRAFFIC = "load writes 4/s by 2; wait 3s"
+
+
+def told(system, settings, script):
+    """Return a run, its notice, and the answer to the notice's *Why?*."""
+    run = scripted(system, script, {"keys": 300, **settings})
+    notice = run.state["wait"]
+    return run, notice, finish(explain(run, WhyQuestion(operation=notice["operation"])))
+
+
+def follow(run, offer):
+    """Take an offer, and return the notice once things have settled."""
+    for line in offer["commands"]:
+        run.command(line)
+    run.advance(run.now_us + 10_000_000)
+    return run.state["wait"]
+
+
+def test_a_slow_disk_is_named_and_drawn():
+    _, notice, why = told("postgresql", FIRST, "set flush 400ms on B; wait 1s; write x 1; wait 2s")
+    assert notice["says"] == "The OK took 402 ms, because it waited for B's disk."
+    assert "took 402 ms: it waited for B's disk. C had it on disk after 1.6 ms." in why.says
+    assert why.causes == ["set flush 400ms on B"]
+    client, slow, quick = why.bars
+    longest = max(client["segments"], key=lambda each: each["time_us"])
+    assert (longest["label"], longest["time_us"]) == ("B's disk", 400_000)
+    assert (slow["name"], quick["says"]) == ("B", "had it on disk after 1.6 ms (not waited for)")
+
+
+@pytest.mark.parametrize(
+    ("system", "settings", "fault", "cause"),
+    [
+        ("kafka", {"min.insync.replicas": 2}, "latency A C 400ms", "the link to C"),
+        ("kafka", {"shards": 2}, "latency B C 400ms", "B's link to C"),
+        ("postgresql", FIRST, "set flush 200ms on B", "B's disk"),
+        ("mysql", SEMI_SYNC, "kill C; latency A B 90ms", "the link to B while C is dead"),
+        ("mariadb", {}, "set flush 90ms on A", "A's disk"),
+        ("redis", {"numreplicas": 2}, "set apply 90ms on C", "C to apply them"),
+        ("raft", {}, "latency client 2 A 90ms", "the client's link to A"),
+        ("textbook", {"replication": "sync", "outstanding": 30}, "latency A C 900ms", "the link to C"),
+    ],
+)
+def test_slow_traffic_has_a_cause_and_a_remedy_that_works(system, settings, fault, cause):
+    run, notice, why = told(system, settings, f"{TRAFFIC}; {fault}; wait 8s")
+    assert (notice["title"], notice["is_stopped"]) == ("Writes are slow", False)
+    assert notice["says"].endswith(f"because they wait for {cause}.")
+    assert len(why.causes) == len(fault.split("; "))
+    assert follow(run, why.remedy) is None
+
+
+def test_traffic_is_only_said_to_wait_for_the_standby_that_counts():
+    *_, why = told("postgresql", FIRST, f"{TRAFFIC}; set flush 200ms on B; wait 4s")
+    assert why.says.endswith("once B had confirmed it.")
+
+
+@pytest.mark.parametrize(
+    "script",
+    [
+        "wait 1s; {}; write x 1; wait 6s",
+        "load writes 3/s; wait 3s; {}; wait 6s",
+        "load writes 3/s; wait 3s; {}; wait 6s; load stop; wait 2s",
+        "load writes 200/s; wait 1100ms; {}; wait 6s",
+    ],
+    ids=["one write", "traffic", "after the traffic", "between two samples"],
+)
+def test_hanging_writes_are_never_green(script):
+    run, notice, why = told("postgresql", REMOTE_APPLY, script.format("set recovery_min_apply_delay 1h on B"))
+    assert (notice["title"], notice["is_stopped"]) == ("Writes are waiting", True)
+    assert "waiting for B to replay" in notice["says"]
+    assert "at remote_apply, an OK waits until B has replayed" in notice["detail"]
+    assert notice["detail"] in why.says
+    assert follow(run, why.remedy) is None
+
+
+@pytest.mark.parametrize("writes", ["load writes 5/s", "write x 1; wait 2s; write y 1"])
+def test_a_fallback_is_named_and_its_oks_are_counted(writes):
+    run, notice, why = told("mysql", SEMI_SYNC, f"wait 1s; kill B; kill C; {writes}; wait 5s")
+    count = sum(each.confirmed_us is not None for each in run.account.operations.values())
+    assert notice["says"] == (
+        "Semi-sync timed out after 1 s, so A fell back to async. "
+        f"Since then, {count} writes got an OK without a copy."
+    )
+    assert "1 s timeout" in why.says
+    assert follow(run, why.remedy) is None
+
+
+@pytest.mark.parametrize("writes", ["load writes 5/s", "write x 1"])
+def test_a_stopped_high_watermark_is_named(writes):
+    settings = {"acks": 1, "min.insync.replicas": 3}
+    run, notice, why = told("kafka", settings, f"wait 1s; kill C; wait 12s; {writes}; wait 2s")
+    assert "fewer than min.insync.replicas (3), so the high watermark has stopped" in notice["says"]
+    assert "consumers can't see it yet" in why.says
+    assert follow(run, why.remedy) is None
+
+
+def test_an_offer_that_fails_on_the_copy_is_not_made():
+    # B is busy with its long flush, whatever the next one takes.
+    *_, why = told("postgresql", FIRST, "wait 1s; set flush 60s on B; write x 1; wait 5s")
+    assert why.remedy is None
+
+
+def test_a_follower_that_no_ok_waits_for_slows_nothing_down():
+    run = scripted("kafka", f"{TRAFFIC}; set flush 300ms on B; wait 5s", {})
+    assert run.state.get("wait") is None
+    assert "No OK waits for B's disk" in finish(explain(run, WhyQuestion())).says
