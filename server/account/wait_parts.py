@@ -109,6 +109,8 @@ class Scale(NamedTuple):
     """A write is slow if its stages take this much longer than usual."""
     overdue_us: int
     """Writes hang if none gets an OK for this long."""
+    links_us: int
+    """From a client to a follower, by way of the leader."""
 
     @classmethod
     def of(cls, defaults: Settings) -> Scale:
@@ -118,7 +120,8 @@ class Scale(NamedTuple):
             "disk": 2 * defaults.flush_us, "replay": 2 * defaults.apply_us,
         }  # fmt: skip
         trip_us = sum(usual_us.values())
-        return cls(usual_us, max(20 * MILLISECOND, trip_us // 6), 2 * SECOND + trip_us)
+        links_us = defaults.client_latency_us + defaults.latency_us
+        return cls(usual_us, max(20 * MILLISECOND, trip_us // 6), 2 * SECOND + trip_us, links_us)
 
 
 def split(trail: Trail, account: Account, now_us: int) -> Wait | None:

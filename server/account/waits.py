@@ -22,9 +22,9 @@ from server.work import BoundedCache
 if TYPE_CHECKING:
     from server.account.account import Account
 
-SAMPLE_US = SECOND // 2
+SAMPLE_US = SECOND
 """The least time between two samples of the traffic, and between two updates of the `trend`."""
-SAMPLES_KEPT = 6
+SAMPLES_KEPT = 5
 FOLLOWED_MAX = 12
 WAITS_KEPT = 60
 PATIENCE_US = 60 * SECOND
@@ -71,8 +71,9 @@ class Waits:
         """Return a write's wait if it was followed, and was slow or already is."""
         if (trail := self._trails.get(write.operation)) is None:
             return self._slow.get(write.operation)
-        if now_us - write.called_us < self.scale.slow_us:
-            return None
+        links_us = account.setting("client-latency") + account.setting("latency") * bool(trail.first.needed)
+        if now_us - write.called_us < self.scale.slow_us + 2 * min(links_us, self.scale.links_us):
+            return None  # Splitting every sample would slow the run down.
         wait = split(trail, account, now_us)
         return wait if wait and wait.causes else None
 
@@ -105,6 +106,7 @@ class Waits:
         if isinstance(event, events.CommandAccepted) and not isinstance(event.command, OPERATIONS):
             self.samples.clear()
             self._sampled.clear()
+            self._sample_us = 0
         troubles: dict[NodeId, Trouble | None] = {}
         for shard, (leader, _) in account.leadership.newest.items():
             for node in account.placed[shard]:
@@ -140,12 +142,13 @@ class Waits:
                 self._ok_us = event.at_us
             if found := trails.get(event.entry.operation if is_of_entry else event.operation):
                 return self._on_step(event, found, account)
-            if kind is events.WriteAcknowledged and account.fallbacks:
-                return True  # Its count of OKs has changed.
+            if kind is events.WriteAcknowledged and account.fallbacks and len(event.held_by) == 1:
+                return True  # One more OK without a copy.
         if event.at_us < self._update_us:
             return False
+        before = self.trend
         self._update(event.at_us, account)
-        return True
+        return self.trend != before or bool(account.asked)
 
     def _on_delivered(self, at_us: int, sent: Any) -> None:
         for trail in self._trails.values() if sent else ():
@@ -217,7 +220,8 @@ class Waits:
                 if write.records and write.called_us < now_us - SAMPLE_US and not self._trails:
                     self._adopt(write, account)
         self._update_us = now_us + SAMPLE_US
-        self.due_us = 0 if self._trails or account.fallbacks else self._update_us
+        is_alone = any(not each.concession.needed for each in account.fallbacks.values())
+        self.due_us = 0 if self._trails or is_alone else self._update_us
         self.trend = self._hanging(now_us, account) or self._slowness()
 
     def _hanging(self, now_us: int, account: Account) -> Trend | None:

@@ -29,10 +29,8 @@ def notice(run: Context, has_traffic: bool) -> WaitNotice | None:
     if found is None and (has_traffic or (own and is_own and own.is_acknowledged)):
         found = _of_weaker_oks(run, own.operation if own and not has_traffic else None)
     if found is not None:
-        say = run.system.wording.say
-        found["title"], found["says"], found["detail"] = map(
-            say, (found["title"], found["says"], found["detail"])
-        )
+        for name in ("title", "says", "detail"):
+            found[name] = run.system.wording.say(found[name])
     return found
 
 

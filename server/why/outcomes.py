@@ -282,8 +282,9 @@ def of_operation(run: Run, operation: Life) -> AskedOutcome:
     fate, lacking = _fate(run, operation), {}
     if fate != "lost" and diagnoses.of_slowness(context(run, operation.shard), operation):
         return _of_slow_write(run, operation, diagnosis)
+    is_kept = operation.is_acknowledged and fate != "lost"
     is_traffic = run.account.timeline.last(events.OperationStarted, operation=operation.operation) is None
-    if operation.is_acknowledged and operation.records and fate != "lost":
+    if is_kept and operation.records:
         lacking = _lacking(run, operation)
 
     def is_alike(node: str, theirs: dict[str, bool]) -> bool:
@@ -305,7 +306,7 @@ def of_operation(run: Run, operation: Life) -> AskedOutcome:
         GRACE_US if fate == "lost" or (operation.outcome != "ok" and fate != "under way") else 0,
         operation=operation.operation,
         reason=_reason(run, operation),
-        presumes_traffic=is_traffic and (fate.startswith("written") or bool(run.account.awaited(operation))),
+        presumes_traffic=is_traffic and (is_kept or bool(run.account.awaited(operation))),
     )
 
 

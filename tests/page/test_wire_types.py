@@ -33,7 +33,7 @@ from server.schema import ClusterState
 from server.web import schema as answers
 from server.web import search_index
 from server.web.homework_views import ACTIONS
-from server.why import explanation
+from server.why import explanation, waits
 from tests.support.serving import ROOT
 from tests.support.wire_types import declarations, lookup, misfits
 
@@ -62,7 +62,7 @@ CALLED = {
 MODULES = (
     answers, configurations, results, search_index,
     document, frames, moves, stops, track, verdict, shown, assessments, film, dispatcher, cures, cases,
-    slides, halls, homework, explanation, typed_logs, elections, ledger, lab, every_mode, mode_table,
+    waits, slides, halls, homework, explanation, typed_logs, elections, ledger, lab, every_mode, mode_table,
 )  # fmt: skip
 KINDS = {
     CALLED.get(name, name): kind

@@ -1535,6 +1535,19 @@ interface GivenLogsState {
   kept: Record<string, number>;
 }
 
+/** The news that writes are slow or hang, or that their OKs mean less than they did. */
+interface WaitNotice {
+  /** A few words for the bar and the card, such as `Writes are slow`. */
+  title: string;
+  says: string;
+  /** The card's sentence: the rule behind it, or its consequence. May be empty. */
+  detail: string;
+  /** The write that *Why?* explains. */
+  operation: number | null;
+  /** True if writes get no OK. */
+  is_stopped: boolean;
+}
+
 /** The visible state at one moment. */
 interface ClusterState {
   run: RunFacts;
@@ -1587,6 +1600,8 @@ interface ClusterState {
   /** The last command. */
   command: string | null;
   result?: ResultState | null;
+  /** Only in a playground. */
+  wait?: WaitNotice | null;
   /** Only in a playground: the first write that doesn't belong to its set-up or to a scenario's story. */
   first_own_write?: number;
   recipe?: RecipeState | null;
@@ -2512,6 +2527,20 @@ interface CaseDocument {
   skills: CaseSkill[];
 }
 
+/** One part of a bar. */
+interface WaitSegment {
+  stage: string;
+  label: string;
+  time_us: number;
+}
+
+/** The client's wait, or a follower's progress meanwhile. All bars begin at the call. */
+interface WaitBar {
+  name: string;
+  says: string;
+  segments: WaitSegment[];
+}
+
 /** Ties a time of a run to a position of its playback. Between two beats, time passes evenly. */
 interface SlideBeat {
   at_us: number;
@@ -3324,6 +3353,9 @@ interface Cause {
   operation: number | null;
   mechanism: MechanismFrame | null;
   beside_card: BesideCard | null;
+  /** The parts of the write's wait, if it was slow. */
+  bars: WaitBar[];
+  remedy: OfferState | null;
 }
 
 /** The settings for some rows that a person has typed. */

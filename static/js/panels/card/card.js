@@ -109,7 +109,8 @@ export class Card {
     const isAside = isGuided(whole) && !whole.result?.is_broken;
     const hasResult =
       recipe === null && !isOld && !isAside && !["", this.#dismissed].includes(keyOf(whole.result));
-    const hasLoad = recipe === null && (Boolean(demand) || isGuided(whole) || Boolean(whole.wait && !hasResult));
+    const hasLoad =
+      recipe === null && (Boolean(demand) || isGuided(whole) || Boolean(whole.wait && !hasResult));
     // A script without expectations only gives commands, so it has nothing left to tell once they're given.
     const isTelling = script?.lines.some(({ text, done }) => !done || text.startsWith("expect ")) ?? false;
     this.#show("result", hasResult, () => new Result(this.page, (id) => this.#start(id)));

@@ -17,9 +17,9 @@ function row({ name, says, segments }, totalUs) {
   const key = make("span.wait-key");
   for (const { stage, label, time_us } of segments) {
     const words = `${label} ${duration(time_us)}`;
-    const part = track.appendChild(make("i", { className: stage, title: words }));
+    const part = track.appendChild(make("i", { "data-stage": stage, title: words }));
     part.style.width = `${(100 * time_us) / totalUs}%`;
-    if (time_us >= NAMED_SHARE * totalUs) key.append(make("span", make("i", { className: stage }), words));
+    if (time_us >= NAMED_SHARE * totalUs) key.append(make("span", make("i", { "data-stage": stage }), words));
   }
   return make("li", make("span.wait-name", make("b", name), ` ${says}`), track, key);
 }
