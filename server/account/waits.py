@@ -222,7 +222,9 @@ class Waits:
         self._update_us = now_us + SAMPLE_US
         is_alone = any(not each.concession.needed for each in account.fallbacks.values())
         self.due_us = 0 if self._trails or is_alone else self._update_us
-        self.trend = self._hanging(now_us, account) or self._slowness()
+        slow, hanging = self._slowness(), self._hanging(now_us, account)
+        # If every write takes 8 s, one that has waited for 3 s doesn't hang.
+        self.trend = hanging if hanging and not (slow and hanging.mean_us < 2 * slow.mean_us) else slow
 
     def _hanging(self, now_us: int, account: Account) -> Trend | None:
         before_us = now_us - self.scale.overdue_us
@@ -236,8 +238,8 @@ class Waits:
 
     def _slowness(self) -> Trend | None:
         slow = [self._slow[each.operation] for each in self.samples if each.operation in self._slow]
-        if len(slow) < 2:
-            return None
+        if not slow or (len(slow) == 1 and slow[0].total_us < self.scale.overdue_us):
+            return None  # One may be chance.
         alike = (each for each in slow if each.leader == slow[-1].leader)  # Each leader has its own links.
         causes = largest(Counter(cause for each in alike for cause in each.causes))
         mean_us = sum(each.total_us for each in slow) // len(slow)

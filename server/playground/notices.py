@@ -63,13 +63,9 @@ def _of_trend(run: Context, trend: Trend) -> WaitNotice | None:
     wait, writes = trend.example, "Writes" if trend.is_general else "Some writes"
     cause, detail = held_by(run, wait, trend.causes, is_many=True), rule(run, wait)
     number = wait.write.operation
-    if wait.write.outcome == "pending":
-        return _notice(
-            "Writes are waiting", f"{writes} are waiting for {cause}.", detail, number, is_stopped=True
-        )
     if wait.write.outcome != "ok":
-        says = f"{writes} time out, because they wait for {cause}."
-        return _notice("Writes time out", says, detail, number, is_stopped=True)
+        says = f"{writes} are waiting for {cause}."
+        return _notice("Writes are waiting", says, detail, number, is_stopped=True)
     if _has_led_to_fallback(run, wait):
         return None
     took = f"{writes} now take about {duration(to_two_digits(trend.mean_us))}"

@@ -106,7 +106,8 @@ def _remedy(run: Context, write: Life) -> OfferState | None:
     if not _has_trouble(run, write) or (leader := account.leader(run.shard)) is None:
         return None
     needs_repair = wait is None or any(stage in ("outage", "timeout") for stage, _ in wait.causes)
-    if needs_repair and (found := repair(account, account.placed[run.shard])):
+    found = repair(account, account.placed[run.shard]) if needs_repair else None
+    if found and not (wait and wait.needs_all):
         return found
     causes = [*wait.causes] if wait else []
     if fallback := account.fallbacks.get(run.shard):
@@ -123,4 +124,8 @@ def _remedy(run: Context, write: Life) -> OfferState | None:
                 lines[print_command(SetSetting(name, usual_us))] = "the network"
             if max(run.delay_us(end, node), run.delay_us(node, end)) > usual_us:
                 lines[f"latency {named(end)} {node} {usual_us}us"] = "the network"
-    return offer(f"Speed up {listed(sorted({*lines.values()}))}", *lines) if lines else None
+    if not lines:
+        return found
+    label = f"{found['label']}, and speed" if found else "Speed"
+    first = found["commands"] if found else []
+    return offer(f"{label} up {listed(sorted({*lines.values()}))}", *first, *lines)
