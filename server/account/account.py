@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from functools import partial
 from typing import Any
 
 from server.account.answers import AwaitedFollowers, Grounds, Obstacle, Takeover, UnsentWrite, Vacancy
+from server.account.fallbacks import Fallbacks
 from server.account.history import History
 from server.account.rules import Rules
 from server.account.timeline import KEPT, KEPT_IF_ASKED, Timeline
+from server.account.waits import Waits
 from server.cluster import commands, events
 from server.cluster.families import load_part
 from server.cluster.messages import Address, ClientReply, ClientRequest, LogEntry, NodeId
@@ -41,6 +44,8 @@ class Account(History):
     def __init__(self, judges: Judges) -> None:
         super().__init__(judges)
         self.timeline = Timeline()
+        self.fallbacks = Fallbacks()
+        self.waits = Waits()
         self.asked: dict[int, None] = {}
         """The pending operations that a command started, rather than background traffic."""
         self.last_operation: int | None = None
@@ -182,6 +187,10 @@ class Account(History):
         is_for_itself = is_listed and condition.needed > len(condition.nodes)
         counts = condition.needed, len(condition.nodes), more
         return AwaitedFollowers(leader, *counts, missing, is_for_itself, rules.timeout_us(leader, own))
+
+    def pending(self) -> Iterator[Life]:
+        """Return the operations that haven't ended, oldest first."""
+        return filter(None, map(self.operations.get, self._targets))
 
     def awaited(self, write: Life) -> AwaitedFollowers | None:
         """Return the confirmations that keep a pending write from its OK; None if something else does."""

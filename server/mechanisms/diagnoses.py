@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from server.account.answers import Grounds, Obstacle
+from server.account.fallbacks import copies_at_ok
 from server.account.subject import Orphan, orphan, own_write
 from server.account.timeline import NOW
 from server.cluster import events
@@ -14,13 +15,13 @@ from server.cluster.phrases import duration
 from server.guarantees import Life
 from server.guarantees.findings import value_text
 from server.guarantees.losses import Loss
-from server.mechanisms.acknowledgements import ACKNOWLEDGED, Acknowledged, mode_at_ok
+from server.mechanisms.acknowledgements import ACKNOWLEDGED, SHRUNKEN_ISR, Acknowledged, mode_at_ok
 from server.mechanisms.catalogue import Diagnosis, Mechanism, Story, story
 from server.mechanisms.changes import EVENT
 from server.mechanisms.clauses import Clause, declare
 from server.mechanisms.context import Context
 from server.mechanisms.faults import AFTERMATH, DISCARD, RIVALS, Aftermath
-from server.mechanisms.gaps import GAP, LAG, UNSENT_COPY, Gap, added_wait, upstream
+from server.mechanisms.gaps import APPLY_LAG, GAP, LAG, UNSENT_COPY, Gap, added_wait, upstream
 from server.mechanisms.losses import (
     CONFLICT,
     FAILOVER_LOSS,
@@ -44,6 +45,7 @@ from server.mechanisms.settings import SETTING
 from server.mechanisms.survivals import survival
 from server.mechanisms.takeovers import NEW_LEADER, USUAL_TAKEOVERS, NewLeader
 from server.mechanisms.vacancies import FORMER_LEADER, TOTAL_OUTAGE, VACANCY
+from server.mechanisms.waits import SLOW, rule, wait_of
 from server.mechanisms.writes import WRITTEN
 from server.narration.operation_words import verb_for
 from server.narration.words import listed, opening
@@ -55,6 +57,7 @@ ADDED_WAIT, PATH = declare("added-wait", "effect"), declare("path", "effect")
 UNAWARE, OWN_COPY = declare("unaware", "obstacle"), declare("own-copy", "answer")
 UNAPPLIED, NO_LEADER = declare("unapplied", "gap"), declare("no-leader", "obstacle")
 HOLDERS, REPLACEMENT = declare("holders", "fate"), declare("replacement", "takeover")
+RULE = declare("wait-rule", "grounds")
 LATE_OK, MISSING = declare("late-ok", "fate"), declare("missing", "answer")
 
 
@@ -99,13 +102,36 @@ def of_operation(run: Context, operation: Life) -> Diagnosis | None:
         return of_loss(run, operation, loss)
     if operation.operation in judges.lost:
         return CONFLICT.ask(run, operation)
-    if operation.outcome != "ok":
+    if (slow := of_slowness(run, operation)) is not None:
+        found: Diagnosis | None = slow
+    elif operation.outcome != "ok":
         found = _of_obstacle(run, operation)
     else:
         found = _of_write(run, operation) if operation.is_mutation else _of_read(run, operation)
     if found is None or found.mechanism in (UNSENT_COPY, UNKNOWN_OUTCOME):
         return found
     return _joined(found, wait) if (wait := _added_wait(run, operation)) else found
+
+
+def of_slowness(run: Context, write: Life) -> Diagnosis | None:
+    """Return where a slow write's time went, unless something graver has a story of its own for it."""
+    wait = wait_of(run, write)
+    if wait is None or all(stage in ("outage", "timeout", "lock") for stage, _ in wait.causes):
+        return None
+    if wait.leader != run.account.leader(run.shard) or run.account.rivals(run.shard):
+        return None
+    if write.outcome != "ok":
+        obstacle = run.account.obstacle(write)
+        if obstacle is not None and obstacle.is_stuck:
+            return None
+        why = rule(run, wait)
+        return _joined(SLOW.ask(run, wait), run.clause(RULE, why, operation=write.operation) if why else None)
+    slow, ok = SLOW.ask(run, wait), of_ok(run, write)
+    others = (each.mechanism for each in (ok, WRITTEN.ask(run, write) if write.records else None) if each)
+    if not all(each.is_ordinary or each in (SHRUNKEN_ISR, APPLY_LAG) for each in others):
+        return None
+    is_about_followers = any(node != wait.leader for _, node in wait.causes)
+    return _joined(slow, ok, named=[ok]) if ok and is_about_followers else slow
 
 
 def _added_wait(run: Context, write: Life) -> Clause | None:
@@ -122,16 +148,16 @@ def _added_wait(run: Context, write: Life) -> Clause | None:
 
 def of_ok(run: Context, write: Life) -> Diagnosis | None:
     """Return the grounds for a write's OK."""
-    grounds = run.account.confirmations.get(write.operation) or _grounds_in_traffic(run, write)
-    return ACKNOWLEDGED.ask(run, Acknowledged(write, grounds))
+    grounds = run.account.confirmations.get(write.operation) or run.account.waits.grounds.get(write.operation)
+    return ACKNOWLEDGED.ask(run, Acknowledged(write, grounds or _grounds_in_traffic(run, write)))
 
 
 def _grounds_in_traffic(run: Context, write: Life) -> Grounds:
-    """Work out the grounds for an OK. The account only keeps those of writes that a command started."""
+    """Work out the grounds for an OK. The account only keeps those of the writes that it follows."""
     node, rules = write.confirmed_by or write.answered_by or "", run.account.rules
     ok = Acknowledged(write, Grounds(node, ()))
     is_waiting = ok.policy(run) != "async" and ok.setting(run, "commit-level") not in ("memory", "local")
-    followers = tuple(ok.holders()) if is_waiting else ()
+    followers = tuple(copies_at_ok(write)) if is_waiting else ()
     timeout_us = rules.timeout_us(node, write.replication)
     if is_waiting and timeout_us and (not followers or ok.waited_us >= timeout_us):
         return Grounds(node, (), timeout_us, "timeout")
