@@ -719,7 +719,11 @@ class CostFigures(TypedDict):
     mode: str
     ok: int
     wait_us: int | None
-    """The median wait for an OK, to within 1%."""
+    """The median wait of the writes that got an OK, to within 1%."""
+    healthy_wait_us: NotRequired[int | None]
+    """The median of all writes that were sent while there was no fault; `None` if most got no OK."""
+    fault_wait_us: NotRequired[int | None]
+    """The same for the fault in which writes waited longest. Each is left out if it has no writes."""
     failed: int
     unasked: int
     """Writes that ask for no OK."""
@@ -728,6 +732,13 @@ class CostFigures(TypedDict):
     reads: int
     stale: int
     failovers: int
+
+
+class CostCut(TypedDict):
+    """A stretch of a long run that its rows leave out. Everything after it comes that much earlier."""
+
+    at_us: int
+    length_us: int
 
 
 class CostsState(TypedDict):
@@ -740,6 +751,9 @@ class CostsState(TypedDict):
     periods: dict[str, CostFigures]
     """One for each of the last changes of the replication mode, by `from_us`."""
     total: CostFigures
+    has_modes: NotRequired[bool]
+    """True if the cluster has several replication modes to compare."""
+    cuts: NotRequired[list[CostCut]]
 
 
 class VerdictState(TypedDict):

@@ -1,4 +1,4 @@
-"""Plays a run's requests and faults under each of its system's modes, and says how the modes did."""
+"""Plays a run's requests and faults under each of its system's modes, beside the run itself."""
 
 from __future__ import annotations
 
@@ -7,24 +7,22 @@ from dataclasses import replace
 from typing import Any, TypedDict
 
 from server.cluster.commands import CHANGES, Command, CommandRefused, Partition, SetSetting, StartLoad
-from server.cluster.phrases import counted, listed, number, timestamp
+from server.cluster.phrases import listed, timestamp
 from server.cluster.settings import NODE_LETTERS, SECOND
 from server.language import parse
+from server.playground.cuts import Cuts
+from server.playground.mode_verdict import summary
 from server.run.rerun import Rerun
 from server.run.run import Run
 from server.schema import CostBin, CostFigures, CostsState
-from server.systems import TEXTBOOK
-from server.systems.modes import Mode, modes_of, settings_behind
+from server.systems import TEXTBOOK, System
+from server.systems.modes import Mode, mode_name, modes_of, settings_behind
 from server.work import Work
 
 SPAN_US_MAX = 300 * SECOND
 EVENTS_MAX = 120_000
-"""The first mode stops after this many events, and the others at the same moment."""
+"""A run that's longer, or has more events, is played only around its commands."""
 STRIDE_US = SECOND // 10
-SLOWER_FROM = 1.25
-"""A usual wait counts as longer from this multiple of the shortest."""
-LONGER_STOP_US = 2 * SECOND
-"""A smaller difference between stops can be the luck of an election."""
 
 
 class ModeRow(TypedDict):
@@ -33,6 +31,8 @@ class ModeRow(TypedDict):
     name: str
     about: str
     costs: CostsState
+    is_own: bool
+    """True for the run itself, with the figures that it showed."""
 
 
 class ModeFrame(TypedDict):
@@ -53,8 +53,9 @@ class _RoleRerun(Rerun):
     """Takes another run's commands. If another node leads here, the two swap names in them."""
 
     def __init__(self, modes: EveryMode, mode: Mode) -> None:
-        others = {name: value for name, value in modes.scenario.settings.items() if name not in mode.values}
-        super().__init__(replace(modes.scenario, settings={**others, **mode.values}))
+        values = {} if mode == modes.own else mode.values
+        others = {name: value for name, value in modes.scenario.settings.items() if name not in values}
+        super().__init__(replace(modes.scenario, settings={**others, **values}))
         self.keeps_costs = True
         self._names = {name: name for name in NODE_LETTERS}
         self._link_names: dict[frozenset[str], dict[str, str]] = {}
@@ -101,61 +102,128 @@ class EveryMode:
             raise CommandRefused("This cluster has only one replication mode, so there's nothing to compare.")
         self._given = list(zip(run.commands, run.leaders_at_commands, strict=True))
         self._switches = settings_behind(run.system, *(name for each in self.modes for name in each.values))
+        commands = [(each.at_us, parse(each.text, run.system)) for each in run.commands]
+        self._is_mixed = self._has_several_modes(run.system, commands)
+        self._resets = _resets(run, self.modes)
+        name = "Your run" if self._is_mixed else mode_name(run.system, run.state["settings"])
+        self.own = next((each for each in self.modes if each.name == name), Mode(name, "", {}))
+        if self.own not in self.modes:
+            self.modes.insert(0, self.own)
+        self._shown = shown = run.state.get("costs")
+        if shown:  # The run may play on.
+            self._shown = {**shown, "bins": dict(shown["bins"]), "periods": dict(shown["periods"])}
         # A playground can stand idle for long after its opening write.
-        starts = (
-            each for each in run.commands if each.at_us or isinstance(parse(each.text, run.system), StartLoad)
-        )
-        self.from_us = next((each.at_us for each in starts), 0) if run.state["traffic"] else 0
-        self.end_us, self.until_us = run.now_us, min(run.now_us, self.from_us + SPAN_US_MAX)
+        starts = (at_us for at_us, command in commands if at_us or isinstance(command, StartLoad))
+        from_us, self.end_us = next(starts, 0) if run.state["traffic"] else 0, run.now_us
+        span_us = min(from_us + SPAN_US_MAX, run.now_us * EVENTS_MAX // max(1, run.event_count))
+        self._cuts = Cuts([*(at_us for at_us, _ in commands), self.end_us], span_us)
+        self.from_us, self.until_us = self._cuts.played_us(from_us), self._cuts.played_us(self.end_us)
+        self.until_us = min(self.until_us, self.from_us + SPAN_US_MAX)
         self.totals: dict[str, CostFigures] = {}
         self._skipped: dict[str, str] = {}
+        self._is_own_in_view = True
+        """False if the cuts leave out a loss or a part of a stop that the run itself had."""
+
+    def _is_switch(self, system: System, command: object) -> bool:
+        return isinstance(command, SetSetting) and bool(
+            settings_behind(system, command.setting) & self._switches
+        )
+
+    def _has_several_modes(self, system: System, commands: list[tuple[int, Any]]) -> bool:
+        """Return whether the mode changed after the first request, or one node or write had its own."""
+        asked_us = (
+            at_us
+            for at_us, each in commands
+            if isinstance(each, (StartLoad, *CHANGES) if at_us else StartLoad)
+        )
+        first_us = next(asked_us, 0)
+        return any(
+            (each.node or at_us > first_us)
+            if self._is_switch(system, each)
+            else getattr(each, "replication", None)
+            for at_us, each in commands
+        )
 
     def play(self, mode: Mode) -> Work[tuple[ModeRow, Run]]:
         """Return a mode's row and its run, pausing regularly. Raises `CommandRefused`."""
-        run, bins = _RoleRerun(self, mode), dict[str, CostBin]()
+        run, bins, is_own = _RoleRerun(self, mode), dict[str, CostBin](), mode == self.own
+        yield from self._play_own(run, bins) if is_own else self._play_other(run, bins, mode.name)
+        run.costs.refresh(run.now_us)
+        if not (costs := (is_own and self._shown) or run.state.get("costs")) or self.until_us <= self.from_us:
+            raise CommandRefused("There are no requests to play yet. Start a new run with some traffic.")
+        costs, about = {**costs, "bins": bins | costs["bins"]}, mode.about
+        if is_own:
+            periods = list(costs["periods"].values())
+            costs = self._cuts.applied({**costs, "total": costs["total"] if self._is_mixed else periods[-1]})
+            about = about or (", then ".join(each["mode"] for each in periods[-3:]) if self._is_mixed else "")
+            self._is_own_in_view = not self._cuts.spans or (
+                costs["total"]["lost"] <= sum(each.get("lost", 0) for each in costs["bins"].values())
+                and costs["total"]["stopped_us"]
+                <= sum(each["until_us"] - each["from_us"] for each in costs["stops"])
+            )
+        if self._cuts.spans:
+            costs["cuts"] = self._cuts.marks()
+        self.totals[mode.name] = costs["total"]
+        return {"name": mode.name, "about": about, "costs": costs, "is_own": is_own}, run
+
+    def _play_own(self, run: Rerun, bins: dict[str, CostBin]) -> Work[None]:
+        """Play the run itself again, as far as the limits allow, for the marks that it has let go of."""
+        for given, _ in self._given:
+            if not (yield from _reach(run, given.at_us - 1, bins)):
+                return
+            yield from run.give(given, is_exact=True)
+        yield from _reach(run, self.end_us, bins)
+
+    def _play_other(self, run: _RoleRerun, bins: dict[str, CostBin], name: str) -> Work[None]:
         for given, leader in self._given:
-            yield from self._reach(run, given.at_us, bins)
-            if given.at_us > self.until_us:
+            at_us = self._cuts.played_us(given.at_us)
+            if at_us > self.until_us or not (yield from _reach(run, at_us, bins, self._events_max)):
                 break
             run.follow(leader)
             command = run.renamed(parse(given.text, run.system))
-            if (
-                isinstance(command, SetSetting)
-                and settings_behind(run.system, command.setting) & self._switches
-            ):
+            if self._is_switch(run.system, command):
                 continue
             try:
                 run.execute(replace(command, replication=None) if isinstance(command, CHANGES) else command)
             except CommandRefused:
-                self._skipped.setdefault(mode.name, given.text)
-        yield from self._reach(run, self.until_us, bins)
-        run.costs.refresh(run.now_us)
-        if not (costs := run.state.get("costs")) or self.until_us <= self.from_us:
-            raise CommandRefused("There are no requests to play yet. Start a new run with some traffic.")
-        self.totals[mode.name] = costs["total"]
-        return {"name": mode.name, "about": mode.about, "costs": {**costs, "bins": bins | costs["bins"]}}, run
-
-    def _reach(self, run: Rerun, at_us: int, bins: dict[str, CostBin]) -> Work[None]:
-        """Play up to a moment, or as far as the limits allow. Keep the bins that the run would let go of."""
-        yield
-        yield from run.play_until(run.now_us)
-        while run.now_us < min(at_us, self.until_us):
-            yield from run.play_until(min(at_us, self.until_us, (run.now_us // STRIDE_US + 1) * STRIDE_US))
-            yield
-            if run.now_us % (10 * SECOND) == 0 and (costs := run.state.get("costs")):
-                bins |= costs["bins"]
-            if run.event_count > EVENTS_MAX and not self.totals:
-                self.until_us = run.now_us
-            elif run.event_count > 3 * EVENTS_MAX:
+                self._skipped.setdefault(name, given.text)
+        if not (yield from _reach(run, self.until_us, bins, self._events_max)):
+            if self.totals.keys() - {self.own.name}:
                 raise CommandRefused("This run is too busy to play in every mode. Try it with less traffic.")
+            self.until_us = run.now_us
+
+    @property
+    def _events_max(self) -> int:
+        """The first other mode stops at its limit, and the rest have to get as far."""
+        return 3 * EVENTS_MAX if self.totals.keys() - {self.own.name} else 3 * EVENTS_MAX // 2
+
+    @property
+    def _is_to_the_end(self) -> bool:
+        return self.until_us == self._cuts.played_us(self.end_us)
+
+    @property
+    def says(self) -> str:
+        """The verdict. It includes the run itself if that had one mode, and the rows have all its trouble."""
+        totals = dict(self.totals)
+        if self._is_mixed or not (self._is_to_the_end and self._is_own_in_view):
+            del totals[self.own.name]
+        return summary(totals, "this run" if self.until_us == self.end_us else "the part that was played")
 
     @property
     def note(self) -> str:
         """The limits of what the rows show."""
         notes = [f"“{text}” wasn't possible in {name}." for name, text in self._skipped.items()]
+        for change, names in self._resets.items():
+            if names := [each for each in names if each != self.own.name]:
+                notes.append(f"{listed(names)} also {'set' if names[1:] else 'sets'} {change}.")
         if self.until_us < self.end_us:
             played, whole = timestamp(self.until_us, 1), timestamp(self.end_us, 1)
-            notes.append(f"This run is too long to play in full: this is the first {played} of {whole}.")
+            part = "around its commands and faults" if self._is_to_the_end else "and miss its end"
+            notes.append(f"This run is long, so the other modes play {played} of its {whole}, {part}.")
+            is_left_out = not (self._is_to_the_end and self._is_own_in_view)
+            notes.append(
+                f"The figures of {self.own.name} cover all of it{', so the verdict leaves that row out' * is_left_out}."
+            )
         if not any(each["failovers"] or each["lost"] for each in self.totals.values()):
             notes.append("No leader was replaced, so this doesn't show what a failover would lose.")
         if self.scenario.system == TEXTBOOK.name:
@@ -163,31 +231,26 @@ class EveryMode:
         return " ".join(notes)
 
 
-def summary(totals: dict[str, CostFigures]) -> str:
-    """Return one sentence on how some modes did. Those that did alike share a clause."""
+def _reach(run: Rerun, at_us: int, bins: dict[str, CostBin], events_max: int = 0) -> Work[bool]:
+    """Play up to a moment, or return False after too many events. Keep the bins that the run would drop."""
+    yield
+    if run.now_us <= at_us:
+        yield from run.play_until(run.now_us)
+    while run.now_us < at_us and run.event_count <= (events_max or EVENTS_MAX):
+        yield from run.play_until(min(at_us, (run.now_us // STRIDE_US + 1) * STRIDE_US))
+        yield
+        if run.now_us % (10 * SECOND) == 0 and (costs := run.state.get("costs")):
+            bins |= costs["bins"]
+    bins |= run.state["costs"]["bins"] if "costs" in run.state else {}
+    return run.now_us >= at_us
+
+
+def _resets(run: Run, modes: list[Mode]) -> dict[str, list[str]]:
+    """Return the parameters that modes put back to their defaults, although their names don't say so."""
     names: dict[str, list[str]] = {}
-    for name, own in totals.items():
-        names.setdefault(_clause(own, list(totals.values())), []).append(name)
-    *first, last = (f"{listed(alike)} {clause}" for clause, alike in names.items())
-    if not first:
-        return f"In this run, the modes did about the same: each {next(iter(names))}."
-    return f"In this run, {'; '.join(first)}; {last}."
-
-
-def _clause(own: CostFigures, everyone: list[CostFigures]) -> str:
-    if own["wait_us"] is None:
-        return "confirmed no writes"
-    waits_us = [each["wait_us"] for each in everyone if each["wait_us"] is not None]
-    good, bad = [], []
-    is_slower = own["wait_us"] > SLOWER_FROM * min(waits_us)
-    if not is_slower and max(waits_us) > SLOWER_FROM * min(waits_us):
-        good.append("answered sooner")
-    if own["lost"]:
-        bad.append(f"lost {counted(own['lost'], 'write')}")
-    elif any(each["lost"] for each in everyone) or not (good or is_slower):
-        good.append("lost nothing")
-    if own["stopped_us"] > min(each["stopped_us"] for each in everyone) + LONGER_STOP_US:
-        bad.append(f"stopped writes for {number((own['stopped_us'] + 50_000) // 100_000 / 10, 3)} s")
-    elif is_slower:
-        bad.append("waited longer")
-    return " but ".join(listed(each) for each in (good, bad) if each)
+    for mode in modes:
+        for name, value in list(mode.values.items())[1:]:
+            parameter = run.system.parameters[name]
+            if value == parameter.default != parameter.from_settings(run.state["settings"]):
+                names.setdefault(f"{name} to {value or 'nobody'}", []).append(mode.name)
+    return names

@@ -11,7 +11,7 @@ from server.cluster.simulation import EVENTS_PER_STEP
 from server.lessons.play import LessonPlay
 from server.playground.cures import CureFrame, find_cure, find_result
 from server.playground.elections import Winners, find_winners
-from server.playground.every_mode import EveryMode, ModeFrame, summary
+from server.playground.every_mode import EveryMode, ModeFrame
 from server.playground.play import PlaygroundRun, RecipeRun
 from server.playground.repairs import find_repair
 from server.rooms.checkpoints import still_to_give
@@ -152,12 +152,12 @@ class Past:
                 room.every_mode = EveryMode(run), _link_to_end(run)
             modes, own_link = room.every_mode or (None, "")
         if modes is None or position != len(modes.totals) or position >= len(modes.modes):
-            raise CommandRefused("The modes are played in order. Go back to your run, and try again.")
+            raise CommandRefused("The modes are played in order, from the first.")
         row, played = yield from self._replayer.sliced(room, modes.play(modes.modes[position]))
         return {
-            "row": row, "link": _link_to_end(played), "own_link": own_link, "count": len(modes.modes),
-            "from_us": modes.from_us, "until_us": modes.until_us, "note": modes.note,
-            "says": summary(modes.totals) if position == len(modes.modes) - 1 else "",
+            "row": row, "link": own_link if row["is_own"] else _link_to_end(played), "own_link": own_link,
+            "count": len(modes.modes), "from_us": modes.from_us, "until_us": modes.until_us, "note": modes.note,
+            "says": modes.says if position == len(modes.modes) - 1 else "",
         }  # fmt: skip
 
     def winners(self, key: str, at_us: int | None) -> Work[Winners | None]:

@@ -104,5 +104,5 @@ def while_watched(room: Room, work: Work[Result]) -> Work[Result]:
             result: Result = end.value
             return result
         if not room.tabs:
-            raise CommandRefused("The page was closed before this finished.")
+            raise CommandRefused("The connection dropped before this finished.")
         yield

@@ -46,7 +46,7 @@ MODES: dict[str, tuple[Mode, ...]] = {
     "kafka": (
         Mode("acks=1", "waits for the leader", {"acks": "1", "min.insync.replicas": "1"}),
         Mode("acks=all", "waits for the ISR", {"acks": "all", "min.insync.replicas": "1"}),
-        Mode("all, min 3", "needs three in the ISR", {"acks": "all", "min.insync.replicas": "3"}, 3),
+        Mode("acks=all (min 3)", "needs three in the ISR", {"acks": "all", "min.insync.replicas": "3"}, 3),
     ),
     "redis": (
         Mode("Async", "waits for nobody", {"numreplicas": "0"}),
@@ -62,6 +62,11 @@ PATRONI_MODES = (
     Mode("Strict", "always waits for a standby", {_SYNC: "true", _STRICT: "true", _COMMIT: "on"}, 2),
 )
 """Patroni picks the synchronous standby itself."""
+_WORDS = {
+    _NAMES: "{}", _COUNT: "Semi-sync {}", "acks": "acks={}", "min.insync.replicas": "(min {})",
+    "numreplicas": "WAIT {}",
+}  # fmt: skip
+"""How a parameter's value appears in the name of any other mode."""
 
 
 def modes_of(system: System, settings: Values) -> list[Mode]:
@@ -85,12 +90,18 @@ def settings_behind(system: System, *names: str) -> set[str]:
 
 
 def mode_name(system: System, settings: Values) -> str:
-    """Return the name of the mode that some settings amount to, or else the values that tell modes apart."""
+    """Return the name of the mode that some settings amount to, even if it isn't one of `MODES`."""
     if not system.parameters or system.name not in MODES:
         return str(settings.get("replication", "")).capitalize()
     modes = MODES[system.name]
     if _has_patroni(system, settings) and settings.get("agent-sync"):
         modes = PATRONI_MODES
     values = {name: system.parameters[name].from_settings(settings) for name in modes[-1].values}
-    named = (each.name for each in modes if each.values.items() <= values.items())
-    return next(named, ", ".join(filter(None, values.values())))
+    level = values.get(_COMMIT, "on")
+    values[_COMMIT] = "on"
+    name = next((each.name for each in modes if each.values.items() <= values.items()), "")
+    if not name and None not in values.values():
+        words = (_WORDS.get(each, "").format(value) for each, value in values.items())
+        name = " ".join(filter(None, words)).removesuffix(" (*)").removesuffix(" (min 1)")
+    name = name or str(settings["replication"]).capitalize()  # No value of the system's own says this.
+    return name if level == "on" else f"{name} with {level if '_' in str(level) else f'commit {level}'}"

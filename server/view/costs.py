@@ -15,7 +15,7 @@ from server.guarantees import Finding, Judges
 from server.guarantees.traffic import Waits
 from server.schema import ClusterState, CostFigures, CostsState, FaultKind
 from server.systems import System
-from server.systems.modes import mode_name
+from server.systems.modes import mode_name, modes_of
 from server.view.document import Patch
 from server.view.state import StateProjection
 
@@ -32,14 +32,28 @@ NEVER_US = 2**62
 
 _FAULTS = frozenset({
     events.NodeKilled, events.NodeRestarted, events.NodePaused, events.NodeResumed, events.NodeRemoved,
-    events.LinkCut, events.LinkHealed, events.LinkChanged,
+    events.LinkCut, events.LinkHealed, events.LinkChanged, events.SettingChanged,
 })  # fmt: skip
-RECORDED = _FAULTS | {
-    events.OperationStarted,
-    events.OperationEnded,
-    events.SettingChanged,
-    events.LeaderStarted,
-}
+RECORDED = _FAULTS | {events.OperationStarted, events.OperationEnded, events.LeaderStarted}
+_SLOW_PARTS = {"flush": "slow disk", "apply": "slow replay", "apply-delay": "delayed"}
+"""The times that count as a fault if one node's is longer than the cluster's."""
+
+
+@dataclass(slots=True)
+class Spell:
+    """The writes that were sent while the faults stayed the same. One that failed waited `NEVER_US`."""
+
+    waits: Waits = field(default_factory=Waits)
+    pending: dict[int, int] = field(default_factory=dict)
+    """When each write that still waits was sent."""
+
+    def median_us(self, now_us: int) -> int:
+        """Return the median wait, or -1 if no write counts yet. One that hangs ranks behind all others."""
+        hanging = sum(now_us - each > STOPPED_FROM_US for each in self.pending.values())
+        if hanging > self.waits.count:
+            return NEVER_US
+        wait_us = self.waits.percentile_us(50 + 50 * hanging / (self.waits.count or 1))
+        return -1 if wait_us is None else wait_us
 
 
 @dataclass(slots=True)
@@ -50,16 +64,37 @@ class Period:
     mode: str
     waits: Waits = field(default_factory=Waits)
     counts: Counter[str] = field(default_factory=Counter)
+    healthy: Spell = field(default_factory=Spell)
+    faults: dict[int, Spell] = field(default_factory=dict)
+    """By their start. A median over all of them would let a long, harmless fault hide a short, bad one."""
 
-    def figures(self) -> CostFigures:
+    def spell(self, fault_us: int | None) -> Spell:
+        """Return the spell that began at a moment, or the healthy one. Of those over, keep only the worst."""
+        if fault_us is None:
+            return self.healthy
+        if fault_us not in self.faults:
+            over = sorted(
+                (each.median_us(0), at_us) for at_us, each in self.faults.items() if not each.pending
+            )
+            for _, at_us in over[:-1]:
+                del self.faults[at_us]
+            self.faults[fault_us] = Spell()
+        return self.faults[fault_us]
+
+    def figures(self, now_us: int = 0) -> CostFigures:
         """Return the counts as the visible state has them."""
         counts = self.counts
-        return {
+        figures: CostFigures = {
             "from_us": self.from_us, "mode": self.mode, "ok": self.waits.count,
             "wait_us": self.waits.percentile_us(50), "failed": counts["failed"], "lost": counts["lost"],
             "reads": counts["reads"], "stale": counts["stale"], "stopped_us": counts["stopped_us"],
             "unasked": counts["unasked"], "failovers": counts["failovers"],
         }  # fmt: skip
+        if (wait_us := self.healthy.median_us(now_us)) >= 0:
+            figures["healthy_wait_us"] = wait_us if wait_us < NEVER_US else None
+        if (wait_us := max((each.median_us(now_us) for each in self.faults.values()), default=-1)) >= 0:
+            figures["fault_wait_us"] = wait_us if wait_us < NEVER_US else None
+        return figures
 
 
 class CostRecorder:
@@ -70,8 +105,10 @@ class CostRecorder:
         self.due_us = NEVER_US
         self._total = Period(0, "")
         self._periods: list[Period] = []
-        self._pending: set[int] = set()
-        """The writes that wait for an OK."""
+        self._pending: dict[int, list[Spell]] = {}
+        """The writes that wait for an OK, each with the spells that it counts for."""
+        self._fault_us: int | None = None
+        """When the present faults last changed; `None` if there are none."""
         self._unanswered_us: int | None = None
         """Since when clients have been waiting for any OK."""
         self._counted_us = 0
@@ -98,12 +135,11 @@ class CostRecorder:
             self._on_started(event)
         elif kind is events.OperationEnded:
             self._on_ended(event)
-        elif kind is events.SettingChanged:
-            self._note_mode(at_us)
         elif kind is events.LeaderStarted and event.how not in ("initial", "resumed"):
             self._count("failovers", at_us)
             self.due_us = at_us
         elif kind in _FAULTS:
+            self._note_mode(at_us)
             self._note_faults(at_us)
         for finding in findings:
             if finding.promise == "durable":
@@ -119,13 +155,13 @@ class CostRecorder:
         if not self._periods:
             return
         self._count_stop(now_us, is_over=not self._pending and not self._has_load("write"))
-        periods = {str(each.from_us): each.figures() for each in self._periods}
+        periods = {str(each.from_us): each.figures(now_us) for each in self._periods}
         if periods.keys() != self._costs["periods"].keys():
             self._show(periods, "periods")
         for name, figures in periods.items():
             if figures != self._costs["periods"][name]:
                 self._show(figures, "periods", name)
-        if (total := self._total.figures()) != self._costs["total"]:
+        if (total := self._total.figures(now_us)) != self._costs["total"]:
             self._show(total, "total")
         is_busy = self._pending or self._has_load("write", "read")
         self.due_us = now_us + REFRESH_US if is_busy else NEVER_US
@@ -145,14 +181,19 @@ class CostRecorder:
         if event.replication == "nobody":
             self._count("unasked", event.at_us)
         elif event.operation_kind != "read":
-            self._pending.add(event.operation)
+            spells = [each.spell(self._fault_us) for each in (self._total, self._periods[-1])]
+            self._pending[event.operation] = spells
+            for spell in spells:
+                spell.pending[event.operation] = event.at_us
             if self._unanswered_us is None:
                 self._unanswered_us = event.at_us
         self.due_us = min(self.due_us, event.at_us + REFRESH_US)
 
     def _on_ended(self, event: events.OperationEnded) -> None:
         life, at_us = self._judges.life(event.operation), event.at_us
-        self._pending.discard(event.operation)
+        for spell in self._pending.pop(event.operation, ()):
+            wait_us = at_us - spell.pending.pop(event.operation)
+            spell.waits.add(wait_us if event.outcome == "ok" else NEVER_US)
         if life is None or life.replication == "nobody":
             return
         if self.due_us == NEVER_US or self._projection.state["traffic"] is None:
@@ -220,7 +261,10 @@ class CostRecorder:
         self._show([*earlier, {"from_us": from_us, "until_us": now_us}][-SPANS_KEPT:], "stops")
 
     def _note_mode(self, at_us: int) -> None:
-        mode, periods = mode_name(self._system, self._projection.state["settings"]), self._periods
+        settings = self._projection.state["settings"]
+        mode, periods = mode_name(self._system, settings), self._periods
+        if (has_modes := len(modes_of(self._system, settings)) > 1) != self._costs.get("has_modes"):
+            self._show(has_modes, "has_modes")
         if periods and periods[-1].mode == mode:
             return
         # A mode can take several commands. What lies between them isn't worth comparing.
@@ -232,6 +276,7 @@ class CostRecorder:
 
     def _note_faults(self, at_us: int) -> None:
         present, faults = faults_of(self._projection.state), []
+        self._fault_us = at_us if present else None
         for fault in self._costs["faults"]:
             if fault["until_us"] is not None or present.pop(fault["label"], None) is not None:
                 faults.append(fault)
@@ -249,6 +294,10 @@ def faults_of(state: ClusterState) -> dict[str, FaultKind]:
     faults: dict[str, FaultKind] = {
         f"{name} {node['state']}": "down" for name, node in nodes.items() if node["state"] != "up"
     }
+    for name, node in nodes.items():
+        for setting, words in _SLOW_PARTS.items() if node["state"] == "up" else ():
+            if int(node["settings"].get(setting, 0)) > int(state["settings"].get(setting, 0)):
+                faults[f"{name} {words}"] = "slow"
     for name, link in state["links"].items():
         ends = name.split(">")
         if link["cut"] or link["loss_percent"]:

@@ -189,7 +189,7 @@ def test_a_branch_is_not_played_for_a_page_that_was_closed(make_harness: MakeHar
     for work in (harness.rooms.branch("tab", BranchRequest(at_us=90_000_000)), harness.rooms.history("key")):
         next(work)
         harness.rooms.close("tab")
-        with pytest.raises(CommandRefused, match="The page was closed"):
+        with pytest.raises(CommandRefused, match="The connection dropped"):
             next(work)
         harness.open()
 

@@ -14,7 +14,7 @@ from server.lectures.slides.clips import Clip, ClipRecipe, Clips, fingerprint
 from server.lectures.slides.deck import Draft, Shot
 from server.lectures.slides.recorder import ClipSpan, Side, packed, skip, steps_until
 from server.lectures.slides.schema import ModesPage
-from server.playground.every_mode import EveryMode, summary
+from server.playground.every_mode import EveryMode
 from server.run.run import Run
 from server.run.scenario import Scenario
 from server.sharing.links import shared_run
@@ -60,14 +60,16 @@ def modes_page(clips: Clips, scenario: Scenario) -> Work[ModesPage]:
 
 def _recorded(scenario: Scenario) -> Work[Clip]:
     run = Run(scenario=scenario, is_drawn=False)
+    run.keeps_costs = True
     yield from skip(run, steps_until(run, lambda: run.script.is_done))
+    run.costs.refresh(run.now_us)
     modes, rows, sides = EveryMode(run), [], []
     for mode in modes.modes:
         row, played = yield from modes.play(mode)
         rows.append(row)
-        sides.append(Side(mode.name, shared_run(played), {}))
+        sides.append(Side(mode.name, shared_run(run if row["is_own"] else played), {}))
     beats = [{"position_ms": 0, "at_us": modes.until_us}]
     still = yield from packed({"rows": rows, "from_us": modes.from_us, "beats": beats})
     first = tuple(each._replace(run=replace(each.run, commands=(), end_us=0, digest=None)) for each in sides)
-    facts = {"says": summary(modes.totals), "note": modes.note}
+    facts = {"says": modes.says, "note": modes.note}
     return Clip((ClipSpan({"after": still}, first, tuple(sides)),), facts, run.notice)

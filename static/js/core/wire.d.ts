@@ -1204,8 +1204,12 @@ interface CostFigures {
   from_us: number;
   mode: string;
   ok: number;
-  /** The median wait for an OK, to within 1%. */
+  /** The median wait of the writes that got an OK, to within 1%. */
   wait_us: number | null;
+  /** The median of all writes that were sent while there was no fault; `None` if most got no OK. */
+  healthy_wait_us?: number | null;
+  /** The same for the fault in which writes waited longest. Each is left out if it has no writes. */
+  fault_wait_us?: number | null;
   failed: number;
   /** Writes that ask for no OK. */
   unasked: number;
@@ -1214,6 +1218,12 @@ interface CostFigures {
   reads: number;
   stale: number;
   failovers: number;
+}
+
+/** A stretch of a long run that its rows leave out. Everything after it comes that much earlier. */
+interface CostCut {
+  at_us: number;
+  length_us: number;
 }
 
 /** The outcomes of all requests, along time. */
@@ -1225,6 +1235,9 @@ interface CostsState {
   /** One for each of the last changes of the replication mode, by `from_us`. */
   periods: Record<string, CostFigures>;
   total: CostFigures;
+  /** True if the cluster has several replication modes to compare. */
+  has_modes?: boolean;
+  cuts?: CostCut[];
 }
 
 /** The judges' verdict on one promise. */
@@ -3581,6 +3594,8 @@ interface ModeRow {
   name: string;
   about: string;
   costs: CostsState;
+  /** True for the run itself, with the figures that it showed. */
+  is_own: boolean;
 }
 
 /** One row of a run in every mode. A link is empty if its run doesn't fit into one. */

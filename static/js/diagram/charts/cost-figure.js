@@ -20,13 +20,13 @@ export class CostFigure {
     const cells = (/** @type {"th" | "td"} */ tag) => Array.from({ length: MODES_MAX }, () => make(tag));
     this.heads = cells("th");
     this.rows = FIGURES.map(() => cells("td"));
-    const rows = FIGURES.map(({ name, title }, place) =>
+    this.lines = FIGURES.map(({ name, title }, place) =>
       make("tr", { "data-figure": name }, make("th", { scope: "row" }, title), ...this.rows[place]),
     );
     this.root = make(
       "div.cost-figure",
       this.chart.root,
-      make("table", make("tr", make("td"), ...this.heads), ...rows),
+      make("table", make("tr", make("td"), ...this.heads), ...this.lines),
     );
   }
 
@@ -44,19 +44,17 @@ export class CostFigure {
     const topUs = 1.2 * Math.max(copyUs, tallestWaitUs(bins));
     this.chart.draw(costDrawing(costs, fromUs, untilUs, { nowUs, topUs }));
     const periods = periodsOf(costs).slice(-MODES_MAX);
-    this.root.classList.toggle("without-reads", costs.total.reads === 0);
+    FIGURES.forEach(({ applies }, row) => (this.lines[row].hidden = !!applies && !periods.some(applies)));
     this.heads.forEach((head, column) => {
       const period = periods.at(column);
       setText(head, period?.mode ?? "");
       head.hidden = !period;
-      FIGURES.forEach(({ name, text, isBad }, row) => {
+      FIGURES.forEach(({ text, tone }, row) => {
         const cell = this.rows[row][column];
         cell.hidden = !period;
         if (!period) return;
-        // Without a failover, no loss is no achievement.
-        const isUntested = name === "lost" && !period.lost && !period.failovers;
-        setText(cell, isUntested ? "untested" : text(period));
-        cell.className = isUntested ? "untested" : isBad?.(period) ? "bad" : "";
+        setText(cell, text(period));
+        cell.className = tone?.(period) ?? "";
       });
     });
   }

@@ -1,7 +1,7 @@
 /** What clients got in several runs: a row for each, on one scale, with its figures. */
 import { make, setText } from "../../core/dom.js";
 import { Chart, timeAxis } from "./chart.js";
-import { costDrawing, FIGURES, tallestWaitUs } from "./costs.js";
+import { costDrawing, FIGURES, tallestWaitUs, uncutUs } from "./costs.js";
 
 /** A smaller difference between stops can be the luck of an election, and isn't highlighted. */
 const LONGER_STOP_US = 2e6;
@@ -17,7 +17,9 @@ export class CostRows {
 
   constructor() {
     const titles = ["Mode", "Writes over time", ...FIGURES.map(({ title }) => title)];
-    const head = makeLine(...titles.map((title) => make("span", { role: "columnheader" }, title)));
+    const heads = titles.map((title) => make("span", { role: "columnheader" }, title));
+    const head = makeLine(...heads);
+    this.heads = heads.slice(2);
     const axis = make("div.time-axis", { "aria-hidden": "true" }, make("i"), make("div", this.#axis.root));
     this.root = make("div.cost-rows", { role: "table", "aria-label": "What clients got" }, head, axis);
   }
@@ -40,7 +42,14 @@ export class CostRows {
     const topUs = Math.max(...runs.map(({ costs }) => tallestWaitUs(Object.values(costs?.bins ?? {}))));
     const leastStopUs = Math.min(...runs.map(({ costs }) => costs?.total.stopped_us ?? Infinity));
     const y = { domain: [0, 1], format: String, isHidden: true };
-    this.#axis.draw({ label: "", x: timeAxis(fromUs, untilUs), y, paint() {} });
+    const [x, cuts] = [timeAxis(fromUs, untilUs), runs[0]?.costs?.cuts ?? []];
+    this.#axis.draw({ label: "", x: { ...x, format: (us) => x.format(uncutUs(cuts, us)) }, y, paint() {} });
+    FIGURES.forEach(({ applies }, column) => {
+      const isHidden = !!applies && !runs.some(({ costs }) => costs && applies(costs.total));
+      for (const cell of [this.heads[column], ...this.rows.map(({ cells }) => cells[column])])
+        cell.hidden = isHidden;
+    });
+    this.root.style.setProperty("--figures", String(this.heads.filter(({ hidden }) => !hidden).length));
     runs.forEach(({ name, about, costs }, place) => {
       const [row, total] = [this.rows[place], place < shown ? costs?.total : undefined];
       setText(row.name, name);
@@ -48,10 +57,10 @@ export class CostRows {
       row.chart.root.hidden = !total;
       const options = { nowUs, topUs, hasModes: false, hasAxis: false };
       if (costs) row.chart.draw(costDrawing(costs, fromUs, untilUs, options));
-      FIGURES.forEach(({ name, text, isBad }, column) => {
+      FIGURES.forEach(({ name, text, tone }, column) => {
         const isLongStop = name === "stopped" && total && total.stopped_us > leastStopUs + LONGER_STOP_US;
         setText(row.cells[column], total ? text(total) : "");
-        row.cells[column].classList.toggle("bad", Boolean(isLongStop || (total && isBad?.(total))));
+        row.cells[column].className = isLongStop ? "bad" : (total && tone?.(total)) || "";
       });
     });
   }

@@ -14,21 +14,47 @@ const MANY_BARS = 30;
 /** @param {number} us */
 const seconds = (us) => `${number(Math.round(us / 1e5) / 10, 3)} s`;
 
-/** The figures of a run or of one of its modes. @type {{ name: string, title: string, text: (figures: CostFigures) => string, isBad?: (figures: CostFigures) => boolean }[]} */
+/** @param {number | null | undefined} us */
+const waitWords = (us) => (us === null ? "no OK" : roughly(us ?? null));
+/** Without a failover, no loss is no achievement. @param {CostFigures} figures */
+const isUntested = ({ lost, failovers }) => !lost && !failovers;
+
+/**
+ * @typedef {object} Figure
+ * @property {string} name
+ * @property {string} title
+ * @property {(figures: CostFigures) => string} text
+ * @property {(figures: CostFigures) => string} [tone] the class of its cell
+ * @property {(figures: CostFigures) => boolean} [applies] it's only shown if this is true of some mode
+ */
+/** The figures of a run or of one of its modes. @type {Figure[]} */
 export const FIGURES = [
-  { name: "wait", title: "Usual wait", text: ({ wait_us }) => roughly(wait_us) },
+  { name: "wait", title: "Healthy wait", text: (figures) => waitWords(figures.healthy_wait_us) },
   {
-    name: "stopped",
-    title: "Writes stopped",
-    text: ({ stopped_us }) => seconds(stopped_us),
+    name: "fault-wait",
+    title: "Wait in a fault",
+    text: (figures) => waitWords(figures.fault_wait_us),
+    tone: (figures) => (figures.fault_wait_us === null ? "bad" : ""),
+    applies: (figures) => figures.fault_wait_us !== undefined,
   },
-  { name: "lost", title: "Lost after OK", text: ({ lost }) => number(lost), isBad: ({ lost }) => lost > 0 },
+  { name: "stopped", title: "Writes stopped", text: ({ stopped_us }) => seconds(stopped_us) },
+  {
+    name: "lost",
+    title: "Lost after OK",
+    text: (figures) => (isUntested(figures) ? "untested" : number(figures.lost)),
+    tone: (figures) => (isUntested(figures) ? "untested" : figures.lost ? "bad" : ""),
+  },
   {
     name: "stale",
     title: "Stale reads",
     text: ({ stale, reads }) => (reads ? `${number((100 * stale) / reads, 1)}%` : "–"),
+    applies: ({ reads }) => reads > 0,
   },
 ];
+
+/** Return a moment of the rows as a time in the whole run. @param {CostCut[]} cuts @param {number} us */
+export const uncutUs = (cuts, us) =>
+  cuts.reduce((sum, { at_us, length_us }) => sum + (at_us < us ? length_us : 0), us);
 
 /** Return the modes that a run has had, oldest first. @param {CostsState} costs */
 export const periodsOf = ({ periods }) => Object.values(periods).sort((a, b) => a.from_us - b.from_us);
@@ -59,9 +85,12 @@ export function costDrawing(
   const bins = Object.values(costs.bins).filter(({ at_us }) => at_us >= fromUs && at_us <= untilUs);
   const isInView = (/** @type {{ from_us: number, until_us: number | null }} */ span) =>
     span.from_us < untilUs && (span.until_us ?? nowUs) > fromUs;
-  const figures = FIGURES.map(({ title, text }) => `${title}: ${text(costs.total)}.`);
+  const { total, cuts = [] } = costs;
+  const figures = FIGURES.filter(({ applies }) => applies?.(total) ?? true).map(
+    ({ title, text }) => `${title}: ${text(total)}.`,
+  );
   return {
-    label: `What clients got. ${figures.join(" ")} Failed writes: ${number(costs.total.failed)}.`,
+    label: `What clients got. ${figures.join(" ")} Failed writes: ${number(total.failed)}.`,
     x: { ...timeAxis(fromUs, untilUs), isHidden: !hasAxis },
     y: { domain: [0, topUs ?? 1.2 * tallestWaitUs(bins)], format: duration },
     room: { above: 1.3, below: 1.5 },
@@ -86,11 +115,15 @@ export function costDrawing(
           plot.label(`fault-span ${kind}`, [label], middle, top + line * em),
         );
       }
-      if (costs.total.unasked && !bins.some(({ ok }) => ok))
+      for (const { at_us, length_us } of cuts.filter((cut) => cut.at_us > fromUs && cut.at_us < untilUs)) {
+        plot.rect("cut", x(at_us) - em / 4, top, em / 2, bottom + 1.5 * em - top);
+        plot.label("mode", [`${seconds(length_us)} left out`], x(at_us), top - 0.65 * em, -1);
+      }
+      if (total.unasked && !bins.some(({ ok }) => ok))
         plot.label("note", ["These writes ask for no OK"], (plot.left + plot.right) / 2, bottom - em);
       return [
         ...stops,
-        ...bins.map((bin) => ({ x: bin.at_us, says: () => binWords(bin), isMajor: Boolean(bin.lost) })),
+        ...bins.map((bin) => ({ x: bin.at_us, says: () => binWords(bin, cuts), isMajor: Boolean(bin.lost) })),
       ];
     },
   };
@@ -169,13 +202,13 @@ function paintLosses(plot, bins) {
   }
 }
 
-/** @param {CostBin} bin */
-function binWords({ at_us, ok, wait_us = 0, lost, failed, stale }) {
+/** @param {CostBin} bin @param {CostCut[]} cuts */
+function binWords({ at_us, ok, wait_us = 0, lost, failed, stale }, cuts) {
   const parts = [
     ok && `${counted(ok, "OK")} after ${ok > 1 ? "up to " : ""}${duration(wait_us)}`,
     lost && `${number(lost)} lost`,
     failed && counted(failed, "failed write"),
     stale && counted(stale, "stale read"),
   ];
-  return `${timestamp(at_us, 1)}: ${parts.filter(Boolean).join(", ")}`;
+  return `${timestamp(uncutUs(cuts, at_us), 1)}: ${parts.filter(Boolean).join(", ")}`;
 }

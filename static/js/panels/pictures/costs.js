@@ -29,6 +29,7 @@ export class Costs {
   #draw() {
     const { newest, nowUs } = this.page.store;
     this.#isDue = false;
+    byId("every-mode").hidden = !newest?.costs?.has_modes;
     if (newest) this.figure.draw(newest, nowUs);
   }
 }

@@ -52,12 +52,16 @@ export async function showEveryMode(page, onOpened) {
     );
     const frame = await connection.mode?.(frames.length);
     if (!frame || "error" in frame) {
-      progress.remove();
-      return setText(
-        says,
-        frame?.error.says ?? "The server didn’t answer. Go back to your run, and try again.",
-      );
+      setText(says, frame?.error.says ?? "The server didn’t answer.");
+      progress.hidden = true;
+      await new Promise((resolve) => note.replaceChildren(makeButton("Try again", resolve)));
+      back.focus();
+      note.replaceChildren();
+      // The run may have played on meanwhile, so the rows begin again.
+      [progress.hidden, progress.value, frames.length] = [false, 0, 0];
+      continue;
     }
+    if (frame.row.is_own) frame.row.about = [frame.row.about, "your own run"].filter(Boolean).join(" · ");
     Object.assign(progress, { max: frame.count, value: frames.push(frame) });
     const runs = Array.from(
       { length: frame.count },
@@ -72,7 +76,7 @@ export async function showEveryMode(page, onOpened) {
   setText(note, last.note + (last.own_link ? "" : " This run has too many commands for a link."));
   frames.forEach((frame, place) => {
     const label = { "aria-label": `Open this run: ${frame.row.name}` };
-    if (frame.link) rows.rows[place].about.after(makeButton("Open this run", () => open(frame), label));
+    if (frame.link && !frame.row.is_own) rows.rows[place].about.after(makeButton("Open this run", () => open(frame), label));
   });
   if (last.own_link)
     back.before(makeCopyButton("Copy link", () => address(`play?${last.own_link}&picture=modes`)));

@@ -249,7 +249,7 @@ export class LiveScene {
     }
     const hasWrites = Object.values(this.store.newest?.clients ?? {}).some(({ load }) => load.write);
     const run = () => showEveryMode(this, ({ own_link }) => (this.#ownLink = own_link));
-    return hasWrites ? [{ label: "Play every mode", run }] : [];
+    return hasWrites && this.store.newest?.costs?.has_modes ? [{ label: "Play every mode", run }] : [];
   }
 
   #drawRow() {
