@@ -724,6 +724,10 @@ class CostFigures(TypedDict):
     """The median of all writes that were sent while there was no fault; `None` if most got no OK."""
     fault_wait_us: NotRequired[int | None]
     """The same for the fault in which writes waited longest. Each is left out if it has no writes."""
+    fallback_ok: NotRequired[int]
+    """The OKs that a leader gave after it had given up on its followers."""
+    uncopied: NotRequired[int]
+    """How many of those it gave while no other node had the write."""
     failed: int
     unasked: int
     """Writes that ask for no OK."""
@@ -732,6 +736,13 @@ class CostFigures(TypedDict):
     reads: int
     stale: int
     failovers: int
+
+
+class CostFallback(TypedDict):
+    """A stretch in which a leader had given up on its followers: after a timeout, or with none in sync."""
+
+    from_us: int
+    until_us: int | None
 
 
 class CostCut(TypedDict):
@@ -751,6 +762,7 @@ class CostsState(TypedDict):
     periods: dict[str, CostFigures]
     """One for each of the last changes of the replication mode, by `from_us`."""
     total: CostFigures
+    fallbacks: NotRequired[list[CostFallback]]
     has_modes: NotRequired[bool]
     """True if the cluster has several replication modes to compare."""
     cuts: NotRequired[list[CostCut]]

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from itertools import pairwise
+from typing import Any
 
 from server.cluster.settings import SECOND
 from server.schema import CostCut, CostsState
@@ -40,13 +41,14 @@ class Cuts:
     def applied(self, costs: CostsState) -> CostsState:
         """Return the whole run's marks at the short one's times. The figures stay those of the whole."""
         at = self.played_us
+
+        def moved(spans: list[Any]) -> list[Any]:
+            times = ("from_us", "until_us")
+            return [each | {name: each[name] and at(each[name]) for name in times} for each in spans]
+
         kept = (each for each in costs["bins"].values() if at(each["at_us"]) < at(each["at_us"] + 1))
         return {
-            **costs,
+            **costs, "stops": moved(costs["stops"]), "faults": moved(costs["faults"]),
+            "fallbacks": moved(costs.get("fallbacks", [])),
             "bins": {str(at(each["at_us"]) // BIN_US): {**each, "at_us": at(each["at_us"])} for each in kept},
-            "stops": [{"from_us": at(each["from_us"]), "until_us": at(each["until_us"])} for each in costs["stops"]],
-            "faults": [
-                {**each, "from_us": at(each["from_us"]), "until_us": each["until_us"] and at(each["until_us"])}
-                for each in costs["faults"]
-            ],
         }  # fmt: skip

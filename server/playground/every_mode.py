@@ -121,8 +121,8 @@ class EveryMode:
         self.until_us = min(self.until_us, self.from_us + SPAN_US_MAX)
         self.totals: dict[str, CostFigures] = {}
         self._skipped: dict[str, str] = {}
-        self._is_own_in_view = True
-        """False if the cuts leave out a loss or a part of a stop that the run itself had."""
+        self._own_stopped_us = 0
+        """How long the run itself stopped writes, outside the cuts."""
 
     def _is_switch(self, system: System, command: object) -> bool:
         return isinstance(command, SetSetting) and bool(
@@ -156,11 +156,7 @@ class EveryMode:
             periods = list(costs["periods"].values())
             costs = self._cuts.applied({**costs, "total": costs["total"] if self._is_mixed else periods[-1]})
             about = about or (", then ".join(each["mode"] for each in periods[-3:]) if self._is_mixed else "")
-            self._is_own_in_view = not self._cuts.spans or (
-                costs["total"]["lost"] <= sum(each.get("lost", 0) for each in costs["bins"].values())
-                and costs["total"]["stopped_us"]
-                <= sum(each["until_us"] - each["from_us"] for each in costs["stops"])
-            )
+            self._own_stopped_us = sum(each["until_us"] - each["from_us"] for each in costs["stops"])
         if self._cuts.spans:
             costs["cuts"] = self._cuts.marks()
         self.totals[mode.name] = costs["total"]
@@ -203,10 +199,12 @@ class EveryMode:
 
     @property
     def says(self) -> str:
-        """The verdict. It includes the run itself if that had one mode, and the rows have all its trouble."""
-        totals = dict(self.totals)
-        if self._is_mixed or not (self._is_to_the_end and self._is_own_in_view):
-            del totals[self.own.name]
+        """The verdict. It includes the run itself, if that had one mode and the others reached its end."""
+        totals, own = dict(self.totals), self.own.name
+        if self._is_mixed or not self._is_to_the_end:
+            del totals[own]
+        elif self._cuts.spans:
+            totals[own] = {**totals[own], "stopped_us": self._own_stopped_us}
         return summary(totals, "this run" if self.until_us == self.end_us else "the part that was played")
 
     @property
@@ -218,12 +216,9 @@ class EveryMode:
                 notes.append(f"{listed(names)} also {'set' if names[1:] else 'sets'} {change}.")
         if self.until_us < self.end_us:
             played, whole = timestamp(self.until_us, 1), timestamp(self.end_us, 1)
-            part = "around its commands and faults" if self._is_to_the_end else "and miss its end"
-            notes.append(f"This run is long, so the other modes play {played} of its {whole}, {part}.")
-            is_left_out = not (self._is_to_the_end and self._is_own_in_view)
-            notes.append(
-                f"The figures of {self.own.name} cover all of it{', so the verdict leaves that row out' * is_left_out}."
-            )
+            part = ", around its commands and faults" if self._is_to_the_end else ", and not its end"
+            notes.append(f"This run is long, so the other rows play {played} of its {whole}{part}.")
+            notes.append(f"The figures of {self.own.name} cover all of it.")
         if not any(each["failovers"] or each["lost"] for each in self.totals.values()):
             notes.append("No leader was replaced, so this doesn't show what a failover would lose.")
         if self.scenario.system == TEXTBOOK.name:

@@ -20,9 +20,9 @@ def summary(totals: dict[str, CostFigures], part: str = "this run") -> str:
     """Return a sentence on how some modes did, and one on those that a fault slowed down."""
     everyone = list(totals.values())
     clauses = {name: _clause(own, everyone) for name, own in totals.items()}
-    says = _joined(clauses) or "the modes did about the same"
-    if everyone[1:] and len(alike := set(clauses.values())) == 1 and all(alike):
-        says = f"the modes did about the same: each {alike.pop()}"
+    says = _joined(clauses) or f"{listed(list(totals))} had no trouble"
+    if everyone[1:] and len(alike := set(clauses.values())) == 1:
+        says = f"{listed(list(totals))} did about the same: each {alike.pop()}".removesuffix(": each ")
     suffered = {name: clause for name, own in totals.items() if (clause := _in_a_fault(own))}
     untold = {name: clause for name, clause in suffered.items() if not _stopped(totals[name], everyone)}
     only = "only " * (len(suffered) == 1 < len(totals))
@@ -61,9 +61,12 @@ def _clause(own: CostFigures, everyone: list[CostFigures]) -> str:
     if own["wait_us"] is None:
         return "confirmed no writes"
     usual_us, good, bad = _usual_us(own, everyone), [], []
-    waits_us = [us for each in everyone if (us := _usual_us(each, everyone)) is not None]
-    is_slower = usual_us is None or usual_us > SLOWER_FROM * min(waits_us)
-    if not is_slower and max(waits_us) > SLOWER_FROM * min(waits_us):
+    # A mode that has given up is quick for the wrong reason, so it takes no part in the race.
+    is_ranked, ranked = "fallback_ok" not in own, [each for each in everyone if "fallback_ok" not in each]
+    waits_us = [us for each in ranked if (us := _usual_us(each, everyone)) is not None]
+    is_slower = is_ranked and (usual_us is None or usual_us > SLOWER_FROM * min(waits_us))
+    longest_us = max(_usual_us(each, everyone) or 0 for each in everyone)
+    if is_ranked and not is_slower and longest_us > SLOWER_FROM * min(waits_us):
         good.append("answered sooner")
     if own["lost"]:
         bad.append(f"lost {counted(own['lost'], 'write')}")
@@ -77,6 +80,11 @@ def _clause(own: CostFigures, everyone: list[CostFigures]) -> str:
         bad.append(f"usually waited {_roughly(usual_us)}")
     if _stale_percent(own) > STALER_PERCENT + min(map(_stale_percent, everyone)):
         bad.append(f"had {number(_stale_percent(own), 1)}% stale reads")
+    if not is_ranked:
+        given = counted(own["uncopied"] or own["fallback_ok"], "OK")
+        bad.append(
+            f"fell back, giving {given} {'without a copy' if own['uncopied'] else 'with too few copies'}"
+        )
     return " but ".join(listed(each) for each in (good, bad) if each)
 
 

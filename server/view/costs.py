@@ -6,9 +6,11 @@ It keeps `costs` of the visible state, whose size is bounded whatever the traffi
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
+from server.account.fallbacks import Fallback
 from server.cluster import events
 from server.cluster.settings import SECOND
 from server.guarantees import Finding, Judges
@@ -94,14 +96,25 @@ class Period:
             figures["healthy_wait_us"] = wait_us if wait_us < NEVER_US else None
         if (wait_us := max((each.median_us(now_us) for each in self.faults.values()), default=-1)) >= 0:
             figures["fault_wait_us"] = wait_us if wait_us < NEVER_US else None
+        if counts["fallback_ok"]:
+            figures["fallback_ok"], figures["uncopied"] = counts["fallback_ok"], counts["uncopied"]
         return figures
 
 
 class CostRecorder:
     """Sees the `RECORDED` events after the judges, and any event from `due_us` on."""
 
-    def __init__(self, projection: StateProjection, judges: Judges, system: System) -> None:
+    def __init__(
+        self,
+        projection: StateProjection,
+        judges: Judges,
+        system: System,
+        fallbacks: Mapping[int, Fallback] | None = None,
+    ) -> None:
         self._projection, self._judges, self._system = projection, judges, system
+        self._fallbacks = {} if fallbacks is None else fallbacks
+        self._counted: list[tuple[Fallback, int, int]] = []
+        """The present fallbacks, each with the two counts that it had when it was last seen."""
         self.due_us = NEVER_US
         self._total = Period(0, "")
         self._periods: list[Period] = []
@@ -140,7 +153,10 @@ class CostRecorder:
             self.due_us = at_us
         elif kind in _FAULTS:
             self._note_mode(at_us)
-            self._note_faults(at_us)
+            if kind is not events.SettingChanged or event.setting in (*_SLOW_PARTS, "latency"):
+                self._note_faults(at_us)
+        if self._fallbacks or self._counted:
+            self._note_fallbacks(at_us)
         for finding in findings:
             if finding.promise == "durable":
                 self._count_losses(finding)
@@ -273,6 +289,26 @@ class CostRecorder:
         else:
             self._periods = [*periods, Period(at_us, mode)][-PERIODS_KEPT:]
         self.due_us = at_us
+
+    def _note_fallbacks(self, at_us: int) -> None:
+        # Waiting for an ISR that has merely shrunk is what the mode promises.
+        present = [
+            each
+            for each in self._fallbacks.values()
+            if each.concession.reason == "timeout" or not each.concession.needed
+        ]
+        spans, had_any = self._costs.get("fallbacks", []), bool(self._counted)
+        new = [(each, 0, 0) for each in present if all(each is not old for old, _, _ in self._counted)]
+        for fallback, ok_count, uncopied_count in (*self._counted, *new):
+            self._count("fallback_ok", at_us, fallback.ok_count - ok_count)
+            self._count("uncopied", at_us, fallback.uncopied_count - uncopied_count)
+        self._counted = [(each, each.ok_count, each.uncopied_count) for each in present]
+        if present and not had_any:
+            self._show(
+                [*spans, {"from_us": present[0].since_us, "until_us": None}][-SPANS_KEPT:], "fallbacks"
+            )
+        elif had_any and not present:
+            self._show([*spans[:-1], {**spans[-1], "until_us": at_us}], "fallbacks")
 
     def _note_faults(self, at_us: int) -> None:
         present, faults = faults_of(self._projection.state), []

@@ -1210,6 +1210,10 @@ interface CostFigures {
   healthy_wait_us?: number | null;
   /** The same for the fault in which writes waited longest. Each is left out if it has no writes. */
   fault_wait_us?: number | null;
+  /** The OKs that a leader gave after it had given up on its followers. */
+  fallback_ok?: number;
+  /** How many of those it gave while no other node had the write. */
+  uncopied?: number;
   failed: number;
   /** Writes that ask for no OK. */
   unasked: number;
@@ -1218,6 +1222,12 @@ interface CostFigures {
   reads: number;
   stale: number;
   failovers: number;
+}
+
+/** A stretch in which a leader had given up on its followers: after a timeout, or with none in sync. */
+interface CostFallback {
+  from_us: number;
+  until_us: number | null;
 }
 
 /** A stretch of a long run that its rows leave out. Everything after it comes that much earlier. */
@@ -1235,6 +1245,7 @@ interface CostsState {
   /** One for each of the last changes of the replication mode, by `from_us`. */
   periods: Record<string, CostFigures>;
   total: CostFigures;
+  fallbacks?: CostFallback[];
   /** True if the cluster has several replication modes to compare. */
   has_modes?: boolean;
   cuts?: CostCut[];

@@ -45,6 +45,13 @@ export const FIGURES = [
     tone: (figures) => (isUntested(figures) ? "untested" : figures.lost ? "bad" : ""),
   },
   {
+    name: "uncopied",
+    title: "No copy in fallback",
+    text: ({ uncopied }) => (uncopied === undefined ? "–" : number(uncopied)),
+    tone: ({ uncopied }) => (uncopied ? "bad" : ""),
+    applies: ({ uncopied }) => uncopied !== undefined,
+  },
+  {
     name: "stale",
     title: "Stale reads",
     text: ({ stale, reads }) => (reads ? `${number((100 * stale) / reads, 1)}%` : "–"),
@@ -105,6 +112,9 @@ export function costDrawing(
           x(until_us ?? nowUs) - x(from_us),
           bottom + 1.5 * em - top,
         );
+      const fallbacks = (costs.fallbacks ?? []).filter(isInView);
+      for (const { from_us, until_us } of fallbacks)
+        plot.rect("fallback", x(from_us), top, x(until_us ?? nowUs) - x(from_us), bottom - top);
       paintBins(plot, bins);
       if (hasModes) paintModes(plot, periodsOf(costs), fromUs);
       paintLosses(plot, bins);
@@ -114,6 +124,10 @@ export function costDrawing(
         (hasModes && bottom - top > 4 * em ? [0.7, 1.8] : [-0.65, 0.7]).some((line) =>
           plot.label(`fault-span ${kind}`, [label], middle, top + line * em),
         );
+      }
+      for (const { from_us, until_us } of fallbacks) {
+        const middle = (x(from_us) + x(until_us ?? nowUs)) / 2;
+        plot.label("mode", ["fell back"], middle, Math.max(top + 0.7 * em, bottom - 2 * em));
       }
       for (const { at_us, length_us } of cuts.filter((cut) => cut.at_us > fromUs && cut.at_us < untilUs)) {
         plot.rect("cut", x(at_us) - em / 4, top, em / 2, bottom + 1.5 * em - top);
