@@ -8,11 +8,11 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from server.configurations.formats import FORMATS, recognize
-from server.configurations.meaning import LineRemark, Meaning
-from server.configurations.pasted import UNFILLED, Pasted
+from server.configurations.meaning import TEMPLATE, LineRemark, Meaning
+from server.configurations.pasted import CONDITIONAL, UNFILLED, Pasted
 from server.configurations.servers import kafka, mysql, patroni
 from server.configurations.syntax import SettingLine, fault
-from server.configurations.wrappers import commands, containers, manifests, outputs, redis
+from server.configurations.wrappers import commands, containers, manifests, outputs, redis, scripts
 from server.configurations.wrappers.source import OPTIONS, VALUES, Source
 from server.files.text import UnreadableFile
 from server.narration.words import listed
@@ -67,9 +67,9 @@ class Found(NamedTuple):
 def find(pasted: Pasted, kind: str) -> Work[Found]:
     """Return the settings to judge. `kind` is a key of `FORMATS`, or empty. Raises `UnreadableFile`."""
     try:
-        sources = yield from _sources_after_commands(pasted.text, kind)
+        sources = yield from _sources_after_commands(scripts.unwrapped(pasted.text), kind)
     except UnreadableFile as problem:
-        if not pasted.tagged or problem.reason.startswith(_CHART):
+        if not pasted.tagged or problem.reason.startswith((_CHART, *scripts.REFUSALS.values())):
             raise
         says = _UNKNOWN_TEMPLATE if problem.reason == _UNKNOWN else _TEMPLATE
         raise fault(says, problem.line) from None
@@ -93,11 +93,12 @@ def _sources_after_commands(text: str, kind: str) -> Work[list[Source]]:
     """Return a text's sources. Its commands override its other settings, wherever they stand."""
     found = yield from commands.commands_in(text)
     if found is None:
-        return (yield from _sources(text, kind))
+        return (yield from _sources(text, kind, scripts.language_of(text)))
     family = "options" if found.kind in OPTIONS else found.kind
     sources = [Source(kind or family, [], style="dynamic" if family == "patroni" else "")]
     if any(row.strip()[:1] not in ("", "#") for row in found.rest.split("\n")):
-        sources = yield from _sources(found.rest, kind or (yield from recognize(found.rest)) or found.kind)
+        rest_kind = kind or (yield from recognize(found.rest)) or found.kind
+        sources = yield from _sources(found.rest, rest_kind, scripts.language_of(text, found.rest))
     own = [each for each in sources if each.family == family and not each.is_sentinel]
     if not own or (family == "patroni" and any(patroni.is_members_file(each.lines) for each in own)):
         says = "we can't apply this command to this kind of file. Paste it alone, without choosing a kind."
@@ -105,12 +106,15 @@ def _sources_after_commands(text: str, kind: str) -> Work[list[Source]]:
     for source in own:
         if source.where and found.changes_only_brokers:
             source.no_verdict = source.no_verdict or f"{_BROKERS_ALONE} {_ask_servers('kafka')}"
+        if found.unclear_line:
+            source.no_verdict = source.no_verdict or _unclear(found.unclear_line, found.kind)
         source.lines += found.lines
         source.commands = found.numbers
     return sources
 
 
-def _sources(text: str, kind: str) -> Work[list[Source]]:
+def _sources(text: str, kind: str, script: str) -> Work[list[Source]]:
+    """Return the sources in a text without commands. `script` is its language, if it's a script."""
     rows = [
         (number, row)
         for number, row in enumerate(text.split("\n"), 1)
@@ -134,6 +138,10 @@ def _sources(text: str, kind: str) -> Work[list[Source]]:
         each for each in sources if each.where or not kind
     ]:
         return sources
+    if script:  # A server's grammar would misread it, or blame the server for it.
+        named = [name for name in FORMATS if re.search(scripts.PROGRAMS[name], text, re.IGNORECASE)]
+        ask = _ask_servers(*([own] if own else named or ["postgresql", "mysql"]))
+        raise fault(f"{scripts.REFUSALS[script]} {ask}", rows[0][0] if rows else 1)
     if not own or (is_nested and own != "patroni"):
         says, settings = _UNKNOWN, "\n".join(row for _, row in rows).lower()
         if any(row.startswith("services:") for row in outer):
@@ -151,6 +159,10 @@ def _ask_servers(*kinds: str, lead: str = "Paste") -> str:
     commands = listed([FORMATS[each].show_command for each in kinds], "or")
     sentinels = " If you run Sentinels, add that of SENTINEL MASTER <name>." * (kinds == ("redis",))
     return f"{lead} the output of {commands}.{sentinels}"
+
+
+def _unclear(number: int, kind: str) -> str:
+    return f"No verdict: we can't tell what line {number} does to replication. {_ask_servers(kind)}"
 
 
 def _count_servers(sources: list[Source]) -> None:
@@ -203,7 +215,8 @@ def _interpreted(source: Source, pasted: Pasted, kind: str) -> Work[Found]:
             known = yield from mysql.server_of(source.lines)
         source.kind, is_guessed = known or "mysql", not known
     lines = [
-        line._replace(value=UNFILLED) if line.number in pasted.conditional else line for line in source.lines
+        line._replace(value=CONDITIONAL) if line.number in pasted.conditional else line
+        for line in source.lines
     ]
     try:
         meaning = yield from FORMATS[source.kind].interpret(lines)
@@ -251,10 +264,9 @@ def _check_blanks(source: Source, meaning: Meaning, pasted: Pasted) -> None:
     own = pasted.tagged | pasted.conditional
     source.is_template = bool(own.intersection([*numbers, *inserted]) if source.where else own)
     if inserted:
-        meaning.withhold(
-            f"No verdict: this is a template, and line {min(inserted)} can insert any setting. Paste the "
-            "finished file."
-        )
+        meaning.withhold(f"{TEMPLATE}, and line {min(inserted)} can insert any setting.")
+    if meaning.no_verdict.startswith(TEMPLATE):
+        meaning.no_verdict += f" {_ask_servers(source.kind, lead='Paste the finished file, or')}"
     for name, given in meaning.values.items():
         if given.line in pasted.defaulted:
             meaning.values[name] = given._replace(note="This is the variable's default. Yours may be set.")
@@ -344,8 +356,5 @@ def _check_unread(best: Found, sources: list[Source], pasted: Pasted) -> Work[No
         ):
             says = "This seems to set up replication, but not in a way that we can read."
             best.meaning.warn(SettingLine(number, "", None), says)
-            best.meaning.withhold(
-                f"No verdict: we can't tell what line {number} does to replication. "
-                + _ask_servers(best.source.kind)
-            )
+            best.meaning.withhold(_unclear(number, best.source.kind))
             return

@@ -9,12 +9,13 @@ from enum import Enum
 from typing import NamedTuple
 
 from server.configurations.names import harmless
-from server.configurations.pasted import UNFILLED
+from server.configurations.pasted import CONDITIONAL, UNFILLED
 from server.configurations.syntax import SettingLine, fault
 from server.files.text import UnreadableFile
 
 NOT_MODELLED = "The simulator doesn't have these settings."
 POWER = "With this value, a power cut can lose commits. The simulator doesn't model that."
+TEMPLATE = "No verdict: this is a template"
 OVERRIDDEN = "Another line sets the same thing, and that one counts."
 _INCLUDED = "This pulls in other files, which we can't see. Paste their lines in its place."
 _MISSPELT_MIN = 12
@@ -143,10 +144,10 @@ class Meaning:
             return False
         self.ignore(line, "A template or a variable leaves these open.")
         if is_decisive:
-            self.withhold(
-                f"No verdict: this is a template, and line {line.number} leaves {name} open. "
-                "Fill it in, or paste the finished file."
-            )
+            how = f"line {line.number} leaves {name} open"
+            if line.value == CONDITIONAL:
+                how = f"its branches decide whether line {line.number} sets {name}"
+            self.withhold(f"{TEMPLATE}, and {how}.")
         else:
             self.warn(line, "The template leaves this open, so we assume a value that does no harm.")
         return True

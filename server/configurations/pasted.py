@@ -13,6 +13,8 @@ from server.work import Work
 
 UNFILLED = "Unfilled0Blank"
 """Stands for a template's blank. It's one word in every grammar."""
+CONDITIONAL = f"{UNFILLED}Branch"
+"""Stands for the value of a line that a template may leave out."""
 
 _PLAIN = str.maketrans(ODD_SPACES + "‘’“”", " " * len(ODD_SPACES) + "''\"\"", "\u200b")
 """Undoes what a wiki or a word processor does to a file."""
@@ -30,9 +32,13 @@ _TAG = re.compile(
     r"(?P<comment>\{#(?>[^#{]|#(?!\})|\{(?!#))*+#\}|\{\{-? ?/\*(?>[^*{]|\*(?!/)|\{(?!\{))*+\*/ ?-?\}\})"
     r"|\{\{(?P<braces>(?>[^{}]|\{[^{}]*+\})*+)\}\}"
     r"|\{%(?P<statement>(?>[^%{]|%(?!\})|\{(?!%))*+)%\}"
+    r"|%\{(?P<terraform>~?\s*+(?:if|else|endif|for|endfor)\b(?>[^{}]|\{[^{}]*+\})*+)\}"
     r"|<%(?P<ruby>(?>[^%<]|%(?!>)|<(?!%))*+)%>"
     r"|\$\$?\{[\w.]++:?[-=](?P<default>[^${}\n]*+)\}"
-    r"|(?P<variable>\$\$?\{[^{}\n]*+\}|\$\$?\(\w++\)|(?<![\w$])\$\$?[A-Z_]\w++"
+    r"|(?P<variable>\$\$?\{(?>[^{}\n]|\{[^{}\n]*+\})*+\}|\$\$?\((?>[^()\n]|\([^()\n]*+\))++\)"
+    r"|(?<![\w$])\$\$?[A-Z_]\w++(?!\$[\s;])"
+    r"|(?<=[\s='\"])(?:\$[a-z]\w*+|%\{\w[^{}\n]*+\}|%\(\w++\)[sd])(?![\w$/])"
+    r"|(?:(?<==)|(?<== ))(?:#?\{[\w.]++\}|\[\[[^\[\]\n]++\]\]|`[^`\n]++`)"
     r"|(?<!\w)(?:@@?[A-Z]\w++@@?|%%?[A-Z]\w\w++%%?|__[A-Z][A-Z0-9_]{0,60}__|<[A-Za-z][\w -]{0,60}>))"
 )
 _OPENS = re.compile(
@@ -97,7 +103,7 @@ def _decoded(content: bytes) -> str:
 
 
 def _filled(text: str) -> Work[Pasted]:
-    """Take out the tags of Jinja, Go, Mustache and ERB, and mark their blanks and those of a shell."""
+    """Take out the tags of Jinja, Go, Mustache, ERB and Terraform, and mark their blanks and those of a shell."""
     pasted, parts, rows = Pasted(""), [], text.split("\n")
     position, number, depth = 0, 1, 0
     for tag in _TAG.finditer(text):
@@ -110,7 +116,7 @@ def _filled(text: str) -> Work[Pasted]:
         is_commented = rows[number - 1][:200].lstrip().startswith("#")
         if kind not in ("variable", "default") and not is_commented:
             pasted.tagged.add(number)
-        is_code = kind == "statement" or (kind == "ruby" and not inside.startswith(("=", "#")))
+        is_code = kind in ("statement", "terraform") or (kind == "ruby" and not inside.startswith(("=", "#")))
         filler = UNFILLED
         if kind == "default":
             filler = inside

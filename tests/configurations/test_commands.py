@@ -52,6 +52,23 @@ def result(text: str, kind: str = "") -> tuple[object, ...]:
             f"{THREE}$ {ALTER} min.insync.replicas=2,a=[b,c] --topic t\n{ALTER}=min.insync.replicas=1",
             f"{THREE}min.insync.replicas=2",
         ),
+        (f"CREATE ROLE r LOGIN PASSWORD 'pass;w0rd'; ALTER SYSTEM SET {WAITS};", WAITS),
+        (
+            "/* It's; ours. */\n\\c shop\nDO $BODY$ BEGIN\n  x := 1;\nEND $BODY$;\n"
+            f"CREATE TABLE t (\n  id int\n);\nALTER SYSTEM SET {WAITS};\nGRANT ALL ON t TO r;",
+            WAITS,
+        ),
+        (
+            "SET sql_log_bin = 0;\n/*!40101 SET NAMES utf8 */;\nCREATE USER r IDENTIFIED BY 'passw0rd';\n"
+            "DELIMITER //\nCREATE PROCEDURE p() BEGIN SELECT 1; END //\nDELIMITER ;\nFLUSH PRIVILEGES;\n"
+            "SET PERSIST rpl_semi_sync_source_enabled = 1, rpl_semi_sync_source_timeout = 500;",
+            SEMI_SYNC,
+        ),
+        (
+            f'#!/bin/bash\nset -e\npsql -U "$USER" <<-EOSQL\n  CREATE USER r;\n  ALTER SYSTEM SET {WAITS};\nEOSQL',
+            WAITS,
+        ),
+        (f"#!/bin/sh\ncat >> $PGDATA/postgresql.conf <<'EOF'\n{APPLIES}\nEOF\n", APPLIES),
         ("ttl: 40\nloop_wait: 5\npatronictl -c p.yml edit-config -s ttl=60", "ttl: 60\nloop_wait: 5"),
     ],
 )
@@ -85,6 +102,11 @@ def test_our_own_advice_can_be_pasted(kind: str) -> None:
         ("SET GLOBAL rpl_semi_sync_source_timeout = 5 * 1000;", "1: we can't read this command"),
         (f"{ALTER} a=1 --topic t\n{ALTER} a=2 --topic u", "1: these commands change several topics"),
         pytest.param(f"{SET} = on;\n" * 501, "501: these commands change over 500", id="too many"),
+        ("CREATE ROLE r;\nSELECT pg_create_physical_replication_slot('b');", "1: this is an SQL script"),
+        (f"{SET} = on;\nREINDEX TABLE t;", "2: this is an SQL script"),
+        (f"#!/bin/sh\nif [ -n $A ]; then\npsql <<EOF\n{SET} = on;\nEOF\nfi", "2: this is a shell script"),
+        (f"{THREE}echo min.insync.replicas=2 >> server.properties", "1: this is a shell script"),
+        (f'psql -c "{SET} = on"', "Paste the output of psql -c 'SHOW ALL'."),
         ("CONFIG SET appendonly", "1: we can't read this command"),
         ("kafka-configs --alter --delete-config min.insync.replicas", "1: we can't read this command"),
         ("patronictl edit-config --set 'ttl", "1: we can't read this command"),
@@ -92,6 +114,18 @@ def test_our_own_advice_can_be_pasted(kind: str) -> None:
 )
 def test_a_command_that_we_cannot_follow_is_refused(text: str, refusal: str) -> None:
     check(text, {"refused": refusal})
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        f"{SET} = on;\nALTER ROLE app SET synchronous_commit = off;",
+        "SET GLOBAL sync_binlog = 1;\nCHANGE MASTER TO\n  MASTER_DELAY = 60;",
+        "SET GLOBAL sync_binlog = 1;\nDELIMITER $$\nCREATE PROCEDURE p()\nSET GLOBAL sync_binlog = 0$$\nDELIMITER ;",
+    ],
+)
+def test_a_statement_that_could_change_the_verdict_is_not_skipped(text: str) -> None:
+    check(text, {"no_verdict": "we can't tell what line 2 does"})
 
 
 def test_a_default_for_the_brokers_is_not_taken_for_a_topics_setting() -> None:

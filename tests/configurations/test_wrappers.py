@@ -127,7 +127,25 @@ def test_wrapped_settings_are_found_on_their_own_lines(name: str) -> None:
             "synchronous_commit = {{ level }}",
             {"title": "template", "no_verdict": "leaves synchronous_commit"},
         ),
-        ("{% if a %}\nsynchronous_commit = off\n{% endif %}", {"no_verdict": "template, and line 2"}),
+        ("{% if a %}\nsynchronous_commit = off\n{% endif %}", {"no_verdict": "decide whether line 2"}),
+        (
+            "scope: a\nbootstrap:\n  dcs:\n%{ if waits ~}\n    synchronous_mode: true\n%{ endif ~}",
+            {
+                "no_verdict": "its branches decide whether line 5 sets synchronous_mode. Paste the finished "
+                "file, or the output of patronictl show-config."
+            },
+        ),
+        (
+            "wal_level = replica\n%{ for k, v in more }\n${k} = ${v}\n%{ endfor }",
+            {"no_verdict": "3 can insert"},
+        ),
+        ("scope: ${a}\nbootstrap: {dcs: {ttl: 40}}\nlog: ${jsonencode({b = 1})}", {"chosen": "ttl=40"}),
+        *(
+            (f"synchronous_commit = {blank}", {"no_verdict": "line 1 leaves synchronous_commit open"})
+            for blank in ("$a", "$(cat a | b)", "`a`", "{a}", "#{a}", "%{a}", "%(a)s", "[[ .a ]]", "${A:?b}")
+        ),
+        ("dynamic_library_path = '$libdir/a'\nsynchronous_commit = off #{old}", {"chosen": "commit=off"}),
+        ('resource "a" "b" {\n  synchronous_commit = var.level\n}', {"refused": "this is Terraform code"}),
         ("{% if a %}\nport = 1\n{% endif %}\nsynchronous_commit = off", {"chosen": "synchronous_commit=off"}),
         ("wal_level = replica\n<%= more %>", {"no_verdict": "line 2 can insert"}),
         ("# {{ ansible_managed }}\nscope: {{ a }}\nbootstrap: {dcs: {ttl: 40}}", {"chosen": "ttl=40"}),

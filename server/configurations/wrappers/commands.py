@@ -11,21 +11,27 @@ from itertools import pairwise
 from server.configurations import syntax
 from server.configurations.servers import kafka
 from server.configurations.syntax import MYSQL_SCOPE, PROGRAM_PATH, SETTING_COMMAND, SettingLine, fault
+from server.configurations.wrappers import scripts
 from server.work import Work
 
 COMMAND_CHARACTERS_MAX = 4_000
 SETTINGS_MAX = 500
 
-_OTHER_SQL = re.compile(r"(?:SELECT|SHOW|INSTALL PLUGIN|(?:STOP|START) (?:REPLICA|SLAVE))\b", re.IGNORECASE)
 _NO_SETTING = re.compile(
-    r"-- |-++$|(?:ALTER SYSTEM|pg_reload_conf|t|\(1 row\)|OK|BGSAVE) *+$|Query OK|Completed updating|INFO\b"
+    r"-++$|(?:ALTER SYSTEM|(?:CREATE|ALTER) ROLE|GRANT|pg_reload_conf|t|\(1 row\)|OK|BGSAVE) *+$|Query OK|Completed updating|INFO\b"
     rf"|CONFIG (?:GET|REWRITE)|{PROGRAM_PATH}(?:patronictl|redis-cli|kafka-(?:configs|topics)(?:\.sh)?) ",
     re.IGNORECASE | re.MULTILINE,
 )
 """The comments, checks and replies that come with such commands."""
-_SQL = re.compile(r"""((?>'[^']*+'|"[^"]*+"|--.*|[^;\\])*+)(?:;|\\\w*+)?""")
-_SQL_COMMENT = re.compile(r"""('[^']*+'|"[^"]*+")|--.*""")
-_ROW = re.compile(r"((?>\\\n|.)*+)")
+_QUOTED = (
+    r"""'[^']*+'|"[^"]*+"|`[^`]*+`|\$\w*+\$(?s:.*?)(?:\$\w*+\$|\Z)"""
+    r"|(?i:DELIMITER) ++[^;\s](?s:.*?)(?:(?i:DELIMITER) ++(?=;)|\Z)"
+)
+"""Text, a name, or the body of a function. A semicolon in these doesn't end the statement."""
+_COMMENT = r"--.*|/\*(?s:.*?)(?:\*/|\Z)"
+_SQL = re.compile(rf"((?>{_QUOTED}|{_COMMENT}|[^;\\])*+)(?:;|\\\w*+)?")
+_SQL_COMMENT = re.compile(rf"({_QUOTED})|{_COMMENT}")
+_ROW = re.compile(r"(/\*(?s:.*?)(?:\*/;?|\Z)|(?>\\\n|.)*+)")
 _SPACE = re.compile(r"\s*+")
 _VALUE = r"""(?:'(?>[^']|'')*+'|"[^"]*+"|[\w.+-]++)"""
 _ALTER = re.compile(rf'"?([\w.]++)"?\s*+(?:=|TO\b)\s*+({_VALUE}(?>\s*+,\s*+{_VALUE})*+)', re.IGNORECASE)
@@ -50,6 +56,8 @@ class PastedCommands:
     lines: list[SettingLine] = field(default_factory=list)
     numbers: set[int] = field(default_factory=set)
     """The lines that the commands take up, with their checks and replies."""
+    unclear_line: int = 0
+    """A statement that affects replication in a way that we don't read."""
     rest: str = ""
     """The text without the commands. No line changes its number."""
 
@@ -62,9 +70,11 @@ class PastedCommands:
 
 def commands_in(text: str) -> Work[PastedCommands | None]:
     """Return a text's commands. If all are indented, they're a script in another file, and don't count."""
-    for number, row in enumerate(re.finditer("^", text, re.MULTILINE), 1):
+    starts = r"(?:^|;)[ \t]*+" if scripts.language_of(text) else "^"
+    for row in re.finditer(starts, text, re.MULTILINE):
         yield
-        if change := SETTING_COMMAND.match(text, row.start()):
+        if change := SETTING_COMMAND.match(text, row.end()):
+            number = text.count("\n", 0, row.end()) + 1
             return (yield from _read(text, PastedCommands(str(change.lastgroup), number)))
     return None
 
@@ -75,15 +85,19 @@ def _read(text: str, found: PastedCommands) -> Work[PastedCommands]:
         yield
         number += space[0].count("\n")
         change = SETTING_COMMAND.match(text, start)
-        is_sql = change.lastgroup in ("postgresql", "mysql") if change else _OTHER_SQL.match(text, start)
+        is_aside = not change and (_NO_SETTING.match(text, start) or scripts.HARMLESS.match(text, start))
+        is_other_sql = not is_aside and found.kind != "redis" and scripts.OTHER_SQL.match(text, start)
+        is_sql = change.lastgroup in ("postgresql", "mysql") if change else is_other_sql
         whole = (_SQL if is_sql else _ROW).match(text, start)
         assert whole is not None
         if change:
             yield from _apply(found, change, whole[1], number)
+        elif is_sql and scripts.AFFECTS_REPLICATION.match(whole[1]):
+            found.unclear_line = found.unclear_line or number
         elif is_sql and any(SETTING_COMMAND.match(row.strip()) for row in whole[1].split("\n")):
             raise fault("this statement runs into the next one. End it with a semicolon.", number)
         breaks = whole[0].count("\n")
-        if change or is_sql or _NO_SETTING.match(text, start):
+        if change or is_sql or is_aside:
             found.numbers.update(range(number, number + breaks + 1))
             rest += [space[0], "\n" * breaks]
         else:
