@@ -15,6 +15,7 @@ from server.lectures.slides import Decks, Slide, own
 from server.lessons.check.fairness import MultipleChoice, streaks
 from server.lessons.check.guessing import shares_in
 from server.lessons.check.translating import counted, mark_of
+from server.lessons.folders import is_lecture
 from server.lessons.library import Library
 from server.lessons.marks import MARKS, named_in
 from server.rooms.catalogue import Catalogue
@@ -73,6 +74,8 @@ def check_lecture(library: Library, path: Path, out: TextIO, is_strict: bool) ->
     print(f"{mark_of(len(failures), len(findings))} {path.name}: {totals}", file=out)
     for each in findings:
         print(f"    line {each.line}{'' if each in failures else ', warning'}: {each.says}", file=out)
+    if not is_lecture(path):
+        print("    Hint: To list it under /teach, give it a name like lectures/04-mine.yaml.", file=out)
     return count, len(failures)
 
 

@@ -7,7 +7,7 @@ from pathlib import Path
 from server.cluster.commands import CommandRefused
 from server.lectures.order import Describe, RunningOrder, read_order
 from server.lessons.fields import IDENTIFIER
-from server.lessons.folders import scene_id
+from server.lessons.folders import is_lecture, scene_id
 from server.lessons.library import Broken, Library
 from server.lessons.loader import read_text
 from server.lessons.lookup import NoSuchPage, left_out
@@ -19,7 +19,7 @@ EDITOR = "new"
 def load_order(path: Path, describe: Describe) -> RunningOrder:
     """Read a lecture's file. Raises `CommandRefused`."""
     name = scene_id(path)
-    if not IDENTIFIER.fullmatch(name) or name == EDITOR:
+    if is_lecture(path) and (not IDENTIFIER.fullmatch(name) or name == EDITOR):
         says = f"{name!r} can't be the id of a lecture. Give the file a name like 04-my-lecture.yaml."
         raise CommandRefused(f"{path.name}: {says}")
     return read_order(read_text(path), describe, path.name)

@@ -7,6 +7,7 @@ from functools import lru_cache
 from glob import glob
 from pathlib import Path
 
+from server.files.text import UnreadableFile, load_text
 from server.lessons.translation import LOCALE
 
 KINDS = {
@@ -46,7 +47,7 @@ def overlay_files(folder: Path) -> list[tuple[str, Path]]:
 def folder_of(path: Path) -> Path:
     """Return the lessons folder that a file belongs to, above any folder for its kind or language."""
     folder = path.resolve().parent
-    if is_case(path) or is_lecture(path) or is_assessment(path):
+    if is_case(path) or folder.name == "lectures" or is_assessment(path):
         return folder.parent
     if folder.name in OWN_FOLDERS:
         folder = folder.parent
@@ -67,6 +68,17 @@ def is_assessment(path: Path) -> bool:
 def is_lecture(path: Path) -> bool:
     """Return whether a file is the running order of a lecture, which its folder determines."""
     return path.resolve().match(LECTURES)
+
+
+def has_running_order(path: Path) -> bool:
+    """Return whether a file's text is a running order, whatever its name and folder."""
+    try:
+        text = load_text(path)
+    except UnreadableFile:
+        return False
+    # A lesson has prose after its front matter, in which a line may begin with this word.
+    is_lesson = re.search(r"^lesson *:|^## [\w-]+:", text, re.MULTILINE) and text.lstrip().startswith("---")
+    return not is_lesson and bool(re.search(r"""(?:^|[{,]\s*)["']?order["']? *:""", text, re.MULTILINE))
 
 
 def scene_id(path: Path) -> str:

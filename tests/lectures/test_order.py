@@ -15,6 +15,7 @@ from server.cluster.commands import CommandRefused
 from server.lectures.order import Entry, RunningOrder, parse_order, read_order, write_order
 from server.lectures.order_files import load_order
 from server.lectures.slides import Decks, Item
+from server.lessons.folders import has_running_order
 from server.rooms.catalogue import Catalogue, ours
 from server.work import finish
 from tests.support.running_orders import AWKWARD, MINE, with_lecture, words
@@ -236,3 +237,24 @@ def test_every_lesson_question_and_challenge_has_a_handout() -> None:
 def test_a_lecture_whose_titles_come_from_a_translation_can_be_edited() -> None:
     order = read_order("order: [{lesson: one-writer/meet, language: de}]", Decks(ours()).describe)
     assert parse_order(write_order(order)).entries[0].title == order.entries[0].title
+
+
+@pytest.mark.parametrize(
+    "name", ["My Talk.yml", "lectures/talk.YAML", "cases/talk.yaml", "de/new.yaml", "talk"]
+)
+def test_a_running_order_is_checked_under_any_name(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str], name: str
+) -> None:
+    path = tmp_path / name
+    path.parent.mkdir(exist_ok=True)
+    path.write_text("---\ntitle: Mine\norder:\n  - end: That's all.\n")
+    assert main(["lessons", "check", str(path)]) == 0
+    assert "To list it under /teach" in capsys.readouterr().out
+    path.write_text("order:\n  - lesson: nowhere\n")
+    assert main(["lessons", "check", str(path)]) == 1
+    assert f"{path.name}, line 2" in capsys.readouterr().out
+
+
+def test_a_lesson_that_mentions_an_order_is_still_a_lesson(tmp_path: Path) -> None:
+    (path := tmp_path / "small.md").write_text(f"{SMALL}\norder: first A, then B.\n")
+    assert not has_running_order(path)

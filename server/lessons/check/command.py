@@ -34,7 +34,7 @@ from server.lessons.check.translating import (
     translate,
 )
 from server.lessons.fields import IDENTIFIER
-from server.lessons.folders import folder_of, is_assessment, is_case, is_lecture
+from server.lessons.folders import folder_of, has_running_order, is_assessment, is_case, is_lecture
 from server.lessons.legacy import LEGACY_WRITTEN
 from server.lessons.library import Library, scenes_of
 from server.lessons.loader import load_lesson
@@ -101,7 +101,7 @@ def check(
         for case in library.design_cases.values():
             tallies.append(check_case(library, case, out, is_strict=_is_ours(case.path)))
     for path in files or (library.lecture_files.values() if check_lecture else ()):
-        if check_lecture is not None and (not files or is_lecture(path)):
+        if check_lecture is not None and (not files or is_lecture(path) or has_running_order(path)):
             tallies.append(check_lecture(library, path, out, _is_ours(path)))
         else:
             tallies.append(_check_file(library, path, out))
