@@ -725,7 +725,7 @@ class CostFigures(TypedDict):
     fault_wait_us: NotRequired[int | None]
     """The same for the fault in which writes waited longest. Each is left out if it has no writes."""
     fallback_ok: NotRequired[int]
-    """The OKs that a leader gave after it had given up on its followers."""
+    """The OKs that a leader gave while it had fallen back to fewer copies."""
     uncopied: NotRequired[int]
     """How many of those it gave while no other node had the write."""
     failed: int
@@ -739,10 +739,11 @@ class CostFigures(TypedDict):
 
 
 class CostFallback(TypedDict):
-    """A stretch in which a leader had given up on its followers: after a timeout, or with none in sync."""
+    """A stretch in which a leader settled for fewer copies: after a timeout, or with followers out of sync."""
 
     from_us: int
     until_us: int | None
+    label: str
 
 
 class CostCut(TypedDict):

@@ -121,8 +121,6 @@ class EveryMode:
         self.until_us = min(self.until_us, self.from_us + SPAN_US_MAX)
         self.totals: dict[str, CostFigures] = {}
         self._skipped: dict[str, str] = {}
-        self._own_stopped_us = 0
-        """How long the run itself stopped writes, outside the cuts."""
 
     def _is_switch(self, system: System, command: object) -> bool:
         return isinstance(command, SetSetting) and bool(
@@ -154,9 +152,9 @@ class EveryMode:
         costs, about = {**costs, "bins": bins | costs["bins"]}, mode.about
         if is_own:
             periods = list(costs["periods"].values())
-            costs = self._cuts.applied({**costs, "total": costs["total"] if self._is_mixed else periods[-1]})
+            costs["total"] = costs["total"] if self._is_mixed else periods[-1]
+            costs = self._cuts.applied(costs) if self._cuts.spans else costs
             about = about or (", then ".join(each["mode"] for each in periods[-3:]) if self._is_mixed else "")
-            self._own_stopped_us = sum(each["until_us"] - each["from_us"] for each in costs["stops"])
         if self._cuts.spans:
             costs["cuts"] = self._cuts.marks()
         self.totals[mode.name] = costs["total"]
@@ -194,18 +192,12 @@ class EveryMode:
         return 3 * EVENTS_MAX if self.totals.keys() - {self.own.name} else 3 * EVENTS_MAX // 2
 
     @property
-    def _is_to_the_end(self) -> bool:
-        return self.until_us == self._cuts.played_us(self.end_us)
-
-    @property
     def says(self) -> str:
-        """The verdict. It includes the run itself, if that had one mode and the others reached its end."""
-        totals, own = dict(self.totals), self.own.name
-        if self._is_mixed or not self._is_to_the_end:
-            del totals[own]
-        elif self._cuts.spans:
-            totals[own] = {**totals[own], "stopped_us": self._own_stopped_us}
-        return summary(totals, "this run" if self.until_us == self.end_us else "the part that was played")
+        """The verdict. It includes the run itself, if that had one mode."""
+        totals, own = dict(self.totals), "" if self._is_mixed else self.own.name
+        if self._is_mixed:
+            del totals[self.own.name]
+        return summary(totals) if self.until_us == self.end_us else summary(totals, "the part played", own)
 
     @property
     def note(self) -> str:
@@ -216,8 +208,9 @@ class EveryMode:
                 notes.append(f"{listed(names)} also {'set' if names[1:] else 'sets'} {change}.")
         if self.until_us < self.end_us:
             played, whole = timestamp(self.until_us, 1), timestamp(self.end_us, 1)
-            part = ", around its commands and faults" if self._is_to_the_end else ", and not its end"
-            notes.append(f"This run is long, so the other rows play {played} of its {whole}{part}.")
+            is_to_the_end = self.until_us == self._cuts.played_us(self.end_us)
+            part = "around its commands and faults" if is_to_the_end else "and not its end"
+            notes.append(f"This run is long, so the other rows play {played} of its {whole}, {part}.")
             notes.append(f"The figures of {self.own.name} cover all of it.")
         if not any(each["failovers"] or each["lost"] for each in self.totals.values()):
             notes.append("No leader was replaced, so this doesn't show what a failover would lose.")

@@ -16,16 +16,27 @@ STALER_PERCENT = 50
 """Most modes have some stale reads, so only a mode with this many points more is named."""
 
 
-def summary(totals: dict[str, CostFigures], part: str = "this run") -> str:
-    """Return a sentence on how some modes did, and one on those that a fault slowed down."""
+def summary(totals: dict[str, CostFigures], part: str = "this run", whole: str = "") -> str:
+    """Return how some modes did in `part`. The mode named `whole` has the figures of the whole run instead."""
     everyone = list(totals.values())
-    clauses = {name: _clause(own, everyone) for name, own in totals.items()}
-    says = _joined(clauses) or f"{listed(list(totals))} had no trouble"
-    if everyone[1:] and len(alike := set(clauses.values())) == 1:
+    groups = {"the whole run": [whole] if whole else [], part: [each for each in totals if each != whole]}
+    return " ".join(
+        _sentences({name: totals[name] for name in names}, everyone, where)
+        for where, names in groups.items()
+        if names
+    )
+
+
+def _sentences(totals: dict[str, CostFigures], everyone: list[CostFigures], part: str) -> str:
+    """Return a sentence on how some modes did, and one on those that a fault slowed down."""
+    quickest_first = sorted(totals, key=lambda name: "sooner" not in _clause(totals[name], everyone))
+    clauses = {name: _clause(totals[name], everyone) for name in quickest_first}
+    says = _joined(clauses) or f"{listed(list(totals))} did about as well as the others"
+    if len(totals) > 1 and len(alike := set(clauses.values())) == 1:
         says = f"{listed(list(totals))} did about the same: each {alike.pop()}".removesuffix(": each ")
     suffered = {name: clause for name, own in totals.items() if (clause := _in_a_fault(own))}
     untold = {name: clause for name, clause in suffered.items() if not _stopped(totals[name], everyone)}
-    only = "only " * (len(suffered) == 1 < len(totals))
+    only = "only " * (sum(bool(_in_a_fault(each)) for each in everyone) == 1 < len(everyone))
     if untold and not any(clauses.values()):
         return f"During a fault in {part}, {only}{_joined(untold)}."
     return f"In {part}, {says}." + f" During a fault, {only}{_joined(untold)}." * bool(untold)
@@ -61,12 +72,9 @@ def _clause(own: CostFigures, everyone: list[CostFigures]) -> str:
     if own["wait_us"] is None:
         return "confirmed no writes"
     usual_us, good, bad = _usual_us(own, everyone), [], []
-    # A mode that has given up is quick for the wrong reason, so it takes no part in the race.
-    is_ranked, ranked = "fallback_ok" not in own, [each for each in everyone if "fallback_ok" not in each]
-    waits_us = [us for each in ranked if (us := _usual_us(each, everyone)) is not None]
-    is_slower = is_ranked and (usual_us is None or usual_us > SLOWER_FROM * min(waits_us))
-    longest_us = max(_usual_us(each, everyone) or 0 for each in everyone)
-    if is_ranked and not is_slower and longest_us > SLOWER_FROM * min(waits_us):
+    waits_us = [us for each in everyone if (us := _usual_us(each, everyone)) is not None]
+    is_slower = usual_us is None or usual_us > SLOWER_FROM * min(waits_us)
+    if not is_slower and max(waits_us) > SLOWER_FROM * min(waits_us):
         good.append("answered sooner")
     if own["lost"]:
         bad.append(f"lost {counted(own['lost'], 'write')}")
@@ -77,14 +85,14 @@ def _clause(own: CostFigures, everyone: list[CostFigures]) -> str:
     elif usual_us is None:
         bad.append("left most writes without an OK")
     elif is_slower:
-        bad.append(f"usually waited {_roughly(usual_us)}")
+        is_one_of_two = "fault_wait_us" in own and usual_us == own.get("healthy_wait_us")
+        bad.append(f"waited {_roughly(usual_us)}{' while healthy' * is_one_of_two}")
     if _stale_percent(own) > STALER_PERCENT + min(map(_stale_percent, everyone)):
         bad.append(f"had {number(_stale_percent(own), 1)}% stale reads")
-    if not is_ranked:
-        given = counted(own["uncopied"] or own["fallback_ok"], "OK")
-        bad.append(
-            f"fell back, giving {given} {'without a copy' if own['uncopied'] else 'with too few copies'}"
-        )
+    if uncopied := own.get("uncopied"):
+        bad.append(f"fell back, giving {counted(uncopied, 'OK')} without a copy")
+    elif fallback_ok := own.get("fallback_ok"):
+        bad.append(f"fell back to fewer copies for {counted(fallback_ok, 'OK')}")
     return " but ".join(listed(each) for each in (good, bad) if each)
 
 

@@ -127,7 +127,7 @@ class Pipeline:
         simulated = self.simulation if isinstance(self.simulation, Simulation) else None
         self.demand = self._demand_class(self.state, simulated, self.system, self.account)
         self.meter = self._meter_class(self.projection, self.judges, self.demand)
-        self.costs = CostRecorder(self.projection, self.judges, self.system, self.account.fallbacks)
+        self.costs = CostRecorder(self.projection, self.judges, self.system, self.account)
         context = Context(self.account, self.system, 0)
         is_surveyed = is_drawn and self._surveys_reads
         self._reads = ReadSurvey(self.projection, simulated, context) if simulated and is_surveyed else None

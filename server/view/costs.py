@@ -6,10 +6,10 @@ It keeps `costs` of the visible state, whose size is bounded whatever the traffi
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
+from server.account.account import Account
 from server.account.fallbacks import Fallback
 from server.cluster import events
 from server.cluster.settings import SECOND
@@ -50,12 +50,14 @@ class Spell:
     """When each write that still waits was sent."""
 
     def median_us(self, now_us: int) -> int:
-        """Return the median wait, or -1 if no write counts yet. One that hangs ranks behind all others."""
-        hanging = sum(now_us - each > STOPPED_FROM_US for each in self.pending.values())
-        if hanging > self.waits.count:
-            return NEVER_US
-        wait_us = self.waits.percentile_us(50 + 50 * hanging / (self.waits.count or 1))
-        return -1 if wait_us is None else wait_us
+        """Return the median wait, or -1 if it's too early to tell.
+
+        A write that's still waiting ranks behind all others, once it has outlasted their median."""
+        usual_us = self.waits.percentile_us(50) or 0
+        late_us = [now_us - each for each in self.pending.values() if now_us - each > usual_us]
+        if len(late_us) >= self.waits.count:
+            return NEVER_US if max(late_us, default=0) > STOPPED_FROM_US else -1
+        return self.waits.percentile_us(50 + 50 * len(late_us) / self.waits.count) or 0
 
 
 @dataclass(slots=True)
@@ -105,14 +107,9 @@ class CostRecorder:
     """Sees the `RECORDED` events after the judges, and any event from `due_us` on."""
 
     def __init__(
-        self,
-        projection: StateProjection,
-        judges: Judges,
-        system: System,
-        fallbacks: Mapping[int, Fallback] | None = None,
+        self, projection: StateProjection, judges: Judges, system: System, account: Account | None = None
     ) -> None:
-        self._projection, self._judges, self._system = projection, judges, system
-        self._fallbacks = {} if fallbacks is None else fallbacks
+        self._projection, self._judges, self._system, self._account = projection, judges, system, account
         self._counted: list[tuple[Fallback, int, int]] = []
         """The present fallbacks, each with the two counts that it had when it was last seen."""
         self.due_us = NEVER_US
@@ -155,8 +152,8 @@ class CostRecorder:
             self._note_mode(at_us)
             if kind is not events.SettingChanged or event.setting in (*_SLOW_PARTS, "latency"):
                 self._note_faults(at_us)
-        if self._fallbacks or self._counted:
-            self._note_fallbacks(at_us)
+        if self._account and (self._account.fallbacks or self._counted):
+            self._note_fallbacks(at_us, self._account)
         for finding in findings:
             if finding.promise == "durable":
                 self._count_losses(finding)
@@ -290,25 +287,26 @@ class CostRecorder:
             self._periods = [*periods, Period(at_us, mode)][-PERIODS_KEPT:]
         self.due_us = at_us
 
-    def _note_fallbacks(self, at_us: int) -> None:
-        # Waiting for an ISR that has merely shrunk is what the mode promises.
-        present = [
-            each
-            for each in self._fallbacks.values()
-            if each.concession.reason == "timeout" or not each.concession.needed
-        ]
-        spans, had_any = self._costs.get("fallbacks", []), bool(self._counted)
+    def _note_fallbacks(self, at_us: int, account: Account) -> None:
+        present = list(account.fallbacks.values())
         new = [(each, 0, 0) for each in present if all(each is not old for old, _, _ in self._counted)]
         for fallback, ok_count, uncopied_count in (*self._counted, *new):
             self._count("fallback_ok", at_us, fallback.ok_count - ok_count)
             self._count("uncopied", at_us, fallback.uncopied_count - uncopied_count)
         self._counted = [(each, each.ok_count, each.uncopied_count) for each in present]
-        if present and not had_any:
-            self._show(
-                [*spans, {"from_us": present[0].since_us, "until_us": None}][-SPANS_KEPT:], "fallbacks"
-            )
-        elif had_any and not present:
-            self._show([*spans[:-1], {**spans[-1], "until_us": at_us}], "fallbacks")
+        spans, label = list(self._costs.get("fallbacks", [])), ""
+        # Of several shards, the chart names the one that settles for least.
+        if worst := min(present, key=lambda each: each.concession.needed, default=None):
+            is_async = worst.concession.reason == "timeout" and not account.family.writes_choose_wait
+            copies = "fewer copies" if worst.concession.needed else "no copies"
+            label = f"fell back to {'async' if is_async else copies}"
+        last = spans.pop() if spans and spans[-1]["until_us"] is None else None
+        if label == (last["label"] if last else ""):
+            return
+        from_us = at_us if last or not worst else worst.since_us
+        spans += [{**last, "until_us": at_us}] if last else []
+        spans += [{"from_us": from_us, "until_us": None, "label": label}] if label else []
+        self._show(spans[-SPANS_KEPT:], "fallbacks")
 
     def _note_faults(self, at_us: int) -> None:
         present, faults = faults_of(self._projection.state), []

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
 from statistics import median_low
 
@@ -9,9 +10,11 @@ import pytest
 
 from server.cluster.commands import CommandRefused
 from server.playground import every_mode
-from server.playground.every_mode import EveryMode, ModeRow, summary
+from server.playground.every_mode import EveryMode, ModeRow
+from server.playground.mode_verdict import summary
 from server.run.run import Run
 from server.run.scenario_reader import read_scenario
+from server.schema import CostsState
 from server.sharing import links
 from server.systems.versions import VERSION
 from server.view import costs
@@ -44,12 +47,14 @@ def rows_of(modes: EveryMode) -> list[tuple[ModeRow, Run]]:
         ("postgresql", "", "synchronous_commit off", "Async|ANY 1|ANY 2"),
         ("postgresql", "patroni: on,", "synchronous_mode true", "Async|Sync|Strict"),
         ("mysql", "", "rpl_semi_sync_source_enabled ON", "Async|Semi-sync|Semi-sync 2"),
-        ("kafka", "", "acks 0", "acks=1|acks=all|all, min 3"),
+        ("kafka", "", "acks 0", "acks=1|acks=all|acks=all (min 3)"),
     ],
 )
 def test_a_row_is_the_run_in_that_mode(system: str, settings: str, switch: str, names: str) -> None:
     modes = EveryMode(played(STORY.format(f"set {switch}, "), settings, system, seed=7))
-    for mode, name, (row, run) in zip(modes.modes, names.split("|"), rows_of(modes), strict=True):
+    (own, _), *others = rows_of(modes)
+    assert (own["name"], own["is_own"], "Your run" in modes.says) == ("Your run", True, False)
+    for mode, name, (row, run) in zip(modes.modes[1:], names.split("|"), others, strict=True):
         values = ", ".join(f"{name}: '{value}'" for name, value in mode.values.items())
         direct = played(STORY.format(""), settings + values, system, seed=7)
         assert row["costs"] == direct.state["costs"]
@@ -82,16 +87,108 @@ def test_killing_the_leader_by_name_kills_each_modes_leader() -> None:
     assert differing
 
 
-def test_a_long_run_says_which_part_was_played(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(every_mode, "EVENTS_MAX", 2_000)
+def compared(script: str, settings: str, system: str) -> tuple[EveryMode, dict[str, CostsState]]:
+    """Return the rows by name, after checking that one is the run itself."""
+    run = played(script, settings, system)
+    modes = EveryMode(run)
+    rows = [row for row, _ in rows_of(modes)]
+    (own,), (shown,) = [each for each in rows if each["is_own"]], run.state["costs"]["periods"].values()
+    assert (own["name"], own["costs"]["total"]) == (shown["mode"], shown)
+    return modes, {each["name"]: each["costs"] for each in rows}
+
+
+def test_a_slow_spell_has_its_own_figure() -> None:
+    script = "load writes 4/s, wait 10s, set flush 700ms on B, wait 6s"
+    modes, rows = compared(script, "synchronous_standby_names: ANY 2 (*)", "postgresql")
+    total = rows["ANY 2"]["total"]
+    assert total["healthy_wait_us"] < 200_000 < 700_000 < total["fault_wait_us"]
+    assert [each["label"] for each in rows["ANY 2"]["faults"]] == ["B slow disk"]
+    assert "During a fault, only ANY 2 slowed to" in modes.says
+
+
+def test_settings_of_ones_own_get_a_row() -> None:
+    script = "load writes 3/s, wait 2s, set recovery_min_apply_delay 1h on B, wait 8s"
+    settings = "nodes: 2, synchronous_standby_names: ANY 1 (*), synchronous_commit: remote_apply"
+    modes, rows = compared(script, settings, "postgresql")
+    assert list(rows) == ["ANY 1 with remote_apply", "Async", "ANY 1"]
+    assert rows["ANY 1 with remote_apply"]["total"]["fault_wait_us"] is None
+    assert "ANY 1 with remote_apply stopped writes" in modes.says
+    assert "Async and ANY 1 also set synchronous_commit to on." in modes.note
+
+
+def test_a_setting_that_only_holds_back_readers_shows_in_its_row() -> None:
+    script = "load writes 4/s by 2, load reads 4/s by 2, wait 2s, kill B, wait 25s"
+    modes, _ = compared(script, "keys: 3, acks: 1, min.insync.replicas: 3", "kafka")
+    assert re.search(r"acks=1 \(min 3\) [^;]* stale reads", modes.says)
+    assert "acks=1 and acks=all also set min.insync.replicas to 1." in modes.note
+
+
+@pytest.mark.parametrize(
+    ("system", "settings", "name", "labels"),
+    [
+        (
+            "mysql",
+            "rpl_semi_sync_source_enabled: ON, rpl_semi_sync_source_timeout: 900",
+            "Semi-sync",
+            ["async"],
+        ),
+        ("kafka", "acks: all", "acks=all", ["fewer copies", "no copies"]),
+    ],
+)
+def test_a_fallback_is_named_while_it_lasts(system: str, settings: str, name: str, labels: list[str]) -> None:
+    script = "load writes 2/s, wait 2s, kill B, wait 20s, kill C, wait 50s, restart B, restart C, wait 30s"
+    modes, rows = compared(script, settings, system)
+    spans, total = rows[name]["fallbacks"], rows[name]["total"]
+    assert [each["label"] for each in spans[: len(labels)]] == [f"fell back to {each}" for each in labels]
+    assert 2e6 < spans[0]["from_us"] < 72e6 < spans[-1]["until_us"]
+    assert 0 < total["uncopied"] <= total["fallback_ok"] < total["ok"]
+    assert f"fell back, giving {total['uncopied']} OKs without a copy" in modes.says
+    assert "fallbacks" not in next(iter(rows.values()))
+
+
+def test_a_long_run_is_played_around_its_faults(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(every_mode, "SPAN_US_MAX", 40_000_000)
     monkeypatch.setattr(costs, "BINS_KEPT", 25)
-    modes = EveryMode(played("load writes 2/s, wait 60s, kill A"))
-    for row, run in rows_of(modes):
-        assert (run.now_us, len(run.commands)) == (modes.until_us, 1)
-        assert (
-            sum(each.get("ok", 0) for each in row["costs"]["bins"].values()) == run.judges.acknowledged > 25
-        )
-    assert f"the first {modes.until_us / 1e6:.1f} s of 60.0 s" in modes.note
+    script = "load writes 3/s, wait 100s, kill leader, wait 10s"
+    modes, rows = compared(script, "send-delay: 800ms, arrivals: regular, replication: async", "textbook")
+    assert (lost := rows["Async"]["total"]["lost"])
+    for row in rows.values():
+        assert row["total"]["failovers"] == 1
+        assert [(each["from_us"], each["label"]) for each in row["faults"]] == [(25_000_000, "A dead")]
+        assert row["cuts"] == [{"at_us": 20_000_000, "length_us": 75_000_000}]
+    assert sum(each.get("ok", 0) for each in rows["Quorum"]["bins"].values()) == rows["Quorum"]["total"]["ok"]
+    assert modes.says.startswith(f"In the whole run, Async answered sooner but lost {lost} write")
+    assert "In the part played, Quorum lost nothing" in modes.says
+    assert "play 35.0 s of its 110.0 s, around its commands and faults" in modes.note
+
+
+def test_a_verdict_does_not_speak_for_an_end_that_was_not_played(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(every_mode, "EVENTS_MAX", 100)
+    modes, _ = compared("load writes 9/s, wait 30s, kill A, wait 9s", "replication: async", "textbook")
+    assert "and not its end" in modes.note
+    assert "this run" not in modes.says
+    assert "lost nothing" not in modes.says.partition("In the part played")[2]
+
+
+@pytest.mark.parametrize(
+    ("answered_ms", "waiting_ms", "median_ms"),
+    [
+        ([1, 2, 4], [], 2),
+        ([1, 2, 4], [0], 2),
+        ([1, 2, 4], [900, 900], 4),
+        ([1], [900, 900], -1),
+        ([1], [900, 3_000], None),
+        ([1, None, None], [], None),
+    ],
+)
+def test_an_unanswered_write_never_improves_a_wait(
+    answered_ms: list[int | None], waiting_ms: list[int], median_ms: int | None
+) -> None:
+    period = Period(0, "")
+    period.healthy.pending = {number: -each * 1000 for number, each in enumerate(waiting_ms)}
+    for each in answered_ms:
+        period.healthy.waits.add(each * 1000 if each else costs.NEVER_US)
+    assert period.figures().get("healthy_wait_us", -1000) == (median_ms and median_ms * 1000)
 
 
 def test_only_modes_that_the_cluster_can_have_are_played() -> None:
@@ -101,22 +198,29 @@ def test_only_modes_that_the_cluster_can_have_are_played() -> None:
     ]
     with pytest.raises(CommandRefused, match="only one replication mode"):
         EveryMode(played("wait 1s", system="raft"))
+    assert not played("write x 1, wait 1s", system="raft").state["costs"]["has_modes"]
 
 
 @pytest.mark.parametrize(
     ("first", "second", "says"),
     [
-        ({}, {"wait_us": 110}, "the modes did about the same: each lost nothing"),
-        ({"lost": 1}, {"lost": 1}, "the modes did about the same: each lost 1 write"),
+        ({}, {"wait_us": 110}, "P and Q did about the same: each lost nothing"),
+        ({"failovers": 0}, {"failovers": 0}, "P and Q did about the same"),
+        ({"lost": 1}, {"lost": 1}, "P and Q did about the same: each lost 1 write"),
         (
             {"lost": 2},
             {"wait_us": 900},
-            "P answered sooner but lost 2 writes; Q lost nothing but waited longer",
+            "P answered sooner but lost 2 writes; Q lost nothing but waited 0.9 ms",
         ),
         ({}, {"stopped_us": 9_000_000}, "P lost nothing; Q lost nothing but stopped writes for 9 s"),
         ({}, {"wait_us": None}, "P lost nothing; Q confirmed no writes"),
+        (
+            {"wait_us": 900},
+            {"fallback_ok": 7, "uncopied": 0},
+            "Q answered sooner but fell back to fewer copies for 7 OKs; P waited 0.9 ms",
+        ),
     ],
 )
 def test_the_sentence_follows_the_figures(first: dict, second: dict, says: str) -> None:
-    usual = Period(0, "").figures() | {"wait_us": 100}
+    usual = Period(0, "").figures() | {"wait_us": 100, "failovers": 1}
     assert summary({"P": usual | first, "Q": usual | second}) == f"In this run, {says}."

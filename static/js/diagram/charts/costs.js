@@ -96,6 +96,8 @@ export function costDrawing(
   const figures = FIGURES.filter(({ applies }) => applies?.(total) ?? true).map(
     ({ title, text }) => `${title}: ${text(total)}.`,
   );
+  const fallbacks = (costs.fallbacks ?? []).filter(isInView);
+  figures.push(...new Set(fallbacks.map(({ label }) => `The leader ${label}.`)));
   return {
     label: `What clients got. ${figures.join(" ")} Failed writes: ${number(total.failed)}.`,
     x: { ...timeAxis(fromUs, untilUs), isHidden: !hasAxis },
@@ -112,7 +114,6 @@ export function costDrawing(
           x(until_us ?? nowUs) - x(from_us),
           bottom + 1.5 * em - top,
         );
-      const fallbacks = (costs.fallbacks ?? []).filter(isInView);
       for (const { from_us, until_us } of fallbacks)
         plot.rect("fallback", x(from_us), top, x(until_us ?? nowUs) - x(from_us), bottom - top);
       paintBins(plot, bins);
@@ -125,9 +126,9 @@ export function costDrawing(
           plot.label(`fault-span ${kind}`, [label], middle, top + line * em),
         );
       }
-      for (const { from_us, until_us } of fallbacks) {
+      for (const { label, from_us, until_us } of fallbacks.toReversed()) {
         const middle = (x(from_us) + x(until_us ?? nowUs)) / 2;
-        plot.label("mode", ["fell back"], middle, Math.max(top + 0.7 * em, bottom - 2 * em));
+        plot.label("mode", [label, "fell back"], middle, Math.max(top + 0.7 * em, bottom - 2 * em));
       }
       for (const { at_us, length_us } of cuts.filter((cut) => cut.at_us > fromUs && cut.at_us < untilUs)) {
         plot.rect("cut", x(at_us) - em / 4, top, em / 2, bottom + 1.5 * em - top);
