@@ -146,7 +146,6 @@ class EveryMode:
         """Return a mode's row and its run, pausing regularly. Raises `CommandRefused`."""
         run, bins, is_own = _RoleRerun(self, mode), dict[str, CostBin](), mode == self.own
         yield from self._play_own(run, bins) if is_own else self._play_other(run, bins, mode.name)
-        run.costs.refresh(run.now_us)
         if not (costs := (is_own and self._shown) or run.state.get("costs")) or self.until_us <= self.from_us:
             raise CommandRefused("There are no requests to play yet. Start a new run with some traffic.")
         costs, about = {**costs, "bins": bins | costs["bins"]}, mode.about

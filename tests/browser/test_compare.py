@@ -125,6 +125,22 @@ def test_inspect_jumps_to_a_crash(page: Page) -> None:
     expect(page.locator("#live")).to_be_visible()
 
 
+def test_rows_that_were_cut_off_can_be_tried_again(page: Page) -> None:
+    dropped = {"error": {"says": "The connection dropped before this finished."}}
+    page.route("**/mode.json?position=1*", lambda route: route.fulfill(json=dropped), times=1)
+    page.goto("/play?v=1&set=replication:async&do=0:load+writes+2/s&end=4000&look=4000&picture=modes")
+    page.get_by_role("button", name="Try again").press("Enter")
+    expect(page.locator(".every-mode .says")).to_contain_text("Async answered sooner")
+    expect(page.get_by_role("rowheader").filter(has_text="your run")).to_contain_text("Async")
+    expect(page.get_by_role("button", name="Back to my run")).to_be_focused()
+
+
+def test_etcd_offers_no_other_modes(page: Page) -> None:
+    page.goto("/play?v=1&system=raft&do=0:load+writes+2/s&end=4000&look=4000")
+    expect(page.locator("#costs [data-figure=wait]")).to_contain_text("ms")
+    expect(page.locator("#every-mode")).to_be_hidden()
+
+
 def test_a_linked_run_in_every_mode_opens_a_row_and_comes_back(page: Page, axe: str) -> None:
     page.goto(
         "/play?v=1&set=replication:async&do=0:load+writes+2/s;3000:kill+C&end=9000&look=9000&picture=modes"

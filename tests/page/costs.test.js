@@ -5,7 +5,7 @@ import test from "node:test";
 import "./drawing.js";
 
 const { Plot } = await import("../../static/js/diagram/charts/chart.js");
-const { costDrawing } = await import("../../static/js/diagram/charts/costs.js");
+const { costDrawing, FIGURES } = await import("../../static/js/diagram/charts/costs.js");
 
 const TOTAL = { wait_us: 0, stopped_us: 0, lost: 0, stale: 0, reads: 0, failed: 0 };
 
@@ -40,7 +40,7 @@ test("a bar stands at its write's moment, and is as tall as its wait", () => {
   );
 });
 
-test("a loss, a stale read, a stop and a fault stand where they happened", () => {
+test("a loss, a stale read, a stop, a fault and a fallback stand where they happened", () => {
   const bins = [
     { at_us: 1e6, ok: 1, wait_us: 1000, lost: 1 },
     { at_us: 3e6, stale: 1 },
@@ -48,9 +48,20 @@ test("a loss, a stale read, a stop and a fault stand where they happened", () =>
   const rectangles = painted(bins, {
     stops: [{ from_us: 1e6, until_us: 2.5e6 }],
     faults: [{ kind: "down", label: "A down", from_us: 2e6, until_us: null }],
+    fallbacks: [{ label: "fell back to async", from_us: 3e6, until_us: null }],
   });
   assert.equal(rectangles("lost")[0].middleSeconds, 1);
   assert.equal(rectangles("stale")[0].middleSeconds, 3);
   assert.deepEqual(rectangles("stop")[0].spanSeconds, [1, 2.5]);
   assert.deepEqual(rectangles("fault-span down")[0].spanSeconds, [2, 4]);
+  assert.deepEqual(rectangles("fallback")[0].spanSeconds, [3, 4]);
+});
+
+test("a wait without an OK is never a time", () => {
+  const waits = (more) => FIGURES.slice(0, 2).map(({ text }) => text({ ...TOTAL, ...more }));
+  assert.deepEqual(waits({ healthy_wait_us: 2000 }), ["2 ms", "–"]);
+  assert.deepEqual(waits({ healthy_wait_us: null, ok: 3, fault_wait_us: null, stopped_us: 3e6 }), [
+    "few OKs",
+    "no OK",
+  ]);
 });

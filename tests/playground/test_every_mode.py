@@ -32,7 +32,6 @@ def played(script: str, settings: str = "", system: str = "textbook", seed: int 
     )
     run = Run(scenario=replace(read_scenario(text, "test"), seed=seed))
     run.play_script()
-    run.costs.refresh(run.now_us)
     return run
 
 

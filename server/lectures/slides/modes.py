@@ -62,7 +62,6 @@ def _recorded(scenario: Scenario) -> Work[Clip]:
     run = Run(scenario=scenario, is_drawn=False)
     run.keeps_costs = True
     yield from skip(run, steps_until(run, lambda: run.script.is_done))
-    run.costs.refresh(run.now_us)
     modes, rows, sides = EveryMode(run), [], []
     for mode in modes.modes:
         row, played = yield from modes.play(mode)

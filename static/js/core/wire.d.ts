@@ -1210,7 +1210,7 @@ interface CostFigures {
   healthy_wait_us?: number | null;
   /** The same for the fault in which writes waited longest. Each is left out if it has no writes. */
   fault_wait_us?: number | null;
-  /** The OKs that a leader gave after it had given up on its followers. */
+  /** The OKs that a leader gave while it had fallen back to fewer copies. */
   fallback_ok?: number;
   /** How many of those it gave while no other node had the write. */
   uncopied?: number;
@@ -1224,10 +1224,11 @@ interface CostFigures {
   failovers: number;
 }
 
-/** A stretch in which a leader had given up on its followers: after a timeout, or with none in sync. */
+/** A stretch in which a leader settled for fewer copies: after a timeout, or with followers out of sync. */
 interface CostFallback {
   from_us: number;
   until_us: number | null;
+  label: string;
 }
 
 /** A stretch of a long run that its rows leave out. Everything after it comes that much earlier. */

@@ -52,7 +52,7 @@ export class CostRows {
     this.root.style.setProperty("--figures", String(this.heads.filter(({ hidden }) => !hidden).length));
     runs.forEach(({ name, about, costs }, place) => {
       const [row, total] = [this.rows[place], place < shown ? costs?.total : undefined];
-      setText(row.name, name);
+      setText(row.name, name.replace("(min ", "(min\u00a0"));
       setText(row.about, about);
       row.chart.root.hidden = !total;
       const options = { nowUs, topUs, hasModes: false, hasAxis: false };

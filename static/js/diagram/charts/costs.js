@@ -14,8 +14,8 @@ const MANY_BARS = 30;
 /** @param {number} us */
 const seconds = (us) => `${number(Math.round(us / 1e5) / 10, 3)} s`;
 
-/** @param {number | null | undefined} us */
-const waitWords = (us) => (us === null ? "no OK" : roughly(us ?? null));
+/** The median write may have had no OK. @param {number | null | undefined} us @param {unknown} hasOks others had one meanwhile */
+const waitWords = (us, hasOks) => (us !== null ? roughly(us ?? null) : hasOks ? "few OKs" : "no OK");
 /** Without a failover, no loss is no achievement. @param {CostFigures} figures */
 const isUntested = ({ lost, failovers }) => !lost && !failovers;
 
@@ -29,11 +29,11 @@ const isUntested = ({ lost, failovers }) => !lost && !failovers;
  */
 /** The figures of a run or of one of its modes. @type {Figure[]} */
 export const FIGURES = [
-  { name: "wait", title: "Healthy wait", text: (figures) => waitWords(figures.healthy_wait_us) },
+  { name: "wait", title: "Healthy wait", text: (figures) => waitWords(figures.healthy_wait_us, figures.ok) },
   {
     name: "fault-wait",
     title: "Wait in a fault",
-    text: (figures) => waitWords(figures.fault_wait_us),
+    text: (figures) => waitWords(figures.fault_wait_us, !figures.stopped_us),
     tone: (figures) => (figures.fault_wait_us === null ? "bad" : ""),
     applies: (figures) => figures.fault_wait_us !== undefined,
   },
@@ -43,13 +43,6 @@ export const FIGURES = [
     title: "Lost after OK",
     text: (figures) => (isUntested(figures) ? "untested" : number(figures.lost)),
     tone: (figures) => (isUntested(figures) ? "untested" : figures.lost ? "bad" : ""),
-  },
-  {
-    name: "uncopied",
-    title: "No copy in fallback",
-    text: ({ uncopied }) => (uncopied === undefined ? "–" : number(uncopied)),
-    tone: ({ uncopied }) => (uncopied ? "bad" : ""),
-    applies: ({ uncopied }) => uncopied !== undefined,
   },
   {
     name: "stale",

@@ -61,7 +61,8 @@ export async function showEveryMode(page, onOpened) {
       [progress.hidden, progress.value, frames.length] = [false, 0, 0];
       continue;
     }
-    if (frame.row.is_own) frame.row.about = [frame.row.about, "your own run"].filter(Boolean).join(" · ");
+    const { is_own, name, about } = frame.row;
+    if (is_own && name !== "Your run") frame.row.about = about ? `your run: ${about}` : "your run";
     Object.assign(progress, { max: frame.count, value: frames.push(frame) });
     const runs = Array.from(
       { length: frame.count },
@@ -76,7 +77,8 @@ export async function showEveryMode(page, onOpened) {
   setText(note, last.note + (last.own_link ? "" : " This run has too many commands for a link."));
   frames.forEach((frame, place) => {
     const label = { "aria-label": `Open this run: ${frame.row.name}` };
-    if (frame.link && !frame.row.is_own) rows.rows[place].about.after(makeButton("Open this run", () => open(frame), label));
+    if (frame.link && !frame.row.is_own)
+      rows.rows[place].about.after(makeButton("Open this run", () => open(frame), label));
   });
   if (last.own_link)
     back.before(makeCopyButton("Copy link", () => address(`play?${last.own_link}&picture=modes`)));
