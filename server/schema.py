@@ -739,7 +739,7 @@ class CostFigures(TypedDict):
 
 
 class CostFallback(TypedDict):
-    """A stretch in which a leader settled for fewer copies: after a timeout, or with followers out of sync."""
+    """A stretch in which a leader settled for fewer copies, because some timed out or were out of sync."""
 
     from_us: int
     until_us: int | None

@@ -103,7 +103,7 @@ def _decoded(content: bytes) -> str:
 
 
 def _filled(text: str) -> Work[Pasted]:
-    """Take out the tags of Jinja, Go, Mustache, ERB and Terraform, and mark their blanks and those of a shell."""
+    """Take out the tags of Jinja, Go, Mustache, ERB and Terraform. Mark their blanks, and a shell's."""
     pasted, parts, rows = Pasted(""), [], text.split("\n")
     position, number, depth = 0, 1, 0
     for tag in _TAG.finditer(text):

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from math import inf
+
 from server.cluster.phrases import counted, duration, listed, number, to_two_digits
 from server.cluster.settings import SECOND
 from server.schema import CostFigures
@@ -17,7 +19,7 @@ STALER_PERCENT = 50
 
 
 def summary(totals: dict[str, CostFigures], part: str = "this run", whole: str = "") -> str:
-    """Return how some modes did in `part`. The mode named `whole` has the figures of the whole run instead."""
+    """Return how some modes did in `part`. The mode named `whole` has the whole run's figures instead."""
     everyone = list(totals.values())
     groups = {"the whole run": [whole] if whole else [], part: [each for each in totals if each != whole]}
     return " ".join(
@@ -29,7 +31,7 @@ def summary(totals: dict[str, CostFigures], part: str = "this run", whole: str =
 
 def _sentences(totals: dict[str, CostFigures], everyone: list[CostFigures], part: str) -> str:
     """Return a sentence on how some modes did, and one on those that a fault slowed down."""
-    quickest_first = sorted(totals, key=lambda name: "sooner" not in _clause(totals[name], everyone))
+    quickest_first = sorted(totals, key=lambda name: _usual_us(totals[name], everyone) or inf)
     clauses = {name: _clause(totals[name], everyone) for name in quickest_first}
     says = _joined(clauses) or f"{listed(list(totals))} did about as well as the others"
     if len(totals) > 1 and len(alike := set(clauses.values())) == 1:

@@ -156,8 +156,8 @@ class Past:
         row, played = yield from self._replayer.sliced(room, modes.play(modes.modes[position]))
         return {
             "row": row, "link": own_link if row["is_own"] else _link_to_end(played), "own_link": own_link,
-            "count": len(modes.modes), "from_us": modes.from_us, "until_us": modes.until_us, "note": modes.note,
-            "says": modes.says if position == len(modes.modes) - 1 else "",
+            "count": len(modes.modes), "from_us": modes.from_us, "until_us": modes.until_us,
+            "note": modes.note, "says": modes.says if position == len(modes.modes) - 1 else "",
         }  # fmt: skip
 
     def winners(self, key: str, at_us: int | None) -> Work[Winners | None]:

@@ -298,8 +298,8 @@ class CostRecorder:
         # Of several shards, the chart names the one that settles for least.
         if worst := min(present, key=lambda each: each.concession.needed, default=None):
             is_async = worst.concession.reason == "timeout" and not account.family.writes_choose_wait
-            copies = "fewer copies" if worst.concession.needed else "no copies"
-            label = f"fell back to {'async' if is_async else copies}"
+            label = "fell back to fewer copies" if worst.concession.needed else "fell back: no copy needed"
+            label = "fell back to async" if is_async else label
         last = spans.pop() if spans and spans[-1]["until_us"] is None else None
         if label == (last["label"] if last else ""):
             return

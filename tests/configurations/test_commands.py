@@ -65,7 +65,8 @@ def result(text: str, kind: str = "") -> tuple[object, ...]:
             SEMI_SYNC,
         ),
         (
-            f'#!/bin/bash\nset -e\npsql -U "$USER" <<-EOSQL\n  CREATE USER r;\n  ALTER SYSTEM SET {WAITS};\nEOSQL',
+            f'#!/bin/bash\nset -e\npsql -U "$USER" <<-EOSQL\n'
+            f"  CREATE USER r;\n  ALTER SYSTEM SET {WAITS};\nEOSQL",
             WAITS,
         ),
         (f"#!/bin/sh\ncat >> $PGDATA/postgresql.conf <<'EOF'\n{APPLIES}\nEOF\n", APPLIES),
@@ -121,7 +122,8 @@ def test_a_command_that_we_cannot_follow_is_refused(text: str, refusal: str) -> 
     [
         f"{SET} = on;\nALTER ROLE app SET synchronous_commit = off;",
         "SET GLOBAL sync_binlog = 1;\nCHANGE MASTER TO\n  MASTER_DELAY = 60;",
-        "SET GLOBAL sync_binlog = 1;\nDELIMITER $$\nCREATE PROCEDURE p()\nSET GLOBAL sync_binlog = 0$$\nDELIMITER ;",
+        "SET GLOBAL sync_binlog = 1;\nDELIMITER $$\n"
+        "CREATE PROCEDURE p()\nSET GLOBAL sync_binlog = 0$$\nDELIMITER ;",
     ],
 )
 def test_a_statement_that_could_change_the_verdict_is_not_skipped(text: str) -> None:

@@ -18,7 +18,8 @@ COMMAND_CHARACTERS_MAX = 4_000
 SETTINGS_MAX = 500
 
 _NO_SETTING = re.compile(
-    r"-++$|(?:ALTER SYSTEM|(?:CREATE|ALTER) ROLE|GRANT|pg_reload_conf|t|\(1 row\)|OK|BGSAVE) *+$|Query OK|Completed updating|INFO\b"
+    r"-++$|(?:ALTER SYSTEM|(?:CREATE|ALTER) ROLE|GRANT|pg_reload_conf|t|\(1 row\)|OK|BGSAVE) *+$"
+    r"|Query OK|Completed updating|INFO\b"
     rf"|CONFIG (?:GET|REWRITE)|{PROGRAM_PATH}(?:patronictl|redis-cli|kafka-(?:configs|topics)(?:\.sh)?) ",
     re.IGNORECASE | re.MULTILINE,
 )

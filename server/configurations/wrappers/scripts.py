@@ -19,13 +19,14 @@ AFFECTS_REPLICATION = re.compile(
 """A statement that could change a verdict, but doesn't simply change a server's setting."""
 HARMLESS = re.compile(
     r"--(?:\s|$)|\\(?:c|connect|set|echo|timing)\b|/\*(?!!.{0,20}(?:GLOBAL|PERSIST))"
-    r"|set [-+]\w|(?:echo|sleep|exit)\b[^>|;&\n]*+$|(?:psql|mysql|mariadb)\b[^|;&\n]*<<|(?:EO[A-Z]++|SQL) *+$",
+    r"|set [-+]\w|(?:echo|sleep|exit)\b[^>|;&\n]*+$|(?:psql|mysql|mariadb)\b[^|;&\n]*<<"
+    r"|(?:EO[A-Z]++|SQL) *+$",
     re.MULTILINE,
 )
 """The start of a comment, a command of psql, or a line of the shell that feeds SQL to a client."""
 PROGRAMS = {
-    "postgresql": r"psql|postgres|\bpg_|CREATE ROLE", "patroni": "patroni", "mysql": "mysql|REPLICATION SLAVE",
-    "mariadb": "mariadb", "kafka": "kafka", "redis": "redis",
+    "postgresql": r"psql|postgres|\bpg_|CREATE ROLE", "patroni": "patroni",
+    "mysql": "mysql|REPLICATION SLAVE", "mariadb": "mariadb", "kafka": "kafka", "redis": "redis",
 }  # fmt: skip
 """The words that show which server a script is for, by the keys of `FORMATS`."""
 REFUSALS = {
@@ -40,7 +41,7 @@ _SHELL = re.compile(
     r"|echo .{0,400}[>|]|sed -i|(?:psql|mysql|mariadb) (?:.{0,200} )?-[ce] )",
     re.MULTILINE,
 )
-_TERRAFORM = re.compile(r'^(?:(?:resource|module|variable|provider)(?: "[\w-]++")++|locals) \{', re.MULTILINE)
+_TERRAFORM = re.compile(r'^(?:(?:resource|module|variable|provider)(?> "[\w-]++")++|locals) \{', re.MULTILINE)
 _STATEMENT_END = re.compile(r"^[^#\n]*?;[ \t]*+(?:--.*)?$", re.MULTILINE)
 _ONE_FILE = re.compile(
     r"(?>\s++|#.*+|set -.*+)*+(?:sudo )?(?:cat|tee) [^<\n]*+<<-? ?['\"]?(?P<end>\w++).*+\n"

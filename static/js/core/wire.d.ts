@@ -1224,7 +1224,7 @@ interface CostFigures {
   failovers: number;
 }
 
-/** A stretch in which a leader settled for fewer copies: after a timeout, or with followers out of sync. */
+/** A stretch in which a leader settled for fewer copies, because some timed out or were out of sync. */
 interface CostFallback {
   from_us: number;
   until_us: number | null;
