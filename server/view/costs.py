@@ -177,7 +177,8 @@ class CostRecorder:
         if (total := self._total.figures(now_us)) != self._costs["total"]:
             self._show(total, "total")
         is_busy = self._pending or self._has_load("write", "read")
-        self.due_us = now_us + REFRESH_US if is_busy else NEVER_US
+        # Runs that are compared all refresh at the same times, so that they've counted the same requests.
+        self.due_us = (now_us // REFRESH_US + 1) * REFRESH_US if is_busy else NEVER_US
 
     def _has_load(self, *kinds: Any) -> bool:
         clients = self._projection.state["clients"].values()

@@ -51,7 +51,7 @@ def test_a_persons_own_failure_ends_in_a_verdict(page: Page) -> None:
     page.get_by_role("button", name="First difference").click()
     expect(visitor.button("Back to now")).to_be_visible()
     expect(page.locator(".lane.differs > p")).to_contain_text("A answers OK to x=1")
-    expect(figures(page, LOST)).to_have_text(["0", "0", "0"])
+    expect(figures(page, LOST)).to_have_text(["untested"] * 3)
     visitor.press("Back to now")
     visitor.do("restart")
     expect(page.locator(".lane .node.dead")).to_have_count(0)
