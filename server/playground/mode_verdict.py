@@ -35,7 +35,7 @@ def _sentences(totals: dict[str, CostFigures], everyone: list[CostFigures], part
     clauses = {name: _clause(totals[name], everyone) for name in quickest_first}
     says = _joined(clauses) or f"{listed(list(totals))} did about as well as the others"
     if len(totals) > 1 and len(alike := set(clauses.values())) == 1:
-        says = f"{listed(list(totals))} did about the same: each {alike.pop()}".removesuffix(": each ")
+        says = f"{listed(list(totals))} did about the same" + "".join(f": each {it}" for it in alike if it)
     suffered = {name: clause for name, own in totals.items() if (clause := _in_a_fault(own))}
     untold = {name: clause for name, clause in suffered.items() if not _stopped(totals[name], everyone)}
     only = "only " * (sum(bool(_in_a_fault(each)) for each in everyone) == 1 < len(everyone))
