@@ -51,7 +51,7 @@ def test_a_persons_own_failure_ends_in_a_verdict(page: Page) -> None:
     page.get_by_role("button", name="First difference").click()
     expect(visitor.button("Back to now")).to_be_visible()
     expect(page.locator(".lane.differs > p")).to_contain_text("A answers OK to x=1")
-    expect(figures(page, LOST)).to_have_text(["0", "0", "0"])
+    expect(figures(page, LOST)).to_have_text(["untested"] * 3)
     visitor.press("Back to now")
     visitor.do("restart")
     expect(page.locator(".lane .node.dead")).to_have_count(0)
@@ -123,6 +123,22 @@ def test_inspect_jumps_to_a_crash(page: Page) -> None:
     visitor.settle()
     visitor.jump_back("crash")
     expect(page.locator("#live")).to_be_visible()
+
+
+def test_rows_that_were_cut_off_can_be_tried_again(page: Page) -> None:
+    dropped = {"error": {"says": "The connection dropped before this finished."}}
+    page.route("**/mode.json?position=1*", lambda route: route.fulfill(json=dropped), times=1)
+    page.goto("/play?v=1&set=replication:async&do=0:load+writes+2/s&end=4000&look=4000&picture=modes")
+    page.get_by_role("button", name="Try again").press("Enter")
+    expect(page.locator(".every-mode .says")).to_contain_text("Async answered sooner")
+    expect(page.get_by_role("rowheader").filter(has_text="your run")).to_contain_text("Async")
+    expect(page.get_by_role("button", name="Back to my run")).to_be_focused()
+
+
+def test_etcd_offers_no_other_modes(page: Page) -> None:
+    page.goto("/play?v=1&system=raft&do=0:load+writes+2/s&end=4000&look=4000")
+    expect(page.locator("#costs [data-figure=wait]")).to_contain_text("ms")
+    expect(page.locator("#every-mode")).to_be_hidden()
 
 
 def test_a_linked_run_in_every_mode_opens_a_row_and_comes_back(page: Page, axe: str) -> None:
