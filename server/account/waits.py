@@ -14,7 +14,7 @@ from server.account.answers import Grounds, Trouble
 from server.account.wait_parts import Cause, Hop, Scale, Trail, Wait, largest, split
 from server.cluster import events
 from server.cluster.commands import OPERATIONS
-from server.cluster.messages import ClientRequest, NodeId
+from server.cluster.messages import ClientReply, ClientRequest, NodeId
 from server.cluster.settings import SECOND, Settings
 from server.guarantees import Life
 from server.work import BoundedCache
@@ -153,8 +153,11 @@ class Waits:
     def _on_delivered(self, at_us: int, sent: Any) -> None:
         for trail in self._trails.values() if sent else ():
             if trail.record is None:
-                if type(sent.message) is ClientRequest and sent.message.operation == trail.write.operation:
+                kind = type(sent.message)
+                if kind is ClientRequest and sent.message.operation == trail.write.operation:
                     trail.leader, trail.request = sent.target, Hop(sent.at_us, sent.arrives_at_us, at_us)
+                elif kind is ClientReply and sent.message.operation == trail.write.operation:
+                    trail.leader, trail.request = "", None  # It was turned away, so it's in nobody's queue.
             elif sent.target == trail.leader and sent.source not in trail.reports:
                 ready_us = trail.ready_us(sent.source)
                 if ready_us is not None and ready_us <= sent.at_us and sent.shard == trail.write.shard:

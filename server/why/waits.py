@@ -69,6 +69,8 @@ def bars(run: Context, wait: Wait) -> list[WaitBar]:
         says = "hadn't confirmed it" if write.outcome != "pending" else "hasn't confirmed it"
         if lane.ready_us is not None:
             says = f"had {had(wait.level, 'it')} after {duration(lane.ready_us)}"
+            if sum(each.time_us for each in lane.parts) > lane.ready_us + run.account.waits.scale.slow_us:
+                says += f", and then had to tell {leader}"  # That's why its bar goes on for longer.
         says += "" if lane.counts else " (not waited for)"
         found.append({"name": lane.node, "says": says, "segments": segments(lane.parts)})
     return found
@@ -76,8 +78,14 @@ def bars(run: Context, wait: Wait) -> list[WaitBar]:
 
 def tested_remedy(copy: Rerun, write: Life) -> Work[OfferState | None]:
     """Return the offer that ends a write's trouble, if it does so on a copy of the run, which plays on."""
-    if (remedy := _remedy(context(copy, write.shard), write)) is None:
+    run = context(copy, write.shard)
+    if (remedy := _remedy(run, write)) is None:
         return None
+    result = "a write then took {}"
+    if run.shard in run.account.fallbacks:
+        result = "the fallback ended. A write then took {}"
+    elif stopped_watermark(run):
+        result = "the high watermark moved again"
     events_max, probe = copy.event_count + TRIAL_EVENTS_MAX, None
     with suppress(CommandRefused):
         for line in remedy["commands"]:
@@ -89,7 +97,7 @@ def tested_remedy(copy: Rerun, write: Life) -> Work[OfferState | None]:
                 yield
             if probe and probe.is_acknowledged and not _has_trouble(context(copy, probe.shard), probe):
                 took = duration((probe.returned_us or 0) - probe.called_us)
-                note = f"We tried that on a copy of this run, and a write then took {took}."
+                note = f"We tried that on a copy of this run, and {result.format(took)}."
                 return {**remedy, "label": copy.system.wording.say(remedy["label"]), "note": note}
             copy.command(print_command(Write(write.key, "1", write.client)))
             probe = copy.judges.life(copy.simulation.operation_count)

@@ -59,6 +59,11 @@ def test_slow_traffic_has_a_cause_and_a_remedy_that_works(system, settings, faul
     assert follow(run, why.remedy) is None
 
 
+def test_a_bar_that_outlasts_its_copy_says_why():
+    *_, why = told("postgresql", FIRST, "latency A B 400ms; wait 1s; write x 1; wait 2s")
+    assert why.bars[1]["says"].endswith("ms, and then had to tell A")
+
+
 def test_traffic_is_only_said_to_wait_for_the_standby_that_counts():
     *_, why = told("postgresql", FIRST, f"{TRAFFIC}; set flush 200ms on B; wait 4s")
     assert why.says.endswith("once B had confirmed it.")
@@ -92,6 +97,7 @@ def test_a_fallback_is_named_and_its_oks_are_counted(writes):
         f"Since then, {count} writes got an OK without a copy."
     )
     assert "1 s timeout" in why.says
+    assert "the fallback ended" in why.remedy["note"]
     assert follow(run, why.remedy) is None
 
 
@@ -101,6 +107,7 @@ def test_a_stopped_high_watermark_is_named(writes):
     run, notice, why = told("kafka", settings, f"wait 1s; kill C; wait 12s; {writes}; wait 2s")
     assert "fewer than min.insync.replicas (3), so the high watermark has stopped" in notice["says"]
     assert "consumers can't see it yet" in why.says
+    assert why.remedy["note"].endswith("the high watermark moved again.")
     assert follow(run, why.remedy) is None
 
 
