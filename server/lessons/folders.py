@@ -72,13 +72,22 @@ def is_lecture(path: Path) -> bool:
 
 def has_running_order(path: Path) -> bool:
     """Return whether a file's text is a running order, whatever its name and folder."""
+    return _has_field(path, "order")
+
+
+def has_script(path: Path) -> bool:
+    """Return whether a file's text is a scenario, whatever its name and folder."""
+    return _has_field(path, "script")
+
+
+def _has_field(path: Path, name: str) -> bool:
     try:
         text = load_text(path)
     except UnreadableFile:
         return False
     # A lesson has prose after its front matter, in which a line may begin with this word.
     is_lesson = re.search(r"^lesson *:|^## [\w-]+:", text, re.MULTILINE) and text.lstrip().startswith("---")
-    return not is_lesson and bool(re.search(r"""(?:^|[{,]\s*)["']?order["']? *:""", text, re.MULTILINE))
+    return not is_lesson and bool(re.search(rf"""(?:^|[{{,]\s*)["']?{name}["']? *:""", text, re.MULTILINE))
 
 
 def scene_id(path: Path) -> str:

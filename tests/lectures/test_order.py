@@ -255,6 +255,16 @@ def test_a_running_order_is_checked_under_any_name(
     assert f"{path.name}, line 2" in capsys.readouterr().out
 
 
+@pytest.mark.parametrize("name", ["mine.yaml", "cases/mine.yaml"])
+def test_a_scenario_is_not_called_a_broken_lesson(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str], name: str
+) -> None:
+    (path := tmp_path / name).parent.mkdir(exist_ok=True)
+    path.write_text("version: 1\nscript: [write x 1]\n")
+    assert main(["lessons", "check", str(path)]) == 1
+    assert "mine.yaml is a scenario, not a lesson." in capsys.readouterr().out
+
+
 def test_a_lesson_that_mentions_an_order_is_still_a_lesson(tmp_path: Path) -> None:
     (path := tmp_path / "small.md").write_text(f"{SMALL}\norder: first A, then B.\n")
     assert not has_running_order(path)

@@ -34,7 +34,14 @@ from server.lessons.check.translating import (
     translate,
 )
 from server.lessons.fields import IDENTIFIER
-from server.lessons.folders import folder_of, has_running_order, is_assessment, is_case, is_lecture
+from server.lessons.folders import (
+    folder_of,
+    has_running_order,
+    has_script,
+    is_assessment,
+    is_case,
+    is_lecture,
+)
 from server.lessons.legacy import LEGACY_WRITTEN
 from server.lessons.library import Library, scenes_of
 from server.lessons.loader import load_lesson
@@ -158,7 +165,10 @@ def _check_file(library: Library, path: Path, out: TextIO) -> tuple[int, int]:
             return check_case(library, load_case(path), out, is_strict=_is_ours(path))
         lesson = load_lesson(path, "assessment" if is_assessment(path) else kind_of(path))
     except CommandRefused as problem:
-        print(f"✗ {problem}", file=out)
+        says = str(problem)
+        if path.suffix.lower() != ".md" and has_script(path):
+            says = f"{path.name} is a scenario, not a lesson. Check it with `follow-the-leader run`."
+        print(f"✗ {says}", file=out)
         return 0, 1
     return _check_lesson(library, lesson, out)
 
