@@ -405,6 +405,7 @@ class Account(History):
         if timeout_us and len(followers) < max(1, condition.needed):
             adjusted = self.newest(events.SemiSyncAdjusted, node, event.shard)
             if condition.needed or adjusted:
+                followers = tuple(each for each in others if each in condition.nodes)  # Some, but too few.
                 return Grounds(node, followers, (adjusted and adjusted.waited_us) or timeout_us, "timeout")
         if not followers and rules.is_alone(node, own):
             return Grounds(node, (), reason="alone")

@@ -170,7 +170,8 @@ def split(trail: Trail, account: Account, now_us: int) -> Wait | None:
     whole = (*parts([*path, *tail]), Part("client", leader, now_us - ok_us))
 
     causes = _excess(whole, account)
-    if (excess_us := causes.total()) < account.waits.scale.slow_us:
+    # A write that mostly looked for a leader belongs to the story of the failover.
+    if (excess_us := causes.total()) < max(account.waits.scale.slow_us, _spent_us(whole, "search")):
         causes.clear()
     elif any(node != leader for _, node in largest(causes)):
         for node in (*tied, *spares):
@@ -179,13 +180,15 @@ def split(trail: Trail, account: Account, now_us: int) -> Wait | None:
     apply_us = account.setting("apply", leader)
     if causes and own and own.applied_us and 2 * apply_us > excess_us and own.applied_us <= ok_us:
         causes |= _excess([Part("replay", leader, apply_us)], account)
+    if causes and (delay_us := _spent_us(whole, "delay")):  # It makes no write slow, but adds to one that is.
+        causes["delay", leader] = delay_us
     lanes = []
     for node in (each for each in routes if each != leader):
         ready_us, counts = trail.ready_us(node), node in trail.first.nodes and trail.first.needed > 0
         took_us = ready_us - write.called_us if ready_us is not None and ready_us <= ok_us else None
         lanes.append(Lane(node, parts(head + _route(trail, node, account)), took_us, counts))
     total_us, whole = now_us - write.called_us, tuple(each for each in whole if each.time_us)
-    named, needs_all = largest(causes), not spares or len(needed) > 2
+    named, needs_all = largest(causes), not spares or len({*tied} - {leader}) > 1
     return Wait(write, leader, total_us, whole, tuple(lanes), trail.level, named, excess_us, needs_all)
 
 
@@ -194,6 +197,10 @@ def largest(added_us: Counter[Cause]) -> tuple[Cause, ...]:
     most_us = max((us for (stage, _), us in added_us.items() if stage != "lock"), default=0)
     named = (cause for cause, us in added_us.most_common() if us >= MINOR_SHARE * most_us)
     return tuple(sorted(named, key=lambda cause: cause[0] == "lock"))
+
+
+def _spent_us(parts: Iterable[Part], stage: Stage) -> int:
+    return sum(each.time_us for each in parts if each.stage == stage)
 
 
 def _excess(parts: Iterable[Part], account: Account) -> Counter[Cause]:

@@ -24,7 +24,8 @@ if TYPE_CHECKING:
 
 SAMPLE_US = SECOND
 """The least time between two samples of the traffic, and between two updates of the `trend`."""
-SAMPLES_KEPT = 5
+SAMPLES_PER_SHARD = 5
+SAMPLES_KEPT = 15
 FOLLOWED_MAX = 12
 WAITS_KEPT = 60
 PATIENCE_US = 60 * SECOND
@@ -225,7 +226,7 @@ class Waits:
         self._update_us = now_us + SAMPLE_US
         is_alone = any(not each.concession.needed for each in account.fallbacks.values())
         self.due_us = 0 if self._trails or is_alone else self._update_us
-        slow, hanging = self._slowness(), self._hanging(now_us, account)
+        slow, hanging = self._slowness(account), self._hanging(now_us, account)
         # If every write takes 8 s, one that has waited for 3 s doesn't hang.
         self.trend = hanging if hanging and not (slow and hanging.mean_us < 2 * slow.mean_us) else slow
 
@@ -239,11 +240,14 @@ class Waits:
         wait = oldest and self.of(oldest.write, account, now_us)
         return Trend(wait, wait.causes, wait.total_us, self._ok_us <= before_us) if wait else None
 
-    def _slowness(self) -> Trend | None:
-        slow = [self._slow[each.operation] for each in self.samples if each.operation in self._slow]
+    def _slowness(self, account: Account) -> Trend | None:
+        samples = list(self.samples)[-SAMPLES_PER_SHARD * account.cluster.shard_count :]
+        slow = [self._slow[each.operation] for each in samples if each.operation in self._slow]
         if not slow or (len(slow) == 1 and slow[0].total_us < self.scale.overdue_us):
             return None  # One may be chance.
-        alike = (each for each in slow if each.leader == slow[-1].leader)  # Each leader has its own links.
+        # Staying with the first slow shard keeps the sentence still.
+        example = min(reversed(slow), key=lambda each: each.write.shard)
+        alike = (each for each in slow if each.leader == example.leader)  # Each leader has its own links.
         causes = largest(Counter(cause for each in alike for cause in each.causes))
         mean_us = sum(each.total_us for each in slow) // len(slow)
-        return Trend(slow[-1], causes, mean_us, len(slow) == len(self.samples))
+        return Trend(example, causes, mean_us, len(slow) == len(samples))

@@ -204,8 +204,11 @@ def _fell_back(run: Context, ok: Acknowledged) -> Story | None:
             f"Semi-sync was on, but an earlier write had run into its {timeout}, so {ok.node} had fallen "
             f"back to asynchronous replication and {ok.said_ok} without a confirmation."
         )
+    came = (
+        f"only {listed(ok.grounds.followers)} confirmed" if ok.grounds.followers else "no confirmation came"
+    )
     return story(
-        f"Semi-sync was on, but no confirmation came within its {timeout}, so {ok.node} fell back to "
+        f"Semi-sync was on, but {came} within its {timeout}, so {ok.node} fell back to "
         f"asynchronous replication and {ok.said_ok} anyway."
     )
 

@@ -43,6 +43,10 @@ def _link_delayed(run: Context, event: Event) -> Story | None:
         )
     if run.account.rules.trouble(leader, follower, run.shard):
         return story(f"That makes no difference yet, because {follower} doesn't copy from {leader}.")
+    changes = run.timeline.all(events.LinkChanged, before=event.sequence)
+    before = [each for each in changes if (each.source, each.target) == (event.source, event.target)]
+    if before and (before_us := before[-1].latency_us or 0) > event.latency_us:
+        return story(f"That's quicker than before, when each message took {duration(before_us, EXACT)}.")
     late = (
         f"{follower} copies {leader} over that link, "
         f"so each write reaches it {delay} late, and reads there can be that stale."

@@ -69,6 +69,7 @@ def held_by(run: Context, wait: Wait, causes: Sequence[Cause] = (), *, is_many: 
             "network": f"{whose} {plural(count, 'link')} to {who}",
             "disk": f"{owners} {plural(count, 'disk')}",
             "replay": f"{who} to {replay_word(run)} {it}",
+            "delay": f"{owners} send-delay",
             "queue": f"{its} turn at {who}",
             "lock": f"{'earlier writes' if is_many else 'an earlier write'} to the same key",
             "outage": f"{who}, which {are_away}",

@@ -86,7 +86,7 @@ def _of_weaker_oks(run: Context, own: int | None) -> WaitNotice | None:
         where = f"Shard {shard}: " if account.cluster.shard_count > 1 else ""
         if (fallback := account.fallbacks.get(shard)) and fallback.ok_count:
             title, says = concession(run, fallback)
-            risk = f"A write that only {fallback.leader} has would be lost in a failover, despite its OK."
+            risk = f"{fallback.leader} now waits for nobody, so a failover can lose writes that got an OK."
             if account.family.writes_choose_wait:
                 risk = "A client has to check WAIT's result to know how many followers have its write."
             elif needed := fallback.concession.needed:

@@ -341,4 +341,6 @@ def faults_of(state: ClusterState) -> dict[str, FaultKind]:
             followers = [each for each in ends if each not in state["leaders"]]
             if len(followers) == 1 and nodes[followers[0]]["state"] == "up":
                 faults[f"{followers[0]} slow"] = "slow"
+            elif not followers:  # Each leads a shard.
+                faults[f"{'–'.join(sorted(ends))} slow"] = "slow"
     return faults

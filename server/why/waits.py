@@ -83,7 +83,8 @@ def tested_remedy(copy: Rerun, write: Life) -> Work[OfferState | None]:
         return None
     result = "a write then took {}"
     if run.shard in run.account.fallbacks:
-        result = "the fallback ended. A write then took {}"
+        ended = "WAIT stopped timing out" if run.account.family.writes_choose_wait else "the fallback ended"
+        result = ended + ". A write then took {}"
     elif stopped_watermark(run):
         result = "the high watermark moved again"
     events_max, probe = copy.event_count + TRIAL_EVENTS_MAX, None
@@ -100,7 +101,8 @@ def tested_remedy(copy: Rerun, write: Life) -> Work[OfferState | None]:
                 note = f"We tried that on a copy of this run, and {result.format(took)}."
                 return {**remedy, "label": copy.system.wording.say(remedy["label"]), "note": note}
             copy.command(print_command(Write(write.key, "1", write.client)))
-            probe = copy.judges.life(copy.simulation.operation_count)
+            is_early = write.shard in copy.account.fallbacks  # Its wait would be that of the fallback.
+            probe = None if is_early else copy.judges.life(copy.simulation.operation_count)
     return None
 
 
@@ -114,6 +116,7 @@ def _remedy(run: Context, write: Life) -> OfferState | None:
     if not _has_trouble(run, write) or (leader := account.leader(run.shard)) is None:
         return None
     needs_repair = wait is None or any(stage in ("outage", "timeout") for stage, _ in wait.causes)
+    needs_repair |= run.shard in account.fallbacks
     found = repair(account, account.placed[run.shard]) if needs_repair else None
     if found and not (wait and wait.needs_all):
         return found

@@ -1,5 +1,7 @@
 """The sentence, the bar, the card and *Why?* tell of slow writes, hanging ones, and OKs that mean less."""
 
+import re
+
 import pytest
 
 from server.why.explanation import WhyQuestion, explain
@@ -62,6 +64,57 @@ def test_slow_traffic_has_a_cause_and_a_remedy_that_works(system, settings, faul
 def test_a_bar_that_outlasts_its_copy_says_why():
     *_, why = told("postgresql", FIRST, "latency A B 400ms; wait 1s; write x 1; wait 2s")
     assert why.bars[1]["says"].endswith("ms, and then had to tell A")
+
+
+def test_the_search_for_a_leader_is_not_blamed_on_a_follower():
+    run = scripted("textbook", "load writes 4/s; wait 3s; cut A B", {"keys": 300, "replication": "quorum"})
+    for _ in range(20):
+        run.advance(run.now_us + 1_000_000)
+        assert run.state.get("wait") is None
+
+
+def test_a_send_delay_is_named_beside_a_slow_disk():
+    script = "set send-delay 1s; set flush 400ms on B; wait 1s; write x 1; wait 3s"
+    _, notice, _ = told("postgresql", FIRST, script)
+    assert notice["says"] == "The OK took 1.4 s, because it waited for A's send-delay and for B's disk."
+
+
+def test_a_quorum_waits_for_whichever_slow_follower_is_first():
+    settings = {"nodes": 5, "synchronous_standby_names": "ANY 3 (*)"}
+    script = f"{TRAFFIC}; latency A D 120ms; set flush 500ms on E; wait 6s"
+    assert " or for " in told("postgresql", settings, script)[1]["says"]
+
+
+def test_a_slow_link_between_two_leaders_stays_in_the_news():
+    settings = {"keys": 300, "nodes": 4, "num.partitions": 4}
+    run = scripted("kafka", "load writes 8/s; wait 3s; latency B D 250ms; wait 9s", settings)
+    assert [each["label"] for each in run.state["costs"]["faults"]] == ["B–D slow"]
+    for _ in range(10):
+        run.advance(run.now_us + 1_000_000)
+        assert run.state["wait"]["says"].endswith("B's link to D.")
+
+
+def test_a_slow_link_during_a_fallback_has_a_remedy():
+    script = f"{TRAFFIC}; kill B; wait 14s; latency A C 150ms; wait 5s"
+    run, _, why = told("kafka", {"min.insync.replicas": 2}, script)
+    assert follow(run, why.remedy) is None
+
+
+def test_a_remedy_is_timed_after_the_fallback():
+    script = "wait 15s; load writes 1/s; wait 4s; kill B; kill C; wait 45s"
+    *_, why = told("postgresql", {"patroni": "on", "synchronous_mode": "true"}, script)
+    assert re.search(r"A write then took 2\.\d ms", why.remedy["note"])
+
+
+def test_a_timeout_names_the_followers_that_did_confirm():
+    settings = {**SEMI_SYNC, "rpl_semi_sync_source_wait_for_replica_count": 2}
+    *_, why = told("mysql", settings, "wait 1s; kill C; write x 1; wait 3s")
+    assert "only B confirmed within its 1 s timeout" in why.says
+
+
+def test_a_link_that_got_quicker_slows_nothing_down():
+    run = scripted("postgresql", "latency A B 250ms; wait 1s; latency A B 1ms; wait 1s", FIRST)
+    assert "quicker than before, when each message took 250 ms" in finish(explain(run, WhyQuestion())).says
 
 
 def test_traffic_is_only_said_to_wait_for_the_standby_that_counts():
