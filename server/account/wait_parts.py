@@ -188,7 +188,8 @@ def split(trail: Trail, account: Account, now_us: int) -> Wait | None:
         took_us = ready_us - write.called_us if ready_us is not None and ready_us <= ok_us else None
         lanes.append(Lane(node, parts(head + _route(trail, node, account)), took_us, counts))
     total_us, whole = now_us - write.called_us, tuple(each for each in whole if each.time_us)
-    named, needs_all = largest(causes), not spares or len({*tied} - {leader}) > 1
+    named = largest(causes)
+    needs_all = not spares or len({node for _, node in named if node != leader and node in needed}) > 1
     return Wait(write, leader, total_us, whole, tuple(lanes), trail.level, named, excess_us, needs_all)
 
 
