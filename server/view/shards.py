@@ -65,11 +65,13 @@ class ShardSurvey:
         return is_due
 
     def new_key_count(self, shard: int) -> int | None:
-        """Return the number of keys in a shard without followers, if it's no longer the one shown.
+        """Return the number of keys in a shard, if it's no longer the one shown and can't wait for a measure.
 
-        Such a shard sends no heartbeats, so there may be no event to end the next measure."""
+        Without traffic, people can count the keys. Without followers, no heartbeat may end the measure."""
         state = self._state
-        if shard >= len(state["shards"]) or len(replicas_of(state, shard)) != 1:
+        if shard >= len(state["shards"]) or not (count := len(replicas_of(state, shard))):
+            return None
+        if count > 1 and state["traffic"] is not None:
             return None
         keys = key_count(state, shard)
         return None if keys == state["shards"][shard]["keys"] else keys

@@ -336,3 +336,8 @@ def test_the_rest_of_a_step_goes_before_whatever_else_is_due() -> None:
     simulation.continue_with(lambda: order.append("rest"))
     simulation.run_until(0)
     assert order == ["rest", "timer"]
+
+
+def test_without_traffic_a_shard_counts_a_key_once_its_leader_has_it() -> None:
+    run = played("shards: 2, sharding: range", "write ann 1", "wait 3100ms", "write bob 1", "wait 400ms")
+    assert [each["keys"] for each in run.state["shards"]] == [2, 0]
