@@ -36,3 +36,10 @@ def test_a_fallback_lasts_until_the_followers_are_back(system, settings, dead, r
     assert fallback.uncopied_count == sum(not copies_at_ok(each) for each in oks) == (not needed) * len(oks)
     play(run, *(f"restart {node}" for node in dead), "wait 40s")
     assert not run.account.fallbacks
+
+
+def test_a_copy_that_arrived_counts_although_it_was_not_confirmed():
+    run = Run(scenario=Scenario(settings=read_settings({"nodes": 2, **SEMI_SYNC}, "mysql")))
+    play(run, "wait 1s", "latency A B 700ms", "write x 1", "wait 1.2s")
+    fallback = run.account.fallbacks[0]
+    assert (fallback.ok_count, fallback.uncopied_count) == (1, 0)

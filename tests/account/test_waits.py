@@ -81,6 +81,12 @@ def test_causes_that_tie_are_named_together(names, needs_all):
     assert ({*wait.causes}, wait.needs_all) == ({("disk", "B"), ("network", "C")}, needs_all)
 
 
+def test_one_follower_would_not_do_for_a_quorum_of_two_with_a_spare():
+    faults = [f"set flush 400ms on {node}" for node in "BCD"]
+    *_, wait = written("postgresql", {"nodes": 4, "synchronous_standby_names": "ANY 2 (*)"}, faults)
+    assert ({*wait.causes}, wait.needs_all) == ({("disk", node) for node in "BCD"}, True)
+
+
 def test_hanging_traffic_takes_bounded_memory():
     settings = {"synchronous_standby_names": "ANY 2 (*)", "keys": 300, "outstanding": "none"}
     run = scripted("postgresql", "kill C; load writes 5/s; wait 15s", settings)

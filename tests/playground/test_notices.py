@@ -170,6 +170,12 @@ def test_an_offer_that_fails_on_the_copy_is_not_made():
     assert why.remedy is None
 
 
+def test_a_trial_goes_on_past_an_ok_that_is_still_slow():
+    # The first test write gets its OK late, once B has finished the long flush.
+    *_, why = told("postgresql", FIRST, "wait 1s; set flush 8s on B; write x 1; wait 5s")
+    assert re.search(r"a write then took \d(\.\d)? ms", why.remedy["note"])
+
+
 def test_a_follower_that_no_ok_waits_for_slows_nothing_down():
     run = scripted("kafka", f"{TRAFFIC}; set flush 300ms on B; wait 5s", {})
     assert run.state.get("wait") is None

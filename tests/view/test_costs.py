@@ -77,3 +77,10 @@ def test_a_pause_in_the_traffic_is_no_stop_and_old_marks_go(monkeypatch):
     monkeypatch.setattr(recorder, "BINS_KEPT", 5)
     costs = play(play(begin(), "load stop", seconds=5), "write x 1", seconds=1).state["costs"]
     assert (costs["stops"], len(costs["bins"]), costs["total"]["ok"]) == ([], 5, 11)
+
+
+def test_writes_that_fail_during_a_fault_have_no_wait():
+    run = play(begin(), "set replication sync", "kill C", seconds=20)
+    total = run.state["costs"]["total"]
+    assert total["failed"] > 0
+    assert total["fault_wait_us"] is None
