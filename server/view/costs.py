@@ -119,6 +119,8 @@ class CostRecorder:
         """The writes that wait for an OK, each with the spells that it counts for."""
         self._fault_us: int | None = None
         """When the present faults last changed; `None` if there are none."""
+        self._is_leaderless = False
+        """True if a shard had no leader at that time."""
         self._unanswered_us: int | None = None
         """Since when clients have been waiting for any OK."""
         self._counted_us = 0
@@ -147,6 +149,7 @@ class CostRecorder:
             self._on_ended(event)
         elif kind is events.LeaderStarted and event.how not in ("initial", "resumed"):
             self._count("failovers", at_us)
+            self._end_failover(at_us)
             self.due_us = at_us
         elif kind in _FAULTS:
             self._note_mode(at_us)
@@ -309,9 +312,17 @@ class CostRecorder:
         spans += [{"from_us": from_us, "until_us": None, "label": label}] if label else []
         self._show(spans[-SPANS_KEPT:], "fallbacks")
 
+    def _end_failover(self, at_us: int) -> None:
+        """Begin the fault's wait afresh. Every mode has a failover's gap, which counts as a stop instead."""
+        if self._fault_us is not None and self._is_leaderless:
+            for period in (self._total, *self._periods):
+                period.faults.pop(self._fault_us, None)
+            self._fault_us, self._is_leaderless = at_us, None in self._projection.state["leaders"]
+
     def _note_faults(self, at_us: int) -> None:
         present, faults = faults_of(self._projection.state), []
         self._fault_us = at_us if present else None
+        self._is_leaderless = None in self._projection.state["leaders"]
         for fault in self._costs["faults"]:
             if fault["until_us"] is not None or present.pop(fault["label"], None) is not None:
                 faults.append(fault)

@@ -84,3 +84,11 @@ def test_writes_that_fail_during_a_fault_have_no_wait():
     total = run.state["costs"]["total"]
     assert total["failed"] > 0
     assert total["fault_wait_us"] is None
+
+
+def test_the_gap_of_a_failover_is_a_stop_and_hides_no_wait():
+    run = play(play(begin(), seconds=3), "kill leader", seconds=3)
+    assert run.state["costs"]["total"]["fault_wait_us"] is None
+    total = play(run, seconds=4).state["costs"]["total"]
+    assert total["stopped_us"] > 3_000_000
+    assert total["fault_wait_us"] == pytest.approx(total["healthy_wait_us"], rel=0.2)
