@@ -137,7 +137,7 @@ def test_rows_that_were_cut_off_can_be_tried_again(page: Page) -> None:
 
 def test_etcd_offers_no_other_modes(page: Page) -> None:
     page.goto("/play?v=1&system=raft&do=0:load+writes+2/s&end=4000&look=4000")
-    expect(page.locator("#costs [data-figure=wait]")).to_contain_text("ms")
+    expect(page.locator("#costs [data-figure$=wait]:visible").first).to_contain_text("ms")
     expect(page.locator("#every-mode")).to_be_hidden()
 
 

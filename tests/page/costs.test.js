@@ -5,7 +5,7 @@ import test from "node:test";
 import "./drawing.js";
 
 const { Plot } = await import("../../static/js/diagram/charts/chart.js");
-const { costDrawing, FIGURES } = await import("../../static/js/diagram/charts/costs.js");
+const { costDrawing, FIGURES, shownFigures } = await import("../../static/js/diagram/charts/costs.js");
 
 const TOTAL = { wait_us: 0, stopped_us: 0, lost: 0, stale: 0, reads: 0, failed: 0 };
 
@@ -57,8 +57,18 @@ test("a loss, a stale read, a stop, a fault and a fallback stand where they happ
   assert.deepEqual(rectangles("fallback")[0].spanSeconds, [3, 4]);
 });
 
+test("a wait is only called healthy beside the wait in a fault", () => {
+  const waits = (more, hasOneWait) =>
+    shownFigures([{ ...TOTAL, ...more }], hasOneWait)
+      .filter(({ name }) => name.endsWith("wait"))
+      .map(({ title, text }) => `${title} ${text({ ...TOTAL, ...more })}`);
+  assert.deepEqual(waits({ healthy_wait_us: 2000 }), ["Usual wait 2 ms"]);
+  assert.deepEqual(waits({ fault_wait_us: 3000 }), ["Healthy wait –", "Wait in a fault 3 ms"]);
+  assert.deepEqual(waits({ fault_wait_us: 3000 }, true), ["Usual wait 3 ms"]);
+});
+
 test("a wait without an OK is never a time", () => {
-  const waits = (more) => FIGURES.slice(0, 2).map(({ text }) => text({ ...TOTAL, ...more }));
+  const waits = (more) => FIGURES.slice(1, 3).map(({ text }) => text({ ...TOTAL, ...more }));
   assert.deepEqual(waits({ healthy_wait_us: 2000 }), ["2 ms", "–"]);
   assert.deepEqual(waits({ healthy_wait_us: null, ok: 3, fault_wait_us: null, stopped_us: 3e6 }), [
     "few OKs",

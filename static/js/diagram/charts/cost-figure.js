@@ -2,7 +2,7 @@
 import { make, setText } from "../../core/dom.js";
 import { clamp } from "../svg.js";
 import { Chart } from "./chart.js";
-import { costDrawing, FIGURES, periodsOf, tallestWaitUs } from "./costs.js";
+import { costDrawing, FIGURES, periodsOf, shownFigures, tallestWaitUs } from "./costs.js";
 
 /** The time axis grows and moves in steps, so that a mark holds still long enough to be pressed. */
 const STEP_US = 5e6;
@@ -44,7 +44,9 @@ export class CostFigure {
     const topUs = 1.2 * Math.max(copyUs, tallestWaitUs(bins));
     this.chart.draw(costDrawing(costs, fromUs, untilUs, { nowUs, topUs }));
     const periods = periodsOf(costs).slice(-MODES_MAX);
-    FIGURES.forEach(({ applies }, row) => (this.lines[row].hidden = !!applies && !periods.some(applies)));
+    // Below a lesson's picture, the modes follow each other, so they haven't had the same faults.
+    const figures = shownFigures(periods, this.root.classList.contains("gauge"));
+    FIGURES.forEach((figure, row) => (this.lines[row].hidden = !figures.includes(figure)));
     this.heads.forEach((head, column) => {
       const period = periods.at(column);
       setText(head, period?.mode ?? "");

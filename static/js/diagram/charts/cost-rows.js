@@ -1,7 +1,7 @@
 /** What clients got in several runs: a row for each, on one scale, with its figures. */
 import { make, setText } from "../../core/dom.js";
 import { Chart, timeAxis } from "./chart.js";
-import { costDrawing, FIGURES, tallestWaitUs, uncutUs } from "./costs.js";
+import { costDrawing, FIGURES, shownFigures, tallestWaitUs, uncutUs } from "./costs.js";
 
 /** A smaller difference between stops can be the luck of an election, and isn't highlighted. */
 const LONGER_STOP_US = 2e6;
@@ -44,12 +44,12 @@ export class CostRows {
     const y = { domain: [0, 1], format: String, isHidden: true };
     const [x, cuts] = [timeAxis(fromUs, untilUs), runs[0]?.costs?.cuts ?? []];
     this.#axis.draw({ label: "", x: { ...x, format: (us) => x.format(uncutUs(cuts, us)) }, y, paint() {} });
-    FIGURES.forEach(({ applies }, column) => {
-      const isHidden = !!applies && !runs.some(({ costs }) => costs && applies(costs.total));
+    const figures = shownFigures(runs.flatMap(({ costs }) => costs?.total ?? []));
+    FIGURES.forEach((figure, column) => {
       for (const cell of [this.heads[column], ...this.rows.map(({ cells }) => cells[column])])
-        cell.hidden = isHidden;
+        cell.hidden = !figures.includes(figure);
     });
-    this.root.style.setProperty("--figures", String(this.heads.filter(({ hidden }) => !hidden).length));
+    this.root.style.setProperty("--figures", String(figures.length));
     runs.forEach(({ name, about, costs }, place) => {
       const [row, total] = [this.rows[place], place < shown ? costs?.total : undefined];
       setText(row.name, name.replace("(min ", "(min\u00a0"));

@@ -25,17 +25,21 @@ const isUntested = ({ lost, failovers }) => !lost && !failovers;
  * @property {string} title
  * @property {(figures: CostFigures) => string} text
  * @property {(figures: CostFigures) => string} [tone] the class of its cell
- * @property {(figures: CostFigures) => boolean} [applies] it's only shown if this is true of some mode
  */
 /** The figures of a run or of one of its modes. @type {Figure[]} */
 export const FIGURES = [
+  {
+    name: "usual-wait",
+    title: "Usual wait",
+    text: ({ healthy_wait_us, fault_wait_us, ok }) =>
+      waitWords(healthy_wait_us === undefined ? fault_wait_us : healthy_wait_us, ok),
+  },
   { name: "wait", title: "Healthy wait", text: (figures) => waitWords(figures.healthy_wait_us, figures.ok) },
   {
     name: "fault-wait",
     title: "Wait in a fault",
     text: (figures) => waitWords(figures.fault_wait_us, !figures.stopped_us),
     tone: (figures) => (figures.fault_wait_us === null ? "bad" : ""),
-    applies: (figures) => figures.fault_wait_us !== undefined,
   },
   { name: "stopped", title: "Writes stopped", text: ({ stopped_us }) => seconds(stopped_us) },
   {
@@ -48,9 +52,19 @@ export const FIGURES = [
     name: "stale",
     title: "Stale reads",
     text: ({ stale, reads }) => (reads ? `${number((100 * stale) / reads, 1)}%` : "–"),
-    applies: ({ reads }) => reads > 0,
   },
 ];
+
+/**
+ * Return the figures worth showing for some modes. A wait is only called healthy beside the wait in a fault.
+ * @param {CostFigures[]} modes @param {boolean} [hasOneWait]
+ */
+export function shownFigures(modes, hasOneWait = false) {
+  const hasTwo = !hasOneWait && modes.some(({ fault_wait_us }) => fault_wait_us !== undefined);
+  const hidden = hasTwo ? ["usual-wait"] : ["wait", "fault-wait"];
+  if (!modes.some(({ reads }) => reads > 0)) hidden.push("stale");
+  return FIGURES.filter(({ name }) => !hidden.includes(name));
+}
 
 /** Return a moment of the rows as a time in the whole run. @param {CostCut[]} cuts @param {number} us */
 export const uncutUs = (cuts, us) =>
@@ -86,9 +100,7 @@ export function costDrawing(
   const isInView = (/** @type {{ from_us: number, until_us: number | null }} */ span) =>
     span.from_us < untilUs && (span.until_us ?? nowUs) > fromUs;
   const { total, cuts = [] } = costs;
-  const figures = FIGURES.filter(({ applies }) => applies?.(total) ?? true).map(
-    ({ title, text }) => `${title}: ${text(total)}.`,
-  );
+  const figures = shownFigures([total]).map(({ title, text }) => `${title}: ${text(total)}.`);
   const fallbacks = (costs.fallbacks ?? []).filter(isInView);
   figures.push(...new Set(fallbacks.map(({ label }) => `The leader ${label}.`)));
   return {
