@@ -143,4 +143,8 @@ def _slow(run: Context, wait: Wait) -> Story:
         return story(first)
     names, word = listed([each.node for each in others]), "within" if len(others) > 1 else "after"
     took = duration(max(each.ready_us or 0 for each in others))
-    return story(first, f"{names} had {had(wait.level, 'it')} {word} {took}.")
+    says = f"{names} had {had(wait.level, 'it')} {word} {took}"
+    uncounted = [each.node for each in others if not each.counts]
+    if uncounted and any(each.counts for each in wait.lanes):
+        says += f", but {listed(uncounted)} didn't count"
+    return story(first, f"{says}.")

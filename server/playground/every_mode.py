@@ -149,11 +149,13 @@ class EveryMode:
         if not (costs := (is_own and self._shown) or run.state.get("costs")) or self.until_us <= self.from_us:
             raise CommandRefused("There are no requests to play yet. Start a new run with some traffic.")
         costs, about = {**costs, "bins": bins | costs["bins"]}, mode.about
+        late_us = _extend_stop(costs, run)
         if is_own:
             periods = list(costs["periods"].values())
             costs["total"] = costs["total"] if self._is_mixed else periods[-1]
             costs = self._cuts.applied(costs) if self._cuts.spans else costs
             about = about or (", then ".join(each["mode"] for each in periods[-3:]) if self._is_mixed else "")
+        costs["total"] = {**costs["total"], "stopped_us": costs["total"]["stopped_us"] + late_us}
         if self._cuts.spans:
             costs["cuts"] = self._cuts.marks()
         self.totals[mode.name] = costs["total"]
@@ -230,6 +232,18 @@ def _reach(run: Rerun, at_us: int, bins: dict[str, CostBin], events_max: int = 0
             bins |= costs["bins"]
     bins |= run.state["costs"]["bins"] if "costs" in run.state else {}
     return run.now_us >= at_us
+
+
+def _extend_stop(costs: CostsState, run: Run) -> int:
+    """Bring an open stop up to now, and return the time added. It grows at events, which can be rare."""
+    if not costs["stops"] or not any(run.account.pending()):
+        return 0
+    *earlier, last = costs["stops"]
+    has_ended = any(each.get("ok") and each["at_us"] > last["from_us"] for each in costs["bins"].values())
+    if has_ended or (late_us := run.now_us - last["until_us"]) <= SECOND:
+        return 0
+    costs["stops"] = [*earlier, {**last, "until_us": run.now_us}]
+    return late_us
 
 
 def _resets(run: Run, modes: list[Mode]) -> dict[str, list[str]]:

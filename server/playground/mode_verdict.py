@@ -10,7 +10,7 @@ from server.schema import CostFigures
 
 SLOWER_FROM = 1.25
 """A usual wait counts as longer from this multiple of the shortest."""
-SLOWED_FROM = 2
+SLOWED_FROM = 1.5
 """A fault has slowed a mode down from this multiple of its healthy wait."""
 LONGER_STOP_US = 2 * SECOND
 """A smaller difference between stops can be the luck of an election."""

@@ -55,6 +55,7 @@ def _of_own_write(run: Context, write: Life) -> WaitNotice | None:
         return None
     if wait.total_us < run.account.waits.scale.overdue_us:
         return None
+    detail = stopped_watermark(replace(run, shard=write.shard)) or detail
     says = f"The OK for {write.noun} is still waiting for {cause}."
     return _notice("Writes are waiting", says, detail, write.operation, is_stopped=True)
 
@@ -65,6 +66,9 @@ def _of_trend(run: Context, trend: Trend) -> WaitNotice | None:
     number = wait.write.operation
     if wait.write.outcome != "ok":
         says = f"{writes} are waiting for {cause}."
+        if stopped := stopped_watermark(replace(run, shard=wait.write.shard)):
+            detail = "New writes with acks=all are refused, and earlier ones keep waiting."
+            return _notice("Writes are refused", stopped, detail, number, is_stopped=True)
         return _notice("Writes are waiting", says, detail, number, is_stopped=True)
     if _has_led_to_fallback(run, wait):
         return None

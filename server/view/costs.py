@@ -301,9 +301,9 @@ class CostRecorder:
         spans, label = list(self._costs.get("fallbacks", [])), ""
         # Of several shards, the chart names the one that settles for least.
         if worst := min(present, key=lambda each: each.concession.needed, default=None):
-            is_async = worst.concession.reason == "timeout" and not account.family.writes_choose_wait
             label = "fell back to fewer copies" if worst.concession.needed else "fell back: no copy needed"
-            label = "fell back to async" if is_async else label
+            if worst.concession.reason == "timeout":
+                label = "gave up waiting" if account.family.writes_choose_wait else "fell back to async"
         last = spans.pop() if spans and spans[-1]["until_us"] is None else None
         if label == (last["label"] if last else ""):
             return

@@ -202,7 +202,7 @@ def _proven(
         told = yield from _parting(replays, run, outcome, omitted)
     else:
         told = _chain(run, outcome) or ["No fault was needed for that."]
-    cause = [_cause(replays, run, _worth_naming(replays, groups), own)] if groups else []
+    cause = [_cause(replays, run, _worth_naming(replays, groups), own, outcome.effect)] if groups else []
     if is_chance and not groups:
         cause = ["No fault was needed: it came down to chance."]
     beside_card: BesideCard | None = None
@@ -230,11 +230,11 @@ def _worth_naming(replays: Replays, groups: list[list[int]]) -> list[list[int]]:
     return sorted(groups, key=len)
 
 
-def _cause(replays: Replays, run: Rerun, groups: list[list[int]], own: OwnCommands) -> str:
+def _cause(replays: Replays, run: Rerun, groups: list[list[int]], own: OwnCommands, effect: str) -> str:
     """Return the sentence that names the commands. Each of the groups is enough by itself."""
     deeds = list(dict.fromkeys(_deeds(replays, run, group, own) for group in groups))
     if len(deeds) == 2 and all(is_one_deed(_texts(replays, run, group)) for group in groups):
-        return f"{capital(deeds[0])}, and {deeds[1]}: either alone would have led to this."
+        return f"{capital(deeds[0])}, and {deeds[1]}: either alone would have {effect}."
     return f"{capital(deeds[0])}."  # Several lists of commands are too much for one sentence.
 
 

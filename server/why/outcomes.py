@@ -55,6 +55,8 @@ class AskedOutcome:
     """The shard to name, if the question was about the whole cluster."""
     presumes_traffic: bool = False
     """True if the traffic is no cause, although the write wouldn't exist without it."""
+    effect: str = "led to this"
+    """What follows "either alone would have"."""
 
     def clauses(self, on_card: Collection[str] = ()) -> list[Clause]:
         """Return the clauses to tell. If the card has any of them, return others from the longer story."""
@@ -321,7 +323,8 @@ def _of_slow_write(run: Run, write: Life, diagnosis: Diagnosis | None) -> AskedO
         return own is not None and (own.returned_us or other.now_us) - own.called_us >= least_us
 
     outcome = AskedOutcome(diagnosis, happens, run.now_us, write.called_us, operation=write.operation)
-    return replace(outcome, presumes_traffic=all(stage != "queue" for stage, _ in wait.causes))
+    presumes_traffic = all(stage != "queue" for stage, _ in wait.causes)
+    return replace(outcome, presumes_traffic=presumes_traffic, effect="held the write up")
 
 
 def _lacking(run: Run, write: Life) -> dict[str, bool]:

@@ -87,33 +87,47 @@ def tested_remedy(copy: Rerun, write: Life) -> Work[OfferState | None]:
         result = ended + ". A write then took {}"
     elif stopped_watermark(run):
         result = "the high watermark moved again"
-    events_max, probe = copy.event_count + TRIAL_EVENTS_MAX, None
+    wait = wait_of(run, write)
+    took_us = yield from _trial(copy, write, remedy["commands"], wait.total_us // 2 if wait else 0)
+    if took_us is None:
+        return None
+    note = f"We tried that on a copy of this run, and {result.format(duration(took_us))}."
+    return {**remedy, "label": copy.system.wording.say(remedy["label"]), "note": note}
+
+
+def _trial(copy: Rerun, write: Life, lines: list[str], enough_us: int) -> Work[int | None]:
+    """Return a write's wait after some commands, or None if they don't help.
+
+    A lesser cause may still slow it down. Then the last test write has to be quicker than `enough_us`."""
+    events_max, probe, best_us = copy.event_count + TRIAL_EVENTS_MAX, None, None
     with suppress(CommandRefused):
-        for line in remedy["commands"]:
+        for line in lines:
             copy.command(line)
         for _ in range(PROBES + 1):
             for _ in copy.play_until(copy.now_us + copy.account.waits.scale.overdue_us):
                 if copy.event_count > events_max:
-                    return None
+                    return best_us
                 yield
-            if probe and probe.is_acknowledged and not _has_trouble(context(copy, probe.shard), probe):
-                took = duration((probe.returned_us or 0) - probe.called_us)
-                note = f"We tried that on a copy of this run, and {result.format(took)}."
-                return {**remedy, "label": copy.system.wording.say(remedy["label"]), "note": note}
+            run, best_us = context(copy, write.shard), None
+            if probe and probe.is_acknowledged and not _has_weak_oks(run):
+                took_us = (probe.returned_us or 0) - probe.called_us
+                if wait_of(run, probe) is None:
+                    return took_us
+                best_us = took_us if took_us < enough_us else None
             copy.command(print_command(Write(write.key, "1", write.client)))
             is_early = write.shard in copy.account.fallbacks  # Its wait would be that of the fallback.
             probe = None if is_early else copy.judges.life(copy.simulation.operation_count)
-    return None
+    return best_us
 
 
-def _has_trouble(run: Context, write: Life) -> bool:
-    return bool(wait_of(run, write) or run.shard in run.account.fallbacks or stopped_watermark(run))
+def _has_weak_oks(run: Context) -> bool:
+    return run.shard in run.account.fallbacks or bool(stopped_watermark(run))
 
 
 def _remedy(run: Context, write: Life) -> OfferState | None:
     """Return the commands that give the slow stages their usual speed, and bring absent followers back."""
     account, defaults, wait = run.account, run.system.defaults, wait_of(run, write)
-    if not _has_trouble(run, write) or (leader := account.leader(run.shard)) is None:
+    if not (wait or _has_weak_oks(run)) or (leader := account.leader(run.shard)) is None:
         return None
     needs_repair = wait is None or any(stage in ("outage", "timeout") for stage, _ in wait.causes)
     needs_repair |= run.shard in account.fallbacks

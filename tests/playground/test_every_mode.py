@@ -223,3 +223,11 @@ def test_only_modes_that_the_cluster_can_have_are_played() -> None:
 def test_the_sentence_follows_the_figures(first: dict, second: dict, says: str) -> None:
     usual = Period(0, "").figures() | {"wait_us": 100, "failovers": 1}
     assert summary({"P": usual | first, "Q": usual | second}) == f"In this run, {says}."
+
+
+def test_a_stop_lasts_to_the_end_of_a_run_with_few_events():
+    settings = "nodes: 2, patroni: on, synchronous_mode: true, synchronous_mode_strict: true"
+    modes = EveryMode(played("wait 15s, load writes 1/s, wait 4s, kill B, wait 40s", settings, "postgresql"))
+    own = next(row["costs"] for row, _ in rows_of(modes) if row["is_own"])
+    assert own["stops"][-1]["until_us"] == 59_000_000
+    assert own["total"]["stopped_us"] == pytest.approx(40_000_000, abs=1_500_000)

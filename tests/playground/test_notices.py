@@ -32,7 +32,8 @@ def follow(run, offer):
 def test_a_slow_disk_is_named_and_drawn():
     _, notice, why = told("postgresql", FIRST, "set flush 400ms on B; wait 1s; write x 1; wait 2s")
     assert notice["says"] == "The OK took 402 ms, because it waited for B's disk."
-    assert "took 402 ms: it waited for B's disk. C had it on disk after 1.6 ms." in why.says
+    assert "took 402 ms: it waited for B's disk. C had it on disk after 1.6 ms" in why.says
+    assert ", but C didn't count." in why.says
     assert why.causes == ["set flush 400ms on B"]
     client, slow, quick = why.bars
     longest = max(client["segments"], key=lambda each: each["time_us"])
@@ -115,6 +116,23 @@ def test_a_timeout_names_the_followers_that_did_confirm():
 def test_a_link_that_got_quicker_slows_nothing_down():
     run = scripted("postgresql", "latency A B 250ms; wait 1s; latency A B 1ms; wait 1s", FIRST)
     assert "quicker than before, when each message took 250 ms" in finish(explain(run, WhyQuestion())).says
+
+
+def test_a_remedy_for_the_main_cause_is_offered_with_what_remains():
+    script = "latency A B 90ms; set recovery_min_apply_delay 1500ms on B; wait 1s; write x 1; wait 4s"
+    *_, why = told("postgresql", REMOTE_APPLY, script)
+    assert re.search(r"a write then took 1\d\d ms", why.remedy["note"])
+
+
+def test_faults_that_add_up_are_not_said_to_be_enough_for_the_whole_wait():
+    script = "set flush 70ms on B; latency A B 30ms; wait 1s; write x 1; wait 1s"
+    assert "either alone would have held the write up." in told("raft", {"nodes": 2}, script)[2].says
+
+
+def test_below_the_minimum_isr_writes_are_refused():
+    _, notice, _ = told("kafka", {"min.insync.replicas": 3}, f"{TRAFFIC}; kill C; wait 16s")
+    assert (notice["title"], notice["is_stopped"]) == ("Writes are refused", True)
+    assert "fewer than min.insync.replicas (3)" in notice["says"]
 
 
 def test_traffic_is_only_said_to_wait_for_the_standby_that_counts():

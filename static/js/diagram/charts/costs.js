@@ -133,7 +133,12 @@ export function costDrawing(
       }
       for (const { label, from_us, until_us } of fallbacks.toReversed()) {
         const middle = (x(from_us) + x(until_us ?? nowUs)) / 2;
-        plot.label("mode", [label, "fell back"], middle, Math.max(top + 0.7 * em, bottom - 2 * em));
+        plot.label(
+          "mode",
+          [label, label.startsWith("fell") ? "fell back" : "gave up"],
+          middle,
+          Math.max(top + 0.7 * em, bottom - 2 * em),
+        );
       }
       for (const { at_us, length_us } of cuts.filter((cut) => cut.at_us > fromUs && cut.at_us < untilUs)) {
         plot.rect("cut", x(at_us) - em / 4, top, em / 2, bottom + 1.5 * em - top);
