@@ -57,7 +57,9 @@ class Article(NamedTuple):
         return FOLDED.sub("", self.html)
 
 
-@pytest.fixture(scope="module", params=cases(list(ours().library.lessons), by_day=["lag", "elections"]))
+@pytest.fixture(
+    scope="module", params=cases(list(ours().library.lessons), by_day=["lag", "elections", "whole-pattern"])
+)
 def article(client: FlaskClient, request: pytest.FixtureRequest) -> Article:
     return Article(ours().library.find(request.param), client.get(f"/lessons/{request.param}/read").text)
 
