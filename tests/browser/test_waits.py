@@ -25,3 +25,9 @@ def test_hanging_writes_are_explained_and_cured(make_context: MakeContext, width
     expect(page.locator(".wait-bars li").first).to_contain_text("B's replay")
     page.get_by_role("button", name="Speed up B").press("Enter")
     expect(page.locator("#verdicts")).to_have_text("✓ Nothing lost")
+
+
+def test_the_projector_says_what_writes_wait_for(make_context: MakeContext) -> None:
+    page = make_context().new_page()
+    page.goto(f"{HANGING}&present=live")
+    expect(page.get_by_text("Writes are waiting for B to replay them.").first).to_be_in_viewport()

@@ -73,3 +73,15 @@ export function earlierMode({ run, settings }, writes) {
   if (mode === undefined || others.length > 0 || mode === settings.replication) return "";
   return run.words ? " under the earlier settings" : ` under ${mode}`;
 }
+
+/**
+ * Return the sentence about slow writes or a fallback; empty if the summary or the traffic has more to say.
+ * @param {ClusterState} state @param {Parameters<typeof sentenceOf>[1]} [look]
+ */
+export function waitSentenceOf({ summary, traffic, wait }, look) {
+  if (!wait) return "";
+  if (summary?.operations.includes(wait.operation ?? 0))
+    return wait.is_stopped ? wait.says : `${sentenceOf(summary, look)} ${wait.says}`;
+  const hasOtherCause = (traffic?.demand?.cause ?? "slow-writes") !== "slow-writes";
+  return hasOtherCause || summary?.operations.length ? "" : wait.says;
+}

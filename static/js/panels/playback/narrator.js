@@ -7,7 +7,7 @@ import { announce } from "../../core/announcer.js";
 import { byId, make } from "../../core/dom.js";
 import { aroundData } from "../../core/phrases.js";
 import { CALM } from "../../core/store.js";
-import { sentenceOf } from "../../diagram/wording.js";
+import { sentenceOf, waitSentenceOf } from "../../diagram/wording.js";
 import { remedyButton } from "../card/offers.js";
 
 /** A screen reader can't keep up with a script, so summaries are announced at most this often. */
@@ -36,18 +36,19 @@ const WATCHING = "#narration, .bar, #dock, #card, header, dialog, [aria-haspopup
  * @param {boolean} tellsLoad false in a lesson, where that would give away the answer
  * @param {Page["stage"]["look"]} [look] @returns {Line}
  */
-export function lineOf({ summary, traffic, wait, recipe }, cue, tellsLoad, look) {
+export function lineOf(state, cue, tellsLoad, look) {
+  const { summary, traffic, wait, recipe } = state;
   const demand = tellsLoad ? traffic?.demand : null;
   // The summary has more to say about a missing leader, a loss and a person's own request.
   const isCause = ![undefined, null, "no-leader"].includes(demand?.cause) && !summary?.operations.length;
   const notice = cue === null && !recipe ? wait : null;
   const operation = notice?.operation ?? undefined;
-  if (notice && summary && summary.operations.includes(operation ?? 0)) {
-    const text = notice.is_stopped ? notice.says : `${sentenceOf(summary, look)} ${notice.says}`;
-    return { ...summary, text, tone: notice.is_stopped ? "bad" : "warning", operation };
+  const text = notice && waitSentenceOf(state, look);
+  if (text) {
+    const tone = notice.is_stopped ? "bad" : "warning";
+    if (summary?.operations.length) return { ...summary, text, tone, operation };
+    return { text, tone, load: notice.title, operation };
   }
-  if (notice && (demand?.cause ?? "slow-writes") === "slow-writes" && !summary?.operations.length)
-    return { text: notice.says, tone: notice.is_stopped ? "bad" : "warning", load: notice.title, operation };
   if (cue === null && demand && (isCause || summary?.is_aside !== false))
     return {
       text: demand.says,

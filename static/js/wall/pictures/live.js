@@ -5,7 +5,7 @@ import { Clock, Playback } from "../../core/playback.js";
 import { Store } from "../../core/store.js";
 import { isGuided } from "../../core/traffic.js";
 import { needsOf } from "../../diagram/legend/needs.js";
-import { sentenceOf } from "../../diagram/wording.js";
+import { sentenceOf, waitSentenceOf } from "../../diagram/wording.js";
 import { Requests } from "../../panels/controls/requests.js";
 import { showEveryMode } from "../../panels/pictures/every-mode.js";
 import { offerDrag } from "../../panels/pictures/own-drag.js";
@@ -226,11 +226,12 @@ export class LiveScene {
     const trouble = (atMs < this.#trouble.untilMs && this.#trouble.says) || (isNews ? notice : "");
     const demand = isGuided(state) && !this.outcomes ? state?.traffic?.demand : null;
     const result = state?.result && this.#isRecipe && !demand ? state.result.says : null;
+    const wait = state && !this.outcomes ? waitSentenceOf(state) : "";
     const news =
       state?.recipe?.says ??
       result ??
       demand?.guide?.says ??
-      (state?.summary?.is_aside ? demand?.says : null);
+      (wait || (state?.summary?.is_aside ? demand?.says : null));
     const between = { text: news ?? (state?.summary ? sentenceOf(state.summary) : ""), tone: "info" };
     const isTold = state?.recipe?.press || result || (demand?.guide && !demand.guide.is_waiting);
     const said = state && !isTold && !this.outcomes?.isShown ? captionOf(state, timeUs) : null;
