@@ -95,6 +95,8 @@ def test_the_slides_own_buttons_give_the_slides_own_result(lecture: str) -> None
                 # A figure's "what if" goes on to the figure's end.
                 end = {"picture": slide["speaker"]["endings"][0]} if "is_moment" in picture else {}
                 state, own = recording_of(decks(), slide | end)["state"], json.loads(json.dumps(run.state))
+                if picture["kind"] == "table":
+                    state = state["lanes"][str(side + 1)]
                 for part in ("operations", "leaders", "nodes"):
                     assert own[part] == state[part], (item, slide["id"], part)
                 drawn += 1
@@ -297,3 +299,9 @@ def test_a_write_keeps_the_mode_of_its_ok() -> None:
         harness.pass_time(30)
     operations = harness.rooms.look("key").run.state["operations"].values()
     assert [each.get("ok_under") for each in operations] == ["async", "sync", None]
+
+
+@pytest.mark.parametrize("slide", ["failover/run/votes/result", "failover/answer/failover"])
+def test_a_what_if_goes_back_to_the_fault_of_the_run_that_it_continues(slide: str) -> None:
+    run = what_if(Item("lesson", "whole-pattern", steps=("failover",)), slide)
+    assert buttons(run)[0].startswith("Kill A")

@@ -74,6 +74,10 @@ def test_every_caption_can_be_read(lesson: Lesson) -> None:
             continue  # A time-lapse doesn't slow down for captions.
         for act, place in films(step):
             play = player.open(step, lesson.seeds[0], place)
+            if act.kind == "run" and lesson.experiment(act.name).continues:
+                plan, own = lesson.act(f"run:{act.name}")
+                for earlier in plan.leading_to(own):
+                    play.perform(earlier)
             resting = cue_at(play.moment, play.now_us) if act.premise_lines else None
             # A premise's last caption stays until the learner has answered.
             played = [*([(resting["text"], math.inf)] if resting else []), *stretches(play, act, speed)]

@@ -338,7 +338,7 @@ EXAMPLES = [
 ]
 
 MOMENTS = [Moment(*row.split(maxsplit=3)) for row in """
-whole-pattern run:crash unsent-copy
+whole-pattern run:after unsent-copy
 one-writer do:alone last-copy-erased
 the-log run:resume catch-up
 what-ok-promises run:night blocked-write

@@ -397,7 +397,8 @@ def _before_fault(shot: Shot, clip: Clip, side: int) -> tuple[int, int]:
         begin = own = sum(each.at_us < from_us for each in commands)
         seen = sum(each.at_us < shot.at_us for each in commands)
     faults = [at for at in range(begin, seen) if isinstance(parse_saved(commands[at].text), FAULTS)]
-    if not faults and "is_moment" in shot.look:  # The last moments may have no command to do differently.
+    # The last moments, or a run that continues another, may have no command to do differently.
+    if not faults and ("is_moment" in shot.look or (clip.premise_start and own == len(commands))):
         faults = list(range(begin, seen))
     given = own
     if faults:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 from itertools import chain, takewhile
 
@@ -70,9 +70,19 @@ class LessonRuns:
         start = start_of(self._lesson, step, {}, act.place if act else None)
         play = LessonPlay(start, self._lesson, step, self._library, is_ready=False)
         earlier = self._lesson.plan[step.id].leading_to(act) if act else []
-        return play, chain(
-            Rehearsals().opening(play, play.before), *(_playing(play, each) for each in earlier)
-        )
+        return play, chain(Rehearsals().opening(play, play.before), self._leading_up(play, earlier, act))
+
+    def _leading_up(self, play: LessonPlay, earlier: Sequence[Act], act: Act | None) -> Iterator[None]:
+        """Play the acts before one. Those that it continues are its premise, which a "what if" can change."""
+        continued = sum(1 for _ in takewhile(self._continues, reversed([*earlier, act])))
+        for place, each in enumerate(earlier):
+            if place == len(earlier) - continued:
+                play.premise_start = play.premise_start or (len(play.commands), play.now_us)
+            yield from _playing(play, each)
+
+    def _continues(self, act: Act | None) -> bool:
+        experiment = self._lesson.experiment(act.name) if act and act.kind == "run" else None
+        return experiment is not None and experiment.continues
 
     def _recorded(self, step: Step, act: Act | None) -> Work[Clip]:
         play, opening = self._opened(step, act)
