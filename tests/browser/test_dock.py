@@ -186,6 +186,7 @@ def test_why_of_a_loss_begins_with_the_write(lost: Visitor) -> None:
     """The explanation of a lost write lists its causes in order, from the write to the election."""
     page = lost.page
     row = lost.events("acknowledged write is lost")
+    expect(row).to_have_count(1)
     row.get_by_role("button", name=re.compile("^Why")).click()
     drawer = page.get_by_role("region", name="Why?")
     drawer.get_by_text("Technical details").click()

@@ -114,7 +114,7 @@ def test_present_keeps_a_recipe_and_its_step(page: Page) -> None:
     page.get_by_role("button", name="Write ann=1").click(timeout=LONG_MS)
     expect(page.locator("#recipe-count")).to_contain_text("Step 2", timeout=LONG_MS)
     page.get_by_role("button", name="Present").click()
-    expect(page.locator(".wall-text")).to_contain_text("Another key", timeout=LONG_MS)
+    expect(page.locator(".wall-text")).to_contain_text("hashes to partition 0", timeout=LONG_MS)
     page.keyboard.press("PageUp")
     expect(page.locator(".wall-text")).to_contain_text("three partitions")
     page.keyboard.press("Escape")
