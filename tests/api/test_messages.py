@@ -55,7 +55,9 @@ def test_a_message_is_taken_and_read_as_pydantic_would(name: str) -> None:
     for each in fields(kind):
         if each.default is MISSING and each.default_factory is MISSING:
             model = checker(kind)
-            valid[each.name] = next(value for value in (*SIMPLE, [1]) if _takes(model, each.name, value))
+            valid[each.name] = next(
+                value for value in (*SIMPLE, [1], ["a"]) if _takes(model, each.name, value)
+            )
     assert by_us(name, valid) == by_pydantic(kind, valid) is not None
     for field in (*(each.name for each in fields(kind)), "other"):
         for payload in ({**valid, field: value} for value in VALUES):

@@ -30,6 +30,7 @@ from server.run.scenario import read_scenario
 from server.sharing.trace import write_trace
 from server.web.stores.store import Store
 from tests.released.corpus import CORPORA
+from tests.support.real_rooms import opened_harness, play
 from tests.support.serving import ROOT
 
 DEFINED = [
@@ -222,3 +223,10 @@ def test_a_trace_can_be_told_without_judges_or_a_shard() -> None:
     assert course(trace, life.operation, end, False) == links
     assert course(trace, life.operation, end, is_lost=False) == links
     assert course(trace, life.operation, end=end, is_lost=False) == links
+
+
+def test_actions_still_carry_out_a_command() -> None:
+    harness = opened_harness(Store(None))
+    actions = harness.rooms.restart.__self__
+    harness.take(actions.command("tab", "write y 7"))
+    assert play(harness).commands[-1].text == "write y 7"

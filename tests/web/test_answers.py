@@ -52,6 +52,8 @@ def test_every_answer_has_its_declared_type():
     ask("interview/sheet/pictures.json")
     ask("practice/ok-wait/steps.json?n=2")
     ask("embed/slides.json?vote")
+    ask("compare/tables/textbook.json")
+    ask("compare/traffic.json")
     ask("experiments/timeout/results.json?runs=1")
     ask("experiments/timeout/given.json")
     ask("scenario?page=play", "title: Mine\nscript: [write x 1]")
