@@ -29,7 +29,10 @@ export function ownPickerFor(kind, fields, changed) {
   let timer = 0;
   host.addEventListener("input", () => {
     clearTimeout(timer);
-    timer = window.setTimeout(() => host.isConnected && (changed(), draw()), PAUSE_MS);
+    timer = window.setTimeout(() => {
+      changed(); // The list may have been drawn again meanwhile, and still needs the new title.
+      if (host.isConnected) void draw();
+    }, PAUSE_MS);
   });
   // A slide is fitted by measuring it, so it waits until its row is open.
   const watcher = new ResizeObserver(() => {
