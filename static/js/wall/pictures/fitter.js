@@ -245,7 +245,7 @@ export class Fitter {
     const size = sizeOf(stage.host);
     const hasClients = states.every((state) => form || overviewHeight(state, true) <= size.height);
     if (form === undefined) stage.set({ part: hasClients ? "all" : "nodes" });
-    stage.resize(size);
+    stage.measure(); // A rounded size would move the nodes for one frame.
     this.#drawn = null;
   }
 

@@ -2,7 +2,6 @@
 import { make } from "../../core/dom.js";
 import { Stage } from "../../diagram/stage.js";
 import { WHITEBOARD_HEIGHT } from "../../diagram/whiteboard/whiteboard.js";
-import { sizeOf } from "./print.js";
 import { statesOf } from "./recordings.js";
 
 /** @param {HTMLElement} sheet @param {SlideRecording} recording @param {SlidePicture} picture @returns {import("./picture.js").Scene} */
@@ -12,7 +11,7 @@ export function whiteboardScene(sheet, recording, { callouts = [], callouts_show
   const stage = new Stage(host, { isLargePrint: true, whiteboard: { callouts, shown } });
   return {
     heightFor: () => WHITEBOARD_HEIGHT,
-    layOut: () => stage.resize(sizeOf(host)),
+    layOut: () => stage.measure(),
     draw(timeUs) {
       stage.draw({ state: statesOf(recording)(timeUs), timeUs });
       return null;
