@@ -86,7 +86,7 @@ class Trail:
     record: Record | None = None
     level: str = "flushed"
     first: Condition = field(default=Condition(0, ()))
-    """What it waited for when it was logged."""
+    """The confirmations that the write needed when the leader logged it."""
     condition: Condition = field(default=Condition(0, ()))
     released_us: int = 0
     """When the `condition` last changed, or the leader said OK although it wasn't met."""
@@ -170,7 +170,7 @@ def split(trail: Trail, account: Account, now_us: int) -> Wait | None:
     whole = (*parts([*path, *tail]), Part("client", leader, now_us - ok_us))
 
     causes = _excess(whole, account)
-    # A write that mostly looked for a leader belongs to the story of the failover.
+    # If most of the time went into finding a leader, the failover explains the wait.
     if (excess_us := causes.total()) < max(account.waits.scale.slow_us, _spent_us(whole, "search")):
         causes.clear()
     elif any(node != leader for _, node in largest(causes)):
@@ -180,7 +180,7 @@ def split(trail: Trail, account: Account, now_us: int) -> Wait | None:
     apply_us = account.setting("apply", leader)
     if causes and own and own.applied_us and 2 * apply_us > excess_us and own.applied_us <= ok_us:
         causes |= _excess([Part("replay", leader, apply_us)], account)
-    if causes and (delay_us := _spent_us(whole, "delay")):  # It makes no write slow, but adds to one that is.
+    if causes and (delay_us := _spent_us(whole, "delay")):  # Only named beside another cause.
         causes["delay", leader] = delay_us
     lanes = []
     for node in (each for each in routes if each != leader):
@@ -205,7 +205,7 @@ def _spent_us(parts: Iterable[Part], stage: Stage) -> int:
 
 
 def _excess(parts: Iterable[Part], account: Account) -> Counter[Cause]:
-    """Return how much longer than usual each stage took. Other sentences tell of a search and a delay."""
+    """Return how much longer than usual each stage took. Leave out `search` and `delay`."""
     capacity, usual_us = account.setting("capacity"), account.waits.scale.usual_us
     turns_us = 4 * SECOND // capacity if capacity else 0  # A short queue is usual where work takes time.
     spent_us: Counter[Cause] = Counter()
@@ -251,7 +251,7 @@ def _hop(hop: Hop, stage: Stage, end: NodeId, target: NodeId, account: Account) 
     """Return a message's time on the link to or from `end`, and then in its target's queue."""
     can_queue = account.setting("capacity", target) or account.state(target) == "paused"
     can_queue = can_queue or account.waits.was_away(target, hop.due_us, hop.handled_us or hop.due_us)
-    if not can_queue:  # Any later arrival was a person's doing, on the link.
+    if not can_queue:  # If it arrived late, someone delayed it on the link.
         return [(hop.handled_us, stage, end)]
     return [(min(hop.due_us, hop.handled_us or hop.due_us), stage, end), (hop.handled_us, "queue", target)]
 

@@ -123,7 +123,7 @@ class Waits:
             if trail.record is None or write.confirmed_us:
                 continue
             if trail.leader != account.leader(write.shard):
-                self._drop(number)  # The failover is its story now.
+                self._drop(number)  # The failover explains this wait.
             elif (now := rules.condition(trail.leader, write.replication, write.shard)[0]) != trail.condition:
                 trail.condition, trail.released_us = now, at_us
         self._update(at_us, account)
@@ -244,8 +244,8 @@ class Waits:
         samples = list(self.samples)[-SAMPLES_PER_SHARD * account.cluster.shard_count :]
         slow = [self._slow[each.operation] for each in samples if each.operation in self._slow]
         if not slow or (len(slow) == 1 and slow[0].total_us < self.scale.overdue_us):
-            return None  # One may be chance.
-        # Staying with the first slow shard keeps the sentence still.
+            return None  # One slow sample may be an outlier.
+        # Always use the first slow shard, so that the sentence doesn't flicker.
         example = min(reversed(slow), key=lambda each: each.write.shard)
         alike = (each for each in slow if each.leader == example.leader)  # Each leader has its own links.
         causes = largest(Counter(cause for each in alike for cause in each.causes))

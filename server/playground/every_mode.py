@@ -235,10 +235,12 @@ def _reach(run: Rerun, at_us: int, bins: dict[str, CostBin], events_max: int = 0
 
 
 def _extend_stop(costs: CostsState, run: Run) -> int:
-    """Bring an open stop up to now, and return the time added. It grows at events, which can be rare."""
-    if not costs["stops"] or not any(run.account.pending()):
+    """Extend an ongoing stop to now, and return the time added. A quiet run rarely updates it."""
+    if not costs["stops"]:
         return 0
     *earlier, last = costs["stops"]
+    if not any(each.is_mutation and each.called_us <= last["until_us"] for each in run.account.pending()):
+        return 0
     has_ended = any(each.get("ok") and each["at_us"] > last["from_us"] for each in costs["bins"].values())
     if has_ended or (late_us := run.now_us - last["until_us"]) <= SECOND:
         return 0

@@ -299,7 +299,7 @@ class CostRecorder:
             self._count("uncopied", at_us, fallback.uncopied_count - uncopied_count)
         self._counted = [(each, each.ok_count, each.uncopied_count) for each in present]
         spans, label = list(self._costs.get("fallbacks", [])), ""
-        # Of several shards, the chart names the one that settles for least.
+        # With several shards, the chart shows the fallback that needs the fewest copies.
         if worst := min(present, key=lambda each: each.concession.needed, default=None):
             label = "fell back to fewer copies" if worst.concession.needed else "fell back: no copy needed"
             if worst.concession.reason == "timeout":
@@ -313,7 +313,7 @@ class CostRecorder:
         self._show(spans[-SPANS_KEPT:], "fallbacks")
 
     def _end_failover(self, at_us: int) -> None:
-        """Begin the fault's wait afresh. Every mode has a failover's gap, which counts as a stop instead."""
+        """Restart the fault's median. The time without a leader counts as a stop instead."""
         if self._fault_us is not None and self._is_leaderless:
             for period in (self._total, *self._periods):
                 period.faults.pop(self._fault_us, None)

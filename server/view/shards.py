@@ -65,9 +65,9 @@ class ShardSurvey:
         return is_due
 
     def new_key_count(self, shard: int) -> int | None:
-        """Return the number of keys in a shard, if it's no longer the one shown and can't wait for a measure.
+        """Return the number of keys in a shard, if it has changed and must be shown right away.
 
-        Without traffic, people can count the keys. Without followers, no heartbeat may end the measure."""
+        Without traffic, a late count would be noticed. Without followers, no heartbeat triggers an update."""
         state = self._state
         if shard >= len(state["shards"]) or not (count := len(replicas_of(state, shard))):
             return None

@@ -56,7 +56,7 @@ class AskedOutcome:
     presumes_traffic: bool = False
     """True if the traffic is no cause, although the write wouldn't exist without it."""
     effect: str = "led to this"
-    """What follows "either alone would have"."""
+    """Ends the sentence that names two causes, each of which is enough by itself."""
 
     def clauses(self, on_card: Collection[str] = ()) -> list[Clause]:
         """Return the clauses to tell. If the card has any of them, return others from the longer story."""

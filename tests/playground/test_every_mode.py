@@ -231,3 +231,10 @@ def test_a_stop_lasts_to_the_end_of_a_run_with_few_events():
     own = next(row["costs"] for row, _ in rows_of(modes) if row["is_own"])
     assert own["stops"][-1]["until_us"] == 59_000_000
     assert own["total"]["stopped_us"] == pytest.approx(40_000_000, abs=1_500_000)
+
+
+def test_a_new_write_does_not_extend_an_old_stop():
+    script = "kill C, load writes 2/s, wait 4s, load stop, wait 30s, write x 1, wait 1s"
+    modes = EveryMode(played(script, "replication: sync"))
+    own = next(row["costs"] for row, _ in rows_of(modes) if row["is_own"])
+    assert 4_000_000 < own["total"]["stopped_us"] < 12_000_000

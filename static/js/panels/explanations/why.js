@@ -116,7 +116,7 @@ export async function explanation(page, close, sequence, operation) {
     } else {
       says.replaceChildren(...marked(besideCard(page, cause) ?? cause.says));
       if (cause.mechanism) says.after(mechanismLine(cause.mechanism));
-      if (cause.bars?.length) says.before(waitBars(cause.bars)); // A phone has room for only one of them.
+      if (cause.bars?.length) says.before(waitBars(cause.bars)); // First, so that a phone shows them.
       if (cause.remedy) offerRemedy(cause.remedy);
       if (cause.omitted.length > 0 && document.body.dataset.page === "play")
         actions.append(withoutButton(page, cause));
