@@ -416,6 +416,8 @@ class ClientState(TypedDict):
     cached_until_us: list[int | None]
     """By shard: when its last lookup of the leader's name expires."""
     load: Load
+    flows: NotRequired[list[Literal["write", "read"]]]
+    """The kinds of its traffic that are too fast to draw request by request."""
     load_commands: dict[str, str]
     """By kind: the command that last gave it steady background traffic."""
     last: int | None
@@ -588,12 +590,16 @@ class TrafficSample(TypedDict):
     read: OutcomeRates
     stale: float
     """Stale reads per second."""
+    stale_percent: int
+    """Their share of the reads that were answered. It's rounded up, so 0 means none."""
     staleness_us: int
     """How far out of date the worst of them was."""
 
 
 class FlowState(TypedDict):
-    """Requests from a client to a node, without retries, or entries from a leader to a follower."""
+    """Requests from a client to a node, or entries from a leader to a follower.
+
+    A request counts once, at the node that it was last sent to."""
 
     source: str
     target: str
@@ -634,6 +640,23 @@ class GuideState(TypedDict):
     """True at the end of a recipe."""
 
 
+class MeterState(TypedDict):
+    """What the clients' bar shows about their writes or their reads."""
+
+    says: list[str]
+    """The longest wording comes first."""
+    share: float
+    """The part that gets through, from 0 to 1."""
+    is_short: bool
+
+
+class UnconfirmedState(TypedDict):
+    """The writes that a leader has logged, and whose OK waits for its followers."""
+
+    count: int
+    waits_for: AwaitedState
+
+
 class DemandState(TypedDict):
     """The background traffic that the clients were asked to send, and how much of it gets through."""
 
@@ -645,6 +668,8 @@ class DemandState(TypedDict):
     """Requests a second that were answered or `stored`; `None` just after a change."""
     shares: dict[str, str]
     """For each kind that's sent, how many of the newest sample got through: `2 of 4 writes`."""
+    meters: dict[str, MeterState]
+    """For each kind that's sent."""
     short: list[Literal["write", "read"]]
     """The kinds of request that are stopped, failing or piling up."""
     has_hot_key: bool
@@ -670,6 +695,8 @@ class TrafficState(TypedDict):
     """By node."""
     work: dict[str, dict[str, float]]
     """By node and kind: the writes that it logged or applied and the reads that it answered, per second."""
+    unconfirmed: dict[str, UnconfirmedState]
+    """By leader, once one of its writes has waited for a second."""
     lost: dict[str, int]
     """The acknowledged writes that were lost under traffic, by the node that said OK."""
     demand: DemandState | None

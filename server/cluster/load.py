@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from fractions import Fraction
-from functools import partial
+from functools import lru_cache, partial
 from math import floor
 from typing import TYPE_CHECKING
 
@@ -15,6 +15,7 @@ from server.cluster.settings import LIMITS, SECOND, check_value
 
 if TYPE_CHECKING:
     from server.cluster.client import Client
+    from server.cluster.shards.routing import Routing
     from server.cluster.simulation import Timer
 
 FIRST_KEYS = ("x", "y", "z")
@@ -30,8 +31,8 @@ class LoadGenerator:
     """The background traffic of one client. Its tables are by kind: `write` or `read`."""
 
     __slots__ = (
-        "_burst_ends", "_next", "_stream", "_turn", "client", "current", "outstanding", "simulation",
-        "steady",
+        "_burst_ends", "_next", "_stream", "_turn", "_turns", "client", "current", "outstanding",
+        "simulation", "steady",
     )  # fmt: skip
 
     def __init__(self, client: Client) -> None:
@@ -45,6 +46,8 @@ class LoadGenerator:
         self._next: dict[str, Timer] = {}
         self._burst_ends: dict[str, Timer] = {}
         self._turn = 0
+        self._turns = {"write": 0, "read": 0}
+        """With `by-shard`, each kind takes its own turns. Otherwise, one shard might get all the writes."""
         self._stream = self.simulation.stream(f"load/{client.name}")
 
     def start(self, load: StartLoad) -> None:
@@ -117,7 +120,22 @@ class LoadGenerator:
         if self.simulation.settings.key_order == "in-turn":
             self._turn += 1
             return (self._turn - 1) % count
+        if self.simulation.settings.key_order == "by-shard":
+            groups = _places_by_shard(self.simulation.router.routing, count)
+            turn = self._turns[load.operation_kind]
+            self._turns[load.operation_kind] += 1
+            places = groups[turn % len(groups)]
+            return places[turn // len(groups) % len(places)]
         return int(self._stream.random() * count)
+
+
+@lru_cache(maxsize=16)
+def _places_by_shard(routing: Routing, count: int) -> list[list[int]]:
+    """Return the places of the first keys, in one list for each shard that has any."""
+    groups: dict[int, list[int]] = {}
+    for place in range(count):
+        groups.setdefault(routing.shard_of(key_at(place)), []).append(place)
+    return list(groups.values())
 
 
 def check_load(load: StartLoad, clients: Iterable[Client]) -> None:

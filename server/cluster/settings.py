@@ -796,9 +796,10 @@ _TABLE = (
     Setting("keys", "keys", "number", "How many different keys background operations use.",
             minimum=1, maximum=100_000),
     Setting("key-order", "key_order", "choice",
-            "How background operations choose among the keys: by chance (random), or one after the other "
-            "(in-turn). Skewed traffic always chooses by chance.",
-            choices=("random", "in-turn")),
+            "How background operations choose among the keys: by chance (random), one after the other "
+            "(in-turn), or so that the shards take turns (by-shard). Skewed traffic always chooses by "
+            "chance.",
+            choices=("random", "in-turn", "by-shard")),
 )  # fmt: skip
 
 

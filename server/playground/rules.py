@@ -69,7 +69,7 @@ class PlaygroundDemand(Demand):
         return found
 
     def _guide(self, demand: DemandState, shortfall: Shortfall | None) -> GuideState:
-        if (recipe := recipe_named(self.recipe_id)) and (account := self._account):
+        if (recipe := recipe_named(self.recipe_id)) and (account := self.account):
             demand["story"] = self._system.wording.say(recipe.title)
             situations = _situations(self._state, account, demand)
             facts = Facts(self._state, account.judges, self._samples[-1]["at_us"] if self._samples else 0)

@@ -20,9 +20,6 @@ from server.schema import ClusterState
 from server.view.document import Document, Patch
 from server.view.state import StateProjection
 
-FLOW_INTERVAL_US = 50_000
-"""The diagram draws requests as a flow if they come faster, or if nodes have a capacity. `isFlow` in the page
-must agree: what it draws one by one can't be left out."""
 FLOW_SAMPLE_US = 100_000
 """The time between two samples while there's a flow. Without one, each instant has a sample."""
 ASKED_SAMPLE_US = 10_000
@@ -45,13 +42,7 @@ Flows = set[tuple[str, str]]
 
 def flows_of(state: ClusterState) -> Flows:
     """Return the client and kind of each load that's drawn as a flow."""
-    has_capacity = bool(state["settings"].get("capacity"))
-    return {
-        (name, kind)
-        for name, client in state["clients"].items()
-        for kind, interval_us in client["load"].items()
-        if isinstance(interval_us, int) and (has_capacity or interval_us < FLOW_INTERVAL_US)
-    }
+    return {(name, kind) for name, client in state["clients"].items() for kind in client.get("flows", [])}
 
 
 def is_heavy(state: ClusterState) -> bool:

@@ -11,7 +11,7 @@ from server.cluster import Simulation, events
 from server.cluster.commands import AddShard, CommandRefused, StartLoad
 from server.cluster.inbox import AVERAGE_US
 from server.cluster.load import FIRST_KEYS
-from server.cluster.phrases import capital, counted, number
+from server.cluster.phrases import capital, counted
 from server.cluster.settings import SECOND, Settings
 from server.language import print_command
 from server.narration.words import listed
@@ -19,13 +19,14 @@ from server.schema import (
     ClusterState,
     DemandState,
     GuideState,
+    MeterState,
     OfferState,
-    OutcomeRates,
     TrafficSample,
     by_name,
 )
 from server.systems import System
 from server.view.diagnosis import diagnosis
+from server.view.meters import measured_meter, new_rate_meter, share_words, stopped_meter
 from server.view.remedies import offer
 from server.view.shortfalls import HOT_SHARE, KINDS, Measures, OperationKind, Shortfall, explain, stoppage
 
@@ -62,7 +63,7 @@ class Demand:
         account: Account | None = None,
     ) -> None:
         self._state = state
-        self._account = account
+        self.account = account
         self._simulation = simulation
         """The simulation, or None if the nodes are real servers."""
         self._system = system
@@ -72,11 +73,15 @@ class Demand:
         self._samples: deque[TrafficSample] = deque(maxlen=6)
         """The newest, back to the one with which its window began."""
         self._is_settled = False
+        self._asked_us: dict[str, int] = dict.fromkeys(KINDS, 0)
+        """When the rate of each kind was last changed."""
 
     def observe(self, event: events.Event) -> bool:
         """Take in an event. Return whether it's one of the `CHANGES`."""
         if type(event) is events.LeaderStarted and event.how != "initial":
             self._recovered_us = event.at_us + RECOVERY_US
+        if type(event) is events.LoadChanged:
+            self._asked_us[event.operation_kind] = event.at_us
         if type(event) in CHANGES:
             # The writes that waited for their keys to move still have to drain.
             draining_us = AVERAGE_US if type(event) is events.ReshardingEnded else 0
@@ -106,8 +111,9 @@ class Demand:
         loads = [load for (client, kind), load in self._loads.items() if self._is_running(client, kind)]
         is_hot = any(load.key or load.hot_percent > 100 * HOT_SHARE for load in loads)
         add_shard, spread = self._add_shard(loads), self._spread_keys(loads)
-        served, shortfall = None, stoppage(state, self._account, kinds)
+        served, shortfall = None, stoppage(state, self.account, kinds)
         failures = {kind: self._failure(kind) for kind in kinds}
+        is_stopped = shortfall is not None
         if shortfall is not None:
             failures[kinds[0]] = "are refused" if shortfall.cause == "refused" else "are waiting"
         if sample is not None and not self._is_moving and self._has_settled(sample):
@@ -115,7 +121,7 @@ class Demand:
             top_key, top_count = keys.most_common(1)[0] if keys else ("", 0)
             share = top_count / (keys.total() or 1)
             measures = Measures(
-                state, sample, offered, top_key, share, len(keys), add_shard, spread, self._account
+                state, sample, offered, top_key, share, len(keys), add_shard, spread, self.account
             )
             served = round(measures.rate("answered") + measures.rate("stored"), 1)
             failures = {kind: words or self._delay(kind, measures) for kind, words in failures.items()}
@@ -125,17 +131,21 @@ class Demand:
                     served, shortfall, self._is_settled = None, None, False
         short = [kind for kind in kinds if failures[kind]]
         newest = self._samples[-1] if self._samples else None
-        shares = {str(kind): _share(kind, newest[kind], kind in short) for kind in kinds if newest}
+        shares = {str(kind): share_words(kind, newest[kind], kind in short) for kind in kinds if newest}
+        meters = {
+            str(kind): self._meter(kind, rates[kind], failures[kind], is_stopped and kind == kinds[0])
+            for kind in kinds
+        }
         has_own_verdict = shortfall is not None and shortfall.cause == "no-leader"
         demand: DemandState = {
-            "offered": offered, "served": served, "shares": shares, "short": short, "has_hot_key": is_hot,
-            "cause": shortfall.cause if shortfall else None,
-            "says": self._system.wording.say(self._sentence(shares, shortfall)),
+            "offered": offered, "served": served, "shares": shares, "meters": meters, "short": short,
+            "has_hot_key": is_hot, "cause": shortfall.cause if shortfall else None,
+            "says": self._system.wording.say(self._sentence(kinds, short, shortfall, is_stopped)),
             "headline": f"{short[0].title()}s {failures[short[0]]}" if short and not has_own_verdict else "",
             "remedy": shortfall.remedy if shortfall else None,
             "offers": [add_shard, spread if is_hot else self._heat_key(loads)], "guide": None,
         }  # fmt: skip
-        step = demand["guide"] = self._guide(demand, shortfall) if self._account else None
+        step = demand["guide"] = self._guide(demand, shortfall) if self.account else None
         if step is not None:
             step["says"] = self._system.wording.say(step["says"])
         for each in filter(None, (demand["remedy"], *demand["offers"], step and step["action"])):
@@ -144,8 +154,17 @@ class Demand:
 
     def _guide(self, demand: DemandState, shortfall: Shortfall | None) -> GuideState:
         """Return the card's sentence and button."""
-        assert self._account is not None
-        return diagnosis(self._state, self._account, demand, shortfall)
+        assert self.account is not None
+        return diagnosis(self._state, self.account, demand, shortfall)
+
+    def _meter(self, kind: OperationKind, asked: float, failure: str, is_stopped: bool) -> MeterState:
+        settings, newest = self._state["settings"], self._samples[-1] if self._samples else None
+        # The window still has the OKs from before a stop. With shards, the others may go on.
+        if is_stopped and settings["shards"] == 1 and (newest is None or newest[kind]["answered"]):
+            return stopped_meter(kind, failure)
+        if newest is None or newest["at_us"] < self._asked_us[kind] + AVERAGE_US:
+            return new_rate_meter(kind, asked, bool(failure))
+        return measured_meter(kind, newest, failure, asked if settings["outstanding"] else 0)
 
     def _is_running(self, client: str, kind: str) -> bool:
         return by_name(self._state["clients"][client]["load"], kind) is not None
@@ -190,18 +209,25 @@ class Demand:
         )
         return "are waiting" if is_piling or (is_limited and measures.is_held_back) else ""
 
-    def _sentence(self, shares: dict[str, str], shortfall: Shortfall | None) -> str:
-        if shortfall is not None and not self._is_settled:
+    def _sentence(
+        self,
+        kinds: list[OperationKind],
+        short: list[OperationKind],
+        shortfall: Shortfall | None,
+        is_stopped: bool,
+    ) -> str:
+        """Say whether the traffic gets through. The meters have the figures."""
+        if shortfall is not None and (is_stopped or not self._is_settled):
             return capital(shortfall.because)
         if self._is_moving:
             return "Keys are moving to their new shards. Writes to those keys wait until they've arrived."
         if not self._is_settled:
             return "Measuring how much of the traffic gets through…"
         if shortfall is not None:
-            return f"{listed(list(shares.values()))} a second get through: {shortfall.because}"
-        if stored := self._samples[-1]["write"]["stored"]:
-            return f"{_rounded(stored)} writes a second are stored. Their client asks for no OK."
-        return f"All the {listed([f'{kind}s' for kind in shares])} get through."
+            return f"Not all the {listed([f'{kind}s' for kind in short])} get through: {shortfall.because}"
+        if self._samples[-1]["write"]["stored"]:
+            return "The writes are stored. Their client asks for no OK."
+        return f"All the {listed([f'{kind}s' for kind in kinds])} get through."
 
     # --- what to try next ---------------------------------------------------------------------------
 
@@ -249,18 +275,3 @@ class Demand:
         hot = (replace(load, hot_key=FIRST_KEYS[0], hot_percent=HOT_PERCENT) for load in loads)
         refusal = "" if loads else "This burst will be over in a moment. Start steady traffic first."
         return offer("Make one key hot", *map(print_command, hot), refusal=refusal)
-
-
-def _share(kind: str, rates: OutcomeRates, is_short: bool) -> str:
-    """Return `2 of 4 writes`. While a backlog drains, more get through than are sent."""
-    through, sent = rates["answered"] + rates["stored"], rates["started"]
-    if is_short and through < sent and _rounded(through) == _rounded(sent):
-        return f"{through:g} of {sent:g} {kind}s"  # Rounding would hide the shortfall.
-    if through > sent and _rounded(through) != _rounded(sent):
-        return f"{_rounded(through)} {kind}s"
-    return f"{_rounded(through)} of {_rounded(sent)} {kind}s"
-
-
-def _rounded(rate: float) -> str:
-    """Return a rate as the page's `roundedRate` does."""
-    return number(round(rate, 1) if rate < 3 else int(rate + 0.5))

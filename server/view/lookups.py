@@ -2,7 +2,26 @@
 
 from __future__ import annotations
 
-from server.schema import ClusterState, DemandState, ReplicaState
+from server.account.answers import AwaitedFollowers
+from server.cluster import events
+from server.cluster.settings import SECOND
+from server.schema import AwaitedState, ClusterState, DemandState, ReplicaState
+
+HEAVY_INTERVAL_US = SECOND // 5
+"""Traffic is measured, and drawn as a flow, once a client sends at least this often."""
+
+
+def is_heavy_traffic(event: events.Event) -> bool:
+    """Return whether an event shows that a client sends often, or that a limited node is at work."""
+    if type(event) is events.LoadChanged:
+        return event.interval_us is not None and event.interval_us <= HEAVY_INTERVAL_US
+    return type(event) is events.NodeMeasured
+
+
+def awaited_state(wait: AwaitedFollowers) -> AwaitedState:
+    """Return the confirmations that a write needs, as the page gets them."""
+    troubles: dict[str, str] = {node: trouble for node, trouble in wait.missing.items() if trouble}
+    return {"more": wait.more, "nodes": list(wait.missing), "troubles": troubles}
 
 
 def replica_of(state: ClusterState, node: str, shard: int = 0) -> ReplicaState:

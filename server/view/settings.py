@@ -6,6 +6,7 @@ from server.cluster import events
 from server.cluster.families import family_of
 from server.cluster.settings import SAFETY_SWITCHES
 from server.view.fold import Fold, on
+from server.view.lookups import HEAVY_INTERVAL_US
 
 
 class SettingsFold(Fold):
@@ -30,6 +31,8 @@ class SettingsFold(Fold):
         for name, node in self.state["nodes"].items():
             if event.setting in node["settings"]:
                 self.document.delete(["nodes", name, "settings", event.setting])
+        if "capacity" in event.values:
+            self._show_flows()
         if event.setting == "clients" and event.at_us == 0:
             for number in range(1, int(event.value) + 1):
                 client = {
@@ -44,6 +47,19 @@ class SettingsFold(Fold):
     @on(events.LoadChanged)
     def _on_load(self, event: events.LoadChanged) -> None:
         self.document.set(["clients", event.client, "load", event.operation_kind], event.interval_us)
+        self._show_flows()
+
+    def _show_flows(self) -> None:
+        """Name the traffic that's drawn as a flow. With a capacity, that's all of it."""
+        has_capacity = bool(self.state["settings"].get("capacity"))
+        for name, client in self.state["clients"].items():
+            flows = [
+                kind
+                for kind, interval_us in client["load"].items()
+                if isinstance(interval_us, int) and (has_capacity or interval_us <= HEAVY_INTERVAL_US)
+            ]
+            if flows != client.get("flows", []):
+                self.document.set(["clients", name, "flows"], flows)
 
     @on(events.NodeAdded)
     def _on_node_added(self, event: events.NodeAdded) -> None:

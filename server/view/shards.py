@@ -14,6 +14,7 @@ from server.cluster.settings import MILLISECOND, SECOND
 from server.cluster.shards.routing import Routing
 from server.language.facts import key_count, replicas_of
 from server.schema import ClusterState, KeyMoves, ReshardingState, ShardState
+from server.view.lookups import is_heavy_traffic
 
 MEASURE_US = 500 * MILLISECOND
 MEASURES = 5
@@ -53,6 +54,11 @@ class ShardSurvey:
     def observe(self, event: Event) -> bool:
         """Take in an event. Return whether it's time to show the shards anew."""
         is_due = event.at_us >= self._measure_at_us
+        if self._state["traffic"] is None and is_heavy_traffic(event):
+            # The traffic's samples begin now, and the shards' rates must cover the same window.
+            self._requests.clear()
+            self._newest, self._totals = Counter(), None
+            self._measure_at_us = event.at_us + MEASURE_US
         while event.at_us >= self._measure_at_us:
             self._requests.append(self._newest)
             self._newest, self._totals = Counter(), None
@@ -122,7 +128,7 @@ class ShardSurvey:
         }
 
     def _shard(self, shard: int, requests: Requests, hot_from: float) -> ShardState:
-        seconds = MEASURES * MEASURE_US / SECOND
+        seconds = max(1, len(self._requests)) * MEASURE_US / SECOND
         routing = Routing.of(self._state["settings"])
         starts = ["a", *routing.boundaries()] if routing.sharding == "range" else []
         shown: ShardState = {

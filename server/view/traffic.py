@@ -11,6 +11,7 @@ from collections import Counter, defaultdict, deque
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
 from itertools import chain
+from math import ceil
 from typing import Any, TypeVar
 
 from server.cluster import events
@@ -18,22 +19,30 @@ from server.cluster.inbox import AVERAGE_US
 from server.cluster.messages import ClientReply, ClientRequest, entries_of
 from server.cluster.settings import SECOND
 from server.guarantees import Finding, Judges
-from server.schema import FlowState, OutcomeRates, RefusalState, TrafficSample, TrafficState, by_name
+from server.schema import (
+    FlowState,
+    OutcomeRates,
+    RefusalState,
+    TrafficSample,
+    TrafficState,
+    UnconfirmedState,
+    by_name,
+)
 from server.systems import TEXTBOOK
-from server.view.demand import NOTED, Demand
+from server.view.demand import NOTED, OVERDUE_US, Demand
 from server.view.document import Patch
-from server.view.lookups import demand_of
+from server.view.lookups import awaited_state, demand_of, is_heavy_traffic
 from server.view.shortfalls import KINDS, OperationKind
 from server.view.state import StateProjection
 
 SAMPLE_US = SECOND // 2
 SAMPLES_SHOWN = 60
-HEAVY_INTERVAL_US = SECOND // 5
-"""Traffic is measured once a client sends at least this often, or a node of limited capacity is at work."""
 BANDS_US = tuple(step * 10**power for power in range(8) for step in (100, 158, 251, 398, 631))
 """The lower edges of the bands of waiting times: five for each power of ten."""
 
 Key = TypeVar("Key")
+Route = tuple[str, str, int, OperationKind]
+"""A source, a target, a shard and a kind."""
 
 
 def _tally() -> dict[Any, int]:
@@ -44,8 +53,8 @@ def _tally() -> dict[Any, int]:
 class Counts:
     """Everything that was counted between two samples."""
 
-    sent: dict[tuple[str, str, int, OperationKind], int] = field(default_factory=_tally)
-    """Requests and entries, by source, target, shard and kind."""
+    sent: dict[Route, int] = field(default_factory=_tally)
+    """Requests and entries."""
     refusals: dict[tuple[str, str], int] = field(default_factory=_tally)
     """Operations that were refused for good, by node and reason."""
     operations: dict[tuple[str, str], int] = field(default_factory=_tally)
@@ -76,6 +85,10 @@ class Meter:
         """When each operation without an outcome was started, oldest first."""
         self._last_refusals: dict[int, tuple[str, str]] = {}
         """The node and the reason, for those that are waiting. Another node may still take them."""
+        self._routes: dict[int, tuple[Counts, Route]] = {}
+        """Where each of them is counted as sent."""
+        self._logged: dict[int, str] = {}
+        """The leader that has logged each waiting write."""
         self._lost: dict[int, str] = {}
         """The node that said OK to each lost write."""
 
@@ -84,7 +97,7 @@ class Meter:
         kind, due_us = type(event), self.due_us
         is_change = kind in NOTED and self._demand.observe(event)
         if due_us is None:
-            return self._begin(event.at_us) if kind in _SIGNS and _is_heavy(event) else []
+            return self._begin(event.at_us) if is_heavy_traffic(event) else []
         patches = self._take_samples(due_us, event.at_us) if event.at_us >= due_us else []
         if kind in _COUNTERS:
             _COUNTERS[kind](self, event, self._recent[-1])
@@ -113,8 +126,8 @@ class Meter:
         self.due_us, self.kinds = at_us + SAMPLE_US, NOTED.union(_COUNTERS)
         demand, restore = self._demand.describe(None, Counter()), self._demand.restoring_commands()
         traffic: TrafficState = {
-            "samples": {}, "flows": [], "refusals": {}, "work": {}, "lost": {}, "demand": demand,
-            "restore": restore,
+            "samples": {}, "flows": [], "refusals": {}, "work": {}, "unconfirmed": {}, "lost": {},
+            "demand": demand, "restore": restore,
         }  # fmt: skip
         return [self._projection.amend(["traffic"], traffic)]
 
@@ -137,8 +150,17 @@ class Meter:
     def _on_sent(self, event: events.MessageSent, counts: Counts) -> None:
         message = event.message
         if type(message) is ClientRequest:
-            if message.attempt == 1:
-                counts.sent[event.source, event.target, event.shard, _kind(message.operation_kind)] += 1
+            kind = _kind(message.operation_kind)
+            if message.attempt > 1:
+                # After a timeout, a client tries a follower first, which only redirects it.
+                if message.operation not in self._routes:
+                    return
+                counts, earlier = self._routes[message.operation]
+                counts.sent[earlier] -= 1
+            route = event.source, event.target, event.shard, kind
+            counts.sent[route] += 1
+            if message.operation in self._waiting[kind]:
+                self._routes[message.operation] = counts, route
         elif type(message) is not ClientReply and (entries := entries_of(message)):
             counts.sent[event.source, event.target, event.shard, "write"] += len(entries)
 
@@ -158,7 +180,9 @@ class Meter:
     def _on_appended(self, event: events.EntryAppended, counts: Counts) -> None:
         if (number := event.entry.operation) is not None:
             counts.work[event.node, "write"] += 1
-            if number not in self._waiting["write"] and self._asks_for_no_ok(number):
+            if number in self._waiting["write"]:
+                self._logged[number] = event.node
+            elif self._asks_for_no_ok(number):
                 counts.operations["write", "stored"] += 1
 
     def _on_applied(self, event: events.EntryApplied, counts: Counts) -> None:
@@ -181,6 +205,8 @@ class Meter:
         if (called_us := self._waiting[kind].pop(event.operation, None)) is None:
             return
         counts.operations[kind, event.outcome] += 1
+        self._routes.pop(event.operation, None)
+        self._logged.pop(event.operation, None)
         refusal = self._last_refusals.pop(event.operation, None)
         if refusal is not None and event.outcome == "failed":
             counts.refusals[refusal] += 1
@@ -200,7 +226,10 @@ class Meter:
             place = str(at_us // SAMPLE_US % SAMPLES_SHOWN)
             sample = self._sample(at_us)
             patches.append(amend(["traffic", "samples", place], sample))
-            parts = {"flows": self._flows(), "refusals": self._refusals(), "work": self._work()}
+            parts = {
+                "flows": self._flows(), "refusals": self._refusals(), "work": self._work(),
+                "unconfirmed": self._unconfirmed(at_us),
+            }  # fmt: skip
             for name, value in parts.items():
                 if value != by_name(self._projection.state["traffic"] or {}, name):
                     patches.append(amend(["traffic", name], value))
@@ -215,12 +244,14 @@ class Meter:
 
     def _sample(self, at_us: int) -> TrafficSample:
         staleness_us = list(chain.from_iterable(each.staleness_us for each in self._recent))
+        reads = sum(each.operations["read", "ok"] for each in self._recent)
         return {
             "at_us": at_us,
             "nodes": sum(node["state"] == "up" for node in self._projection.state["nodes"].values()),
             "write": self._outcomes("write", at_us),
             "read": self._outcomes("read", at_us),
             "stale": self._per_second(len(staleness_us)),
+            "stale_percent": ceil(100 * len(staleness_us) / reads) if reads else 0,
             "staleness_us": max(staleness_us, default=0),
         }
 
@@ -254,6 +285,7 @@ class Meter:
                 "rate": self._per_second(count),
             }
             for (source, target, shard, kind), count in sorted(sent.items())
+            if count
         ]
 
     def _refusals(self) -> dict[str, RefusalState]:
@@ -269,18 +301,23 @@ class Meter:
         nodes = self._projection.state["nodes"]
         return {node: {kind: self._per_second(work[node, kind]) for kind in KINDS} for node in nodes}
 
+    def _unconfirmed(self, at_us: int) -> dict[str, UnconfirmedState]:
+        account, called_us = self._demand.account, self._waiting["write"]
+        # The newest overdue write speaks for its leader. An older one may have been sent elsewhere since.
+        overdue = {node: each for each, node in self._logged.items() if at_us - called_us[each] >= OVERDUE_US}
+        found: dict[str, UnconfirmedState] = {}
+        for node, number in overdue.items():
+            if account and (write := account.operations.get(number)) and (wait := account.awaited(write)):
+                count = sum(each == node for each in self._logged.values())
+                found[node] = {"count": count, "waits_for": awaited_state(wait)}
+        return found
+
 
 def _total(counters: Iterable[Mapping[Key, int]]) -> Counter[Key]:
     total: Counter[Key] = Counter()
     for each in counters:
         total.update(each)
     return total
-
-
-def _is_heavy(event: events.Event) -> bool:
-    if isinstance(event, events.LoadChanged):
-        return event.interval_us is not None and event.interval_us <= HEAVY_INTERVAL_US
-    return True
 
 
 def _kind(exact: str) -> OperationKind:

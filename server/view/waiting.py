@@ -10,6 +10,7 @@ from server.cluster.messages import Address
 from server.schema import AwaitedState
 from server.view.document import Document, StateDocument
 from server.view.fold import Fold
+from server.view.lookups import awaited_state
 
 WATCHED_MAX = 12
 """The most writes that show a `waits_for` at once. The oldest makes room."""
@@ -95,8 +96,7 @@ class WaitingFold(Fold):
         elif (wait := account.awaited(write)) is None:
             self._show(operation, None)
         else:
-            troubles: dict[str, str] = {node: trouble for node, trouble in wait.missing.items() if trouble}
-            self._show(operation, {"more": wait.more, "nodes": list(wait.missing), "troubles": troubles})
+            self._show(operation, awaited_state(wait))
 
     def _drop(self, operation: Document) -> None:
         del self._watched[operation["id"]]

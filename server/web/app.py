@@ -28,6 +28,7 @@ from server.rooms.leases import Interrupted
 from server.rooms.registry import Rooms
 from server.run.start import Start
 from server.systems.loader import worded_by_system
+from server.view.demand import MANY_KEYS
 from server.web import (
     cases,
     experiments,
@@ -166,6 +167,7 @@ def _add_data(app: flask.Flask, catalogue: Catalogue) -> None:
         recipes=recipes.RECIPES,
         mode_tables=mode_table.tables,
         page_recipes=recipes.PAGE_RECIPES,
+        many_keys=MANY_KEYS,
         by_system=worded_by_system,
         card_lessons=catalogue.card_titles,
     )

@@ -116,14 +116,8 @@ export const isManaged = ({ actors }) => Object.values(actors).some((actor) => a
 export const groupOf = ({ actors }, address) =>
   Object.keys(actors).filter((each) => actors[each].group && actors[each].group === actors[address]?.group);
 
-/** An eye can follow requests that are at least this far apart, on average. */
-const FOLLOWED_FROM_US = 50_000;
-
 /** Return whether a client's background traffic of one kind is too fast to draw each request. @param {ClusterState} state @param {string} client @param {"read" | "write"} kind */
-export function isFlow(state, client, kind) {
-  const interval = state.clients[client]?.load[kind] ?? null;
-  return interval !== null && (interval < FOLLOWED_FROM_US || Number(state.settings?.capacity) > 0);
-}
+export const isFlow = (state, client, kind) => state.clients[client]?.flows?.includes(kind) === true;
 
 /** Return the state without its lost marks, as it looks before anyone notices the loss. @param {ClusterState} state @returns {ClusterState} */
 export function withoutLosses(state) {

@@ -3,17 +3,6 @@ import { capital, duration, number } from "./phrases.js";
 
 export const KINDS = /** @type {const} */ (["write", "read"]);
 
-/** The usual times are slow enough to watch one message. They hold heavy traffic back before any capacity does. */
-export const FAST = [
-  "set latency 1ms",
-  "set client-latency 1ms",
-  "set flush 0ms",
-  "set apply 0ms",
-  "set outstanding none",
-];
-/** Keys for traffic that should spread evenly over the shards. */
-export const MANY_KEYS = 300;
-
 /** Return whether the traffic's next step leads the page. @param {ClusterState | null} state */
 export const isGuided = (state) => Boolean(state?.traffic?.restore.length);
 
@@ -47,9 +36,9 @@ export const perSecond = (rate) => `${roundedRate(rate)}/s`;
 export const roughly = (us) => (us === null ? "–" : duration(Number(us.toPrecision(2))));
 
 /** Describe how many reads were stale, and by how much. @param {TrafficSample} sample */
-export function stalenessWords({ read, stale, staleness_us }) {
-  if (stale === 0) return "none";
-  return `${Math.ceil((100 * stale) / read.answered)}%, by up to ${roughly(staleness_us)}`;
+export function stalenessWords({ stale_percent, staleness_us }) {
+  if (stale_percent === 0) return "none";
+  return `${stale_percent}%, by up to ${roughly(staleness_us)}`;
 }
 
 /** Return a `load` command with another rate. @param {string} line @param {(rate: number) => number} change */

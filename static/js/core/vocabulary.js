@@ -88,7 +88,7 @@ export function operationWords({ kind, key, value, expected, is_call: isCall, lo
 
 /**
  * Name the followers that a write's OK is waiting for: `C (dead)`, `B or C`, `2 of B, C, D`. Empty if there are none.
- * @param {ClusterState} state @param {Operation} operation @param {boolean} [isBrief] leaves out why they can't answer
+ * @param {ClusterState} state @param {Pick<Operation, "waits_for">} operation @param {boolean} [isBrief] leaves out why they can't answer
  */
 export function awaitedWords(state, { waits_for }, isBrief = false) {
   if (!waits_for) return "";

@@ -951,6 +951,8 @@ interface ClientState {
   /** By shard: when its last lookup of the leader's name expires. */
   cached_until_us: (number | null)[];
   load: Load;
+  /** The kinds of its traffic that are too fast to draw request by request. */
+  flows?: ("write" | "read")[];
   /** By kind: the command that last gave it steady background traffic. */
   load_commands: Record<string, string>;
   /** Its newest operation. */
@@ -1087,11 +1089,13 @@ interface TrafficSample {
   read: OutcomeRates;
   /** Stale reads per second. */
   stale: number;
+  /** Their share of the reads that were answered. It's rounded up, so 0 means none. */
+  stale_percent: number;
   /** How far out of date the worst of them was. */
   staleness_us: number;
 }
 
-/** Requests from a client to a node, without retries, or entries from a leader to a follower. */
+/** Requests from a client to a node, or entries from a leader to a follower. A request counts once, at the node that it was last sent to. */
 interface FlowState {
   source: string;
   target: string;
@@ -1129,6 +1133,21 @@ interface GuideState {
   is_last?: boolean;
 }
 
+/** What the clients' bar shows about their writes or their reads. */
+interface MeterState {
+  /** The longest wording comes first. */
+  says: string[];
+  /** The part that gets through, from 0 to 1. */
+  share: number;
+  is_short: boolean;
+}
+
+/** The writes that a leader has logged, and whose OK waits for its followers. */
+interface UnconfirmedState {
+  count: number;
+  waits_for: AwaitedFollowers;
+}
+
 /** The background traffic that the clients were asked to send, and how much of it gets through. */
 interface DemandState {
   /** The title of the recipe that this traffic belongs to. */
@@ -1139,6 +1158,8 @@ interface DemandState {
   served: number | null;
   /** For each kind that's sent, how many of the newest sample got through: `2 of 4 writes`. */
   shares: Record<string, string>;
+  /** For each kind that's sent. */
+  meters: Record<string, MeterState>;
   /** The kinds of request that are stopped, failing or piling up. */
   short: ("write" | "read")[];
   /** True if most of some client's traffic is meant for one key. */
@@ -1163,6 +1184,8 @@ interface TrafficState {
   refusals: Record<string, RefusalState>;
   /** By node and kind: the writes that it logged or applied and the reads that it answered, per second. */
   work: Record<string, Record<string, number>>;
+  /** By leader, once one of its writes has waited for a second. */
+  unconfirmed: Record<string, UnconfirmedState>;
   /** The acknowledged writes that were lost under traffic, by the node that said OK. */
   lost: Record<string, number>;
   /** `None` while there's no background traffic. */

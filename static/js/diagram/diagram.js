@@ -39,7 +39,6 @@ import { Flows } from "./traffic/flows.js";
 import { Piles } from "./traffic/piles.js";
 import { showsWork } from "./traffic/rates.js";
 import { sourcesOf } from "./traffic/sources.js";
-import { Throughput } from "./traffic/throughput.js";
 import { Work } from "./traffic/work.js";
 
 /** @import { Box } from "./layout/box.js" */
@@ -111,7 +110,6 @@ export class Diagram {
     this.links = new ClientLinks(links);
     this.lanes = new Lanes(links, layer(above, "hubs"));
     this.unsent = new Unsent(layer(above, "send-queues"));
-    this.throughput = new Throughput(above);
     this.answers = new Answers(layer(below, "read-answers"));
     this.topic = shape("text", { class: "topic-name" }, below);
     this.sides = new Sides(sides);
@@ -173,19 +171,7 @@ export class Diagram {
     this.regions.draw(state, this.#regionFrame, look);
     this.nodes.draw(state, layout, selected, space);
     const { sides, byRoads, links, clients, lanes, readValues, actors, rings, flows, piles, logs } = this;
-    for (const figures of [
-      sides,
-      byRoads,
-      links,
-      clients,
-      lanes,
-      readValues,
-      actors,
-      rings,
-      flows,
-      piles,
-      this.throughput,
-    ])
+    for (const figures of [sides, byRoads, links, clients, lanes, readValues, actors, rings, flows, piles])
       figures.draw(state, layout, space);
     this.unsent.draw(state, layout, space, Boolean(hold));
     logs.draw(state, layout, look.spot, space);
@@ -251,12 +237,13 @@ export class Diagram {
 
   /** @param {ClusterState} state @param {Look} look @param {number} width */
   #castOf(state, look, width, isExcerpt = false) {
-    const clients = sourcesOf(state, look).map(({ id }) => id);
-    const row = state.regions && rowOf(state, clients);
+    const { clients, bar } = sourcesOf(state, look);
+    const row = state.regions && rowOf(state, bar ? [] : clients);
     return {
       nodes: Object.keys(row?.centres ?? state.nodes),
       row,
       clients,
+      bar,
       hasReads: hasReads(state, look),
       others: this.actors.castOf(state, width),
       subjects: this.subjects.castOf(state, look, isExcerpt),
@@ -293,7 +280,11 @@ export class Diagram {
     // The clients hold the evidence of a read, and the rates of traffic. A search index stands among them.
     const needsClients =
       isStacked &&
-      (look.shows.includes("clients") || cast.hasReads || logs === "work" || cast.subjects.hasIndex);
+      (look.shows.includes("clients") ||
+        cast.hasReads ||
+        logs === "work" ||
+        cast.bar !== undefined ||
+        cast.subjects.hasIndex);
     this.host.classList.toggle("needs-clients", needsClients);
     cast.lacksClients ||= look.isCompact
       ? size.height < COMPACT_CLIENTS_FROM

@@ -12,13 +12,15 @@ import { hiddenBy } from "../look.js";
 import { askedBy, readingOf, slotsOf } from "../reads/reading.js";
 import { Slots } from "../reads/slots.js";
 import { fit, Keyed, makeGrip, SANS, set, shape, show, textWidth, write } from "../svg.js";
-import { rateOf, sourcesOf } from "../traffic/sources.js";
+import { ClientBar } from "../traffic/bar.js";
+import { rateOf } from "../traffic/sources.js";
 import { clientLabel, clientsShown, drawsEachRequest, numberedLabel } from "../wording.js";
 import { drawCut, isWalled, makeLink, troubleBetween } from "./lanes.js";
 
 /** @import { Space } from "../layout/space.js" */
 /** @import { Layout } from "../layout/layout.js" */
 /** @typedef {ReturnType<typeof makeClient>} ClientFigure */
+/** @typedef {Pick<Layout, "clients" | "bar" | "isNarrow" | "look"> & Partial<Pick<Layout, "subjects" | "hasReads">>} Row what the boxes need of a layout */
 /** @import { LinkFigure } from "./lanes.js" */
 /** @typedef {{ client: string, node: string, look: string, isCut: boolean, tag: string }} ClientLink */
 
@@ -44,18 +46,18 @@ export class ClientLinks {
 export class Clients {
   /** @param {Element} layer one above all links */
   constructor(layer) {
+    this.bar = new ClientBar(layer);
     this.figures = new Keyed(() => makeClient(layer));
   }
 
-  /** @param {ClusterState} state @param {Layout} layout @param {Space} space */
+  /** @param {ClusterState} state @param {Row & Partial<Pick<Layout, "others">>} layout @param {Space} [space] */
   draw(state, layout, space) {
-    for (const box of Object.values({ ...layout.clients, ...layout.others }))
-      space.register("box", centred(box, box.width + 12, box.height));
-    this.figures.update(
-      sourcesOf(state, layout.look),
-      ({ id }) => id,
-      (figure, source) => drawClient(figure, source.client, state, layout, source),
-    );
+    const { clients, others, bar, look } = layout;
+    const own = Object.keys(clients).filter((id) => clients[id] !== bar?.box);
+    for (const box of [...(bar ? [bar.box] : own.map((id) => clients[id])), ...Object.values(others ?? {})])
+      space?.register("box", centred(box, box.width + 12, box.height));
+    this.bar.draw(state, bar, look);
+    this.figures.update(own, String, (figure, id) => drawClient(figure, id, state, layout));
   }
 }
 
@@ -101,7 +103,11 @@ export function linkOf(state, layout, client) {
   } = state.clients[client];
   if (last === null) return null; // A client without operations has no link yet.
   const operation = state.operations[last];
-  const hasFlow = trafficWords(state, client, operation) !== null && !drawsEachRequest(state, layout.look);
+  const isInBar = layout.clients[client] === layout.bar?.box && operation?.outcome !== "pending";
+  const hasFlow =
+    isInBar ||
+    (layout.bar !== undefined && operation?.background !== false) ||
+    (trafficWords(state, client, operation) !== null && !drawsEachRequest(state, layout.look));
   if (hasFlow && !troubleBetween(state, layout.look, client, knows ?? "").isCut) return null;
   const isPending = operation?.outcome === "pending";
   const hasRead = operation?.kind === "read" && operation.outcome === "ok" && !operation.background;
@@ -180,7 +186,7 @@ function drawLink(figure, { client, node, look, isCut, tag }, layout, space) {
 // --- boxes ---------------------------------------------------------------------------------------
 
 /** @param {Element} layer */
-export function makeClient(layer) {
+function makeClient(layer) {
   const root = shape("g", {}, layer);
   return {
     root,
@@ -192,25 +198,21 @@ export function makeClient(layer) {
   };
 }
 
-/** @param {ClientFigure} figure @param {string} id @param {ClusterState} state @param {Pick<Layout, "clients" | "isNarrow" | "look"> & Partial<Pick<Layout, "subjects" | "hasReads">>} layout @param {import("../traffic/sources.js").Source} [source] */
-export function drawClient(figure, id, state, layout, source = { id, client: id }) {
-  const { look } = layout;
-  const { x, y, width, height } = layout.clients[source.id];
-  const { kind } = source;
+/** @param {ClientFigure} figure @param {string} id @param {ClusterState} state @param {Row} layout */
+function drawClient(figure, id, state, layout) {
+  const { look, bar } = layout;
+  const { x, y, width, height } = layout.clients[id];
   const { last, load } = state.clients[id];
-  // A client whose traffic has boxes of its own keeps this one for what a person asks of it.
-  const isApart = !kind && KINDS.some((each) => `${id}:${each}` in layout.clients);
-  const operation = isApart ? askedBy(state, id).at(-1) : state.operations[last ?? -1];
-  const words = trafficWords(state, id, operation, kind) ?? lastWords(operation, state, look, last !== null);
-  const isDial = kind !== undefined && look.hasDials;
+  // The bar has a client's traffic, so its box is for what a person asks of it.
+  const operation = bar ? askedBy(state, id).at(-1) : state.operations[last ?? -1];
+  const words = trafficWords(state, id, operation) ?? lastWords(operation, state, look, last !== null);
   const font = `500 11px ${SANS}`;
-  const face =
-    layout.subjects?.hasFaces && width >= FACE_FROM && !isDial && source.id === id ? height - 6 : 0;
+  const face = layout.subjects?.hasFaces && width >= FACE_FROM ? height - 6 : 0;
   const room = width - 10 - face;
   const text =
     words.texts.find((candidate) => textWidth(candidate, font) <= room) ??
     fit(words.texts[words.texts.length - 1], room, font);
-  const isLoaded = !isApart && (load.write !== null || load.read !== null);
+  const isLoaded = !bar && (load.write !== null || load.read !== null);
   set(figure.root, {
     class: `client ${words.class}${isLoaded ? " loaded" : ""}`,
     transform: `translate(${x},${Math.round(y)})`,
@@ -221,32 +223,24 @@ export function drawClient(figure, id, state, layout, source = { id, client: id 
     rx: 9,
     ...size,
     "data-id": id,
-    "data-operation": (kind ? null : operation?.id) ?? "",
+    "data-operation": operation?.id ?? "",
     "aria-label": `${clientLabel(state, look, id)}${isLoaded ? ", background load" : ""}, ${words.texts[0]}${belief(state, id)}`,
   });
   const numbered = numberedLabel(state, look, id);
   const hasNumber = look.hasNumbers && textWidth(numbered, `600 13px ${SANS}`) <= room;
   const name = hasNumber ? numbered : clientLabel(state, look, id);
   const isTight = layout.isNarrow && width < 62 && textWidth(name, `600 13px ${SANS}`) > width - 10;
-  const slots = kind || operation?.background || !layout.hasReads ? [] : slotsOf(state, id, look);
+  const slots = operation?.background || !layout.hasReads ? [] : slotsOf(state, id, look);
   const nameX = figure.slots.draw(slots, size, face, name);
   const hasSlots = slots.length > 0;
   show(figure.name, !hasSlots || nameX !== null);
-  write(
-    figure.name,
-    isDial
-      ? (words.texts.find((each) => textWidth(each, `600 13px ${SANS}`) <= room) ?? text)
-      : isTight
-        ? `Cl. ${id}`
-        : name,
-  );
+  write(figure.name, isTight ? `Cl. ${id}` : name);
   set(figure.name, {
     x: hasSlots ? (nameX ?? 0) : face / 2,
-    y: hasSlots ? 4.5 : -height * (isDial ? 0.1 : 0.06),
+    y: hasSlots ? 4.5 : -height * 0.06,
     "font-size": 13,
   });
-  show(figure.last, !hasSlots && !isDial);
-  show(figure.grip, !isDial);
+  show(figure.last, !hasSlots);
   write(figure.last, text);
   set(figure.last, { x: face / 2, y: height * 0.31, "font-size": 11 });
 }
@@ -271,10 +265,10 @@ function belief(state, id) {
   return last === null || !isMistaken(state, knows) ? "" : `, still pointed at ${knows}`;
 }
 
-/** Describe a client's traffic if it's too fast to name each request; otherwise, return null. @param {ClusterState} state @param {string} id @param {Operation | undefined} operation @param {"write" | "read"} [only] */
-function trafficWords(state, id, operation, only) {
-  if (operation?.background === false && !only) return null;
-  const kinds = only ? [only] : KINDS.filter((kind) => isFlow(state, id, kind));
+/** Describe a client's traffic if it's too fast to name each request; otherwise, return null. @param {ClusterState} state @param {string} id @param {Operation | undefined} operation */
+function trafficWords(state, id, operation) {
+  if (operation?.background === false) return null;
+  const kinds = KINDS.filter((kind) => isFlow(state, id, kind));
   if (kinds.length === 0) return null;
   const rates = kinds.map((kind) => ({ kind, rate: number(rateOf(state, id, kind), 3) }));
   // A client that waits for answers may not reach the rate it's set to.

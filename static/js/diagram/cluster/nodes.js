@@ -90,13 +90,12 @@ function makeNode(layer) {
 
 /** @param {NodeFigure} figure @param {string} node @param {ClusterState} state @param {string} label @param {Layout} layout @param {string | null} selected @param {boolean} isOld */
 function drawNode(figure, node, state, label, layout, selected, isOld) {
-  const { state: condition, strained } = state.nodes[node];
+  const { state: condition } = state.nodes[node];
   const replica = replicaOf(state, node);
   const { radius, hasLabelsInside } = layout;
   const isDead = condition === "dead";
   const isLeading = !isDead && replica.role === "leader";
   const isInside = hasLabelsInside && !isDead; // A dead node's cross would cover a label inside the circle.
-  const work = isDead || !isLimited(state, node) ? "" : strained ? " limited busy" : " limited";
   const isFollowing = !isDead && replica.role === "follower";
   // A lesson hides the status that would explain it.
   const isLoose = isFollowing && !layout.look.isGradual && skinOf(state)?.isAwaited(state, node) === false;
@@ -104,7 +103,7 @@ function drawNode(figure, node, state, label, layout, selected, isOld) {
   set(figure.root, {
     "data-kind": "node",
     "data-id": node, // So that the label outside the circle is clickable too.
-    class: `node ${isDead ? "dead" : replica.role} ${condition}${work}${isOld ? " old" : ""}${isLoose ? " loose" : ""}${node === selected ? " selected" : ""}`,
+    class: `node ${isDead ? "dead" : replica.role} ${condition}${isOld ? " old" : ""}${isLoose ? " loose" : ""}${node === selected ? " selected" : ""}`,
     transform: `translate(${x},${y})`,
   });
   set(figure.grip, { r: radius, "data-id": node, "aria-label": nodeName(state, node, label, layout) });
@@ -165,7 +164,7 @@ function drawLabels(figure, node, state, label, layout, space) {
 
   const status = isTermInside ? statusOf(state, node) : termLine(state, node, layout);
   const isUsual = status === `term ${replica.term}`;
-  const isNews = fenced || replica.role === "candidate" || isLimited(state, node);
+  const isNews = fenced || replica.role === "candidate";
   const hidesTerm = hiddenBy(look).includes("term") && (isUsual || (look.isGradual && !isNews));
   const isShown =
     ((hasStatus && !isDead) || isTermInside) && !hidesTerm && !hiddenBy(look).includes("statuses");
@@ -201,11 +200,6 @@ function termLine(state, node, layout) {
   if (state.nodes[node].fenced) return "⊘ fenced";
   if (replica.handing_over_to)
     return `to ${replica.handing_over_to}${skinOf(state) ? "" : `, term ${replica.term}`}`;
-  if (replica.role !== "candidate" && isLimited(state, node)) {
-    const { busy_percent: busy, strained } = state.nodes[node];
-    const isTight = layout.hasLabelsInside ? layout.radius < 52 : layout.isNarrow;
-    return `${strained ? "▲ " : ""}${busy}%${isTight ? "" : " busy"}`;
-  }
   if (replica.role !== "candidate") return statusOf(state, node);
   const { needed, voters } = majority(state);
   // Beside a leader, a candidate with only its own vote matters for its rising term.

@@ -21,6 +21,8 @@ const EDGE = 5;
 const COUNT_MAX = 5;
 /** The line above a column, for its earlier entries or its queue. */
 const HEAD_HEIGHT = 15;
+/** Below a column of work, so that the marks of waiting and lost writes fit there. */
+const SPILLS_HEIGHT = 7;
 /** Below a circle: for its value, for a role that doesn't fit inside, and for the status below that. */
 const LABELS_HEIGHT = { value: 9, role: 24, status: 36 };
 /** Between a role and the card or the quorum's frame below it. */
@@ -101,8 +103,7 @@ function fitted(form, cast, { column, radiusMax }) {
     radius,
     hasRoleBelow,
     hasStatusBelow:
-      hasRoleBelow &&
-      (cast.shards ? cast.logs === "work" && form.count > 2 : form.radius > 30 || needsStatus(cast)),
+      hasRoleBelow && !cast.shards && ((form.radius > 30 && cast.logs !== "work") || needsStatus(cast)),
     count: hasColumns(cast) ? Math.min(form.count, cast.columns ?? COUNT_MAX) : 0,
     wires: form.wires - (hasClients(cast) ? 0 : CLIENT_LINKS_HEIGHT - headroom(cast)),
     /** From a circle to the first lane. */
@@ -138,7 +139,7 @@ function bandsOf(form, cast, { hasOthersRow }) {
     heads:
       hasColumns(cast) && !cast.look?.isCompact && (logs === "work" || !hasShardRows(cast)) ? HEAD_HEIGHT : 4,
     columns: form.count * form.pitch,
-    spills: logs === "work" && hasShardRows(cast) ? HEAD_HEIGHT : 0,
+    spills: logs !== "work" ? 0 : hasShardRows(cast) ? HEAD_HEIGHT : SPILLS_HEIGHT,
     shardRows: (cast.shards?.count ?? 0) * form.shardPitch,
     sideNames: form.sideNames,
     regionNames: row?.foot ?? 0,
@@ -195,7 +196,7 @@ function fixedForms(cast, frame) {
 
 /** Return a fixed form without the lines that its picture leaves empty. @param {Form} form @param {Cast} cast @returns {Form} */
 function withoutEmptyLines(form, cast) {
-  // A column of work has its load below its role, and what it refuses below its foot.
+  // A column of work has what it refuses below its foot.
   if (cast.logs === "work") return form;
   const hasFoot = Boolean(cast.sides) || (hasColumns(cast) && Boolean(cast.positions));
   return {

@@ -20,7 +20,8 @@ import { divideRows, NARROW_BELOW } from "./row-sizes.js";
  * Everything that needs a place on the diagram.
  * @typedef {object} Cast
  * @property {string[]} nodes letters in order
- * @property {string[]} clients the ids of their boxes, each of which begins with its client's digit
+ * @property {string[]} clients those that have a box
+ * @property {import("../traffic/sources.js").BarCast} [bar] stands for the rest, under traffic
  * @property {boolean} [hasReads] true if those need room for what they've read
  * @property {string[]} [others] actors that are neither: a person, a controller, watchers, a store, a proxy
  * @property {number} lanes how many share the room above the circles
@@ -83,11 +84,13 @@ export const leastHeight = (width, cast) => heightRange(cast, needsOthersRow(wid
 
 /** Return the least width at which the labels of large print stay apart. @param {Cast} cast */
 export function leastWidth(cast) {
-  const { clients, row, logs, part = "all" } = cast;
+  const { clients, bar, row, logs, part = "all" } = cast;
   if (part === "rows") return 0;
   const client = part === "all" ? PRINT_MIN.client : 0;
   const column = Math.max(logs === "work" ? PRINT_MIN.work : PRINT_MIN.column, row?.hasGuests ? client : 0);
-  return 2 * MARGIN + Math.max(spanOf(cast) * column, clients.length * client);
+  return (
+    2 * MARGIN + Math.max(spanOf(cast) * column, (clients.length + 2 * (bar?.kinds.length ?? 0)) * client)
+  );
 }
 
 /** Return as much of a picture as is readable in a box. The clients go first, and then the logs, unless they're given. @param {Extent} room @param {Cast} cast @returns {Cast} */

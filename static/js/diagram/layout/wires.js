@@ -50,15 +50,44 @@ export function lanePath(layout, lane, speaker, node) {
 export function clientPath(layout, client, node) {
   const from = layout.clients[client];
   const centre = layout.nodes[node].x;
-  const place = Object.keys(layout.clients).indexOf(client);
+  const place = placeOf(layout, client);
   const x = centre - clientPort(layout) - place * Math.min(9, layout.column * 0.06);
   const port = Math.min(centre - x, (layout.radius + CLEARANCE) * 0.88);
   const end = { x: centre - port, y: rimY(layout, port) };
-  const isBelow = Math.abs(from.x - x) <= from.width / 2 - 12;
-  const path = [{ x: isBelow ? x : from.x, y: from.y + from.height / 2 + 3 }];
-  if (!isBelow) path.push({ x: from.x, y: busY(layout, place) }, { x, y: busY(layout, place) });
+  const path = pathDown(layout, from, x, place);
   if (centre - x > port + 1) path.push({ x, y: end.y - 16 });
   return [...path, end];
+}
+
+/** Return the lane of the traffic's reads: from the circle's right shoulder up to their client. @param {Layout} layout @param {string} client @param {string} node @returns {Point[]} */
+export function readLane(layout, client, node) {
+  const port = clientPort(layout);
+  const x = layout.nodes[node].x + port;
+  const down = pathDown(layout, layout.bar?.box ?? layout.clients[client], x, 1);
+  return [...down, { x, y: rimY(layout, port) }].reverse();
+}
+
+/** Return the lane of the traffic's writes: from their client down to the circle's left shoulder. @param {Layout} layout @param {string} client @param {string} node */
+export const writeLane = (layout, client, node) =>
+  clientPath(layout.bar ? { ...layout, clients: { [client]: layout.bar.box } } : layout, client, node);
+
+/** Return a client's place among the links that run side by side. The bar has the first. @param {Layout} layout @param {string} client */
+function placeOf({ clients, bar }, client) {
+  const boxes = new Set([...(bar ? [bar.box] : []), ...Object.values(clients)]);
+  return [...boxes].indexOf(clients[client]);
+}
+
+/** Return the way from a box to above a point: straight down if it can, or else with a step across. @param {Layout} layout @param {Layout["clients"][string]} box @param {number} x @param {number} place @returns {Point[]} */
+function pathDown(layout, box, x, place) {
+  const [y, reach] = [box.y + box.height / 2 + 3, box.width / 2 - 12];
+  if (Math.abs(box.x - x) <= reach) return [{ x, y }];
+  const start = box === layout.bar?.box ? box.x + Math.sign(x - box.x) * (reach - 40 + 14 * place) : box.x;
+  const across = busY(layout, place);
+  return [
+    { x: start, y },
+    { x: start, y: across },
+    { x, y: across },
+  ];
 }
 
 /**
@@ -70,7 +99,8 @@ export function clientPath(layout, client, node) {
 export function answerPath(layout, client, node, cell = null) {
   const { radius, chip, column, clients, others } = layout;
   const [to, centre] = [clients[client], layout.nodes[node]];
-  const place = Object.keys(clients).indexOf(client);
+  if (to === layout.bar?.box && cell === null) return readLane(layout, client, node);
+  const place = placeOf(layout, client);
   const x = centre.x + Math.min(column / 2, Math.max(radius, chip.width / 2) + 18 + 6 * place);
   const start =
     cell && layout.isStacked
@@ -82,7 +112,8 @@ export function answerPath(layout, client, node, cell = null) {
   const isBlocked = Object.values({ ...clients, ...others }).some(
     (box) => box.y === to.y && box.x > to.x && box.x - box.width / 2 < x + 8,
   );
-  if (x > right + 20 && !isBlocked && to.y > 0) return [...out, { x, y: to.y }, { x: right + 2, y: to.y }];
+  if (x > right + 20 && !isBlocked && !layout.bar && to.y > 0)
+    return [...out, { x, y: to.y }, { x: right + 2, y: to.y }];
   const [port, y] = [right - Math.min(50, to.width / 3), busY(layout, place + 1)];
   return [...out, { x, y }, { x: port, y }, { x: port, y: bottom }];
 }

@@ -31,7 +31,7 @@ const DISTANCE_MAX = 150;
 const KEPT_CLEAR = [
   ".node, .ring, .client, .actor, .unsent, .cell:not(.blank *), .rows, .answer, .confirmation",
   ".hub, .link .box, .wire, .message:not(.wordless), .still text, .click-hint span",
-  ".work > *, .flow, .pile, .throughput, .map-part, .row-replica",
+  ".work > *, .flow, .pile, .write-mark, .map-part, .row-replica",
 ].join();
 /** The least distance from a tip to anything else. */
 const MARGIN = 3;

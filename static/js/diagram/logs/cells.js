@@ -45,12 +45,12 @@ export function makeAnswer(layer) {
   return figure;
 }
 
-/** @param {AnswerFigure} figure @param {Write} write @param {Point} at its centre @param {number} size of its type @param {number} width */
+/** @param {AnswerFigure} figure @param {Pick<Write, "isLost"> & Partial<Write>} write @param {Point} at its centre @param {number} size of its type @param {number} width */
 export function drawAnswer({ root, pill, words, strike }, { isLost, operation }, { x, y }, size, width) {
   set(root, {
     class: isLost ? "answer lost" : "answer",
     transform: `translate(${x},${y})`,
-    "data-operation": operation,
+    "data-operation": operation ?? "",
   });
   set(pill, { x: -width / 2, y: -size * 0.75, width, height: size * 1.5, rx: size * 0.75 });
   set(words, { y: (size * 0.36).toFixed(1), "font-size": size });

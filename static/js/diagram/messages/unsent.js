@@ -8,6 +8,7 @@ import { replicaOf } from "../../core/state.js";
 import { nextTo } from "../layout/placer.js";
 import { rowCount } from "../layout/row-sizes.js";
 import { clamp, fitLabel, fitSize, Keyed, MONO, set, shape, show, textWidth, write } from "../svg.js";
+import { hasFlow } from "../traffic/rates.js";
 import { waitingPlace } from "./chips.js";
 
 /** @import { Box } from "../layout/box.js" */
@@ -80,7 +81,11 @@ export class Unsent {
   draw(state, layout, space, isHeld) {
     this.#drawn = [];
     this.figures.update(
-      queuesOf(state, layout.look.isSketch),
+      // In a flow of writes, some copies are always about to leave.
+      queuesOf(state, layout.look.isSketch).filter(
+        ({ unsent }) =>
+          isHeld || unsent.dropped_us !== null || layout.logs !== "work" || !hasFlow(state, ["write"]),
+      ),
       ({ node }) => node,
       (figure, queue) => {
         queue.isHeld = isHeld && queue.unsent.dropped_us === null;

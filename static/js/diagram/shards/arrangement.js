@@ -40,19 +40,11 @@ export function machinesOf(state) {
       ? { ...actor, status: { says: "chooses the leaders" } }
       : actor,
   ]);
-  /** @type {Record<string, FlowState>} */
-  const flows = {};
-  for (const flow of state.traffic?.flows ?? []) {
-    const key = `${flow.source} ${flow.target} ${flow.kind}`;
-    flows[key] = { ...flow, rate: flow.rate + (flows[key]?.rate ?? 0) };
-  }
-  const traffic = state.traffic && { ...state.traffic, flows: Object.values(flows) };
   return {
     ...state,
     nodes: Object.fromEntries(nodes),
     actors: Object.fromEntries(actors),
     leaders: [null],
-    traffic,
   };
 }
 
@@ -71,7 +63,7 @@ export function castOfShards(state, look) {
   const speakers = isGrouped ? groups.flatMap((_, shard) => speakersOf(ofShard(state, shard))) : [];
   return {
     nodes,
-    clients: sourcesOf(state, look).map(({ id }) => id),
+    ...sourcesOf(state, look),
     hasReads: hasReads(state, look),
     others: state.others,
     lanes: Math.max(0, ...speakers.map(({ lane }) => lane)) + 1,

@@ -35,6 +35,7 @@ function factsOf(state, layout, shard) {
   if (isStopped(state, shard)) return ["no leader"];
   if (layout.logs === "work") {
     const amount = perSecond(rate);
+    if (!is_hot && !hasShardRows(layout)) return []; // The columns below it have the figure.
     return is_hot
       ? [`${amount}, hot key ${spelled(top_key ?? "")}`, `${amount}, hot`, `▲ ${perSecond(rate)}`]
       : [amount];

@@ -6,9 +6,10 @@ import { assignment, capital, counted, isolated } from "../../core/phrases.js";
 import { difference, writesAmong } from "../../core/state.js";
 import { perSecond } from "../../core/traffic.js";
 import { countedAs, operationWords, wordsOf } from "../../core/vocabulary.js";
-import { drawClient, makeClient } from "../cluster/clients.js";
+import { Clients } from "../cluster/clients.js";
 import { cross, CROWN, isLimited } from "../cluster/nodes.js";
 import { Regions } from "../cluster/regions.js";
+import { divideBar } from "../layout/client-row.js";
 import { rowOf } from "../layout/region-row.js";
 import {
   askForHeight,
@@ -28,7 +29,7 @@ import {
   textWidth,
   write,
 } from "../svg.js";
-import { clientsShown } from "../wording.js";
+import { sourcesOf } from "../traffic/sources.js";
 import { denseGridOf } from "./dense.js";
 import { Wires } from "./wires.js";
 import {
@@ -86,7 +87,7 @@ export class Overview {
     this.ring = shape("rect", { class: "emphasis", rx: 10 }, this.root); // A request may reach across it.
     const [wires, clients, machines, rows] = [0, 1, 2, 3].map(() => shape("g", {}, this.root));
     this.wires = new Wires(wires);
-    this.clients = new Keyed(() => makeClient(clients));
+    this.clients = new Clients(clients);
     this.machines = new Keyed(() => makeMachine(machines));
     this.rows = new Keyed(() => makeRow(rows));
   }
@@ -124,9 +125,7 @@ export class Overview {
     const more = grid.column < WORDS_FROM ? [news, ...refusalWords(state)].join(" ") : news;
     const words = fit(more, width - 28, font) === more ? more : fit(news, width - 28, font);
     write(this.headline, grid.hasHeadline ? words : "");
-    this.clients.update(Object.keys(grid.clients), String, (figure, id) =>
-      drawClient(figure, id, state, { ...grid, look }),
-    );
+    this.clients.draw(state, { ...grid, look: { ...look, hasDials: false } });
     this.wires.draw(state, grid);
     this.machines.update(Object.keys(state.nodes), String, (figure, node) =>
       drawMachine(figure, node, state, grid),
@@ -182,7 +181,7 @@ const squeezedHeight = (state) =>
 /** @param {ClusterState} state @param {Setup} setup an excerpt leaves out the clients */
 function gridOf(state, { look, size, isExcerpt }) {
   const [nodes, count] = [Object.keys(state.nodes), state.shards.length];
-  const clients = clientsShown(state, look);
+  const { clients, bar } = sourcesOf(state, { ...look, hasDials: false });
   const places = state.regions && rowOf(state, []);
   const { span = nodes.length, foot = 0 } = places ?? {};
   const least = squeezedHeight(state);
@@ -202,6 +201,11 @@ function gridOf(state, { look, size, isExcerpt }) {
   const row = clamp(ROW_SQUEEZED, (room + above - top - 6) / count, ROW_MAX);
   const step = Math.min(190, (width - 10) / clients.length);
   const box = { y: HEADLINE_HEIGHT + 21, width: step - 10, height: 42 };
+  /** @type {Pick<import("../layout/client-row.js").Boxes, "clients" | "bar">} */
+  let boxes = { clients: {} };
+  if (hasClients && bar) boxes = divideBar({ ...box, x: width / 2, width: width - 10 }, clients, bar);
+  else if (hasClients)
+    clients.forEach((id, place) => (boxes.clients[id] = { ...box, x: 5 + (place + 0.5) * step }));
   return {
     width,
     isNarrow,
@@ -217,9 +221,7 @@ function gridOf(state, { look, size, isExcerpt }) {
     row,
     height: top + count * row + 6,
     fullHeight: top + count * row + 6 + foot,
-    clients: Object.fromEntries(
-      (hasClients ? clients : []).map((id, place) => [id, { ...box, x: 5 + (place + 0.5) * step }]),
-    ),
+    ...boxes,
     /** True if a row has its bar below its name. */
     hasTwoLines: isNarrow && row >= ROW_MIN,
     dot: Math.min(14, 0.3 * Math.min(row, column)),

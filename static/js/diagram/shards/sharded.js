@@ -13,7 +13,6 @@ import { askedBy } from "../reads/reading.js";
 import { Actors } from "../skin/actors.js";
 import { keepLegible, Keyed, set, shape, show } from "../svg.js";
 import { Flows } from "../traffic/flows.js";
-import { Throughput } from "../traffic/throughput.js";
 import { Work } from "../traffic/work.js";
 import { areaOf, canShowData, castOfShards, isLegible, machinesOf, newestRequest } from "./arrangement.js";
 import { ShardGroup } from "./group.js";
@@ -191,7 +190,7 @@ function makeFigures([below, above], layout, count) {
   const hasWork = layout.logs === "work";
   return {
     map: new ShardMap(map, areas),
-    common: [new Sides(sides), new Clients(clients), new Actors(links, clients), new Throughput(map)],
+    common: [new Sides(sides), new Clients(clients), new Actors(links, clients)],
     parts: Array.from({ length: count }, (_, shard) =>
       hasShardRows(layout)
         ? new ShardRow(shards, messages, shard)
@@ -216,7 +215,7 @@ function drawMachines({ nodes, work, flows, backs }, machines, layout, selected,
   );
   if (layout.logs === "work") {
     work.draw(machines, layout, null, space);
-    return flows.draw(machines, layout);
+    return flows.draw(machines, layout, space);
   }
   const width = column - (column < 120 ? 4 : 10);
   backs.update(Object.keys(layout.nodes), String, ({ root }, node) =>

@@ -26,7 +26,7 @@ export class Wires {
   }
 
   /** @param {ClusterState} state @param {import("./overview.js").Grid} grid */
-  draw(state, { clients, x, centre, radius }) {
+  draw(state, { clients, bar, x, centre, radius }) {
     const names = Object.keys(clients);
     const wires = names.flatMap((client) => wiresOf(state, client));
     const most = Math.max(50, ...wires.map(({ rate }) => rate));
@@ -39,9 +39,10 @@ export class Wires {
         // Each client has a line of its own, and its own place on a machine.
         const part = (names.indexOf(client) + 1) / (names.length + 1);
         const isCut = state.links[`${client}>${node}`]?.cut;
+        const port = x[node] + (part - 0.5) * radius;
         set(root, {
           class: `wire ${isCut ? "cut" : kind}`,
-          d: `M${box.x},${from}V${to - part * (to - from)}H${x[node] + (part - 0.5) * radius}V${to + 4}`,
+          d: `M${box === bar?.box ? port : box.x},${from}V${to - part * (to - from)}H${port}V${to + 4}`,
           "stroke-width": Math.max(
             WIDTH_MIN,
             isCut ? 0 : (Math.min(WIDTH_MAX, radius / 2) * rate) / most,

@@ -2,7 +2,6 @@
 import { FACE_FROM } from "../layout/client-row.js";
 import { slotsOf } from "../reads/reading.js";
 import { Keyed, SANS, set, shape, show, textWidth } from "../svg.js";
-import { sourcesOf } from "../traffic/sources.js";
 import { clientLabel, clientName } from "../wording.js";
 import { ICONS, makeIcon, placeIcon } from "./icons.js";
 
@@ -50,21 +49,19 @@ export class People {
   }
 
   /** @param {ClusterState} state @param {Layout} layout */
-  draw(state, { clients, subjects, look }) {
-    // A dial takes its whole box, and so do the chips in a narrow one.
-    const faced = sourcesOf(state, look)
-      .filter(
-        ({ id, client, kind }) =>
-          id === client &&
-          !(kind && look.hasDials) &&
-          (clients[id].width >= FACE_FROM || slotsOf(state, id, look).length === 0),
-      )
-      .map(({ id }) => id);
+  draw(state, { clients, bar, subjects, look }) {
+    // The chips in a narrow box take all of it.
+    const faced = Object.keys(clients).filter((id) =>
+      clients[id] === bar?.box
+        ? bar.title.face > 0 && bar.senders.includes(id)
+        : clients[id].width >= FACE_FROM || slotsOf(state, id, look).length === 0,
+    );
     const people = Object.keys(clients).filter((id) => iconOf(clientName(state, look, id)) === "face");
     this.figures.update(subjects?.hasFaces ? faced : [], String, (figure, id) => {
-      const { x, y, width, height } = clients[id];
+      const isInBar = clients[id] === bar?.box;
+      const { x, y, width, height } = isInBar ? bar.title : clients[id];
       // A narrow box needs its whole width for the request, so a small icon stands before the name.
-      const isSmall = width < FACE_FROM;
+      const isSmall = !isInBar && width < FACE_FROM;
       const aside = isSmall ? textWidth(clientLabel(state, look, id), `600 13px ${SANS}`) / 2 + 10 : 0;
       const size = isSmall ? 15 : height - 10;
       const at = isSmall ? [x - aside, y - height * 0.06 - 5] : [x - width / 2 + 6 + size / 2, y];

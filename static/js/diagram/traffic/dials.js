@@ -1,25 +1,49 @@
-/** The dials for the writes and the reads: a slider on each of the traffic's boxes. */
+/** The dials for the writes and the reads: a slider's handle on each meter of the clients' bar. */
 import { make } from "../../core/dom.js";
 import { capital } from "../../core/phrases.js";
-import { withRate } from "../../core/traffic.js";
-import { centred } from "../layout/box.js";
+import { KINDS, withRate } from "../../core/traffic.js";
 import { set } from "../svg.js";
-import { rateOf, sourcesOf } from "./sources.js";
+import { rateOf } from "./sources.js";
 
 /** @import { Layout } from "../layout/layout.js" */
 /** @typedef {(command: string) => Promise<unknown>} Turn gives a command, and settles once it's answered */
 
+export const HANDLE_RADIUS = 8;
 /** While a dial moves, its rate is sent at most this often. */
 const SEND_EVERY_MS = 200;
 /** How far a dial goes, in capacities of one node, and its steps within one capacity. */
 const REACH = { write: 3, read: 5 };
 const STEPS = 10;
 /** Stands in for the capacity of nodes that have no limit. */
-const CAPACITY_OTHERWISE = 100;
+const CAPACITY_OTHERWISE = 20;
+
+/**
+ * Return a dial's range, and its rate: that of all clients together. It changes the traffic of one client, which is
+ * the last one that sends some, or else has done so.
+ * @param {ClusterState} state @param {"write" | "read"} kind
+ */
+export function dialOf(state, kind) {
+  const clients = Object.keys(state.clients);
+  const client =
+    clients.findLast((each) => rateOf(state, each, kind) > 0) ??
+    clients.findLast((each) => state.clients[each].load_commands[kind]) ??
+    clients[clients.length - 1];
+  const rate = clients.reduce((sum, each) => sum + rateOf(state, each, kind), 0);
+  const capacity = Number(state.settings.capacity) || CAPACITY_OTHERWISE;
+  return {
+    client,
+    rate,
+    others: rate - rateOf(state, client, kind),
+    max: Math.max(REACH[kind] * capacity, rate),
+    step: Math.ceil(capacity / STEPS),
+    /** The command that started this traffic. Its keys and its route stay when the rate changes. */
+    command: state.clients[client].load_commands[kind] ?? `load ${kind}s 1/s by ${client}`,
+  };
+}
 
 export class Dials {
-  /** @type {Map<string, Dial>} */
-  #dials = new Map();
+  /** @type {Dial[]} */
+  #dials = [];
 
   /** @param {HTMLElement} host @param {Turn} turn */
   constructor(host, turn) {
@@ -27,36 +51,26 @@ export class Dials {
     this.turn = turn;
   }
 
-  /** @param {ClusterState} state @param {Layout | null} layout null while another picture is shown */
+  /** @param {ClusterState} state @param {Pick<Layout, "look" | "bar" | "scale"> | null} layout null while another picture is shown */
   draw(state, layout) {
-    const sources = layout?.look.hasDials && layout.tops.clients > 0 ? sourcesOf(state, layout.look) : [];
-    const unused = new Map(this.#dials);
-    for (const { id, client, kind } of sources) {
-      if (kind === undefined || !layout?.clients[id]) continue;
-      const key = `${client} ${kind}`;
-      const dial = this.#dials.get(key) ?? new Dial(this.host, client, kind, this.turn);
-      this.#dials.set(key, dial);
-      unused.delete(key);
-      dial.draw(state, layout, id);
+    if (!layout?.look.hasDials || !layout.bar || layout.bar.box.y < 0) {
+      for (const { input } of this.#dials.splice(0)) input.remove();
+      return;
     }
-    for (const [key, { input }] of unused) {
-      input.remove();
-      this.#dials.delete(key);
-    }
+    if (this.#dials.length === 0) this.#dials = KINDS.map((kind) => new Dial(this.host, kind, this.turn));
+    for (const dial of this.#dials) dial.draw(state, layout.bar.meters[dial.kind], layout.scale);
   }
 }
 
 class Dial {
-  /** The command that started this traffic. Its keys and its route stay when the rate changes. */
-  #command = "";
-  #rate = 0;
+  /** @type {ReturnType<typeof dialOf> | null} */
+  #dial = null;
   #isSending = false;
-  /** @type {Layout | null} */
-  #layout = null;
+  /** @type {import("../layout/box.js").Box | null} */
+  #box = null;
 
-  /** @param {HTMLElement} host @param {string} client @param {"write" | "read"} kind @param {Turn} turn */
-  constructor(host, client, kind, turn) {
-    this.client = client;
+  /** @param {HTMLElement} host @param {"write" | "read"} kind @param {Turn} turn */
+  constructor(host, kind, turn) {
     this.kind = kind;
     this.input = host.appendChild(
       make("input.dial", { type: "range", name: kind, "aria-label": `${capital(kind)}s a second` }),
@@ -66,39 +80,42 @@ class Dial {
 
   /** Send the dial's rate until the run has the newest. @param {Turn} turn */
   async #send(turn) {
-    if (this.#isSending) return;
+    if (this.#isSending || this.#dial === null) return;
     this.#isSending = true;
-    const { input, kind, client } = this;
-    for (let sent = this.#rate; sent !== input.valueAsNumber;) {
+    const { input, kind } = this;
+    const { client, others, command } = this.#dial;
+    for (let sent = this.#dial.rate; sent !== input.valueAsNumber;) {
       sent = input.valueAsNumber;
-      const command = sent > 0 ? withRate(this.#command, () => sent) : `load stop only ${kind}s by ${client}`;
-      await Promise.all([turn(command), new Promise((resolve) => setTimeout(resolve, SEND_EVERY_MS))]);
+      const own = Number((sent - others).toPrecision(3));
+      const line = own > 0 ? withRate(command, () => own) : `load stop only ${kind}s by ${client}`;
+      await Promise.all([turn(line), new Promise((resolve) => setTimeout(resolve, SEND_EVERY_MS))]);
     }
     this.#isSending = false;
     this.#showRate(); // The run may have refused.
   }
 
   #showRate() {
-    if (this.#isSending || this.input.matches(":active")) return;
-    this.input.valueAsNumber = this.#rate;
-    this.input.ariaValueText = `${this.#rate} a second`;
+    if (this.#isSending || this.#dial === null || this.input.matches(":active")) return;
+    const { rate, max, step } = this.#dial;
+    set(this.input, { max, step });
+    this.input.valueAsNumber = rate;
+    this.input.ariaValueText = `${rate} a second`;
   }
 
-  /** @param {ClusterState} state @param {Layout} layout @param {string} id its box's */
-  draw(state, layout, id) {
-    const { input, kind, client } = this;
-    const capacity = Number(state.settings.capacity) || CAPACITY_OTHERWISE;
-    this.#command = state.clients[client].load_commands[kind] ?? `load ${kind}s 1/s by ${client}`;
-    this.#rate = rateOf(state, client, kind);
-    if (!this.#isSending && !input.matches(":active"))
-      set(input, { max: Math.max(REACH[kind] * capacity, this.#rate), step: Math.ceil(capacity / STEPS) });
+  /** @param {ClusterState} state @param {import("../layout/box.js").Box} box its meter's @param {number} scale */
+  draw(state, box, scale) {
+    this.#dial = dialOf(state, this.kind);
     this.#showRate();
-    if (layout === this.#layout) return;
-    this.#layout = layout;
-    const box = layout.clients[id];
-    const { x, y, width, height } = centred(box, box.width, box.height);
-    const sides = { left: x + 8, top: y + height - 24, width: width - 16, height: 26 };
-    for (const [name, units] of Object.entries(sides))
-      input.style.setProperty(name, `${units * layout.scale}px`);
+    if (box === this.#box) return;
+    this.#box = box;
+    const sizes = {
+      left: box.x,
+      top: box.y + box.height - 23,
+      width: box.width,
+      height: 26,
+      "--radius": HANDLE_RADIUS,
+    };
+    for (const [name, units] of Object.entries(sizes))
+      this.input.style.setProperty(name, `${units * scale}px`);
   }
 }

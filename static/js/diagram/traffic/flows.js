@@ -3,14 +3,14 @@
  * go into the nodes, and reads are blue dots that come out. Operations that a visitor starts are still single messages.
  */
 import { isFlow, replicaOf } from "../../core/state.js";
-import { clientPort } from "../layout/client-row.js";
-import { pathOf } from "../layout/paths.js";
-import { clientPath, landingY, lanePath, rimY } from "../layout/wires.js";
-import { Keyed, set, shape } from "../svg.js";
+import { hasShardRows } from "../layout/bands.js";
+import { arrowheadOf, pathOf } from "../layout/paths.js";
+import { landingY, lanePath, readLane, writeLane } from "../layout/wires.js";
+import { Keyed, set, shape, show } from "../svg.js";
 import { fullRateOf, hasFlow, servedBy } from "./rates.js";
 
 /** @import { Layout } from "../layout/layout.js" */
-/** @typedef {{ key: string, kind: string, rate: number, d: string }} Flow */
+/** @typedef {{ key: string, kind: string, rate: number, path: Point[], isLane?: boolean, hasDots: boolean }} Flow a lane leads from or to the clients */
 
 const UNITS_PER_SECOND = 90;
 /** Between the dots of a flow that would fill a column. A dot stands for several requests, or the dots would flicker. */
@@ -19,38 +19,40 @@ const SPACING_MIN = 7.5;
 
 /** Return the flows that stand in for single messages. @param {ClusterState} state @param {Layout} layout @returns {Flow[]} */
 function flowsOf(state, layout) {
-  const open = (state.traffic?.flows ?? []).filter(
-    ({ source, target }) => state.nodes[target]?.state === "up" && !state.links[`${source}>${target}`]?.cut,
-  );
-  return open.flatMap(({ source, target, kind, rate }) => {
-    const key = `${source} ${target} ${kind}`;
-    if (source in state.nodes) {
-      const { lane } = replicaOf(state, source);
-      if (lane === null || !hasFlow(state, ["write"])) return [];
-      const path = lanePath(layout, lane, source, target);
-      return { key, kind, rate, d: pathOf([{ x: path[0].x, y: landingY(layout, lane) }, ...path]) };
-    }
-    if (!isFlow(state, source, kind) || !(source in layout.clients)) return [];
-    const box = `${source}:${kind}` in layout.clients ? `${source}:${kind}` : source;
-    if (kind === "write") return { key, kind, rate, d: pathOf(clientPath(layout, box, target)) };
-    return {
-      key,
-      kind,
-      rate: Math.min(rate, servedBy(state, target).read),
-      d: curveTo(layout, target, layout.clients[box]),
-    };
-  });
+  /** @type {Map<string, Flow>} */
+  const flows = new Map();
+  for (const each of state.traffic?.flows ?? []) {
+    const flow = flowOf(state, layout, each);
+    // All clients in the bar share a lane, and so do all shards of a node.
+    if (flow) flows.set(flow.key, { ...flow, rate: flow.rate + (flows.get(flow.key)?.rate ?? 0) });
+  }
+  return [...flows.values()];
 }
 
-/** Return the curve from a node's right shoulder to a box. @param {Layout} layout @param {string} node @param {Layout["clients"][string]} box */
-function curveTo(layout, node, box) {
-  const port = clientPort(layout);
-  const [x, y, end] = [
-    layout.nodes[node].x + port,
-    Math.round(rimY(layout, port)),
-    box.y + box.height / 2 + 3,
-  ];
-  return `M${x},${y}C${x + 8},${end + 4} ${box.x},${Math.round(end + (y - end) * 0.45)} ${box.x},${end}`;
+/** @param {ClusterState} state @param {Layout} layout @param {FlowState} flow @returns {Flow | null} */
+function flowOf(state, layout, { source, target, shard, kind, rate }) {
+  if (state.nodes[target]?.state !== "up" || state.links[`${source}>${target}`]?.cut) return null;
+  if (source in state.nodes) {
+    const { lane } = replicaOf(state, source);
+    if (lane === null || state.nodes[source].state !== "up" || !hasFlow(state, ["write"])) return null;
+    const path = lanePath(layout, lane, source, target);
+    path.unshift({ x: path[0].x, y: landingY(layout, lane) });
+    return { key: `${source} ${target}`, kind, rate, path, hasDots: true };
+  }
+  const hasDots = isFlow(state, source, kind);
+  if (!(source in layout.clients) || !(hasDots || (layout.bar && state.clients[source].load[kind])))
+    return null;
+  const key = `${layout.bar ? "" : source} ${target} ${kind}`;
+  if (kind === "read") {
+    const answered = Math.min(rate, servedBy(state, target).read);
+    return answered > 0
+      ? { key, kind, rate: answered, path: readLane(layout, source, target), isLane: true, hasDots }
+      : null;
+  }
+  // A follower only passes a write on, or turns it away.
+  const { role } = state.nodes[target].replicas[shard] ?? replicaOf(state, target);
+  if (role !== "leader" && !hasShardRows(layout)) return null;
+  return { key, kind, rate, path: writeLane(layout, source, target), isLane: true, hasDots };
 }
 
 export class Flows {
@@ -61,19 +63,23 @@ export class Flows {
       return {
         root,
         line: shape("path", {}, root),
+        head: shape("path", { class: "head" }, root),
         dots: shape("path", { class: "dots" }, root),
         spacing: 1,
       };
     });
   }
 
-  /** @param {ClusterState} state @param {Layout} layout */
-  draw(state, layout) {
-    const flows = flowsOf(state, layout).filter(({ rate }) => rate > 0);
+  /** @param {ClusterState} state @param {Layout} layout @param {import("../layout/space.js").Space} space */
+  draw(state, layout, space) {
     this.figures.update(
-      flows,
+      flowsOf(state, layout),
       ({ key }) => key,
-      (figure, { kind, rate, d }) => {
+      (figure, { kind, rate, path, isLane, hasDots }) => {
+        const d = pathOf(path);
+        if (isLane) space.reserve(path);
+        set(figure.head, isLane ? arrowheadOf(path) : { d: "" });
+        show(figure.dots, hasDots);
         // Measured rates waver. In steps of a fifth, the dots keep their places, and copies share theirs on the lane.
         const steps = Math.round(4 * Math.log2(fullRateOf(state) / rate));
         figure.spacing = Math.max(SPACING_MIN, Math.round(FULL_SPACING * 2 ** (steps / 4)));

@@ -1,39 +1,37 @@
-/** The boxes in the clients' row. Under traffic, a client's writes and its reads each get one, which may be a dial. */
+/** Decides who stands above the nodes: clients in boxes of their own, and one bar for all who send traffic. */
 import { KINDS } from "../../core/traffic.js";
 import { askedBy } from "../reads/reading.js";
 import { clientsShown } from "../wording.js";
-import { showsWork } from "./rates.js";
+import { hasFlow, showsWork } from "./rates.js";
 
 /** @import { Look } from "../look.js" */
-/** @typedef {{ id: string, client: string, kind?: "write" | "read" }} Source without a kind, it's the client's own box */
+/**
+ * @typedef {object} BarCast
+ * @property {string[]} members the clients without a box, whose requests begin at the bar
+ * @property {string[]} senders those that send traffic
+ * @property {("write" | "read")[]} kinds one for each meter
+ */
 
 /** Return the requests of a kind that a client is set to send each second. @param {ClusterState} state @param {string} client @param {"write" | "read"} kind */
 export const rateOf = ({ clients }, client, kind) =>
   Number((1e6 / (clients[client].load[kind] ?? Infinity)).toPrecision(3));
 
-/** Return the clients that send a kind of traffic. A dial stays at zero, with whoever sent some last. @param {ClusterState} state @param {"write" | "read"} kind @param {boolean} hasDials */
-function sendersOf(state, kind, hasDials) {
-  const clients = Object.keys(state.clients);
-  const sending = clients.filter((client) => state.clients[client].load[kind] !== null);
-  if (sending.length > 0 || !hasDials) return sending;
-  return [
-    clients.findLast((client) => state.clients[client].load_commands[kind]) ?? clients[clients.length - 1],
-  ];
-}
-
-/** Return the boxes from left to right. A client's first one has its address as its id. @param {ClusterState} state @param {Look} look @returns {Source[]} */
+/** Return the clients with a box, from left to right, and the bar if there's one. @param {ClusterState} state @param {Look} look @returns {{ clients: string[], bar?: BarCast }} */
 export function sourcesOf(state, look) {
-  const shown = clientsShown(state, look);
-  // A region has room for one box for each of its clients.
-  if (!showsWork(state, look.logs) || state.regions) return shown.map((client) => ({ id: client, client }));
-  return Object.keys(state.clients).flatMap((client) => {
-    const kinds = KINDS.filter((kind) => sendersOf(state, kind, look.hasDials).includes(client));
-    const hasOwn =
-      kinds.length === 0 ? shown.includes(client) : look.isCloseUp && askedBy(state, client).length > 0;
-    return [...(hasOwn ? [undefined] : []), ...kinds].map((kind, place) => ({
-      id: place === 0 ? client : `${client}:${kind}`,
-      client,
-      kind,
-    }));
+  const [all, shown] = [Object.keys(state.clients), clientsShown(state, look)];
+  const senders = all.filter((client) => KINDS.some((kind) => rateOf(state, client, kind) > 0));
+  // The dials stay while somebody turns them down, and at zero if the nodes have a capacity.
+  const hasBar =
+    senders.length > 0
+      ? hasFlow(state) || showsWork(state, look.logs) || (look.hasDials && Boolean(state.traffic))
+      : look.hasDials && showsWork(state, look.logs);
+  if (!hasBar || look.isSketch || look.isCompact) return { clients: shown };
+  const clients = shown.filter((client) => {
+    if (senders.includes(client)) return look.isCloseUp && askedBy(state, client).length > 0;
+    return askedBy(state, client).length > 0 || look.shows.includes("clients");
   });
+  const kinds = KINDS.filter(
+    (kind) => look.hasDials || senders.some((each) => rateOf(state, each, kind) > 0),
+  );
+  return { clients, bar: { members: all.filter((client) => !clients.includes(client)), senders, kinds } };
 }

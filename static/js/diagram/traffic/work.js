@@ -9,6 +9,7 @@ import { nextTo } from "../layout/placer.js";
 import { drawBack } from "../logs/stacks.js";
 import { clamp, Keyed, SANS, set, shape, show, textWidth, write } from "../svg.js";
 import { capacityOf, fullRateOf, servedBy } from "./rates.js";
+import { WriteMarks } from "./write-marks.js";
 
 /** @import { Box } from "../layout/box.js" */
 /** @import { Layout } from "../layout/layout.js" */
@@ -20,11 +21,15 @@ const PLACES_MAX = 10;
 /** From this height, a share has its figure inside. */
 const NAMED_FROM = 13;
 const CROSSES_MAX = 6;
+/** The room that the capacity's label needs beside a column. */
+const LIMIT_WIDTH = 75;
 
 export class Work {
   /** @param {Element} layer */
   constructor(layer) {
-    this.figures = new Keyed(() => makeWork(layer));
+    const columns = shape("g", {}, layer);
+    this.figures = new Keyed(() => makeWork(columns));
+    this.marks = new WriteMarks(layer);
   }
 
   /** @param {ClusterState} state @param {Layout} layout @param {unknown} _spot @param {Space} space */
@@ -63,23 +68,19 @@ export class Work {
         space,
       );
       drawSpill(figure, refusal, fullRate, tank, layout, space);
-      const lost = state.traffic?.lost?.[node];
-      space.offer(figure.lost, {
-        kind: "fate",
-        wordings: lost ? [`✗ ${counted(lost, "write")} lost`, `✗ ${number(lost)} lost`] : [],
-        size: 12,
-        anchors: nextTo(tank, ["below", "left", "right"]),
-      });
-      const isRepeated =
-        layout.look.hasFixedNodes && !nodes.includes(Object.keys(layout.shards?.centres ?? layout.nodes)[0]); // By a later shard.
+      const isRepeated = !nodes.includes(Object.keys(layout.shards?.centres ?? layout.nodes)[0]); // By a later shard.
       const isNamed =
         capacity > 0 && !isRepeated && node === nodes.find((each) => capacityOf(state, each) === capacity);
       space.offer(figure.limit, {
         kind: "position",
         wordings: isNamed ? [`full: ${perSecond(capacity)}`, perSecond(capacity)] : [],
-        anchors: [...nextTo({ ...tank, height: 8 }, ["left"], 10), ...nextTo(tank, ["above"], 2.2, 1)],
+        anchors: [
+          ...nextTo({ ...tank, height: 8 }, ["left"], 10, tank.x < LIMIT_WIDTH ? 2 : 0),
+          ...nextTo(tank, ["above"], 2.2, 1),
+        ],
       });
     });
+    this.marks.draw(state, layout, space);
   }
 
   /** No entry is drawn. */
@@ -102,24 +103,23 @@ function makeWork(layer) {
   const queue = shape("g", { class: "tray" }, root);
   const [free, taken] = ["free", "taken"].map((name) => shape("path", { class: name }, queue));
   const [brim, spill] = ["brim", "spill"].map((name) => shape("path", { class: name }, root));
-  const [limit, waiting, refused, lost, ...shares] = ["limit", "waiting", "refused", "losses", "", ""].map(
-    (name) =>
-      shape("text", { class: name, "font-size": name === "limit" || name === "waiting" ? 11 : 12 }, root),
+  const [limit, waiting, refused, ...shares] = ["limit", "waiting", "refused", "", ""].map((name) =>
+    shape("text", { class: name, "font-size": name === "limit" || name === "waiting" ? 11 : 12 }, root),
   );
-  return { root, back, tank, levels, queue, free, taken, brim, spill, limit, waiting, refused, lost, shares };
+  return { root, back, tank, levels, queue, free, taken, brim, spill, limit, waiting, refused, shares };
 }
 
 /** @param {WorkFigure} figure @param {ReturnType<typeof servedBy>} served @param {Box} tank @param {number} unit the height of one request a second @param {Space} space */
 function drawShares({ levels, shares }, served, tank, unit, space) {
   let y = tank.y + tank.height;
   KINDS.forEach((kind, place) => {
-    const height = Math.min(served[kind] * unit, Math.max(0, y - tank.y));
+    const rate = Math.round(served[kind]); // Equal figures have equal heights.
+    const height = Math.min(rate * unit, Math.max(0, y - tank.y));
     y -= height;
     const level = { ...tank, y, height };
     show(levels[place], height > 0);
     set(levels[place], level);
-    const wordings =
-      served[kind] < 0.5 ? [] : [shareWords(served[kind], kind), number(Math.round(served[kind]))];
+    const wordings = rate === 0 ? [] : [shareWords(rate, kind), number(rate)];
     const isInside = height >= NAMED_FROM;
     set(shares[place], { class: `spent ${kind}s${isInside ? " within" : ""}` });
     if (!isInside) {
@@ -143,10 +143,11 @@ function drawQueue(figure, waiting, limit, tank, { look }, space) {
   const box = { ...tank, y: tank.y - 12, height: 9 };
   show(figure.queue, isShown);
   const anchors = nextTo(box, ["right", "left"], 10);
-  // From the back row, a bare number would be a riddle.
+  // A queue with a limit shows how full it is. From the back row, a bare number would be a riddle.
+  const counts = [`${number(waiting)} waiting`, ...(look.hasFixedNodes ? [] : [number(waiting)])];
   space.offer(figure.waiting, {
     kind: "wait",
-    wordings: isShown ? [`${number(waiting)} waiting`, ...(look.hasFixedNodes ? [] : [number(waiting)])] : [],
+    wordings: !isShown ? [] : limit > 0 ? ["queue"] : counts,
     anchors,
   });
   if (!isShown) return;
@@ -178,15 +179,8 @@ function drawSpill({ spill, refused }, refusal, fullRate, tank, layout, space) {
   );
   set(spill, { d: crosses.join("") });
   const box = space.register("spill", { x, y: tank.y, width: spread + 6, height: CROSSES_MAX * pitch });
-  const rate = perSecond(refusal.rate);
-  // A full queue is plain to see. Any other reason needs words.
-  const reasons =
-    refusal.reason === "queue full" ? [] : reasonWords(refusal).map((words) => `${words}: ${rate}`);
   const anchors = [...nextTo(box, ["right"]), ...nextTo(tank, ["below"], 4, 1)];
-  space.offer(refused, {
-    kind: "fate",
-    wordings: [...reasons, `${rate} refused`, `✗ ${rate}`],
-    size: 12,
-    anchors,
-  });
+  // A full queue is plain to see. Any other reason needs words. The clients' meters have the figures.
+  const reasons = refusal.reason === "queue full" ? [] : reasonWords(refusal);
+  space.offer(refused, { kind: "fate", wordings: [...reasons, "refused"], size: 12, anchors });
 }

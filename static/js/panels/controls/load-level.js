@@ -3,10 +3,12 @@ import { byId, setText } from "../../core/dom.js";
 import { capital, withArticle } from "../../core/phrases.js";
 import { RECIPES } from "../../core/recipes.js";
 import { wordsOf } from "../../core/vocabulary.js";
-import { KINDS, MANY_KEYS, stopCommands } from "../../core/traffic.js";
+import { KINDS, stopCommands } from "../../core/traffic.js";
 
 /** The key of light traffic in one shard, so that the visitor's own keys stay untouched. */
 export const LOAD_KEY = "y";
+/** Return the number of keys that spreads traffic evenly over the shards. */
+export const manyKeys = () => Number(byId("load").dataset.manyKeys);
 /** Writes and reads a second, each. An overload has only writes. */
 const RATES = { gentle: 0.5, busy: 8, overload: 120 };
 /** The capacity at which busy traffic takes most of a leader's time. */
@@ -31,7 +33,7 @@ export function loadCommands(state, level) {
   // Without a capacity, no machine would ever look busy.
   const wanted = [
     ...(isBusy && !settings.capacity ? [`set capacity ${BUSY_CAPACITY}/s`, "set outstanding none"] : []),
-    ...(isSpread && Number(settings.keys) < MANY_KEYS ? [`set keys ${MANY_KEYS}`] : []),
+    ...(isSpread && Number(settings.keys) < manyKeys() ? [`set keys ${manyKeys()}`] : []),
   ];
   const traffic = `${RATES[isBusy ? "busy" : "gentle"]}/s${isSpread ? "" : ` on ${LOAD_KEY}`} by ${client}`;
   return [...ifFree(wanted), ...KINDS.map((kind) => `load ${kind}s ${traffic}`)];

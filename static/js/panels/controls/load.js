@@ -1,9 +1,9 @@
 /** Controls for heavy traffic: its rates and keys, what the nodes can take, and where reads go. */
 import { block, byId, make, makeButton, setText } from "../../core/dom.js";
 import { EXACT, number, outsideData, ownWords } from "../../core/phrases.js";
-import { FAST, KINDS, MANY_KEYS, perSecond, withRate } from "../../core/traffic.js";
+import { KINDS, perSecond, withRate } from "../../core/traffic.js";
 import { fill, READ_ROUTES } from "./fields.js";
-import { LOAD_KEY } from "./load-level.js";
+import { LOAD_KEY, manyKeys } from "./load-level.js";
 
 /** @typedef {"write" | "read"} Kind */
 /** @typedef {{ root: HTMLElement, draw(state: ClusterState): void }} Control */
@@ -71,7 +71,7 @@ export function showLoad(page) {
       ({ settings }) => String(settings.discovery),
       (way) => send(() => [`set discovery ${way}`]),
     ),
-    limit("number of keys", "keys", [1, 3, 30, MANY_KEYS, 1000]),
+    limit("number of keys", "keys", [1, 3, 30, manyKeys(), 1000]),
     limit("capacity of a node", "capacity", CAPACITIES, "/s"),
     limit("room in its queue", "queue", [0, 5, 10, 20, 50, 500]),
     limit("open requests per client", "outstanding", [0, 1, 10, 100]),
@@ -180,9 +180,7 @@ function obstacle({ settings, clients }) {
 /** @param {Send} send @returns {Control} */
 function makeAdvice(send) {
   const says = make("p.hint");
-  const lift = makeButton("Use fast machines and clients", () => send(() => FAST), {
-    title: FAST.join(", "),
-  });
+  const lift = makeButton("Apply writes at once", () => send(() => ["set apply 0ms"]));
   const root = make("div.advice", { "data-commands": "set apply 0ms" }, says, lift);
   return {
     root,

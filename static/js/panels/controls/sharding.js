@@ -1,8 +1,8 @@
 /** Controls for shards: how many there are, how keys find theirs, and a new run on more machines. */
 import { block, byId, make, makeButton, setText } from "../../core/dom.js";
-import { KINDS, MANY_KEYS } from "../../core/traffic.js";
+import { KINDS } from "../../core/traffic.js";
 import { fill } from "./fields.js";
-import { LOAD_KEY } from "./load-level.js";
+import { LOAD_KEY, manyKeys } from "./load-level.js";
 
 export const SHARDS_MAX = 12;
 const ONE_KEY = ` on ${LOAD_KEY} by `;
@@ -96,7 +96,7 @@ function spreading({ clients, settings }) {
     ),
   );
   if (lines.length === 0 || settings.shards === 1) return [];
-  return [`set keys ${MANY_KEYS}`, ...lines.map((line) => line.replace(ONE_KEY, " by "))];
+  return [`set keys ${manyKeys()}`, ...lines.map((line) => line.replace(ONE_KEY, " by "))];
 }
 
 /** Return the form that starts a run with shards. The server says which numbers don't fit. @param {Page} page */
@@ -118,7 +118,7 @@ function makeStart(page) {
   form.addEventListener("submit", (event) => {
     event.preventDefault();
     const chosen = [...new FormData(form)].map(([name, value]) => [name, Number(value)]);
-    void page.restart({ settings: { ...Object.fromEntries(chosen), placement: "even", keys: MANY_KEYS } });
+    void page.restart({ settings: { ...Object.fromEntries(chosen), placement: "even", keys: manyKeys() } });
   });
   return form;
 }

@@ -1,6 +1,15 @@
 /** The chip that sums up the cluster's promises. It opens their evidence in Inspect. */
 import { byId, setText } from "../../core/dom.js";
 
+/** The promises that a stale read can break. */
+const ABOUT_READS = [
+  "linearizable",
+  "read_your_writes",
+  "monotonic_reads",
+  "consistent_prefix",
+  "bounded_staleness",
+];
+
 /** Return a run's verdicts, gravest first. @param {ClusterState} state @returns {Record<string, Verdict>} */
 export function verdictsOf({ verdicts, traffic, wait }) {
   // Availability is judged by the last request, which says little when many fail and many don't.
@@ -23,11 +32,18 @@ export class Promises {
 
   change() {
     const { state } = this.page.store;
-    const failing = state?.traffic?.demand?.headline || (state?.wait?.title ?? "");
-    if (!state?.verdicts?.durable || (state.verdicts === this.#verdicts && failing === this.#failing)) return;
+    if (!state?.verdicts?.durable) return;
+    // Under traffic, some reads are always stale. The reads' meter counts them, so only your own is news.
+    const isUsual =
+      Boolean(state.traffic) &&
+      !Object.values(state.operations).some((each) => each.stale && !each.background);
+    const failing = `${state.traffic?.demand?.headline || state.wait?.title} ${isUsual}`;
+    if (state.verdicts === this.#verdicts && failing === this.#failing) return;
     [this.#verdicts, this.#failing] = [state.verdicts, failing];
     const verdicts = verdictsOf(state);
-    const broken = Object.keys(verdicts).filter((key) => verdicts[key].held === false);
+    const broken = Object.keys(verdicts).filter(
+      (key) => verdicts[key].held === false && !(isUsual && ABOUT_READS.includes(key)),
+    );
     const [key = "durable", ...others] = broken;
     const chip = byId("verdicts");
     chip.hidden = document.body.dataset.page === "embed";

@@ -1,0 +1,63 @@
+"""The words and the fill of the two meters in the clients' bar."""
+
+from __future__ import annotations
+
+from server.cluster.phrases import number
+from server.schema import MeterState, OutcomeRates, TrafficSample
+from server.view.shortfalls import OperationKind
+
+HELD_BACK_SHARE = 0.8
+"""If clients send less than this share of their rate, the meter counts against that rate."""
+
+
+def stopped_meter(kind: OperationKind, failure: str) -> MeterState:
+    """Return the meter for requests that have only just stopped getting through."""
+    return {"says": [f"{kind.title()}s {failure}"], "share": 0, "is_short": True}
+
+
+def new_rate_meter(kind: OperationKind, asked: float, is_short: bool) -> MeterState:
+    """Return the meter for a rate that's too new to have filled the window."""
+    rate = rounded(asked)
+    says = [f"Sending {rate} {kind}s a second…", f"Sending {rate} {kind}s/s", f"{rate} {kind}s/s"]
+    return {"says": says, "share": 1, "is_short": is_short}
+
+
+def measured_meter(kind: OperationKind, sample: TrafficSample, failure: str, wanted: float) -> MeterState:
+    """Return the meter for a sample.
+
+    `failure` says what happens to those that don't get through, and is empty if all do. `wanted` is the rate
+    that was asked for if clients may hold requests back, or else 0."""
+    rates = sample[kind]
+    through, sent = rates["answered"] + rates["stored"], rates["started"]
+    if failure and sent < HELD_BACK_SHARE * wanted:
+        sent = wanted
+    # After a failover, all new requests get through while older ones still time out.
+    has_recovered = through > 0 and through + rates["unanswered"] > sent + 1 and through >= sent - 1
+    is_short = bool(failure) and not has_recovered
+    words = _of(kind, through, sent, is_short)
+    outcome = "are answered" if kind == "read" else "are stored" if rates["stored"] else "get an OK"
+    says = [f"{words} a second {outcome}", f"{words} a second", f"{words}/s"]
+    if kind == "read" and (percent := sample["stale_percent"]):
+        says = [f"{each}, {percent}% stale" for each in says] + says[-1:]
+    if is_short and through >= sent > 0:
+        says = [f"Some {kind}s {failure}", f"{kind.title()}s {failure}"]
+    share = min(1, through / sent) if is_short and sent else int(not is_short)
+    return {"says": says, "share": round(share, 2), "is_short": is_short}
+
+
+def share_words(kind: OperationKind, rates: OutcomeRates, is_short: bool) -> str:
+    """Return how many of the requests that were sent got through: `2 of 4 writes`."""
+    return _of(kind, rates["answered"] + rates["stored"], rates["started"], is_short)
+
+
+def _of(kind: OperationKind, through: float, sent: float, is_short: bool) -> str:
+    if is_short and through < sent and rounded(through) == rounded(sent):
+        return f"{through:g} of {sent:g} {kind}s"  # Rounding would hide the shortfall.
+    if through > sent and rounded(through) != rounded(sent):
+        return f"{rounded(through)} {kind}s"  # A backlog is draining.
+    return f"{rounded(through)} of {rounded(sent)} {kind}s"
+
+
+def rounded(rate: float) -> str:
+    """Return a rate as the page's `roundedRate` does."""
+    return number(round(rate, 1) if rate < 3 else int(rate + 0.5))
