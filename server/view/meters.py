@@ -41,7 +41,9 @@ def measured_meter(kind: OperationKind, sample: TrafficSample, failure: str, wan
         says = [f"{each}, {percent}% stale" for each in says] + says[-1:]
     if is_short and through >= sent > 0:
         says = [f"Some {kind}s {failure}", f"{kind.title()}s {failure}"]
-    share = min(1, through / sent) if is_short and sent else int(not is_short)
+    share = min(1, through / sent) if sent else 0
+    if not is_short and rounded(through) == rounded(sent):
+        share = 1  # Equal figures fill the track.
     return {"says": says, "share": round(share, 2), "is_short": is_short}
 
 
@@ -60,4 +62,4 @@ def _of(kind: OperationKind, through: float, sent: float, is_short: bool) -> str
 
 def rounded(rate: float) -> str:
     """Return a rate as the page's `roundedRate` does."""
-    return number(round(rate, 1) if rate < 3 else int(rate + 0.5))
+    return number(round(rate, 1) if rate < 1 else int(rate + 0.5))

@@ -27,10 +27,10 @@ export const samplesOf = ({ traffic }) =>
   Object.values(traffic?.samples ?? {}).sort((a, b) => a.at_us - b.at_us);
 
 /** Return a measured rate. Its decimals are noise, unless it's very low. @param {number} rate */
-export const roundedRate = (rate) => number(rate < 3 ? Math.round(10 * rate) / 10 : Math.round(rate));
+export const roundedRate = (rate) => (rate < 1 ? Math.round(10 * rate) / 10 : Math.round(rate));
 
 /** @param {number} rate */
-export const perSecond = (rate) => `${roundedRate(rate)}/s`;
+export const perSecond = (rate) => `${number(roundedRate(rate))}/s`;
 
 /** Return a measured time to two digits. @param {number | null} us */
 export const roughly = (us) => (us === null ? "–" : duration(Number(us.toPrecision(2))));

@@ -89,7 +89,8 @@ function placeWithBar(layout, { clients, others = [] }, bar) {
   const xs = Object.values(layout.nodes).map(({ x }) => x);
   const own = clients.length * clientWidth(layout);
   const wanted = Math.max(ROW_WIDTH_MIN, own + BAR.title + bar.kinds.length * (BAR.meter + GAP));
-  const beside = heights.others > 0 ? 0 : others.length * (WIDTH.usual + GAP);
+  const beside =
+    heights.others > 0 || others.length === 0 ? 0 : others.length * (WIDTH.usual + GAP) - GAP / 2;
   const end = Math.min(width - MARGIN - beside, Math.max((width + wanted) / 2, Math.max(...xs) + column / 2));
   const start = Math.max(MARGIN, Math.min(end - wanted, Math.min(...xs) - column / 2 - layout.inset));
   const box = {

@@ -2,6 +2,7 @@
  * The wires, which all lie between the clients and the circles. Whoever addresses all others, a leader or a candidate,
  * has a lane past the whole row, with a drop to each node. Each client has a link to the node that it asks.
  */
+import { clamp } from "../svg.js";
 import { centreOf } from "./box.js";
 import { clientPort } from "./client-row.js";
 
@@ -61,9 +62,11 @@ export function clientPath(layout, client, node) {
 
 /** Return the lane of the traffic's reads: from the circle's right shoulder up to their client. @param {Layout} layout @param {string} client @param {string} node @returns {Point[]} */
 export function readLane(layout, client, node) {
-  const port = clientPort(layout);
-  const x = layout.nodes[node].x + port;
-  const down = pathDown(layout, layout.bar?.box ?? layout.clients[client], x, 1);
+  const [box, centre] = [layout.bar?.box ?? layout.clients[client], layout.nodes[node].x];
+  // An actor may shorten the bar. The lane stays straight for as long as it can reach the circle.
+  const port = clamp(12, box.x + box.width / 2 - 12 - centre, clientPort(layout));
+  const x = centre + port;
+  const down = pathDown(layout, box, x, 2);
   return [...down, { x, y: rimY(layout, port) }].reverse();
 }
 

@@ -417,7 +417,7 @@ function drawBar(
   show(value, hasFigures);
   set(bar, { ...place, width: amount * scale });
   set(part, { ...place, width: marked * scale, class: `part ${field}` });
-  const rate = `${perSecond(amount < 1 ? amount : Math.round(amount))}${is_hot ? (isNarrow ? " ▲" : " ▲ hot") : ""}`;
+  const rate = `${perSecond(amount)}${is_hot ? (isNarrow ? " ▲" : " ▲ hot") : ""}`;
   const keys = marked > 0 && !isNarrow ? `${marked} moved here` : counted(amount, "key");
   const hasKeys = shards.some((each) => each.keys > 0);
   write(value, leaders[shard] === null ? "no leader" : field === "rate" ? rate : hasKeys ? keys : "");

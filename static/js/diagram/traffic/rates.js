@@ -30,8 +30,8 @@ const offeredOf = ({ clients }, kind) =>
 export const servedBy = ({ nodes, traffic }, node) =>
   (nodes[node].state === "up" && traffic?.work?.[node]) || { write: 0, read: 0 };
 
-/** Return the rate that fills a column: the largest capacity or, for a node without one, well above all that's sent. @param {ClusterState} state */
+/** Return the rate that fills a column: the largest capacity or, for a node without one, a little above all that's sent. @param {ClusterState} state */
 export function fullRateOf(state) {
   const offered = offeredOf(state, "write") + offeredOf(state, "read");
-  return Math.max(1, ...Object.keys(state.nodes).map((node) => capacityOf(state, node) || 1.5 * offered));
+  return Math.max(1, ...Object.keys(state.nodes).map((node) => capacityOf(state, node) || 1.2 * offered));
 }

@@ -4,7 +4,7 @@
  */
 import { counted, number } from "../../core/phrases.js";
 import { replicaOf } from "../../core/state.js";
-import { KINDS, perSecond, reasonWords } from "../../core/traffic.js";
+import { KINDS, perSecond, reasonWords, roundedRate } from "../../core/traffic.js";
 import { nextTo } from "../layout/placer.js";
 import { drawBack } from "../logs/stacks.js";
 import { clamp, Keyed, SANS, set, shape, show, textWidth, write } from "../svg.js";
@@ -90,7 +90,7 @@ export class Work {
 }
 
 /** @param {number} rate @param {string} kind */
-const shareWords = (rate, kind) => counted(Math.round(rate), kind);
+const shareWords = (rate, kind) => counted(roundedRate(rate), kind);
 
 /** @param {Element} layer */
 function makeWork(layer) {
@@ -113,7 +113,7 @@ function makeWork(layer) {
 function drawShares({ levels, shares }, served, tank, unit, space) {
   let y = tank.y + tank.height;
   KINDS.forEach((kind, place) => {
-    const rate = Math.round(served[kind]); // Equal figures have equal heights.
+    const rate = roundedRate(served[kind]); // Equal figures have equal heights.
     const height = Math.min(rate * unit, Math.max(0, y - tank.y));
     y -= height;
     const level = { ...tank, y, height };
@@ -122,7 +122,9 @@ function drawShares({ levels, shares }, served, tank, unit, space) {
     const wordings = rate === 0 ? [] : [shareWords(rate, kind), number(rate)];
     const isInside = height >= NAMED_FROM;
     set(shares[place], { class: `spent ${kind}s${isInside ? " within" : ""}` });
-    if (!isInside) {
+    // The topmost share may have its figure in the empty part above it.
+    const isAbove = !isInside && y - tank.y >= NAMED_FROM + 2 && (kind === "read" || served.read === 0);
+    if (!isInside && !isAbove) {
       const anchors = [
         ...nextTo(level, ["right", "aboveRight"], 10),
         ...(place === 0 ? nextTo(tank, ["below"], 4, 1) : []),
@@ -133,7 +135,7 @@ function drawShares({ levels, shares }, served, tank, unit, space) {
       shares[place],
       wordings.find((each) => textWidth(each, `600 12px ${SANS}`) <= tank.width - 4) ?? "",
     );
-    set(shares[place], { x: tank.x + tank.width / 2, y: y + height / 2 + 4.3 });
+    set(shares[place], { x: tank.x + tank.width / 2, y: isAbove ? y - 3 : y + height / 2 + 4.3 });
   });
 }
 
