@@ -7,8 +7,8 @@ figure:
   also: scaling reads traffic load capacity
   offers: { capacity: [10/s, 20/s, 40/s] }
 seed: 2
-settings: { capacity: 20/s, reads: leader, queue: 10, outstanding: none, keys: 1000, failover: manual,
-            latency: 10ms, client-latency: 10ms, flush: 0ms, apply: 0ms, jitter: 0 }
+settings: { capacity: 20/s, reads: leader, queue: 10, outstanding: none, arrivals: regular, keys: 1000,
+            failover: manual, latency: 10ms, client-latency: 10ms, flush: 0ms, apply: 0ms, jitter: 0 }
 script:
   - load writes 5/s
   - wait 5s

@@ -31,8 +31,8 @@ class LoadGenerator:
     """The background traffic of one client. Its tables are by kind: `write` or `read`."""
 
     __slots__ = (
-        "_burst_ends", "_next", "_stream", "_turn", "_turns", "client", "current", "outstanding",
-        "simulation", "steady",
+        "_burst_ends", "_hot_turns", "_next", "_stream", "_turn", "_turns", "client", "current",
+        "outstanding", "simulation", "steady",
     )  # fmt: skip
 
     def __init__(self, client: Client) -> None:
@@ -48,6 +48,7 @@ class LoadGenerator:
         self._turn = 0
         self._turns = {"write": 0, "read": 0}
         """With `by-shard`, each kind takes its own turns. Otherwise, one shard might get all the writes."""
+        self._hot_turns = {"write": 0, "read": 0}
         self._stream = self.simulation.stream(f"load/{client.name}")
 
     def start(self, load: StartLoad) -> None:
@@ -106,13 +107,19 @@ class LoadGenerator:
         self.outstanding += 1
 
     def _draw_key(self, load: StartLoad) -> str:
-        count, stream = self.simulation.settings.keys, self._stream
-        if load.hot_key is not None and stream.random() * 100 < load.hot_percent:
+        count = self.simulation.settings.keys
+        if load.hot_key is not None and self._is_hot(load):
             return load.hot_key
         while True:
             key = key_at(self._draw_place(load, count))
             if key != load.hot_key or count == 1:  # The hot key already has its share.
                 return key
+
+    def _is_hot(self, load: StartLoad) -> bool:
+        if self.simulation.settings.key_order != "by-shard":
+            return self._stream.random() * 100 < load.hot_percent
+        self._hot_turns[load.operation_kind] += 1
+        return self._hot_turns[load.operation_kind] * load.hot_percent % 100 < load.hot_percent
 
     def _draw_place(self, load: StartLoad, count: int) -> int:
         if load.is_skewed:

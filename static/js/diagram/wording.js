@@ -85,3 +85,11 @@ export function waitSentenceOf({ summary, traffic, wait }, look) {
   const hasOtherCause = (traffic?.demand?.cause ?? "slow-writes") !== "slow-writes";
   return hasOtherCause || summary?.operations.length ? "" : wait.says;
 }
+
+/** Return the demand if its sentence has more to say than the summary. @param {ClusterState} state */
+export function demandToTell({ summary, traffic }) {
+  const demand = traffic?.demand ?? null;
+  // The summary has more to say about a missing leader, a loss and a person's own request.
+  const isCause = ![undefined, null, "no-leader"].includes(demand?.cause) && !summary?.operations.length;
+  return isCause || summary?.is_aside !== false ? demand : null;
+}

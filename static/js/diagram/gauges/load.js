@@ -24,15 +24,14 @@ export function loadCharts(host) {
     const points = gauges?.load ?? [];
     const span = growingSpan(points[0]?.at_us ?? timeUs, timeUs);
     const curves = [
-      curveOf(points, "sent", "sent", ({ offered }) => offered),
+      { ...curveOf(points, "sent", "", ({ offered }) => offered), says: () => "sent" },
       curveOf(points, "served", "served", (each) => each.served),
     ];
     rates.draw({ title: "Requests", curves, format: perSecond }, span);
     setText(root.querySelector("span.served"), served);
-    queue.draw(
-      { title: "Queue", curves: [curveOf(points, "failing", "waiting", ({ queued }) => queued)] },
-      span,
-    );
+    // The picture above has the newest figures.
+    const waiting = { ...curveOf(points, "failing", "", ({ queued }) => queued), says: () => "waiting" };
+    queue.draw({ title: "Queue", curves: [waiting] }, span);
   };
   return { root, draw: drawBoth, drawShards: drawBoth }; // The load is the whole cluster's.
 }
@@ -45,8 +44,8 @@ export function loadCharts(host) {
 function servedWords(answered, timeUs) {
   const { since_us = timeUs, reads = 0, writes = 0 } = answered ?? {};
   const seconds = (timeUs - since_us) / 1e6;
-  if (seconds <= 0 || reads + writes === 0) return "0/s served";
+  if (seconds <= 0 || reads + writes === 0) return "served";
   const rate = (/** @type {number} */ count) => number(count / seconds);
   const kinds = reads > 0 && writes > 0 ? ` (${rate(reads)} reads, ${rate(writes)} writes)` : "";
-  return `${rate(reads + writes)}/s served${kinds}`;
+  return `served: ${rate(reads + writes)}/s${kinds} over ${number(seconds, 2)} s`;
 }

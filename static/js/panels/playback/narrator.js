@@ -7,7 +7,7 @@ import { announce } from "../../core/announcer.js";
 import { byId, make } from "../../core/dom.js";
 import { aroundData } from "../../core/phrases.js";
 import { CALM } from "../../core/store.js";
-import { sentenceOf, waitSentenceOf } from "../../diagram/wording.js";
+import { demandToTell, sentenceOf, waitSentenceOf } from "../../diagram/wording.js";
 import { remedyButton } from "../card/offers.js";
 
 /** A screen reader can't keep up with a script, so summaries are announced at most this often. */
@@ -37,10 +37,8 @@ const WATCHING = "#narration, .bar, #dock, #card, header, dialog, [aria-haspopup
  * @param {Page["stage"]["look"]} [look] @returns {Line}
  */
 export function lineOf(state, cue, tellsLoad, look) {
-  const { summary, traffic, wait, recipe } = state;
-  const demand = tellsLoad ? traffic?.demand : null;
-  // The summary has more to say about a missing leader, a loss and a person's own request.
-  const isCause = ![undefined, null, "no-leader"].includes(demand?.cause) && !summary?.operations.length;
+  const { summary, wait, recipe } = state;
+  const demand = tellsLoad ? demandToTell(state) : null;
   const notice = cue === null && !recipe ? wait : null;
   const operation = notice?.operation ?? undefined;
   const text = notice && waitSentenceOf(state, look);
@@ -49,7 +47,7 @@ export function lineOf(state, cue, tellsLoad, look) {
     if (summary?.operations.length) return { ...summary, text, tone, operation };
     return { text, tone, load: notice.title, operation };
   }
-  if (cue === null && demand && (isCause || summary?.is_aside !== false))
+  if (cue === null && demand)
     return {
       text: demand.says,
       tone: demand.cause ? "bad" : demand.served === null ? "info" : "good",

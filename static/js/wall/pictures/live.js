@@ -5,7 +5,7 @@ import { Clock, Playback } from "../../core/playback.js";
 import { Store } from "../../core/store.js";
 import { isGuided } from "../../core/traffic.js";
 import { needsOf } from "../../diagram/legend/needs.js";
-import { sentenceOf, waitSentenceOf } from "../../diagram/wording.js";
+import { demandToTell, sentenceOf, waitSentenceOf } from "../../diagram/wording.js";
 import { Requests } from "../../panels/controls/requests.js";
 import { showEveryMode } from "../../panels/pictures/every-mode.js";
 import { offerDrag } from "../../panels/pictures/own-drag.js";
@@ -231,7 +231,7 @@ export class LiveScene {
       state?.recipe?.says ??
       result ??
       demand?.guide?.says ??
-      (wait || (state?.summary?.is_aside ? demand?.says : null));
+      (wait || (state && !this.outcomes ? demandToTell(state)?.says : null));
     const between = { text: news ?? (state?.summary ? sentenceOf(state.summary) : ""), tone: "info" };
     const isTold = state?.recipe?.press || result || (demand?.guide && !demand.guide.is_waiting);
     const said = state && !isTold && !this.outcomes?.isShown ? captionOf(state, timeUs) : null;
