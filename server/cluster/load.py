@@ -128,7 +128,7 @@ class LoadGenerator:
             self._turn += 1
             return (self._turn - 1) % count
         if self.simulation.settings.key_order == "by-shard":
-            groups = _places_by_shard(self.simulation.router.routing, count)
+            groups = _places_by_shard(self.simulation.router.routing, count, load.hot_key)
             turn = self._turns[load.operation_kind]
             self._turns[load.operation_kind] += 1
             places = groups[turn % len(groups)]
@@ -137,12 +137,13 @@ class LoadGenerator:
 
 
 @lru_cache(maxsize=16)
-def _places_by_shard(routing: Routing, count: int) -> list[list[int]]:
-    """Return the places of the first keys, in one list for each shard that has any."""
+def _places_by_shard(routing: Routing, count: int, hot_key: str | None) -> list[list[int]]:
+    """Return the places of the first keys but the hot one, in a list for each shard that has any."""
     groups: dict[int, list[int]] = {}
     for place in range(count):
-        groups.setdefault(routing.shard_of(key_at(place)), []).append(place)
-    return list(groups.values())
+        if key_at(place) != hot_key:
+            groups.setdefault(routing.shard_of(key_at(place)), []).append(place)
+    return list(groups.values()) or [[0]]
 
 
 def check_load(load: StartLoad, clients: Iterable[Client]) -> None:

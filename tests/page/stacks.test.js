@@ -115,7 +115,7 @@ test("free play has stacks for up to five nodes, the table for more, and the nod
   const logs = (changes, rowsMax) => logsOf({ ...state, ...changes }, { logs: "auto" }, rowsMax);
   const six = { nodes: { ...state.nodes, F: state.nodes.E } };
   assert.deepEqual(
-    [logs({}), logs(six), logs({ clients: { 1: { load: { write: 10_000 } } } }), logs(six, 5)],
+    [logs({}), logs(six), logs({ clients: { 1: { flows: ["write"] } } }), logs(six, 5)],
     ["columns", "rows", "work", "columns"],
   );
 });

@@ -140,7 +140,7 @@ def test_light_traffic_is_sampled_if_the_nodes_have_a_capacity() -> None:
 
 @pytest.mark.parametrize(
     ("lesson", "step", "load"),
-    [("sharding", "keys", "10/s"), ("lag", "bet", "90/s"), ("ten-times", None, "90/s")],
+    [("sharding", "keys", "4/s"), ("lag", "bet", "90/s"), ("ten-times", None, "90/s")],
 )
 def test_other_runs_send_every_event(lesson: str, step: str | None, load: str) -> None:
     """Their traffic is light, or their page draws more than the diagram."""

@@ -91,3 +91,97 @@ def test_a_long_silence_leaves_only_empty_samples() -> None:
     assert [(run.now_us - each["at_us"], each["read"]["answered"]) for each in reversed(samples(run))] == [
         (place * SAMPLE_US, 0) for place in range(SAMPLES_SHOWN)
     ]
+
+
+STEADY = {
+    "arrivals": "regular",
+    "outstanding": 0,
+    "latency": 10_000,
+    "client-latency": 10_000,
+    "apply": 0,
+}
+
+
+def stalled(seconds: int, replication: str = "sync", dead: str = "C") -> Run:
+    lines = "load writes 6/s", "wait 3s", f"kill {dead}", f"wait {seconds}s"
+    return played(*lines, replication=replication, **STEADY)
+
+
+@pytest.mark.parametrize(("replication", "dead"), [("sync", "C"), ("quorum", "B, C")])
+def test_overdue_oks_pile_up_at_the_leader_and_name_whom_they_wait_for(replication, dead) -> None:
+    (node, pile), *others = stalled(2, replication, dead).state["traffic"]["unconfirmed"].items()
+    assert (node, others) == ("A", [])
+    assert pile["count"] == pytest.approx(12, abs=3)
+    assert (pile["waits_for"]["nodes"], pile["waits_for"]["more"]) == (dead.split(", "), 1)
+
+
+def test_oks_that_come_in_time_make_no_pile_and_a_pile_goes_with_its_cause() -> None:
+    assert stalled(3, "quorum").state["traffic"]["unconfirmed"] == {}
+    run = stalled(2)
+    run.command("restart C")
+    run.advance(run.now_us + 3_000_000)
+    assert run.state["traffic"]["unconfirmed"] == {}
+
+
+def test_a_redirected_write_flows_to_the_node_that_takes_it() -> None:
+    """After each timeout, the client tries a follower first."""
+    flows = stalled(12).state["traffic"]["flows"]
+    assert [(each["target"], each["rate"]) for each in flows if each["source"] == "1"] == [("A", 6)]
+
+
+def test_the_meter_is_empty_as_soon_as_writes_stop() -> None:
+    """The window still has the OKs from before."""
+    meters = [stalled(seconds).state["traffic"]["demand"]["meters"]["write"] for seconds in (1, 4)]
+    assert [(each["says"][0], each["share"], each["is_short"]) for each in meters] == [
+        ("Writes are waiting", 0, True),
+        ("0 of 6 writes a second get an OK", 0, True),
+    ]
+
+
+def test_the_meter_names_a_new_rate_until_it_fills_the_window() -> None:
+    run, said = played("load reads 6/s", "wait 4s", "load reads 18/s", **STEADY), []
+    for _ in range(2):
+        run.advance(run.now_us + 1_600_000)
+        said.append(run.state["traffic"]["demand"]["meters"]["read"]["says"][0])
+    assert said == ["Sending 18 reads a second…", "18 of 18 reads a second are answered"]
+
+
+def test_the_meter_is_filled_as_far_as_requests_get_through() -> None:
+    run = played("load writes 20/s", "wait 7s", capacity=10, queue=2, **STEADY)
+    meter = run.state["traffic"]["demand"]["meters"]["write"]
+    assert (meter["says"][-1], meter["share"], meter["is_short"]) == ("10 of 20 writes/s", 0.5, True)
+
+
+def test_the_stale_share_counts_against_the_reads_that_were_answered() -> None:
+    """C is cut off, and answers a third of the reads."""
+    lines = "cut A C", "write x 1", "wait 1s", "load reads 30/s on x by 2", "wait 4s"
+    settings = {**STEADY, "latency": 1000, "flush": 0, "failover": "manual", "reads": "round-robin"}
+    run = played(*lines, replication="quorum", **settings)
+    assert samples(run)[-1]["stale_percent"] == 34
+    assert run.state["traffic"]["demand"]["meters"]["read"]["says"][0].endswith(", 34% stale")
+
+
+def test_the_shards_rates_cover_the_samples_window() -> None:
+    run = played("wait 0.17s", "load writes 40/s", shards=3, keys=300, arrivals="poisson", outstanding=0)
+    for _ in range(8):
+        run.advance(run.now_us + 620_000)
+        rates = [each["rate"] for each in run.state["shards"]]
+        assert round(sum(rates), 1) == samples(run)[-1]["write"]["started"]
+
+
+@pytest.mark.parametrize(
+    ("lines", "flows"),
+    [
+        (["load writes 4/s", "load reads 5/s"], ["read"]),
+        (["load writes 4/s", "set capacity 10/s"], ["write"]),
+        (["load writes 9/s", "load stop"], []),
+    ],
+)
+def test_traffic_is_a_flow_if_it_is_fast_or_the_nodes_have_a_capacity(lines, flows) -> None:
+    assert played(*lines).state["clients"]["1"]["flows"] == flows
+
+
+@pytest.mark.parametrize(("hot", "rates"), [("", [10, 10]), (" hot x 60%", [16, 4])])
+def test_by_shard_gives_each_shard_its_exact_share(hot, rates) -> None:
+    run = played(f"load writes 20/s{hot}", "wait 4s", shards=2, keys=7, **STEADY, **{"key-order": "by-shard"})
+    assert [each["rate"] for each in run.state["shards"]] == rates

@@ -103,11 +103,11 @@ export function linkOf(state, layout, client) {
   } = state.clients[client];
   if (last === null) return null; // A client without operations has no link yet.
   const operation = state.operations[last];
-  const isInBar = layout.clients[client] === layout.bar?.box && operation?.outcome !== "pending";
-  const hasFlow =
-    isInBar ||
-    (layout.bar !== undefined && operation?.background !== false) ||
-    (trafficWords(state, client, operation) !== null && !drawsEachRequest(state, layout.look));
+  // The bar has lanes for its traffic. Only somebody's own request gets a link, for as long as it's in view.
+  const hasFlow = layout.bar
+    ? operation?.background !== false ||
+      (operation.outcome !== "pending" && layout.clients[client] === layout.bar.box)
+    : trafficWords(state, client, operation) !== null && !drawsEachRequest(state, layout.look);
   if (hasFlow && !troubleBetween(state, layout.look, client, knows ?? "").isCut) return null;
   const isPending = operation?.outcome === "pending";
   const hasRead = operation?.kind === "read" && operation.outcome === "ok" && !operation.background;

@@ -64,7 +64,6 @@ export class Work {
         isDead ? 0 : state.nodes[node].requests_waiting,
         Number(state.settings.queue),
         tank,
-        layout,
         space,
       );
       drawSpill(figure, refusal, fullRate, tank, layout, space);
@@ -129,7 +128,7 @@ function drawShares({ levels, shares }, served, tank, unit, space) {
         ...nextTo(level, ["right", "aboveRight"], 10),
         ...(place === 0 ? nextTo(tank, ["below"], 4, 1) : []),
       ];
-      return space.offer(shares[place], { kind: "count", wordings, size: 12, anchors });
+      return space.offer(shares[place], { kind: "count", wordings: wordings.slice(0, 1), size: 12, anchors });
     }
     write(
       shares[place],
@@ -139,19 +138,15 @@ function drawShares({ levels, shares }, served, tank, unit, space) {
   });
 }
 
-/** @param {WorkFigure} figure @param {number} waiting @param {number} limit 0 for none @param {Box} tank @param {Layout} layout @param {Space} space */
-function drawQueue(figure, waiting, limit, tank, { look }, space) {
+/** @param {WorkFigure} figure @param {number} waiting @param {number} limit 0 for none @param {Box} tank @param {Space} space */
+function drawQueue(figure, waiting, limit, tank, space) {
   const isShown = waiting > 1; // A single request only waits for the one before it.
   const box = { ...tank, y: tank.y - 12, height: 9 };
   show(figure.queue, isShown);
   const anchors = nextTo(box, ["right", "left"], 10);
-  // A queue with a limit shows how full it is. From the back row, a bare number would be a riddle.
-  const counts = [`${number(waiting)} waiting`, ...(look.hasFixedNodes ? [] : [number(waiting)])];
-  space.offer(figure.waiting, {
-    kind: "wait",
-    wordings: !isShown ? [] : limit > 0 ? ["queue"] : counts,
-    anchors,
-  });
+  // A queue with a limit shows how full it is.
+  const words = limit > 0 ? "queue" : `${number(waiting)} waiting`;
+  space.offer(figure.waiting, { kind: "wait", wordings: isShown ? [words] : [], anchors });
   if (!isShown) return;
   space.register("queue", box);
   const places = Math.min(limit || PLACES_MAX, PLACES_MAX);
