@@ -8,6 +8,7 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from server.systems import SYSTEMS
+from tests.gallery.states import TRAFFIC
 from tests.support.browser.looks import VIOLATIONS
 from tests.support.browser.pacing import new_context
 from tests.support.browser.visitor import Visitor, until
@@ -27,7 +28,7 @@ def test_an_overload_is_seen_on_the_diagram_in_the_charts_and_in_the_tables(page
     visitor = Visitor(page).open(OVERLOADED)
     expect(page.locator("#time")).to_have_text("4.10 s")
     spill = page.locator(".work[data-log=B] .refused")
-    expect(spill).to_have_text(re.compile(r"2\d/s refused"))
+    expect(spill).to_have_text("refused")
     parts = page.locator(".work[data-log=A]").locator(".tank, .level")
     tank, writes, reads = parts.evaluate_all("all => all.map(each => each.getBBox().height)")
     assert (writes / tank, reads / tank) == pytest.approx((0.25, 0.5), abs=0.07)
@@ -53,24 +54,24 @@ def test_an_overload_is_seen_on_the_diagram_in_the_charts_and_in_the_tables(page
 def test_the_controls_change_one_thing_and_keep_the_rest(quiet: Visitor) -> None:
     """A dial keeps the traffic's client and its keys. Every control shows what the run says."""
     page = quiet.page
-    quiet.say("load writes 40/s hot x 90%")
+    quiet.say("load writes 60/s hot x 90%")
     quiet.settings()
     page.get_by_text("Rates, capacity and balancing").click()
     panel = page.locator("#load-more")
     writes = page.get_by_role("slider", name="writes")
-    expect(writes).to_have_attribute("aria-valuetext", "40 a second")
+    expect(writes).to_have_attribute("aria-valuetext", "60 a second")
     writes.press("ArrowRight")
-    expect(quiet.client("1")).to_contain_text("50 writes/s")
+    expect(page.locator(".rate-meter.writes")).to_contain_text("70 writes")
     expect(panel.get_by_label("keys").first).to_have_value(" hot x 90%")
     expect(panel).to_contain_text("Followers fall behind")
-    quiet.press("Use fast machines and clients")
-    expect(panel.get_by_label("open requests per client")).to_have_value("none")
+    quiet.press("Apply writes at once")
+    expect(quiet.button("Apply writes at once")).to_be_hidden()
     panel.get_by_label("capacity of a node").select_option("100/s")
     expect(page.locator(".work:not(.unlimited)")).to_have_count(3)
     quiet.press("Slow C down")
     expect(quiet.button("Speed C up")).to_be_visible()
     quiet.press("Burst")
-    expect(quiet.client("1")).to_contain_text("150 writes/s")
+    expect(page.locator(".rate-meter.writes")).to_contain_text("210 writes")
     writes.press("Home")
     expect(quiet.button("Burst")).to_be_disabled()
 
@@ -182,9 +183,9 @@ def test_one_turn_of_a_dial_is_one_undo(chromium: Browser, server: Server, way: 
                 before = dial.input_value()
                 point(1, part)
                 expect(dial).not_to_have_value(before)
-                expect(shown).to_contain_text(f"{dial.input_value()} reads/s")
+                expect(shown).to_contain_text(f"Sending {dial.input_value()} reads")
             point(2, 1)
-        expect(shown).to_contain_text("100 reads/s")
+        expect(shown).to_contain_text("100 reads")
         page.locator("#undo").click()
         expect(dial).to_have_value("10")
         visitor.hold()
@@ -209,3 +210,42 @@ def test_the_top_row_is_one_line_in_every_system(page: Page) -> None:
         for width in (1280, 1366):
             page.set_viewport_size({"width": width, "height": 657})
             assert page.locator("#setup").bounding_box()["height"] < 70, (system, width)
+
+
+FIGURES = """() => {
+  const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+  const found = [];
+  while (texts.nextNode()) {
+    const { width, top } = texts.currentNode.parentElement.getBoundingClientRect();
+    if (width > 1 && top < innerHeight && texts.currentNode.parentElement.checkVisibility({ visibilityProperty: true }))
+      found.push(...(texts.currentNode.data.match(/\\d[\\d.,]*/g) ?? []));
+  }
+  return found;
+}"""
+DARK_BUTTONS = """() => [...document.querySelectorAll(".button")]
+  .filter((each) => each.checkVisibility() && getComputedStyle(each).backgroundColor.match(/\\d+/)[0] < 80)
+  .filter((each) => !getComputedStyle(each).backgroundColor.startsWith("rgba"))
+  .map((each) => each.textContent.trim())"""
+
+
+@pytest.mark.smoke
+@pytest.mark.parametrize("size", [(1366, 657), (390, 664)], ids=str)
+def test_a_stalled_cluster_shows_its_pile_and_one_way_out(page: Page, size: tuple[int, int]) -> None:
+    page.set_viewport_size({"width": size[0], "height": size[1]})
+    Visitor(page).open(TRAFFIC["stalled"])
+    expect(page.locator(".write-mark.short[data-node=A]")).to_contain_text("OKs wait for C")
+    expect(page.locator(".rate-meter.short")).to_contain_text("0 of 6 writes")
+    expect(page.get_by_role("button", name="Bring C back")).to_be_in_viewport(ratio=0.99)
+    assert page.evaluate(DARK_BUTTONS) == ["Bring C back"]
+    figures = page.evaluate(FIGURES)
+    assert len(figures) <= 24, figures
+
+
+def test_you_appear_with_your_first_request_and_only_your_stale_read_is_news(page: Page) -> None:
+    visitor = Visitor(page).open(TRAFFIC["healthy"])
+    boxes = page.locator("#diagram .client:not(.client-bar):visible")
+    expect(page.locator(".rate-meter.reads")).to_contain_text("% stale")
+    expect(page.locator("#verdicts")).to_have_text("✓ Nothing lost")
+    expect(boxes).to_have_count(0)
+    visitor.say("cut A C", "write x 77", "read x from C")
+    expect(boxes).to_have_count(1)

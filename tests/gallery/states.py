@@ -74,13 +74,30 @@ WRITES = "0:write x 1;3000:write city Oslo"
 STALE = "0:write x 1;3000:latency A C 4s;3000:write x 2;4500:read x from C"
 SPLIT = "0:write x 1;3000:partition A B client 1;3100:write x 2"
 REGIONS = "0:place A,B,client 1 in West;0:place C in East;0:latency region West region East 40ms"
+LIMITED = (
+    "set=capacity:20/s,queue:8,fair-queue:on,latency:50ms,client-latency:1ms,flush:0ms,apply:0ms,send-delay:300ms,"
+    "reads:round-robin,healthy-reads:on,outstanding:none,keys:10,arrivals:regular,replication:async"
+)
+STEADY = "0:load writes 6/s by 2;0:load reads 18/s by 2"
+TWO_SHARDS = ",nodes:6,shards:2,replication-factor:3,placement:even,key-order:by-shard"
+TRAFFIC = {
+    "healthy": link(LIMITED, STEADY, 6000),
+    "overload": link(LIMITED, "0:load writes 30/s by 2", 7000),
+    "dead-leader": link(LIMITED, f"{STEADY};4000:kill A", 5600),
+    "stalled": link(LIMITED, f"{STEADY};3000:set replication sync;6000:kill C", 14_000),
+    "shards": link(LIMITED + TWO_SHARDS, "0:load writes 12/s by 2;0:load reads 36/s by 2", 6000),
+}
 
 STATES = {
     "home": State("/", windows=BOTH, act=pause),
     "told-ok": State(link(ASYNC, WRITES, 3700), windows=BOTH),
     "lost-write": State(f"/play?{LOST}", ".node.dead", BOTH),
     "stale-read": State(link(ASYNC, STALE, 5500), windows=BOTH),
-    "traffic": State(link("set=capacity:10/s", "0:load writes 4/s;0:load reads 9/s", 5000), windows=BOTH),
+    **{f"traffic-{name}": State(address, windows=BOTH) for name, address in TRAFFIC.items()},
+    **{
+        f"traffic-{name}-wall": State(f"{address}&present=live", windows=("projector",))
+        for name, address in TRAFFIC.items()
+    },
     "split": State(link("set=nodes:5,replication:quorum", SPLIT, 12000), windows=BOTH),
     "postgresql": State(
         link("system=postgresql", f"{REGIONS};{WRITES};4000:kill A;5000:promote B", 7000), ".node.dead", BOTH

@@ -14,8 +14,8 @@ const SEND_EVERY_MS = 200;
 /** How far a dial goes, in capacities of one node, and its steps within one capacity. */
 const REACH = { write: 3, read: 5 };
 const STEPS = 10;
-/** Stands in for the capacity of nodes that have no limit. */
-const CAPACITY_OTHERWISE = 20;
+/** Stands in for the capacity of nodes that have no limit. The second takes over at the end of the first one's range. */
+const CAPACITIES_OTHERWISE = [20, 100];
 
 /**
  * Return a dial's range, and its rate: that of all clients together. It changes the traffic of one client, which is
@@ -29,7 +29,8 @@ export function dialOf(state, kind) {
     clients.findLast((each) => state.clients[each].load_commands[kind]) ??
     clients[clients.length - 1];
   const rate = clients.reduce((sum, each) => sum + rateOf(state, each, kind), 0);
-  const capacity = Number(state.settings.capacity) || CAPACITY_OTHERWISE;
+  const [small, large] = CAPACITIES_OTHERWISE;
+  const capacity = Number(state.settings.capacity) || (rate < REACH[kind] * small ? small : large);
   return {
     client,
     rate,
