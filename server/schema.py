@@ -720,6 +720,13 @@ class CostBin(TypedDict):
     stale: NotRequired[int]
 
 
+class MergedBins(TypedDict):
+    """The start of a long run, in at most 300 wider bins. Losses have bins of their own."""
+
+    width_us: int
+    bins: dict[str, CostBin]
+
+
 class CostStop(TypedDict):
     """A stretch of over 2 s in which clients wanted an OK, and got none. It may still be growing."""
 
@@ -784,8 +791,13 @@ class CostsState(TypedDict):
     """The outcomes of all requests, along time."""
 
     bins: dict[str, CostBin]
-    """The newest 1,200 that aren't empty, by their tenth of a second."""
+    """Up to 1,200 of the newest that aren't empty, by their tenth of a second."""
+    merged: NotRequired[MergedBins]
     stops: list[CostStop]
+    unanswered: NotRequired[CostStop | None]
+    """The traffic's present wait for an OK. Once the time is past `until_us`, it's a stop that goes on."""
+    longer_stop_us: NotRequired[int]
+    """From the first stop on: by how much a run's stops must outlast another's to count as longer."""
     faults: list[CostFault]
     periods: dict[str, CostFigures]
     """One for each of the last changes of the replication mode, by `from_us`."""

@@ -149,6 +149,7 @@ class EveryMode:
         if not (costs := (is_own and self._shown) or run.state.get("costs")) or self.until_us <= self.from_us:
             raise CommandRefused("There are no requests to play yet. Start a new run with some traffic.")
         costs, about = {**costs, "bins": bins | costs["bins"]}, mode.about
+        costs.pop("merged", None)  # A row has kept those bins as they were.
         late_us = _extend_stop(costs, run)
         if is_own:
             periods = list(costs["periods"].values())

@@ -5,15 +5,13 @@ from __future__ import annotations
 from math import inf
 
 from server.cluster.phrases import counted, duration, listed, number, to_two_digits
-from server.cluster.settings import SECOND
 from server.schema import CostFigures
+from server.view.costs import LONGER_STOP_US
 
 SLOWER_FROM = 1.25
 """A usual wait counts as longer from this multiple of the shortest."""
 SLOWED_FROM = 1.5
 """A fault has slowed a mode down from this multiple of its healthy wait."""
-LONGER_STOP_US = 2 * SECOND
-"""A smaller difference between stops can be the luck of an election."""
 STALER_PERCENT = 50
 """Most modes have some stale reads, so only a mode with this many points more is named."""
 

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections import Counter
 from dataclasses import dataclass, field
+from itertools import islice
 from typing import Any
 
 from server.account.account import Account
@@ -23,11 +24,15 @@ from server.view.state import StateProjection
 
 BIN_US = SECOND // 10
 BINS_KEPT = 1_200
+MERGED_KEPT = 300
+"""The most bins for the run before those."""
 SPANS_KEPT = 60
 """The most faults, and the most stops."""
 PERIODS_KEPT = 8
 STOPPED_FROM_US = 2 * SECOND
 """Writes count as stopped if one was sent, and then none got an OK for longer than this."""
+LONGER_STOP_US = 2 * SECOND
+"""A smaller difference between two runs' stops can be the luck of an election."""
 REFRESH_US = SECOND // 2
 """How often the figures are brought up to date under traffic."""
 NEVER_US = 2**62
@@ -39,6 +44,8 @@ _FAULTS = frozenset({
 RECORDED = _FAULTS | {events.OperationStarted, events.OperationEnded, events.LeaderStarted}
 _SLOW_PARTS = {"flush": "slow disk", "apply": "slow replay", "apply-delay": "delayed"}
 """The times that count as a fault if one node's is longer than the cluster's."""
+_MERGES: dict[str, Any] = {"at_us": min, "wait_us": max}
+"""A bin's other fields are counts, which add up."""
 
 
 @dataclass(slots=True)
@@ -163,6 +170,8 @@ class CostRecorder:
                 self.due_us = at_us
         if at_us >= self.due_us:
             self.refresh(at_us)
+        elif self._projection.state["traffic"] is None:
+            self._show_unanswered()  # Light traffic may have no further event for seconds.
         patches, self._patches = self._patches, []
         return patches
 
@@ -171,6 +180,7 @@ class CostRecorder:
         if not self._periods:
             return
         self._count_stop(now_us, is_over=not self._pending and not self._has_load("write"))
+        self._show_unanswered()
         periods = {str(each.from_us): each.figures(now_us) for each in self._periods}
         if periods.keys() != self._costs["periods"].keys():
             self._show(periods, "periods")
@@ -260,7 +270,20 @@ class CostRecorder:
             marks["wait_us"] = max(wait_us, marks.get("wait_us", 0))
         self._show(marks, "bins", key)
         if len(bins) > BINS_KEPT:
-            self._patches.append(self._projection.remove(["costs", "bins", next(iter(bins))]))
+            self._merge_oldest()
+
+    def _merge_oldest(self) -> None:
+        """Move the oldest bins into wider ones. Moving several at a time takes fewer patches."""
+        bins, shown = self._costs["bins"], self._costs.get("merged", {"width_us": BIN_US, "bins": {}})
+        oldest, width_us = dict(islice(bins.items(), 1 + BINS_KEPT // 25)), shown["width_us"]
+        self._patches += [self._projection.remove(["costs", "bins", key]) for key in oldest]
+        while len(merged := _merged([*shown["bins"].values(), *oldest.values()], width_us)) > MERGED_KEPT:
+            width_us *= 2
+        if width_us > shown["width_us"] or not shown["bins"]:
+            self._show({"width_us": width_us, "bins": merged}, "merged")
+        for key, marks in merged.items():
+            if marks != self._costs["merged"]["bins"].get(key):
+                self._show(marks, "merged", "bins", key)
 
     # --- stretches of time ---
 
@@ -276,6 +299,17 @@ class CostRecorder:
             self._count("stopped_us", start_us, end_us - start_us)
         earlier = [each for each in self._costs["stops"] if each["from_us"] != from_us]
         self._show([*earlier, {"from_us": from_us, "until_us": now_us}][-SPANS_KEPT:], "stops")
+        self._show_unanswered()
+        if "longer_stop_us" not in self._costs:
+            self._show(LONGER_STOP_US, "longer_stop_us")
+
+    def _show_unanswered(self) -> None:
+        """Say when the traffic's present wait becomes a stop, because no event has to come at that time."""
+        from_us, wait = self._unanswered_us, None
+        if from_us is not None and self._has_load("write"):
+            wait = {"from_us": from_us, "until_us": from_us + STOPPED_FROM_US}
+        if wait != self._costs.get("unanswered"):
+            self._show(wait, "unanswered")
 
     def _note_mode(self, at_us: int) -> None:
         settings = self._projection.state["settings"]
@@ -332,6 +366,19 @@ class CostRecorder:
             faults.append({"from_us": at_us, "until_us": None, "kind": kind, "label": label})
         if faults != self._costs["faults"]:
             self._show(faults[-SPANS_KEPT:], "faults")
+
+
+def _merged(bins: list[Any], width_us: int) -> dict[str, Any]:
+    """Add up the bins in each stretch of `width_us`. Those with a loss stay apart, to keep its moment."""
+    merged: dict[str, Any] = {}
+    for marks in bins:
+        key = str(2 * (marks["at_us"] // width_us) + ("lost" in marks))
+        if (total := merged.get(key)) is None:
+            merged[key] = dict(marks)
+            continue
+        for name, value in marks.items():
+            total[name] = _MERGES.get(name, sum)((value, total.get(name, 0)))
+    return merged
 
 
 def faults_of(state: ClusterState) -> dict[str, FaultKind]:

@@ -1208,6 +1208,12 @@ interface CostBin {
   stale?: number;
 }
 
+/** The start of a long run, in at most 300 wider bins. Losses have bins of their own. */
+interface MergedBins {
+  width_us: number;
+  bins: Record<string, CostBin>;
+}
+
 /** A stretch of over 2 s in which clients wanted an OK, and got none. It may still be growing. */
 interface CostStop {
   from_us: number;
@@ -1262,9 +1268,14 @@ interface CostCut {
 
 /** The outcomes of all requests, along time. */
 interface CostsState {
-  /** The newest 1,200 that aren't empty, by their tenth of a second. */
+  /** Up to 1,200 of the newest that aren't empty, by their tenth of a second. */
   bins: Record<string, CostBin>;
+  merged?: MergedBins;
   stops: CostStop[];
+  /** The traffic's present wait for an OK. Once the time is past `until_us`, it's a stop that goes on. */
+  unanswered?: CostStop | null;
+  /** From the first stop on: by how much a run's stops must outlast another's to count as longer. */
+  longer_stop_us?: number;
   faults: CostFault[];
   /** One for each of the last changes of the replication mode, by `from_us`. */
   periods: Record<string, CostFigures>;

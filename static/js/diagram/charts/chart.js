@@ -21,6 +21,7 @@ import { clamp, Keyed, SANS, set, shape, show, textWidth } from "../svg.js";
  * @property {number} x in the units of the axis
  * @property {() => string} says
  * @property {boolean} [isMajor] it's preferred by the pointer, and Page Up and Page Down stop there
+ * @property {{ x: number, y: number, width: number }} [flag] its label, which the pointer can choose too
  */
 /**
  * @typedef {object} Drawing
@@ -34,6 +35,8 @@ import { clamp, Keyed, SANS, set, shape, show, textWidth } from "../svg.js";
 
 /** The size of a chart that has no box yet, such as one that's only printed. */
 const UNMEASURED = { width: 560, height: 170, em: 11 };
+/** A pointer that moves this far while it's down is dragging. */
+const DRAG_PX = 4;
 
 /** @param {number} fromUs @param {number} untilUs @returns {Axis} */
 export const timeAxis = (fromUs, untilUs) => ({
@@ -67,9 +70,13 @@ export class Plot {
       /** @type {any} */ (axis.isLog ? scaleLog : scaleLinear)().domain(axis.domain).clamp(true);
     /** @type {Scale} */
     this.x = scaleOf(x).range([this.left, this.right]);
+    const room = (this.bottom - this.top) / (3 * em);
+    // The axis is rounded to its ticks, so the last one is at its top. A low one only names its two ends.
+    const count = room < 2 ? 4 : Math.min(room, 5);
+    const upright = scaleOf(y).range([this.bottom, this.top]);
     /** @type {Scale} */
-    this.y = scaleOf(y).range([this.bottom, this.top]).nice(4);
-    const ticks = this.y.ticks(clamp(1, (this.bottom - this.top) / (3 * em), 5));
+    this.y = y.isHidden ? upright : upright.nice(count);
+    const ticks = room < 2 ? [] : this.y.ticks(count);
     for (const tick of y.isHidden ? [] : ticks.length > 1 ? ticks : this.y.domain()) {
       this.path("grid", `M${this.left},${this.y(tick).toFixed(1)}H${this.right}`);
       this.label("tick", [tick ? y.format(tick) : "0"], this.left - 4, this.y(tick), -1);
@@ -120,8 +127,11 @@ export class Chart {
   /** @type {Target | undefined} */
   #chosen;
 
-  /** @param {(x: number) => void} [press] is told which mark was pressed */
-  constructor(press) {
+  /**
+   * @param {(x: number) => void} [press] is told which mark was pressed
+   * @param {HTMLElement} [slider] holds the chart and a slider over it. There, only a click on a major mark presses it
+   */
+  constructor(press, slider) {
     this.readout = make("output");
     this.root = make("div.chart-box", { role: "group" });
     this.svg = shape("svg", { role: "none" }, this.root);
@@ -131,12 +141,17 @@ export class Chart {
     this.labels = new Keyed(() => ({ root: shape("text", {}, words) }), { keepsSpares: false });
     this.cursor = shape("path", { class: "cursor" }, this.svg);
     this.press = () => this.#chosen && press?.(this.#chosen.x);
-    this.root.addEventListener("pointermove", (event) => this.#point(event));
-    this.root.addEventListener("click", (event) => {
-      this.#point(event);
-      this.press();
+    const surface = slider ?? this.root;
+    let downX = 0;
+    surface.addEventListener("pointerdown", ({ clientX }) => (downX = clientX));
+    surface.addEventListener("pointermove", (event) => this.#point(event));
+    surface.addEventListener("click", (event) => {
+      const isOnMajor = this.#point(event);
+      if (!slider || (isOnMajor && Math.abs(event.clientX - downX) < DRAG_PX))
+        this.press();
     });
-    for (const name of ["pointerleave", "blur"]) this.root.addEventListener(name, () => this.#choose());
+    surface.addEventListener("pointerleave", () => this.#choose());
+    this.root.addEventListener("blur", () => this.#choose());
     this.root.addEventListener("keydown", (event) => this.#key(event));
     new ResizeObserver(([{ contentRect: box }]) => {
       if (box.width === 0 || box.height === 0) return;
@@ -181,14 +196,18 @@ export class Chart {
     if (target && plot) set(this.cursor, { d: `M${plot.x(target.x)},${plot.top}V${plot.bottom + plot.em}` });
   }
 
-  /** @param {MouseEvent} event */
-  #point({ clientX }) {
+  /** Choose the nearest mark, and return whether the pointer is on a major one. @param {MouseEvent} event */
+  #point({ clientX, clientY }) {
     const [plot, box] = [this.#plot, this.root.getBoundingClientRect()];
-    if (plot === null) return;
-    const at = ((clientX - box.left) * plot.width) / box.width;
-    const distance = (/** @type {Target} */ each) =>
-      Math.abs(plot.x(each.x) - at) - (each.isMajor ? plot.em : 0);
-    this.#choose(this.#targets.toSorted((a, b) => distance(a) - distance(b))[0]);
+    if (plot === null || box.width === 0) return false;
+    const [atX, atY] = [clientX - box.left, clientY - box.top].map((px) => (px * plot.width) / box.width);
+    const distance = (/** @type {Target} */ { x, isMajor, flag }) =>
+      flag && Math.abs(flag.y - atY) < plot.em && atX > flag.x && atX < flag.x + flag.width
+        ? -plot.em
+        : Math.abs(plot.x(x) - atX) - (isMajor ? plot.em : 0);
+    const [nearest] = this.#targets.toSorted((a, b) => distance(a) - distance(b));
+    this.#choose(nearest);
+    return nearest !== undefined && distance(nearest) < 0;
   }
 
   /** @param {KeyboardEvent} event */

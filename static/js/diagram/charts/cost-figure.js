@@ -1,10 +1,10 @@
-/** What clients got in a run that's playing: the chart of its last stretch, and its last modes' figures side by side. */
+/** What clients got, below a lesson's or a slide's picture: the chart of its last stretch, and its last modes' figures side by side. */
 import { make, setText } from "../../core/dom.js";
 import { clamp } from "../svg.js";
 import { Chart } from "./chart.js";
-import { costDrawing, FIGURES, periodsOf, shownFigures, tallestWaitUs } from "./costs.js";
+import { copyUs, costDrawing, FIGURES, periodsOf, shownFigures, tallestWaitUs } from "./costs.js";
 
-/** The time axis grows and moves in steps, so that a mark holds still long enough to be pressed. */
+/** The time axis grows and moves in steps, so that a mark holds still long enough to be read. */
 const STEP_US = 5e6;
 const SPAN_US = { least: 10e6, most: 90e6 };
 const MODES_MAX = 3;
@@ -14,9 +14,8 @@ export class CostFigure {
   #drawn;
   #untilUs = 0;
 
-  /** @param {(atUs: number) => void} [seek] */
-  constructor(seek) {
-    this.chart = new Chart(seek);
+  constructor() {
+    this.chart = new Chart();
     const cells = (/** @type {"th" | "td"} */ tag) => Array.from({ length: MODES_MAX }, () => make(tag));
     this.heads = cells("th");
     this.rows = FIGURES.map(() => cells("td"));
@@ -39,13 +38,11 @@ export class CostFigure {
     const bins = Object.values(costs.bins).filter(({ at_us }) => at_us >= untilUs - SPAN_US.most);
     const firstUs = Math.floor((bins[0]?.at_us ?? 0) / STEP_US) * STEP_US;
     const fromUs = untilUs - clamp(SPAN_US.least, untilUs - firstUs, SPAN_US.most);
-    // There's always room for a copy's round trip, so a write that doesn't wait for one looks short from the start.
-    const copyUs = 2 * Number(settings.latency) + Number(settings["send-delay"] ?? 0);
-    const topUs = 1.2 * Math.max(copyUs, tallestWaitUs(bins));
+    const topUs = 1.2 * Math.max(copyUs(settings), tallestWaitUs(bins));
     this.chart.draw(costDrawing(costs, fromUs, untilUs, { nowUs, topUs }));
     const periods = periodsOf(costs).slice(-MODES_MAX);
-    // Below a lesson's picture, the modes follow each other, so they haven't had the same faults.
-    const figures = shownFigures(periods, this.root.classList.contains("gauge"));
+    // The modes follow each other, so they haven't had the same faults.
+    const figures = shownFigures(periods, true);
     FIGURES.forEach((figure, row) => (this.lines[row].hidden = !figures.includes(figure)));
     this.heads.forEach((head, column) => {
       const period = periods.at(column);

@@ -3,9 +3,6 @@ import { make, setText } from "../../core/dom.js";
 import { Chart, timeAxis } from "./chart.js";
 import { costDrawing, FIGURES, shownFigures, tallestWaitUs, uncutUs } from "./costs.js";
 
-/** A smaller difference between stops can be the luck of an election, and isn't highlighted. */
-const LONGER_STOP_US = 2e6;
-
 /** @param {HTMLElement[]} cells */
 const makeLine = (...cells) => make("div", { role: "row" }, ...cells);
 
@@ -57,10 +54,10 @@ export class CostRows {
       row.chart.root.hidden = !total;
       const options = { nowUs, topUs, hasModes: false, hasAxis: false };
       if (costs) row.chart.draw(costDrawing(costs, fromUs, untilUs, options));
+      const hasLongStop = total && total.stopped_us > leastStopUs + (costs?.longer_stop_us ?? Infinity);
       FIGURES.forEach(({ name, text, tone }, column) => {
-        const isLongStop = name === "stopped" && total && total.stopped_us > leastStopUs + LONGER_STOP_US;
         setText(row.cells[column], total ? text(total) : "");
-        row.cells[column].className = isLongStop ? "bad" : (total && tone?.(total)) || "";
+        row.cells[column].className = name === "stopped" && hasLongStop ? "bad" : (total && tone?.(total)) || "";
       });
     });
   }

@@ -10,6 +10,12 @@ import { timeAxis } from "./chart.js";
 const LASTING_BARS = 4;
 /** With fewer bars, each of them counts. */
 const MANY_BARS = 30;
+/** The width of the server's newest bins. */
+const BIN_US = 1e5;
+/** The least room for a bar and its gap on the timeline, and the least width of a stop, in ems. */
+const [BAR_EM, STOP_EM] = [0.27, 0.5];
+/** The most waits that the timeline names. */
+const WAITS_NAMED = 3;
 
 /** @param {number} us */
 const seconds = (us) => `${number(Math.round(us / 1e5) / 10, 3)} s`;
@@ -83,20 +89,49 @@ export function tallestWaitUs(bins) {
   );
 }
 
+/** Return a copy's round trip. With room for that, a write that doesn't wait for one looks short from the start. @param {ClusterState["settings"]} settings */
+export const copyUs = (settings) => 2 * Number(settings.latency) + Number(settings["send-delay"] ?? 0);
+
+/** Return the costs with a stop that goes on drawn up to now. A quiet run has no event that would say so. @param {CostsState} costs @param {number} nowUs @returns {CostsState} */
+export function upToNow(costs, nowUs) {
+  const { unanswered, stops } = costs;
+  if (!unanswered || nowUs <= unanswered.until_us) return costs;
+  const earlier = stops.filter(({ from_us }) => from_us !== unanswered.from_us);
+  return { ...costs, stops: [...earlier, { ...unanswered, until_us: nowUs }] };
+}
+
+/** Add up the bins in each stretch of `widthUs`. A sum with a loss takes that loss's moment. @param {CostBin[]} bins @param {number} widthUs */
+function mergeBins(bins, widthUs) {
+  /** @type {CostBin[]} */
+  const sums = [];
+  for (const bin of bins) {
+    const sum = (sums[Math.floor(bin.at_us / widthUs)] ??= { at_us: bin.at_us });
+    if (bin.lost && !sum.lost) sum.at_us = bin.at_us;
+    if (bin.wait_us !== undefined) sum.wait_us = Math.max(sum.wait_us ?? 0, bin.wait_us);
+    for (const name of /** @type {const} */ (["ok", "lost", "failed", "stale"]))
+      sum[name] = (sum[name] ?? 0) + (bin[name] ?? 0);
+  }
+  return Object.values(sums);
+}
+
 /**
  * @param {CostsState} costs
  * @param {number} fromUs
  * @param {number} untilUs
- * @param {{ nowUs?: number, topUs?: number, hasModes?: boolean, hasAxis?: boolean }} [options] `topUs` gives several charts one scale
+ * @param {{ nowUs?: number, topUs?: number, hasModes?: boolean, hasAxis?: boolean, isTimeline?: boolean }} [options]
+ *   `topUs` gives several charts one scale. A timeline has the whole run, in merged bins, and names its waits instead of having axes
  * @returns {Drawing}
  */
 export function costDrawing(
   costs,
   fromUs,
   untilUs,
-  { nowUs = untilUs, topUs, hasModes = true, hasAxis = true } = {},
+  { nowUs = untilUs, topUs, hasModes = true, hasAxis = true, isTimeline = false } = {},
 ) {
-  const bins = Object.values(costs.bins).filter(({ at_us }) => at_us >= fromUs && at_us <= untilUs);
+  const older = (isTimeline && costs.merged) || { width_us: BIN_US, bins: {} };
+  const kept = [...Object.values(older.bins), ...Object.values(costs.bins)].filter(
+    ({ at_us }) => at_us >= fromUs && at_us <= untilUs,
+  );
   const isInView = (/** @type {{ from_us: number, until_us: number | null }} */ span) =>
     span.from_us < untilUs && (span.until_us ?? nowUs) > fromUs;
   const { total, cuts = [] } = costs;
@@ -105,29 +140,34 @@ export function costDrawing(
   figures.push(...new Set(fallbacks.map(({ label }) => `The leader ${label}.`)));
   return {
     label: `What clients got. ${figures.join(" ")} Failed writes: ${number(total.failed)}.`,
-    x: { ...timeAxis(fromUs, untilUs), isHidden: !hasAxis },
-    y: { domain: [0, topUs ?? 1.2 * tallestWaitUs(bins)], format: duration },
-    room: { above: 1.3, below: 1.5 },
+    x: { ...timeAxis(fromUs, untilUs), isHidden: isTimeline || !hasAxis },
+    y: { domain: [0, topUs ?? 1.2 * tallestWaitUs(kept)], format: duration, isHidden: isTimeline },
+    room: isTimeline ? { above: 1.3, below: 1.2, left: 0, right: 0 } : { above: 1.3, below: 1.5 },
     paint(plot) {
       const { x, top, bottom, em } = plot;
+      // The width only ever doubles, so each of the server's bins falls into one bar.
+      let barUs = older.width_us;
+      while (isTimeline && (barUs / (untilUs - fromUs)) * plot.width < BAR_EM * em) barUs *= 2;
+      const bins = isTimeline ? mergeBins(kept, barUs) : kept;
+      const shadeY = isTimeline ? 0 : top;
       const faults = costs.faults.filter(isInView);
       for (const { kind, from_us, until_us } of faults)
         plot.rect(
           `fault-span ${kind}`,
           x(from_us),
-          top,
-          x(until_us ?? nowUs) - x(from_us),
-          bottom + 1.5 * em - top,
+          shadeY,
+          Math.max(1, x(until_us ?? nowUs) - x(from_us)),
+          bottom + 1.5 * em - shadeY,
         );
       for (const { from_us, until_us } of fallbacks)
         plot.rect("fallback", x(from_us), top, x(until_us ?? nowUs) - x(from_us), bottom - top);
-      paintBins(plot, bins);
+      paintBins(plot, bins, barUs);
       if (hasModes) paintModes(plot, periodsOf(costs), fromUs);
-      paintLosses(plot, bins);
-      const stops = costs.stops.filter(isInView).map((stop) => paintStop(plot, stop));
+      const stops = costs.stops.filter(isInView).map((stop) => paintStop(plot, stop, isTimeline));
+      const flags = paintLosses(plot, bins);
       for (const { kind, label, from_us, until_us } of faults) {
         const middle = (x(from_us) + x(until_us ?? nowUs)) / 2;
-        (hasModes && bottom - top > 4 * em ? [0.7, 1.8] : [-0.65, 0.7]).some((line) =>
+        (hasModes && !isTimeline && bottom - top > 4 * em ? [0.7, 1.8] : [-0.65, 0.7]).some((line) =>
           plot.label(`fault-span ${kind}`, [label], middle, top + line * em),
         );
       }
@@ -144,27 +184,27 @@ export function costDrawing(
         plot.rect("cut", x(at_us) - em / 4, top, em / 2, bottom + 1.5 * em - top);
         plot.label("mode", [`${seconds(length_us)} left out`], x(at_us), top - 0.65 * em, -1);
       }
+      if (isTimeline) nameWaits(plot, periodsOf(costs), bins);
+      else if (plot.paths.has("stale")) plot.label("stale", ["stale"], plot.left - 4, bottom + 1.1 * em, -1);
       if (total.unasked && !bins.some(({ ok }) => ok))
         plot.label("note", ["These writes ask for no OK"], (plot.left + plot.right) / 2, bottom - em);
       return [
         ...stops,
-        ...bins.map((bin) => ({ x: bin.at_us, says: () => binWords(bin, cuts), isMajor: Boolean(bin.lost) })),
+        ...bins.map((bin) => ({ x: bin.at_us, says: () => binWords(bin, cuts), isMajor: Boolean(bin.lost), flag: flags.get(bin) })),
       ];
     },
   };
 }
 
-/** @param {Plot} plot @param {CostBin[]} bins */
-function paintBins(plot, bins) {
+/** @param {Plot} plot @param {CostBin[]} bins @param {number} barUs the time that each one covers */
+function paintBins(plot, bins, barUs) {
   const { x, y, top, bottom, em } = plot;
   const [fromUs, untilUs] = x.domain();
-  const width =
-    bins.length < MANY_BARS / 3
-      ? em / 3
-      : clamp(1, ((plot.right - plot.left) * 1.1e5) / (untilUs - fromUs), em / 3);
+  const [pitch, isMerged] = [((plot.right - plot.left) * barUs) / (untilUs - fromUs), barUs > BIN_US];
+  const width = isMerged ? 0.75 * pitch : bins.length < MANY_BARS / 3 ? em / 3 : clamp(1, 1.1 * pitch, em / 3);
   let crossX = -Infinity;
   for (const { at_us, wait_us, failed, stale } of bins) {
-    const at = x(at_us);
+    const at = x(isMerged ? (Math.floor(at_us / barUs) + 0.5) * barUs : at_us);
     if (wait_us !== undefined) {
       const height = Math.max(2, bottom - y(wait_us));
       plot.rect("waits", at - width / 2, bottom - height, width, height);
@@ -181,7 +221,21 @@ function paintBins(plot, bins) {
       crossX = at;
     }
   }
-  if (plot.paths.has("stale")) plot.label("stale", ["stale"], plot.left - 4, bottom + 1.1 * em, -1);
+}
+
+/** Write the newest modes' usual waits above bars of that height. @param {Plot} plot @param {CostFigures[]} periods @param {CostBin[]} bins */
+function nameWaits(plot, periods, bins) {
+  const waits = periods.flatMap(({ from_us, healthy_wait_us, fault_wait_us }, place) => {
+    const own = bins.filter(({ at_us }) => at_us >= from_us && at_us < (periods[place + 1]?.from_us ?? Infinity));
+    const isSlowed = (fault_wait_us ?? 0) > 1.5 * (healthy_wait_us ?? 0);
+    return [healthy_wait_us, isSlowed && fault_wait_us].flatMap((us) => (us ? { us, own } : []));
+  });
+  for (const { us, own } of waits.slice(-WAITS_NAMED).toReversed()) {
+    const y = Math.min(plot.y(us), plot.bottom - 2) - 0.65 * plot.em;
+    own
+      .filter(({ wait_us }) => wait_us && Math.abs(plot.y(wait_us) - plot.y(us)) < plot.em / 4)
+      .some(({ at_us }) => plot.label("wait", [roughly(us)], plot.x(at_us) + 3, y, 1));
+  }
 }
 
 /** @param {Plot} plot @param {CostFigures[]} periods @param {number} fromUs */
@@ -195,36 +249,43 @@ function paintModes(plot, periods, fromUs) {
   }
 }
 
-/** @param {Plot} plot @param {CostStop} stop @returns {Target} */
-function paintStop(plot, { from_us, until_us }) {
+/** @param {Plot} plot @param {CostStop} stop @param {boolean} isSparing only a stop with room inside says its length @returns {Target} */
+function paintStop(plot, { from_us, until_us }, isSparing) {
   const { x, bottom, em } = plot;
-  const [width, length] = [x(until_us) - x(from_us), seconds(until_us - from_us)];
-  const [middle, says] = [x(from_us) + width / 2, `No OK for ${length}`];
-  plot.rect("stop", x(from_us), bottom - 1.3 * em, width, 1.3 * em);
-  if (width > 2.5 * em) plot.label("inside", [width > 8 * em ? says : length], middle, bottom - 0.65 * em);
-  else plot.label("mode", [length], x(from_us) + 2, bottom - 1.9 * em, 1);
+  const [width, length] = [Math.max(STOP_EM * em, x(until_us) - x(from_us)), seconds(until_us - from_us)];
+  const left = Math.min(x(from_us), plot.right - width);
+  const [middle, says] = [left + width / 2, `No OK for ${length}`];
+  plot.rect("stop", left, bottom - 1.3 * em, width, 1.3 * em);
+  const text = [says, length].find((each) => width > 0.52 * em * each.length);
+  if (text) plot.label("inside", [text], middle, bottom - 0.65 * em);
+  else if (!isSparing) plot.label("mode", [length], x(from_us) + 2, bottom - 1.9 * em, 1);
   return { x: (from_us + until_us) / 2, says: () => says, isMajor: true };
 }
 
-/** Flag the lost writes where they got their OK. Neighbours share a flag. @param {Plot} plot @param {CostBin[]} bins */
+/** Flag the lost writes where they got their OK, and return the flags by their first bin. Neighbours share one. @param {Plot} plot @param {CostBin[]} bins */
 function paintLosses(plot, bins) {
   const { em, bottom } = plot;
   const y = Math.max(plot.top + 0.7 * em, bottom - 3.4 * em);
-  /** @type {{ first: number, last: number, count: number }[]} */
-  const flags = [];
-  for (const { at_us, lost } of bins) {
-    if (!lost) continue;
-    const [at, flag] = [plot.x(at_us), flags.at(-1)];
+  /** @type {{ first: CostBin, last: number, count: number }[]} */
+  const groups = [];
+  for (const bin of bins) {
+    if (!bin.lost) continue;
+    const [at, group] = [plot.x(bin.at_us), groups.at(-1)];
     plot.rect("lost", at - em / 8, y, em / 4, bottom - y);
-    if (flag && at - flag.last < 5 * em) Object.assign(flag, { last: at, count: flag.count + lost });
-    else flags.push({ first: at, last: at, count: lost });
+    if (group && at - group.last < 5 * em) Object.assign(group, { last: at, count: group.count + bin.lost });
+    else groups.push({ first: bin, last: at, count: bin.lost });
   }
-  for (const { last, count } of flags) {
+  /** @type {Map<CostBin, Target["flag"]>} */
+  const flags = new Map();
+  for (const { first, last, count } of groups) {
     const write = (/** @type {number} */ side) =>
       plot.label("inside", [`${number(count)} lost`], last + 0.2 * em * side, y, side);
-    const label = write(-1) || write(1);
-    if (label) plot.rect("lost", label.x - em / 3, y - 0.7 * em, label.width + (2 * em) / 3, 1.4 * em);
+    const label = (last > 3.6 * em && write(-1)) || write(1);
+    if (!label) continue;
+    plot.rect("lost", label.x - em / 3, y - 0.7 * em, label.width + (2 * em) / 3, 1.4 * em);
+    flags.set(first, label);
   }
+  return flags;
 }
 
 /** @param {CostBin} bin @param {CostCut[]} cuts */
