@@ -7,6 +7,7 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from server.api.calls import UNKNOWN_ROOM, Call, Reply, data_reply, download, refusal
+from server.api.excerpts import excerpt
 from server.api.messages import read_record
 from server.api.service import Service
 from server.cluster.commands import CommandRefused
@@ -20,7 +21,9 @@ from server.work import Work
 
 
 def history(service: Service, call: Call) -> Work[Reply]:
-    """Return the run's past."""
+    """Return the newest part of the run's past, or the part around `?at_us=`."""
+    if (at_us := call.number("at_us", -1)) >= 0:
+        return _replayed(service, call, lambda key: excerpt(service.rooms, key, at_us))
     return _replayed(service, call, service.rooms.history)
 
 

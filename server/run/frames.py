@@ -229,3 +229,5 @@ class RunHistory(TypedDict):
     run: int
     state: State
     steps: list[StepFrame]
+    span_us: NotRequired[list[int]]
+    """If it's an excerpt around an older moment: the first and the last time that it covers."""

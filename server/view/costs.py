@@ -16,7 +16,7 @@ from server.cluster import events
 from server.cluster.settings import SECOND
 from server.guarantees import Finding, Judges
 from server.guarantees.traffic import Waits
-from server.schema import ClusterState, CostFigures, CostsState, FaultKind
+from server.schema import ClusterState, CostFigures, CostsState, FaultKind, MergedBins
 from server.systems import System
 from server.systems.modes import mode_name, modes_of
 from server.view.document import Patch
@@ -227,6 +227,8 @@ class CostRecorder:
             self.due_us = at_us
         if life.is_mutation and event.outcome == "ok":
             self._count_stop(at_us, is_over=True)
+            if self._costs.get("unanswered"):
+                self._show(None, "unanswered")
             wait_us = at_us - life.called_us
             for period in self._periods_at(life.called_us):
                 period.waits.add(wait_us)
@@ -274,7 +276,7 @@ class CostRecorder:
 
     def _merge_oldest(self) -> None:
         """Move the oldest bins into wider ones. Moving several at a time takes fewer patches."""
-        bins, shown = self._costs["bins"], self._costs.get("merged", {"width_us": BIN_US, "bins": {}})
+        bins, shown = self._costs["bins"], self._costs.get("merged", MergedBins(width_us=BIN_US, bins={}))
         oldest, width_us = dict(islice(bins.items(), 1 + BINS_KEPT // 25)), shown["width_us"]
         self._patches += [self._projection.remove(["costs", "bins", key]) for key in oldest]
         while len(merged := _merged([*shown["bins"].values(), *oldest.values()], width_us)) > MERGED_KEPT:
@@ -299,7 +301,6 @@ class CostRecorder:
             self._count("stopped_us", start_us, end_us - start_us)
         earlier = [each for each in self._costs["stops"] if each["from_us"] != from_us]
         self._show([*earlier, {"from_us": from_us, "until_us": now_us}][-SPANS_KEPT:], "stops")
-        self._show_unanswered()
         if "longer_stop_us" not in self._costs:
             self._show(LONGER_STOP_US, "longer_stop_us")
 

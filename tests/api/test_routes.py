@@ -62,6 +62,7 @@ def test_flask_and_the_engine_answer_alike(catalogue: Catalogue) -> None:
     asked = [
         ("export/scenario.yaml?page=lesson", None),
         ("history.json", None),
+        ("history.json?at_us=0", None),
         ("track.json?operation=x", None),
         ("cure.json?result=5", None),
         ("mode.json?position=0", None),

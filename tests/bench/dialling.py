@@ -60,21 +60,23 @@ NOTE_OKS = """{
     constructor(...options) {
       super(...options);
       this.addEventListener("message", ({ data }) => {
-        if (/"bins","\\d+"\\],\\{[^}]*"wait_us"/.test(data)) window.okAt ??= performance.now();
+        const found = /"bins","\\d+"\\],\\{"at_us":(\\d+)[^}]*"wait_us"/.exec(data);
+        if (found && window.okAt === undefined) [window.okAt, window.okUs] = [performance.now(), +found[1]];
       });
     }
   };
 }"""
 """Notes when the page hears of an OK."""
 NEXT_BAR = """async () => {
-  const bars = () => document.querySelector("#costs .waits").getAttribute("d").split("M").length;
+  const slider = document.querySelector("#scrub");
   const painted = () => new Promise((go) => requestAnimationFrame(() => setTimeout(go)));
   window.okAt = undefined;
   while (window.okAt === undefined) await painted();
-  for (const before = bars(); bars() === before; ) await painted();
+  while (Number(slider.max) < window.okUs + 100_000) await painted(); // That's its bin's latest end.
   return performance.now() - window.okAt;
 }"""
-"""Times the chart's next bar, from the next OK."""
+"""Times the next OK until the chart has it. Bars merge, so their number doesn't tell; but the chart is drawn
+whenever the slider's end moves."""
 
 
 def traffic() -> list[Row]:

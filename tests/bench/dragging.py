@@ -105,7 +105,7 @@ def _long_run(browser: Browser, server: str) -> Row:
         page.goto(f"{server}/play?{LONG_RUN}")
         page.locator(".node.dead").wait_for()
         page.locator("#inspect").click()
-        page.locator("#scrub[min='0']").wait_for()
+        page.locator("#scrub[min='0']:not([data-lacks-past])").wait_for()
         events = int(re.sub(r"\D", "", page.locator("#count").text_content() or ""))
         assert events >= FIGURE_EVENTS, events
         page.locator("#inspect").click()

@@ -137,7 +137,7 @@ def test_rows_that_were_cut_off_can_be_tried_again(page: Page) -> None:
 
 def test_etcd_offers_no_other_modes(page: Page) -> None:
     page.goto("/play?v=1&system=raft&do=0:load+writes+2/s&end=4000&look=4000")
-    expect(page.locator("#costs [data-figure$=wait]:visible").first).to_contain_text("ms")
+    expect(page.locator("#costs .wait")).to_contain_text("ms")
     expect(page.locator("#every-mode")).to_be_hidden()
 
 
@@ -151,6 +151,6 @@ def test_a_linked_run_in_every_mode_opens_a_row_and_comes_back(page: Page, axe: 
     with page.expect_download():
         page.get_by_role("button", name="Save picture").click()
     page.get_by_role("button", name="Open this run: Sync").press("Enter")
-    expect(page.locator("#costs th").first).to_have_text("Sync")
+    expect(page.locator("#costs .mode")).to_have_text("Sync")
     Visitor(page).press("Undo")
-    expect(page.locator("#costs th").first).to_have_text("Async")
+    expect(page.locator("#costs .mode")).to_have_text("Async")

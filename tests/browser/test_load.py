@@ -119,6 +119,43 @@ def test_an_overload_is_relieved_by_shards_and_comes_back_with_a_hot_key(page: P
     expect(page.locator("#tries")).to_be_visible()
 
 
+@pytest.mark.parametrize("size", [(1280, 585), (390, 664)])
+def test_the_timeline_is_the_chart_and_leads_to_an_old_loss(page: Page, axe: str, size: tuple) -> None:
+    """The run is so long that the page starts without the steps of its loss."""
+    page.set_viewport_size({"width": size[0], "height": size[1]})
+    settings = "replication:async,send-delay:600ms,outstanding:none,arrivals:regular,client-latency:1ms"
+    script = "0:load+writes+6/s;0:load+reads+30/s+by+2;20000:kill+A;30000:restart+A"
+    Visitor(page).open(f"/play?v=1&set={settings}&do={script}&end=90000&look=90000")
+    flag, time, bar = (
+        page.locator("#costs text", has_text="lost"),
+        page.locator("#time"),
+        page.locator(".bar"),
+    )
+    expect(time).to_have_text("90.00 s", timeout=SLOW_MS)
+    expect(page.locator("#every-mode")).to_be_in_viewport(ratio=1)
+    page.evaluate(axe)
+    assert page.evaluate(VIOLATIONS) == []
+    box, place = bar.bounding_box(), flag.bounding_box()
+    assert place
+    x, y = place["x"] + place["width"] / 2, place["y"] + place["height"] / 2
+    page.mouse.click(x, y)
+    expect(time).to_have_text(re.compile(r"^19\."))
+    page.keyboard.press("Escape")
+    page.keyboard.press("]")
+    expect(page.locator(".node.dead")).to_be_visible(timeout=SLOW_MS)
+    assert (bar.bounding_box(), flag.bounding_box()) == (box, place)
+    page.mouse.move(x + 60, y)
+    page.mouse.down()
+    page.mouse.move(x, y, steps=3)
+    page.mouse.up()  # A drag that ends on the flag doesn't press it.
+    expect(time).to_have_text(re.compile(r"^1[0-8]\."))
+    page.get_by_role("button", name="Back to now").click()
+    expect(time).to_have_text("90.00 s")
+    for key in ("PageDown", "Enter"):
+        page.get_by_role("group", name="What clients got").press(key)
+    expect(time).to_have_text(re.compile(r"^19\."))
+
+
 def test_the_recipe_is_in_sight_on_a_phone_and_leaves_the_settings_as_they_were(page: Page) -> None:
     page.set_viewport_size({"width": 390, "height": 664})
     visitor = Visitor(page).open("/play#share-the-reads")

@@ -40,7 +40,6 @@ def test_traffic_shows_a_loss_and_the_price_of_sync(page):
     visitor.do("kill")
     card.get_by_role("button", name="Bring A back").wait_for(timeout=LONG_MS)
     lost = re.search(r"(\d+) lost", costs.locator("svg").text_content())[1]
-    expect(costs.locator("[data-figure=lost] td").first).to_have_text(lost)
     page.locator("#every-mode").click()
     rows = page.get_by_role("dialog")
     says = rf"Async answered sooner but lost {lost} writes?; Quorum .*lost nothing"

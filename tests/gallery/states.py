@@ -59,7 +59,7 @@ def tab_state(name: str, ready: str) -> State:
     """Return a tab of Inspect after a failover under traffic."""
 
     def open_tab(visitor: Visitor) -> None:
-        visitor.page.locator("#scrub[min='0'][max='16000000']").wait_for()
+        visitor.page.locator("#scrub[max='16000000']:not([data-lacks-past])").wait_for()
         visitor.page.locator("#diagram .node.dead").wait_for()
         visitor.dock(name)
 

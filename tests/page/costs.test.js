@@ -5,7 +5,8 @@ import test from "node:test";
 import "./drawing.js";
 
 const { Plot } = await import("../../static/js/diagram/charts/chart.js");
-const { costDrawing, FIGURES, shownFigures } = await import("../../static/js/diagram/charts/costs.js");
+const { costDrawing, FIGURES, shownFigures, upToNow } =
+  await import("../../static/js/diagram/charts/costs.js");
 
 const TOTAL = { wait_us: 0, stopped_us: 0, lost: 0, stale: 0, reads: 0, failed: 0 };
 
@@ -55,6 +56,50 @@ test("a loss, a stale read, a stop, a fault and a fallback stand where they happ
   assert.deepEqual(rectangles("stop")[0].spanSeconds, [1, 2.5]);
   assert.deepEqual(rectangles("fault-span down")[0].spanSeconds, [2, 4]);
   assert.deepEqual(rectangles("fallback")[0].spanSeconds, [3, 4]);
+});
+
+test("the timeline of an hour merges its bins, and keeps its loss and its stop in sight", () => {
+  const merged = Array.from({ length: 280 }, (_, place) => ({
+    at_us: place * 12.8e6,
+    ok: 60,
+    wait_us: 50_000,
+  }));
+  const costs = {
+    merged: { width_us: 12.8e6, bins: [...merged, { at_us: 700e6, ok: 2, lost: 2, wait_us: 50_000 }] },
+    bins: Array.from({ length: 160 }, (_, place) => ({
+      at_us: 3584e6 + place * 1e5,
+      ok: 1,
+      wait_us: 50_000,
+    })),
+    periods: { 0: { from_us: 0, mode: "Async", healthy_wait_us: 50_000 } },
+    faults: [],
+    stops: [{ from_us: 701e6, until_us: 704e6 }],
+    total: TOTAL,
+  };
+  const drawing = costDrawing(costs, 0, 3600e6, { topUs: 400_000, isTimeline: true });
+  const plot = new Plot(drawing, { width: 360, height: 60, em: 11 });
+  const [stop, loss] = drawing.paint(plot).filter(({ isMajor }) => isMajor);
+  const widths = (name) => [...plot.paths.get(name).matchAll(/h([\d.]+)/g)].map((found) => Number(found[1]));
+  assert.ok(widths("waits").length <= 120);
+  assert.ok(["waits", "lost", "stop"].flatMap(widths).every((width) => width > 2));
+  assert.deepEqual([stop.x, loss.x, loss.flag.text], [702.5e6, 700e6, "2 lost"]);
+  assert.deepEqual(plot.labels.map(({ text }) => text).sort(), ["2 lost", "50 ms", "Async"]);
+});
+
+test("a stop that goes on is drawn up to now, without waiting for an event", () => {
+  const unanswered = { from_us: 1e6, until_us: 3e6 };
+  assert.deepEqual(upToNow({ unanswered, stops: [] }, 3e6).stops, []);
+  for (const stops of [[], [{ from_us: 1e6, until_us: 4e6 }]])
+    assert.deepEqual(upToNow({ unanswered, stops }, 9e6).stops, [{ from_us: 1e6, until_us: 9e6 }]);
+});
+
+test("an axis has a tick at its top, however tall the chart is", () => {
+  for (let height = 50; height < 400; height += 7)
+    for (const top of [7, 62, 130, 540]) {
+      const [x, y] = [1, top].map((end) => ({ domain: [0, end], format: String }));
+      const plot = new Plot({ x: { ...x, isHidden: true }, y }, { width: 400, height, em: 11 });
+      assert.equal(plot.labels.at(-1).text, String(plot.y.domain()[1]), `${top} in ${height} px`);
+    }
 });
 
 test("a wait is only called healthy beside the wait in a fault", () => {

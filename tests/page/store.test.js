@@ -119,6 +119,33 @@ test("a past that came too late is asked for again, although the run is paused",
   assert.equal(answers.length, 0);
 });
 
+test("an old moment comes in an excerpt, which the live run's frames leave alone", async (context) => {
+  context.mock.timers.enable({ apis: ["setTimeout"] });
+  const store = Object.assign(storeAt({ n: 90 }, 90, 90), { takesExcerpts: true });
+  const step = (n) => ({ sequence: n, at_us: n, name: "", text: null, patches: [["=", ["n"], n]] });
+  const answers = [
+    { run: 1, state: { n: 10 }, steps: [11, 12, 13].map(step), span_us: [10, 13] },
+    { error: { says: "Too long ago." } },
+  ];
+  const [asked, told] = [[], []];
+  const excerpt = async (us) => asked.push(us) && answers.shift();
+  const playback = new Playback(store, new Clock(), { excerpt }, ({ error }) => told.push(error.says));
+  const rest = async () => {
+    context.mock.timers.tick(200);
+    await new Promise(setImmediate);
+  };
+  for (const us of [40, 12]) playback.seek(us);
+  assert.equal(store.lacksView, true);
+  await rest().then(rest);
+  store.takeFrame({ number: 1, now_us: 91, steps: [step(91)] });
+  assert.deepEqual([asked, store.whole.n, store.newest.n, store.steps.length], [[12], 12, 91, 3]);
+  playback.seek(50);
+  await rest();
+  assert.deepEqual([told, store.viewUs], [["Too long ago."], 13]);
+  playback.seek(null);
+  assert.deepEqual([store.whole.n, store.sequence, store.steps, store.lacksPast], [91, 91, [], true]);
+});
+
 test("a past that arrives late doesn't take back a visitor who has returned to now", async () => {
   const store = storeAt({}, 10, 3);
   const step = (sequence) => ({ sequence, at_us: sequence, name: "", text: "Told.", patches: [] });

@@ -79,6 +79,30 @@ def test_a_pause_in_the_traffic_is_no_stop_and_old_marks_go(monkeypatch):
     assert (costs["stops"], len(costs["bins"]), costs["total"]["ok"]) == ([], 5, 11)
 
 
+def test_a_long_run_keeps_every_count_and_the_moment_of_its_loss(monkeypatch):
+    exact = play(begin(), "kill A", seconds=20).state["costs"]["bins"].values()
+    monkeypatch.setattr(recorder, "BINS_KEPT", 50)
+    monkeypatch.setattr(recorder, "MERGED_KEPT", 8)
+    costs = play(begin(), "kill A", seconds=20).state["costs"]
+    assert 0 < len(costs["merged"]["bins"]) <= 8
+    bins = [*costs["merged"]["bins"].values(), *costs["bins"].values()]
+    for name in ("ok", "lost", "failed", "stale"):
+        assert sum(each.get(name, 0) for each in bins) == sum(each.get(name, 0) for each in exact) > 0
+    assert max(each.get("wait_us", 0) for each in bins) == max(each.get("wait_us", 0) for each in exact)
+    lost_us = [[each["at_us"] for each in some if each.get("lost")] for some in (bins, exact)]
+    assert min(lost_us[0]) == min(lost_us[1])
+
+
+def test_a_quiet_run_says_when_its_wait_becomes_a_stop():
+    run = Run(settings=read_settings({**SETTINGS, "replication": "sync", "outstanding": "1"}, "textbook"))
+    play(play(run, "load writes 1/s", seconds=2.9), "kill C", seconds=0.2)
+    assert run.state["costs"]["unanswered"] == {"from_us": 3 * SECOND, "until_us": 5 * SECOND}
+    assert "longer_stop_us" not in run.state["costs"]
+    play(play(run, seconds=3), "load stop", "restart C", seconds=5)
+    assert run.state["costs"]["unanswered"] is None
+    assert run.state["costs"]["longer_stop_us"] == recorder.LONGER_STOP_US
+
+
 def test_writes_that_fail_during_a_fault_have_no_wait():
     run = play(begin(), "set replication sync", "kill C", seconds=20)
     total = run.state["costs"]["total"]

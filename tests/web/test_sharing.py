@@ -17,6 +17,7 @@ import pytest
 from flask.testing import FlaskClient
 from flask_socketio import SocketIO, SocketIOTestClient
 
+from server.api import excerpts
 from server.cluster.commands import CommandRefused
 from server.rooms.catalogue import ours
 from server.rooms.checkpoints import Checkpoints
@@ -162,6 +163,22 @@ def test_the_past_of_a_run_that_is_not_ready_can_be_asked_for_again(
     assert "still loading" in early.json["error"]["says"]
     assert "server is busy" in busy.json["error"]["says"]
     assert browser.get("/history.json").json["steps"]
+
+
+def test_an_excerpt_has_the_steps_around_an_old_moment(
+    rooms: Rooms, tab: SocketIOTestClient, browser: FlaskClient, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """They're the run's own steps, with the commands of that time, and lead from the state before them."""
+    monkeypatch.setattr(excerpts, "EXCERPT_US_MAX", 4_000_000)
+    let_pass(rooms, 2)
+    link = "v=1&do=0:load+writes+2/s;4000:kill+C;6000:kill+B;9000:restart+B&end=12000&look=12000"
+    assert ask(tab, "open", link=link) == {"ok": True}
+    let_pass(rooms, 3)
+    whole, part = (browser.get(f"/history.json{query}").get_json() for query in ("", "?at_us=5000000"))
+    assert part["span_us"] == [4_000_000, 8_000_000]
+    assert part["steps"] == [each for each in whole["steps"] if 4_000_000 < each["at_us"] <= 8_000_000]
+    assert [node["state"] for node in part["state"]["nodes"].values()] == ["up", "up", "dead"]
+    assert browser.get("/history.json?at_us=99000000").get_json()["span_us"] == [11_000_000, 12_000_000]
 
 
 def test_a_link_shows_a_moment(rooms: Rooms, tab: SocketIOTestClient, browser: FlaskClient) -> None:

@@ -261,6 +261,7 @@ export function connect(listener, page = document.body.dataset.page) {
       const history = await replay("history.json?");
       return history && "error" in history ? null : history;
     },
+    excerpt: (atUs) => replay(`history.json?at_us=${whole(atUs)}&`),
     cure: (result) => replay(`cure.json?result=${result}&`),
     cause: (sequence, operation, atUs) =>
       replay(`why.json?sequence=${sequence ?? ""}&operation=${operation ?? ""}&at_us=${atUs}&`),

@@ -9,6 +9,8 @@ import { firstAfter } from "./store.js";
 
 /** How long to wait before asking again for the past of a busy run. */
 const RECALL_PAUSE_MS = 3000;
+/** How long a moment must stay chosen before its excerpt is asked for, so that a drag doesn't ask for many. */
+const EXCERPT_PAUSE_MS = 150;
 /** How far the shown time may fall behind the server's before it jumps, in real milliseconds. */
 const STRAY_MS_MAX = 350;
 /** How long the clock runs on without frames, in real milliseconds. */
@@ -124,6 +126,7 @@ export class Playback {
   #seeks = 0;
   /** How many jumps are waiting for the past. */
   #jumpsWaiting = 0;
+  #isLoadingView = false;
 
   /**
    * @param {Store} store @param {Clock} clock @param {Connection} connection
@@ -134,6 +137,27 @@ export class Playback {
     this.clock = clock;
     this.connection = connection;
     this.report = report;
+    store.subscribe(() => void (store.lacksView && !this.#isLoadingView && this.#loadView()));
+  }
+
+  /** Load the steps around the moment shown. If the server can't send them, go to the nearest known moment. */
+  async #loadView() {
+    const { store } = this;
+    this.#isLoadingView = true;
+    while (store.lacksView) {
+      const { run, shownUs } = store;
+      await new Promise((resolve) => setTimeout(resolve, EXCERPT_PAUSE_MS));
+      if (shownUs !== store.viewUs || !store.lacksView) continue;
+      const excerpt = await this.connection.excerpt?.(shownUs);
+      if (excerpt && !("error" in excerpt)) store.takeExcerpt(excerpt);
+      if (!store.lacksView || shownUs !== store.viewUs || run !== store.run) continue;
+      const says =
+        excerpt && "error" in excerpt ? excerpt.error.says : "Couldn’t load that moment. Try again.";
+      this.report({ ok: false, error: { says } });
+      this.#isReplaying = false;
+      store.view(shownUs < store.earliestUs ? store.earliestUs : (store.excerptUs?.[1] ?? null));
+    }
+    this.#isLoadingView = false;
   }
 
   /** True while time advances, recorded or live. */
@@ -222,7 +246,7 @@ export class Playback {
     this.#moment = null;
     // The live run pauses while someone looks at its past, so that they miss nothing.
     if (us !== null && us < store.nowUs && store.viewUs === null && store.isPlaying) this.#ask("pause");
-    const isTooEarly = us !== null && us < store.earliestUs && store.lacksPast;
+    const isTooEarly = us !== null && us < store.earliestUs && store.lacksPast && !store.takesExcerpts;
     store.view(us);
     if (isTooEarly) void this.recall().then(() => seeks === this.#seeks && store.view(us));
   }
@@ -266,7 +290,7 @@ export class Playback {
     for (let position = firstAfter(steps, us); position < steps.length; position++) {
       if (steps[position].text !== null) return steps[position].at_us;
     }
-    return null;
+    return this.store.excerptUs && this.store.excerptUs[1] + 1;
   }
 
   /** @param {number} us */
@@ -275,14 +299,14 @@ export class Playback {
     for (let position = firstAfter(steps, us - 1) - 1; position >= 0; position--) {
       if (steps[position].text !== null) return steps[position].at_us;
     }
-    return this.store.earliestUs;
+    return this.store.earliestUs - 1; // The store takes this back, unless it can ask for an excerpt.
   }
 
   /** Return the time to show in this frame, and advance recorded time. @param {number} atMs */
   read(atMs) {
     const { store } = this;
     if (store.viewUs === null) return this.clock.read(atMs);
-    if (!this.#isReplaying) return store.viewUs;
+    if (!this.#isReplaying || store.lacksView) return store.viewUs;
     const passedMs = Math.min(100, Math.max(0, atMs - this.#readAtMs));
     this.#readAtMs = atMs;
     const us = this.#after(this.#pastIdle(store.viewUs), passedMs);

@@ -139,6 +139,10 @@ export class Store {
   isComplete = false;
   /** True if the server can still send the events before `steps`. */
   lacksPast = false;
+  /** True if any moment may be chosen, because the page asks for an excerpt of the run around one that it lacks. */
+  takesExcerpts = false;
+  /** While `steps` are such an excerpt: its first and last time. @type {number[] | null} */
+  excerptUs = null;
   /** @type {Mark[]} timeline marks, oldest first */
   marks = [];
   isPlaying = false;
@@ -254,7 +258,27 @@ export class Store {
 
   /** Show a moment of the past, or the latest one for null. @param {number | null} us */
   view(us) {
-    this.viewUs = us === null || us >= this.nowUs ? null : Math.max(us, this.earliestUs);
+    const firstUs = this.takesExcerpts ? 0 : this.earliestUs;
+    this.viewUs = us === null || us >= this.nowUs ? null : Math.max(us, firstUs);
+    if (this.viewUs === null && this.excerptUs && this.newest) this.#beginAt(this.newest, false);
+    this.notify();
+  }
+
+  /** True while the moment shown lies outside of the known steps. */
+  get lacksView() {
+    const { viewUs, earliestUs, excerptUs } = this;
+    return (
+      this.takesExcerpts && viewUs !== null && (viewUs < earliestUs || viewUs > (excerptUs?.[1] ?? Infinity))
+    );
+  }
+
+  /** Replace the known steps with an older stretch, until the latest moment is shown again. @param {RunHistory} history */
+  takeExcerpt({ run, state, steps, span_us = [] }) {
+    if (run !== this.run || !this.lacksView) return;
+    const { sequence } = this;
+    this.#beginAt(state, false);
+    this.#fold(state, steps);
+    [this.sequence, this.excerptUs, this.lacksPast] = [sequence, span_us, false];
     this.notify();
   }
 
@@ -284,6 +308,7 @@ export class Store {
     this.steps = [];
     this.#sequenceBefore = this.sequence;
     this.marks = [];
+    this.excerptUs = null;
     this.isComplete = isComplete;
     this.lacksPast = !isComplete;
     this.#keyframes = [{ position: 0, state }];
@@ -298,7 +323,7 @@ export class Store {
   takeHistory({ run, state, steps }) {
     const known = this.steps;
     const older = steps.filter((step) => step.sequence <= this.#sequenceBefore);
-    if (run !== this.run) return false;
+    if (run !== this.run || this.excerptUs) return false;
     if (steps.length > 0 && older.length === 0) {
       this.lacksPast = false; // The page already knows more than the server sends.
       return true;
@@ -326,8 +351,11 @@ export class Store {
     if (frame.case !== undefined) this.case = frame.case;
     if (frame.preview !== undefined) this.preview = frame.preview;
     this.#tickScript(frame.script_done ?? 0, frame.script_broken ?? []);
-    this.newest = this.#fold(this.newest, frame.steps);
-    if (this.steps.length > STEPS_MAX) this.#forgetOldest();
+    this.newest = this.excerptUs
+      ? applySteps(this.newest, frame.steps)
+      : this.#fold(this.newest, frame.steps);
+    this.sequence = frame.steps.at(-1)?.sequence ?? this.sequence;
+    if (this.steps.length > STEPS_MAX && !this.excerptUs) this.#forgetOldest();
     this.#takeTime(frame);
     return true;
   }
@@ -430,7 +458,7 @@ export class Store {
 
   /** The earliest time that `stateAt` can rebuild. */
   get earliestUs() {
-    return this.isComplete ? 0 : (this.steps[0]?.at_us ?? this.nowUs);
+    return this.isComplete ? 0 : (this.excerptUs?.[0] ?? this.steps[0]?.at_us ?? this.nowUs);
   }
 
   /** Return how many steps had happened by a time. @param {number} timeUs */

@@ -26,6 +26,9 @@ export const reasonWords = ({ reason }) => REASONS[reason] ?? [capital(reason)];
 export const samplesOf = ({ traffic }) =>
   Object.values(traffic?.samples ?? {}).sort((a, b) => a.at_us - b.at_us);
 
+/** Return the bins of a whole run, the merged ones first. @param {CostsState} costs */
+export const allBins = ({ merged, bins }) => [...Object.values(merged?.bins ?? {}), ...Object.values(bins)];
+
 /** Return a measured rate. Its decimals are noise, unless it's very low. @param {number} rate */
 export const roundedRate = (rate) => (rate < 1 ? Math.round(10 * rate) / 10 : Math.round(rate));
 

@@ -86,6 +86,8 @@ interface Connection {
   /** Take back the last thing that the visitor did. */
   undo(): Promise<Answer>;
   history(): Promise<RunHistory | null>;
+  /** The history around a moment that's older than `history` reaches. */
+  excerpt?(atUs: number): Promise<RunHistory | Refused | null>;
   /** Find the setting that prevents a result. Return null if the server doesn't answer. A recording can't. */
   cure?(result: number): Promise<Cure | { error: Refusal } | null>;
   /** Play the run's commands again under that setting. */

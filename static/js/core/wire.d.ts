@@ -1872,6 +1872,8 @@ interface RunHistory {
   run: number;
   state: ClusterState;
   steps: Step[];
+  /** If it's an excerpt around an older moment: the first and the last time that it covers. */
+  span_us?: number[];
 }
 
 /** How a run goes on from a moment, with one command at another time. */

@@ -82,7 +82,15 @@ export class ChartsTab {
     // The newest state may have dropped the marks of a moment long ago.
     const { costs } = Object.values(newest.costs?.bins ?? {})[0]?.at_us > span.untilUs ? whole : newest;
     this.costFigure.hidden = Boolean(asked) || !costs;
-    if (costs && !asked) this.costs.draw(costDrawing(upToNow(costs, costs === newest.costs ? span.nowUs : shownUs), span.fromUs, span.untilUs, span));
+    if (costs && !asked)
+      this.costs.draw(
+        costDrawing(
+          upToNow(costs, costs === newest.costs ? span.nowUs : shownUs),
+          span.fromUs,
+          span.untilUs,
+          span,
+        ),
+      );
   }
 
   /** Return the span that ends with the last thing that happened or, if that leaves it out, lies around the moment shown. @param {ClusterState} state */

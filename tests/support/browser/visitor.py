@@ -149,8 +149,12 @@ class Visitor:
         timeline = self.page.locator("#scrub")
         expect(timeline).to_have_attribute("max", str(end_us))
         if not is_busy(ours().scenarios[scene]):
-            expect(timeline).to_have_attribute("min", "0")
+            self.await_past()
         self.see()
+
+    def await_past(self) -> None:
+        """Wait until the run's past has loaded. Under traffic, the slider begins at 0 before that."""
+        expect(self.page.locator("#scrub[min='0']:not([data-lacks-past])")).to_be_attached()
 
     def scenarios(self) -> None:
         """Open the menu of scenarios, from wherever the card is."""
@@ -236,7 +240,7 @@ class Visitor:
 
     def jump_back(self, kind: str) -> None:
         """Go to the previous event of a kind, such as `crash`."""
-        expect(self.page.locator("#scrub")).to_have_attribute("min", "0")  # Or the jump lands later.
+        self.await_past()  # Or the jump lands later.
         with self.time_tools():
             self.page.get_by_label("Go to", exact=True).select_option(kind)
             self.press("Go to the previous one")

@@ -147,8 +147,8 @@ export class Chart {
     surface.addEventListener("pointermove", (event) => this.#point(event));
     surface.addEventListener("click", (event) => {
       const isOnMajor = this.#point(event);
-      if (!slider || (isOnMajor && Math.abs(event.clientX - downX) < DRAG_PX))
-        this.press();
+      if (!slider || (isOnMajor && Math.abs(event.clientX - downX) < DRAG_PX)) this.press();
+      if (slider) this.#choose(); // A finger never leaves, and the slider shows the moment now.
     });
     surface.addEventListener("pointerleave", () => this.#choose());
     this.root.addEventListener("blur", () => this.#choose());

@@ -57,7 +57,8 @@ export class CostRows {
       const hasLongStop = total && total.stopped_us > leastStopUs + (costs?.longer_stop_us ?? Infinity);
       FIGURES.forEach(({ name, text, tone }, column) => {
         setText(row.cells[column], total ? text(total) : "");
-        row.cells[column].className = name === "stopped" && hasLongStop ? "bad" : (total && tone?.(total)) || "";
+        row.cells[column].className =
+          name === "stopped" && hasLongStop ? "bad" : (total && tone?.(total)) || "";
       });
     });
   }

@@ -1,6 +1,6 @@
 /** The picture of what clients got: each write is as tall as its wait, over shaded faults. The server counts it all. */
 import { counted, duration, number, timestamp } from "../../core/phrases.js";
-import { roughly } from "../../core/traffic.js";
+import { allBins, roughly } from "../../core/traffic.js";
 import { clamp } from "../svg.js";
 import { timeAxis } from "./chart.js";
 
@@ -16,6 +16,8 @@ const BIN_US = 1e5;
 const [BAR_EM, STOP_EM] = [0.27, 0.5];
 /** The most waits that the timeline names. */
 const WAITS_NAMED = 3;
+/** About how wide a label's characters are. */
+const CHARACTER_EM = 0.56;
 
 /** @param {number} us */
 const seconds = (us) => `${number(Math.round(us / 1e5) / 10, 3)} s`;
@@ -128,8 +130,7 @@ export function costDrawing(
   untilUs,
   { nowUs = untilUs, topUs, hasModes = true, hasAxis = true, isTimeline = false } = {},
 ) {
-  const older = (isTimeline && costs.merged) || { width_us: BIN_US, bins: {} };
-  const kept = [...Object.values(older.bins), ...Object.values(costs.bins)].filter(
+  const kept = (isTimeline ? allBins(costs) : Object.values(costs.bins)).filter(
     ({ at_us }) => at_us >= fromUs && at_us <= untilUs,
   );
   const isInView = (/** @type {{ from_us: number, until_us: number | null }} */ span) =>
@@ -146,7 +147,7 @@ export function costDrawing(
     paint(plot) {
       const { x, top, bottom, em } = plot;
       // The width only ever doubles, so each of the server's bins falls into one bar.
-      let barUs = older.width_us;
+      let barUs = (isTimeline && costs.merged?.width_us) || BIN_US;
       while (isTimeline && (barUs / (untilUs - fromUs)) * plot.width < BAR_EM * em) barUs *= 2;
       const bins = isTimeline ? mergeBins(kept, barUs) : kept;
       const shadeY = isTimeline ? 0 : top;
@@ -167,9 +168,11 @@ export function costDrawing(
       const flags = paintLosses(plot, bins);
       for (const { kind, label, from_us, until_us } of faults) {
         const middle = (x(from_us) + x(until_us ?? nowUs)) / 2;
-        (hasModes && !isTimeline && bottom - top > 4 * em ? [0.7, 1.8] : [-0.65, 0.7]).some((line) =>
-          plot.label(`fault-span ${kind}`, [label], middle, top + line * em),
-        );
+        const write = (/** @type {number} */ line, side = 0) =>
+          plot.label(`fault-span ${kind}`, [label], middle, top + line * em, side);
+        // A timeline is too low for a second line of labels.
+        if (isTimeline) [0, 1, -1].some((side) => write(-0.65, side));
+        else (hasModes && bottom - top > 4 * em ? [0.7, 1.8] : [-0.65, 0.7]).some((line) => write(line));
       }
       for (const { label, from_us, until_us } of fallbacks.toReversed()) {
         const middle = (x(from_us) + x(until_us ?? nowUs)) / 2;
@@ -184,13 +187,18 @@ export function costDrawing(
         plot.rect("cut", x(at_us) - em / 4, top, em / 2, bottom + 1.5 * em - top);
         plot.label("mode", [`${seconds(length_us)} left out`], x(at_us), top - 0.65 * em, -1);
       }
-      if (isTimeline) nameWaits(plot, periodsOf(costs), bins);
+      if (isTimeline) nameWaits(plot, costs, bins);
       else if (plot.paths.has("stale")) plot.label("stale", ["stale"], plot.left - 4, bottom + 1.1 * em, -1);
       if (total.unasked && !bins.some(({ ok }) => ok))
         plot.label("note", ["These writes ask for no OK"], (plot.left + plot.right) / 2, bottom - em);
       return [
         ...stops,
-        ...bins.map((bin) => ({ x: bin.at_us, says: () => binWords(bin, cuts), isMajor: Boolean(bin.lost), flag: flags.get(bin) })),
+        ...bins.map((bin) => ({
+          x: bin.at_us,
+          says: () => binWords(bin, cuts),
+          isMajor: Boolean(bin.lost),
+          flag: flags.get(bin),
+        })),
       ];
     },
   };
@@ -201,7 +209,12 @@ function paintBins(plot, bins, barUs) {
   const { x, y, top, bottom, em } = plot;
   const [fromUs, untilUs] = x.domain();
   const [pitch, isMerged] = [((plot.right - plot.left) * barUs) / (untilUs - fromUs), barUs > BIN_US];
-  const width = isMerged ? 0.75 * pitch : bins.length < MANY_BARS / 3 ? em / 3 : clamp(1, 1.1 * pitch, em / 3);
+  const width = isMerged
+    ? 0.75 * pitch
+    : bins.length < MANY_BARS / 3
+      ? em / 3
+      : clamp(1, 1.1 * pitch, em / 3);
+  const tick = isMerged ? em / 6 : width;
   let crossX = -Infinity;
   for (const { at_us, wait_us, failed, stale } of bins) {
     const at = x(isMerged ? (Math.floor(at_us / barUs) + 0.5) * barUs : at_us);
@@ -211,7 +224,7 @@ function paintBins(plot, bins, barUs) {
       if (wait_us > y.domain()[1])
         plot.path("waits", `M${at - em / 4},${top + em / 3}l${em / 4},${-em / 2}l${em / 4},${em / 2}z`);
     }
-    if (stale) plot.rect("stale", at - width / 2, bottom + 0.85 * em, width, 0.6 * em);
+    if (stale) plot.rect("stale", at - tick / 2, bottom + 0.85 * em, tick, 0.6 * em);
     const side = 0.45 * em;
     if (failed && at - crossX > side + 1) {
       plot.path(
@@ -223,18 +236,28 @@ function paintBins(plot, bins, barUs) {
   }
 }
 
-/** Write the newest modes' usual waits above bars of that height. @param {Plot} plot @param {CostFigures[]} periods @param {CostBin[]} bins */
-function nameWaits(plot, periods, bins) {
-  const waits = periods.flatMap(({ from_us, healthy_wait_us, fault_wait_us }, place) => {
-    const own = bins.filter(({ at_us }) => at_us >= from_us && at_us < (periods[place + 1]?.from_us ?? Infinity));
-    const isSlowed = (fault_wait_us ?? 0) > 1.5 * (healthy_wait_us ?? 0);
-    return [healthy_wait_us, isSlowed && fault_wait_us].flatMap((us) => (us ? { us, own } : []));
+/** Write the newest modes' usual waits above bars of that height, where they cover no mark. @param {Plot} plot @param {CostsState} costs @param {CostBin[]} bins */
+function nameWaits(plot, costs, bins) {
+  const { x, y, em } = plot;
+  const waits = periodsOf(costs).flatMap(({ from_us, healthy_wait_us, fault_wait_us }, place, periods) => {
+    const span = { left: x(from_us), right: x(periods[place + 1]?.from_us ?? Infinity) };
+    const isSlowed = !healthy_wait_us || y(fault_wait_us ?? 0) < y(healthy_wait_us) - em / 2;
+    return [healthy_wait_us, isSlowed && fault_wait_us].flatMap((us) => (us ? { us, ...span } : []));
   });
-  for (const { us, own } of waits.slice(-WAITS_NAMED).toReversed()) {
-    const y = Math.min(plot.y(us), plot.bottom - 2) - 0.65 * plot.em;
-    own
-      .filter(({ wait_us }) => wait_us && Math.abs(plot.y(wait_us) - plot.y(us)) < plot.em / 4)
-      .some(({ at_us }) => plot.label("wait", [roughly(us)], plot.x(at_us) + 3, y, 1));
+  for (const { us, left, right } of waits.slice(-WAITS_NAMED).toReversed()) {
+    const text = roughly(us);
+    const width = CHARACTER_EM * em * (text.length + 1);
+    const rise = (/** @type {CostBin} */ { wait_us }) => (wait_us ? (y(us) - y(wait_us)) / em : -Infinity);
+    const taken = [
+      ...costs.stops.map(({ from_us, until_us }) => [x(from_us), x(until_us) + STOP_EM * em]),
+      ...bins.filter((bin) => bin.lost || rise(bin) > 0.3).map(({ at_us }) => [x(at_us), x(at_us)]),
+    ];
+    const isFree = (/** @type {number} */ at) =>
+      at >= left && at + width <= right && taken.every(([from, to]) => to < at || from > at + width);
+    const labelY = Math.min(y(us), plot.bottom - 2) - 0.7 * em;
+    bins
+      .filter((bin) => Math.abs(rise(bin)) <= 0.3 && isFree(x(bin.at_us)))
+      .some(({ at_us }) => plot.label("wait", [text], x(at_us) + 3, labelY, 1));
   }
 }
 
@@ -256,7 +279,7 @@ function paintStop(plot, { from_us, until_us }, isSparing) {
   const left = Math.min(x(from_us), plot.right - width);
   const [middle, says] = [left + width / 2, `No OK for ${length}`];
   plot.rect("stop", left, bottom - 1.3 * em, width, 1.3 * em);
-  const text = [says, length].find((each) => width > 0.52 * em * each.length);
+  const text = [says, length].find((each) => width > CHARACTER_EM * em * each.length);
   if (text) plot.label("inside", [text], middle, bottom - 0.65 * em);
   else if (!isSparing) plot.label("mode", [length], x(from_us) + 2, bottom - 1.9 * em, 1);
   return { x: (from_us + until_us) / 2, says: () => says, isMajor: true };

@@ -6,6 +6,7 @@ import { byId, isDark } from "../../core/dom.js";
 import { moveSlider } from "../../core/slider.js";
 import { ofShard, replicaOf } from "../../core/state.js";
 import { firstAfter } from "../../core/store.js";
+import { allBins } from "../../core/traffic.js";
 import { seconds, termWords } from "../../core/vocabulary.js";
 
 /** @type {Record<MarkKind, string>} names of the marks */
@@ -110,7 +111,9 @@ export class Timeline {
     this.#live = isLive ? { run: store.run, atMs } : null;
     const scrub = /** @type {HTMLInputElement} */ (byId("scrub"));
     // In an empty range, the thumb would stand on the left, as if this were the start of the run.
-    const fromUs = Math.max(0, Math.min(store.earliestUs, store.nowUs - RANGE_US_MIN));
+    const fromUs = store.takesExcerpts
+      ? 0
+      : Math.max(0, Math.min(store.earliestUs, store.nowUs - RANGE_US_MIN));
     const now = seconds(store.newest, store.nowUs);
     const moment = {
       min: Math.floor(fromUs / 1000) * 1000,
@@ -119,9 +122,11 @@ export class Timeline {
       ariaValueText: viewUs === null ? `now, ${now}` : `${seconds(store.newest, shownUs)} of ${now}`,
     };
     moveSlider(scrub, moment, this.page.isPlaying && viewUs !== null);
+    scrub.toggleAttribute("data-lacks-past", store.lacksPast);
     document.body.classList.toggle("past", viewUs !== null);
     const stage = /** @type {HTMLElement | null} */ (document.querySelector(".stage"));
-    const label = store.preview?.label ?? "The past";
+    document.body.classList.toggle("loading-past", store.lacksView);
+    const label = store.lacksView ? "Loading this moment…" : (store.preview?.label ?? "The past");
     if (stage && stage.dataset.past !== label) stage.dataset.past = label;
     // A button that appeared now would move the timeline under the pointer.
     if (!this.#isDragged) byId("live").hidden = byId("branch-here").hidden = viewUs === null;
@@ -157,7 +162,7 @@ export class Timeline {
   #find(direction) {
     const { page } = this;
     const kind = /** @type {HTMLSelectElement} */ (byId("jump")).value;
-    const marks = page.store.marks.filter((mark) =>
+    const marks = knownMarks(page.store).filter((mark) =>
       kind === "any" ? NOTABLE.includes(mark.kind) : mark.kind === kind,
     );
     const { shownUs } = page.store;
@@ -275,6 +280,18 @@ export class Timeline {
       context.fill();
     }
   }
+}
+
+/** Return the marks of the known steps, and the chart's crashes and losses outside of them. @param {Page["store"]} store */
+function knownMarks({ marks, newest, takesExcerpts, earliestUs, excerptUs }) {
+  if (!takesExcerpts || !newest?.costs) return marks;
+  const charted = [
+    ...newest.costs.faults.flatMap(({ kind, from_us }) =>
+      kind === "down" ? { kind: "crash", at_us: from_us } : [],
+    ),
+    ...allBins(newest.costs).flatMap(({ lost, at_us }) => (lost ? { kind: "loss", at_us } : [])),
+  ].filter(({ at_us }) => at_us < earliestUs || at_us > (excerptUs?.[1] ?? Infinity));
+  return /** @type {Mark[]} */ ([...marks, ...charted]).sort((a, b) => a.at_us - b.at_us);
 }
 
 /** Return whether a run's past is only loaded on demand. @param {ClusterState} state */
