@@ -140,9 +140,10 @@ def test_the_timeline_is_the_chart_and_leads_to_an_old_loss(page: Page, axe: str
     x, y = place["x"] + place["width"] / 2, place["y"] + place["height"] / 2
     page.mouse.click(x, y)
     expect(time).to_have_text(re.compile(r"^19\."))
+    expect(page.locator(".stage")).to_have_attribute("data-past", "The past", timeout=SLOW_MS)
     page.keyboard.press("Escape")
     page.keyboard.press("]")
-    expect(page.locator(".node.dead")).to_be_visible(timeout=SLOW_MS)
+    expect(page.locator(".node.dead")).to_be_visible()
     assert (bar.bounding_box(), flag.bounding_box()) == (box, place)
     page.mouse.move(x + 60, y)
     page.mouse.down()

@@ -145,10 +145,10 @@ export class Chart {
     let downX = 0;
     surface.addEventListener("pointerdown", ({ clientX }) => (downX = clientX));
     surface.addEventListener("pointermove", (event) => this.#point(event));
-    surface.addEventListener("click", (event) => {
-      const isOnMajor = this.#point(event);
-      if (!slider || (isOnMajor && Math.abs(event.clientX - downX) < DRAG_PX)) this.press();
-      if (slider) this.#choose(); // A finger never leaves, and the slider shows the moment now.
+    // A finger on a slider makes no click.
+    surface.addEventListener(slider ? "pointerup" : "click", (event) => {
+      const isTap = this.#point(event) && event.button === 0 && Math.abs(event.clientX - downX) < DRAG_PX;
+      if (!slider || isTap) this.press();
     });
     surface.addEventListener("pointerleave", () => this.#choose());
     this.root.addEventListener("blur", () => this.#choose());

@@ -162,16 +162,23 @@ export function costDrawing(
         );
       for (const { from_us, until_us } of fallbacks)
         plot.rect("fallback", x(from_us), top, x(until_us ?? nowUs) - x(from_us), bottom - top);
+      if (isTimeline) plot.path("grid", `M0,${bottom}H${plot.right}`);
       paintBins(plot, bins, barUs);
       if (hasModes) paintModes(plot, periodsOf(costs), fromUs);
       const stops = costs.stops.filter(isInView).map((stop) => paintStop(plot, stop, isTimeline));
       const flags = paintLosses(plot, bins);
       for (const { kind, label, from_us, until_us } of faults) {
-        const middle = (x(from_us) + x(until_us ?? nowUs)) / 2;
+        const [left, right] = [x(from_us) + 3, x(until_us ?? nowUs) - 3];
         const write = (/** @type {number} */ line, side = 0) =>
-          plot.label(`fault-span ${kind}`, [label], middle, top + line * em, side);
-        // A timeline is too low for a second line of labels.
-        if (isTimeline) [0, 1, -1].some((side) => write(-0.65, side));
+          plot.label(
+            `fault-span ${kind}`,
+            [label],
+            ((1 + side) * left + (1 - side) * right) / 2,
+            top + line * em,
+            side,
+          );
+        // A timeline is too low for a second line of labels, so they move sideways instead.
+        if (isTimeline) [1, 0, -1].some((side) => write(-0.65, side));
         else (hasModes && bottom - top > 4 * em ? [0.7, 1.8] : [-0.65, 0.7]).some((line) => write(line));
       }
       for (const { label, from_us, until_us } of fallbacks.toReversed()) {
@@ -239,12 +246,16 @@ function paintBins(plot, bins, barUs) {
 /** Write the newest modes' usual waits above bars of that height, where they cover no mark. @param {Plot} plot @param {CostsState} costs @param {CostBin[]} bins */
 function nameWaits(plot, costs, bins) {
   const { x, y, em } = plot;
+  const hasFault = (/** @type {CostBin} */ { at_us }) =>
+    costs.faults.some(({ from_us, until_us }) => from_us <= at_us && at_us < (until_us ?? Infinity));
   const waits = periodsOf(costs).flatMap(({ from_us, healthy_wait_us, fault_wait_us }, place, periods) => {
     const span = { left: x(from_us), right: x(periods[place + 1]?.from_us ?? Infinity) };
     const isSlowed = !healthy_wait_us || y(fault_wait_us ?? 0) < y(healthy_wait_us) - em / 2;
-    return [healthy_wait_us, isSlowed && fault_wait_us].flatMap((us) => (us ? { us, ...span } : []));
+    return [healthy_wait_us, isSlowed && fault_wait_us].flatMap((us, isFault) =>
+      us ? { us, isFault, ...span } : [],
+    );
   });
-  for (const { us, left, right } of waits.slice(-WAITS_NAMED).toReversed()) {
+  for (const { us, isFault, left, right } of waits.slice(-WAITS_NAMED).toReversed()) {
     const text = roughly(us);
     const width = CHARACTER_EM * em * (text.length + 1);
     const rise = (/** @type {CostBin} */ { wait_us }) => (wait_us ? (y(us) - y(wait_us)) / em : -Infinity);
@@ -256,7 +267,9 @@ function nameWaits(plot, costs, bins) {
       at >= left && at + width <= right && taken.every(([from, to]) => to < at || from > at + width);
     const labelY = Math.min(y(us), plot.bottom - 2) - 0.7 * em;
     bins
-      .filter((bin) => Math.abs(rise(bin)) <= 0.3 && isFree(x(bin.at_us)))
+      .filter(
+        (bin) => Math.abs(rise(bin)) <= 0.3 && hasFault(bin) === Boolean(isFault) && isFree(x(bin.at_us)),
+      )
       .some(({ at_us }) => plot.label("wait", [text], x(at_us) + 3, labelY, 1));
   }
 }
