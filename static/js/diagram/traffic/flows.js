@@ -6,7 +6,7 @@ import { isFlow, replicaOf } from "../../core/state.js";
 import { hasShardRows } from "../layout/bands.js";
 import { arrowheadOf, pathOf } from "../layout/paths.js";
 import { landingY, lanePath, readLane, writeLane } from "../layout/wires.js";
-import { Keyed, set, shape, show } from "../svg.js";
+import { clamp, Keyed, set, shape, show } from "../svg.js";
 import { fullRateOf, hasFlow, servedBy } from "./rates.js";
 
 /** @import { Layout } from "../layout/layout.js" */
@@ -15,7 +15,8 @@ import { fullRateOf, hasFlow, servedBy } from "./rates.js";
 const UNITS_PER_SECOND = 90;
 /** Between the dots of a flow that would fill a column. A dot stands for several requests, or the dots would flicker. */
 const FULL_SPACING = 15;
-const SPACING_MIN = 7.5;
+/** At the widest spacing, a short lane still has a dot. */
+const SPACING = { least: 7.5, most: 42 };
 
 /** Return the flows that stand in for single messages. @param {ClusterState} state @param {Layout} layout @returns {Flow[]} */
 function flowsOf(state, layout) {
@@ -82,7 +83,7 @@ export class Flows {
         show(figure.dots, hasDots);
         // Measured rates waver. In steps of a fifth, the dots keep their places, and copies share theirs on the lane.
         const steps = Math.round(4 * Math.log2(fullRateOf(state) / rate));
-        figure.spacing = Math.max(SPACING_MIN, Math.round(FULL_SPACING * 2 ** (steps / 4)));
+        figure.spacing = clamp(SPACING.least, Math.round(FULL_SPACING * 2 ** (steps / 4)), SPACING.most);
         set(figure.root, { class: `flow ${kind}` });
         set(figure.line, { d });
         set(figure.dots, { d, "stroke-dasharray": `0.1 ${figure.spacing - 0.1}` });
