@@ -67,7 +67,7 @@ export function castOfShards(state, look) {
     hasReads: hasReads(state, look),
     others: state.others,
     lanes: Math.max(0, ...speakers.map(({ lane }) => lane)) + 1,
-    logs: showsWork(state, "auto") ? "work" : "columns",
+    logs: showsWork(state, look.logs) ? "work" : "columns",
     shards: {
       count: groups.length,
       isGrouped,

@@ -113,7 +113,11 @@ export class ShardedDiagram {
   #layoutFor(state, { look: given, size }, isStale) {
     if (!canShowData(state) || size.width * size.height === 0) return null;
     /** @type {Look} */
-    const look = { ...given, logs: "auto", hides: [...given.hides, ...HIDDEN] };
+    const look = {
+      ...given,
+      logs: given.logs === "columns" ? "columns" : "auto",
+      hides: [...given.hides, ...HIDDEN],
+    };
     const cast = castOfShards(state, look);
     const key = JSON.stringify(cast);
     if (!isStale && key === this.#cast) return this.layout;

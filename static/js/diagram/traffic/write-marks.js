@@ -10,13 +10,14 @@ import { nextTo } from "../layout/placer.js";
 import { drawAnswer, makeAnswer } from "../logs/cells.js";
 import { Keyed, print, SANS, set, shape, show, textWidth, write } from "../svg.js";
 
+/** @import { Box } from "../layout/box.js" */
 /** @import { Layout } from "../layout/layout.js" */
 /** @import { Space } from "../layout/space.js" */
 /** @typedef {{ node: string, isLost: boolean, wordings: string[], depth: number }} Mark `depth` is the number of sheets behind it */
 
 /** A pile gets a further sheet for each doubling, up to this many. */
 const SHEETS_MAX = 5;
-const SHEET_PITCH = 4;
+const [SHEET_PITCH, SHEET_RISE] = [4, 6];
 
 /** @param {ClusterState} state @param {string} node @returns {Mark[]} */
 function marksOf(state, node) {
@@ -50,78 +51,69 @@ function marksOf(state, node) {
 export class WriteMarks {
   /** @param {Element} layer */
   constructor(layer) {
-    this.figures = new Keyed(() => {
-      const root = shape("g", { role: "img" }, layer);
-      const sheets = Array.from({ length: SHEETS_MAX + 1 }, () =>
-        shape("rect", { class: "box" }, root),
-      ).reverse();
-      return { root, sheets, words: shape("text", {}, root), answer: makeAnswer(root) };
-    });
+    this.figures = new Keyed(() => makeMark(layer));
   }
 
   /** @param {ClusterState} state @param {Layout} layout @param {Space} space */
   draw(state, layout, space) {
-    const size = Math.max(12, print.legibleSize);
-    const [height, answerWidth] = [size + 9, 2.4 * size];
-    const isShort = state.traffic?.demand?.short.includes("write");
+    const pile = `unconfirmed${state.traffic?.demand?.short.includes("write") ? " short" : ""}`;
     this.figures.update(
       Object.keys(layout.nodes).flatMap((node) => marksOf(state, node)),
       ({ node, isLost }) => `${node} ${isLost}`,
-      ({ root, sheets, words, answer }, mark) => {
-        const before = mark.isLost ? answerWidth + 3 : 0;
-        const column = columnOf(layout, mark.node);
-        const widthOf = (/** @type {string} */ text) => textWidth(text, `600 ${size}px ${SANS}`) + 16;
-        // Beside the column, the sheets pile up. Below it, there's only room for them to fan out.
-        const forms = mark.wordings.flatMap((text, rank) =>
-          [SHEET_PITCH + 2, 0].map((rise) => ({
-            text,
-            rise,
-            width: before + widthOf(text) + mark.depth * SHEET_PITCH,
-            height: height + mark.depth * rise,
-            cost: 3 * rank + (rise === 0 ? 1 : 0),
-          })),
-        );
-        const foot = { ...column, y: column.y + column.height, height: 0 };
-        const anchors = [
-          ...nextTo(foot, ["aboveRight", "aboveLeft"], 12),
-          ...nextTo(foot, ["below"], 4, 0.5),
-        ];
-        const place = space.find(forms, anchors, Infinity);
-        set(root, {
-          class: mark.isLost ? "write-mark cell lost" : `write-mark unconfirmed${isShort ? " short" : ""}`,
+      (figure, mark) => {
+        set(figure.root, {
+          class: `write-mark ${mark.isLost ? "cell lost" : pile}`,
           "data-node": mark.node,
           "aria-label": `At ${mark.node}, ${mark.wordings[0]}`,
         });
-        for (const each of [words, answer.root, ...sheets]) show(each, false);
-        if (place === null) return;
-        space.register("writes", padded(place, 1));
-        const box = {
-          x: place.x + before,
-          y: place.y + place.height - height,
-          width: widthOf(place.text),
-          height,
-        };
-        sheets.slice(0, mark.depth + 1).forEach((sheet, depth) => {
-          show(sheet, true);
-          set(sheet, {
-            ...box,
-            x: box.x + depth * SHEET_PITCH,
-            y: box.y - depth * place.rise,
-            rx: mark.isLost ? 5 : height / 2,
-          });
-        });
-        show(words, true);
-        write(words, place.text);
-        set(words, { x: box.x + box.width / 2, y: box.y + height / 2 + size * 0.36, "font-size": size });
-        show(answer.root, mark.isLost);
-        drawAnswer(
-          answer,
-          { isLost: true },
-          { x: place.x + answerWidth / 2, y: box.y + height / 2 },
-          size,
-          answerWidth,
-        );
+        drawMark(figure, mark, columnOf(layout, mark.node), space);
       },
     );
   }
+}
+
+/** @param {Element} layer */
+function makeMark(layer) {
+  const root = shape("g", { role: "img" }, layer);
+  const tie = shape("path", { class: "tie" }, root);
+  const sheets = Array.from({ length: SHEETS_MAX + 1 }, () => shape("rect", { class: "box" }, root));
+  return { root, tie, sheets: sheets.reverse(), words: shape("text", {}, root), answer: makeAnswer(root) };
+}
+
+/** @param {ReturnType<typeof makeMark>} figure @param {Mark} mark @param {Box} column @param {Space} space */
+function drawMark({ tie, sheets, words, answer }, { isLost, wordings, depth }, column, space) {
+  const size = Math.max(12, print.legibleSize);
+  const [height, answerWidth] = [size + 9, isLost ? 2.4 * size : 0];
+  // Beside the column, the sheets pile up. Below it, there's only room for them to fan out.
+  const forms = wordings.flatMap((text, rank) => {
+    const inner = textWidth(text, `600 ${size}px ${SANS}`) + 16;
+    const width = answerWidth + inner + depth * SHEET_PITCH;
+    return [
+      { text, inner, width, rise: SHEET_RISE, height: height + depth * SHEET_RISE, cost: 3 * rank },
+      { text, inner, width, rise: 0, height, cost: 3 * rank + 1 },
+    ];
+  });
+  const foot = { ...column, y: column.y + column.height, height: 0 };
+  const anchors = [...nextTo(foot, ["aboveRight", "aboveLeft"], 12), ...nextTo(foot, ["below"], 4, 0.5)];
+  const least = forms[forms.length - 1];
+  // It matters more than whatever it covers in a crowded picture.
+  const place = space.find(forms, anchors, Infinity) ?? {
+    ...least,
+    x: Math.max(0, foot.x + (foot.width - least.width) / 2),
+    y: foot.y + 2,
+  };
+  space.register("writes", padded(place, 1));
+  const box = { x: place.x + answerWidth, y: place.y + place.height - height, width: place.inner, height };
+  const middle = box.y + height / 2;
+  const edge = place.x > column.x ? column.x + column.width : column.x;
+  set(tie, { d: middle < foot.y ? `M${edge},${middle}H${box.x}` : "" });
+  sheets.forEach((sheet, behind) => {
+    show(sheet, behind <= depth);
+    const at = { x: box.x + behind * SHEET_PITCH, y: box.y - behind * place.rise };
+    set(sheet, { ...box, ...at, rx: isLost ? 5 : height / 2 });
+  });
+  write(words, place.text);
+  set(words, { x: box.x + box.width / 2, y: middle + size * 0.36, "font-size": size });
+  show(answer.root, isLost);
+  if (isLost) drawAnswer(answer, { isLost }, { x: box.x - answerWidth / 2, y: middle }, size, answerWidth);
 }
