@@ -688,6 +688,8 @@ class DemandState(TypedDict):
 class TrafficState(TypedDict):
     """Measurements of all operations, however many there are."""
 
+    since_us: int
+    """When the measuring began."""
     samples: dict[str, TrafficSample]
     """Two a second for the last 30 s, in no order: a new one takes the place of the oldest."""
     flows: list[FlowState]

@@ -160,10 +160,11 @@ class Demand:
     def _meter(self, kind: OperationKind, asked: float, failure: str, is_stopped: bool) -> MeterState:
         settings, newest = self._state["settings"], self._samples[-1] if self._samples else None
         # The window still has the OKs from before a stop. With shards, the others may go on.
-        if is_stopped and settings["shards"] == 1 and (newest is None or newest[kind]["answered"]):
+        is_new = newest is None or newest["at_us"] < self._asked_us[kind] + AVERAGE_US
+        if is_stopped and settings["shards"] == 1 and (is_new or (newest and newest[kind]["answered"])):
             return stopped_meter(kind, failure)
-        if newest is None or newest["at_us"] < self._asked_us[kind] + AVERAGE_US:
-            return new_rate_meter(kind, asked, bool(failure))
+        if newest is None or is_new:
+            return new_rate_meter(kind, asked)
         return measured_meter(kind, newest, failure, asked if settings["outstanding"] else 0)
 
     def _is_running(self, client: str, kind: str) -> bool:

@@ -15,11 +15,11 @@ def stopped_meter(kind: OperationKind, failure: str) -> MeterState:
     return {"says": [f"{kind.title()}s {failure}"], "share": 0, "is_short": True}
 
 
-def new_rate_meter(kind: OperationKind, asked: float, is_short: bool) -> MeterState:
+def new_rate_meter(kind: OperationKind, asked: float) -> MeterState:
     """Return the meter for a rate that's too new to have filled the window."""
     rate = rounded(asked)
     says = [f"Sending {rate} {kind}s a second…", f"Sending {rate} {kind}s/s", f"{rate} {kind}s/s"]
-    return {"says": says, "share": 1, "is_short": is_short}
+    return {"says": says, "share": 0, "is_short": False}
 
 
 def measured_meter(kind: OperationKind, sample: TrafficSample, failure: str, wanted: float) -> MeterState:

@@ -126,8 +126,8 @@ class Meter:
         self.due_us, self.kinds = at_us + SAMPLE_US, NOTED.union(_COUNTERS)
         demand, restore = self._demand.describe(None, Counter()), self._demand.restoring_commands()
         traffic: TrafficState = {
-            "samples": {}, "flows": [], "refusals": {}, "work": {}, "unconfirmed": {}, "lost": {},
-            "demand": demand, "restore": restore,
+            "since_us": at_us, "samples": {}, "flows": [], "refusals": {}, "work": {}, "unconfirmed": {},
+            "lost": {}, "demand": demand, "restore": restore,
         }  # fmt: skip
         return [self._projection.amend(["traffic"], traffic)]
 

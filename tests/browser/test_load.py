@@ -160,7 +160,8 @@ def test_the_timeline_is_the_chart_and_leads_to_an_old_loss(page: Page, axe: str
 def test_the_recipe_is_in_sight_on_a_phone_and_leaves_the_settings_as_they_were(page: Page) -> None:
     page.set_viewport_size({"width": 390, "height": 664})
     visitor = Visitor(page).open("/play#share-the-reads")
-    expect(page.locator("#costs")).to_be_visible()
+    expect(page.locator(".client-bar")).to_be_visible()
+    expect(page.locator("#diagram .client:not(.client-bar):visible")).to_have_count(0)
     box = page.locator("#diagram").bounding_box()
     for label in ("Read from all nodes", "Add a follower", "Kill C", "Stop the traffic"):
         button = page.locator(".load-card").get_by_role("button", name=label)

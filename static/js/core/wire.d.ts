@@ -1177,6 +1177,8 @@ interface DemandState {
 
 /** Measurements of all operations, however many there are. */
 interface TrafficState {
+  /** When the measuring began. */
+  since_us: number;
   /** Two a second for the last 30 s, in no order: a new one takes the place of the oldest. */
   samples: Record<string, TrafficSample>;
   flows: FlowState[];

@@ -20,9 +20,10 @@ import { readingOf } from "./reading.js";
 /** @import { Reading } from "./reading.js" */
 
 /** Return the reads whose answers are still news: no write has begun since. @param {ClusterState} state @param {Layout} layout */
-function answered(state, { look, clients, nodes, part }) {
+function answered(state, { look, clients, bar, nodes, part }) {
   const newest = subjectOf(state)?.id ?? 0;
   return Object.keys(look.isSketch || part === "rows" ? {} : clients)
+    .filter((client) => !bar?.members.includes(client))
     .flatMap((client) => readingOf(state, client) ?? [])
     .filter(
       ({ read, node, answer }) =>

@@ -27,8 +27,11 @@ export function sourcesOf(state, look) {
       : look.hasDials && showsWork(state, look.logs);
   if (!hasBar || look.isSketch || look.isCompact) return { clients: shown };
   const clients = shown.filter((client) => {
-    if (senders.includes(client)) return look.isCloseUp && askedBy(state, client).length > 0;
-    return askedBy(state, client).length > 0 || look.shows.includes("clients");
+    // A request from before the traffic is over and done with, such as the one that set the cluster up.
+    const hasAsked = askedBy(state, client).some(
+      ({ called_us, outcome }) => called_us >= (state.traffic?.since_us ?? 0) || outcome === "pending",
+    );
+    return senders.includes(client) ? hasAsked && look.isCloseUp : hasAsked || look.shows.includes("clients");
   });
   const kinds = KINDS.filter(
     (kind) => look.hasDials || senders.some((each) => rateOf(state, each, kind) > 0),
