@@ -1205,6 +1205,10 @@ class ClusterState(TypedDict):
     """In the order in which they were named. Only in a run that has any."""
     clients: dict[str, ClientState]
     operations: dict[str, Operation]
+    failed_count: NotRequired[int]
+    """How many requests have been refused or got no answer, once one has. It covers the whole run."""
+    stale_count: NotRequired[int]
+    """The same for stale reads."""
     messages: dict[str, MessageState]
     traffic: TrafficState | None
     """`None` until there has been heavy traffic."""

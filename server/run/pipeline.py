@@ -461,6 +461,8 @@ class Pipeline:
         for finding in findings:
             if finding.promise == "durable":
                 patches += self._note_loss(finding, event.sequence, event.at_us)
+            elif finding.promise == "fresh_reads":
+                patches.append(self.projection.amend(["stale_count"], self.judges.stale_reads))
         return patches
 
     def _staleness(self, event: Any) -> list[Patch]:

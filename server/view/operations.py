@@ -112,6 +112,8 @@ class OperationFold(Fold):
     @on(events.OperationEnded)
     def _on_operation_ended(self, event: events.OperationEnded) -> None:
         self.document.asked.discard(event.operation)
+        if event.outcome != "ok":
+            self.document.set(["failed_count"], self.state.get("failed_count", 0) + 1)
         name = str(event.operation)
         operation = self.state["operations"].get(name)
         if operation is None:

@@ -105,6 +105,22 @@ def test_a_pressed_request_shows_its_moment_and_its_way(visitor: Visitor) -> Non
     expect(visitor.button("Lost 0")).to_be_visible()
 
 
+def test_the_counts_are_the_whole_runs_although_the_list_is_not(visitor: Visitor) -> None:
+    """A reloaded page knows only the newest 200 requests until its history comes, which here it never does."""
+    page = visitor.page
+    run = "v=1&set=outstanding:none,latency:20ms&do=0:load+reads+40/s;500:write+x+1+to+B&end=9000&look=9000"
+    visitor.open(f"/play?{run}")
+    page.keyboard.press("l")
+    counts = page.get_by_role("group", name="Filter").get_by_role("button")
+    expect(counts.first).to_have_text(re.compile(r"All 3\d\d"))
+    before, note = counts.all_inner_texts(), page.get_by_text("This list has only the latest requests.")
+    page.route("**/history.json*", lambda route: None)
+    page.reload()
+    visitor.wait().tab("Requests").click()
+    expect(counts).to_have_text(before)
+    expect(note).to_be_visible()
+
+
 def test_the_details_keep_the_focus_while_their_write_gets_further(quiet: Visitor) -> None:
     quiet.write("x", "7")
     quiet.dock("Requests")

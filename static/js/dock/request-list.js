@@ -4,6 +4,14 @@ import { operationAt, SpaceTime } from "../diagram/spacetime/model.js";
 
 /** @typedef {Operation & { label?: string }} ListedRequest one that only the ledger knows has a label for its key and value */
 
+/** Return the server's counts for the whole run, by filter. Requests are numbered from 1. @param {ClusterState} state @returns {Record<string, number>} */
+export const totalsOf = ({ clients, costs, stale_count = 0, failed_count = 0 }) => ({
+  all: Math.max(0, ...Object.values(clients).map(({ last }) => last ?? 0)),
+  lost: costs?.total.lost ?? 0,
+  stale: stale_count,
+  failed: failed_count,
+});
+
 export class RequestList {
   #model = new SpaceTime();
   /** @type {Step[] | null} */

@@ -9,7 +9,7 @@ import { trackWrite, whyWrite } from "../panels/explanations/why.js";
 import { verdictsOf } from "../panels/playback/promises.js";
 import { holdersOf, pathOf } from "./ledger.js";
 import { PromiseBar } from "./promises.js";
-import { RequestList } from "./request-list.js";
+import { RequestList, totalsOf } from "./request-list.js";
 import { Rows } from "./rows.js";
 import { RowSelection } from "./selection.js";
 
@@ -19,7 +19,7 @@ import { RowSelection } from "./selection.js";
 const FILTERS = {
   all: () => true,
   lost: ({ lost }) => lost,
-  stale: ({ stale }) => stale === true,
+  stale: ({ stale, outcome }) => stale === true && outcome === "ok",
   failed: ({ outcome }) => outcome === "failed" || outcome === "unknown",
 };
 /** The promises whose evidence is a whole filter. @type {Record<string, string>} */
@@ -97,8 +97,12 @@ export class RequestsTab {
     const requests = known.filter(
       (each) => (showsAll || each.shard === shard) && ["", each.kind, each.client].includes(only),
     );
+    const totals = totalsOf(state);
+    // The server doesn't count by kind, client or shard.
+    const isNarrowed = only !== "" || (!showsAll && state.shards.length > 1);
     for (const button of this.filters) {
-      setText(button, `${capital(button.name)} ${number(requests.filter(FILTERS[button.name]).length)}`);
+      const count = isNarrowed ? requests.filter(FILTERS[button.name]).length : totals[button.name];
+      setText(button, `${capital(button.name)} ${number(count)}`);
       button.ariaPressed = String(button.name === this.#filter && promises.operations.length === 0);
     }
     const evidence = promises.operations;
@@ -108,9 +112,15 @@ export class RequestsTab {
         : requests.filter(FILTERS[this.#filter]);
     this.tools.hidden = this.rows.element.hidden = promises.chosen === "all";
     this.rows.show(listed);
-    const isPartial = evidence.length > 0 ? listed.length < evidence.length : !store.isComplete;
-    this.reach.hidden = !isPartial || this.tools.hidden || this.#filter === "lost";
-    setText(this.reach, "Older requests have left this list, except for lost writes.");
+    const isCountOfList = isNarrowed && evidence.length === 0;
+    const isPartial = isCountOfList
+      ? known.length < totals.all
+      : listed.length < (evidence.length || totals[this.#filter]);
+    this.reach.hidden = !isPartial || this.tools.hidden;
+    setText(
+      this.reach,
+      `This list ${isCountOfList ? "and its counts have" : "has"} only the latest requests.`,
+    );
     this.#describe(
       state,
       listed.find(({ id }) => id === selection.key),
