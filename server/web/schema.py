@@ -141,11 +141,20 @@ class SettingRow(TypedDict):
     default: Setting
 
 
+class RecipeRow(TypedDict):
+    """An item of *Try this* in one system, and the settings that it changes."""
+
+    title: str
+    settings: dict[str, Setting]
+
+
 class LanguageTables(TypedDict):
     """All commands and settings."""
 
     commands: list[CommandRow]
     settings: list[SettingRow]
+    recipes: dict[str, RecipeRow]
+    """By the name of its scenario."""
 
 
 class SearchEntries(TypedDict):

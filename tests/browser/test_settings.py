@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from playwright.sync_api import expect
 
+from server.playground.recipes import VARIANTS
 from server.systems import SYSTEMS
 from tests.support.browser.visitor import Visitor
 
@@ -35,6 +36,20 @@ def test_a_new_cluster_of_any_system_has_no_changes(visitor: Visitor) -> None:
     expect(page.locator("#setting-list label")).to_have_text(["synchronous_standby_names", "jitter"])
     visitor.press("Back to empty: synchronous_standby_names")
     expect(page.locator("#setting-list label")).to_have_text(["jitter"])
+
+
+def test_the_settings_of_a_recipe_are_not_counted_as_the_visitors(visitor: Visitor) -> None:
+    page = visitor.page
+    visitor.settings()
+    for number, name in enumerate([*VARIANTS, "try-sync-or-async-textbook"], 31):
+        visitor.request("restart", scenario=name)
+        visitor.command(f"set jitter {number}")
+        expect(page.locator("#setting-jitter-")).to_have_value(str(number))
+        expect(page.locator("#own-settings label"), name).to_have_text(["jitter"])
+    expect(page.locator("#traffic-count")).to_have_text("13 settings changed by “Sync or async?”")
+    visitor.command("set queue 9")
+    expect(page.locator("#setting-count")).to_have_text("2 settings changed by hand")
+    expect(page.locator("#traffic-count")).to_have_text("12 settings changed by “Sync or async?”")
 
 
 def test_a_setting_is_found_by_name_and_survives_a_bad_value(visitor: Visitor) -> None:

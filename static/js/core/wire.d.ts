@@ -183,10 +183,18 @@ interface SettingRow {
   default: string | number | boolean;
 }
 
+/** An item of *Try this* in one system, and the settings that it changes. */
+interface RecipeRow {
+  title: string;
+  settings: Record<string, string | number | boolean>;
+}
+
 /** All commands and settings. */
 interface LanguageTables {
   commands: CommandRow[];
   settings: SettingRow[];
+  /** By the name of its scenario. */
+  recipes: Record<string, RecipeRow>;
 }
 
 /** Everything that the search box can find. */
@@ -1652,6 +1660,10 @@ interface ClusterState {
   regions?: RegionState[];
   clients: Record<string, ClientState>;
   operations: Record<string, Operation>;
+  /** How many requests have been refused or got no answer, once one has. It covers the whole run. */
+  failed_count?: number;
+  /** The same for stale reads. */
+  stale_count?: number;
   messages: Record<string, MessageState>;
   /** `None` until there has been heavy traffic. */
   traffic: TrafficState | null;

@@ -5,7 +5,7 @@ import { counted } from "../../core/phrases.js";
 import { loadPresets } from "../system/menu.js";
 import { field, fill } from "./fields.js";
 import { restartWith } from "./restart.js";
-import { setCommand, settingsOf } from "./setting-values.js";
+import { isFromRecipe, recipeOf, setCommand, settingsOf } from "./setting-values.js";
 
 /** @import { SettingNow } from "./setting-values.js" */
 
@@ -25,6 +25,8 @@ export class SettingList {
   #presets = [];
   /** @type {SettingRow[]} */
   #table = [];
+  /** @type {Record<string, RecipeRow>} */
+  #recipes = {};
   #drawn = "";
 
   /** @param {Page} page */
@@ -38,7 +40,8 @@ export class SettingList {
 
   async #load() {
     const [presets, response] = await Promise.all([loadPresets(this.page), request("language.json")]);
-    [this.#presets, this.#table] = [presets, (await response.json()).settings];
+    const { settings, recipes } = await response.json();
+    [this.#presets, this.#table, this.#recipes] = [presets, settings, recipes];
     this.draw();
   }
 
@@ -53,26 +56,31 @@ export class SettingList {
     const loss = Math.max(0, ...Object.values(state.links).map((link) => link.loss_percent));
     const ownSettings = Object.values(state.nodes).map(({ settings }) => settings);
     const restore = state.traffic?.restore ?? [];
-    const drawn = JSON.stringify([words, preset.name, state.settings, ownSettings, loss, restore]);
+    const recipe = recipeOf(state, this.page.store.start.scenario, this.#recipes);
+    const drawn = JSON.stringify([words, preset.name, state.settings, ownSettings, loss, restore, recipe]);
     if (drawn === this.#drawn) return;
     this.#drawn = drawn;
     const isSearch = words.length > 0;
     const matches = (/** @type {string} */ text) => words.every((word) => text.toLowerCase().includes(word));
     const all = [...settingsOf(state, preset, this.#table), { ...LOSS, value: `${loss}%` }];
     const listed = all.filter(({ name, value, usual }) => (isSearch ? matches(name) : value !== usual));
-    // Heavy traffic brings a dozen settings with it, which would bury a person's own.
-    const ofTraffic = listed.filter(
-      ({ name, node }) => !isSearch && !node && restore.some((line) => line.startsWith(`set ${name} `)),
+    // A recipe or heavy traffic brings a dozen settings with it, which would bury a person's own.
+    const brought = (isSearch ? [] : listed).filter((each) =>
+      recipe
+        ? isFromRecipe(each, recipe, state)
+        : !each.node && restore.some((line) => line.startsWith(`set ${each.name} `)),
     );
-    const own = listed.filter((each) => !ofTraffic.includes(each));
+    const own = listed.filter((each) => !brought.includes(each));
     const focused = byId("setting-list").querySelector("li :focus");
     byId("own-settings").replaceChildren(...own.map((each) => this.#makeRow(each, isSearch)));
-    byId("traffic-settings").replaceChildren(...ofTraffic.map((each) => this.#makeRow(each, false)));
+    byId("traffic-settings").replaceChildren(...brought.map((each) => this.#makeRow(each, false)));
     if (focused) (document.getElementById(focused.id) ?? byId("setting-count")).focus();
-    setText(byId("traffic-count"), `${ofTraffic.length} of them for the traffic`);
-    byId("for-traffic").hidden = ofTraffic.length === 0;
-    const count = listed.length === 0 ? "No settings" : counted(listed.length, "setting");
-    setText(byId("setting-count"), `${count} ${isSearch ? "with that name" : "changed from the defaults"}`);
+    const reason = recipe ? `by “${recipe.title}”` : "for the traffic";
+    setText(byId("traffic-count"), `${counted(brought.length, "setting")} changed ${reason}`);
+    byId("for-traffic").hidden = brought.length === 0;
+    const count = own.length === 0 ? "No settings" : counted(own.length, "setting");
+    const changed = brought.length > 0 ? "changed by hand" : "changed from the defaults";
+    setText(byId("setting-count"), `${count} ${isSearch ? "with that name" : changed}`);
     for (const group of byId("settings").querySelectorAll(":scope > .group:not(#setting-list)"))
       group.classList.toggle("unmatched", !matches(group.textContent ?? ""));
   }

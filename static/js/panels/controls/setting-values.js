@@ -26,6 +26,21 @@ function spell({ kind, zero }, value) {
 export const setCommand = ({ name, node }, value) =>
   `set ${name} ${/^[\w.,/-]+$/.test(value) ? value : JSON.stringify(value)}${node && ` on ${node}`}`;
 
+/**
+ * Return the item of *Try this* that a run began with or follows.
+ * @param {ClusterState} state @param {string | null} scenario @param {Record<string, RecipeRow>} recipes
+ * @returns {RecipeRow | undefined}
+ */
+export function recipeOf({ run, recipe, traffic }, scenario, recipes) {
+  const told = traffic?.demand?.story ?? recipe?.title;
+  const names = Object.keys(recipes).filter((name) => name.endsWith(`-${run.system}`));
+  return recipes[names.find((name) => recipes[name].title === told) ?? scenario ?? ""];
+}
+
+/** Return whether a setting still has the value that a recipe gave it. @param {SettingNow} setting @param {RecipeRow} recipe @param {ClusterState} state */
+export const isFromRecipe = ({ name, node, value }, { settings }, state) =>
+  name in settings && [value, (state.nodes[node] ?? state).settings[name]].includes(settings[name]);
+
 /** @param {ClusterState} state @param {Preset} preset @param {SettingRow[]} table @returns {SettingNow[]} */
 export function settingsOf(state, preset, table) {
   /** @type {SettingNow[]} */
