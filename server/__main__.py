@@ -26,6 +26,8 @@ COLLECTION_THRESHOLDS = (5_000, 0, 3_000)
 """A run keeps its events: a million small objects that are never freed. Python's default thresholds would
 scan them all again and again. Collect both young generations often, while they're small and in the
 processor's cache, and the whole heap rarely."""
+MEMORY_MB_MIN = 200
+"""The smallest budget that has space for the program and one room with traffic."""
 HISTORY_FORMATS = """\
 formats (recognized by content, in UTF-8 or UTF-16):
   JSON   {"process": 0, "type": "invoke", "f": "write", "key": "x", "value": 1}
@@ -129,6 +131,9 @@ def parser() -> argparse.ArgumentParser:
         "--database", metavar="URL", help=f"save them in PostgreSQL instead (default: ${paths.DATABASE})"
     )
     serving.add_argument("--lessons", metavar="DIR", type=Path, help="a folder of your own lessons to add")
+    serving.add_argument(
+        "--memory", metavar="MB", type=memory_size, help="the memory that the server may use (default: 2000)"
+    )
     starting = serving.add_mutually_exclusive_group()
     starting.add_argument("--open", action="store_true", help="open it in your browser, if there's a display")
     starting.add_argument(
@@ -313,6 +318,13 @@ def port_number(text: str) -> int:
     return int(text)
 
 
+def memory_size(text: str) -> int:
+    """Parse a budget of memory in MB. Raises the error that argparse shows."""
+    if not text.isdecimal() or int(text) < MEMORY_MB_MIN:
+        raise argparse.ArgumentTypeError(f"{text!r} won't do. Use a number of MB, {MEMORY_MB_MIN} or more.")
+    return int(text)
+
+
 def _serve(flags: argparse.Namespace) -> int:
     if flags.dev:
         from server.web.process import reloader
@@ -321,7 +333,13 @@ def _serve(flags: argparse.Namespace) -> int:
     from server.web import serve
 
     given = flags.host, flags.port, flags.data, flags.lessons
-    return serve.serve(*given, allows_real=flags.real, database=flags.database, opens_browser=flags.open)
+    return serve.serve(
+        *given,
+        allows_real=flags.real,
+        database=flags.database,
+        opens_browser=flags.open,
+        memory_mb=flags.memory,
+    )
 
 
 def delegate(flags: argparse.Namespace) -> int:

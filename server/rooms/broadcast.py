@@ -26,6 +26,9 @@ if TYPE_CHECKING:
 
 LOADING = "room.loading"
 """The event that tells a page how far its stored run has been replayed. A keyframe ends that."""
+NO_MEMORY = (
+    "The server is too full to play your traffic, so your run is saved and will go on when there's space."
+)
 ALIKE_CHARACTERS = 16
 """Two sentences that start with the same characters, this many of them, count as the same kind of event."""
 
@@ -187,7 +190,7 @@ class Broadcaster:
         keyframe: Keyframe = {
             "number": tab.number,
             "now_us": room.run.now_us,
-            "playing": room.playing,
+            "playing": room.playing and not room.is_waiting,
             "speed": room.speed,
             "rate": slow_motion.rate(room, room.run.now_us),
             "follows": room.follows,
@@ -238,7 +241,7 @@ def _frame(room: Room, tab: Tab, steps: Sequence[StepFrame], changes: dict[str, 
     frame: Frame = {
         "number": tab.number,
         "now_us": room.run.now_us,
-        "playing": room.playing,
+        "playing": room.playing and not room.is_waiting,
         "speed": room.speed,
         "rate": slow_motion.rate(room, room.run.now_us),
         "follows": room.follows,
@@ -279,4 +282,6 @@ def _notice(room: Room) -> str | None:
     """Return the current message for the visitor, if any."""
     if room.replay is not None:
         return _progress(room, room.replay)
+    if room.is_waiting:
+        return NO_MEMORY
     return room.notice or room.run.notice or (room.limits.slowed_notice if room.is_slowed else None)

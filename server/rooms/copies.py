@@ -76,6 +76,8 @@ class RunCopy:
         if not is_whole:
             raise RunMoved
         self.size_bytes, self._pieces = file.size_bytes, file.pieces
+        self.packed_bytes = sum(map(len, file.pieces))
+        """What it takes in memory, where it's compressed."""
 
     def _share(self, each: object) -> tuple[Callable[[int], object], tuple[int]]:
         self._shared.append(each)

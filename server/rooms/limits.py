@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from server.rooms.shares import SLOWED
 
@@ -13,6 +13,8 @@ class RoomLimits:
 
     rooms_max: int = 500
     """Rooms in memory. At this limit, an unused room is unloaded to make space for a new one."""
+    memory_bytes_max: int = 2_000_000_000
+    """The memory of the whole process, which `serve --memory` sets. `budget.py` says what happens near it."""
     fresh_place_seconds: float = 10.0
     """How long a room counts as in use if its visitor hasn't given a command yet."""
     place_seconds: float = 120.0
@@ -69,8 +71,8 @@ class RoomLimits:
     """Packets that can wait for a slow connection before it's skipped."""
     recent_max: int = 50
     """Narrated events in a keyframe."""
-    idle_pause_seconds: float = 300.0
-    """How long a room keeps running after its last tab is closed."""
+    idle_pause_seconds: float = 10.0
+    """How long a room keeps running after its last tab is closed. It goes on when a tab is open again."""
     untouched_pause_seconds: float = 900.0
     """How long a room keeps running in open tabs that nobody uses."""
     idle_unload_seconds: float = 1_800.0
@@ -108,6 +110,11 @@ class RoomLimits:
     """A run with more events may have a large state, so only one tab gets a keyframe in each flush."""
     slowed_notice: str = SLOWED
     """The message for a visitor whose run can't keep its speed."""
+
+    def within_memory(self, budget_bytes: int) -> RoomLimits:
+        """Return these limits with another budget of memory. Shared runs get an eighth of it at most."""
+        shared_bytes = min(self.shared_bytes_max, budget_bytes // 8)
+        return replace(self, memory_bytes_max=budget_bytes, shared_bytes_max=shared_bytes)
 
 
 @dataclass(frozen=True, slots=True)

@@ -135,8 +135,17 @@ class RoomLoader:
                 return
             cached = CachedRun(room.start, newest.copy, replace(room.checkpoints, taking=None), room.seen_at)
             self._cached[room.key] = cached, room.lease.epoch
-            for key in list(self._cached)[:-CACHED_RUNS_MAX]:
-                del self._cached[key]
+            if len(self._cached) > CACHED_RUNS_MAX:
+                self.drop_cached_run()
+
+    @property
+    def cached_bytes(self) -> int:
+        """What the cached runs take in memory."""
+        return sum(cached.checkpoints.packed_bytes for cached, _ in self._cached.values())
+
+    def drop_cached_run(self) -> int:
+        """Drop the oldest cached run, and return its size. Its room will be replayed from the start."""
+        return self._cached.pop(next(iter(self._cached)))[0].checkpoints.packed_bytes
 
     def forget_unseen_since(self, wall: float) -> None:
         """Delete the cached runs and stored rooms whose last tab closed before `wall`."""

@@ -10,6 +10,7 @@ Each part uses only those before it:
     persistence   writes rooms to the store
     shared_runs   records what several rooms play
     loader        creates and restores rooms
+    budget        keeps them within the process's memory
     table         holds the rooms in memory, and their connections
     ticker        advances them with the clock
     actions, drags, timelines, presses and past carry out requests

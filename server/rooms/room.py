@@ -143,9 +143,17 @@ class Room:
     lag: Lag = field(default_factory=Lag)
     rest_seconds: float = 0.0
     """How long after `wall` the room needs no turn, unless a request comes."""
+    size_bytes: int = 0
+    """Its memory, as last estimated."""
+    reserved_bytes: int = 0
+    """The size that its traffic has been allowed to grow to."""
+    is_waiting: bool = False
+    """True while its clock is stopped because there's no memory for its traffic."""
+    events_kept: int = field(init=False)
+    """How many events its run keeps. That's less than the limit only while the server's memory is full."""
 
     def __post_init__(self) -> None:
-        self.touched_at = self.wall
+        self.touched_at, self.events_kept = self.wall, self.limits.events_kept
         spacing = self.limits.checkpoint_events
         self.checkpoints = Checkpoints(spacing, self.limits.events_kept + spacing)
 
@@ -167,6 +175,10 @@ class Room:
     def is_in_timed_hold(self) -> bool:
         """True if virtual time stands still at a person's OK. The run counts as playing meanwhile."""
         return self.follows and self.replay is None and self.timed_hold.left_seconds(self.run) > 0
+
+    def is_left(self, wall: float) -> bool:
+        """Return whether it has had no tab for longer than a reload takes. Its clock is stopped meanwhile."""
+        return not self.tabs and abs(wall - self.seen_at) >= self.limits.idle_pause_seconds
 
     def skip_opening(self) -> None:
         """Take a new run to where it's first shown. A calm start has already done its write by then."""
@@ -204,6 +216,8 @@ class Room:
         if self.replay is not None:
             with fast_forward(self.run):
                 self._replay_some(self.replay, time_slice)
+        elif self.is_waiting:
+            self.target_us = float(self.run.now_us)
         elif self.playing:
             until_us = min(int(self.target_us), RUN_LIMITS.time_us_max)
             told_count = self.run.told_count
@@ -281,7 +295,7 @@ class Room:
         if self.replay is not None:
             return True
         next_us = self.run.next_at_us()
-        return self.playing and next_us is not None and next_us <= self.target_us
+        return self.playing and not self.is_waiting and next_us is not None and next_us <= self.target_us
 
     def idle_seconds(self) -> float:
         """Return for how long nothing will happen, and the page's own clock will do."""
@@ -327,7 +341,7 @@ class Room:
 
     def _note_progress(self) -> None:
         """Let go of events that are too old, and end the run after a day of virtual time."""
-        self.run.keep_newest(self.limits.events_kept)
+        self.run.keep_newest(self.events_kept)
         if self.run.now_us >= RUN_LIMITS.time_us_max:
             hours = RUN_LIMITS.time_us_max // MICROSECONDS // 3600
             self.end(f"This run has reached the limit of {hours} hours. Start a new run to continue.")
@@ -352,7 +366,7 @@ class Room:
             while replay.events or self.run.event_count < self.limits.replayed_events_max:
                 next(replay.steps)
                 if time_slice.is_over():
-                    self.run.keep_newest(self.limits.events_kept)
+                    self.run.keep_newest(self.events_kept)
                     return
             self.notice = (
                 f"That moment is more than {self.limits.replayed_events_max:,} events into the run, too far "

@@ -1,4 +1,4 @@
-"""The rooms in memory and the tabs that watch them. Unused rooms are paused, and later unloaded."""
+"""The rooms in memory and the tabs that watch them. Unused rooms stand still, and are later unloaded."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from contextlib import suppress
 
 from server.cluster.commands import CommandRefused
 from server.rooms.broadcast import Delivery, Tab
+from server.rooms.budget import MemoryBudget
 from server.rooms.leases import Interrupted, Lease
 from server.rooms.limits import RoomLimits
 from server.rooms.loader import RoomLoader
@@ -17,6 +18,8 @@ from server.run.start import Start
 
 SWEEP_SECONDS = 60.0
 """How often to look for unused rooms."""
+REVIEW_SECONDS = 1.0
+"""How often to check the rooms' memory."""
 UNTOUCHED = "Paused, because nobody has used this page for a while. Press Play to continue."
 INTERRUPTED = "room.interrupted"
 """The event that tells a page why its connection is closed, and that it should come back."""
@@ -55,9 +58,10 @@ class RoomTable:
         """Needed when requests and ticks run in separate threads. Nobody holds it while they wait."""
         self.by_key: dict[str, Room] = {}
         self.by_connection: dict[str, Room] = {}
+        self.budget = MemoryBudget(self.by_key, loader, self._unload)
         self._saver = saver
         self._closed: list[Delivery] = []
-        self._swept_at = float("-inf")
+        self._swept_at = self._reviewed_at = float("-inf")
 
     @property
     def limits(self) -> RoomLimits:
@@ -78,13 +82,15 @@ class RoomTable:
                 f"You already have {self.limits.connections_max} tabs open, which is the limit. Close "
                 "one and reload this page."
             )
+        if room.is_left(wall):
+            room.wall, room.is_waiting = wall, False  # It goes on from where its clock stopped.
         room.tabs[connection] = Tab(connection, Bucket(self.limits.requests_burst, wall))
         room.seen_at = room.touched_at = wall
         self.by_connection[connection] = room
         return room
 
     def disconnect(self, connection: str) -> None:
-        """Disconnect a tab. Its room keeps running for a while."""
+        """Disconnect a tab. Its room keeps running for a few seconds."""
         with self.lock:
             room = self.by_connection.pop(connection, None)
             if room is not None:
@@ -160,6 +166,7 @@ class RoomTable:
         """Put a room in the place of another one, with the same tabs and speed."""
         room.number = room.asked = self.take_number()
         room.speed, room.skips_idle, room.follows = old.speed, old.skips_idle, old.follows
+        room.size_bytes, room.reserved_bytes = old.size_bytes, old.reserved_bytes
         room.explained = old.explained and old.explained.for_another_run()
         room.tabs, room.refusals, room.lease, old.lease = old.tabs, old.refusals, old.lease, Lease()
         for tab in room.tabs.values():
@@ -174,25 +181,25 @@ class RoomTable:
         if key in self.by_key:
             self._drop(self.by_key[key])
         wall = self.clock()
-        if len(self.by_key) >= self.limits.rooms_max:
-            self._make_space(wall)
+        self._make_space(wall)
         self.by_key[key] = self.loader.load(lease, stored, wall, first_start)
         lease.wait()
 
     def _make_space(self, wall: float) -> None:
-        """Unload the least used room. Raises `CommandRefused` if all are in use."""
-        room = room_to_evict(self.by_key.values(), wall)
-        if room is None:
-            raise CommandRefused(
-                f"This server is full: all {self.limits.rooms_max:,} rooms are in use. Try again later."
-            )
-        for connection in room.tabs:
-            del self.by_connection[connection]
-            self._closed.append(Delivery(connection, "room.closed", {"says": EVICTED}))
-        self._unload(room)
+        """Unload the least used rooms until another one fits. Raises `CommandRefused` if all are in use."""
+        limits = self.limits
+        while len(self.by_key) >= limits.rooms_max or self.budget.used_bytes > limits.memory_bytes_max:
+            if (room := room_to_evict(self.by_key.values(), wall)) is None:
+                raise CommandRefused(
+                    f"This server is full: all {len(self.by_key):,} rooms are in use. Try again later."
+                )
+            self.budget.unload(room)
 
     def sweep(self, wall: float) -> None:
         """Pause rooms that nobody is using, unload those without a tab, and delete the oldest."""
+        if abs(wall - self._reviewed_at) >= REVIEW_SECONDS:
+            self._reviewed_at = wall
+            self.budget.review(wall)
         if abs(wall - self._swept_at) < SWEEP_SECONDS:
             return
         self._swept_at = wall
@@ -204,18 +211,15 @@ class RoomTable:
                     room.notice = UNTOUCHED
                 if wall - room.noted_at >= SWEEP_SECONDS or room.notice == UNTOUCHED:
                     self._saver.note_position(room)  # It's in use, so it mustn't expire.
-                continue
-            idle_seconds = wall - room.seen_at
-            if idle_seconds >= self.limits.idle_unload_seconds:
+            elif wall - room.seen_at >= self.limits.idle_unload_seconds:
                 self._unload(room)
-            elif idle_seconds >= self.limits.idle_pause_seconds and room.playing:
-                room.pause()
-                self._saver.note_position(room)
         self.loader.forget_unseen_since(wall - self.limits.forgotten_seconds)
 
     def _unload(self, room: Room) -> None:
-        """Pause a room and remove it from memory. It's restored from the store when its visitor returns."""
-        room.pause()
+        """Remove a room from memory. It's restored from the store when its visitor returns."""
+        for connection in room.tabs:
+            del self.by_connection[connection]
+            self._closed.append(Delivery(connection, "room.closed", {"says": EVICTED}))
         self._saver.note_position(room)
         del self.by_key[room.key]
         self.loader.cache_run(room)

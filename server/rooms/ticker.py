@@ -196,6 +196,7 @@ class Ticker:
         if room.checkpoints.taking is not None:
             return
         replay = room.replay
+        self._table.budget.admit(room, room.wall)
         try:
             room.work(time_slice or self._slices.begin())
             if replay is not None and room.replay is None:
@@ -254,6 +255,8 @@ def _is_due(room: Room, wall: float) -> bool:
     """Return whether a room needs a turn. An idle one only changes by a request, which sends the change."""
     if room.replay is not None:
         return bool(room.tabs)  # It continues when a tab is open again.
+    if room.is_left(wall):
+        return room.checkpoints.taking is not None
     return (
         not 0 <= wall - room.wall < room.rest_seconds
         or room.check is not None

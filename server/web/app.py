@@ -80,7 +80,10 @@ COMPRESSED = [
 
 
 def open_rooms(
-    storage: LectureStorage, catalogue: Catalogue, clock: Callable[[], float] = time.time
+    storage: LectureStorage,
+    catalogue: Catalogue,
+    clock: Callable[[], float] = time.time,
+    memory_mb: int | None = None,
 ) -> Rooms:
     """Return a server's rooms, driven by the real clock unless another is given."""
     first_start = Start(scenario=FIRST_SCENARIO)
@@ -93,6 +96,8 @@ def open_rooms(
         work_timer=time.process_time,
     )
     rooms.slices.paused = paused
+    if memory_mb is not None:
+        rooms.limits = rooms.limits.within_memory(memory_mb * 1_000_000)
     return rooms
 
 

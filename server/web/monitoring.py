@@ -49,7 +49,10 @@ def _add_values(sockets: Sockets, halls: Halls) -> None:
     rooms, gauge = sockets.rooms, sockets.metrics.gauge
     gauge("rooms", "Rooms in memory.", rooms.count)
     gauge("rooms_max", "Rooms that fit into memory.", lambda: rooms.limits.rooms_max)
-    gauge("rooms_playing", "Rooms whose run isn't paused.", lambda: _playing(sockets))
+    gauge("rooms_playing", "Rooms whose clock is running.", lambda: _playing(sockets))
+    gauge("rooms_waiting", "Open rooms whose traffic waits for memory.", lambda: _waiting(sockets))
+    gauge("memory_bytes", "Memory that's used or reserved, roughly.", lambda: rooms.table.budget.used_bytes)
+    gauge("memory_bytes_max", "The budget of memory.", lambda: rooms.limits.memory_bytes_max)
     gauge(
         "visitors_slowed", "Visitors with a run that needs more than their share.", rooms.ticker.slowed_count
     )
@@ -69,7 +72,12 @@ def _add_values(sockets: Sockets, halls: Halls) -> None:
 
 
 def _playing(sockets: Sockets) -> int:
-    return sum(room.playing for room in list(sockets.rooms.table.by_key.values()))
+    rooms, wall = list(sockets.rooms.table.by_key.values()), sockets.rooms.wall()
+    return sum(room.playing and not room.is_waiting and not room.is_left(wall) for room in rooms)
+
+
+def _waiting(sockets: Sockets) -> int:
+    return sum(room.is_waiting for room in list(sockets.rooms.table.by_key.values()) if room.tabs)
 
 
 def _uncached(response: flask.Response, status: int = 200) -> flask.Response:

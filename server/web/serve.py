@@ -36,6 +36,7 @@ def serve(
     allows_real: bool = False,
     database: str | None = None,
     opens_browser: bool = False,
+    memory_mb: int | None = None,
 ) -> int:
     """Run the web server until it's interrupted, then exit the process. Return 2 if it can't start."""
     if (missing := paths.missing()) is not None:
@@ -66,6 +67,7 @@ def serve(
         "--data": data,
         "--lessons": lessons,
         "--database": database and "URL",
+        "--memory": memory_mb,
     }
     flags = [str(word) for flag in given.items() if flag[1] for word in flag]
     flags += ["--real"] * allows_real + ["--open"] * opens_browser
@@ -80,7 +82,8 @@ def serve(
             catalogue = ours(*([lessons] if lessons is not None else []))
             if database is not None:  # Other workers can answer meanwhile, so nobody has to wait for it.
                 catalogue.library.read_all()
-            app = create_app(open_rooms(storage, catalogue), catalogue, async_mode="eventlet")
+            rooms = open_rooms(storage, catalogue, memory_mb=memory_mb)
+            app = create_app(rooms, catalogue, async_mode="eventlet")
             listening.open_port(listener)  # Until now, a proxy has turned to another worker.
     except listening.PortTaken as problem:
         line = paths.shell_line(["serve", *flags, "--port", str(listening.free_port(host))])
@@ -109,7 +112,8 @@ def _run(listener: socket.socket, app: Any, *, is_stored: bool, allows_real: boo
         eventlet.spawn(real.allow(app).keep_sweeping)
     app.config["CACHE_FOLDER"] = paths.cache_folder() if is_stored else None
     start_playing(app)
-    collector = Collector(rooms.slices, eventlet.sleep, app.extensions["sockets"].is_idle)
+    is_idle = app.extensions["sockets"].is_idle
+    collector = Collector(rooms.slices, eventlet.sleep, is_idle, rooms.limits.memory_bytes_max)
     collecting = eventlet.spawn(collector.collect), eventlet.spawn(collector.free_runs)
     signals, serving = _answer_until_stopped(listener, app, is_stored)
     if signals:

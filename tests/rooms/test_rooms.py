@@ -363,24 +363,18 @@ def test_tabs_and_commands_and_rooms_have_a_maximum(make_harness: MakeHarness) -
     assert harness.rooms.count() == 2
 
 
-def test_an_unwatched_room_plays_on_then_pauses_then_leaves_memory_then_is_forgotten(
-    harness: Harness,
-) -> None:
-    """An unwatched room pauses after 5 minutes, leaves memory after 30, and is deleted after a day."""
+def test_an_unwatched_room_stands_still_then_leaves_memory_then_is_forgotten(harness: Harness) -> None:
+    """An unwatched room stops after 10 s, leaves memory after 30 minutes, and is deleted after a day."""
     harness.open()
     harness.command("write x 1")
     harness.rooms.close("tab")
     harness.pass_time(200.0, tick_seconds=0.5)
-    assert harness.run().now_us == pytest.approx(200_000_000, abs=2)
-    harness.pass_time(300.0, tick_seconds=0.5)
-    paused_at = harness.run().now_us
-    assert 300_000_000 <= paused_at <= 361_000_000
+    stopped_us = harness.run().now_us
+    assert 9_000_000 <= stopped_us <= 10_000_000
     harness.pass_time(1_700.0, tick_seconds=10.0)
     assert harness.rooms.count() == 0
     harness.open("key", "again")
-    harness.pass_time(1.0)
-    assert harness.run().now_us == paused_at
-    assert harness.last("again")["playing"] is False
+    assert (harness.last("again")["now_us"], harness.last("again")["playing"]) == (stopped_us, True)
     harness.rooms.close("again")
     harness.pass_time(25 * 3600.0, tick_seconds=60.0)
     harness.open("key", "later")

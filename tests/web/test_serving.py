@@ -454,6 +454,15 @@ def test_what_cannot_be_started_is_said_in_one_sentence(server: Server, tmp_path
     assert "0 to 65535" in run_command("serve", "--port", "99999").stderr
 
 
+def test_a_host_sets_the_budget_of_memory() -> None:
+    with Server(flags=["--memory", "500"]) as server:
+        assert (
+            "follow_the_leader_memory_bytes_max 5e+08"
+            in requests.get(f"{server.url}metrics", timeout=60).text
+        )
+    assert "Use a number of MB" in run_command("serve", "--memory", "2GB").stderr
+
+
 def test_help_explains_the_language() -> None:
     """`help` explains the whole language or one topic, and exits with code 2 for an unknown topic."""
     assert "write" in run_command("help").stdout

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import gc
 import itertools
+import math
 import sys
 from collections import deque
 from collections.abc import Callable
@@ -29,6 +30,10 @@ IDLE_GROWTH = 1.25
 """How much the heap must grow for a full collection while nobody is connected."""
 BUSY_GROWTH_BLOCKS = 20_000_000
 """The growth at which there's one anyway, if the heap has doubled too: about 2 GB."""
+BLOCK_BYTES = 85
+"""The memory of a block, as measured in runs with traffic, rounded up."""
+FULL_GROWTH = 1.1
+"""How much the heap must grow for a full collection once it has reached the budget of memory."""
 FREED_RUNS_MAX = 5_000
 """After this many finished runs there's one too. Each leaves its cluster and its connections in cycles,
 which take about 0.1 MB."""
@@ -42,8 +47,15 @@ NEVER = 2**31 - 1
 class Collector:
     """The background tasks that take the place of automatic full collections."""
 
-    def __init__(self, slices: Slices, sleep: Callable[[float], object], is_idle: Callable[[], bool]) -> None:
+    def __init__(
+        self,
+        slices: Slices,
+        sleep: Callable[[float], object],
+        is_idle: Callable[[], bool],
+        memory_bytes_max: float = math.inf,
+    ) -> None:
         self._slices, self._sleep, self._is_idle = slices, sleep, is_idle
+        self._blocks_max = memory_bytes_max / BLOCK_BYTES
         self._blocks = sys.getallocatedblocks()
         """The size of the heap after the last full collection."""
         self._ended = deque[dict[str, Any]]()
@@ -64,7 +76,7 @@ class Collector:
 
     def is_full_due(self, blocks: int) -> bool:
         """Return whether a heap of this many memory blocks is worth a full collection now."""
-        if self._freed_count >= FREED_RUNS_MAX:
+        if self._freed_count >= FREED_RUNS_MAX or blocks > max(self._blocks_max, self._blocks * FULL_GROWTH):
             return True
         if self._is_idle():
             return blocks > self._blocks * IDLE_GROWTH

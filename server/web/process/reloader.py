@@ -22,7 +22,7 @@ def serve_while_editing(flags: argparse.Namespace) -> int:
     Rooms are saved and restored, so open pages continue where they were. Styles, scripts and lessons need no
     restart. If the new code can't start, its error is printed and the next change starts it again."""
     command, environment = paths.child("server", "serve", "--host", flags.host, "--port", str(flags.port))
-    for name in ("data", "lessons"):
+    for name in ("data", "lessons", "memory"):
         if (value := getattr(flags, name)) is not None:
             command += [f"--{name}", str(value)]
     command += ["--real"] * flags.real
