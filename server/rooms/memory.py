@@ -1,6 +1,6 @@
 """Estimates the memory that a room takes, from counts that are cheap to get.
 
-`docs/limits.md` says how the sizes here were measured, and `table.py` keeps their sum within the budget.
+`docs/limits.md` says how the sizes here were measured, and `budget.py` keeps their sum within the budget.
 """
 
 from __future__ import annotations
