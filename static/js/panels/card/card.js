@@ -123,7 +123,9 @@ export class Card {
     this.#show("load", hasLoad, () => new LoadCard(this.page));
     if (hasLoad) {
       // Nothing may push the traffic's next step out of sight.
-      const [{ root }, next] = [this.#parts.load, byId(isGuided(whole) ? "result" : "tries")];
+      const { root } = this.#parts.load;
+      const first = this.#parts.preview?.root.hidden === false ? "preview" : "result";
+      const next = byId(isGuided(whole) || !hasResult ? first : "tries");
       if (root.nextElementSibling !== next) next.before(root);
     }
     this.#show("given", "given" in whole, () => new GivenCard(this.page));
