@@ -71,6 +71,7 @@ def arrows_of(picture: WhiteboardState) -> set[str]:
         (WRITE, "system: kafka", WORKING),
         (WRITE, "system: mysql", WORKING),
         ("write x 1 to B, wait 5s", "", WORKING),
+        ("write x 1 to B, wait 3s", "protocol: primary, failover: manual, standby-writes: error", set()),
         (f"{WRITE}, read x from C, wait 3s", "", WORKING | {"reads C clients"}),
         (f"cut A C, {WRITE}", "failover: manual", WORKING - {"copies A C"}),
         (f"drop next ok A -> client 1, {WRITE}, wait 9s", "retries: 1", WORKING | {"lost A clients"}),

@@ -144,6 +144,8 @@ def test_whom_a_write_waits_for_is_named() -> None:
         "Client 1 gives up on x=1 after 5 s: it may or may not have happened. "
         "The OK was waiting for C (dead).",
     ]
+    story = Story(replication="sync").play("kill C", "cut A B", "write x 1", 2)
+    assert any("has to wait for B (cut off) and C (dead)." in text for text in story.sentences)
     story = Story(replication="quorum").play("kill C", "cut A B", "write x 1", 2)
     assert any("has to wait for B (cut off) or C (dead)." in text for text in story.sentences)
     story = Story(replication="quorum").play("kill C", "write x 1", 3)

@@ -5,6 +5,7 @@ import test from "node:test";
 import "./drawing.js";
 
 const { Plot } = await import("../../static/js/diagram/charts/chart.js");
+const { CostRows } = await import("../../static/js/diagram/charts/cost-rows.js");
 const { costDrawing, FIGURES, shownFigures, upToNow } =
   await import("../../static/js/diagram/charts/costs.js");
 
@@ -39,6 +40,22 @@ test("a bar stands at its write's moment, and is as tall as its wait", () => {
       [3, 0, 200],
     ],
   );
+});
+
+test("the modes' rows share one scale", () => {
+  globalThis.ResizeObserver ??= class {
+    observe() {}
+  };
+  const runs = [100, 400].map((ms) => {
+    const bins = [{ at_us: 1e6, ok: 1, wait_us: ms * 1000 }];
+    return { name: "", about: "", costs: { bins, periods: {}, faults: [], stops: [], total: TOTAL } };
+  });
+  const table = new CostRows();
+  table.draw(runs, 0, 4e6);
+  const [short, tall] = [...table.root.querySelectorAll("path.waits")].map((bar) =>
+    Number(bar.getAttribute("d").match(/v([\d.]+)/)[1]),
+  );
+  assert.equal(Math.round(tall / short), 4);
 });
 
 test("a loss, a stale read, a stop, a fault and a fallback stand where they happened", () => {

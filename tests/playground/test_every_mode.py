@@ -69,6 +69,12 @@ def test_a_row_is_the_run_in_that_mode(system: str, settings: str, switch: str, 
         assert opened.state["costs"]["bins"] == row["costs"]["bins"]
 
 
+def test_a_write_with_its_own_policy_follows_each_rows_mode() -> None:
+    modes = EveryMode(played("load reads 5/s by 2, kill C, write x 1 as async, wait 3s"))
+    confirmed = {row["name"]: run.evaluate("acknowledged") for row, run in rows_of(modes)}
+    assert (confirmed["Quorum"], confirmed["Sync"]) == (1, 0)
+
+
 def test_killing_the_leader_by_name_kills_each_modes_leader() -> None:
     differing = 0
     for seed in range(6):

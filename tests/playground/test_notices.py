@@ -86,6 +86,12 @@ def test_a_quorum_waits_for_whichever_slow_follower_is_first():
     assert " or for " in told("postgresql", settings, script)[1]["says"]
 
 
+def test_sync_waits_for_both_followers():
+    script = "set flush 900ms on B,C; wait 1s; write x 1; wait 3s"
+    _, notice, _ = told("textbook", {"replication": "sync", "jitter": 0}, script)
+    assert notice["says"].endswith("because it waited for B's and C's disks.")
+
+
 def test_a_slow_link_between_two_leaders_stays_in_the_news():
     settings = {"keys": 300, "nodes": 4, "num.partitions": 4}
     run = scripted("kafka", "load writes 8/s; wait 3s; latency B D 250ms; wait 9s", settings)

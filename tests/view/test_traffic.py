@@ -161,6 +161,15 @@ def test_the_stale_share_counts_against_the_reads_that_were_answered() -> None:
     assert run.state["traffic"]["demand"]["meters"]["read"]["says"][0].endswith(", 34% stale")
 
 
+def test_the_stale_share_ignores_writes_and_unanswered_reads() -> None:
+    """B is dead and C is cut off, so C gives half of the answers."""
+    lines = "cut A C", "write x 1", "wait 1s", "load writes 10/s on y", "load reads 24/s on x by 2", "kill B"
+    settings = {**STEADY, "latency": 1000, "flush": 0, "failover": "manual", "reads": "round-robin"}
+    sample = samples(played(*lines, "wait 4s", **settings))[-1]
+    assert sample["read"]["answered"] < 20
+    assert sample["stale_percent"] == 50
+
+
 def test_the_shards_rates_cover_the_samples_window() -> None:
     run = played("wait 0.17s", "load writes 40/s", shards=3, keys=300, arrivals="poisson", outstanding=0)
     for _ in range(8):
