@@ -11,7 +11,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from server.__main__ import parser
 from server.cluster.phrases import capital
 from server.cluster.settings import EXAMPLES, SETTINGS, Setting, Settings
-from server.language.grammar import GROUPS, ROWS
+from server.language.grammar import GROUPS, ROWS, Row
 from server.language.settings import print_value
 from server.language.vocabulary import CALLS, CALLS_SAY, FACTS, FIELDS, LINK, LOG, NODE, OPERATION
 from server.lessons.library import scenes_of
@@ -51,11 +51,13 @@ def sections(parts: Iterable[tuple[str, str]], level: int = 2) -> str:
 def commands() -> str:
     """Return every form of every command, by group."""
 
+    def example(row: Row) -> str:
+        """Return the first example, unless it only repeats the form."""
+        return "" if row.examples[0] == row.form else f" Example: {code(row.examples[0])}."
+
     def group_list(group: str) -> str:
         rows = [row for row in ROWS if row.group == group]
-        return "\n".join(
-            f"- **{code(row.form)}**<br>{row.says} For example: {code(*row.examples[:2])}." for row in rows
-        )
+        return "\n".join(f"- **{code(row.form)}**<br>{row.says}{example(row)}" for row in rows)
 
     return sections(((capital(group), group_list(group)) for group in GROUPS), level=3)
 
@@ -70,7 +72,11 @@ def facts() -> str:
         ),
     ]
     for kind, owner in {NODE: "a node", LOG: "a log", LINK: "a link", OPERATION: "an operation"}.items():
-        rows = [(code(f".{row.name}"), row.says) for row in FIELDS[kind].values()]
+        names: dict[str, list[str]] = {}
+        for row in FIELDS[kind].values():  # An alias shares the row of its field.
+            original = FIELDS[kind].get(row.says.removeprefix("Same as ").rstrip("."), row)
+            names.setdefault(original.name, []).append(f".{row.name}")
+        rows = [(code(*spellings), FIELDS[kind][name].says) for name, spellings in names.items()]
         parts.append((f"Fields of {owner}", table(("field", "meaning"), rows)))
     return sections(parts)
 
@@ -92,7 +98,13 @@ def _setting_item(row: Setting) -> str:
     notes = [row.says, *["*Fixed.*"] * row.is_fixed, *[per_node] * row.per_node]
     notes += [f"It ensures that {row.defends}."] * bool(row.defends)
     default = code(print_value(row.name, Settings().value(row.name)))
-    return f"- **{code(row.name)}**: {values}. Default: {default}.<br>{' '.join(notes)}"
+    if row.kind == "switch":
+        values = f"{default} by default"
+    elif default in values and not values.startswith(f"{default} to "):
+        values = values.replace(default, f"{default} (default)")
+    else:
+        values += f". Default: {default}"
+    return f"- **{code(row.name)}**: {values}.<br>{' '.join(notes)}"
 
 
 # --- the command line ----------------------------------------------------------------------------
@@ -173,9 +185,22 @@ def _preset(system: System) -> str:
         for each in system.parameters.values()
     ]
     parts = [system.about, table(("setting", "starts as", "what it does"), rows)]
-    for title, lines in {"Not modelled:": system.not_modelled, "Sources:": system.sources}.items():
+    for title, lines in {**_gaps(system), "Sources:": system.sources}.items():
         parts += [title, "\n".join(f"- {line}" for line in lines)]
     return "\n\n".join(parts)
+
+
+def _gaps(system: System) -> dict[str, Sequence[str]]:
+    """Return what a preset leaves out, by title. The gaps that MySQL and MariaDB share are listed once."""
+    if system.name not in ("mysql", "mariadb"):
+        return {"Not modelled:": system.not_modelled}
+    in_mysql, in_mariadb = SYSTEMS["mysql"].not_modelled, SYSTEMS["mariadb"].not_modelled
+    translated = {line: line.replace("primary", "source") for line in in_mariadb}
+    shared = [line for line in in_mysql if line in translated.values()]
+    own = [line for line in system.not_modelled if translated.get(line, line) not in shared]
+    if system.name == "mysql":
+        return {"Not modelled, here or in MariaDB:": shared, "Also not modelled in MySQL:": own}
+    return {"Not modelled, besides the gaps that it [shares with MySQL](#mysql):": own}
 
 
 # --- the README's figures ------------------------------------------------------------------------
