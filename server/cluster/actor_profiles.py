@@ -2,6 +2,10 @@
 
 Shared code reads an actor's row, and never asks for one by its address. Commands are parsed before there's a
 run, so the table lists those of every family.
+
+To add one, return a subclass of `Actor` from your replica's `actors`, and give it a row here. A fold that
+changes its status calls `show_statuses`. An actor that holds data also needs a figure, and a row in
+`static/js/diagram/skin/cards.js`. `tests/browser/test_toy_actor.py` adds one in twenty lines.
 """
 
 from __future__ import annotations

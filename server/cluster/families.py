@@ -2,6 +2,17 @@
 
 This is the only module that works out a run's family. Other code reads a capability of `Settings.family`, or
 loads the family's part for its own layer. Parts are named as `module:name`, because most live above the core.
+
+To add a family:
+
+1. Write a subclass of `Replica` and its roles in a folder of `protocols/`, and give it a row here.
+2. Add a module to `explore/families/` that draws its random settings. `primary.py` is the smallest example.
+3. Say how the page labels it: copy `neutral.js` in `static/js/diagram/dialects/`, and list it in `index.js`.
+4. If it has new events, add its own `FOLDS` in `view/`, `TELLERS` in `narration/` and `Moments` in
+   `captions/`.
+5. If its writes wait or its leaders are chosen by other rules than Raft's, add those to `account/rules.py`.
+   A new reason needs a name in `account/answers.py`, and words in `narration/reasons.py`.
+6. Add it to `CLUSTERS` in `tests/support/walks.py`, so that random walks test what's said about it.
 """
 
 from __future__ import annotations

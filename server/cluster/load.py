@@ -116,6 +116,7 @@ class LoadGenerator:
                 return key
 
     def _is_hot(self, load: StartLoad) -> bool:
+        """Return whether a request uses the hot key. With `by-shard`, that key gets exactly its share."""
         if self.simulation.settings.key_order != "by-shard":
             return self._stream.random() * 100 < load.hot_percent
         self._hot_turns[load.operation_kind] += 1

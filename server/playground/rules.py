@@ -2,6 +2,9 @@
 
 Such a recipe keeps no position. Each step follows from the measured cluster, so the dials, the plain buttons,
 *Undo* and links can all lead to any of them. If no rule holds, the card has its usual diagnosis.
+
+A rule's texts can have `{leader}`, `{follower}`, `{dead}`, the number of nodes `{running}`, and the rate
+`{too_many}`. It's skipped if the cluster has nothing for one of its placeholders, or for its offer.
 """
 
 from __future__ import annotations
@@ -27,6 +30,9 @@ NOTHING = "nothing"
 TOO_MANY = 1.5
 """In capacities of a node: too many requests for one, but not for two."""
 SITUATIONS = ("served", "reads-shared", "writes-shared", "too-many-writes")
+"""Traffic is `served` if it all gets through, and no running node is cut off or out of step. With
+`reads-shared`, there's also one shard, and every node answers reads. With `writes-shared`, shards take more
+writes than one node could."""
 OFFERS: dict[str, Callable[[ClusterState, Account], OfferState | None]] = {
     "add-follower": more_followers,
     "repair": lambda state, account: repair(account, state["nodes"]),
