@@ -1,5 +1,5 @@
 /** Cuts the two typefaces down to the characters and weights that pages use, and puts them into static/vendor/. */
-import { readFile, writeFile } from "node:fs/promises";
+import { mkdir, readFile, writeFile } from "node:fs/promises";
 import subset from "subset-font";
 
 const range = (first, last) =>
@@ -19,11 +19,17 @@ const FACES = {
   ],
 };
 
+/** A PDF can't use a variable face, so it gets one file for each of these weights. */
+const PDF_WEIGHTS = [400, 700];
+const TARGET = new URL("../static/vendor/", import.meta.url);
+
+await mkdir(new URL("slides", TARGET), { recursive: true });
 for (const [name, [source, variationAxes]] of Object.entries(FACES)) {
   const whole = await readFile(new URL(`node_modules/${source}`, import.meta.url));
   const options = { targetFormat: "woff2", keepFeatures: FEATURES, variationAxes };
-  await writeFile(
-    new URL(`../static/vendor/${name}.woff2`, import.meta.url),
-    await subset(whole, CHARACTERS, options),
-  );
+  await writeFile(new URL(`${name}.woff2`, TARGET), await subset(whole, CHARACTERS, options));
+  for (const wght of PDF_WEIGHTS) {
+    const fixed = { targetFormat: "sfnt", keepFeatures: [], variationAxes: { ...variationAxes, wght } };
+    await writeFile(new URL(`slides/${name}-${wght}.ttf`, TARGET), await subset(whole, CHARACTERS, fixed));
+  }
 }

@@ -72,7 +72,8 @@ def fill_vendor() -> None:
     from server.web.site import interpreter
 
     stamp = VENDOR / ".lock"
-    if is_current(stamp) and all((VENDOR / name).exists() for name in (*COPIES.values(), "pdf", "lab")):
+    names = (*COPIES.values(), "pdf", "lab", "slides")
+    if is_current(stamp) and all((VENDOR / name).exists() for name in names):
         return
     VENDOR.mkdir(parents=True, exist_ok=True)
     for source, name in COPIES.items():

@@ -25,6 +25,8 @@ PDF_READER = "vendor/pdf/"
 """Its 200 files would slow down every page, so they have no stamps: `vendor/.lock` changes with them."""
 LAB_PARTS = "vendor/lab/"
 """The lab's editor and Python. They have no stamps either, and nor has any other folder in `vendor/`."""
+SLIDE_WRITERS = "vendor/slides/"
+"""The libraries and typefaces for PowerPoint files and PDFs."""
 _BUILDER = ".build/bundle.js"
 _BUILD_SECONDS_MAX = 120
 

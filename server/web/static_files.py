@@ -95,7 +95,7 @@ class StaticFiles:
             if path is None or not _is_file(path) or any(part.startswith(".") for part in name.split("/")):
                 raise NotFound
             content = Path(path).read_bytes()
-            if not name.startswith((bundle.PDF_READER, bundle.LAB_PARTS)):
+            if not name.startswith((bundle.PDF_READER, bundle.LAB_PARTS, bundle.SLIDE_WRITERS)):
                 is_current = is_current and self._seen.get(Path(path)) == bundle.stamp(Path(path))
         kind = TYPES.get(Path(name).suffix, "application/octet-stream")
         response = flask.Response(content, mimetype=kind)
