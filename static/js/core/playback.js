@@ -112,6 +112,18 @@ export function chainAt(steps, us) {
   return chain;
 }
 
+/** Return the times at which a caption begins. @param {Step[]} steps */
+export function captionTimesUs(steps) {
+  const cues = steps.flatMap(({ at_us, patches }) => {
+    const cue = /** @type {MomentState | undefined} */ (
+      patches.findLast(([, [name]]) => name === "moment")?.[2]
+    );
+    return cue?.text ? [{ at_us, text: cue.text }] : [];
+  });
+  // A caption is sent again when its end moves.
+  return cues.filter(({ text }, place) => text !== cues[place - 1]?.text).map(({ at_us }) => at_us);
+}
+
 /** Playback controls, for the live run and for its recorded past. */
 export class Playback {
   #isReplaying = false;

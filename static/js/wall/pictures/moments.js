@@ -1,4 +1,5 @@
 /** Moves a live run from one key moment to the next, for a clicker. */
+import { captionTimesUs } from "../../core/playback.js";
 import { nextMove } from "./verbs.js";
 
 /** A cluster without a majority never comes to rest, so a lecture goes on after this many skips in a row. */
@@ -21,18 +22,6 @@ export class KeyMoments {
     return this.playback.store.undo.is_touched;
   }
 
-  /** Return the times at which a caption begins. */
-  #timesUs() {
-    const cues = this.playback.store.steps.flatMap(({ at_us, patches }) => {
-      const cue = /** @type {MomentState | undefined} */ (
-        patches.findLast(([, [name]]) => name === "moment")?.[2]
-      );
-      return cue?.text ? [{ at_us, text: cue.text }] : [];
-    });
-    // A caption is sent again when its end moves.
-    return cues.filter(({ text }, place) => text !== cues[place - 1]?.text).map(({ at_us }) => at_us);
-  }
-
   /** Pause at the key moment before, and return whether there's one. @param {boolean} isInLecture */
   async back(isInLecture) {
     const { playback } = this;
@@ -41,7 +30,9 @@ export class KeyMoments {
     return playback.jump(() => {
       // A command in a paused run happens at that very instant, so its beginning is just before.
       const firstUs = Math.max(playback.store.earliestUs, isInLecture ? this.#firstUs - 1 : 0);
-      return [firstUs, ...this.#timesUs()].findLast((us) => us >= firstUs && us < fromUs);
+      return [firstUs, ...captionTimesUs(this.playback.store.steps)].findLast(
+        (us) => us >= firstUs && us < fromUs,
+      );
     });
   }
 
@@ -62,7 +53,7 @@ export class KeyMoments {
     const { store, connection } = this.playback;
     if (store.viewUs !== null) {
       this.playback.pause();
-      this.playback.seek(this.#timesUs().find((us) => us > store.shownUs) ?? null);
+      this.playback.seek(captionTimesUs(this.playback.store.steps).find((us) => us > store.shownUs) ?? null);
       return true;
     }
     if (this.#skips.after !== store.undo.what) this.#skips = { after: store.undo.what, count: 0 };
