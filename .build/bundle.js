@@ -4,7 +4,7 @@
  *
  * Rolldown does the scripts, because it lets us say which modules share a file. esbuild does the styles.
  */
-import { globSync } from "node:fs";
+import { globSync, readFileSync } from "node:fs";
 import path from "node:path";
 import * as esbuild from "esbuild";
 import * as rolldown from "rolldown";
@@ -54,6 +54,8 @@ const ENTRIES = [
 ];
 /** A whole hall loads the voting page at once, and no other, so it shares no file. */
 const PHONE = "js/hall/phone/page.js";
+/** Pages load this on a press. It shares no file either, because that would split theirs into more. */
+const EXPORT = "js/export/download.js";
 /** A page whose script can reach one of these modules gets its sheet, in this order. */
 const SHEETS = {
   "js/dock/dock.js": "css/panels/panels.css",
@@ -138,13 +140,25 @@ async function pages() {
   });
   const sheetsByEntry = {};
   const maps = { sourcemap: true, sourcemapExcludeSources: true };
-  const shared = await scripts(ENTRIES, [moved, sheetFinder(sheetsByEntry)], {
+  const apart = {
+    name: "apart",
+    resolveId: (to, from) =>
+      from && path.resolve(from, "..", to) === fileOf(EXPORT)
+        ? { id: "./export.js", external: "absolute" }
+        : null,
+  };
+  const shared = await scripts(ENTRIES, [moved, apart, sheetFinder(sheetsByEntry)], {
     chunkFileNames: "[name].js",
     codeSplitting: { groups: [{ name: sharedFile }], includeDependenciesRecursively: false },
     ...maps,
   });
   const phone = await scripts([PHONE], [moved], { entryFileNames: "phone.js", ...maps });
-  const output = [...shared.output, ...phone.output];
+  const exporter = await scripts([EXPORT], [moved], {
+    entryFileNames: "export.js",
+    codeSplitting: false,
+    ...maps,
+  });
+  const output = [...shared.output, ...phone.output, ...exporter.output];
   const sheets = await styles({
     entryPoints: globSync("css/**/*.css", { cwd: STATIC }),
     external: ["*.woff2"],
@@ -193,7 +207,11 @@ async function replayPage() {
     stdin: { contents, loader: "css", resolveDir: STATIC },
     loader: { ".woff2": "dataurl" },
   });
-  return { replay_script: output[0].code, replay_styles: sheet.text };
+  // The file travels alone, so it carries the notices of the code and the typefaces in it.
+  const notices = ["d3-scale.LICENSES.txt", "inter.LICENSE.txt", "jetbrains-mono.LICENSE.txt"].map((name) =>
+    readFileSync(fileOf(`vendor/${name}`), "utf8").replaceAll("\r", ""),
+  );
+  return { replay_script: `${output[0].code}\n/*\n${notices.join("\n")}*/`, replay_styles: sheet.text };
 }
 
 /** pdf.js loads an image decoder on first use, and remembers a failure. This worker starts with both. */

@@ -16,6 +16,7 @@ from server.cluster.commands import CommandRefused
 from server.files.text import UnreadableFile, decode
 from server.lectures import editing, order
 from server.lectures.addresses import Presented, presented
+from server.lectures.download import parts_of
 from server.lectures.export import votes_csv
 from server.lectures.hall import Hall, read_code
 from server.lectures.halls import Halls
@@ -141,6 +142,19 @@ def preview(service: Service, call: Call) -> Work[Reply]:
     return data_reply({"ok": True, "slides": slides})
 
 
+def all_slides(service: Service, call: Call) -> Work[Reply]:
+    """Return every slide of what `start` would present, with the speaker's notes."""
+    try:
+        check_sent(len(call.body))
+        asked = yield from _asked_for(service, read_message({"slides": StartRequest}, "slides", call.json()))
+        parts = yield from service.host.in_slices(parts_of(asked.order, service.decks))
+    except (CommandRefused, NoSuchPage) as problem:
+        return order_refusal(problem)
+    except BrokenFile as problem:
+        return refusal(problem.fault)
+    return data_reply({"ok": True, "title": asked.order.title, "parts": parts})
+
+
 def length(service: Service, call: Call) -> Work[Reply]:
     """Return the minutes that a running order's runs, words and votes take."""
     minutes = 0.0
@@ -153,7 +167,7 @@ def length(service: Service, call: Call) -> Work[Reply]:
     return data_reply({"ok": True, "minutes": minutes})
 
 
-def order_refusal(problem: CommandRefused) -> Reply:
+def order_refusal(problem: CommandRefused | NoSuchPage) -> Reply:
     """Return the refusal of a running order, worded for its file and for its editor."""
     error = {"says": str(problem)}
     if isinstance(problem, LessonError | UnreadableFile) and problem.reason:

@@ -80,6 +80,17 @@ class HallOutline(TypedDict):
     slides: list[OutlineSlide]
 
 
+class DownloadedPart(TypedDict):
+    """An item of a running order, for a file of its slides."""
+
+    title: str
+    notes: str
+    slides: list[Slide]
+    """Those that the projector shows if nobody votes, in their order."""
+    problem: str | None
+    """Why it has no slides."""
+
+
 class SpeakerDocument(TypedDict):
     """The fields that the wall and the console have in common."""
 

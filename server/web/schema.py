@@ -10,7 +10,7 @@ from typing import Annotated, Any, Literal, NotRequired, TypedDict
 from server.configurations.schema import FaultRow, Setup, SetupAdvice
 from server.explore.sweeps.results import Spread
 from server.language.typed_logs import LogsPreview, TypedLogs
-from server.lectures.schema import HallOutline
+from server.lectures.schema import DownloadedPart, HallOutline
 from server.lectures.slides.schema import (
     AnswerPicture,
     DragTrack,
@@ -341,6 +341,14 @@ class OpenedOrder(TypedDict):
     items: list[DescribedItem]
 
 
+class DownloadedSlides(TypedDict):
+    """All slides of a lecture, a lesson or a figure."""
+
+    ok: Literal[True]
+    title: str
+    parts: list[DownloadedPart]
+
+
 class PreviewedSlides(TypedDict):
     """The wall's slides for one item."""
 
@@ -418,6 +426,7 @@ ANSWERS: dict[str, object] = {
     "teach/order.json": OpenedOrder | Refused,
     "teach/length.json": OrderLength | Refused,
     "teach/preview.json": PreviewedSlides | Refused,
+    "teach/slides.json": DownloadedSlides | Refused,
     "teach/new/print*": PrintedOrder | Refused,
     "practice/*/print*": PrintedOrder | Refused,
     "practice/*/steps.json*": PracticeSteps | Refused,

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import base64
 from collections.abc import Iterator
 
 import pytest
 from playwright.sync_api import Page, expect
 
+from tests.support.browser.downloads import frames_in, image_of, pages_in, slides_in
 from tests.support.browser.engines import Window, firefox, wait_for, webkit
 from tests.support.browser.hall import BET, Console
 from tests.support.browser.pdfs import RED, numbered
@@ -138,3 +140,28 @@ def test_a_pdf_is_opened_and_presented(window: Window, server: Server) -> None:
     window.press("PageDown")
     window.see("#spoken", "Slide 2")
     assert window.run(f"return ({RED})(document.querySelector('.wall canvas'))") == 2
+
+
+KEEP_FILE = """URL.createObjectURL = (file) => {
+  const reader = new FileReader();
+  reader.onload = () => (window.savedFile = reader.result.split(',')[1]);
+  reader.readAsDataURL(file);
+  return '';
+};
+HTMLAnchorElement.prototype.click = () => {};"""
+"""JavaScript that keeps a download in the page, because these drivers can't reach the saved file."""
+
+
+def test_a_figure_is_downloaded(window: Window, server: Server) -> None:
+    window.open(f"{server.url}teach")
+    window.run(KEEP_FILE)
+    window.click("#standard-leader-and-followers [data-do=download]")
+    files = []
+    for kind in ("PowerPoint", "PDF", "Animation"):
+        window.run("window.savedFile = null")
+        window.click("dialog.download button", kind)
+        files.append(base64.b64decode(wait_for(lambda: window.run("return window.savedFile"), kind)))
+    slides = slides_in(files[0])
+    assert len(pages_in(files[1])) == len(slides)
+    assert len(image_of(slides[0].pictures[0]).getcolors()) > 10
+    assert len(frames_in(files[2])) > 20

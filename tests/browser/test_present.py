@@ -216,9 +216,14 @@ def test_a_frame_hands_the_arrow_keys_to_its_deck(
 def test_a_figure_is_saved_embedded_presented_and_added(page: Page) -> None:
     page.goto("/teach")
     card = page.locator("#standard-monotonic-reads")
+    card.get_by_role("button", name="Download").click()
     with page.expect_download(timeout=LONG_MS) as saving:
-        card.get_by_role("button", name="Save picture").click()
+        page.get_by_role("button", name="Picture (PNG)").click()
     assert saving.value.path().read_bytes().startswith(b"\x89PNG")
+    page.keyboard.press("Escape")
+    page.locator("#standard-every-mode").get_by_role("button", name="Embed").click()
+    expect(page.get_by_role("dialog").locator("code")).to_have_text([re.compile(r"every-mode\?vote")])
+    page.keyboard.press("Escape")
     card.get_by_role("button", name="Embed").click()
     expect(page.get_by_role("dialog")).to_contain_text(
         "/embed/standard-monotonic-reads?size=wall&amp;keys=deck&amp;picture="

@@ -13,7 +13,7 @@ from playwright.sync_api import Browser, BrowserContext, Locator, Page, expect
 
 from tests.browser.conftest import MakeContext
 from tests.support.browser.pacing import new_context
-from tests.support.browser.sharing import dialog, downloaded
+from tests.support.browser.sharing import dialog, downloaded, unfold_tools
 from tests.support.browser.visitor import QUICKLY, SLOWLY, Visitor, hurry, keep_messages, until
 from tests.support.serving import Server
 
@@ -172,6 +172,7 @@ def test_the_dialog_fits_a_phone(make_context: MakeContext, axe: str, theme: str
     assert shown.evaluate(
         "it => [...it.querySelectorAll('*')].every((e) => e.getBoundingClientRect().right <= innerWidth)"
     )
+    unfold_tools(shown)
     choose = shown.get_by_label("Scenario file, up to 200 KiB")
     choose.scroll_into_view_if_needed()
     expect(choose).to_be_in_viewport()
@@ -193,7 +194,7 @@ def test_a_run_that_fits_into_no_link_says_so(page: Page) -> None:
     expect(shown).to_contain_text("Use a scenario file instead: it holds everything.")
     for name in ("Link to this run", "Show this moment", "HTML to embed this run"):
         expect(shown.get_by_label(name)).to_be_hidden()
-    expect(shown.get_by_role("button", name="Scenario (YAML)")).to_be_enabled()
+    expect(shown.get_by_role("button", name="Scenario (YAML)")).to_be_visible()
 
 
 # --- pictures and files --------------------------------------------------------------------------
@@ -203,7 +204,7 @@ def test_the_dialog_keeps_the_keys_after_a_download(quiet: Visitor, tmp_path: Pa
     """After a download, keyboard shortcuts stay off until the Share dialog is closed."""
     quiet.button("Share").press("Enter")
     shown = quiet.page.get_by_role("dialog", name="Share this run")
-    picture = shown.get_by_role("button", name="Picture (SVG)")
+    picture = shown.get_by_role("button", name="Picture (PNG)")
     with quiet.page.expect_download():
         picture.press("Enter")
     expect(picture).to_be_focused()
@@ -234,9 +235,9 @@ def test_files_are_saved_under_their_names(quiet: Visitor, tmp_path: Path) -> No
         assert is_right(path.read_text("utf-8")), label
 
 
-@pytest.mark.parametrize(("theme", "paper"), [("dark", "#12161c"), ("light", "#fbfaf7")])
-def test_a_picture_stands_alone(make_context: MakeContext, tmp_path: Path, theme: str, paper: str) -> None:
-    """An exported SVG looks the same without the page's styles; the PNG has twice its width and height."""
+@pytest.mark.parametrize("theme", ["dark", "light"])
+def test_a_picture_stands_alone(make_context: MakeContext, tmp_path: Path, theme: str) -> None:
+    """An exported SVG has the light theme's look on white, and the PNG has twice its width and height."""
     context = make_context(color_scheme=theme, viewport={"width": 1280, "height": 800})
     visitor = Visitor(context.new_page()).open()
     visitor.begin_quietly()
@@ -245,8 +246,10 @@ def test_a_picture_stands_alone(make_context: MakeContext, tmp_path: Path, theme
     svg = downloaded(visitor, "Picture (SVG)", tmp_path).read_text("utf-8")
     png = downloaded(visitor, "Picture (PNG)", tmp_path).read_bytes()
     assert not re.search(r'var\(|class=|style=|aria-|data-|rgba\(|<script|onload|href="(?!#)', svg)
-    assert f'fill="{paper}"' in svg
-    assert "Modified: fencing off" in svg
+    assert 'fill="#fff' in svg
+    assert "replication · Modified: fencing off · Follow the Leader" in svg
+    assert "seed" not in svg
+    visitor.page.emulate_media(color_scheme="light")
     width, height = (int(re.search(rf'<svg[^>]* {name}="(\d+)"', svg)[1]) for name in ("width", "height"))  # type: ignore[index]
     assert png.startswith(b"\x89PNG")
     assert int.from_bytes(png[16:20], "big") == 2 * width
@@ -335,6 +338,33 @@ def test_a_recording_plays_from_a_disk(page: Page, offline: BrowserContext, tmp_
     page.keyboard.press("Escape")
     page.keyboard.press("k")
     expect(replay.alert()).to_contain_text("This is a recording: you can watch it, but you can’t change it.")
+
+
+def test_a_recording_obeys_a_clicker(page: Page, offline: BrowserContext, tmp_path: Path) -> None:
+    """Each press rests on the next caption, and no verdict comes before the run has earned it."""
+    visitor = Visitor(page).open("/play?v=1&set=send-delay:3s&do=20s:write+x+2;22s:kill+A&end=40s&look=40s")
+    expect(page.locator("#time")).to_have_text("40.00 s")
+    dialog(visitor)
+    path = downloaded(visitor, "Replay (HTML)", tmp_path)
+    assert "Mike Bostock" in path.read_text("utf-8")
+    page = offline.new_page()
+    page.goto(path.as_uri())
+    time, verdict = page.locator("#time"), page.locator("#verdicts")
+    expect(time).to_have_text("0.00 s")
+    expect(verdict).to_be_hidden()
+    page.keyboard.press("PageDown")
+    expect(time).to_have_text("20.00 s")
+    expect(Visitor(page).button("Play")).to_be_visible()
+    page.keyboard.press("PageDown")
+    expect(time).not_to_have_text("20.00 s")
+    expect(Visitor(page).button("Play")).to_be_visible()
+    page.keyboard.press("PageUp")
+    expect(time).to_have_text("20.00 s")
+    for _ in range(60):  # A press on the way skips to the next rest, and those at the end do nothing.
+        page.keyboard.press("PageDown")
+    expect(time).to_have_text("40.00 s")
+    expect(verdict).to_contain_text("lost")
+    expect(verdict).to_be_visible()
 
 
 def test_a_recording_has_all_shards(page: Page, offline: BrowserContext, tmp_path: Path) -> None:

@@ -95,6 +95,7 @@ def test_links_frames_and_files_keep_the_figure(page):
     page.get_by_role("button", name="Share").click()
     expect(page.get_by_label("Link to this run")).to_have_value(re.compile("&picture=space-time$"))
     with page.expect_download() as saved:
+        page.get_by_text("Files for other tools").click()
         page.get_by_role("button", name="Picture (SVG)").click()
     assert "A crashes" in ElementTree.parse(saved.value.path()).getroot().itertext()
     for size in ("desk", "wall"):

@@ -63,6 +63,7 @@ def route_of(page: Page) -> str:
 def downloaded(page: Page) -> str:
     page.get_by_role("button", name="Share").click()
     with page.expect_download() as download:
+        page.get_by_text("Files for other tools").click()
         page.get_by_role("dialog").get_by_role("button", name="Scenario (YAML)").click()
     return download.value.path().read_text()
 

@@ -62,6 +62,7 @@ def test_every_answer_has_its_declared_type():
     ask("teach/order.json", ORDER)
     ask("teach/preview.json", ORDER)
     ask("teach/length.json", ORDER)
+    ask("teach/slides.json", json.dumps({"order": ORDER}))
     code = ask("halls", json.dumps({"order": ORDER}))["code"]
     ask(f"hall/{code}/outline.json")
     kept = ask(

@@ -67,6 +67,15 @@ export function setOpening(isWaiting) {
 /** Return whether a key is pressed together with Ctrl, Alt or Meta: those belong to the browser. @param {KeyboardEvent | MouseEvent} event */
 export const isShortcut = ({ ctrlKey, metaKey, altKey }) => ctrlKey || metaKey || altKey;
 
+/** File systems allow 255 bytes, and a character takes up to four. */
+const FILE_NAME_CHARACTERS_MAX = 55;
+
+/** Return a name for a lecture's file. @param {string} title @param {string} ending */
+export function fileName(title, ending) {
+  const words = title.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? ["lecture"];
+  return `${[...words.join("-")].slice(0, FILE_NAME_CHARACTERS_MAX).join("")}.${ending}`;
+}
+
 /** Save a file through the browser's downloads. @param {string} name @param {Blob} blob */
 export function saveFile(name, blob) {
   const address = URL.createObjectURL(blob);

@@ -33,6 +33,7 @@ type AnswerTo<T extends string> =
   T extends `teach/order.json` ? OpenedOrder | Refused :
   T extends `teach/length.json` ? OrderLength | Refused :
   T extends `teach/preview.json` ? PreviewedSlides | Refused :
+  T extends `teach/slides.json` ? DownloadedSlides | Refused :
   T extends `teach/new/print${string}` ? PrintedOrder | Refused :
   T extends `practice/${string}/print${string}` ? PrintedOrder | Refused :
   T extends `practice/${string}/steps.json${string}` ? PracticeSteps | Refused :
@@ -364,6 +365,13 @@ interface OpenedOrder {
   fields: Record<string, any>;
   file: string;
   items: DescribedItem[];
+}
+
+/** All slides of a lecture, a lesson or a figure. */
+interface DownloadedSlides {
+  ok: true;
+  title: string;
+  parts: DownloadedPart[];
 }
 
 /** The wall's slides for one item. */
@@ -2970,6 +2978,16 @@ interface OutlineSlide {
 /** The slides that a screen can show without the server, from the start of a lecture to its end. */
 interface HallOutline {
   slides: OutlineSlide[];
+}
+
+/** An item of a running order, for a file of its slides. */
+interface DownloadedPart {
+  title: string;
+  notes: string;
+  /** Those that the projector shows if nobody votes, in their order. */
+  slides: Slide[];
+  /** Why it has no slides. */
+  problem: string | null;
 }
 
 /** The fields that the wall and the console have in common. */

@@ -176,7 +176,7 @@ export class Stage {
         return (this.#spaceTime ??= new SpaceTimePicture(host, this.#seek)).draw(view, setup);
       const isDrawn = look.isOverview
         ? this.#drawShards(view, setup)
-        : this.#diagram.draw(view, setup, stillness.matches, this.#gauge);
+        : this.#diagram.draw(view, setup, this.#isStill, this.#gauge);
       this.drawGauge(view);
       return isDrawn;
     });
@@ -190,9 +190,14 @@ export class Stage {
     host.dispatchEvent(new Event("drawn"));
   }
 
+  /** True if messages get numbers instead of motion. A file is for other people, so it always has motion. */
+  get #isStill() {
+    return stillness.matches && !this.host.closest("[data-exported]");
+  }
+
   /** Draw all shards with their data or, without room for that, as dots. Return whether anything new was drawn. @param {View} view @param {Setup} setup */
   #drawShards(view, setup) {
-    const isNew = this.#sharded.draw(view, setup, stillness.matches);
+    const isNew = this.#sharded.draw(view, setup, this.#isStill);
     if (this.#sharded.layout === null)
       return (this.#overview ??= new Overview(this.host)).draw(view.state, setup);
     this.#overview?.root.remove();

@@ -3,16 +3,10 @@
  * and task gets a description ahead of its options, and the panel's menu gets a button for the tables.
  */
 import { byId, makeButton, setText } from "../core/dom.js";
+import { describe } from "../diagram/description.js";
 
 /** A cluster that keeps running is described again at most this often. */
 const REFRESH_MS = 400;
-/** The figures that tell something, in the order in which they're described. */
-const FIGURES = [
-  ".node .grip, .overview .grip, .map-part .grip, .grip:is([data-kind=region], [data-kind=actor]):not([data-action])",
-  ".link.broken, .link.beyond, .link:has(.tag:not(:empty, [display=none]))",
-  "[role=img], .stopwatch",
-  ".client:not(.idle) .grip",
-];
 
 /** @param {Page} page */
 export function offerPictureInWords(page) {
@@ -35,16 +29,4 @@ export function offerPictureInWords(page) {
   };
   document.addEventListener("lesson:changed", followStep);
   followStep();
-}
-
-/** Describe what's drawn and nothing else, so that it gives no answer away. @param {HTMLElement} diagram */
-function describe(diagram) {
-  const isDrawn = (/** @type {Element} */ figure) =>
-    figure.checkVisibility({ visibilityProperty: true }) &&
-    !figure.closest("[display=none], [aria-hidden=true]");
-  const names = FIGURES.flatMap((selector) => [...diagram.querySelectorAll(selector)])
-    .filter(isDrawn)
-    .map((figure) => figure.getAttribute("aria-label") ?? figure.textContent);
-  const told = [...new Set(names)].filter(Boolean);
-  return told.length === 0 ? "" : `In the picture: ${told.join(". ")}.`;
 }

@@ -333,6 +333,13 @@ function paint(atMs) {
 
 // --- header and theme -----------------------------------------------------------------------------
 
+async function saveAnimation() {
+  const loaded = await import("../export/download.js").catch(() => null);
+  if (loaded === null)
+    throw new Error("Couldn’t load this part. Check your connection, and reload the page.");
+  await loaded.saveAnimation(page);
+}
+
 // Repaint everything that was painted in the old theme's colours, even while the past is shown.
 offerTheme(refresh);
 offerPictures(page);
@@ -346,7 +353,7 @@ offerPalette({
   complete: (text) => page.connection.complete(text),
   hasNode: (name) => name in (store.state?.nodes ?? {}),
 });
-document.getElementById("open-share")?.addEventListener("click", () => openShare(page));
+document.getElementById("open-share")?.addEventListener("click", () => openShare(page, saveAnimation));
 const legend = /** @type {HTMLElement | null} */ (document.querySelector(".legend"));
 if (legend !== null) explainMarks(legend, page);
 explain(page);

@@ -3,10 +3,13 @@ import { ask, engine, refusal, start } from "./engine.js";
 import { ROOT, address, here, isEmbed } from "./here.js";
 
 const HANDLED = new RegExp(`^(${here.handled.join("|")})(\\?|$)`);
-/** The pictures of Teach and of a handout are files, unless the engine has made the handout. */
+/** The recordings of the slides that the engine has made for a download. @type {Set<string>} */
+const made = new Set();
+/** The pictures of Teach and of a handout are files, unless the engine has made them. */
 const isWritten = (/** @type {string} */ path) =>
   ((document.body.dataset.page === "print" && !engine.isWanted) || here.path === "teach") &&
-  path.startsWith("recordings/");
+  path.startsWith("recordings/") &&
+  !made.has(path);
 
 /** Return whether only the engine can answer this. @param {string} path */
 export const isHandled = (path) => HANDLED.test(path) && !isWritten(path);
@@ -33,6 +36,9 @@ export async function request(path, options = {}) {
   const answer = await new Promise((resolve) => ask(message, resolve));
   signal?.throwIfAborted();
   if (answer.type === "failed") return new Response(JSON.stringify(refusal()), { status: 503 });
+  if (path === "teach/slides.json")
+    for (const [, key] of String(answer.body).matchAll(/"(?:recording|history)":"([^"]+)"/g))
+      made.add(`recordings/${encodeURIComponent(key)}.json`);
   return new Response(answer.body, { status: answer.status, headers: answer.headers });
 }
 

@@ -1,6 +1,6 @@
 /** A lecturer's own running order: its text, its file and its link. */
 import { address, request } from "../core/connection.js";
-import { saveFile } from "../core/dom.js";
+import { fileName, saveFile } from "../core/dom.js";
 
 /**
  * An item, as the fields of a file.
@@ -12,8 +12,6 @@ import { saveFile } from "../core/dom.js";
 /** These two are the same as in `server/lectures/order.py`. */
 const TITLE_CHARACTERS_MAX = 170;
 export const BYTES_MAX = 48 * 1024;
-/** File systems allow 255 bytes, and a character takes up to four. */
-const FILE_NAME_CHARACTERS_MAX = 55;
 const COPY = " (copy)";
 const LINKED = "#order=";
 
@@ -96,10 +94,7 @@ export const described = (fields) =>
   );
 
 /** @param {Draft} draft */
-export function fileNameOf({ head }) {
-  const words = (head.title ?? "").toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? ["lecture"];
-  return `${[...words.join("-")].slice(0, FILE_NAME_CHARACTERS_MAX).join("")}.yaml`;
-}
+export const fileNameOf = ({ head }) => fileName(head.title ?? "", "yaml");
 
 /** Return a draft's YAML, or its JSON if only that is small enough. @param {Draft} draft @param {string} yaml */
 export const fittingFile = (draft, yaml) => (new Blob([yaml]).size > BYTES_MAX ? textOf(draft) : yaml);

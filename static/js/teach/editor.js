@@ -30,7 +30,7 @@ import { ENTRIES_MAX, warningFor } from "./limits.js";
 import { OpenDraft } from "./open-draft.js";
 import { FIRST } from "./own-items.js";
 import { SAVED_BYTES_MAX, draftIn } from "./saved-file.js";
-import { startLecture } from "./start.js";
+import { offerSlides, startLecture } from "./start.js";
 import { currentId, freshId, isEmpty, onDraftsChange, setCurrentId, storedDrafts } from "./stored.js";
 
 /** @import { Draft, Entry, Fields } from "./draft.js" */
@@ -374,6 +374,7 @@ byId("handout").onclick = saying(async () => {
     );
   location.assign(printed.action);
 });
+byId("download").onclick = saying(async () => offerSlides(nameOf(draft), { order: await readyFile() }));
 byId("save").onclick = saying(async () => {
   downloaded = textOf(draft);
   await saveAsFile(draft);

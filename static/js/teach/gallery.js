@@ -1,11 +1,11 @@
 /** The standard figures on Teach: their thumbnails, which are also the pictures to save. */
 import { request } from "../core/connection.js";
-import { make, saveFile } from "../core/dom.js";
-import { saveRows, saveTable } from "../panels/sharing/rows-picture.js";
-import { rasterize, standalone } from "../panels/sharing/snapshot.js";
+import { make } from "../core/dom.js";
+import { rowsPicture, tablePicture } from "../panels/sharing/rows-picture.js";
+import { clusterName, rasterize, standalone } from "../panels/sharing/snapshot.js";
 import { rowsOf } from "../wall/pictures/modes.js";
 import { Picture } from "../wall/pictures/picture.js";
-import { lanesOf, recordingOf } from "../wall/pictures/recordings.js";
+import { lanesOf, recordingOf, statesOf } from "../wall/pictures/recordings.js";
 
 /** @type {Promise<Record<string, SlidePicture>> | undefined} */
 let pictures;
@@ -51,20 +51,21 @@ export function drawThumbnails(cards) {
   for (const card of cards) watcher.observe(card);
 }
 
-/** Download a card's figure as a PNG. @param {Element} card */
-export async function savePicture(card) {
-  await drawOnce(card);
+/** Return a card's figure as a PNG. @param {Element} card */
+export async function pictureOf(card) {
+  await drawOnce(card).catch(() => {
+    throw new Error("Couldn’t load this picture. Check your connection, and try again.");
+  });
   const kind = card.querySelector("svg.space-time") ? ".space-time" : ":not(.overview)";
   const layers = /** @type {SVGSVGElement[]} */ ([...card.querySelectorAll(`.diagram > svg${kind}`)]);
   const title = card.querySelector("h3")?.textContent ?? "";
-  const shown = (await pictures)?.[card.id];
-  if (shown?.kind === "modes")
-    return saveRows(rowsOf(await recordingOf(shown.recording)), [title, "Follow the Leader"]);
-  if (shown?.table) {
-    const { table } = shown;
-    const lanes = lanesOf(await recordingOf(shown.recording))(Infinity);
-    return saveTable(table, (view) => view.draw(table, lanes, Infinity), [title, "Follow the Leader"]);
+  const { kind: shown, table, recording: key } = /** @type {SlidePicture} */ ((await pictures)?.[card.id]);
+  const recording = await recordingOf(key);
+  if (shown === "modes") return rowsPicture(rowsOf(recording), [title, "Follow the Leader"]);
+  if (table) {
+    const lanes = lanesOf(recording)(Infinity);
+    return tablePicture(table, (view) => view.draw(table, lanes, Infinity), [title, "Follow the Leader"]);
   }
-  const picture = standalone(layers, title, [title, "Follow the Leader"]);
-  saveFile(`${card.id.replace("standard-", "")}.png`, await rasterize(picture));
+  const origin = `${clusterName(statesOf(recording)(Infinity))} · Follow the Leader`;
+  return rasterize(standalone(layers, title, [title, origin]));
 }

@@ -7,8 +7,8 @@ import { byId, isShortcut, make, makeButton, setText } from "../core/dom.js";
 import { kept } from "../core/kept.js";
 import { counted } from "../core/phrases.js";
 import { copyOf, described, editorOf, nameOf, reasonOf, saveAsFile, textOf } from "./draft.js";
-import { drawThumbnails, savePicture } from "./gallery.js";
-import { startLecture } from "./start.js";
+import { drawThumbnails, pictureOf } from "./gallery.js";
+import { offerSlides, startLecture } from "./start.js";
 import { NO_ROOM, deleteDraft, freshId, onDraftsChange, storeDraft, storedDrafts } from "./stored.js";
 
 /** @import { Version } from "./stored.js" */
@@ -83,6 +83,7 @@ function rowOf({ id, draft, earlier }) {
       "p.ways",
       makeButton("Start", () => start(draft), { ...about, className: "button primary" }),
       make("a.button", { ...about, href: editorOf(id) }, "Edit"),
+      makeButton("Download", () => offerSlides(nameOf(draft), { order: textOf(draft) }), about),
       makeButton("Copy", () => copy(draft), about),
       makeButton("Save a file", () => saveAsFile(draft), about),
       makeButton("Delete", () => remove(id, draft), about),
@@ -119,15 +120,16 @@ async function openPdf() {
 function offerFigure(card) {
   const title = card.querySelector("h3")?.textContent ?? "";
   card
-    .querySelector("[data-do=save]")
+    .querySelector("[data-do=download]")
     ?.addEventListener("click", () =>
-      savePicture(card).catch(() => say("Couldn’t save this picture. Check your connection, and try again.")),
+      offerSlides(title, { address: `play?scenario=${card.id}` }, () => pictureOf(card)),
     );
   card.querySelector("[data-do=embed]")?.addEventListener("click", () => {
     const fields = [
       ["Step by step, with its question", `embed/${card.id}?vote`],
       ["Only its run, with a Play button", card.getAttribute("data-embed") ?? ""],
     ].flatMap(([kind, path]) => {
+      if (path === "") return [];
       const code = `<iframe src="${address(path).replaceAll("&", "&amp;")}" width="1200" height="675" title="${title.replaceAll('"', "&quot;")}"></iframe>`;
       return [
         make("h3", kind),
@@ -138,12 +140,7 @@ function offerFigure(card) {
         ),
       ];
     });
-    void choose(
-      `Embed “${title}”`,
-      "Paste one of these into a web page or web slides.",
-      ["Close"],
-      ...fields,
-    );
+    void choose(`Embed “${title}”`, "Paste the HTML into a web page or web slides.", ["Close"], ...fields);
   });
 }
 
@@ -161,6 +158,10 @@ for (const link of /** @type {NodeListOf<HTMLAnchorElement>} */ (document.queryS
     );
     link.ariaBusy = null;
   };
+for (const button of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll("[data-downloads]"))) {
+  const { title = "", downloads = "" } = button.dataset;
+  button.onclick = () => offerSlides(title, { address: downloads });
+}
 if (document.getElementById("drafts")) {
   show();
   onDraftsChange(show);

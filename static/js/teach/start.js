@@ -1,10 +1,10 @@
-/** Starts a lecture, and asks first if it has been begun before. */
+/** Starts a lecture, or opens the dialog that downloads its slides. */
 import { choose } from "../core/choice.js";
 import { address } from "../core/connection.js";
 import { post } from "./draft.js";
 
 /**
- * Open a lecture's wall, unless the lecturer cancels. Throws an error whose message is for them.
+ * Open a lecture's wall, and ask first if it has been begun before. Throws an error whose message is for them.
  * @param {{order: string} | {address: string}} what @param {string} [wall] the wall's URL, if it has one of its own
  * @param {boolean} [isAnew] true to begin anew without asking
  */
@@ -21,4 +21,13 @@ export async function startLecture(what, wall, isAnew = false) {
     hall = await start(answer === "Resume" ? "resume" : "anew");
   }
   location.assign(wall ?? address(`hall/${hall.code}`));
+}
+
+/** @param {Parameters<typeof import("../export/download.js").offerSlides>} offer */
+export async function offerSlides(...offer) {
+  try {
+    await (await import("../export/download.js")).offerSlides(...offer);
+  } catch {
+    await choose("Couldn’t open the downloads", "Check your connection, and reload the page.", ["Close"]);
+  }
 }

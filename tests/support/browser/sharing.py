@@ -18,10 +18,19 @@ def dialog(visitor: Visitor) -> Locator:
     return shown
 
 
+def unfold_tools(shown: Locator) -> None:
+    """Show the dialog's files for other tools."""
+    shown.get_by_text("Files for other tools").click()
+
+
 def downloaded(visitor: Visitor, label: str, folder: Path) -> Path:
     """Click a button in the dialog and return the path of the file it saves."""
+    shown = visitor.page.get_by_role("dialog")
+    button = shown.get_by_role("button", name=label)
+    if not button.is_visible():
+        unfold_tools(shown)
     with visitor.page.expect_download() as saving:
-        visitor.page.get_by_role("dialog").get_by_role("button", name=label).click()
+        button.click()
     path = folder / saving.value.suggested_filename
     saving.value.save_as(path)
     return path

@@ -16,13 +16,8 @@ const ONLY_HERE =
   "This link only works on this computer. To let others open it, put the site’s folder on a web host and share it from there.";
 const NO_ANSWER = "The server didn’t answer, so nothing was done.";
 
-/** @type {{ name: string, label: string, about: string }[]} files that the server writes */
+/** @type {{ name: string, label: string, about: string }[]} files for other programs, which the server writes */
 const FILES = [
-  {
-    name: "replay.html",
-    label: "Replay (HTML)",
-    about: "one file that plays this run anywhere, even offline",
-  },
   {
     name: "scenario.yaml",
     label: "Scenario (YAML)",
@@ -37,10 +32,16 @@ const FILES = [
   },
 ];
 
-/** @param {Page} page */
-export function openShare(page) {
+/** @param {Page} page @param {() => Promise<void>} animate saves the run as a GIF */
+export function openShare(page, animate) {
   const dialog = make("dialog.share", { "aria-labelledby": "share-title" });
   const fault = make("p.fault", { hidden: true, role: "alert" });
+  const tools = make(
+    "details.tools",
+    make("summary", "Files for other tools"),
+    toolList(page, fault),
+    openSection(page, dialog, fault),
+  );
   dialog.append(
     make(
       "div.share-head",
@@ -48,21 +49,15 @@ export function openShare(page) {
       make("h2", { id: "share-title", tabIndex: -1, autofocus: true }, "Share this run"),
       makeButton("Close", () => dialog.close()),
     ),
-    make(
-      "div.share-body",
-      linkSection(page),
-      downloadSection(page, fault),
-      openSection(page, dialog, fault),
-      fault,
-    ),
+    make("div.share-body", linkSection(page, tools), downloadSection(page, animate, fault), tools, fault),
   );
   showDialog(dialog);
 }
 
 // --- the link ------------------------------------------------------------------------------------
 
-/** Create the section with the link. It starts before the first fault or, if the past is shown, at that moment. @param {Page} page */
-function linkSection(page) {
+/** Create the section with the link. It starts before the first fault or, if the past is shown, at that moment. @param {Page} page @param {HTMLDetailsElement} tools */
+function linkSection(page, tools) {
   const { viewUs, nowUs } = page.store;
   const momentUs = viewUs ?? nowUs;
   const says = make("p.hint", "Creating the link…");
@@ -101,6 +96,7 @@ function linkSection(page) {
     for (const part of [row.row, choice, embed]) part.hidden = !answer.ok || link === undefined;
     if (!answer.ok || link === undefined) {
       says.textContent = answer.error?.says ?? answer.says ?? NO_ANSWER;
+      tools.open = true; // A run without a link can still be shared as a scenario file.
       return;
     }
     says.textContent = `${answer.says} ${isThere ? "It opens paused at that moment. Press Play to continue." : "It says what happens, and starts just before that."}`;
@@ -169,11 +165,33 @@ function copyRow(name, text = "") {
 
 // --- files to take away --------------------------------------------------------------------------
 
+/** @typedef {[label: string, about: string, save: () => Promise<void>]} Download */
+
+/** @param {Page} page @param {() => Promise<void>} animate @param {HTMLElement} fault */
+function downloadSection(page, animate, fault) {
+  const savePicture = async () => saveFile("diagram.png", await pngBlob(page));
+  const list = downloadList("shown", fault, [
+    ["Picture (PNG)", "the diagram as you see it, on white", savePicture],
+    ["Animation (GIF)", "the run up to this moment, with its captions", animate],
+    ["Replay (HTML)", "one file that plays it offline, and obeys a clicker", () => download("replay.html")],
+  ]);
+  return make("section", make("h3", "For your slides"), list);
+}
+
 /** @param {Page} page @param {HTMLElement} fault */
-function downloadSection(page, fault) {
+function toolList(page, fault) {
+  const saveDrawing = async () =>
+    saveFile("diagram.svg", new Blob([await svgText(page)], { type: "image/svg+xml" }));
+  return downloadList("tool", fault, [
+    ["Picture (SVG)", "the diagram, for a drawing program", saveDrawing],
+    ...FILES.map(({ name, label, about }) => /** @type {Download} */ ([label, about, () => download(name)])),
+  ]);
+}
+
+/** @param {string} id @param {HTMLElement} fault @param {Download[]} downloads */
+function downloadList(id, fault, downloads) {
   const list = make("ul.downloads");
-  /** @param {string} label @param {string} about @param {() => Promise<void>} save */
-  const add = (label, about, save) => {
+  for (const [label, about, save] of downloads) {
     const start = makeButton(label, () => {
       if (start.ariaDisabled === "true") return;
       fault.hidden = true;
@@ -182,18 +200,11 @@ function downloadSection(page, fault) {
         .catch((problem) => tell(fault, problem))
         .finally(() => (start.ariaDisabled = "false"));
     });
-    const words = make("span.hint", { id: `about-${list.childElementCount}` }, about);
+    const words = make("span.hint", { id: `about-${id}-${list.childElementCount}` }, about);
     start.setAttribute("aria-describedby", words.id);
     list.append(make("li", start, words));
-  };
-  add("Picture (PNG)", "the diagram as you see it, in this theme", async () =>
-    saveFile("diagram.png", await pngBlob(page)),
-  );
-  add("Picture (SVG)", "the same, but you can scale and edit it", async () =>
-    saveFile("diagram.svg", new Blob([await svgText(page)], { type: "image/svg+xml" })),
-  );
-  for (const { name, label, about } of FILES) add(label, about, () => download(name));
-  return make("section", make("h3", "Download"), list);
+  }
+  return list;
 }
 
 /** @param {string} name @param {string} [page] whose room to export */

@@ -70,6 +70,8 @@ export class Picture {
   live = null;
   /** Draws the next frame of what's shown. @type {(atMs: number) => void} */
   #paint = () => {};
+  /** Draws its recording at a position, now. The clock plays no part. @type {(playedMs: number) => void} */
+  drawFrame = () => {};
   #painter = new Painter((atMs) => this.#paint(atMs));
 
   /**
@@ -162,6 +164,10 @@ export class Picture {
       isPlaying = false;
       this.listener.onEnd?.();
     };
+    this.drawFrame = (playedMs) => {
+      this.#paint = () => {}; // A paint between two frames would depend on the machine's speed.
+      this.#tell(scene.draw(Math.round(convert(beats, fromMs + playedMs, "position_ms", "at_us")), true));
+    };
     this.#paint(beforeMs);
   }
 
@@ -176,7 +182,7 @@ export class Picture {
     this.#shown?.scene.close();
     this.#shown?.sheet.remove();
     [this.#shown, this.live] = [shown, null];
-    this.#paint = () => {};
+    this.#paint = this.drawFrame = () => {};
     this.#tell({ text: "", tone: "info" });
   }
 

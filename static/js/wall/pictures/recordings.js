@@ -17,6 +17,11 @@ export function recordingOf(key) {
   return recording;
 }
 
+/** Let pictures show a recording that this page has made. @param {string} key @param {SlideRecording} recording */
+export function keepRecording(key, recording) {
+  kept.set(key, Promise.resolve(/** @type {SlideRecording & Film} */ (recording)));
+}
+
 /** @param {string} key @returns {Promise<SlideRecording & Film>} */
 async function download(key) {
   try {

@@ -1,0 +1,132 @@
+/** Writes pages as a PDF of the size of Beamer's 16:9 frames. Its words are text, in the projector's typefaces. */
+import { request } from "../core/connection.js";
+import { make } from "../core/dom.js";
+import { base64 } from "../panels/sharing/snapshot.js";
+import { HEIGHT_PX, WIDTH_PX } from "./hidden-wall.js";
+import { loadLibrary, NOT_LOADED } from "./loading.js";
+
+/** Beamer's frame is 160 mm wide. */
+const POINTS_PER_PX = (160 * 72) / 25.4 / WIDTH_PX;
+const TYPEFACES = ["inter-400", "inter-700", "jetbrains-mono-400", "jetbrains-mono-700"];
+/** Our typefaces have no italics, so letters are slanted, as in a browser. */
+const SLANT = 0.25;
+/** Pixels for each of the wall's, in a line that's drawn as a picture. */
+const SCALE = 3;
+
+/** @param {string} title @param {import("./pages.js").FilePage[]} pages @param {import("./download.js").Job} job */
+export async function writePdf(title, pages, job) {
+  const { jsPDF } = await loadLibrary("slides/jspdf");
+  const format = points(WIDTH_PX, HEIGHT_PX);
+  const file = new jsPDF({
+    unit: "pt",
+    format,
+    orientation: "landscape",
+    compress: true,
+    putOnlyUsedFonts: true,
+  });
+  file.setDocumentProperties({ title: unicode(title), creator: "Follow the Leader" });
+  for (const name of TYPEFACES) {
+    const response = await request(`static/vendor/slides/${name}.ttf`).catch(() => null);
+    if (!response?.ok) throw new Error(NOT_LOADED);
+    file.addFileToVFS(name, base64(new Uint8Array(await response.arrayBuffer())));
+    file.addFont(name, name, "normal");
+  }
+  for (const [place, { words, images, notes, link }] of pages.entries()) {
+    job.progress("Writing the file…", place / pages.length);
+    if (place > 0) file.addPage();
+    for (const each of words?.querySelectorAll("rect, text") ?? [])
+      if (each.localName === "rect") drawBox(file, each);
+      else if (!writeLine(file, each)) {
+        paintLine(file, each);
+        job.remarks.add(
+          "Our typefaces lack some of your characters, so the lines that have them are pictures.",
+        );
+      }
+    for (const { box, source } of images)
+      file.addImage(source, ...points(box.x, box.y, box.width, box.height), undefined, "FAST");
+    // A note's icon would cover the slide, so it's beside the page. Viewers still list it among the comments.
+    const bounds = { x: -40, y: 0, w: 20, h: 20 };
+    if (notes) file.createAnnotation({ type: "text", title: "Notes", contents: unicode(notes), bounds });
+    if (link) {
+      file
+        .setFont(TYPEFACES[0])
+        .setFontSize(28 * POINTS_PER_PX)
+        .setTextColor("#2563a8");
+      file.textWithLink(link.text, ...points(link.box.x, link.box.y + 30), { url: link.url });
+    }
+    await new Promise((resolve) => setTimeout(resolve)); // This lets the page hear a press on Cancel.
+  }
+  return /** @type {Blob} */ (file.output("blob"));
+}
+
+/** @param {...number} lengthsPx */
+const points = (...lengthsPx) => lengthsPx.map((px) => px * POINTS_PER_PX);
+
+/** @param {Element} element @param {...string} names */
+const lengthsOf = (element, ...names) => points(...names.map((name) => Number(element.getAttribute(name))));
+
+/** @param {Element} element @param {string} name */
+const channelsOf = (element, name) =>
+  (element.getAttribute(name)?.match(/\d+/g) ?? []).slice(0, 3).map(Number);
+
+/** Return a text as UTF-16, which is how a PDF holds more than Latin letters outside its pages. @param {string} text */
+const unicode = (text) =>
+  `\ufeff${text}`.replace(/./gs, (unit) =>
+    String.fromCharCode(unit.charCodeAt(0) >> 8, unit.charCodeAt(0) & 0xff),
+  );
+
+/** @param {any} file @param {Element} box */
+function drawBox(file, box) {
+  const isLine = box.hasAttribute("stroke");
+  if (isLine) file.setDrawColor(...channelsOf(box, "stroke")).setLineWidth(...lengthsOf(box, "stroke-width"));
+  else file.setFillColor(...channelsOf(box, "fill"));
+  file.roundedRect(...lengthsOf(box, "x", "y", "width", "height", "rx", "rx"), isLine ? "S" : "F");
+}
+
+/** Return a canvas that's ready to measure or draw a line. @param {Element} line @param {HTMLCanvasElement} [canvas] */
+function penFor(line, canvas = make("canvas")) {
+  const pen = /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d"));
+  const [style, weight, size, family] = ["style", "weight", "size", "family"].map((name) =>
+    line.getAttribute(`font-${name}`),
+  );
+  pen.font = `${style} ${weight} ${size}px ${family}`;
+  return pen;
+}
+
+/** Return a line's left, baseline and width in points, as the browser has set it. @param {Element} line */
+function placeOf(line) {
+  const text = line.textContent ?? "";
+  const [x, y, spacing] = lengthsOf(line, "x", "y", "letter-spacing");
+  const width = penFor(line).measureText(text).width * POINTS_PER_PX + spacing * text.length;
+  return [line.getAttribute("text-anchor") === "end" ? x - width : x, y, width];
+}
+
+/** Write a line as text, and return whether its typeface has all its characters. @param {any} file @param {Element} line */
+function writeLine(file, line) {
+  const text = (line.textContent ?? "").replace(/\s/g, " ");
+  const family = line.getAttribute("font-family")?.includes("monospace") ? "jetbrains-mono" : "inter";
+  file.setFont(`${family}-${Number(line.getAttribute("font-weight")) >= 600 ? 700 : 400}`);
+  const { metadata } = file.getFont();
+  if (![...text].every((letter) => metadata.characterToGlyph(letter.codePointAt(0)))) return false;
+  file.setFontSize(...lengthsOf(line, "font-size")).setTextColor(...channelsOf(line, "fill"));
+  const [x, y, width] = placeOf(line);
+  // The library doesn't kern, so the letters move together until the line has the browser's width.
+  const charSpace = (width - file.getTextWidth(text)) / text.length;
+  const slant = line.getAttribute("font-style") === "italic" ? SLANT : 0;
+  // The slant is about the page's bottom edge, so it would move the whole line to the right.
+  const shift = slant * (HEIGHT_PX * POINTS_PER_PX - y);
+  file.text(text, x - shift, y, { charSpace, angle: new file.Matrix(1, 0, slant, 1, 0, 0) });
+  return true;
+}
+
+/** Draw a line with the browser's own typefaces. @param {any} file @param {Element} line */
+function paintLine(file, line) {
+  const [[x, y, width], [size]] = [placeOf(line), lengthsOf(line, "font-size")];
+  const [widthPx, sizePx] = [width / POINTS_PER_PX, size / POINTS_PER_PX];
+  const canvas = make("canvas", { width: Math.ceil(SCALE * widthPx) || 1, height: SCALE * 1.3 * sizePx });
+  const pen = penFor(line, canvas);
+  pen.scale(SCALE, SCALE);
+  pen.fillStyle = line.getAttribute("fill") ?? "";
+  pen.fillText(line.textContent ?? "", 0, sizePx, widthPx);
+  file.addImage(canvas.toDataURL(), x, y - size, width, 1.3 * size, undefined, "FAST");
+}

@@ -1,0 +1,229 @@
+/** Writes pages as a PowerPoint file. Their words go into the placeholders of a few layouts. */
+import { printable } from "../panels/sharing/snapshot.js";
+import { loadLibrary } from "./loading.js";
+
+/** @import { FilePage } from "./pages.js" */
+/** @import { PageText, Paragraph } from "./texts.js" */
+
+const [PX_PER_INCH, PX_PER_POINT, EMU_PER_PX] = [144, 2, 6350];
+/** The height of a single-spaced line, as a multiple of its type's. */
+const SINGLE_LEADING = 1.2;
+const INDENT_EM = 1.3;
+const MIME_TYPE = "application/vnd.openxmlformats-officedocument.presentationml.presentation";
+
+/**
+ * Each layout's name, the left and width of its words, and the top, height and type of each placeholder. These
+ * apply to a new slide, or one that's reset. Ours have their words where the projector has them.
+ * @type {Record<string, { name: string, x: number, width: number, slots: Record<string, number[]> }>}
+ */
+const LAYOUTS = {
+  beside: {
+    name: "Picture and words",
+    x: 1182,
+    width: 702,
+    slots: { lead: [24, 110, 28], title: [140, 200, 54], text: [360, 630, 40] },
+  },
+  above: {
+    name: "Wide picture",
+    x: 36,
+    width: 1848,
+    slots: { lead: [16, 40, 28], title: [56, 70, 54], text: [126, 96, 34] },
+  },
+  prose: {
+    name: "Words",
+    x: 136,
+    width: 1648,
+    slots: { lead: [64, 120, 34], title: [190, 190, 72], text: [400, 590, 44] },
+  },
+  picture: { name: "Picture", x: 0, width: 0, slots: {} },
+};
+/** The wall's other layouts, with the one that each is like. @type {Record<string, string>} */
+const ALIKE = { table: "above", poster: "prose" };
+/** The fill and the line of an option, by its mark. @type {Record<string, string[]>} */
+const OPTION_COLOURS = { right: ["DFF3EA", "0F8A5F"], chosen: ["F4E8F8", "8B3FA8"] };
+const LINE_COLOUR = "CFCABD";
+
+/** @param {DOMRect} box */
+const placeOf = ({ x, y, width, height }) => ({
+  x: x / PX_PER_INCH,
+  y: y / PX_PER_INCH,
+  w: width / PX_PER_INCH,
+  h: height / PX_PER_INCH,
+});
+
+/** @param {string} title @param {FilePage[]} pages */
+export async function writePowerPoint(title, pages) {
+  const { PptxGenJS, JSZip } = await loadLibrary("slides/pptxgenjs");
+  const deck = new PptxGenJS();
+  Object.assign(deck, {
+    layout: "LAYOUT_WIDE",
+    title: printable(title),
+    subject: "",
+    author: "",
+    company: "",
+  });
+  deck.theme = { headFontFace: "Arial", bodyFontFace: "Arial" };
+  for (const { name, x, width, slots } of Object.values(LAYOUTS)) {
+    const objects = Object.entries(slots).map(([slot, [y, height, sizePx]]) => {
+      const type = slot === "title" ? "title" : "body";
+      const look = {
+        fontSize: sizePx / PX_PER_POINT,
+        bold: type === "title",
+        align: "left",
+        valign: "top",
+        margin: 0,
+      };
+      const options = {
+        name: slot,
+        objectName: slot,
+        type,
+        ...placeOf(new DOMRect(x, y, width, height)),
+        ...look,
+      };
+      return { placeholder: { options, text: "" } };
+    });
+    deck.defineSlideMaster({ title: name, objects });
+  }
+  const boxes = pages.map((page) => addSlide(deck, page));
+  const files = await JSZip.loadAsync(await deck.write({ outputType: "uint8array" }));
+  await finish(files, pages, boxes);
+  return /** @type {Blob} */ (
+    await files.generateAsync({ type: "blob", mimeType: MIME_TYPE, compression: "DEFLATE" })
+  );
+}
+
+/** Return the boxes of the placeholders that the new slide uses. @param {any} deck @param {FilePage} page */
+function addSlide(deck, { layout, texts, images, notes, link, language }) {
+  const { name, slots } = LAYOUTS[ALIKE[layout] ?? layout];
+  const slide = deck.addSlide({ masterName: name });
+  /** @type {Map<string, DOMRect>} */
+  const boxes = new Map();
+  for (const text of texts) {
+    const slot = ["premise", "kicker"].includes(text.role) ? "lead" : text.role;
+    const runs = runsOf(text.paragraphs, language, text.role === "kicker" || text.mark === "other");
+    const plain = { ...placeOf(text.box), align: "left", valign: "top", margin: 0, color: "tx1" };
+    if (text.rows) addTable(slide, text, text.rows, language);
+    else if (text.role === "option") slide.addText(runs, { ...plain, ...optionLook(text.mark) });
+    else if (!(slot in slots) || boxes.has(slot)) slide.addText(runs, { ...plain, isTextBox: true });
+    else {
+      slide.addText(runs, { placeholder: slot });
+      boxes.set(slot, text.box);
+    }
+  }
+  for (const { box, source, alt } of images)
+    slide.addImage({ data: source, ...placeOf(box), altText: printable(alt) || "Picture" });
+  if (link) {
+    const run = { text: link.text, options: { hyperlink: { url: link.url } } };
+    slide.addText([run], {
+      ...placeOf(link.box),
+      fontSize: 14,
+      margin: 0,
+      isTextBox: true,
+      objectName: "Link",
+    });
+  }
+  slide.addNotes(printable(notes));
+  return boxes;
+}
+
+/** @param {string} [mark] */
+function optionLook(mark = "") {
+  const [fill, line] = OPTION_COLOURS[mark] ?? ["FFFFFF", LINE_COLOUR];
+  const frame = {
+    shape: "roundRect",
+    rectRadius: 0.14,
+    fill: { color: fill },
+    line: { color: line, width: 1.5 },
+  };
+  return { ...frame, objectName: "option", valign: "middle", margin: [10, 4, 0, 0] };
+}
+
+/** @param {Paragraph[]} paragraphs @param {string} lang @param {boolean} [isMuted] */
+function runsOf(paragraphs, lang, isMuted) {
+  return paragraphs.flatMap(({ runs, level, number, gapPx, leading }, place) => {
+    const indent = (INDENT_EM * runs[0].sizePx) / PX_PER_POINT;
+    const marker = number ? { type: "number", startAt: number, indent } : { indent };
+    return runs.map(({ text, sizePx, isBold, isItalic, isCode }, position) => ({
+      text,
+      options: {
+        ...{
+          lang,
+          fontSize: sizePx / PX_PER_POINT,
+          bold: isBold,
+          italic: isItalic,
+          color: isMuted ? "tx2" : "tx1",
+        },
+        ...(isCode && { fontFace: "Courier New" }),
+        ...(number !== null && { bullet: marker, indentLevel: level - 1 }),
+        lineSpacingMultiple: leading / SINGLE_LEADING,
+        paraSpaceBefore: place > 0 ? gapPx / PX_PER_POINT : 0,
+        breakLine: position === runs.length - 1,
+      },
+    }));
+  });
+}
+
+/** @param {any} slide @param {PageText} table @param {NonNullable<PageText["rows"]>} rows @param {string} language */
+function addTable(slide, { box }, rows, language) {
+  const [none, line] = [{ type: "none" }, { type: "solid", pt: 1, color: LINE_COLOUR }];
+  const options = { border: [none, none, line, none], margin: 0, valign: "middle" };
+  slide.addTable(
+    rows.map((cells) => cells.map(({ paragraphs }) => ({ text: runsOf(paragraphs, language), options }))),
+    {
+      ...placeOf(box),
+      colW: rows[0].map((cell) => placeOf(cell.box).w),
+      rowH: rows.map(([cell]) => placeOf(cell.box).h),
+    },
+  );
+}
+
+/**
+ * Do what the library has no option for: move the placeholders, indent the options, and store each picture once.
+ * @param {any} files @param {FilePage[]} pages @param {Map<string, DOMRect>[]} boxes
+ */
+async function finish(files, pages, boxes) {
+  /** @param {string} path @param {(root: Document) => void} change */
+  const edit = async (path, change) => {
+    const root = new DOMParser().parseFromString(await files.file(path).async("string"), "application/xml");
+    change(root);
+    files.file(path, new XMLSerializer().serializeToString(root));
+  };
+  /** @type {Map<string, string>} */
+  const stored = new Map();
+  for (const [place, { images }] of pages.entries()) {
+    await edit(`ppt/slides/slide${place + 1}.xml`, (root) => finishShapes(root, boxes[place]));
+    await edit(`ppt/slides/_rels/slide${place + 1}.xml.rels`, (root) =>
+      root.querySelectorAll("[Type$='/image']").forEach((relation, position) => {
+        const [own, { source }] = [String(relation.getAttribute("Target")), images[position]];
+        if (stored.has(source)) files.remove(own.replace("..", "ppt"));
+        else stored.set(source, own);
+        relation.setAttribute("Target", stored.get(source) ?? own);
+      }),
+    );
+  }
+}
+
+/** @param {Document} root @param {Map<string, DOMRect>} boxes */
+function finishShapes(root, boxes) {
+  /** @param {Element | null} element @param {Record<string, number>} lengthsPx */
+  const setLengths = (element, lengthsPx) => {
+    for (const [name, px] of Object.entries(lengthsPx))
+      element?.setAttribute(name, String(Math.round(px * EMU_PER_PX)));
+  };
+  // The library repeats a paragraph's properties before each of its runs, which the format doesn't allow.
+  for (const each of root.querySelectorAll("r ~ pPr")) each.remove();
+  // It may also give a table the id of another shape.
+  root.querySelectorAll("cNvPr").forEach((each, place) => each.setAttribute("id", String(place + 1)));
+  for (const shape of root.querySelectorAll("sp")) {
+    const name = shape.querySelector("cNvPr")?.getAttribute("name") ?? "";
+    const box = boxes.get(name);
+    if (name === "option") setLengths(shape.querySelector("pPr"), { marL: 52, indent: -52 });
+    else if (!box && shape.querySelector("ph")) shape.remove();
+    if (!box) continue;
+    // Whatever a run doesn't set comes from the layout, so another theme can change it.
+    for (const each of shape.querySelectorAll("rPr [val=tx1]")) each.parentElement?.remove();
+    for (const each of name === "title" ? shape.querySelectorAll("rPr") : []) each.removeAttribute("b");
+    setLengths(shape.querySelector("off"), { x: box.x, y: box.y });
+    setLengths(shape.querySelector("xfrm > ext"), { cx: box.width, cy: box.height });
+  }
+}

@@ -1,0 +1,276 @@
+"""Downloaded slides and animations show what the projector shows."""
+
+from __future__ import annotations
+
+import base64
+import io
+import json
+import re
+from itertools import pairwise
+from pathlib import Path
+from typing import Any
+
+import pytest
+from PIL import Image, ImageChops
+from playwright.sync_api import Browser, Page, expect
+
+from server.web.site.command import site_files
+from tests.browser.conftest import MakeContext, slow_down
+from tests.support.browser.downloads import alt_of, frames_in, image_of, pages_in, saved, slides_in, squeezed
+from tests.support.browser.editor import open_file, press, titles
+from tests.support.browser.learner import LONG_MS
+from tests.support.browser.pacing import SEEN, new_context
+from tests.support.browser.pdfs import numbered, open_pdf
+from tests.support.browser.sharing import dialog
+from tests.support.browser.site import hosted
+from tests.support.browser.visitor import Visitor
+from tests.support.browser.wall import Projector
+from tests.support.images import with_images
+from tests.support.serving import Server
+
+WHITE = (255, 255, 255)
+AWKWARD = '<b>&"it\'s" ]]> 😀 漢字'
+SHOWN = """() => {
+  const texts = (selector) => [...document.querySelectorAll(`.wall ${selector}`)]
+    .filter((each) => each.checkVisibility()).map((each) => each.textContent);
+  return { title: texts(".wall-title").join(""), hasPicture: texts(".wall-picture").length > 0,
+    words: texts(":is(.wall-premise, .wall-kicker, .wall-text, .wall-option-text)") };
+}"""
+NOTES = "() => [...document.querySelectorAll('#notes > *')].map((each) => each.textContent).join('')"
+
+
+def offer_figure(page: Page, name: str, teach: str = "/teach") -> None:
+    page.goto(teach)
+    page.locator(f"#standard-{name}").get_by_role("button", name="Download").click()
+
+
+def projected(page: Page, address: str) -> list[dict[str, Any]]:
+    """Press through a lecture, and return the words and the console's notes wherever it rests."""
+    projector, shown = Projector(page, address), []
+    console = page.context.new_page()
+    console.goto(f"/hall/{page.locator('body').get_attribute('data-hall')}/console")
+    while projector.position != "ignored":
+        if projector.data("kind") not in ("run", "join", "playground"):
+            slide = page.evaluate(SHOWN)
+            expect(console.locator(".wall").first).to_have_attribute("data-slide", projector.data("slide"))
+            if not shown:  # This uncovers all notes. It's out of sight until there's something to hide.
+                console.locator("#private").dispatch_event("click")
+            shown.append(slide | {"notes": console.evaluate(NOTES).removeprefix("This slide has no notes.")})
+        projector.press()
+    return shown
+
+
+@pytest.mark.parametrize(
+    "address",
+    [
+        pytest.param("play?scenario=standard-sync-and-async", marks=pytest.mark.smoke),
+        "play?scenario=standard-mode-table",
+        "lessons/sample",
+        pytest.param("teach/replication-in-50-minutes", marks=pytest.mark.night),
+    ],
+)
+def test_slides_have_the_projectors_words_and_notes(page: Page, address: str) -> None:
+    shown = projected(page, f"/{address}{'&' if '?' in address else '?'}present")
+    if "standard-" in address:
+        offer_figure(page, address.partition("standard-")[2])
+    else:
+        page.goto("/teach")
+        page.locator(".folded-materials > summary").first.click()
+        page.locator(f'[data-downloads="{address}"]').click()
+    slides = slides_in(saved(page, "PowerPoint"))
+    for slide, wall in zip(slides, shown, strict=True):
+        assert squeezed(slide.placeholders.get("title", "")) == squeezed(wall["title"])
+        assert [each for each in wall["words"] if squeezed(each) not in squeezed(slide.words)] == []
+        assert squeezed(re.sub(r"^Right answer\n.*", "", slide.notes)) == squeezed(wall["notes"])
+        assert slide.links == []  # Nobody else can reach this server.
+        if wall["hasPicture"]:
+            picture, image = slide.pictures[0], image_of(slide.pictures[0])
+            assert len(alt_of(picture)) > len("In the picture: ")
+            assert image.width >= 280 * picture.width.inches
+            assert image.getpixel((0, 0)) == WHITE
+            assert len(image.getcolors()) > 10
+    if "standard-" in address:
+        assert (
+            len({(each.left, each.top, each.width, each.height) for (each,) in (s.pictures for s in slides)})
+            == 1
+        )
+
+
+def test_a_pdf_has_the_same_slides_as_text(page: Page) -> None:
+    offer_figure(page, "lost-write")
+    slides, pages = slides_in(saved(page, "PowerPoint")), pages_in(saved(page, "PDF"))
+    for slide, each in zip(slides, pages, strict=True):
+        assert [round(float(length) * 25.4 / 72) for length in each.mediabox[2:]] == [160, 90]
+        assert sorted(squeezed(each.extract_text())) == sorted(squeezed(slide.words))
+        assert squeezed(each["/Annots"][0].get_object()["/Contents"]) == squeezed(slide.notes)
+    asked, answered = (
+        next(at for at, each in enumerate(slides) if mark in each.words) for mark in ("1\t", "✓")
+    )
+    assert asked < answered
+    assert "✓" not in slides[asked].words
+
+
+def test_a_file_is_the_same_on_a_slow_dark_phone(page: Page, make_context: MakeContext) -> None:
+    options = {"color_scheme": "dark", "reduced_motion": "reduce", "device_scale_factor": 2}
+    phone = make_context(viewport={"width": 390, "height": 664}, **options).new_page()
+    slow_down(phone, 2)
+    films = []
+    for each in (page, phone):
+        offer_figure(each, "leader-and-followers")
+        films.append(saved(each, "Animation (GIF)"))
+    assert films[0] == films[1]
+    frames = frames_in(films[0])
+    assert len(frames) > 20
+    assert all(image.getpixel((0, 0)) == WHITE for image, _ in frames)
+    assert sum(length_ms > 1_000 for _, length_ms in frames) >= 4  # It rests on each sentence.
+    assert len(films[0]) <= 200 * sum(length_ms for _, length_ms in frames)
+
+
+def test_on_plain_http_a_file_ends_with_its_animation_and_a_link(
+    chromium: Browser, server: Server, axe: str
+) -> None:
+    root = server.url.replace("127.0.0.1", "campus.test")
+    with new_context(chromium) as context:
+        page = context.new_page()
+        offer_figure(page, "sync-and-async", f"{root}teach")
+        assert not page.evaluate("isSecureContext")
+        page.get_by_label("End it with the animation").check()
+        *stills, last = slides_in(saved(page, "PowerPoint"))
+        assert len(frames_in(last.pictures[0].image.blob)) > 10
+        assert not any(each.links for each in stills)
+        assert last.links[0].startswith(f"{root}play?v=1")
+        assert pages_in(saved(page, "PDF"))[-1]["/Annots"][-1].get_object()["/A"]["/URI"] == last.links[0]
+        page.evaluate(axe)
+        assert page.evaluate("axe.run(document.querySelector('dialog.download'))")["violations"] == []
+
+
+def test_libraries_load_on_the_press_and_a_cancelled_file_is_not_saved(page: Page) -> None:
+    fetched, downloads = list[str](), list[str]()
+    page.on("request", lambda request: fetched.append(request.url))
+    page.on("download", lambda download: downloads.append(download.suggested_filename))
+    page.goto("/teach", wait_until="networkidle")
+    assert not [each for each in fetched if re.search("export|gifenc|vendor/slides", each)]
+    page.locator("#standard-election").get_by_role("button", name="Download").press("Enter")
+    shown = page.locator("dialog.download")
+    shown.get_by_role("button", name="Animation (GIF)").press("Enter")
+    expect(shown.get_by_role("progressbar")).to_have_attribute("value", re.compile("0"), timeout=LONG_MS)
+    page.keyboard.press("Enter")
+    expect(shown.get_by_role("status")).to_have_text("Cancelled. Nothing was saved.")
+    expect(page.locator(".hidden-wall")).to_have_count(0)
+    assert not [each for each in fetched if "vendor/slides" in each]
+    assert len(slides_in(saved(page, "PowerPoint"))) > 3
+    assert downloads == ["follow-the-leader-leader-election.pptx"]
+
+
+def test_a_draft_keeps_its_text_images_and_pages(chromium: Browser, tmp_path: Path) -> None:
+    order = [
+        {"show": "join"},
+        {"slide": f"# {AWKWARD}\n\n3. *one* `<i>`\n4. two\n   - inside", "notes": f"{AWKWARD}\x01"},
+        {"slide": "# Pictures\n\n![A red <box>](pictures/red.svg) ![Black](<pictures/a b.png>)"},
+        {"slide": "# Table\n\nBefore\n\n| a | b |\n|---|---|\n| 1 | |\n\nAfter"},
+        {"poll": "Why " + "so very " * 18 + "long?", "options": [AWKWARD, "No"], "answer": "No"},
+        {"show": "playground"},
+        {"pdf": "gone.pdf", "pages": "1-2", "digest": "0" * 16},
+    ]
+    with (
+        Server(flags=("--lessons", str(with_images(tmp_path)))) as server,
+        new_context(chromium, base_url=server.url) as context,
+    ):
+        page = context.new_page()
+        page.goto("/teach/new")
+        open_file(page, json.dumps({"title": AWKWARD, "order": order}, ensure_ascii=False).encode())
+        expect(titles(page)).to_have_count(len(order))
+        open_pdf(page, numbered(2))
+        press(page, "Download")
+        content, pdf = saved(page, "PowerPoint"), saved(page, "PDF")
+        expect(page.locator("dialog.download li")).to_contain_text(
+            [
+                "code for phones",
+                "live playground",
+                "doesn’t have gone.pdf",
+                "talk.pdf are pictures",
+                "typefaces lack",
+            ]
+        )
+    text, pictures, table, ask, answer, *own = slides_in(content)
+    assert text.placeholders["title"] == AWKWARD
+    assert text.placeholders["text"].split() == ["one", "<i>", "two", "inside"]
+    assert text.notes.endswith(f"{AWKWARD}\ufffd")
+    assert [alt_of(each) for each in pictures.pictures] == ["A red <box>", "Black"]
+    assert [image_of(each).getpixel((1, 1)) for each in pictures.pictures] == [(255, 0, 0), (0, 0, 0)]
+    assert table.words.endswith("TableBeforeab1After")
+    assert AWKWARD in ask.words
+    assert "✓\tNo" in answer.words
+    assert [alt_of(each.pictures[0]) for each in own] == ["Slide 1", "Slide 2"]
+    assert len(pages_in(pdf)) == 7
+
+
+def test_a_long_run_says_which_part_its_animation_has(page: Page) -> None:
+    writes = ";".join(f"{seconds}s:write+x+{seconds}" for seconds in range(10, 200, 10))
+    visitor = Visitor(page).open(f"/play?v=1&do={writes}&end=200s&look=200s")
+    expect(page.locator("#time")).to_have_text("200.00 s", timeout=LONG_MS)
+    dialog(visitor).get_by_role("button", name="Animation (GIF)").click()
+    shown = page.locator("dialog.download")
+    expect(shown).to_contain_text(re.compile(r"the part from 1\d\d\.\d\d s to 200\.00 s"), timeout=LONG_MS)
+    page.keyboard.press("Escape")
+    expect(page.locator(".hidden-wall")).to_have_count(0)
+
+
+@pytest.mark.parametrize("settings", ["nodes:3", "nodes:4,shards:2,replication-factor:3"])
+def test_an_own_run_becomes_an_animation(page: Page, settings: str) -> None:
+    visitor = Visitor(page).open(f"/play?v=1&set={settings}&do=100s:write+x+1&end=100300&look=100300")
+    expect(page.locator("#time")).to_have_text("100.30 s", timeout=LONG_MS)
+    frames = frames_in(saved(page, "Animation (GIF)", dialog(visitor)))
+    assert 2_000 < sum(length_ms for _, length_ms in frames) < 15_000  # The long wait is cut.
+    moves = [ImageChops.difference(one, other).getbbox() for (one, _), (other, _) in pairwise(frames)]
+    assert sum(box is not None for box in moves) >= 5
+    expect(page.locator("dialog.download li")).to_have_count(0)
+
+
+def test_a_static_site_makes_the_same_slides(chromium: Browser, page: Page, tmp_path: Path) -> None:
+    offer_figure(page, "sync-and-async")
+    served = slides_in(saved(page, "PowerPoint"))
+    with (
+        hosted(site_files([], wanted={"teach"}.__contains__), tmp_path) as host,
+        new_context(chromium) as context,
+    ):
+        site = context.new_page()
+        offer_figure(site, "sync-and-async", host.address("/teach"))
+        slides = slides_in(saved(site, "PowerPoint"))
+        assert len(pages_in(saved(site, "PDF"))) == len(slides)
+        assert host.missed == []
+    assert [(each.words, each.pictures[0].image.sha1) for each in slides] == [
+        (each.words, each.pictures[0].image.sha1) for each in served
+    ]
+
+
+OPEN_WALL = """async () => {
+  const { HiddenWall } = await import("/static/js/export/hidden-wall.js");
+  await (window.hidden = new HiddenWall()).open();
+  Object.assign(document.querySelector(".hidden-wall").style, { position: "fixed", top: 0, left: 0, zIndex: 99 });
+}"""
+COPY = """async (slide) => {
+  const { canvasOf } = await import("/static/js/panels/sharing/snapshot.js");
+  await hidden.show(slide, "gif");
+  return (await canvasOf(hidden.copy(hidden.view.root), 1)).toDataURL().split(",")[1];
+}"""
+
+
+@pytest.mark.parametrize(
+    "name", ["lost-write", "read-repair", "read-replicas", "partitioned-topic", "every-mode", "mode-table"]
+)
+def test_a_copy_looks_like_the_wall(make_context: MakeContext, name: str) -> None:
+    """This fails if the stage begins to use a style that `snapshot.js` or `copy.js` leaves out."""
+    page = make_context(viewport={"width": 1920, "height": 1080}).new_page()
+    page.goto("/teach/failover-in-20-minutes")
+    page.evaluate(SEEN)
+    page.evaluate(OPEN_WALL)
+    answer = page.request.post("/teach/slides.json", data={"address": f"play?scenario=standard-{name}"})
+    copy = Image.open(
+        io.BytesIO(base64.b64decode(page.evaluate(COPY, answer.json()["parts"][0]["slides"][-1])))
+    )
+    # In blocks of 12 px, a letter that's half a pixel off makes no difference.
+    one, other = (
+        each.convert("RGB").reduce(12) for each in (copy, Image.open(io.BytesIO(page.screenshot())))
+    )
+    assert sum(ImageChops.difference(one, other).convert("L").histogram()[40:]) <= 8

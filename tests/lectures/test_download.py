@@ -1,0 +1,32 @@
+"""The slides for a file are those that a clicker goes through."""
+
+from __future__ import annotations
+
+import pytest
+
+from server.cluster.commands import CommandRefused
+from server.lectures import download
+from server.lectures.order import Entry, RunningOrder
+from server.lectures.slides import Decks, Item
+from server.rooms.catalogue import ours
+from server.work import finish
+
+END = Entry(Item("end", text="Bye"), title="The end", notes="Wave.")
+BROKEN = Entry(Item("lesson", "gone"), title="Gone")
+
+
+def parts(*entries: Entry) -> list:
+    return finish(download.parts_of(RunningOrder("Mine", 5, entries), Decks(ours())))
+
+
+def test_a_broken_item_says_why_and_the_others_go_on() -> None:
+    broken, end = parts(BROKEN, END)
+    assert broken["slides"] == []
+    assert "gone" in broken["problem"]
+    assert ([each["title"] for each in end["slides"]], end["notes"]) == (["Bye"], "Wave.")
+
+
+def test_too_many_slides_are_refused(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(download, "SLIDES_MAX", 1)
+    with pytest.raises(CommandRefused, match="Split the lecture"):
+        parts(END, END)
