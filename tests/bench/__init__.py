@@ -8,6 +8,7 @@ aren't tests: a missed target shows up as ✗ in the table and in the exit statu
 - `core.py`: the cost of an event, compared with `peer.py`, the same protocol on SimPy.
 - `pipeline.py`: what the picture, the judges and the narrator add to that.
 - `modes.py`: a run in every mode, compared with playing those runs undrawn.
+- `downloading.py`: the time and size of slides and animations.
 - `mode_table.py`: presses, frames and a hundred visitors in the table of modes.
 - `replaying.py`: how fast a stored room comes back, compared with the command `run`.
 - `undoing.py`: how long *Undo* and a step take under the heaviest load.
@@ -60,6 +61,7 @@ from . import (
     core,
     crowd,
     dialling,
+    downloading,
     dragging,
     engine,
     explaining,
@@ -123,6 +125,7 @@ PARTS: dict[str, Callable[[], list[Row]]] = {
     "phone": slow_phone.phone,
     "lecture": lecture.lecture,
     "present": presenting.present,
+    "download": downloading.download,
     "walkthrough": walkthrough.walk_through,
     "premises": premises.open_steps,
     "story": story.open_story,
