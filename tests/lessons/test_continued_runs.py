@@ -8,21 +8,10 @@ import pytest
 from server.cluster import CommandRefused
 from server.lessons.carry_over import carried_over
 from server.lessons.library import Library
-from server.lessons.requests import LessonRequest, start_of
+from server.lessons.requests import start_of
 from server.rooms.catalogue import ours
+from tests.support.lesson_moments import opened, send
 from tests.support.serving import ROOT
-
-
-def send(run, action, /, **fields):
-    """Do what a room does with a learner's message, and play what it starts."""
-    plan = ours().plan_lesson(LessonRequest(action, **fields), run, {})
-    run = ours().start_run(plan.start) if plan.start else run
-    if plan.line:
-        run.command(plan.line)
-    while run.session.act is not None:
-        run.step()
-    assert run.session.stopped is None
-    return run
 
 
 def work_through(run):
@@ -31,10 +20,6 @@ def work_through(run):
     for experiment in run.session.step.experiments:
         run = send(run, "run", run=experiment.id)
     return run
-
-
-def opened(lesson, step):
-    return ours().start_run(start_of(lesson, step, {}))
 
 
 @pytest.mark.smoke

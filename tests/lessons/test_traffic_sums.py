@@ -5,8 +5,8 @@ import pytest
 from server.rooms.catalogue import ours
 from server.view.meters import rounded
 from server.view.shortfalls import BEHIND_FROM
-from tests.lessons.test_continued_runs import opened, send
 from tests.support import tiers
+from tests.support.lesson_moments import opened, send
 from tests.support.serving import ROOT
 
 WITH_TRAFFIC = {

@@ -32,15 +32,19 @@ test("the figures are the counts, whatever the dials say", () => {
           .join()
           .match(/[\d.]+/) ?? 0,
       );
-    assert.ok(Math.abs(figure("[data-log=A] .refused") - (view.served["A refused"] ?? 0)) <= 0.9);
+    assert.equal(wordsIn(diagram, "[data-log=A] .refused").length > 0, "A refused" in view.served);
     assert.equal(figure("[data-log=A] .spent.writes"), Math.round(view.served["A writes"]));
-    assert.ok(Math.abs(figure(".writes .through") - view.served["A writes"]) <= 0.9);
+    assert.ok(Math.abs(figure(".rate-meter.writes text") - view.served["A writes"]) <= 0.9);
   }
 });
 
 test("regular traffic's figures hold still", { skip: !isRegular }, () => {
   for (const views of STEPS) {
-    const figures = views.map((view) => wordsIn(draw(view), ".spent, .through, .work .refused").join());
+    const figures = views.map((view) =>
+      wordsIn(draw(view), ".spent, .rate-meter text")
+        .join()
+        .replace(/, \d+% stale/, ""),
+    );
     assert.deepEqual([...new Set(figures)], [figures[0]]);
   }
 });

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from server.lessons.check.player import Player
 from server.lessons.play import LessonPlay
+from server.lessons.requests import LessonRequest, start_of
 from server.rooms.catalogue import ours
 
 
@@ -20,3 +21,19 @@ def after_act(lesson_id: str, stage: str) -> LessonPlay:
         if each.kind != "run":
             player.settle(play)
     return play
+
+
+def opened(lesson, step):
+    return ours().start_run(start_of(lesson, step, {}))
+
+
+def send(run, action, /, **fields):
+    """Do what a room does with a learner's message, and play what it starts."""
+    plan = ours().plan_lesson(LessonRequest(action, **fields), run, {})
+    run = ours().start_run(plan.start) if plan.start else run
+    if plan.line:
+        run.command(plan.line)
+    while run.session.act is not None:
+        run.step()
+    assert run.session.stopped is None
+    return run

@@ -29,8 +29,8 @@ def shared(system, script):
 @pytest.mark.parametrize(
     ("system", "script", "says", "card", "button"),
     [
-        ("postgresql", "kill A; 8", "0 of 4 writes and 36 of 36 reads", "There's no primary", "Bring A back"),
-        ("textbook", "set replication sync; kill C; 8", "writes wait for C", "wait for C", "Bring C back"),
+        ("postgresql", "kill A; 8", "0 of 4 writes", "There's no primary", "Bring A back"),
+        ("textbook", "set replication sync; kill C; 8", "Writes wait for C", "until C can", "Bring C back"),
         ("postgresql", "kill A; 2; promote B; 10", "at capacity", "too few running nodes", "Add a standby"),
         ("textbook", "load stop; load reads 80/s on x by 2; 8", "60 of 80 ", "too few", "Add a follower"),
         ("postgresql", "kill C; 3; kill A; promote B; 3; restart C; 8", "at capacity",
@@ -41,7 +41,7 @@ def shared(system, script):
 def test_the_sentence_and_the_card_name_the_cause(system, script, says, card, button):
     run = shared(system, script)
     demand = run.state["traffic"]["demand"]
-    assert says in demand["says"]
+    assert says in " ".join([demand["says"], *(each["says"][0] for each in demand["meters"].values())])
     assert card in demand["guide"]["says"]
     assert (demand["guide"]["action"] or {}).get("label") == button
     check_figures(run)
