@@ -32,7 +32,7 @@ test("the figures are the counts, whatever the dials say", () => {
           .join()
           .match(/[\d.]+/) ?? 0,
       );
-    assert.equal(wordsIn(diagram, "[data-log=A] .refused").length > 0, "A refused" in view.served);
+    assert.equal(wordsIn(diagram, "[data-log=A] .refused").join("") !== "", "A refused" in view.served);
     assert.equal(figure("[data-log=A] .spent.writes"), Math.round(view.served["A writes"]));
     assert.ok(Math.abs(figure(".rate-meter.writes text") - view.served["A writes"]) <= 0.9);
   }
