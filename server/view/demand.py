@@ -26,7 +26,7 @@ from server.schema import (
 )
 from server.systems import System
 from server.view.diagnosis import diagnosis
-from server.view.meters import measured_meter, new_rate_meter, share_words, stopped_meter
+from server.view.meters import OVERDUE_US, measured_meter, new_rate_meter, share_words, stopped_meter
 from server.view.remedies import offer
 from server.view.shortfalls import HOT_SHARE, KINDS, Measures, OperationKind, Shortfall, explain, stoppage
 
@@ -36,8 +36,6 @@ RECOVERY_US = 5 * SECOND + SETTLING_US
 """For this long after a failover, the requests that it left behind may still count as timed out."""
 PILING_SHARE = 0.04
 """While queues change by more than this share of the traffic, it takes up to `AVERAGE_US` longer."""
-OVERDUE_US = SECOND
-"""Requests aren't piling up until one has waited this long."""
 MANY_KEYS = 300
 HOT_PERCENT = 90
 

@@ -3,9 +3,12 @@
 from __future__ import annotations
 
 from server.cluster.phrases import number
+from server.cluster.settings import SECOND
 from server.schema import MeterState, OutcomeRates, TrafficSample
 from server.view.shortfalls import OperationKind
 
+OVERDUE_US = SECOND
+"""Requests aren't piling up until one has waited this long."""
 HELD_BACK_SHARE = 0.8
 """If clients send less than this share of their rate, the meter counts against that rate."""
 
@@ -29,6 +32,8 @@ def measured_meter(kind: OperationKind, sample: TrafficSample, failure: str, wan
     that was asked for if clients may hold requests back, or else 0."""
     rates = sample[kind]
     through, sent = rates["answered"] + rates["stored"], rates["started"]
+    if not failure and through < sent / 2 and rates["waiting_us"] >= OVERDUE_US:
+        failure = "are waiting"  # That's plain even before the rates have settled, such as at an election.
     if failure and sent < HELD_BACK_SHARE * wanted:
         sent = wanted
     # After a failover, all new requests get through while older ones still time out.
@@ -38,7 +43,8 @@ def measured_meter(kind: OperationKind, sample: TrafficSample, failure: str, wan
     outcome = "are answered" if kind == "read" else "are stored" if rates["stored"] else "get an OK"
     says = [f"{words} a second {outcome}", f"{words} a second", f"{words}/s"]
     if kind == "read" and (percent := sample["stale_percent"]):
-        says = [f"{each}, {percent}% stale" for each in says] + says[-1:]
+        briefest = words.removesuffix(" reads")
+        says = [f"{each}, {percent}% stale" for each in (*says, briefest)] + says[-1:]
     if is_short and through >= sent > 0:
         says = [f"Some {kind}s {failure}", f"{kind.title()}s {failure}"]
     share = min(1, through / sent) if sent else 0

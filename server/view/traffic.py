@@ -29,9 +29,10 @@ from server.schema import (
     by_name,
 )
 from server.systems import TEXTBOOK
-from server.view.demand import NOTED, OVERDUE_US, Demand
+from server.view.demand import NOTED, Demand
 from server.view.document import Patch
 from server.view.lookups import awaited_state, demand_of, is_heavy_traffic
+from server.view.meters import OVERDUE_US
 from server.view.shortfalls import KINDS, OperationKind
 from server.view.state import StateProjection
 

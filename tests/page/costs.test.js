@@ -137,3 +137,13 @@ test("a wait without an OK is never a time", () => {
     "no OK",
   ]);
 });
+
+test("a merged bar is as tall as its longest wait", () => {
+  const bins = [400, 50, 50].map((ms, place) => ({ at_us: 64e6 + place * 1e5, ok: 1, wait_us: ms * 1000 }));
+  const costs = { bins, periods: {}, faults: [], stops: [], total: TOTAL };
+  const drawing = costDrawing(costs, 0, 600e6, { topUs: 400_000, isTimeline: true });
+  const plot = new Plot(drawing, { width: 800, height: 100, em: 12 });
+  drawing.paint(plot);
+  const heights = [...plot.paths.get("waits").matchAll(/v([\d.]+)/g)].map(([, height]) => Math.round(height));
+  assert.deepEqual(heights, [Math.round(plot.bottom - plot.top)]);
+});

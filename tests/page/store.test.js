@@ -212,3 +212,11 @@ test("under heavy traffic, only a person's own stale read gets a mark", () => {
   store.takeFrame({ number: 1, now_us: 2, playing: false, speed: 1, sequence: 2, steps });
   assert.deepEqual(store.marks, [{ kind: "stale", at_us: 2, sequence: 2 }]);
 });
+
+test("an excerpt that arrives after the visitor has returned to now is dropped", () => {
+  const store = Object.assign(storeAt({ n: 90 }, 90, 90), { takesExcerpts: true });
+  store.view(20);
+  store.view(null);
+  store.takeExcerpt({ run: 1, state: { n: 10 }, steps: [], span_us: [10, 30] });
+  assert.deepEqual([store.excerptUs, store.earliestUs], [null, 90]);
+});

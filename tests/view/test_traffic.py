@@ -194,3 +194,18 @@ def test_traffic_is_a_flow_if_it_is_fast_or_the_nodes_have_a_capacity(lines, flo
 def test_by_shard_gives_each_shard_its_exact_share(hot, rates) -> None:
     run = played(f"load writes 20/s{hot}", "wait 4s", shards=2, keys=7, **STEADY, **{"key-order": "by-shard"})
     assert [each["rate"] for each in run.state["shards"]] == rates
+
+
+def test_each_leader_has_its_own_pile() -> None:
+    layout = {"nodes": 4, "shards": 2, "replication-factor": 2, "placement": "even", "key-order": "by-shard"}
+    lines = "load writes 8/s", "wait 3s", "kill B", "wait 1s", "kill D", "wait 2s"
+    piles = played(*lines, replication="sync", failover="manual", **layout, **STEADY).state["traffic"][
+        "unconfirmed"
+    ]
+    assert {node: pile["waits_for"]["nodes"] for node, pile in piles.items()} == {"A": ["B"], "C": ["D"]}
+    assert [pile["count"] for pile in piles.values()] == pytest.approx([12, 8], abs=2)
+
+
+def test_the_meter_is_red_before_the_rates_settle_if_most_requests_hang() -> None:
+    demand = played("load reads 40/s", "wait 3s", capacity=10, **STEADY).state["traffic"]["demand"]
+    assert (demand["served"], demand["short"], demand["meters"]["read"]["is_short"]) == (None, [], True)

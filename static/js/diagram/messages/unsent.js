@@ -46,7 +46,9 @@ export function waitWords({ unsent, isPaused, isHeld }, timeUs) {
   if (dropped_us !== null) return "never sent";
   if (isPaused) return "frozen";
   const stepUs = leaves_us - since_us > SECOND_US ? SECOND_US : Math.ceil((leaves_us - since_us) / 5);
-  const leftUs = isHeld ? leaves_us - timeUs : Math.max(1, Math.ceil((leaves_us - timeUs) / stepUs)) * stepUs;
+  const leftUs = isHeld
+    ? Math.max(0, leaves_us - timeUs)
+    : Math.max(1, Math.ceil((leaves_us - timeUs) / stepUs)) * stepUs;
   return `${last_index > first_index ? "next" : "leaves"} in ${duration(leftUs)}`;
 }
 

@@ -55,7 +55,8 @@ export class Work {
       });
       set(figure.tank, tank);
       drawShares(figure, served, tank, column.height / fullRate, space);
-      const isFull = capacity > 0 && served.write + served.read >= 0.98 * capacity;
+      const isFull =
+        capacity > 0 && (served.write + served.read >= 0.98 * capacity || refusal?.reason === "queue full");
       show(figure.brim, isFull);
       if (isFull) space.register("brim", { ...tank, y: tank.y - 2, height: 2 });
       set(figure.brim, { d: `M${tank.x - 4},${tank.y}h${tank.width + 8}` });
@@ -64,6 +65,7 @@ export class Work {
         isDead ? 0 : state.nodes[node].requests_waiting,
         Number(state.settings.queue),
         tank,
+        layout,
         space,
       );
       drawSpill(figure, refusal, fullRate, tank, layout, space);
@@ -138,15 +140,16 @@ function drawShares({ levels, shares }, served, tank, unit, space) {
   });
 }
 
-/** @param {WorkFigure} figure @param {number} waiting @param {number} limit 0 for none @param {Box} tank @param {Space} space */
-function drawQueue(figure, waiting, limit, tank, space) {
+/** @param {WorkFigure} figure @param {number} waiting @param {number} limit 0 for none @param {Box} tank @param {Layout} layout @param {Space} space */
+function drawQueue(figure, waiting, limit, tank, { column }, space) {
   const isShown = waiting > 1; // A single request only waits for the one before it.
   const box = { ...tank, y: tank.y - 12, height: 9 };
   show(figure.queue, isShown);
   const anchors = nextTo(box, ["right", "left"], 10);
   // A queue with a limit shows how full it is.
   const words = limit > 0 ? "queue" : `${number(waiting)} waiting`;
-  space.offer(figure.waiting, { kind: "wait", wordings: isShown ? [words] : [], anchors });
+  const widthMax = limit > 0 ? column - tank.width - 20 : Infinity;
+  space.offer(figure.waiting, { kind: "wait", wordings: isShown ? [words] : [], anchors, widthMax });
   if (!isShown) return;
   space.register("queue", box);
   const places = Math.min(limit || PLACES_MAX, PLACES_MAX);
