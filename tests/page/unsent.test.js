@@ -37,6 +37,7 @@ test("the wait counts down, and never reaches zero while the copy is there", () 
     [3, 2, 2, 1, 1].map((seconds) => `leaves in ${seconds} s`),
   );
   assert.equal(waitWords(queueOf({ leaves_us: 1.05e6 }), 1.025e6), "leaves in 30 ms");
+  assert.equal(waitWords({ ...queueOf({ leaves_us: 1.05e6 }), isHeld: true }, 1.3e6), "leaves in 0 ms");
   assert.equal(waitWords(queueOf({ last_index: 3 }), 2e6), "next in 2 s");
 });
 
