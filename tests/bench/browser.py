@@ -50,10 +50,10 @@ LETTERS = "DEFGHI"
 """The nodes added to the three that a room starts with."""
 CROWD = (
     "set failover manual", "set replication quorum", "set outstanding 40",
-    "set send-delay 0ms", "load writes 20/s", "load writes 2/s by 2",
+    "set send-delay 0ms", "set latency 650ms", "load writes 4.9/s", "load writes 4.9/s by 2",
 )  # fmt: skip
-"""With nine nodes at the default latency, these commands put about a hundred messages in flight. A single
-client's traffic would be drawn as a flow if it were any faster."""
+"""With nine nodes, these commands put about a hundred messages in flight. A client's
+traffic would be drawn as a flow if it were any faster."""
 PICTURES = {
     "five stacks": "set=nodes:5,replication:quorum&do=0:load+writes+2/s",
     "3 shards on 9 nodes under traffic": (

@@ -6,7 +6,9 @@ from playwright.sync_api import Page, expect
 
 from tests.support.browser.visitor import Visitor
 
-CROWDED = "/play?v=1&set=nodes:9,outstanding:40&do=0:load+writes+20/s&end=0"
+CROWDED = "/play?v=1&set=nodes:9,clients:5,outstanding:40&end=0&do=" + ";".join(
+    f"0:load+writes+4/s+by+{client}" for client in range(1, 6)
+)
 FLYING = ".messages > .message:not([display], .dropped)"
 COUNTS = f"""() => [
   [...document.querySelectorAll('.crowd > :not([display]) > path')]

@@ -259,15 +259,12 @@ def test_fast_traffic_flows_and_a_visitors_own_write_stays_a_message(visitor: Vi
     visitor.command("set capacity 60/s", "set outstanding none", "load reads 100/s by 2")
     visitor.play()
     expect(page.locator(".diagram .flow.read")).to_have_count(1)
-    expect(page.locator(".client.reading")).to_contain_text("100 reads/s")
-    expect(visitor.node("A")).to_have_class(re.compile(r"\bbusy\b"))
-    expect(visitor.node("A")).to_contain_text("%")
+    expect(page.locator(".rate-meter.reads")).to_contain_text("reads a second")
+    expect(page.locator(".work[data-log=A] .spent.reads")).to_have_text("60 reads")
     expect(page.locator(".message.read:visible")).to_have_count(0)
     visitor.hold()
     visitor.write("x", "7")
     expect(page.locator(".message.write:visible")).to_contain_text("x=7")
-    visitor.say("set outstanding 5")
-    expect(page.locator(".client.reading")).to_contain_text("up to 100 reads/s")
 
 
 def test_the_keyboard_reaches_a_copy_that_another_stands_for(page: Page) -> None:

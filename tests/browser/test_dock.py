@@ -122,7 +122,9 @@ def test_four_questions_take_three_presses_long_after_a_failover(page: Page) -> 
     for name in TABS:
         visitor.dock(name)
         visitor.see()
-        assert dock.evaluate("dock => dock.offsetHeight") >= 380
+        assert (
+            dock.evaluate("dock => dock.offsetHeight") >= 350
+        )  # Under traffic, the bar below it is a chart.
         assert dock.evaluate(CUT_OFF) == 0, name
     page.locator("#more-settings").click()
     expect(dock).to_be_hidden()

@@ -123,13 +123,13 @@ def share_reads(person: Newcomer) -> None:
     person.click("Share the reads")
     person.sees(".load-card", "Read from all nodes")
     person.click("Read from all nodes")
-    person.sees(".throughput .reads:not(.short)", "reads/s")
+    person.sees(".rate-meter.reads:not(.short)", "36 of 36 reads")
 
 
 def overload(person: Newcomer) -> None:
     person.click("All scenarios")
     person.click("Overload the leader")
-    person.sees(".throughput .writes.short", re.compile(r"\d+ of \d+"))
+    person.sees(".rate-meter.writes.short", re.compile(r"\d+ of \d+"))
 
 
 def add_shards(person: Newcomer) -> None:

@@ -209,3 +209,9 @@ def test_each_leader_has_its_own_pile() -> None:
 def test_the_meter_is_red_before_the_rates_settle_if_most_requests_hang() -> None:
     demand = played("load reads 40/s", "wait 3s", capacity=10, **STEADY).state["traffic"]["demand"]
     assert (demand["served"], demand["short"], demand["meters"]["read"]["is_short"]) == (None, [], True)
+
+
+def test_the_meter_counts_against_the_rate_that_clients_hold_back() -> None:
+    settings = {**STEADY, "outstanding": 1, "client-latency": 90_000}
+    meter = played("load reads 20/s", "wait 7s", **settings).state["traffic"]["demand"]["meters"]["read"]
+    assert (meter["says"][-1], meter["is_short"]) == ("5 of 20 reads/s", True)

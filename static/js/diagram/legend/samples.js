@@ -44,6 +44,8 @@ export function drawSamples(selectors) {
 function partsOf(mark) {
   if (mark.matches(".link .box")) return [mark, ...(mark.parentElement?.querySelectorAll(".sign") ?? [])];
   const host = /** @type {Element} */ (mark.closest(".diagram"));
+  // The last flow is that of the copies. A lane from the clients would be a sliver.
+  if (mark.matches(".flow")) return [...host.querySelectorAll(".flow")].filter(isDrawn).slice(-1);
   const own = mark.getBoundingClientRect();
   const beneath = [...host.querySelectorAll(".node, .cell:not(.empty)")].filter((each) => {
     const { left, right, top, bottom } = each.getBoundingClientRect();

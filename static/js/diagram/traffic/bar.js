@@ -3,7 +3,7 @@
  * filled as far as requests get through, and red for the rest. With a dial, the track ends at the dial's handle.
  */
 import { centred } from "../layout/box.js";
-import { Keyed, makeGrip, print, SANS, set, shape, show, textWidth, write } from "../svg.js";
+import { Keyed, makeGrip, print, SANS, set, shape, textWidth, write } from "../svg.js";
 import { clientLabel } from "../wording.js";
 import { dialOf, HANDLE_RADIUS } from "./dials.js";
 
@@ -14,9 +14,10 @@ import { dialOf, HANDLE_RADIUS } from "./dials.js";
 const TRACK_HEIGHT = 6;
 
 export class ClientBar {
-  /** @param {Element} layer one below the clients' boxes */
+  /** @param {Element} layer that of the clients' boxes */
   constructor(layer) {
-    this.root = shape("g", { class: "client client-bar" }, layer);
+    this.layer = layer;
+    this.root = shape("g", { class: "client client-bar" });
     this.box = shape("rect", { class: "box", rx: 9 }, this.root);
     this.name = shape("text", { class: "name", "font-size": 13 }, this.root);
     const meters = shape("g", {}, this.root);
@@ -32,8 +33,8 @@ export class ClientBar {
 
   /** @param {ClusterState} state @param {Bar | undefined} bar @param {Look} look */
   draw(state, bar, look) {
-    show(this.root, bar !== undefined);
-    if (bar === undefined) return;
+    if (bar === undefined) return this.root.remove();
+    if (!this.root.parentNode) this.layer.prepend(this.root);
     const box = centred(bar.box, bar.box.width, bar.box.height);
     const names = namesOf(state, look, bar.senders);
     const room = bar.title.width - bar.title.face - 8;
