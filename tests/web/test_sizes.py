@@ -21,6 +21,7 @@ LIMITS = {
     "/progress": "128 KiB",
     "/halls": "48 KiB",
     "/teach/order.json": "48 KiB",
+    "/teach/slides.json": "48 KiB",
     "/teach/new/print": "48 KiB",
 }
 
