@@ -165,7 +165,8 @@ def _waits_for_follower(account: Account, *, has_timeout: bool = False) -> Short
         who = listed(gone) if missing >= len(gone) else " or ".join(gone)
         because = f"writes wait for {who}, which can't confirm them."
         is_curable = sum(return_commands(account, node) is not None for node in gone) >= missing
-        advice = f"No write can get its OK until {who} can confirm it, or the leader waits for fewer copies."
+        writes = "No write" if account.cluster.shard_count == 1 else f"No write to shard {shard}"
+        advice = f"{writes} can get its OK until {who} can confirm it, or the leader waits for fewer copies."
         return Shortfall("follower", because, repair(account, gone) if is_curable else None, advice)
     return None
 

@@ -199,9 +199,9 @@ def test_by_shard_gives_each_shard_its_exact_share(hot, rates) -> None:
 def test_each_leader_has_its_own_pile() -> None:
     layout = {"nodes": 4, "shards": 2, "replication-factor": 2, "placement": "even", "key-order": "by-shard"}
     lines = "load writes 8/s", "wait 3s", "kill B", "wait 1s", "kill D", "wait 2s"
-    piles = played(*lines, replication="sync", failover="manual", **layout, **STEADY).state["traffic"][
-        "unconfirmed"
-    ]
+    traffic = played(*lines, replication="sync", failover="manual", **layout, **STEADY).state["traffic"]
+    assert traffic["demand"]["guide"]["says"].startswith("No write to shard 0 can")
+    piles = traffic["unconfirmed"]
     assert {node: pile["waits_for"]["nodes"] for node, pile in piles.items()} == {"A": ["B"], "C": ["D"]}
     assert [pile["count"] for pile in piles.values()] == pytest.approx([12, 8], abs=2)
 
