@@ -98,12 +98,14 @@ function fitted(form, cast, { column, radiusMax }) {
   const isCompact = COMPACT.includes(form);
   const hasRoleBelow =
     form !== DENSE && !isCompact && radius < LABELS_INSIDE_FROM && column >= LABELS_BELOW_FROM;
+  // Under traffic, the lowest form needs the status's line for an actor's row above the clients' bar.
+  const hasRoomForStatus =
+    cast.logs === "work" ? needsStatus(cast) && form.count > 2 : form.radius > 30 || needsStatus(cast);
   return {
     ...form,
     radius,
     hasRoleBelow,
-    hasStatusBelow:
-      hasRoleBelow && !cast.shards && ((form.radius > 30 && cast.logs !== "work") || needsStatus(cast)),
+    hasStatusBelow: hasRoleBelow && !cast.shards && hasRoomForStatus,
     count: hasColumns(cast) ? Math.min(form.count, cast.columns ?? COUNT_MAX) : 0,
     wires: form.wires - (hasClients(cast) ? 0 : CLIENT_LINKS_HEIGHT - headroom(cast)),
     /** From a circle to the first lane. */
