@@ -33,7 +33,7 @@ def measured_meter(kind: OperationKind, sample: TrafficSample, failure: str, wan
     rates = sample[kind]
     through, sent = rates["answered"] + rates["stored"], rates["started"]
     if not failure and through < sent / 2 and rates["waiting_us"] >= OVERDUE_US:
-        failure = "are waiting"  # That's plain even before the rates have settled, such as at an election.
+        failure = "are waiting"  # This is clear even before the rates have settled after a change.
     if failure and sent < HELD_BACK_SHARE * wanted:
         sent = wanted
     # After a failover, all new requests get through while older ones still time out.

@@ -103,7 +103,7 @@ export function linkOf(state, layout, client) {
   } = state.clients[client];
   if (last === null) return null; // A client without operations has no link yet.
   const operation = state.operations[last];
-  // The bar has lanes for its traffic. Only somebody's own request gets a link, for as long as it's in view.
+  // The bar has lanes for its traffic. A person's request gets a link while it's pending, or its client has a box.
   const hasFlow = layout.bar
     ? operation?.background !== false ||
       (operation.outcome !== "pending" && layout.clients[client] === layout.bar.box)

@@ -113,12 +113,13 @@ export function divideBar(box, clients, cast, widest = WIDTH.usual, hasFaces = f
   const { y, width, height } = box;
   const [left, count] = [box.x - width / 2, cast.kinds.length];
   const spare = width - count * (BAR.meterLeast + GAP);
-  const each = Math.floor(
+  const boxWidth = Math.floor(
     Math.min(widest, Math.max(spare / clients.length, width / (clients.length + count + 1))),
   );
-  const own = clients.length * each;
-  const roomy = spare - own >= BAR.title + (clients.length > 0 ? BAR.title : 0);
-  const titleWidth = roomy ? BAR.title : 0;
+  const own = clients.length * boxWidth;
+  // Beside a box, the title would take the room that the meters need for whole sentences.
+  const hasTitle = spare - own >= BAR.title + (clients.length > 0 ? BAR.title : 0);
+  const titleWidth = hasTitle ? BAR.title : 0;
   const pitch = (width - own - titleWidth - 4) / count;
   const meters = cast.kinds.map((kind, place) => [
     kind,
@@ -129,11 +130,14 @@ export function divideBar(box, clients, cast, widest = WIDTH.usual, hasFaces = f
       height,
     },
   ]);
-  const face = hasFaces && roomy && cast.senders.length === 1 ? height - 6 : 0;
+  const face = hasFaces && hasTitle && cast.senders.length === 1 ? height - 6 : 0;
   return {
     clients: Object.fromEntries([
       ...cast.members.map((name) => [name, box]),
-      ...clients.map((name, place) => [name, { x: left + (place + 0.5) * each, y, width: each, height }]),
+      ...clients.map((name, place) => [
+        name,
+        { x: left + (place + 0.5) * boxWidth, y, width: boxWidth, height },
+      ]),
     ]),
     bar: {
       ...cast,

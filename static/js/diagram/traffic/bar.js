@@ -2,6 +2,7 @@
  * The bar of all clients that send traffic. It has a meter for their writes and one for their reads. A meter's track is
  * filled as far as requests get through, and red for the rest. With a dial, the track ends at the dial's handle.
  */
+import { counted } from "../../core/phrases.js";
 import { centred } from "../layout/box.js";
 import { Keyed, makeGrip, print, SANS, set, shape, textWidth, write } from "../svg.js";
 import { clientLabel } from "../wording.js";
@@ -63,9 +64,12 @@ function namesOf(state, look, senders) {
   return region && senders.length > 0 ? [`${name} in ${region.name}`, `In ${region.name}`, name] : [name];
 }
 
-/** @param {ClusterState} state @param {"write" | "read"} kind @returns {MeterState} */
-const meterOf = ({ traffic }, kind) =>
-  traffic?.demand?.meters[kind] ?? { says: [`No ${kind}s`], share: 0, is_short: false };
+/** Return a meter. The server has none for traffic that's off, or that it hasn't begun to measure. @param {ClusterState} state @param {"write" | "read"} kind @returns {MeterState} */
+function meterOf(state, kind) {
+  const { rate } = dialOf(state, kind);
+  const says = rate > 0 ? `${counted(rate, kind)} a second` : `No ${kind}s`;
+  return state.traffic?.demand?.meters[kind] ?? { says: [says], share: 0, is_short: false };
+}
 
 /**
  * @param {{ root: SVGElement, back: SVGElement, tracks: SVGElement[], words: SVGElement }} figure

@@ -27,7 +27,7 @@ export function sourcesOf(state, look) {
       : look.hasDials && showsWork(state, look.logs);
   if (!hasBar || look.isSketch || look.isCompact) return { clients: shown };
   const clients = shown.filter((client) => {
-    // A request from before the traffic is over and done with, such as the one that set the cluster up.
+    // A finished request from before the traffic doesn't count, such as the one that set the cluster up.
     const hasAsked = askedBy(state, client).some(
       ({ called_us, outcome }) => called_us >= (state.traffic?.since_us ?? 0) || outcome === "pending",
     );
