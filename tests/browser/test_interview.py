@@ -295,7 +295,7 @@ def test_on_a_phone_the_sentence_its_evidence_and_the_way_on_share_the_screen(
     Learner(page).open("/interview/usual?step=hidden")
     result_of(page, "A leader has a limit.")
     expect(page.locator(".sentence-result")).to_contain_text("22 writes")  # In four seconds.
-    expect(page.locator(".load-gauge")).to_contain_text(re.compile(r"8/s sent\s*5\.5/s served"))
+    expect(page.locator(".load-gauge")).to_contain_text(re.compile(r"served: 5\.5/s over 4 s"))
     for part in (".sentences [aria-current]", "#diagram", ".sentence-result", ".load-gauge", "#go-on"):
         expect(page.locator(part)).to_be_in_viewport(ratio=0.99)
     page.get_by_role("combobox", name="Stage").select_option(label="Follow-ups · 6 of 7")
@@ -356,7 +356,7 @@ def test_the_picture_of_all_shards_shows_a_sentences_lag_or_load(page: Page) -> 
     expect(lags).to_have_text(["1 behind"])
     button(page, "Next sentence").click()
     result_of(page, "Both take writes.")
-    expect(page.locator(".load-gauge figcaption").first).to_contain_text("/s sent")
+    expect(page.locator(".load-gauge figcaption").first).to_contain_text("/s over")
     expect(lags).to_have_count(0)
 
 
@@ -400,13 +400,13 @@ def test_a_wrong_quiz_answer_leaves_the_way_on_free_on_a_phone(make_context: Mak
 
 def test_the_load_charts_follow_the_clock_after_the_last_sample_has_arrived(page: Page) -> None:
     Learner(page).open("/interview/usual")
-    legends = page.evaluate("""async () => {
+    levels = page.evaluate("""async () => {
       const { loadCharts } = await import("/static/js/diagram/gauges/load.js");
       const { root, draw } = loadCharts(document.getElementById("diagram"));
       const load = [5, 8].map((offered, second) => ({ at_us: second * 1e6, offered, served: 0, queued: 0 }));
       return [0.9e6, 1.5e6].map((timeUs) => {
         draw({ gauges: { load } }, timeUs);
-        return root.querySelector("span.sent").textContent;
+        return new Set(root.querySelector("path.sent").getAttribute("d").match(/(?<=V)[\\d.]+/g)).size;
       });
     }""")
-    assert legends == ["5/s sent", "8/s sent"]
+    assert levels == [1, 2]

@@ -72,8 +72,13 @@ def test_the_stale_stretch_begins_at_the_ok(page):
     figure = figure_of(page, "/lessons/my-own-write?step=moment")
     figure.press("Home")
     expect(figure).to_have_attribute("aria-valuetext", re.compile(r"reads 0\ss after"))
-    ok = figure.locator("[data-shape=arrow][data-ink=good] [data-stroke=head]").bounding_box()
-    assert abs(figure.locator("[data-stroke=shade]").bounding_box()["x"] - ok["x"] - ok["width"]) < 4
+    # Both are measured in one call, because a new drawing replaces their elements.
+    gap = figure.evaluate("""(figure) => {
+      const boxOf = (selector) => figure.querySelector(selector).getBoundingClientRect();
+      const ok = boxOf("[data-shape=arrow][data-ink=good] [data-stroke=head]");
+      return boxOf("[data-stroke=shade]").left - ok.right;
+    }""")
+    assert abs(gap) < 4
 
 
 def test_a_result_waits_for_the_prediction(page):
