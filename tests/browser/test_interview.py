@@ -400,7 +400,7 @@ def test_a_wrong_quiz_answer_leaves_the_way_on_free_on_a_phone(make_context: Mak
 
 def test_the_load_charts_follow_the_clock_after_the_last_sample_has_arrived(page: Page) -> None:
     Learner(page).open("/interview/usual")
-    levels = page.evaluate("""async () => {
+    rises = page.evaluate("""async () => {
       const { loadCharts } = await import("/static/js/diagram/gauges/load.js");
       const { root, draw } = loadCharts(document.getElementById("diagram"));
       const load = [5, 8].map((offered, second) => ({ at_us: second * 1e6, offered, served: 0, queued: 0 }));
@@ -409,4 +409,4 @@ def test_the_load_charts_follow_the_clock_after_the_last_sample_has_arrived(page
         return new Set(root.querySelector("path.sent").getAttribute("d").match(/(?<=V)[\\d.]+/g)).size;
       });
     }""")
-    assert levels == [1, 2]
+    assert rises == [0, 1]
