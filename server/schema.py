@@ -641,7 +641,7 @@ class GuideState(TypedDict):
 
 
 class MeterState(TypedDict):
-    """What the clients' bar shows about their writes or their reads."""
+    """One meter of the clients' bar, for their writes or their reads."""
 
     says: list[str]
     """The longest wording comes first."""

@@ -77,7 +77,7 @@ class RunCopy:
             raise RunMoved
         self.size_bytes, self._pieces = file.size_bytes, file.pieces
         self.packed_bytes = sum(map(len, file.pieces))
-        """What it takes in memory, where it's compressed."""
+        """Its compressed size in memory."""
 
     def _share(self, each: object) -> tuple[Callable[[int], object], tuple[int]]:
         self._shared.append(each)

@@ -140,7 +140,7 @@ class RoomLoader:
 
     @property
     def cached_bytes(self) -> int:
-        """What the cached runs take in memory."""
+        """The size of the cached runs in memory."""
         return sum(cached.checkpoints.packed_bytes for cached, _ in self._cached.values())
 
     def drop_cached_run(self) -> int:

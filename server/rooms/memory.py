@@ -19,7 +19,7 @@ EVENT_BYTES = 320
 KEY_BYTES = 5_000
 """Most of it is what the judges remember about the key, so the number of replicas hardly matters."""
 GROWTH_BYTES = 4_000_000
-"""What traffic reserves besides events. That's enough for the checkpoints of about half an hour."""
+"""The memory that traffic reserves besides its events: enough for about half an hour of checkpoints."""
 EVENTS_MIN = 5_000
 """The events that every room can keep, however full the server is."""
 

@@ -1149,7 +1149,7 @@ interface GuideState {
   is_last?: boolean;
 }
 
-/** What the clients' bar shows about their writes or their reads. */
+/** One meter of the clients' bar, for their writes or their reads. */
 interface MeterState {
   /** The longest wording comes first. */
   says: string[];
