@@ -16,7 +16,16 @@ from playwright.sync_api import Browser, Page, expect
 
 from server.web.site.command import site_files
 from tests.browser.conftest import MakeContext, slow_down
-from tests.support.browser.downloads import alt_of, frames_in, image_of, pages_in, saved, slides_in, squeezed
+from tests.support.browser.downloads import (
+    alt_of,
+    frames_in,
+    image_of,
+    pages_in,
+    pdf_alts,
+    saved,
+    slides_in,
+    squeezed,
+)
 from tests.support.browser.editor import open_file, press, titles
 from tests.support.browser.learner import LONG_MS
 from tests.support.browser.pacing import SEEN, new_context
@@ -34,7 +43,7 @@ SHOWN = """() => {
   const texts = (selector) => [...document.querySelectorAll(`.wall ${selector}`)]
     .filter((each) => each.checkVisibility()).map((each) => each.textContent);
   return { title: texts(".wall-title").join(""), hasPicture: texts(".wall-picture").length > 0,
-    words: texts(":is(.wall-premise, .wall-kicker, .wall-text, .wall-option-text)") };
+    words: texts(":is(.wall-premise, .wall-kicker, .wall-text, .wall-option-text, .with-advice .advice)") };
 }"""
 NOTES = "() => [...document.querySelectorAll('#notes > *')].map((each) => each.textContent).join('')"
 
@@ -50,8 +59,15 @@ def projected(page: Page, address: str) -> list[dict[str, Any]]:
     console = page.context.new_page()
     console.goto(f"/hall/{page.locator('body').get_attribute('data-hall')}/console")
     while projector.position != "ignored":
-        if projector.data("kind") not in ("run", "join", "playground"):
+        is_title = projector.data("kind") == "join" and not shown
+        if is_title or projector.data("kind") not in ("run", "join", "playground"):
             slide = page.evaluate(SHOWN)
+            if is_title:
+                slide = {
+                    "title": page.locator(".join-slide-title").inner_text(),
+                    "words": [],
+                    "hasPicture": False,
+                }
             expect(console.locator(".wall").first).to_have_attribute("data-slide", projector.data("slide"))
             if not shown:  # This uncovers all notes. It's out of sight until there's something to hide.
                 console.locator("#private").dispatch_event("click")
@@ -98,8 +114,10 @@ def test_slides_have_the_projectors_words_and_notes(page: Page, address: str) ->
 
 def test_a_pdf_has_the_same_slides_as_text(page: Page) -> None:
     offer_figure(page, "lost-write")
-    slides, pages = slides_in(saved(page, "PowerPoint")), pages_in(saved(page, "PDF"))
-    for slide, each in zip(slides, pages, strict=True):
+    slides, pdf = slides_in(saved(page, "PowerPoint")), saved(page, "PDF")
+    alts = [(place, squeezed(alt)) for place, alt in pdf_alts(pdf)]
+    assert alts == list(enumerate(squeezed(alt_of(each.pictures[0])) for each in slides))
+    for slide, each in zip(slides, pages_in(pdf), strict=True):
         assert [round(float(length) * 25.4 / 72) for length in each.mediabox[2:]] == [160, 90]
         assert sorted(squeezed(each.extract_text())) == sorted(squeezed(slide.words))
         assert squeezed(each["/Annots"][0].get_object()["/Contents"]) == squeezed(slide.notes)
@@ -123,6 +141,7 @@ def test_a_file_is_the_same_on_a_slow_dark_phone(page: Page, make_context: MakeC
     assert len(frames) > 20
     assert all(image.getpixel((0, 0)) == WHITE for image, _ in frames)
     assert sum(length_ms > 1_000 for _, length_ms in frames) >= 4  # It rests on each sentence.
+    assert frames[-1][1] > 5_000  # The closing paragraph takes longer to read than a caption.
     assert len(films[0]) <= 200 * sum(length_ms for _, length_ms in frames)
 
 
@@ -192,7 +211,8 @@ def test_a_draft_keeps_its_text_images_and_pages(chromium: Browser, tmp_path: Pa
                 "typefaces lack",
             ]
         )
-    text, pictures, table, ask, answer, *own = slides_in(content)
+    title, text, pictures, table, ask, answer, *own = slides_in(content)
+    assert title.placeholders == {"title": AWKWARD}
     assert text.placeholders["title"] == AWKWARD
     assert text.placeholders["text"].split() == ["one", "<i>", "two", "inside"]
     assert text.notes.endswith(f"{AWKWARD}\ufffd")
@@ -202,7 +222,8 @@ def test_a_draft_keeps_its_text_images_and_pages(chromium: Browser, tmp_path: Pa
     assert AWKWARD in ask.words
     assert "✓\tNo" in answer.words
     assert [alt_of(each.pictures[0]) for each in own] == ["Slide 1", "Slide 2"]
-    assert len(pages_in(pdf)) == 7
+    assert len(pages_in(pdf)) == 8
+    assert pdf_alts(pdf) == [(2, "A red <box>"), (2, "Black"), (6, "Slide 1"), (7, "Slide 2")]
 
 
 def test_a_long_run_says_which_part_its_animation_has(page: Page) -> None:
@@ -225,6 +246,16 @@ def test_an_own_run_becomes_an_animation(page: Page, settings: str) -> None:
     moves = [ImageChops.difference(one, other).getbbox() for (one, _), (other, _) in pairwise(frames)]
     assert sum(box is not None for box in moves) >= 5
     expect(page.locator("dialog.download li")).to_have_count(0)
+
+
+def test_a_change_of_mode_repeats_nothing_in_an_animation(page: Page) -> None:
+    lengths_ms = []
+    for start in ("set=replication:sync&do=", "do=100:set+replication+sync;"):
+        visitor = Visitor(page).open(f"/play?v=1&{start}1s:write+x+1&end=4s&look=4s")
+        expect(page.locator("#time")).to_have_text("4.00 s", timeout=LONG_MS)
+        frames = frames_in(saved(page, "Animation (GIF)", dialog(visitor)))
+        lengths_ms.append(sum(length_ms for _, length_ms in frames[:-1]))
+    assert lengths_ms[1] < 1.5 * lengths_ms[0]
 
 
 def test_a_static_site_makes_the_same_slides(chromium: Browser, page: Page, tmp_path: Path) -> None:
@@ -254,6 +285,38 @@ COPY = """async (slide) => {
   await hidden.show(slide, "gif");
   return (await canvasOf(hidden.copy(hidden.view.root), 1)).toDataURL().split(",")[1];
 }"""
+
+
+OPTIONS = """async (slide) => {
+  const { textsOf } = await import("/static/js/export/texts.js");
+  await hidden.show(slide, "powerpoint");
+  return textsOf(hidden).filter(({ role }) => role === "option")
+    .map(({ paragraphs }) => paragraphs.flatMap(({ runs }) => runs.map(({ text }) => text)).join(""));
+}"""
+LINK = """async (parts) => {
+  const [{ addLink }, pages] = [await import("/static/js/export/pages.js"), [{}]];
+  addLink(pages, parts);
+  return pages[0].link.url;
+}"""
+
+
+def test_steps_to_put_in_order_keep_their_places(page: Page) -> None:
+    page.goto("/teach/failover-in-20-minutes")
+    page.evaluate(OPEN_WALL)
+    answer = page.request.post("/teach/slides.json", data={"address": "play?scenario=standard-lost-write"})
+    slide = next(each for each in answer.json()["parts"][0]["slides"] if each["answer"])
+    slide["question"] |= {"options": ["Promote", "Fence"], "is_vote": False}
+    slide["answer"]["right"] = [2, 1]
+    assert page.evaluate(OPTIONS, slide) == ["1\tPromote (2nd)", "2\tFence (1st)"]
+
+
+def test_the_link_leads_to_the_last_run(chromium: Browser, server: Server) -> None:
+    root = server.url.replace("127.0.0.1", "campus.test")
+    parts = [{"slides": [{"link": link} for link in links]} for links in (["/play?1"], ["/play?2", None])]
+    with new_context(chromium) as context:
+        page = context.new_page()
+        page.goto(f"{root}teach/failover-in-20-minutes")
+        assert page.evaluate(LINK, parts) == f"{root}play?2"
 
 
 @pytest.mark.parametrize(

@@ -133,7 +133,7 @@ export async function offerSlides(title, source, picture) {
     "one slide for each press, with notes and text that you can edit",
     async (job) => {
       const { parts } = await slidesOf(source, job.signal);
-      const pages = await pagesOf(parts, "powerpoint", job);
+      const pages = await pagesOf(title, parts, "powerpoint", job);
       if (withFilm.checked) pages.push(animationPage(title, await animate(scenesOf(parts), job)));
       addLink(pages, parts);
       job.progress("Writing the file…");
@@ -143,7 +143,7 @@ export async function offerSlides(title, source, picture) {
   if (picture) dialog.choices.append(make("label", withFilm, "End it with the animation"));
   dialog.offer("PDF", "the same slides, for Beamer or any PDF viewer", async (job) => {
     const { parts } = await slidesOf(source, job.signal);
-    const pages = await pagesOf(parts, "pdf", job);
+    const pages = await pagesOf(title, parts, "pdf", job);
     addLink(pages, parts);
     return [named("pdf"), await writePdf(title, pages, job)];
   });

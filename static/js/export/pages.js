@@ -28,7 +28,7 @@ const SCALE = 2;
 /** A ring or a label may reach this far beyond its picture's box. */
 const MARGIN_PX = 10;
 /** The parts of a picture that are read out line by line. */
-const LINES = "tr, li:not([data-coming]), h3, dl, [role=row], .take-verdict, .take-note";
+const LINES = "tr, li:not([data-coming]), h3, dl, [role=row], .advice, .take-verdict, .take-note";
 /** It's below the widest picture. */
 const LINK_BOX = new DOMRect(36, 1036, 1848, 40);
 /** These hosts mean another machine, or none, to somebody who opens the file elsewhere. */
@@ -36,14 +36,17 @@ const PRIVATE_HOST =
   /^([^.]*|.*\.(local|localhost)|(0|10|127|169\.254|192\.168|172\.(1[6-9]|2\d|3[01]))\.[\d.]+)$/;
 /** @type {Partial<Record<Slide["kind"], string>>} */
 const ONLY_LIVE = {
-  join: "The slide with the code for phones is left out, because voting needs the app.",
+  join: "The code for phones is left out, because voting needs the app.",
   playground: "The live playground is left out, because it needs the app.",
 };
 /** @type {FilePage} */
 const BLANK = { layout: "picture", texts: [], words: null, images: [], notes: "", language: "en" };
 
-/** Return one page for each press. A run's press rests on the slide after it. @param {DownloadedPart[]} parts @param {"powerpoint" | "pdf"} format @param {Job} job */
-export async function pagesOf(parts, format, job) {
+/**
+ * Return one page for each press. A run's press rests on the slide after it.
+ * @param {string} name the whole lecture's @param {DownloadedPart[]} parts @param {"powerpoint" | "pdf"} format @param {Job} job
+ */
+export async function pagesOf(name, parts, format, job) {
   for (const { title, problem } of parts) if (problem) job.remarks.add(`“${title}” is left out. ${problem}`);
   const rests = parts.flatMap((part) => part.slides.map((slide) => ({ part, slide })));
   /** Neighbours often have the same picture. @type {Map<string, string>} */
@@ -54,8 +57,12 @@ export async function pagesOf(parts, format, job) {
     job.progress("Drawing the slides. Keep this tab in view.", place / rests.length);
     const reason = ONLY_LIVE[slide.kind];
     if (reason) job.remarks.add(reason);
-    if (reason || slide.kind === "run") continue;
-    const page = slide.pdf ? await pdfPage(slide.pdf, job) : await wallPage(slide, format, drawn, job);
+    // On the projector, the opening join slide is also the one with the lecture's title.
+    const isTitle = slide.kind === "join" && place === 0;
+    if ((reason && !isTitle) || slide.kind === "run") continue;
+    /** @type {Slide} */
+    const shown = isTitle ? { ...slide, kind: "poster", title: name, crumb: "" } : slide;
+    const page = slide.pdf ? await pdfPage(slide.pdf, job) : await wallPage(shown, format, drawn, job);
     if (page) pages.push({ ...page, notes: notesOf(slide, part) });
   }
   if (pages.length === 0) throw new Error(["There’s no slide to save.", ...job.remarks].join(" "));

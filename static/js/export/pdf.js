@@ -4,6 +4,7 @@ import { make } from "../core/dom.js";
 import { base64 } from "../panels/sharing/snapshot.js";
 import { HEIGHT_PX, WIDTH_PX } from "./hidden-wall.js";
 import { loadLibrary, NOT_LOADED } from "./loading.js";
+import { PdfTags } from "./pdf-tags.js";
 
 /** Beamer's frame is 160 mm wide. */
 const POINTS_PER_PX = (160 * 72) / 25.4 / WIDTH_PX;
@@ -31,19 +32,15 @@ export async function writePdf(title, pages, job) {
     file.addFileToVFS(name, base64(new Uint8Array(await response.arrayBuffer())));
     file.addFont(name, name, "normal");
   }
-  for (const [place, { words, images, notes, link }] of pages.entries()) {
+  const tags = new PdfTags(file);
+  for (const [place, { words, images, notes, link, language }] of pages.entries()) {
     job.progress("Writing the file…", place / pages.length);
     if (place > 0) file.addPage();
-    for (const each of words?.querySelectorAll("rect, text") ?? [])
-      if (each.localName === "rect") drawBox(file, each);
-      else if (!writeLine(file, each)) {
-        paintLine(file, each);
-        job.remarks.add(
-          "Our typefaces lack some of your characters, so the lines that have them are pictures.",
-        );
-      }
-    for (const { box, source } of images)
-      file.addImage(source, ...points(box.x, box.y, box.width, box.height), undefined, "FAST");
+    if (words) tags.tag({ language }, () => writeWords(file, words, job.remarks));
+    for (const { box, source, alt } of images)
+      tags.tag({ language, alt }, () =>
+        file.addImage(source, ...points(box.x, box.y, box.width, box.height), undefined, "FAST"),
+      );
     // A note's icon would cover the slide, so it's beside the page. Viewers still list it among the comments.
     const bounds = { x: -40, y: 0, w: 20, h: 20 };
     if (notes) file.createAnnotation({ type: "text", title: "Notes", contents: unicode(notes), bounds });
@@ -52,7 +49,9 @@ export async function writePdf(title, pages, job) {
         .setFont(TYPEFACES[0])
         .setFontSize(28 * POINTS_PER_PX)
         .setTextColor("#2563a8");
-      file.textWithLink(link.text, ...points(link.box.x, link.box.y + 30), { url: link.url });
+      tags.tag({ language: "en" }, () =>
+        file.textWithLink(link.text, ...points(link.box.x, link.box.y + 30), { url: link.url }),
+      );
     }
     await new Promise((resolve) => setTimeout(resolve)); // This lets the page hear a press on Cancel.
   }
@@ -74,6 +73,16 @@ const unicode = (text) =>
   `\ufeff${text}`.replace(/./gs, (unit) =>
     String.fromCharCode(unit.charCodeAt(0) >> 8, unit.charCodeAt(0) & 0xff),
   );
+
+/** @param {any} file @param {SVGElement} words @param {Set<string>} remarks */
+function writeWords(file, words, remarks) {
+  for (const each of words.querySelectorAll("rect, text"))
+    if (each.localName === "rect") drawBox(file, each);
+    else if (!writeLine(file, each)) {
+      paintLine(file, each);
+      remarks.add("Our typefaces lack some of your characters, so the lines that have them are pictures.");
+    }
+}
 
 /** @param {any} file @param {Element} box */
 function drawBox(file, box) {

@@ -39,8 +39,13 @@ const LAYOUTS = {
 };
 /** The wall's other layouts, with the one that each is like. @type {Record<string, string>} */
 const ALIKE = { table: "above", poster: "prose" };
-/** The fill and the line of an option, by its mark. @type {Record<string, string[]>} */
-const OPTION_COLOURS = { right: ["DFF3EA", "0F8A5F"], chosen: ["F4E8F8", "8B3FA8"] };
+/** The fill and the line of a marked option, or of a card. @type {Record<string, string[]>} */
+const FRAME_COLOURS = {
+  right: ["DFF3EA", "0F8A5F"],
+  chosen: ["F4E8F8", "8B3FA8"],
+  card: ["F1EEE6", "F1EEE6"],
+};
+const PLAIN = { align: "left", valign: "top", margin: 0, color: "tx1" };
 const LINE_COLOUR = "CFCABD";
 
 /** @param {DOMRect} box */
@@ -98,13 +103,14 @@ function addSlide(deck, { layout, texts, images, notes, link, language }) {
   const slide = deck.addSlide({ masterName: name });
   /** @type {Map<string, DOMRect>} */
   const boxes = new Map();
-  for (const text of texts) {
+  // A picture's white margin would cover the edge of an option, so pictures come before those.
+  const isFramed = (/** @type {PageText} */ { role }) => role === "option" || role === "card";
+  for (const text of texts.filter((each) => !isFramed(each))) {
     const slot = ["premise", "kicker"].includes(text.role) ? "lead" : text.role;
-    const runs = runsOf(text.paragraphs, language, text.role === "kicker" || text.mark === "other");
-    const plain = { ...placeOf(text.box), align: "left", valign: "top", margin: 0, color: "tx1" };
+    const runs = runsOf(text.paragraphs, language, text.role === "kicker");
     if (text.rows) addTable(slide, text, text.rows, language);
-    else if (text.role === "option") slide.addText(runs, { ...plain, ...optionLook(text.mark) });
-    else if (!(slot in slots) || boxes.has(slot)) slide.addText(runs, { ...plain, isTextBox: true });
+    else if (!(slot in slots) || boxes.has(slot))
+      slide.addText(runs, { ...placeOf(text.box), ...PLAIN, isTextBox: true });
     else {
       slide.addText(runs, { placeholder: slot });
       boxes.set(slot, text.box);
@@ -112,6 +118,8 @@ function addSlide(deck, { layout, texts, images, notes, link, language }) {
   }
   for (const { box, source, alt } of images)
     slide.addImage({ data: source, ...placeOf(box), altText: printable(alt) || "Picture" });
+  for (const text of texts.filter(isFramed))
+    slide.addText(runsOf(text.paragraphs, language, text.mark === "other"), frameOf(text));
   if (link) {
     const run = { text: link.text, options: { hyperlink: { url: link.url } } };
     slide.addText([run], {
@@ -126,16 +134,16 @@ function addSlide(deck, { layout, texts, images, notes, link, language }) {
   return boxes;
 }
 
-/** @param {string} [mark] */
-function optionLook(mark = "") {
-  const [fill, line] = OPTION_COLOURS[mark] ?? ["FFFFFF", LINE_COLOUR];
+/** Return the rounded box around an option or a card. @param {PageText} text */
+function frameOf({ role, box, mark = role }) {
+  const [fill, line] = FRAME_COLOURS[mark] ?? ["FFFFFF", LINE_COLOUR];
   const frame = {
     shape: "roundRect",
     rectRadius: 0.14,
     fill: { color: fill },
     line: { color: line, width: 1.5 },
   };
-  return { ...frame, objectName: "option", valign: "middle", margin: [10, 4, 0, 0] };
+  return { ...placeOf(box), ...PLAIN, ...frame, objectName: role, valign: "middle", margin: [10, 4, 0, 0] };
 }
 
 /** @param {Paragraph[]} paragraphs @param {string} lang @param {boolean} [isMuted] */

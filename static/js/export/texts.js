@@ -13,7 +13,7 @@ import { printable } from "../panels/sharing/snapshot.js";
  */
 /**
  * @typedef {object} PageText
- * @property {"premise" | "kicker" | "title" | "text" | "option" | "table"} role
+ * @property {"premise" | "kicker" | "title" | "text" | "option" | "card" | "table"} role
  * @property {DOMRect} box
  * @property {Paragraph[]} paragraphs
  * @property {string} [mark] how an option is marked, such as `right`
@@ -49,6 +49,13 @@ export function textsOf(wall) {
     paragraphs[0]?.runs.unshift({ ...plain, text: `${number.textContent}\t` });
     if (place.textContent) paragraphs.at(-1)?.runs.push({ ...plain, text: ` (${place.textContent})` });
     texts.push({ role: "option", box: item.getBoundingClientRect(), paragraphs, mark: item.dataset.mark });
+  }
+  for (const card of wall.all(".with-advice .advice")) {
+    const { box, paragraphs } = blockOf([card]);
+    // It's part of the picture, which the wall enlarges.
+    for (const run of paragraphs.flatMap(({ runs }) => runs))
+      run.sizePx = Math.floor((run.sizePx * box.width) / card.offsetWidth);
+    texts.push({ role: "card", box, paragraphs });
   }
   return texts.filter(({ paragraphs, rows }) => rows || paragraphs.length > 0);
 }

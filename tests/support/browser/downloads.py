@@ -75,6 +75,13 @@ def pages_in(content: bytes) -> list[Any]:
     return list(PdfReader(io.BytesIO(content), strict=True).pages)
 
 
+def pdf_alts(content: bytes) -> list[tuple[int, str]]:
+    """Return the page and the alternative text of each picture that a PDF has tagged."""
+    reader = PdfReader(io.BytesIO(content), strict=True)
+    elements = [each.get_object() for each in reader.root_object["/StructTreeRoot"]["/K"]]
+    return [(reader.get_page_number(each["/Pg"]), each["/Alt"]) for each in elements if "/Alt" in each]
+
+
 def frames_in(content: bytes) -> list[tuple[Image.Image, int]]:
     """Return each frame of a GIF at a quarter of its size, with its milliseconds."""
     with Image.open(io.BytesIO(content)) as film:
