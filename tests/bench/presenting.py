@@ -20,14 +20,14 @@ LOADED = """() => [
   performance.getEntriesByType("resource").find(({ name }) => name.includes("figures.json")).startTime,
 ]"""
 MOVE_MS_MAX = 100
-CLICK_THROUGH = """async () => {
+CLICK_THROUGH = """async (last) => {
   const wall = document.querySelector(".wall"), times = [];
   const painted = () => new Promise((go) => requestAnimationFrame(() => setTimeout(go)));
   const until = (isThere) => new Promise((resolve) => {
     const watch = new MutationObserver(() => !wall.ariaBusy && isThere() && resolve(watch.disconnect()));
     watch.observe(wall, { attributes: true });
   });
-  while (!wall.dataset.slide.includes("about")) {
+  while (wall.dataset.slide !== last) {
     await new Promise((go) => setTimeout(go, 800));
     const [before, began] = [wall.dataset.slide, performance.now()];
     const moved = until(() => wall.dataset.slide !== before);
@@ -52,11 +52,13 @@ def present() -> list[Row]:
             for link in page.locator("#figures [data-starts]").all():
                 page.locator(".thumbnail[data-drawn]").nth(3).wait_for(timeout=WAIT_MS)
                 loads_ms.append(page.evaluate(LOADED))
+                address = link.get_attribute("data-starts")
                 began = perf_counter()
                 link.dispatch_event("click")
                 page.wait_for_function(DRAWN, polling=10, timeout=WAIT_MS)
                 times_ms.append(1000 * (perf_counter() - began))
-                presses += page.evaluate(CLICK_THROUGH)
+                listed = page.request.post(f"{server}/teach/slides.json", data={"address": address}).json()
+                presses += page.evaluate(CLICK_THROUGH, listed["parts"][0]["slides"][-1]["id"])
                 page.goto(f"{server}/teach")
         worst, ready = max(times_ms), median(each for each, _ in loads_ms)
         gap_ms = min(asked - each for each, asked in loads_ms)
