@@ -28,7 +28,7 @@ def test_an_overload_is_seen_on_the_diagram_in_the_charts_and_in_the_tables(page
     visitor = Visitor(page).open(OVERLOADED)
     expect(page.locator("#time")).to_have_text("4.10 s")
     spill = page.locator(".work[data-log=B] .refused")
-    expect(spill).to_have_text("refused")
+    expect(spill).to_have_text(re.compile("more (are )?refused"))
     parts = page.locator(".work[data-log=A]").locator(".tank, .level")
     tank, writes, reads = parts.evaluate_all("all => all.map(each => each.getBBox().height)")
     assert (writes / tank, reads / tank) == pytest.approx((0.25, 0.5), abs=0.07)

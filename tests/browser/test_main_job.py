@@ -51,7 +51,7 @@ def test_traffic_shows_a_loss_and_the_price_of_sync(page):
 def test_a_full_node_shows_what_it_refuses(page):
     settings = "capacity:20/s,queue:5,outstanding:none,arrivals:regular,client-latency:1ms"
     Visitor(page).open(f"/play?v=1&set={settings}&do=0:load+reads+30/s+by+2&end=6100&look=6100")
-    expect(page.locator(".work[data-log=A] .refused")).to_have_text("refused")
+    expect(page.locator(".work[data-log=A] .refused")).to_have_text(re.compile("more (are )?refused"))
     expect(page.locator(".work[data-log=A] .spill")).to_be_visible()
     expect(page.locator(".rate-meter.reads.short")).to_contain_text("20 of 30 reads")
 

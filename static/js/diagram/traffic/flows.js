@@ -4,7 +4,7 @@
  */
 import { isFlow, replicaOf } from "../../core/state.js";
 import { hasShardRows } from "../layout/bands.js";
-import { arrowheadOf, pathOf } from "../layout/paths.js";
+import { arrowheadOf, lengthOf, pathOf, pointOn } from "../layout/paths.js";
 import { landingY, lanePath, readLane, writeLane } from "../layout/wires.js";
 import { clamp, Keyed, set, shape, show } from "../svg.js";
 import { fullRateOf, hasFlow, servedBy } from "./rates.js";
@@ -15,8 +15,10 @@ import { fullRateOf, hasFlow, servedBy } from "./rates.js";
 const UNITS_PER_SECOND = 90;
 /** Between the dots of a flow that would fill a column. A dot stands for several requests, or the dots would flicker. */
 const FULL_SPACING = 15;
-/** At the widest spacing, a short lane still has a dot. */
+/** Any wider, and a short lane would mostly have no dot. */
 const SPACING = { least: 7.5, most: 42 };
+/** It includes half a dot. */
+const ARROWHEAD_LENGTH = 13;
 
 /** Return the flows that stand in for single messages. @param {ClusterState} state @param {Layout} layout @returns {Flow[]} */
 function flowsOf(state, layout) {
@@ -56,6 +58,15 @@ function flowOf(state, layout, { source, target, shard, kind, rate }) {
   return { key, kind, rate, path: writeLane(layout, source, target), isLane: true, hasDots };
 }
 
+/** @param {Point[]} path */
+const squarePathOf = (path) => `M${path.map(({ x, y }) => `${x.toFixed(1)},${y.toFixed(1)}`).join("L")}`;
+
+/** Return a path without its end, where a dot would hide the arrowhead. @param {Point[]} path */
+function beforeArrowhead(path) {
+  const leg = path.slice(-2);
+  return [...path.slice(0, -1), pointOn(leg, Math.max(0, 1 - ARROWHEAD_LENGTH / lengthOf(leg)))];
+}
+
 export class Flows {
   /** @param {Element} layer one that's repainted in every frame */
   constructor(layer) {
@@ -77,7 +88,8 @@ export class Flows {
       flowsOf(state, layout),
       ({ key }) => key,
       (figure, { kind, rate, path, isLane, hasDots }) => {
-        const d = pathOf(path);
+        // Copies run along the leader's lane, whose corners are square.
+        const draw = isLane ? pathOf : squarePathOf;
         if (isLane) space.reserve(path);
         set(figure.head, isLane ? arrowheadOf(path) : { d: "" });
         show(figure.dots, hasDots);
@@ -85,7 +97,8 @@ export class Flows {
         const steps = Math.round(4 * Math.log2(fullRateOf(state) / rate));
         figure.spacing = clamp(SPACING.least, Math.round(FULL_SPACING * 2 ** (steps / 4)), SPACING.most);
         set(figure.root, { class: `flow ${kind}` });
-        set(figure.line, { d });
+        set(figure.line, { d: draw(path) });
+        const d = draw(beforeArrowhead(path));
         set(figure.dots, { d, "stroke-dasharray": `0.1 ${figure.spacing - 0.1}` });
       },
     );

@@ -181,6 +181,8 @@ function drawSpill({ spill, refused }, refusal, fullRate, tank, layout, space) {
   const box = space.register("spill", { x, y: tank.y, width: spread + 6, height: CROSSES_MAX * pitch });
   const anchors = [...nextTo(box, ["right"]), ...nextTo(tank, ["below"], 4, 1)];
   // A full queue is plain to see. Any other reason needs words. The clients' meters have the figures.
-  const reasons = refusal.reason === "queue full" ? [] : reasonWords(refusal);
-  space.offer(refused, { kind: "fate", wordings: [...reasons, "refused"], size: 12, anchors });
+  // Below a full column, "refused" alone would seem to be about the requests inside it.
+  const wordings =
+    refusal.reason === "queue full" ? ["more are refused", "more refused"] : reasonWords(refusal);
+  space.offer(refused, { kind: "fate", wordings: [...wordings, "refused"], size: 12, anchors });
 }
