@@ -39,18 +39,21 @@ export class PdfTags {
   /** Return the number of the tree's root object. */
   #writeTree() {
     const writer = this.#writer;
-    const root = writer.newObjectDeferred();
+    const [root, whole] = [writer.newObjectDeferred(), writer.newObjectDeferred()];
     const references = this.#pages.map((elements, place) =>
       elements.map((entries) => {
         const [own, page] = [writer.newObject(), writer.getPageInfo(place + 1).objId];
-        writer.write(`<< /Type /StructElem /P ${root} 0 R /Pg ${page} 0 R ${entries} >>\nendobj`);
+        writer.write(`<< /Type /StructElem /P ${whole} 0 R /Pg ${page} 0 R ${entries} >>\nendobj`);
         return `${own} 0 R`;
       }),
     );
     const parents = references.map((each, place) => `${place} [${each.join(" ")}]`).join(" ");
+    writer.newObjectDeferredBegin(whole, true);
+    writer.write(
+      `<< /Type /StructElem /S /Document /P ${root} 0 R /K [${references.flat().join(" ")}] >>\nendobj`,
+    );
     writer.newObjectDeferredBegin(root, true);
-    writer.write(`<< /Type /StructTreeRoot /K [${references.flat().join(" ")}]`);
-    writer.write(`/ParentTree << /Nums [${parents}] >> >>\nendobj`);
+    writer.write(`<< /Type /StructTreeRoot /K ${whole} 0 R /ParentTree << /Nums [${parents}] >> >>\nendobj`);
     return root;
   }
 }

@@ -13,6 +13,8 @@ const TYPEFACES = ["inter-400", "inter-700", "jetbrains-mono-400", "jetbrains-mo
 const SLANT = 0.25;
 /** Pixels for each of the wall's, in a line that's drawn as a picture. */
 const SCALE = 3;
+/** Code and marks in one row have slightly different baselines. */
+const ROW_GAP_PX_MIN = 10;
 
 /** @param {string} title @param {import("./pages.js").FilePage[]} pages @param {import("./download.js").Job} job */
 export async function writePdf(title, pages, job) {
@@ -76,9 +78,15 @@ const unicode = (text) =>
 
 /** @param {any} file @param {SVGElement} words @param {Set<string>} remarks */
 function writeWords(file, words, remarks) {
+  const lines = [...words.querySelectorAll("text")];
+  /** Without a space after a row's last word, a screen reader would join it to the next row's first. @param {SVGTextElement} line */
+  const endingOf = (line) => {
+    const [own, next] = [line, lines[lines.indexOf(line) + 1]].map((each) => Number(each?.getAttribute("y")));
+    return Math.abs(next - own) > ROW_GAP_PX_MIN ? " " : "";
+  };
   for (const each of words.querySelectorAll("rect, text"))
-    if (each.localName === "rect") drawBox(file, each);
-    else if (!writeLine(file, each)) {
+    if (!(each instanceof SVGTextElement)) drawBox(file, each);
+    else if (!writeLine(file, each, endingOf(each))) {
       paintLine(file, each);
       remarks.add("Our typefaces lack some of your characters, so the lines that have them are pictures.");
     }
@@ -110,8 +118,8 @@ function placeOf(line) {
   return [line.getAttribute("text-anchor") === "end" ? x - width : x, y, width];
 }
 
-/** Write a line as text, and return whether its typeface has all its characters. @param {any} file @param {Element} line */
-function writeLine(file, line) {
+/** Write a line as text, and return whether its typeface has all its characters. @param {any} file @param {Element} line @param {string} ending */
+function writeLine(file, line, ending) {
   const text = (line.textContent ?? "").replace(/\s/g, " ");
   const family = line.getAttribute("font-family")?.includes("monospace") ? "jetbrains-mono" : "inter";
   file.setFont(`${family}-${Number(line.getAttribute("font-weight")) >= 600 ? 700 : 400}`);
@@ -124,7 +132,7 @@ function writeLine(file, line) {
   const slant = line.getAttribute("font-style") === "italic" ? SLANT : 0;
   // The slant is about the page's bottom edge, so it would move the whole line to the right.
   const shift = slant * (HEIGHT_PX * POINTS_PER_PX - y);
-  file.text(text, x - shift, y, { charSpace, angle: new file.Matrix(1, 0, slant, 1, 0, 0) });
+  file.text(text + ending, x - shift, y, { charSpace, angle: new file.Matrix(1, 0, slant, 1, 0, 0) });
   return true;
 }
 

@@ -78,7 +78,7 @@ def pages_in(content: bytes) -> list[Any]:
 def pdf_alts(content: bytes) -> list[tuple[int, str]]:
     """Return the page and the alternative text of each picture that a PDF has tagged."""
     reader = PdfReader(io.BytesIO(content), strict=True)
-    elements = [each.get_object() for each in reader.root_object["/StructTreeRoot"]["/K"]]
+    elements = [each.get_object() for each in reader.root_object["/StructTreeRoot"]["/K"]["/K"]]
     return [(reader.get_page_number(each["/Pg"]), each["/Alt"]) for each in elements if "/Alt" in each]
 
 
