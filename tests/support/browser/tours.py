@@ -150,8 +150,16 @@ def vote(page: Page) -> Iterator[str]:
     yield "console"
 
 
+def download(page: Page) -> Iterator[str]:
+    page.goto("teach")
+    page.locator("#standard-lost-write").get_by_role("button", name="Download").click()
+    expect(page.locator("dialog.download")).to_be_visible()
+    yield "offered"
+
+
 JOURNEYS = (
     home, playground, panels, prediction, verdict, challenge, question, case, configuration, lab, vote,
+    download,
 )  # fmt: skip
 WITH_STEPS = ("/lessons/what-ok-promises", "/lessons/sample", "/outages/cloudflare-2020")
 TOURS: dict[str, Tour] = {
