@@ -209,10 +209,12 @@ def _gaps(system: System) -> dict[str, Sequence[str]]:
 def benchmark_rows() -> list[dict[str, str]]:
     """Return the figures of docs/performance.md, each with its cells by heading."""
     page = (ROOT / "docs/performance.md").read_text("utf-8")
-    found = re.search(r"^\| what .*?(?=\n\n)", page, re.DOTALL | re.MULTILINE)
-    assert found is not None, "docs/performance.md has lost its figures."
-    headings, _, *rows = (line.strip("| ").split(" | ") for line in found[0].splitlines())
-    return [dict(zip(headings, cells, strict=True)) for cells in rows]
+    figures = []
+    for found in re.findall(r"^\| what .*?(?=\n\n)", page, re.DOTALL | re.MULTILINE):
+        headings, _, *rows = (line.strip("| ").split(" | ") for line in found.splitlines())
+        figures += [dict(zip(headings, cells, strict=True)) for cells in rows]
+    assert figures, "docs/performance.md has lost its figures."
+    return figures
 
 
 def headlines() -> str:
