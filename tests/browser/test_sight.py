@@ -20,7 +20,7 @@ ORDINARY = [(390, 740), (1100, 800)]
 SIZES = [*sight.SHORT, *ORDINARY]
 IN_FULL = [
     *tiers.spread(TOURS, SIZES),
-    *product(["playground", "prediction", "panels"], SIZES[:1]),
+    *product(["playground", "prediction", "panels", "/lessons/what-ok-promises"], SIZES[:1]),
     ("/lessons/sample", ORDINARY[0]),  # Its last step has the fullest footer.
 ]
 
