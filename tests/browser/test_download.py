@@ -102,9 +102,12 @@ def test_slides_have_the_projectors_words_and_notes(page: Page, address: str) ->
         if wall["hasPicture"]:
             picture, image = slide.pictures[0], image_of(slide.pictures[0])
             assert len(alt_of(picture)) > len("In the picture: ")
+            assert re.fullmatch(r".*[^.]\.", alt_of(picture))
             assert image.width >= 280 * picture.width.inches
             assert image.getpixel((0, 0)) == WHITE
             assert len(image.getcolors()) > 10
+    if address.endswith("mode-table"):
+        assert "Async, Quorum, Sync. Nothing fails, 0.2 s" in alt_of(slides[-1].pictures[0])
     if "standard-" in address:
         assert (
             len({(each.left, each.top, each.width, each.height) for (each,) in (s.pictures for s in slides)})
@@ -115,8 +118,7 @@ def test_slides_have_the_projectors_words_and_notes(page: Page, address: str) ->
 def test_a_pdf_has_the_same_slides_as_text(page: Page) -> None:
     offer_figure(page, "lost-write")
     slides, pdf = slides_in(saved(page, "PowerPoint")), saved(page, "PDF")
-    alts = [(place, squeezed(alt)) for place, alt in pdf_alts(pdf)]
-    assert alts == list(enumerate(squeezed(alt_of(each.pictures[0])) for each in slides))
+    assert pdf_alts(pdf) == list(enumerate(alt_of(each.pictures[0]) for each in slides))
     for slide, each in zip(slides, pages_in(pdf), strict=True):
         assert [round(float(length) * 25.4 / 72) for length in each.mediabox[2:]] == [160, 90]
         assert sorted(squeezed(each.extract_text())) == sorted(squeezed(slide.words))

@@ -17,5 +17,7 @@ export function describe(diagram) {
     .filter(isDrawn)
     .map((figure) => figure.getAttribute("aria-label") ?? figure.textContent);
   const told = [...new Set(names)].filter(Boolean);
-  return told.length === 0 ? "" : `In the picture: ${told.join(". ")}.`;
+  return told.length === 0
+    ? ""
+    : `In the picture: ${told.map((each) => String(each).replace(/\.?$/, ".")).join(" ")}`;
 }

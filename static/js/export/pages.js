@@ -97,8 +97,15 @@ async function wallPage(slide, format, drawn, { wall, remarks }) {
 function altOf(part) {
   /** @type {NodeListOf<HTMLElement>} */
   const lines = part.querySelectorAll(LINES);
-  const texts = [describe(part), ...[...lines].map(({ innerText }) => innerText.trim().replace(/\s+/g, " "))];
-  return texts.filter(Boolean).join("\n") || part.innerText;
+  // A PowerPoint file loses the line breaks here, so cells get commas, and each line a full stop.
+  const texts = [...lines].map(({ innerText }) =>
+    innerText
+      .trim()
+      .replace(/\s*\t\s*/g, ", ")
+      .replace(/\s+/g, " "),
+  );
+  const sentences = [describe(part), ...texts].filter(Boolean).map((each) => each.replace(/\.?$/, "."));
+  return sentences.join(" ") || part.innerText;
 }
 
 /** A palette makes it a third of the size of the browser's own PNG. @param {HTMLCanvasElement} canvas */
