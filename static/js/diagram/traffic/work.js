@@ -182,7 +182,9 @@ function drawSpill({ spill, refused }, refusal, fullRate, tank, layout, space) {
   const anchors = [...nextTo(box, ["right"]), ...nextTo(tank, ["below"], 4, 1)];
   // A full queue is plain to see. Any other reason needs words. The clients' meters have the figures.
   // Below a full column, "refused" alone would seem to be about the requests inside it.
-  const wordings =
-    refusal.reason === "queue full" ? ["more are refused", "more refused"] : reasonWords(refusal);
+  const rest = ["more are refused", "more refused"].filter(
+    (each) => textWidth(each, `600 12px ${SANS}`) <= layout.column,
+  );
+  const wordings = refusal.reason === "queue full" ? rest : reasonWords(refusal);
   space.offer(refused, { kind: "fate", wordings: [...wordings, "refused"], size: 12, anchors });
 }
