@@ -13,10 +13,17 @@ from server.cluster import events
 from server.narration.words import listed
 from server.schema import ClusterState, OfferState
 
+WARNING = ", which may lose writes"
+
 
 def offer(label: str, *commands: str, refusal: str = "") -> OfferState:
     """Return a button that sends commands."""
     return {"label": label, "commands": list(commands), "settings": None, "refusal": refusal}
+
+
+def warned(button: OfferState) -> OfferState:
+    """Return a button whose label warns of lost writes."""
+    return {**button, "label": button["label"].removesuffix(WARNING) + WARNING}
 
 
 def repair(account: Account | None, nodes: Iterable[str]) -> OfferState | None:
@@ -28,10 +35,32 @@ def repair(account: Account | None, nodes: Iterable[str]) -> OfferState | None:
     commands = [line for each in lines.values() for line in each]
     if account.cuts:
         label = f"Heal the network, and bring {listed(list(lines))} back" if lines else "Heal the network"
-        return offer(label, "heal", *commands)
+        found = offer(label, "heal", *commands)
+        return warned(found) if _may_heal_too_late(account) else found
     if stopped:
         return offer(f"Bring {listed(list(lines))} back", *commands)
     return offer(f"Point {listed(list(lines))} at {account.leader()}", *commands) if lines else None
+
+
+def _may_heal_too_late(account: Account) -> bool:
+    """Return whether a leader that's cut off could still be replaced, and lose a confirmed write."""
+    if account.rules.chooser == "manual":
+        return False
+    for shard, (leader, _) in account.leadership.newest.items():
+        choosers = account.actors or [node for node in account.running(shard) if node != leader]
+        if all((leader, each) in account.cuts for each in choosers) and has_uncopied_ok(account, shard):
+            return True
+    return False
+
+
+def has_uncopied_ok(account: Account, shard: int) -> bool:
+    """Return whether a node could take over without a leader's newest acknowledged write."""
+    leader, _ = account.leadership.newest[shard]
+    records = reversed(account.replica(leader, shard).log.values())
+    writes = (account.operations.get(each.entry.operation or 0) for each in records)
+    newest = next((each for each in writes if each and each.is_acknowledged), None)
+    electors = account.votes_needed(shard) if account.rules.chooser == "election" else 1
+    return newest is not None and len(account.lacking(newest)) >= electors
 
 
 def return_commands(account: Account, node: str) -> list[str] | None:
@@ -79,23 +108,22 @@ def last_resort(account: Account) -> OfferState | None:
     shards, nodes = range(account.cluster.shard_count), list(account.cluster.machines)
     rivals = [node for shard in shards for node in account.rivals(shard)]
     vacancies = [each.reason for shard in shards if (each := account.vacancy(shard))]
-    warning = ", which may lose writes"
     if "manual" in vacancies and len(shards) == 1 and (found := promotion(account)):
-        return {**found, "label": found["label"] + warning}
+        return warned(found)
     found = repair(account, [*nodes, *account.actors])
     if found := found or (offer("Heal the network", "heal") if account.cuts else None):
-        return {**found, "label": found["label"] + warning * bool(rivals or vacancies)}
+        return warned(found) if rivals or vacancies else found
     for node in nodes:
         if account.state(node) == "paused":
-            return offer(f"Resume {node}{warning}", f"resume {node}")
+            return offer(f"Resume {node}{WARNING}", f"resume {node}")
         if node in account.fenced or (vacancies and account.state(node) == "dead"):
-            return offer(f"Restart {node}{warning}", f"restart {node}")
+            return offer(f"Restart {node}{WARNING}", f"restart {node}")
     if vacancies or (leader := account.leader()) is None:
         return None
     for node in (each for each in nodes if each != leader):
         is_stuck = account.rules.trouble(leader, node, 0) == "not replicating"
         if is_stuck or return_commands(account, node) is None:
-            return offer(f"Rebuild {node}{warning * bool(rivals)}", f"rebuild {node}")
+            return offer(f"Rebuild {node}{WARNING * bool(rivals)}", f"rebuild {node}")
     return None
 
 

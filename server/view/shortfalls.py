@@ -21,7 +21,7 @@ from server.narration.words import listed
 from server.schema import ClusterState, OfferState, TrafficSample, TrafficState
 from server.systems import SYSTEMS
 from server.view.lookups import is_cut
-from server.view.remedies import more_followers, offer, repair, return_commands
+from server.view.remedies import has_uncopied_ok, more_followers, offer, repair, return_commands, warned
 
 OperationKind = Literal["write", "read"]
 KINDS: tuple[OperationKind, ...] = ("write", "read")
@@ -123,20 +123,10 @@ def _bring_leader_back(account: Account, shard: int) -> OfferState | None:
     if (
         remedy
         and account.rules.chooser != "manual"
-        and any(_has_uncopied_ok(account, each) for each in shards)
+        and any(has_uncopied_ok(account, each) for each in shards)
     ):
-        remedy["label"] += ", which may lose writes"
+        return warned(remedy)
     return remedy
-
-
-def _has_uncopied_ok(account: Account, shard: int) -> bool:
-    """Return whether a node could take over without a leader's newest acknowledged write."""
-    leader, _ = account.leadership.newest[shard]
-    records = reversed(account.replica(leader, shard).log.values())
-    writes = (account.operations.get(each.entry.operation or 0) for each in records)
-    newest = next((each for each in writes if each and each.is_acknowledged), None)
-    electors = account.votes_needed(shard) if account.rules.chooser == "election" else 1
-    return newest is not None and len(account.lacking(newest)) >= electors
 
 
 def _read_only(account: Account) -> Shortfall | None:

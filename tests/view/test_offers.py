@@ -103,3 +103,11 @@ def test_the_card_leads_out_of_faults_that_have_no_safe_repair(setup, workload, 
     for press in presses:
         run = counting.pressed(run, press) or run
     check_card(run)
+
+
+def test_healing_warns_of_a_leader_that_is_about_to_be_replaced():
+    run = counting.pressed(begin("kafka-minimum", "reads"), "kill follower")
+    run = counting.pressed(run, "split")
+    label = run.state["traffic"]["demand"]["guide"]["action"]["label"]
+    assert label == "Heal the network, and bring C back, which may lose writes"
+    check_offer(run)
