@@ -35,8 +35,8 @@ def repair(account: Account | None, nodes: Iterable[str]) -> OfferState | None:
     commands = [line for each in lines.values() for line in each]
     if account.cuts:
         label = f"Heal the network, and bring {listed(list(lines))} back" if lines else "Heal the network"
-        found = offer(label, "heal", *commands)
-        return warned(found) if _may_heal_too_late(account) else found
+        healing = offer(label, "heal", *commands)
+        return warned(healing) if _may_heal_too_late(account) else healing
     if stopped:
         return offer(f"Bring {listed(list(lines))} back", *commands)
     return offer(f"Point {listed(list(lines))} at {account.leader()}", *commands) if lines else None
