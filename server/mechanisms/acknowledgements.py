@@ -246,7 +246,9 @@ def mode_at_ok(run: Context, write: Life) -> Clause | None:
     names = WAIT_SETTINGS - {"semi-sync-timeout", "level"}
     changes = [each for each in run.timeline.all(events.SettingChanged) if each.setting in names]
     grounds, family = run.account.confirmations.get(write.operation), run.account.family
-    if not changes or not changes[-1].at_us or grounds is None or grounds.reason == "errant":
+    if not changes or not changes[-1].at_us or grounds is None:
+        return None
+    if grounds.reason in ("errant", "cancelled"):  # The mode didn't decide this OK.
         return None
     ok = Acknowledged(write, grounds)
     then = {name: ok.setting(run, name) for name in ("replication", "commit-level")}

@@ -144,3 +144,10 @@ def test_a_read_that_misses_the_newest_write_is_not_praised_for_an_older_one():
 )
 def test_the_page_tells_who_can_lead_after_a_promotion(name, says):
     assert any(says in text for _, text in visit(name).lines)
+
+
+def test_a_cancelled_wait_is_not_called_asynchronous_replication():
+    one = visit("patroni-waits: write @logged, split @soon, cancel")
+    assert one.card().startswith("Told OK, then lost")
+    assert "asynchronous" not in one.card()
+    assert one.faults == []
