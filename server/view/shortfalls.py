@@ -175,6 +175,10 @@ def idle_follower(state: ClusterState, account: Account, nodes: Sequence[str]) -
             remedy = None if return_commands(account, node) is None else repair(account, [node])
             if (node, leader) in account.cuts and (leader, node) not in account.cuts:
                 return Shortfall("capacity", f"{node}'s messages can't reach {leader}.", remedy)
+            apart = [each for each in account.running(0) if (leader, each) in account.cuts]
+            if node in apart and len(apart) > 1:
+                because = f"{listed(apart)} are cut off from {leader}, so they get no writes."
+                return Shortfall("capacity", because, remedy)
             return Shortfall("capacity", f"{node} {why}, so it gets no writes.", remedy)
         count = replicas[leader]["applied_index"] - replicas[node]["applied_index"]
         if (

@@ -130,7 +130,7 @@ def check_card(run):
         if "keeps up without" in says:
             named = set(re.findall(r"\b[A-I]\b", says)) - set(account.fenced)
             assert all(account.state(node) != "up" for node in named), says
-        if "is cut" in says:
+        if re.search("(is|are) cut", says):
             assert account.cuts, says
         if account.is_healthy():
             return

@@ -105,6 +105,12 @@ def test_the_card_leads_out_of_faults_that_have_no_safe_repair(setup, workload, 
     check_card(run)
 
 
+def test_the_card_names_every_follower_that_a_leader_cannot_reach():
+    run = counting.pressed(begin("redis", "reads"), "split")
+    says = run.state["traffic"]["demand"]["guide"]["says"]
+    assert says == "B and C are cut off from A, so they get no writes."
+
+
 def test_healing_warns_of_a_leader_that_is_about_to_be_replaced():
     run = counting.pressed(begin("kafka-minimum", "reads"), "kill follower")
     run = counting.pressed(run, "split")
