@@ -250,6 +250,50 @@ def test_an_own_run_becomes_an_animation(page: Page, settings: str) -> None:
     expect(page.locator("dialog.download li")).to_have_count(0)
 
 
+WATCH = """() => {
+  window.frames_ = new Map();
+  setInterval(() => {
+    const wall = document.querySelector(".hidden-wall")?.shadowRoot;
+    const bar = document.querySelector("dialog.download progress");
+    if (!wall || !bar.value) return;
+    const shown = (selector) => [...wall.querySelectorAll(selector)].filter((each) => each.checkVisibility());
+    const text = (selector) => shown(selector).map((each) => each.textContent).join(" ");
+    frames_.set(bar.value, { says: text(".wall-words"), drawn: text(".wall-picture text") });
+  });
+}"""
+
+
+def watched(visitor: Visitor) -> tuple[list[dict[str, str]], int]:
+    """Make an animation. Return the texts of the frames between which the page ran, and the file's frames."""
+    visitor.page.evaluate(WATCH)
+    count = len(frames_in(saved(visitor.page, "Animation (GIF)", dialog(visitor))))
+    return visitor.page.evaluate("[...frames_.values()]"), count
+
+
+def test_an_animation_follows_its_run_into_traffic_and_lets_the_page_run(page: Page) -> None:
+    commands = "1s:write+x+1;4s:set+capacity+20/s;4s:load+writes+8/s"
+    visitor = Visitor(page).open(f"/play?v=1&do={commands}&end=10s&look=10s")
+    expect(page.locator("#time")).to_have_text("10.00 s", timeout=LONG_MS)
+    frames, count = watched(visitor)
+    assert len(frames) > count / 2  # Otherwise, neither the progress bar nor Cancel would work.
+    assert any("not yet" in each["drawn"] for each in frames)  # Until the traffic, the nodes show their logs.
+    busy = [each["says"] for each in frames if "8 of 8 writes" in each["drawn"]]
+    assert [each for each in busy if "x=1" in each] == []
+    assert "get through" in busy[-2]
+
+
+@pytest.mark.parametrize("view", ["Cluster", "Space-time"])
+def test_an_animation_leaves_out_the_opening_write(page: Page, view: str) -> None:
+    visitor = Visitor(page).open("/play")
+    expect(page.locator("#narration-text")).to_contain_text("is on all three nodes", timeout=LONG_MS)
+    page.get_by_role("button", name="Write x=2").click()
+    expect(page.locator("#narration-text")).to_contain_text("You have your OK", timeout=LONG_MS)
+    page.locator(".bar").get_by_text(view).click()
+    says = " ".join(each["says"] + each["drawn"] for each in watched(visitor)[0])
+    assert "A starts saving x=2" in says
+    assert "A starts saving x=1" not in says
+
+
 def test_a_change_of_mode_repeats_nothing_in_an_animation(page: Page) -> None:
     lengths_ms = []
     for start in ("set=replication:sync&do=", "do=100:set+replication+sync;"):

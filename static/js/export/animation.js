@@ -47,6 +47,8 @@ export async function animate(slides, { wall, progress }) {
   for (const [place, slide] of slides.entries()) {
     await wall.show(slide, "gif");
     for (const positionMs of positions[place]) {
+      // Nothing else here gives the browser a turn, to paint the progress or to take a press on Cancel.
+      await new Promise((resolve) => setTimeout(resolve));
       progress("Drawing the animation. Keep this tab in view.", done++ / total);
       if (slide.kind === "run") wall.view.picture.drawFrame(positionMs);
       const canvas = await canvasOf(wall.copy(wall.view.root), FILM_WIDTH_PX / WIDTH_PX);

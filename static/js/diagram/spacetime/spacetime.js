@@ -233,7 +233,10 @@ export class SpaceTimePicture {
     }
     this.#root.replaceChildren(lines, this.#veil, this.#guides, this.#cursor, labels, this.#destinations);
     this.#root.toggleAttribute("data-dragged", Boolean(dragging?.move));
-    set(this.#root, { viewBox: `0 0 ${width} ${height}` });
+    set(this.#root, {
+      viewBox: `0 0 ${width} ${height}`,
+      "data-from-us": this.#panels[0].figure.story.fromUs,
+    });
     this.#placeToggle({ width, height });
     askForHeight(this.host, 280, 200);
   }
