@@ -47,6 +47,15 @@ for (const [name, views] of Object.entries(RUNS))
     assert.ok(Object.values(seen).every(Boolean), JSON.stringify(seen));
   });
 
+test("while keys move, the map counts only those that have arrived", () => {
+  const view = structuredClone(Object.values(RUNS)[0][0]);
+  view.state.resharding = { shards_before: 2, moved: 4, keys: 0, is_done: false };
+  view.state.shards.forEach((each, shard) => Object.assign(each, { keys: 9, arrived: 2 * shard }));
+  const words = wordsIn(shardDrawerFor([1010, 369])(view), ".map-part text").join();
+  assert.match(words, /2 moved in.*4 moved in/);
+  assert.doesNotMatch(words, /9 keys/);
+});
+
 test("with less room, entries give way to counts, and then to the overview", () => {
   const lastOf = (kind) =>
     Object.entries(RUNS)

@@ -276,3 +276,9 @@ test("a question with two leaders hides a loss, unless its step says that it has
     shownIn(drawerFor(LAPTOP, { isAsking: true, shows })(RUNS.errant[4]), ".answer.lost").length > 0;
   assert.deepEqual([isShown([]), isShown(["losses"])], [false, true]);
 });
+
+test("a lost write stays in its cell when a newer one takes its index", () => {
+  const diagram = drawerFor([444, 300], { logs: "columns" })(RUNS.replaced.at(-1));
+  assert.ok(diagram.layout.chip.height < 28, "This is about cells with room for one line.");
+  assert.deepEqual(wordsIn(diagram, ".lost [data-log=A] :is(.label, .gone)"), ["x=3", "x=2"]);
+});

@@ -39,6 +39,10 @@ SCRIPTS = {
     "dead target": ("textbook", "kill C; write x 2; " + "0.2; " * 9 + "0.2"),
     "cut drop": ("textbook", "cut A B; write x 2; " + "0.2; " * 9 + "0.2"),
     "stuck": ("textbook", "write x 2; delay message {newest} 9s; read x; 2"),
+    "replaced": (
+        "kafka",
+        "set acks 1; 3; cut A B; cut A C; write x 2; 1; kill A; heal; 15; write x 3; 2; restart A; 15",
+    ),
     "errant": ("mysql", "partition A client 1; promote B; 1; write x 2; 15; heal; rejoin A; 5"),
 }
 

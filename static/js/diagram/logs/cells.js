@@ -129,14 +129,24 @@ export function drawCell(figure, cell, extent, layout, isInLoss, areMixed, subje
   else write(figure.label, gone === null ? (width - covered >= NAMED_FROM ? long : short) : fitted(gone));
   const whole = isEmpty ? (gone ?? "") : isNamed ? "" : entry.label;
   offerWhole(figure.root, fitted(whole), whole);
+  // In a low cell, it stands before it. Otherwise, a lost write's OK would seem to be the newer entry's.
+  const goneWidth = gone === null ? 0 : textWidth(gone, `11px ${MONO}`) + 6;
+  const labelWidth = textWidth(label, font);
+  const isBeside = !isEmpty && isLow && isInLoss && gone !== null && goneWidth + labelWidth <= room;
+  const middle = (width - key + covered) / 2 + shift;
   set(figure.label, {
-    x: (width - key + covered) / 2 + shift,
+    x: isBeside ? middle + goneWidth / 2 : middle,
     y: height / 2 + size * 0.36 + (isReplaced || (hasTerm && !isLow && width < ROOMY_FROM) ? 4 : 0),
     "font-size": (isNamed && !isEmpty) || (isEmpty && gone === null && width < 72) ? leadsSize : size,
   });
-  show(figure.gone, isReplaced);
-  write(figure.gone, isReplaced ? fitLabel(gone, width - (layout.isNarrow ? 10 : 34), `11px ${MONO}`) : "");
-  set(figure.gone, { x: width / 2, y: 10 });
+  show(figure.gone, isReplaced || isBeside);
+  if (isBeside) write(figure.gone, gone);
+  else
+    write(figure.gone, isReplaced ? fitLabel(gone, width - (layout.isNarrow ? 10 : 34), `11px ${MONO}`) : "");
+  set(
+    figure.gone,
+    isBeside ? { x: middle - (labelWidth + 6) / 2, y: height / 2 + 4 } : { x: width / 2, y: 10 },
+  );
   show(figure.tick, !isEmpty && isCommitted);
   set(figure.tick, { transform: `translate(${width - 5},3) scale(0.8)` });
 }

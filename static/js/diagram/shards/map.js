@@ -43,6 +43,9 @@ function factsOf(state, layout, shard) {
   const { in_sync: inSync, replicas } = state.assignments?.[shard] ?? {};
   if (inSync && inSync.length < replicas.length)
     return [`${state.run.labels?.in_sync?.toUpperCase() ?? "In sync"}: ${inSync.join(", ")}`];
+  // A key that's being moved is in two shards, so their counts would add up to too many.
+  if (state.resharding?.is_done === false)
+    return arrived > 0 ? [`${arrived} moved in`, `+${counted(arrived, "key")}`] : [];
   if (keys === 0) return [];
   return arrived > 0
     ? [`${counted(keys, "key")}, ${arrived} moved in`, counted(keys, "key")]

@@ -45,7 +45,10 @@ function widenChips(state, layout) {
   if (layout.logs === "work") return layout;
   const newest = Object.keys(state.nodes).flatMap((node) => replicaOf(state, node).log.slice(-4));
   const wanted = Math.max(0, ...newest.map(({ label }) => Math.ceil(textWidth(label, `11px ${MONO}`)) + 7));
-  const most = (replicaWidth(layout.column) - CROWN_WIDTH - 1) / 2 - 3 - offsetWidth(state);
+  const widthFor = (/** @type {number} */ count) =>
+    (replicaWidth(layout.column) - CROWN_WIDTH - 1) / count - 3 - offsetWidth(state);
+  // If a slide has room for only one entry anyway, that one gets all of it.
+  const most = widthFor(layout.look.hasFixedNodes && widthFor(2) < layout.chip.width ? 1 : 2);
   const width = Math.max(layout.chip.width, Math.min(wanted, Math.floor(most)));
   return { ...layout, chip: { ...layout.chip, width } };
 }
