@@ -30,3 +30,10 @@ def test_too_many_slides_are_refused(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(download, "SLIDES_MAX", 1)
     with pytest.raises(CommandRefused, match="Split the lecture"):
         parts(END, END)
+
+
+@pytest.mark.slow
+def test_the_notes_of_a_decision_do_not_call_its_best_choice_wrong() -> None:
+    (part,) = parts(Entry(Item("lesson", "github-2018"), title="GitHub"))
+    best = next(each for each in part["slides"] if "The best choice" in each["html"])
+    assert [note["label"] for note in best["speaker"]["notes"]] == ["Say", "Each choice"]

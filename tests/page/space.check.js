@@ -282,3 +282,12 @@ test("a lost write stays in its cell when a newer one takes its index", () => {
   assert.ok(diagram.layout.chip.height < 28, "This is about cells with room for one line.");
   assert.deepEqual(wordsIn(diagram, ".lost [data-log=A] :is(.label, .gone)"), ["x=3", "x=2"]);
 });
+
+test("a message's pill is measured in the typeface that its words get", () => {
+  const sheet = readFileSync(new URL("../../static/css/diagram/messages.css", import.meta.url), "utf8");
+  const [, selector] = sheet.match(/^(.*) text \{\n {2}font-family: var\(--sans\)/m);
+  const chips = [...RUNS.fetching, ...RUNS.failover].flatMap((view) => chipsOf(drawerFor(LAPTOP)(view)));
+  assert.ok(chips.some(({ message }) => message.kind === "fetch"));
+  for (const { root, font, message } of chips)
+    assert.equal(/Mono/.test(font), !root.matches(selector), message.kind);
+});

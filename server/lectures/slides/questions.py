@@ -185,6 +185,6 @@ class Asked:
 
 
 def why_not(why: Sequence[str], right: Sequence[int]) -> list[SlideNote]:
-    """Return the speaker's note on why the other options are wrong."""
+    """Return the speaker's note on why the other options are wrong, or on each if none is right."""
     lines = [f"{number}: {text}" for number, text in enumerate(why, 1) if text and number not in right]
-    return [{"label": "Why not", "lines": lines}] if lines else []
+    return [{"label": "Why not" if right else "Each choice", "lines": lines}] if lines else []

@@ -21,15 +21,18 @@ export function indexed(pixels, before) {
   const runs = [];
   /** @type {Map<number, number>} */
   const counts = new Map();
+  /** Colours that go on in unchanged pixels. Even a near one would leave a trail behind whatever has moved. */
+  const exact = new Set();
   for (let start = 0, end = 1; start < pixels.length; start = end++) {
     const pixel = pixels[start];
     if (before && before[start] === pixel) continue;
     while (end < pixels.length && pixels[end] === pixel && !(before && before[end] === pixel)) end++;
     runs.push(start, end);
+    if (pixels[start - 1] === pixel || pixels[end] === pixel) exact.add(pixel);
     counts.set(pixel, (counts.get(pixel) ?? 0) + end - start);
   }
   if (runs.length === 0) return null;
-  const { palette, places } = paletteFor(counts);
+  const { palette, places } = paletteFor(counts, exact);
   const indices = new Uint8Array(pixels.length).fill(UNCHANGED);
   for (let run = 0; run < runs.length; run += 2)
     indices.fill(places.get(pixels[runs[run]]) ?? 0, runs[run], runs[run + 1]);
@@ -42,8 +45,8 @@ const BLEND_DISTANCE = 12;
 /** A colour with this many pixels is a fill or a line, and is kept even if it's near another. */
 const FILL_PIXELS_MIN = 1500;
 
-/** Choose colours, the most common first. @param {Map<number, number>} counts */
-function paletteFor(counts) {
+/** Choose colours, the most common first. @param {Map<number, number>} counts @param {Set<number>} exact */
+function paletteFor(counts, exact) {
   /** @type {number[][]} */
   const palette = [];
   /** @type {Map<number, number>} */
@@ -57,7 +60,8 @@ function paletteFor(counts) {
       nearest = place;
       least = distance;
     });
-    const isOwn = palette.length < UNCHANGED && (count >= FILL_PIXELS_MIN || least > BLEND_DISTANCE ** 2);
+    const isFill = count >= FILL_PIXELS_MIN || exact.has(pixel);
+    const isOwn = palette.length < UNCHANGED && (isFill || least > BLEND_DISTANCE ** 2);
     places.set(pixel, isOwn ? palette.push([red, green, blue]) - 1 : nearest);
   }
   return { palette, places };

@@ -403,7 +403,8 @@ function drawToken(token, message, route, layout, order, whole) {
   const room = isChip ? Math.max(chip.width - 6, message.more ? usual : 0) : usual;
   const isCompact = layout.box < 22;
   const size = isChip || token.isFound ? fitSize(whole, room, chip.size) : isCompact ? 11 : 12.5;
-  const font = `600 ${size}px ${ELECTION_KINDS.has(message.kind) || isAnswer(message) ? SANS : MONO}`;
+  const isSans = ELECTION_KINDS.has(message.kind) || message.kind === "reply"; // As in `messages.css`.
+  const font = `600 ${size}px ${isSans ? SANS : MONO}`;
   const words = fitLabel(whole, room, font);
   token.layout = layout;
   token.message = message;
