@@ -25,7 +25,7 @@ KEPT = frozenset({
     events.SentinelChanged, events.ResyncStarted, events.StandbyDiverged, events.ReplicationStopped,
     events.ReplicationStarted, events.LogTruncated, events.SnapshotInstalled, events.ErrantWritten,
     events.IndexChanged, events.ApplierBlocked, events.ApplierFellBack, events.NetworkPartitioned,
-    events.InSyncLearned, events.NodeRemoved,
+    events.InSyncLearned, events.NodeRemoved, events.ShutdownStarted,
 })  # fmt: skip
 OF_MACHINES = (events.NodeKilled, events.NodePaused, events.NodeRestarted, events.NodeResumed)
 KEPT_IF_ASKED = frozenset({events.WriteAcknowledged, events.ReadDeferred, events.OperationRetried})

@@ -402,6 +402,7 @@ class Judges:
         if life is not None:
             if self.availability.is_waiting:
                 self._verdicts = None  # This may be the write that the leader was waiting for.
+            life.held_by = life.held_by or event.held_by
             self.ledger.confirmed(shard, life, event.node, event.at_us, record)
         own_policy = None if life is None else life.replication
         self._findings += self.invariants.acknowledged(event.node, event.operation, record, own_policy)

@@ -102,6 +102,8 @@ class Life:
     """Its own acknowledge policy, if it has one."""
     computed: str | None = None
     """For a function, whose result the client isn't told: the value that a read first showed it to have."""
+    held_by: tuple[NodeId, ...] = ()
+    """The nodes that the leader knew to have it when it answered OK, including itself."""
     is_mutation: bool = field(init=False, repr=False)
     """True if it needs an entry in the log."""
 

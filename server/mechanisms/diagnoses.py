@@ -6,7 +6,6 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from server.account.answers import Grounds, Obstacle
-from server.account.fallbacks import copies_at_ok
 from server.account.subject import Orphan, orphan, own_write
 from server.account.timeline import NOW
 from server.cluster import events
@@ -157,7 +156,7 @@ def _grounds_in_traffic(run: Context, write: Life) -> Grounds:
     node, rules = write.confirmed_by or write.answered_by or "", run.account.rules
     ok = Acknowledged(write, Grounds(node, ()))
     is_waiting = ok.policy(run) != "async" and ok.setting(run, "commit-level") not in ("memory", "local")
-    followers = tuple(copies_at_ok(write)) if is_waiting else ()
+    followers = tuple(sorted({*write.held_by} - {node})) if is_waiting else ()
     timeout_us = rules.timeout_us(node, write.replication)
     if is_waiting and timeout_us and (not followers or ok.waited_us >= timeout_us):
         return Grounds(node, (), timeout_us, "timeout")

@@ -374,8 +374,13 @@ def _not_sent_yet(run: Context, gap: Gap) -> Story | None:
     wait = added_wait(run, source, write.called_sequence) or "Copies leave a moment after each write"
     if gap.sequence == NOW and run.account.unsent_at(write):
         return story(f"{wait}, so {write.noun} hasn't left {source} yet.")
-    delay_us = run.setting_at("send-delay", source, write.called_sequence)
-    if gap.sequence != NOW and write.records and gap.at_us < write.records[-1].created_us + delay_us:
+    if gap.sequence == NOW or not write.records:
+        return None
+    record = write.records[-1]
+    plan = run.timeline.last_of((events.ShutdownStarted, events.HandOverStarted), gap.sequence, node=source)
+    if plan is not None and plan.sequence > record.created_sequence:
+        return None  # A leader sends all its copies before a planned stop.
+    if gap.at_us < record.created_us + run.setting_at("send-delay", source, write.called_sequence):
         return story(f"{wait}, so {not_left(UnsentWrite(write.noun, source))}.")
     return None
 

@@ -121,6 +121,8 @@ def test_the_checks_catch_a_wrong_sentence(monkeypatch, owner, lies, name, claim
         ("etcd: write, kill leader @soon, split, restart, read follower", "After a restart, A only answers"),
         ("redis: shut down, promote, restart", "led before C too"),
         ("mariadb-waits: kill follower, promote, kill leader, write", "B and C were dead"),
+        ("kafka+shards: kill leader, write @ok, shut down", "x=2 hadn't reached C yet"),
+        ("redis-waits+traffic: kill leader @soon, restart", "B and C had k40=7 too"),
     ],
 )
 def test_a_rarer_sequence_gets_its_own_reason(name, says):
