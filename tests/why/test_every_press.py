@@ -1,4 +1,4 @@
-"""Holds the words for every short sequence of plain buttons against the simulator. It takes minutes."""
+"""Holds the words for every short sequence of plain buttons against the simulator. It takes an hour."""
 
 from collections import Counter
 
