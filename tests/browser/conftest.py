@@ -97,7 +97,9 @@ class Watcher:
         page.on("request", self._see)
 
     def _hear(self, kind: str, text: str) -> None:
-        if kind in ("error", "warning"):
+        # On a busy machine, a page gives up on a WebSocket after three seconds, and polls instead.
+        is_fallback = text.endswith("WebSocket is closed before the connection is established.")
+        if kind in ("error", "warning") and not is_fallback:
             self.faults.append(f"console {kind}: {text}")
 
     def _see(self, request: Request) -> None:

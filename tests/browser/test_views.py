@@ -134,6 +134,14 @@ def test_no_view_is_empty_after_three_random_presses(page, setup):
     check_views(Visitor(page), run)
 
 
+def test_copies_that_are_sent_again_and_again_do_not_crowd_out_their_write(page):
+    run = play("etcd-traffic", [], Random())
+    for line in ("partition A", "shutdown B"):
+        run.command(line)
+        run.advance(run.now_us + 6 * SECOND)
+    check_views(Visitor(page), run)
+
+
 @pytest.mark.job("presses")
 @pytest.mark.parametrize("setup", SETUPS)
 def test_no_view_is_empty_after_any_two_presses(page, setup):

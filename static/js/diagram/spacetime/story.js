@@ -178,6 +178,19 @@ function news(flights, untilUs) {
   });
 }
 
+/** Under traffic, a leader sends a write again with each later one. Keep the first of those that never arrive. @param {Flight[]} flights @param {Set<number>} told the story's operations */
+function withoutFutileResends(flights, told) {
+  const seen = new Set();
+  return flights.filter(({ kind, source, target, operations, reason, isDecisive }) => {
+    const own = operations.filter((id) => told.has(id));
+    if (kind !== "append" || reason === null || own.length === 0) return true;
+    const name = [source, target, own].join();
+    const isRepeat = seen.has(name) && own.length < operations.length;
+    seen.add(name);
+    return isDecisive || !isRepeat;
+  });
+}
+
 /** A client that looks for a leader may ask dozens of times. Keep its first and last try. @param {Flight[]} flights */
 function withoutRefusedRetries(flights) {
   /** Each operation's newest request, and its refusal. The first try isn't listed. @type {Map<number, Flight[]>} */
@@ -233,7 +246,7 @@ export function* storiesOf(model, untilUs, focus, isOpen = false) {
     const isOurs = (/** @type {Flight | Sign} */ { operations }) =>
       operations.length === 0 || operations.some((id) => ids.has(id));
     const ours = flights.filter((each) => each.sent_us >= sinceUs && (isOurs(each) || each.isDecisive));
-    let kept = ours.filter(keeps);
+    let kept = withoutFutileResends(ours.filter(keeps), ids);
     // An unanswered heartbeat adds nothing if another of the leader's messages is seen to be cut off.
     const cutOff = kept.filter(({ reason, isUnanswered }) => reason === "cut" && !isUnanswered);
     kept = kept.filter(
