@@ -277,9 +277,9 @@ def test_an_animation_follows_its_run_into_traffic_and_lets_the_page_run(page: P
     frames, count = watched(visitor)
     assert len(frames) > count / 2  # Otherwise, neither the progress bar nor Cancel would work.
     assert any("not yet" in each["drawn"] for each in frames)  # Until the traffic, the nodes show their logs.
-    busy = [each["says"] for each in frames if "8 of 8 writes" in each["drawn"]]
+    busy = [each["says"] for each in frames if "writes a second" in each["drawn"]]
     assert [each for each in busy if "x=1" in each] == []
-    assert "get through" in busy[-2]
+    assert sum("All the writes get through" in each for each in busy) > 1  # The last still has it too.
 
 
 @pytest.mark.parametrize("view", ["Cluster", "Space-time"])
