@@ -42,10 +42,10 @@ export function drawerFor([width, height], look = PLAYGROUND) {
 }
 
 /** Return a function that draws all shards of a view, and returns their picture. */
-export function shardDrawerFor([width, height]) {
+export function shardDrawerFor([width, height], look = PLAYGROUND) {
   const { host, below, above } = new Diagram(document.createElement("div"));
   const picture = new ShardedDiagram(host, [below, above]);
-  const setup = { look: { ...DEFAULT_LOOK, ...PLAYGROUND }, size: { width, height } };
+  const setup = { look: { ...DEFAULT_LOOK, ...look }, size: { width, height } };
   return (view) => {
     inPrint(false, () => picture.draw(view, setup, false));
     return picture;

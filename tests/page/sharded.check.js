@@ -56,6 +56,14 @@ test("while keys move, the map counts only those that have arrived", () => {
   assert.doesNotMatch(words, /9 keys/);
 });
 
+test("a slide with room for one entry in each replica shows its whole label", () => {
+  const view = structuredClone(Object.values(RUNS)[0].at(-1));
+  for (const { replicas } of Object.values(view.state.nodes))
+    for (const entry of replicas.flatMap(({ log }) => log)) entry.label = "bob=1000";
+  const picture = shardDrawerFor([440, 380], { hasFixedNodes: true })(view);
+  assert.deepEqual([...new Set(wordsIn(picture, ".cell.write .label"))], ["bob=1000"]);
+});
+
 test("with less room, entries give way to counts, and then to the overview", () => {
   const lastOf = (kind) =>
     Object.entries(RUNS)

@@ -129,7 +129,7 @@ export function drawCell(figure, cell, extent, layout, isInLoss, areMixed, subje
   else write(figure.label, gone === null ? (width - covered >= NAMED_FROM ? long : short) : fitted(gone));
   const whole = isEmpty ? (gone ?? "") : isNamed ? "" : entry.label;
   offerWhole(figure.root, fitted(whole), whole);
-  // In a low cell, it stands before it. Otherwise, a lost write's OK would seem to be the newer entry's.
+  // A low cell has a replaced entry on its left, or a lost write's OK would seem to be the newer entry's.
   const goneWidth = gone === null ? 0 : textWidth(gone, `11px ${MONO}`) + 6;
   const labelWidth = textWidth(label, font);
   const isBeside = !isEmpty && isLow && isInLoss && gone !== null && goneWidth + labelWidth <= room;
