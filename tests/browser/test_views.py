@@ -140,6 +140,11 @@ def test_copies_that_are_sent_again_and_again_do_not_crowd_out_their_write(page)
         run.command(line)
         run.advance(run.now_us + 6 * SECOND)
     check_views(Visitor(page), run)
+    page.locator("[data-half=space-time]").click()
+    page.set_viewport_size({"width": 390, "height": 664})
+    figure = page.locator("#diagram .space-time")
+    expect(figure).to_contain_text("Only the last events")
+    expect(figure).not_to_contain_text("never acknowledged")  # A phone has no room for that write.
 
 
 @pytest.mark.job("presses")

@@ -263,8 +263,12 @@ export function* storiesOf(model, untilUs, focus, isOpen = false) {
       : "";
     if (courses.length < all.length) lacks = "operations";
     if (sinceUs > fromUs) lacks = "earlier";
+    // Unless it's lost, nothing else names a background operation, so the headline only does if it's drawn.
+    const isUnknown =
+      subject?.operation.background && !courses.includes(subject) && !operationAt(subject, untilUs).lost;
     return {
-      ...{ fromUs: sinceUs, untilUs, subject, setUp, courses, lacks, flights: kept },
+      ...{ fromUs: sinceUs, untilUs, setUp, courses, lacks, flights: kept },
+      subject: isUnknown ? undefined : subject,
       omitted: [...new Set([...ownWrites, ...since(sinceUs)])].filter(
         ({ operation }) => !operation.background && !ids.has(operation.id),
       ),
