@@ -244,6 +244,9 @@ MESSAGES = (
     ("restart", {"scenario": "election"}),
     ("restart", {"seed": 4, "settings": {"nodes": 3}, "look_us": 1000}),
     ("command", {"text": "write x 1"}),
+    ("press", {"id": "now", "commands": ["kill B", "write x 2"], "press": 3, "plays": True}),
+    ("press", {"id": "earlier", "commands": ["kill C"], "at_us": 0}),
+    ("press", {"id": "anew", "commands": ["write x 1"], "settings": {"nodes": 5}}),
 )
 HALL_MESSAGES = (
     {"action": "hands", "counts": [2, 1]},
@@ -309,6 +312,9 @@ ROUTES = (
     "/why.json?operation=1",
     "/winners.json",
     "/mode.json?position=0",
+    "/compare/own",
+    "/compare/tables/kafka.json",
+    "/compare/traffic.json",
     "/moved.json?handle=crash&from_us=500000&at_us=2500000&to_us=1100000",
 )
 """Addresses that no earlier corpus has and that the home page doesn't link to."""
