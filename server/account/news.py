@@ -150,8 +150,7 @@ class News:
             if self._account.vacancy() or self.subject == "event":
                 self.subject = "cluster"
         elif kind in _OF_MACHINE or (isinstance(event, events.ActorStep) and event.new_state):
-            since = (each for each in self.action if command and each.sequence > command.sequence)
-            self._set_action([*(each for each in since if each.at_us == event.at_us), event])
+            self._set_action([*(each for each in self.action if self._goes_with(each, event)), event])
         elif kind in _OF_LEADERS:
             if not self.leaders or getattr(event, "how", "") in ("initial", "resumed"):
                 self._note_leaders()
@@ -159,6 +158,12 @@ class News:
                 self.subject, self.awaits_effect = "cluster", False
         elif is_narrated and (self.awaits_effect or (kind in _LATE_EFFECTS and self._is_news(event))):
             self.subject, self.event, self.awaits_effect = "event", event, False
+
+    def _goes_with(self, earlier: Event, event: Event) -> bool:
+        """Return whether two machines' events come from one command, or from one press for several."""
+        if earlier.at_us != event.at_us or self._command is None:
+            return False
+        return type(earlier) is type(event) or earlier.sequence > self._command.sequence
 
     def _changes_leaders(self, event: Event) -> bool:
         """Return False for news of a candidate or the in-sync set, and for a switchover's short gap."""

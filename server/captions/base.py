@@ -31,7 +31,8 @@ class Topic(NamedTuple):
 
 ROUTINE = Topic("routine", 0)
 """The topic of a synchronous write's request and saves. A person who waits for that write gets time to read
-only what makes it synchronous: the copies, their confirmations and the OK."""
+only what makes it synchronous: the copies, their confirmations and the OK. It's also the topic of a wait for
+followers that can't answer, because the summary says the same."""
 
 
 class CaptionBase:

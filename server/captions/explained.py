@@ -15,6 +15,8 @@ class Explained:
     """By kind: the occasion on which it was explained, or None if that was in another run."""
     is_skipping: bool = False
     """True from a press of *Skip* until the next command."""
+    is_rerun: bool = False
+    """True if the run's script repeats the visitor's own commands, so it tells no story of its own."""
 
     def hurries(self, topic: Topic) -> bool:
         """Return whether a caption passes at normal speed. If it doesn't, its kind counts as explained."""

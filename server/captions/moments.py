@@ -170,6 +170,11 @@ class Moments(OperationMoments):
                 break
         self._tell_silence(event, event.node, f"{text}.")
 
+    def _on_node_removed(self, event: events.NodeRemoved) -> None:
+        """Take back the caption of a node's crash if it only stopped to leave. The summary says that."""
+        if self.cue is not None and (self.cue["from_us"], self.cue["place"]) == (event.at_us, [event.node]):
+            self.cue = None
+
     def _on_node_paused(self, event: events.NodePaused) -> None:
         self._tell_silence(event, event.node, f"{event.node} freezes. To the others, it looks dead.")
 
@@ -332,6 +337,8 @@ class Moments(OperationMoments):
             return
         is_apart = message.is_trial and not is_one_election
         topic = Topic("pre-vote", event.at_us) if is_apart else Topic("election", term)
+        if not is_apart and term <= self._account.leadership.newest.get(event.shard, ("", 0))[1]:
+            topic = Topic("election", event.at_us)  # That term's election is over, so this is another.
         self._show(event, text, [source], until_us, tone="vote", is_about_cluster=True, topic=topic)
 
     def _is_about(self, node: str, term: int, event: Event) -> bool:
@@ -462,7 +469,8 @@ class Moments(OperationMoments):
             text, until_us = texts[event.how], event.at_us + self._scaled(HOLD_US)
             is_replaced = event.how == "resumed" and self._state["leaders"][event.shard] != event.node
             tone = "bad" if is_replaced else "good"
-            self._show(event, text, [event.node], until_us, tone=tone, is_about_cluster=True)
+            topic = Topic("election", event.term) if event.how == "elected" else None
+            self._show(event, text, [event.node], until_us, tone=tone, is_about_cluster=True, topic=topic)
 
     def _victory(self, event: events.LeaderStarted) -> str:
         """Say with how many votes a node has won."""
@@ -585,6 +593,7 @@ _FOLLOWERS: dict[type[Event], Callable[[Moments, Any], None]] = {
     events.NodeResumed: Moments._on_node_resumed,
     events.NodeKilled: Moments._on_node_killed,
     **dict.fromkeys(maintenance.EVENTS, Moments._on_maintenance),
+    events.NodeRemoved: Moments._on_node_removed,
     events.NodePaused: Moments._on_node_paused,
     events.DiskStalled: Moments._on_disk_stalled,
     events.NodeRestarted: Moments._on_node_restarted,

@@ -42,7 +42,7 @@ BURST_US = 300_000
 SERIES_US = 10_000
 """So does one that starts as soon as the last one has ended: a script repeats what has just been told."""
 ATTEMPTS_TOLD = 2
-"""Real clients retry many times a second, so only their first attempts get a caption."""
+"""A client may retry for minutes, so only its first attempts get a caption."""
 
 ASKING, SAVING, COPYING, CONFIRMING, ANSWERING = range(1, 6)
 """The phases of an operation. Once a later one has begun, events of an earlier one aren't told."""
@@ -86,7 +86,10 @@ class OperationMoments(CaptionBase):
         """True if it's a write whose OK waits for copies."""
         self._phase = 0
         self._target, self._sent_us = "", 0
-        """The node that its client last sent it to, and when."""
+        """The node that its client was last said to send it to, and when."""
+        self._is_attempt_told = True
+        self._refuser = ""
+        """The node that was last said to refuse it."""
         self._unsent: Operation | None = None
         """The last write that was shown getting its OK before its copies had left the leader."""
         self._carried: dict[int, tuple[LogEntry, ...]] = {}
@@ -108,8 +111,18 @@ class OperationMoments(CaptionBase):
             return ROUTINE
         return Topic(f"{kind} in trouble" if is_trouble else kind, number)
 
-    def _keeps_retrying(self, operation: Operation) -> bool:
-        return self._is_real_time and operation["attempts"] > ATTEMPTS_TOLD
+    def _is_attempt_news(self, operation: Operation, event: events.MessageSent) -> bool:
+        """Return whether an attempt gets captions. The summary has one steady sentence for the others."""
+        node, timeout_us = event.target, self._state["settings"]["operation-timeout"]
+        is_early = operation["attempts"] <= ATTEMPTS_TOLD
+        if operation["attempts"] == 1 or (is_early and event.at_us >= self._sent_us + timeout_us):
+            return True
+        if self._account.vacancy(operation["shard"]):
+            return False
+        if node == self._refuser and self._state["settings"]["discovery"] not in _ASKS_AGAIN:
+            return False
+        has_found_leader = node == self._account.leader(operation["shard"]) and node != self._target
+        return is_early or (has_found_leader and not self._is_real_time)
 
     def _lacking(self, operation: Operation) -> list[str]:
         """Return the running nodes that don't have a write yet.
@@ -147,7 +160,7 @@ class OperationMoments(CaptionBase):
             if is_burst and not self._is_about_cluster:
                 self.cue = None
             return
-        self._operation, self._phase = event.operation, ASKING
+        self._operation, self._phase, self._refuser = event.operation, ASKING, ""
         policy = self._policy(event.target, {"replication": event.replication})
         self._is_synchronous = event.operation_kind != "read" and policy[0] not in ("async", "nobody")
         rule = (self._state["settings"]["leader-reads"],) if event.operation_kind == "read" else policy
@@ -269,14 +282,17 @@ class OperationMoments(CaptionBase):
                     self._on_confirmation_sent(event, message)
             case ClientRequest(operation=number):
                 operation = self._followed(number)
-                if operation is not None and not self._keeps_retrying(operation):
+                if operation is not None:
+                    self._is_attempt_told = self._is_attempt_news(operation, event)
+                if operation is not None and self._is_attempt_told:
                     text = self._asking(event.target, operation)
                     self._phase, self._target, self._sent_us = ASKING, event.target, event.at_us
                     self._show(event, text, [event.source, event.target], event.arrives_at_us)
             case ClientReply() as message:
                 operation = self._followed(message.operation)
-                if operation is not None and (message.outcome == "ok" or not self._keeps_retrying(operation)):
+                if operation is not None and (message.outcome == "ok" or self._is_attempt_told):
                     self._phase = ANSWERING
+                    self._refuser = "" if message.outcome == "ok" else event.source
                     text = self._answer(event.source, message, operation)
                     tone = "good" if message.outcome == "ok" and not operation["stale"] else "info"
                     place = [event.target, event.source]
@@ -395,7 +411,8 @@ class OperationMoments(CaptionBase):
             return
         self._phase, self._shard = ANSWERING, operation["shard"]
         until_us = self._sent_us + self._state["settings"]["operation-timeout"]
-        self._show(event, text, place, until_us, tone="bad", is_quiet=True)
+        topic = ROUTINE if obstacle.reason == "waiting" else None
+        self._show(event, text, place, until_us, tone="bad", is_quiet=True, topic=topic)
 
     def _policy(self, leader: str, operation: Mapping[str, Any]) -> tuple[str, str]:
         own = node["settings"] if (node := self._state["nodes"].get(leader)) else {}

@@ -86,6 +86,9 @@ class Pacer:
         message = self._state["messages"].get(str(event.message_id))
         if message is None:
             return False
+        operation = self._state["operations"].get(str(message["operation"]))
+        if operation and operation["attempts"] > 1 and self._state["leaders"][operation["shard"]] is None:
+            return False  # No retry can succeed until there's a leader.
         is_loaded = any(client["load"]["write"] for client in self._state["clients"].values())
         brings_news = not message.get("routine", message["count"] == 0) and not is_loaded
         if isinstance(event.message, ReadIndexRequest | ReadIndexReply):

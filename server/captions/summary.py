@@ -66,6 +66,15 @@ class Summarizer:
         account, news = self._account, self.news
         if news.lost:
             return of_losses(account, news)
+        if (
+            news.subject == "event"
+            and isinstance(news.event, events.LoadChanged)
+            and account.command == commands.StopLoad()
+        ):
+            undone = account.newest(events.SettingChanged)
+            if undone and (undone.setting, undone.at_us) == ("capacity", news.event.at_us):
+                return Status("The traffic has stopped, and the settings that came with it are undone.")
+            return Status("The traffic has stopped.")
         if news.subject == "event":
             return self._told
         if (number := news.operation) is not None:

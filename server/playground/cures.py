@@ -9,7 +9,7 @@ from itertools import chain
 from typing import NotRequired, TypedDict
 
 from server.cluster import events
-from server.cluster.commands import CommandRefused, SetSetting, Write
+from server.cluster.commands import CommandRefused, Kill, SetSetting, Write
 from server.cluster.settings import SAFETY_SWITCHES
 from server.guarantees import Finding, Life
 from server.language import parse, print_command
@@ -89,7 +89,7 @@ def find_cure(run: PlaygroundRun, result: Result) -> Work[Cure]:
         return Cure(TOO_LONG)
     if result.kind == "no_leader":
         return Cure("")  # It needs a repair: a setting that lets any node lead would lose data.
-    tried, blocking = [], ""
+    has_tried, blocking = False, ""
     nodes = min(run.scenario.first_settings.nodes, len(run.state["nodes"]))
     for candidate in _candidates(run, result, commands):
         with suppress(CommandRefused):  # The system can't be set up that way.
@@ -99,7 +99,7 @@ def find_cure(run: PlaygroundRun, result: Result) -> Work[Cure]:
             if not (yield from trial.play()):
                 return Cure(TOO_LONG)
             if not trial.is_cured():
-                tried.append(candidate.label)
+                has_tried = True
             elif trial.takes_writes() or candidate.settings.keys() <= {*SAFETY_SWITCHES}:
                 return trial.cure()
             else:
@@ -110,10 +110,9 @@ def find_cure(run: PlaygroundRun, result: Result) -> Work[Cure]:
         )
     if blocking:
         return Cure(blocking)
-    if not tried:
-        return Cure("We know of no setting here that prevents this.")
-    replays = listed([f"with {label}" for label in tried])
-    return Cure(f"No setting that we tried prevents this. We replayed your commands {replays}.")
+    if has_tried:
+        return Cure("No setting that we tried prevents this.")
+    return Cure("We know of no setting here that prevents this.")
 
 
 def _candidates(run: PlaygroundRun, result: Result, commands: list[TimedCommand]) -> Iterator[CandidateCure]:
@@ -272,13 +271,13 @@ class _CureTrial(Rerun):
     def cure(self) -> Cure:
         """Return what happened instead, and the start of a run that shows it."""
         label, subject, operations = self.candidate.label, self._subject(), self.result.operations
-        clause = "the same commands don't break this promise"
+        clause = "this doesn't happen"
         if subject is not None and self.result.is_plain:
             is_after_write = not subject.is_mutation and operations[0].is_mutation
             missed = self.counterpart(operations[0]) if is_after_write else None
             clause = sentences.instead(self.judges, subject, missed)
-        if self.result.kind in LOSSES and not self.judges.lost_count and subject is not None:
-            clause = f"nothing is lost. {opening(clause)}"
+        if self.result.kind in LOSSES and not self.judges.lost_count:
+            clause = f"nothing is lost. {opening(clause)}" if subject else "nothing is lost"
         vacancy = self.account.vacancy() if self.result.kind in LOSSES and self.had_leader else None
         price = f" But {reasons.no_leader(vacancy)}." if vacancy and vacancy.is_stuck else ""
         if self.new_write is not None and self.new_write.is_acknowledged and self.result.kind not in OUTAGES:
@@ -288,7 +287,17 @@ class _CureTrial(Rerun):
         if any("*" in str(value) for value in self.candidate.settings.values()):
             says += f" {NAME_STANDBYS}"
         end_us = max(self.end_us, subject.returned_us or 0) if subject else self.end_us
-        return Cure(says, label, as_start(self, f"Again, with {label}", says, end_us, [self._check()]))
+        start = as_start(self, f"Again, with {label}", says + self._moves(), end_us, [self._check()])
+        return Cure(says, label, start)
+
+    def _moves(self) -> str:
+        """Return the sentence to append if the replay gives commands at other times."""
+        moved = [each.text for each in self.retiming.moved if each.at_us > self.result.from_us]
+        if not moved:
+            return ""
+        if len(moved) == 1 and isinstance(parse(moved[0], self.system), Kill):
+            return " We moved the crash, so that it still comes after the answer."
+        return " We moved your later presses, so that each still comes after the same answer."
 
     def _check(self) -> str:
         """Return the line with which the replay checks itself."""

@@ -7,7 +7,7 @@ from contextlib import suppress
 from typing import TYPE_CHECKING, NamedTuple
 
 from server.cluster import events
-from server.cluster.commands import Command, CommandRefused
+from server.cluster.commands import Command, CommandRefused, Cut, Kill, Partition, Pause, ShutDown
 from server.guarantees import Finding
 from server.language import Expect, parse
 from server.mechanisms.context import Context
@@ -23,7 +23,7 @@ from server.run.scenario import Scenario
 from server.run.start import Start
 from server.schema import GuideState, OfferState, RecipeState
 from server.view.document import Patch
-from server.view.lookups import demand_of, replica_of
+from server.view.lookups import demand_of
 from server.view.remedies import offer, promotion
 
 if TYPE_CHECKING:
@@ -31,6 +31,8 @@ if TYPE_CHECKING:
 
 PATIENCE_US = 30_000_000
 """How long a step of a recipe may take, once its button has been pressed."""
+DETOURS = (Kill, Pause, ShutDown, Partition, Cut)
+"""The faults that end a recipe unless it asks for them. Otherwise, time would wait, and hide their effect."""
 MISSED = "That didn't go as planned: the cluster is no longer set up for the next step."
 
 
@@ -39,10 +41,6 @@ class UnsentOk(NamedTuple):
 
     noun: str
     node: str
-    gap_us: int
-    """From the OK until they leave."""
-    is_long: bool
-    """True if they wait longer than the system's `send_delay_us`."""
 
 
 class PlaygroundRun(Run):
@@ -90,18 +88,40 @@ class PlaygroundRun(Run):
             self.own_write = None
 
     def unsent_ok_at(self, now_us: int) -> UnsentOk | None:
-        """Return the person's write, if it got its OK at this instant and only a running leader has it."""
+        """Return the person's write, if it got its OK at this instant and its copies are about to leave."""
         shown = self.state["operations"].get(str(self.own_write))
         if shown is None or shown["returned_us"] != now_us or shown["outcome"] != "ok":
             return None
-        write = self.account.operations[shown["id"]]
-        node = self.account.unsent_at(write)
-        if node is None or self.account.state(node) != "up" or not self.account.lacking(write):
+        account, write = self.account, self.account.operations[shown["id"]]
+        node = account.unsent_at(write)
+        if node is None or account.state(node) != "up" or self._wants_other_press():
             return None
-        unsent = replica_of(self.state, node, write.shard)["unsent"]
-        # Older writes may be ahead of it in the queue. Each waits equally long.
-        leaves_us = write.records[-1].created_us + unsent["leaves_us"] - unsent["since_us"]
-        return UnsentOk(write.noun, node, max(leaves_us, unsent["leaves_us"]) - now_us, unsent["is_long"])
+        if all(account.rules.trouble(node, each, write.shard) for each in account.lacking(write)):
+            return None
+        return UnsentOk(write.noun, node)
+
+    def _wants_other_press(self) -> bool:
+        """Return whether an item of *Try this* is being followed, and its next step isn't a crash."""
+        return self.recipe_id is not None
+
+    @property
+    def is_own_write_stuck(self) -> bool:
+        """True if the card says that the person's write hangs, and it has come as far as it can."""
+        shown = self.card.shown
+        if shown is None or shown.kind != "waiting" or shown.operations[-1].operation != self.own_write:
+            return False
+        write, clients = shown.operations[-1], self.state["clients"].values()
+        if any(each["load"]["write"] or each["load"]["read"] for each in clients) or not self.script.is_done:
+            return False
+        if (
+            self.account.last_operation != write.operation
+            and self.account.last_operation in self.account.asked
+        ):
+            return False  # A later read gets its answer first.
+        wait = self.account.awaited(write)
+        if wait is not None and len(wait.silent) < len(wait.missing):
+            return False
+        return not any(each["kind"] == "reply" and each["count"] for each in self.state["messages"].values())
 
     def _first_names(self) -> dict[str, str]:
         if self._client_names is not None:
@@ -114,10 +134,12 @@ class PlaygroundRun(Run):
 
     def _additions(self, event: events.Event, findings: list[Finding]) -> list[Patch]:
         """Update the card after an event, and return the changes."""
-        if not findings and type(event) not in WATCHED:
+        if not findings and type(event) not in self.card.kinds:
             return []
         before = self.card.shown
         self.card.observe(event, findings)
+        if self._added_to is not None:
+            self._added_to = self.card.kinds
         patches = [] if self.card.shown is before else [self.projection.amend(["result"], self.card.frame())]
         if isinstance(event, events.OperationStarted) and self._is_first_own_write(event):
             patches.append(self.projection.amend(["first_own_write"], event.operation))
@@ -191,8 +213,7 @@ class RecipeRun(PlaygroundRun):
     @property
     def awaits_delivery(self) -> bool:
         """True if time should stand still until a person delivers a message, or takes the present step."""
-        step = self._step
-        if step is None or not step.holds or self._pressed_us is not None or self._is_released:
+        if self._step is None or self._pressed_us is not None or self._is_released:
             return super().awaits_delivery
         operations = self.state["operations"].values()
         return self.script.is_done and all(
@@ -216,6 +237,12 @@ class RecipeRun(PlaygroundRun):
             self.step()
 
     # --- steps ---
+
+    def _wants_other_press(self) -> bool:
+        if not self.variant.steps:
+            return super()._wants_other_press()
+        step = self._step
+        return step is not None and (step.press != "kill" or self._pressed_us is not None)
 
     def next_step(self) -> GuideState | None:
         """Return the present sentence and, once it can be pressed, its button."""
@@ -264,8 +291,13 @@ class RecipeRun(PlaygroundRun):
         elif step is None:
             return
         elif self._pressed_us is None:
-            if isinstance(event, events.CommandAccepted) and isinstance(event.command, VERBS[step.press]):
+            command = event.command if isinstance(event, events.CommandAccepted) else None
+            if isinstance(command, VERBS[step.press]):
                 self._pressed_us, self._is_released = event.at_us, False
+                if self.moments.cue and self.moments.cue["from_us"] == event.at_us:
+                    self.moments.cue = None  # It was read while time stood still, and would hide the press.
+            elif isinstance(command, DETOURS):
+                self._is_missed = True
             else:
                 self._is_missed = not self.holds(condition(step.needs))
         elif not self.holds(condition(step.until)):
@@ -299,7 +331,7 @@ class RecipeRun(PlaygroundRun):
             "steps": len(self.variant.steps), "says": self.system.wording.say(says),
             "press": None if step is None or is_pressed else step.press,
             "aim": self._aim(),
-            "holds": step is not None and step.holds and not is_pressed, "is_missed": self._is_missed,
+            "holds": step is not None and not is_pressed, "is_missed": self._is_missed,
         }  # fmt: skip
 
 

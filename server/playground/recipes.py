@@ -44,7 +44,7 @@ def condition(text: str) -> Expression:
 
 @dataclass(frozen=True, slots=True)
 class RecipeStep:
-    """One press of a button."""
+    """One press of a button. Time stands still until it comes."""
 
     press: str
     """The button: one of `VERBS`."""
@@ -59,8 +59,8 @@ class RecipeStep:
     """The condition without which pressing the button is no use any more."""
     aim: Mapping[str, str] = field(default_factory=dict)
     """The `client` and the `node` of a write or a read."""
-    holds: bool = False
-    """True if time stops until the press, because the chance would pass."""
+    holds: bool = True
+    """Has no effect. Programs for earlier releases may pass it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -185,7 +185,12 @@ def add_recipe(path: Path) -> None:
     """Read a recipe's file, and add it to the tables above."""
     RECIPES.append(recipe := _load(path))
     VARIANTS.update({each.name: each for each in recipe.variants.values()})
-    setups = {name: each.setup for name, each in recipe.variants.items() if recipe.traffic}
+    # In the visitor's own cluster, the switch for reads stays as they've set it.
+    setups = {
+        name: [line for line in each.setup if line.split()[:2] != ["set", "reads"]]
+        for name, each in recipe.variants.items()
+        if recipe.traffic
+    }
     PAGE_RECIPES[recipe.id] = {
         "title": recipe.title, "keeps_cluster": recipe.keeps_cluster, "page": recipe.page,
         "place": len(RECIPES), "systems": list(recipe.variants), "setups": setups,

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import pickle
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
+from itertools import chain
 
 from server.cluster.commands import CommandRefused, Promote, Restart, SetSetting, Write
 from server.cluster.phrases import capital
@@ -26,6 +27,8 @@ EVENTS_MAX = 60_000
 """The most events that all copies together may play."""
 FAILOVER_US = 60 * SECOND
 ANSWER_US = 15 * SECOND
+READING_US = 90 * SECOND
+"""A client that waits this long leaves a person enough time to read the card."""
 
 
 def find_repair(run: Run, result: Result) -> Work[OfferState | None]:
@@ -33,17 +36,37 @@ def find_repair(run: Run, result: Result) -> Work[OfferState | None]:
 
     A repair that erases an acknowledged write says so in its label. It comes last, unless it only
     restarts dead nodes."""
-    if not (result.kind in (*OUTAGES, "no_leader") or result.repair) or run.feed is not None:
+    if not (result.kind in (*OUTAGES, "no_leader") or result.repair):
         return None
-    if run.simulation.operation_count > OPERATIONS_MAX or not run.script.is_done:
+    repairs = _repairs(run, result)
+    if not result.repair:
+        repairs = chain(repairs, _other_settings(run, result))
+    return (yield from _first_that_works(run, result, repairs, _works))
+
+
+def find_rescue(run: Run, result: Result) -> Work[OfferState | None]:
+    """Return the first repair that also gets a result's hanging write its OK.
+
+    Return None if there's no hurry: the cluster recovers by itself, or the client waits for minutes."""
+    return (yield from _first_that_works(run, result, _repairs(run, result), _rescues))
+
+
+def _first_that_works(
+    run: Run,
+    result: Result,
+    repairs: Iterable[list[str]],
+    works: Callable[[Run, list[str], Result], Work[bool]],
+) -> Work[OfferState | None]:
+    """Try doing nothing and then each repair, on copies of a run. Return None if doing nothing works."""
+    if run.feed is not None or run.simulation.operation_count > OPERATIONS_MAX or not run.script.is_done:
         return None
     frozen, spent = pickle.dumps(run, pickle.HIGHEST_PROTOCOL), 0
     erasing: OfferState | None = None
-    for lines in [[], *_repairs(run, result)]:
+    for lines in [[], *repairs]:
         copy: Run = pickle.loads(frozen)
         before, kept = copy.event_count, _kept_writes(copy)
         with suppress(CommandRefused), copy.fast_forward():
-            if (yield from _works(copy, lines, result)):
+            if (yield from works(copy, lines, result)):
                 if not lines:
                     return None
                 erased = [each.noun for each in kept if not copy.account.having(each)]
@@ -99,6 +122,21 @@ def _works(run: Run, lines: list[str], result: Result) -> Work[bool]:
     return False
 
 
+def _rescues(run: Run, lines: list[str], result: Result) -> Work[bool]:
+    """Give some commands, and return whether the result's own write gets its OK, and the trouble is over.
+
+    Without any commands, it's enough that its client doesn't give up, or that the cluster recovers."""
+    write, lost = run.account.operations[result.operations[-1].operation], run.judges.lost_count
+    for line in lines:
+        run.command(line)
+    yield from _play(run, READING_US, lambda: write.outcome != "pending")
+    if not lines and write.outcome in ("ok", "pending"):
+        return True
+    if lines and (not write.is_acknowledged or run.judges.lost_count > lost):
+        return False
+    return (yield from _works(run, [], result))
+
+
 def _rival_count(run: Run) -> int:
     return sum(len(run.account.rivals(shard)) for shard in range(run.account.cluster.shard_count))
 
@@ -127,7 +165,7 @@ def _play(run: Run, time_us: int, is_done: Callable[[], bool]) -> Work[None]:
 
 
 def _repairs(run: Run, result: Result) -> Iterator[list[str]]:
-    """Yield what an operator would try: one repair, then all of them, and last of all another setting."""
+    """Yield what an operator would try: one repair, and then all of them."""
     account, shard = run.account, result.operations[-1].shard if result.operations else 0
     verbs = {"dead": "restart", "paused": "resume"}
     states = {node: account.state(node) for node in (*account.placed[shard], *account.actors)}
@@ -140,8 +178,6 @@ def _repairs(run: Run, result: Result) -> Iterator[list[str]]:
     if len(undoing) > 1:
         yield undoing
     yield from _follower_repairs(run, shard, starts)
-    if not result.repair:
-        yield from _other_settings(run, result)
 
 
 def _new_leaders(run: Run, shard: int, undoing: list[str]) -> Iterator[list[str]]:

@@ -38,6 +38,8 @@ _UNBROKEN = ("survived", "fresh", "rivals", "failed_over", "leadership_moved", "
 LOSSES = ("lost", "two_leaders")
 _PLAIN = (*LOSSES, "stale")
 """The results that have sentences of their own. The other judges often report the same thing again."""
+_EARLY_SIGNS = ("committed_never_lost", "state_machine_agreement")
+"""The promises that a replaced leader breaks just before it says OK."""
 _ONGOING = ("waiting", "no_leader", "rivals")
 """The results that speak of the present, so they're worked out again whenever that changes."""
 _CHANGES = CHANGES_WAITS | {
@@ -48,6 +50,7 @@ _FAULTS = (events.NodeKilled, events.NodeRemoved, events.NodePaused, events.Link
 _ERASURES = (events.LogTruncated, events.SnapshotInstalled)
 WATCHED = _CHANGES | {events.OperationEnded}
 """The events that can change the result without a finding."""
+_WHILE_UNANSWERED = WATCHED | {events.EntryReceived, events.CommitAdvanced}
 
 
 @dataclass(frozen=True, slots=True)
@@ -154,7 +157,7 @@ def _is_own_result(event: events.Event, writes: list[Life]) -> bool:
 
 
 class Results(PartOfRun):
-    """Follows one run. `observe` takes each event that's `WATCHED` or has findings."""
+    """Follows one run. `observe` takes each event that's one of `kinds` or has findings."""
 
     def __init__(self, run: Run, *, is_scripted: bool = False) -> None:
         super().__init__(run)
@@ -173,6 +176,11 @@ class Results(PartOfRun):
         """The last write that a fresh read was shown for."""
         self._from_load: dict[str, int] = {}
         """For each kind of result that background load has had, the number of commands at that time."""
+
+    @property
+    def kinds(self) -> frozenset[type[events.Event]]:
+        """The events to take in next. A write whose client gave up may still be saved."""
+        return _WHILE_UNANSWERED if self.shown and self.shown.kind == "unanswered" else WATCHED
 
     def frame(self) -> ResultState | None:
         """Return the result that's shown, in the system's words."""
@@ -204,6 +212,8 @@ class Results(PartOfRun):
             self.shown = None
         if self.shown is not None and self.shown.kind == "lost" and type(event) in _ERASURES:
             self._retell(self.shown)
+        if (shown := self.shown) is not None and shown.kind == "unanswered":
+            self._update_fate(shown)
         found = self.breaches(event, findings) if findings else []
         mild = self._ended(event) if isinstance(event, events.OperationEnded) else None
         if type(event) in CHANGES_WAITS or (account.asked and type(event) in _CHANGES):
@@ -231,6 +241,14 @@ class Results(PartOfRun):
         """Bring a loss up to date after a node has dropped entries: its last copies may have gone."""
         if (retold := diagnosed(self.run, loss)) != loss and retold.cured_by == loss.cured_by:
             self.show(retold)
+
+    def _update_fate(self, unanswered: Result) -> None:
+        """Bring the card up to date on which nodes have a write that got no answer."""
+        account, write = self.run.account, unanswered.operations[-1]
+        if account.obstacle(write) is None or write.shard not in account.placed:
+            return  # It was too long ago.
+        if (says := sentences.without_ok(account, write)) != unanswered.says:
+            self.show(replace(unanswered, says=says))
 
     def make(self, kind: str, says: str, event: events.Event, *operations: Life) -> Result:
         """Return a result that happens at an event."""
@@ -271,16 +289,20 @@ class Results(PartOfRun):
         shown = self.shown
         if result.rank == 2 and shown and shown.kind in LOSSES:
             return False
-        if result.kind == "committed_never_lost" and shown and shown.kind == "waiting":
+        write = own_write(self.run.account)
+        if result.kind in _EARLY_SIGNS and write and write.outcome == "pending" and write.records:
             return False  # If that write gets its OK, a plainer card tells of the loss.
         if result.operations and not self.is_asked_for(result.operations[-1]):
             return self._is_news_from_load(result)
+        are_outages = shown is not None and {result.kind, shown.kind} <= {*OUTAGES}
+        if shown and are_outages and result.operations[-1].operation < shown.operations[-1].operation:
+            return False  # The newest write is the one to watch.
         if shown is None or (result.rank > shown.rank and shown.kind not in _ONGOING):
             return True
         if result.kind in OUTAGES and result.operations == shown.operations:
             return True
-        if {result.kind, shown.kind} <= {"unanswered", "refused"}:  # The newest write is the one to watch.
-            return result.operations[-1].operation > shown.operations[-1].operation
+        if {result.kind, shown.kind} <= {"unanswered", "refused"}:
+            return True
         if result.kind == "lost" and len(result.operations) > 1:
             return True  # It tells of the shown loss too.
         if shown.kind in _ONGOING:
@@ -365,7 +387,7 @@ class Results(PartOfRun):
         if obstacle is not None and (obstacle.reason == "unasked" or obstacle.detail == "failed"):
             return None
         kind = "refused" if write.outcome == "failed" else "unanswered"
-        return self.make(kind, sentences.without_ok(write, obstacle), event, write)
+        return self.make(kind, sentences.without_ok(self.run.account, write), event, write)
 
     # --- what's going on ---
 
@@ -396,7 +418,7 @@ class Results(PartOfRun):
                     says = f"{opening(write.noun)} has to wait. {reasons.vacancy_rule(vacancy)}"
                     return self.make("waiting", says, event, write)
             elif obstacle.wait is not None and obstacle.is_stuck:
-                return self.make("waiting", sentences.without_ok(write, obstacle), event, write)
+                return self.make("waiting", sentences.without_ok(account, write), event, write)
         return None
 
     def _vacancy(self, event: events.Event) -> Result | None:
@@ -419,6 +441,9 @@ class Results(PartOfRun):
         for shard in range(account.cluster.shard_count):
             if (new := account.leader(shard)) is None or account.state(new) != "up":
                 continue
+            checks_quorum = account.rules.chooser == "election" and account.setting("quorum-check")
+            if checks_quorum and not self._at_risk(new):
+                continue  # The old leader steps down before anybody could read a card.
             for old in account.rivals(shard):
                 if (new, old) in account.cuts or not account.family.has_elections:  # Or it's about to hear.
                     where = f" shard {shard}" if account.cluster.shard_count > 1 else ""
@@ -431,14 +456,18 @@ class Results(PartOfRun):
         return None
 
     def _next_at(self, old: str, new: str, shard: int) -> str:
-        """Invite a write to a replaced leader, or warn about the one that it has taken."""
+        """Warn about a write to a replaced leader, or about the one that it has taken."""
+        if (write := self._at_risk(new)) and (write.confirmed_by, write.shard) == (old, shard):
+            return f"{opening(write.noun)} is at risk: {old} said OK to it, but {new} doesn't have it."
+        return f"A write that goes to {old} could be lost."
+
+    def _at_risk(self, leader: str) -> Life | None:
+        """Return the person's write if it has its OK, but a new leader lacks it."""
         account, write = self.run.account, own_write(self.run.account)
         # A write that's lost already has a card of its own.
-        if write and write.is_acknowledged and write.operation not in account.judges.lost:
-            is_taken = (write.confirmed_by, write.shard) == (old, shard)
-            if is_taken and new in account.lacking(write):
-                return f"{opening(write.noun)} is at risk: {old} said OK to it, but {new} doesn't have it."
-        return f"Send a write to {old} and see what happens."
+        if write is None or not write.is_acknowledged or write.operation in account.judges.lost:
+            return None
+        return write if leader in account.lacking(write) else None
 
     # --- near misses ---
 

@@ -45,6 +45,8 @@ class PlaygroundDemand(Demand):
     recipe_id: str | None = None
     _earlier: tuple[tuple[str, Any], ...] = ()
     """The values of `RESTORED` when the nodes last had no capacity. The capacity comes last."""
+    _chosen_us: tuple[tuple[str, int], ...] = ()
+    """The settings that the person has changed since, and when. Stopping the traffic leaves those alone."""
 
     def follow(self, name: str) -> None:
         """Follow a recipe from now on, or `NOTHING`. Raises `CommandRefused` unless it has traffic."""
@@ -56,16 +58,23 @@ class PlaygroundDemand(Demand):
     def observe(self, event: events.Event) -> bool:
         """Take in an event. Return whether it's one of the `CHANGES`."""
         settings = self._state["settings"]
-        is_setting = type(event) is events.CommandAccepted and isinstance(event.command, SetSetting)
-        if is_setting and not settings.get("capacity"):
+        command = event.command if type(event) is events.CommandAccepted else None
+        if isinstance(command, SetSetting) and not settings.get("capacity"):
             self._earlier = tuple((name, settings[name]) for name in reversed(RESTORED) if name in settings)
+            self._chosen_us = ()
+        if isinstance(command, SetSetting) and command.setting != "capacity":
+            self._chosen_us += ((command.setting, event.at_us),)
+        elif isinstance(command, StartLoad):  # The settings of this instant came with the traffic.
+            self._chosen_us = tuple(each for each in self._chosen_us if each[1] < event.at_us)
         return super().observe(event)
 
     def restoring_commands(self) -> list[str]:
         """Return the lines that end the recipe, and bring back the settings from before its capacity."""
         settings = self._state["settings"]
         earlier = self._earlier if settings.get("capacity") else ()
-        lines = [print_command(SetSetting(name, value)) for name, value in earlier if value != settings[name]]
+        chosen = dict(self._chosen_us)
+        changed = ((name, value) for name, value in earlier if value != settings[name] and name not in chosen)
+        lines = [print_command(SetSetting(name, value)) for name, value in changed]
         return [TRY_LINE + NOTHING, *lines] if self.recipe_id else lines
 
     def _add_shard(self, loads: list[StartLoad]) -> OfferState:

@@ -1,15 +1,16 @@
 """The card's sentences about a write or a read, in the textbook's words.
 
-A result stays on the card while the run goes on, so its sentences are in the past tense.
+A result stays on the card while the run goes on, so what happened is in the past tense.
 """
 
 from __future__ import annotations
 
-from server.account.answers import Obstacle
+from server.account.account import Account
 from server.cluster.phrases import EXACT, counted, duration
 from server.guarantees import Judges, Life
 from server.guarantees.findings import value_text
 from server.narration import reasons
+from server.narration.operation_words import some, verb_for
 from server.narration.waiting import missing
 from server.narration.words import listed, opening
 
@@ -19,15 +20,16 @@ def lost_with_it(others: int) -> str:
     return f" {counted(others, 'other write')} went with it." if others else ""
 
 
-def without_ok(write: Life, obstacle: Obstacle | None) -> str:
+def without_ok(account: Account, write: Life) -> str:
     """Say why a write has no OK."""
+    obstacle = account.obstacle(write)
     because = reasons.obstacle(obstacle, write)
     why = because and f", because {because}"
     if write.outcome == "failed":
         return f"{opening(write.noun)} was refused{why}. It wasn't saved."
     if write.outcome == "unknown":
         waited = duration((write.returned_us or 0) - write.called_us)
-        return f"The client gave up on {write.noun} after {waited}{why}. It may or may not have been saved."
+        return f"The client gave up on {write.noun} after {waited}{why}. {_fate(account, write)}"
     if obstacle is None or obstacle.reason != "waiting" or (wait := obstacle.wait) is None:
         return f"{opening(write.noun)} has no answer{why}."
     if wait.is_for_itself:
@@ -36,6 +38,17 @@ def without_ok(write: Life, obstacle: Obstacle | None) -> str:
         timeout = duration(wait.timeout_us, EXACT)
         return f"{wait.leader} has {write.noun}, but it waits up to {timeout} for {missing(wait)}."
     return f"{wait.leader} has {write.noun}, but it can't say OK without {missing(wait)}."
+
+
+def _fate(account: Account, write: Life) -> str:
+    """Say what has become of a write whose client gave up."""
+    having = account.having(write)
+    if not having:
+        return "No node has it, but the client can't tell."
+    if write.present and any(record.committed_us is not None for record in write.records):
+        who = some(having, f"{len(having)} nodes")
+        return f"It was saved anyway: {who} {verb_for('have', having)} it."
+    return "It may or may not have been saved."
 
 
 def stale(read: Life, missed: Life, reason: str = "") -> str:
@@ -50,7 +63,7 @@ def stale(read: Life, missed: Life, reason: str = "") -> str:
 def fresh(read: Life, write: Life, ahead_us: int) -> str:
     """Say why a follower's answer was fresh: it had applied the write this long before."""
     return (
-        f"{read.answered_by} had applied {write.noun} {duration(ahead_us)} before it answered. Until then, "
+        f"{read.answered_by} answered {duration(ahead_us)} after it had applied {write.noun}. Until then, "
         "it would have given you the old value."
     )
 

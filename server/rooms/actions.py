@@ -118,7 +118,7 @@ class Actions:
             cure = run.cures.get(result_id)
             if cure is None or cure.start is None:
                 raise CommandRefused("No setting has been found that prevents this.")
-            return self.begin(connection, cure.start, max(0, result.from_us - 1), plays=True)
+            return self.begin(connection, cure.start, max(0, result.from_us - 1), plays=True, is_rerun=True)
 
     def open_link(self, connection: str, link: str) -> Work[list[Delivery]]:
         """Start a link's run: paused where the link says, or else playing from just before its first fault.
@@ -178,12 +178,15 @@ class Actions:
         *,
         plays: bool = False,
         preview: Preview | None = None,
+        is_rerun: bool = False,
     ) -> list[Delivery]:
         """Start a run from `start`. If `look_us` is given, go to that moment, and pause there unless it
         `plays`. Raises `CommandRefused`."""
         with self._table.lock:
             room = self._begin(self._table.room_for(connection), start)
             room.check, room.preview = check, preview
+            if room.explained is not None:
+                room.explained.is_rerun = is_rerun
             self._ticker.check_safely(room, self._slices.begin(self._table.limits.command_seconds / 2))
             if look_us is not None:
                 room.replay, room.playing = Replay(play_again(room.run, (), look_us), playing=plays), False

@@ -112,7 +112,7 @@ class Broadcaster:
     def _has_news(self, room: Room, wall: float) -> bool:
         """Return whether the tabs need a frame although the run has no new steps."""
         return (
-            (room.playing and abs(wall - self.flushed_at) >= room.limits.quiet_seconds)
+            (room.is_moving and abs(wall - self.flushed_at) >= room.limits.quiet_seconds)
             or _status(room) != self.shown
             or room.run.lesson is not self.shown_lesson
             or _report(room) is not self.shown_report
@@ -190,7 +190,7 @@ class Broadcaster:
         keyframe: Keyframe = {
             "number": tab.number,
             "now_us": room.run.now_us,
-            "playing": room.playing and not room.is_waiting,
+            "playing": room.is_moving,
             "speed": room.speed,
             "rate": slow_motion.rate(room, room.run.now_us),
             "follows": room.follows,
@@ -214,7 +214,7 @@ class Broadcaster:
 
 
 def _status(room: Room) -> tuple[bool, float, str | None, int]:
-    return room.playing, room.speed, _notice(room), room.run.script_done
+    return room.is_moving, room.speed, _notice(room), room.run.script_done
 
 
 def _steps_max(room: Room) -> int:
@@ -241,7 +241,7 @@ def _frame(room: Room, tab: Tab, steps: Sequence[StepFrame], changes: dict[str, 
     frame: Frame = {
         "number": tab.number,
         "now_us": room.run.now_us,
-        "playing": room.playing and not room.is_waiting,
+        "playing": room.is_moving,
         "speed": room.speed,
         "rate": slow_motion.rate(room, room.run.now_us),
         "follows": room.follows,
@@ -270,6 +270,8 @@ def _add_notes(room: Room, frame: Frame | Keyframe) -> None:
         frame["hurried_until_us"] = until_us
     if room.is_in_timed_hold:
         frame["hold"] = room.timed_hold.frame(room.run)
+    if (repair := room.awaited_repair) is not None:
+        frame["repair"] = repair
 
 
 def _progress(room: Room, replay: Replay) -> str:

@@ -14,6 +14,7 @@ from server.rooms.actions import Actions
 from server.rooms.broadcast import Delivery
 from server.rooms.checkpoints import still_to_give
 from server.rooms.persistence import RoomSaver
+from server.rooms.repair_hold import RepairHold
 from server.rooms.replayer import Replayer
 from server.rooms.requests import BranchRequest, PressRequest, RestartRequest
 from server.rooms.room import Room
@@ -63,6 +64,9 @@ class Presses:
     def press(self, connection: str, request: PressRequest) -> Work[list[Delivery]]:
         """Give commands in a new run, in the past or now. Raises `CommandRefused`, and changes nothing."""
         texts, press = request.commands, request.press
+        with self._table.lock:
+            if request.awaits_repairs and (room := self._table.by_connection.get(connection)):
+                room.repair_hold = room.repair_hold or RepairHold()
         if request.settings is not None:
             restart = RestartRequest(settings=request.settings, press=press)
             return self._actions.restart(connection, restart, texts)

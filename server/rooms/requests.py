@@ -62,6 +62,8 @@ class PressRequest:
     """The settings of a new run. The commands are its first, whatever `at_us` says."""
     plays: bool = False
     """True if a paused run plays on."""
+    awaits_repairs: bool = False
+    """True if, from now on, time stands still while a repair could get a hanging write its OK."""
 
 
 @dataclass(frozen=True, slots=True)

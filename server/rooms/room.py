@@ -23,6 +23,7 @@ from server.rooms.checkpoints import Checkpoints
 from server.rooms.copies import RunCopy
 from server.rooms.leases import Lease
 from server.rooms.limits import RoomLimits
+from server.rooms.repair_hold import RepairHold
 from server.rooms.shared_play import NotShared, SharedPlay
 from server.rooms.shares import Lag
 from server.rooms.slices import Slice
@@ -39,6 +40,7 @@ from server.run.playable import Playable
 from server.run.replay import fast_forward, play_again
 from server.run.run import Run
 from server.run.start import CALM, Start
+from server.schema import OfferState
 from server.work import Result, Work, finish
 
 MICROSECONDS = 1_000_000
@@ -93,6 +95,8 @@ class Room:
     is_held: bool = False
     """True if the run is paused only until the visitor's next command."""
     timed_hold: TimedHold = field(default_factory=TimedHold)
+    repair_hold: RepairHold | None = None
+    """None until a page asks for it: a program or the projector has no card to say why time stands still."""
     told_at_us: int = 0
     """Virtual time of the last narrated event."""
     notice: str | None = None
@@ -176,6 +180,26 @@ class Room:
         """True if virtual time stands still at a person's OK. The run counts as playing meanwhile."""
         return self.follows and self.replay is None and self.timed_hold.left_seconds(self.run) > 0
 
+    @property
+    def is_in_repair_hold(self) -> bool:
+        """True if virtual time stands still because a person's write hangs."""
+        hold = self.repair_hold
+        return hold is not None and self.follows and self.replay is None and hold.stops(self.run)
+
+    @property
+    def awaited_repair(self) -> OfferState | None:
+        """The repair that this hold waits for. Pages show the run as paused meanwhile."""
+        return self.repair_hold.offer(self.run) if self.repair_hold and self.is_in_repair_hold else None
+
+    @property
+    def _is_in_hold(self) -> bool:
+        return self.is_in_timed_hold or self.is_in_repair_hold
+
+    @property
+    def is_moving(self) -> bool:
+        """True if pages should let their clocks run."""
+        return self.playing and not self.is_waiting and self.awaited_repair is None
+
     def is_left(self, wall: float) -> bool:
         """Return whether it has had no tab for longer than a reload takes. Its clock is stopped meanwhile."""
         return not self.tabs and abs(wall - self.seen_at) >= self.limits.idle_pause_seconds
@@ -198,6 +222,8 @@ class Room:
             self.target_us = self.run.real_now_us
         elif self.playing and self.is_in_timed_hold:
             self.timed_hold.spend(self.run, elapsed)
+            self.target_us = float(self.run.now_us)
+        elif self.playing and self.is_in_repair_hold:
             self.target_us = float(self.run.now_us)
         elif self.playing:
             start_us = max(self.target_us, self.run.now_us)
@@ -227,6 +253,8 @@ class Room:
             elif self._may_skip():
                 self._advance_to_telling(time_slice, self.limits.skipped_us_max)
                 self.target_us = float(self.run.now_us)
+            if self.repair_hold and self.is_in_repair_hold and not time_slice.is_over():
+                self.repair_hold.work(self.run, time_slice)
             self._note_progress()
 
     def work_on_check(self, time_slice: Slice) -> None:
@@ -245,7 +273,7 @@ class Room:
         return (
             self.playing
             and self.skips_idle
-            and not self.is_in_timed_hold
+            and not self._is_in_hold
             and timing(self) is None
             and 0 <= silence_us - self.limits.idle_us < self.limits.skipped_us_max
         )
@@ -255,10 +283,10 @@ class Room:
         told_count, results = self.run.told_count, self.run.results
         until_events = self.run.event_count + events_max
         until_us = min(self.run.now_us + within_us, RUN_LIMITS.time_us_max)
-        has_stepped, was_in_hold = False, self.is_in_timed_hold
+        has_stepped, was_in_hold = False, self._is_in_hold
         while (next_us := self.run.next_at_us()) is not None and next_us <= until_us:
             has_stepped = self._play_on(lambda run: run.step())
-            if self.run.told_count > told_count or (not was_in_hold and self.is_in_timed_hold):
+            if self.run.told_count > told_count or (not was_in_hold and self._is_in_hold):
                 self.told_at_us = self.run.now_us
                 break
             if self._has_stopped(results) or time_slice.is_over() or self.run.event_count >= until_events:
@@ -294,16 +322,18 @@ class Room:
         """Return whether there's work left in this tick."""
         if self.replay is not None:
             return True
+        if self.is_moving and self.is_in_repair_hold:
+            return True  # The search for a repair goes on.
         next_us = self.run.next_at_us()
         return self.playing and not self.is_waiting and next_us is not None and next_us <= self.target_us
 
     def idle_seconds(self) -> float:
         """Return for how long nothing will happen, and the page's own clock will do."""
         run = self.run
-        if not self.playing:
+        if not self.playing or self.awaited_repair:
             return self.limits.paused_seconds
         is_plain = type(run) is PlaygroundRun and run.pacer is None and run.real_now_us is None
-        if not is_plain or self.skips_idle or self.is_in_timed_hold or cue_at(run.moment, run.now_us):
+        if not is_plain or self.skips_idle or self._is_in_hold or cue_at(run.moment, run.now_us):
             return 0.0
         next_us = run.next_at_us()
         until_next = math.inf if next_us is None else (next_us - self.target_us) / self.speed / MICROSECONDS
@@ -331,7 +361,7 @@ class Room:
             except NotShared:
                 finish(self.own_run())
                 moment = pacing_cue(self)  # The same cue, but a copy of it.
-            if pacing_cue(self) is not moment or self.is_in_timed_hold:
+            if pacing_cue(self) is not moment or self._is_in_hold:
                 moment, until_us = pacing_cue(self), self.run.now_us
                 self.target_us = float(until_us)
             if self._has_stopped(results) or time_slice.is_over():
@@ -358,7 +388,7 @@ class Room:
     def close(self) -> None:
         """Drop the unfinished work of a room that has left the table. It refers to the room, and Python can't
         collect a paused copy."""
-        self.checkpoints.taking = self.replay = self.check = None
+        self.checkpoints.taking = self.replay = self.check = self.repair_hold = None
 
     def _replay_some(self, replay: Replay, time_slice: Slice) -> None:
         """Continue the replay, up to the limit of events if the run has never been that far."""
@@ -481,7 +511,9 @@ class Room:
         self.playing, self.is_held, self.notice = True, False, None
 
     def release(self) -> None:
-        """Resume the run, even if a recipe or a timed hold has made it wait for a press."""
+        """Resume the run, even if a recipe or a hold has made it wait for a press."""
+        if self.repair_hold and self.awaited_repair:
+            self.repair_hold.release(self.run)
         if self.is_in_timed_hold:
             self.timed_hold.spend(self.run, HOLD_SECONDS)
         if self.is_held and isinstance(self.run, RecipeRun):
@@ -493,7 +525,8 @@ class Room:
         if self.replay is not None:
             self.replay.playing = False
         if self.playing:
-            self.playing = self.is_held = False
+            # A pause during a hold for a repair mustn't keep that repair from playing.
+            self.playing, self.is_held = False, self.awaited_repair is not None
 
     def hold(self) -> None:
         """Pause the run until the visitor's next command, or until it's played again."""
@@ -522,7 +555,7 @@ class Room:
         self.commands_count = len(self.commands())
         self.target_us, self.told_at_us = float(run.now_us), run.now_us
         self.explained = self.explained and self.explained.for_another_run()
-        self.timed_hold = TimedHold()
+        self.timed_hold, self.repair_hold = TimedHold(), self.repair_hold and RepairHold()
         self.broadcaster.reset(self)
         self._note_progress()
 
@@ -563,6 +596,6 @@ class Room:
         self._note_present()
         return StoredRoom(
             self.key, self.start, self.speed,
-            self.replay.playing if self.replay is not None else self.playing,
+            self.replay.playing if self.replay is not None else self.playing and not self.awaited_repair,
             self.seen_at, list(self.branches.records.values()), self.branches.shown, self.branches.own,
         )  # fmt: skip

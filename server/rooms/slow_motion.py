@@ -38,7 +38,7 @@ def pacing_cue(room: Room) -> Cue | None:
 
 
 def is_hurried(room: Room) -> bool:
-    """Return whether the current caption gets no time to be read. In a lesson or a script, all do."""
+    """Return whether the current caption gets no time to be read. In a lesson or a story, all do."""
     run = room.run
     if not isinstance(run, Run) or (cue := cue_at(run.moment, run.now_us)) is None:
         return False
@@ -52,7 +52,10 @@ def is_hurried(room: Room) -> bool:
         return False
     if demand_of(run.state) and run.state["summary"]["is_aside"]:
         return True  # The person is waiting to see what a change does to heavy load.
-    return room.explained.is_skipping or (run.script.is_done and room.explained.hurries(run.moments.topic))
+    explained, topic = room.explained, run.moments.topic
+    if explained.is_skipping or (explained.is_rerun and topic == ROUTINE):
+        return True
+    return (run.script.is_done or explained.is_rerun) and explained.hurries(topic)
 
 
 def rate(room: Room, at_us: float) -> float:

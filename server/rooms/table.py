@@ -13,6 +13,7 @@ from server.rooms.limits import RoomLimits
 from server.rooms.loader import RoomLoader
 from server.rooms.persistence import RoomSaver
 from server.rooms.rate_limit import Bucket
+from server.rooms.repair_hold import RepairHold
 from server.rooms.room import Room, StillLoading
 from server.run.start import Start
 
@@ -168,6 +169,7 @@ class RoomTable:
         room.speed, room.skips_idle, room.follows = old.speed, old.skips_idle, old.follows
         room.size_bytes, room.reserved_bytes = old.size_bytes, old.reserved_bytes
         room.explained = old.explained and old.explained.for_another_run()
+        room.repair_hold = old.repair_hold and RepairHold()
         room.tabs, room.refusals, room.lease, old.lease = old.tabs, old.refusals, old.lease, Lease()
         for tab in room.tabs.values():
             tab.start_anew()

@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from server.cluster.phrases import duration
+from server.narration.words import opening
 from server.playground.play import PlaygroundRun, UnsentOk
 from server.run.comparison import Lanes
 from server.run.frames import HoldFrame
@@ -54,16 +54,8 @@ class TimedHold:
         """Return what a page shows of the hold that the run is in."""
         oks = unsent_oks(run)
         ok = next(iter(oks.values()))
-        leave = f"Copies of {ok.noun} leave {ok.node} in {duration(ok.gap_us)}"
-        if ok.is_long:
-            leave += ", after a wait that we added"
-        asks = f"We've stopped time: what if {ok.node} dies now?"
-        if not run.state.get("shards"):  # With several, the button may be for another shard's leader.
-            # A comparison has no words of its own, and neither have its buttons.
-            leader = run.state.get("run", {}).get("words", {}).get("leader", "leader")
-            asks += f" Press “Kill {leader}”."
         return {
-            "says": f"You have your OK. {leave}. {asks}",
+            "says": opening(f"{ok.noun} has its OK, but only {ok.node} has it."),
             "lanes": list(oks),
             "left_ms": round(1000 * self.left_seconds(run)),
             "length_ms": round(1000 * HOLD_SECONDS),

@@ -147,7 +147,9 @@ class Timelines:
             with self._table.lock:
                 self._table.check_unchanged(room, number)
                 start = as_start(other, "Without that", f"{name}.", until_us)
-                return actions.begin(connection, start, preview["from_us"], plays=True, preview=preview)
+                return actions.begin(
+                    connection, start, preview["from_us"], plays=True, preview=preview, is_rerun=True
+                )
         later = [each for each in other.commands if each.at_us > at_us]
         played = yield from self._replayer.played(room, None, earlier + later, until_us)
         with self._table.lock:

@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Annotated, Any, NotRequired, TypedDict
 
+from server.schema import OfferState
+
 SPEED_MIN = 0.05
 SPEED_MAX = 20.0
 """The limits of the playing speed: virtual seconds per real second."""
@@ -148,6 +150,8 @@ class Frame(TypedDict):
     hurried_until_us: NotRequired[int]
     """Only while a caption gets no time to be read, as on a repeat: when the pace may change next."""
     hold: NotRequired[HoldFrame]
+    repair: NotRequired[OfferState]
+    """Only while time stands still for it: the repair that gets a person's hanging write its OK."""
     steps: list[StepFrame]
     notice: NotRequired[str]
     """A message to the visitor about the room, such as why it's paused."""
@@ -181,6 +185,8 @@ class Keyframe(TypedDict):
     hurried_until_us: NotRequired[int]
     """Only while a caption gets no time to be read, as on a repeat: when the pace may change next."""
     hold: NotRequired[HoldFrame]
+    repair: NotRequired[OfferState]
+    """Only while time stands still for it: the repair that gets a person's hanging write its OK."""
     sequence: int
     state: State
     recent: list[Narrated]

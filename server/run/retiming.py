@@ -18,6 +18,8 @@ from server.work import Work
 ANSWER_US_MAX = 60_000_000
 """How long a command waits for an answer that doesn't come."""
 EVENTS_MAX = 80_000
+UNNOTICED_US = 200_000
+"""Jitter alone moves an answer by less than this."""
 
 
 class Retiming:
@@ -27,6 +29,8 @@ class Retiming:
         self.old, self.new = Rerun(old), new if isinstance(new, Rerun) else Rerun(new)
         self.numbers: dict[int, int] = {}
         """For each operation that a command started in the old run, its number in the new one."""
+        self.moved: list[TimedCommand] = []
+        """The commands that have waited for an answer that came sooner or later than it did."""
         self._later_us = 0
         """How far the new run is behind the old one; negative if it's ahead."""
         self._unanswered: set[int] = set()
@@ -53,12 +57,15 @@ class Retiming:
     def give(self, commands: Sequence[TimedCommand], left_out: Sequence[TimedCommand]) -> Work[None]:
         """Give commands to both runs. The new one skips those that it refuses, or that are left out."""
         for command in commands:
+            later_us = self._later_us
             yield from self.reach(command.at_us, command.after)
             was_given = yield from self.old.give(command, is_exact=True)
             if command in left_out or not (
                 yield from self.new.give(TimedCommand(self.new.now_us, command.text))
             ):
                 continue
+            if abs(self._later_us - later_us) > UNNOTICED_US:
+                self.moved.append(command)
             if was_given and isinstance(parse(command.text, self.old.system), OPERATIONS):
                 self._unanswered.add(self.old.simulation.operation_count)
                 self.numbers[self.old.simulation.operation_count] = self.new.simulation.operation_count

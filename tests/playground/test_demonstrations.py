@@ -121,7 +121,7 @@ def test_an_outage_has_a_way_out(cluster, script, label):
             "textbook",
             3,
             "2; set discovery redirects; set replication sync; kill A; 15; write x 2; 8",
-            "Quorum and retries",
+            "retries and Quorum",
         ),
     ],
 )

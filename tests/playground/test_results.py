@@ -146,7 +146,7 @@ def test_a_setting_that_doesnt_help_isnt_offered() -> None:
     player = played(["kill A,B,C", "write x 2", "wait 6"])
     cure = player.cure()
     assert cure["label"] is None
-    assert "We replayed your commands with retries, with" in cure["says"]
+    assert cure["says"] == "No setting that we tried prevents this."
     with pytest.raises(CommandRefused, match="No setting"):
         player.rooms.retry("tab", player.state["result"]["id"])
 
@@ -171,7 +171,12 @@ def test_a_safety_switch_is_the_cure_for_its_own_disaster(scene: str, switch: st
         ({"latency": "1s"}, [*WRITE, "wait 0.5", *FAIL_OVER], "x=2 was already on its way", "lose-a-write"),
         ({}, [*WRITE, "wait 5", *FAIL_OVER], " s before A died, so it survived", "lose-a-write"),
         ({"replication": "sync"}, [*WRITE, *FAIL_OVER], "A said OK to x=2 once B and C had", None),
-        ({}, [*WRITE, "wait 5", "read x from C", "until last_read.ok"], "C had applied x=2", "read-the-past"),
+        (
+            {},
+            [*WRITE, "wait 5", "read x from C", "until last_read.ok"],
+            "s after it had applied",
+            "read-the-past",
+        ),
     ],
 )
 def test_a_near_miss_says_why(

@@ -5,6 +5,7 @@ from collections import Counter
 import pytest
 
 from server.cluster import events
+from server.playground.recipes import PAGE_RECIPES
 from tests.support import tiers
 from tests.support.playground import Player
 from tests.support.traffic import play, playground, sharing_commands
@@ -91,9 +92,25 @@ def test_a_full_leader_takes_half_of_each_kind_and_all_of_your_own():
 def test_stopping_restores_your_own_settings(system):
     run = play(playground(system), "set latency 70ms", "set reads any", seconds=0)
     before = run.simulation.settings
-    play(run, *sharing_commands(), SPREAD, "set capacity 40/s", seconds=0.5)
-    play(run, "load stop", *run.state["traffic"]["restore"], seconds=0)
+    play(run, "try share-the-reads", *PAGE_RECIPES["share-the-reads"]["setups"][system], seconds=0.5)
+    assert run.state["settings"]["reads"] == "any"
+    play(run, "set capacity 40/s", seconds=0.5)
+    play(run, *run.state["traffic"]["restore"], "load stop", seconds=0)
     assert (run.simulation.settings, run.state["traffic"]["restore"]) == (before, [])
+    assert run.state["summary"]["text"].endswith("and the settings that came with it are undone.")
+
+
+def test_stopping_keeps_what_you_chose_under_traffic():
+    run = play(playground(), *sharing_commands(), seconds=0.5)
+    play(run, SPREAD, "set latency 70ms", seconds=0.5)
+    play(run, *run.state["traffic"]["restore"], "load stop", seconds=0)
+    settings = [run.state["settings"][name] for name in ("reads", "latency", "send-delay")]
+    assert settings == ["round-robin", 70_000, 500_000]
+
+
+def test_stopping_plain_traffic_names_no_client():
+    run = play(playground(), "load writes 2/s by 2", "load reads 2/s by 2", seconds=1)
+    assert play(run, "load stop", seconds=0).state["summary"]["text"] == "The traffic has stopped."
 
 
 @pytest.mark.night

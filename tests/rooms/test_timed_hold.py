@@ -60,29 +60,13 @@ def test_every_ok_is_held_for_three_seconds_at_any_speed(system: str) -> None:
 
 
 @pytest.mark.parametrize(
-    ("request_", "button"),
-    [
-        ({}, "Kill leader"),
-        ({"settings": {"system": "redis"}}, "Kill master"),
-        ({"lanes": [{"system": "redis"}, {"system": "mysql"}]}, "Kill leader"),
-        ({"lanes": [{"system": "redis"}, {"system": "redis"}]}, "Kill leader"),
-    ],
+    "request_", [{}, {"settings": {"system": "redis"}}, {"lanes": [{"system": "redis"}, {"system": "mysql"}]}]
 )
-def test_the_hold_names_the_button_to_press(request_: dict, button: str) -> None:
+def test_the_hold_only_states_its_fact(request_: dict) -> None:
     harness = started(**request_)
     harness.pass_time(8)
     write_until_held(harness)
-    hold = harness.last()["hold"]
-    assert hold["says"].endswith(f"what if A dies now? Press “{button}”.")
-
-
-def test_the_hold_names_the_real_gap() -> None:
-    harness = started(settings={"jitter": 0})
-    write_until_held(harness)
-    assert "x=2 leave A in 130 ms. " in harness.last()["hold"]["says"]
-    harness = started(settings={"system": "redis", "send-delay": 3_000_000})
-    write_until_held(harness)
-    assert "in 3 s, after a wait that we added." in harness.last()["hold"]["says"]
+    assert harness.last()["hold"]["says"] == "x=2 has its OK, but only A has it."
 
 
 @pytest.mark.parametrize("line", ["kill leader", "read x from C", "set replication sync", "write x 3"])
@@ -123,7 +107,15 @@ def test_undo_returns_to_it() -> None:
 
 
 @pytest.mark.parametrize(
-    "script", ["load writes 2/s", "set replication sync; write x 2", "set send-delay 0s; write x 2"]
+    "script",
+    [
+        "load writes 2/s",
+        "set replication sync; write x 2",
+        "set send-delay 0s; write x 2",
+        "kill B; kill C; write x 2",
+        "cut A B; kill C; write x 2",
+        "try share-the-reads; write x 2",
+    ],
 )
 def test_only_a_persons_unsent_write_is_held(script: str) -> None:
     harness = started()
@@ -137,7 +129,7 @@ def test_a_persons_write_is_held_under_traffic() -> None:
     harness.command("load writes 30/s by 2")
     harness.pass_time(2)
     write_until_held(harness, 999)
-    assert "x=999 leave A in " in harness.last()["hold"]["says"]
+    assert harness.last()["hold"]["says"].startswith("x=999 has its OK")
 
 
 def test_a_script_a_single_node_and_steady_playback_have_none() -> None:

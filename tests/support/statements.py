@@ -497,6 +497,11 @@ def a_failure_has_its_reason(run, *labels):
     return False
 
 
+@claim(rf"gave up on {WRITE} .*(?:It was saved anyway: {NODES} ha|No node has it)", ("card unanswered",))
+def names_who_has_an_unanswered_write(run, label, nodes):
+    return holders(run.simulation, _started(run, label)) == _names(nodes)
+
+
 # --- the write that the person is watching ---
 
 
