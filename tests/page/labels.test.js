@@ -11,7 +11,7 @@ import {
   numberedLabel,
   sideLabel,
 } from "../../static/js/diagram/wording.js";
-import { lineOf } from "../../static/js/panels/playback/narrator.js";
+import { lineOf } from "../../static/js/panels/playback/sentence.js";
 
 const PLAIN = { ...DEFAULT_LOOK, isPlain: true };
 

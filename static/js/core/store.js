@@ -155,6 +155,8 @@ export class Store {
   follows = true;
   /** The live run's hold, and the real time at which the server told of it. @type {{ frame: HoldFrame, atMs: number } | null} */
   #hold = null;
+  /** @type {OfferState | null} */
+  #repair = null;
   /** While the live caption gets no time to be read: when the pace may change next. @type {number | undefined} */
   #hurriedUntilUs;
   /** The sequence number of the latest event applied; -1 before the first. */
@@ -415,6 +417,7 @@ export class Store {
     this.undo = frame.undo ?? this.undo;
     this.#hurriedUntilUs = frame.hurried_until_us;
     this.#hold = frame.hold ? { frame: frame.hold, atMs: performance.now() } : null;
+    this.#repair = frame.repair ?? null;
     this.notify();
   }
 
@@ -430,6 +433,11 @@ export class Store {
     const { frame, atMs } = this.#hold;
     const passedMs = this.isPlaying ? performance.now() - atMs : 0;
     return { ...frame, left_ms: Math.max(0, frame.left_ms - passedMs) };
+  }
+
+  /** The repair of a hanging write, while time stands still for it. */
+  get repair() {
+    return this.viewUs === null ? this.#repair : null;
   }
 
   /** True if the run is in real time: messages take less than a millisecond, and only playback slows down. */

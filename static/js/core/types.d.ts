@@ -56,6 +56,8 @@ interface PressOptions {
   settings?: OfferState["settings"];
   /** True if a paused run plays on. */
   plays?: boolean;
+  /** True if time may stand still for the repair of a hanging write. */
+  awaits_repairs?: boolean;
 }
 
 interface Connection {

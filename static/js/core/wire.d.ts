@@ -1817,6 +1817,8 @@ interface Frame {
   /** Only while a caption gets no time to be read, as on a repeat: when the pace may change next. */
   hurried_until_us?: number;
   hold?: HoldFrame;
+  /** Only while time stands still for it: the repair that gets a person's hanging write its OK. */
+  repair?: OfferState;
   steps: Step[];
   /** A message to the visitor about the room, such as why it's paused. */
   notice?: string;
@@ -1849,6 +1851,8 @@ interface RunKeyframe {
   /** Only while a caption gets no time to be read, as on a repeat: when the pace may change next. */
   hurried_until_us?: number;
   hold?: HoldFrame;
+  /** Only while time stands still for it: the repair that gets a person's hanging write its OK. */
+  repair?: OfferState;
   sequence: number;
   state: ClusterState;
   recent: Telling[];

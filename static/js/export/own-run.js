@@ -4,7 +4,7 @@ import { cueAt, paceOf } from "../core/state.js";
 import { CALM } from "../core/store.js";
 import { seconds } from "../core/vocabulary.js";
 import { showsWork } from "../diagram/traffic/rates.js";
-import { lineOf } from "../panels/playback/narrator.js";
+import { lineOf } from "../panels/playback/sentence.js";
 import { clusterName } from "../panels/sharing/snapshot.js";
 import { convert } from "../systems/film.js";
 import { keepRecording } from "../wall/pictures/recordings.js";

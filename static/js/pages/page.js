@@ -19,6 +19,7 @@ import { toggleTable } from "../panels/pictures/table.js";
 import { Narrator } from "../panels/playback/narrator.js";
 import { offerPictures } from "../panels/pictures/picture-switch.js";
 import { Promises } from "../panels/playback/promises.js";
+import { SentencePicker } from "../panels/playback/sentence.js";
 import { Timeline } from "../panels/playback/timeline.js";
 import { Transport } from "../panels/playback/transport.js";
 import { Undo } from "../panels/controls/undo.js";
@@ -36,8 +37,6 @@ const TOAST_MS = 7000;
 const TOAST_CHECK_MS = 1500;
 /** How often the clock is updated during playback: each change costs a layout. */
 const WORDS_EVERY_MS = 90;
-/** A caption that would be gone sooner than this isn't shown. */
-const CAPTION_MS_MIN = 700;
 /** How far into a cue its still is taken. */
 const STILL_PART = 0.55;
 
@@ -171,6 +170,7 @@ export const page = {
 const playback = new Playback(store, clock, page.connection, report);
 const inspect = new Inspect(page);
 const transport = new Transport(page);
+const sentences = new SentencePicker(store);
 const narrator = new Narrator(page);
 panels.push(transport, new Promises(page), new Timeline(page), inspect);
 const undo = document.getElementById("undo") && new Undo(page);
@@ -182,7 +182,8 @@ function act(texts, options) {
   changeDue = true;
   document.dispatchEvent(new CustomEvent("page:act"));
   if (store.viewUs === null) painter.hold();
-  return page.connection.press(texts, { at_us: store.viewUs, ...options }).finally(() => painter.release());
+  const request = { at_us: store.viewUs, awaits_repairs: isPlayground, ...options };
+  return page.connection.press(texts, request).finally(() => painter.release());
 }
 
 /** @param {Answer} answer */
@@ -270,12 +271,6 @@ export function addPanels(...added) {
   refresh();
 }
 
-/** Return whether a cue passes too fast to read its caption. @param {MomentState} cue */
-function isBrief(cue) {
-  const lastsMs = (cue.until_us - cue.from_us) / 1000 / store.rateIn(cue);
-  return page.isPlaying && (store.isHurried || lastsMs < CAPTION_MS_MIN);
-}
-
 /** Return whether a cue happens in the shard that's shown. @param {MomentState} cue @param {ClusterState} state */
 const isHere = ({ shard, place }, state) =>
   shard === null ? place[0] in state.nodes : shard === store.shard;
@@ -307,10 +302,11 @@ function paint(atMs) {
   const state = ofShard(/** @type {ClusterState} */ (whole), store.shard);
   const isSecret = stage.look.losses === "hidden" && cue?.tone === "bad";
   const { hold } = store;
-  const caption = cue === null || hold || isBrief(cue) || isSecret ? null : cue;
-  const told = caption !== null && isHere(caption, state) ? caption : null;
-  const shown = told !== null && stillness.matches ? stillOf(state, told, timeUs) : { state, timeUs };
   const { selected, isPlaying } = page;
+  const view = { atMs, isPlaying, isResponse: paintDue, look: stage.look };
+  const line = sentences.pick(state, isSecret ? null : cue, view);
+  const told = line.cue && isHere(line.cue, state) ? line.cue : null;
+  const shown = told && told === cue && stillness.matches ? stillOf(state, told, timeUs) : { state, timeUs };
   stage.set({ isOverview: store.showsAll });
   if (page.still) stage.draw(stillView(page.still));
   else if (stage.look.isSpaceTime) {
@@ -319,7 +315,8 @@ function paint(atMs) {
   } else if (store.showsAll)
     stage.draw({ state: /** @type {ClusterState} */ (whole), timeUs, isPlaying, selected, hold });
   else stage.draw({ ...shown, selected, cue: told, isPlaying, hold });
-  narrator.tell(state, caption);
+  narrator.tell(state, line);
+  if (sentences.isWaiting) stage.redraw();
   if (!page.isPlaying || atMs - wordsAtMs >= WORDS_EVERY_MS) {
     wordsAtMs = atMs;
     const rate = store.rateIn(cueAt(paceOf(state), timeUs));

@@ -7,10 +7,11 @@ import { whenReady } from "../../links/opening.js";
 import { editLogs } from "../controls/logs-dialog.js";
 import { chooseScenario, Progress } from "../controls/scenarios.js";
 import { GivenCard } from "./given-logs.js";
+import { NextItem } from "./next-item.js";
 import { startRecipe } from "./offers.js";
 import { LoadCard } from "./overload.js";
 import { PreviewCard } from "./preview.js";
-import { Result } from "./result.js";
+import { OUTAGES, Result } from "./result.js";
 
 const CLOSED = "card-closed";
 
@@ -24,6 +25,8 @@ export class Card {
   #items = listItems();
   /** It makes room when a system has an item of its own. */
   #lastItem = /** @type {HTMLElement} */ (this.#items.findLast(({ hidden }) => !hidden));
+  #next = new NextItem(this.#items, (id) => this.#start(id));
+  #afterScript = this.#next.makeButton();
   /** The parts that have been needed so far. @type {Record<string, { root: HTMLElement, change(): void }>} */
   #parts = {};
   /** The newest result; null until the run has arrived. @type {string | null} */
@@ -42,6 +45,7 @@ export class Card {
     this.page = page;
     const press = (/** @type {string} */ id, /** @type {() => unknown} */ action) =>
       byId(id).addEventListener("click", action);
+    byId("script-next").append(this.#afterScript.root);
     const edit = () => editLogs(page);
     for (const item of this.#items)
       item.addEventListener("click", item.id === "own-logs" ? edit : () => this.#start(item.dataset.recipe));
@@ -67,12 +71,14 @@ export class Card {
     const { store } = this.page;
     this.#dismissed = keyOf(store.whole?.result);
     this.#isPreviewDismissed = true;
+    if (store.repair) this.page.play(); // Nothing would say why time stands still.
     this.change();
   }
 
   /** @param {boolean} isOpen @param {HTMLElement} [focused] */
   #setOpen(isOpen, focused) {
     [byId("card").hidden, byId("open-card").hidden] = [!isOpen, isOpen];
+    if (!isOpen && this.page.store.repair) this.page.play();
     kept.set(CLOSED, isOpen ? "" : "yes");
     focused?.focus();
   }
@@ -109,18 +115,22 @@ export class Card {
     const isAside = isGuided(whole) && !whole.result?.is_broken;
     const hasResult =
       recipe === null && !isOld && !isAside && !["", this.#dismissed].includes(keyOf(whole.result));
-    const hasLoad =
-      recipe === null && (Boolean(demand) || isGuided(whole) || Boolean(whole.wait && !hasResult));
+    // The traffic's own words explain an outage. Any other broken promise needs the whole card.
+    const isDisplaced = hasResult && whole.result?.is_broken && !OUTAGES.includes(whole.result.kind);
+    const hasTraffic = (Boolean(demand) || isGuided(whole)) && !isDisplaced;
+    const hasLoad = recipe === null && (hasTraffic || Boolean(whole.wait && !hasResult));
+    this.#next.observe(whole);
+    setText(byId("dismiss-result"), demand ? "Back to the traffic" : "Try something else");
     // A script without expectations only gives commands, so it has nothing left to tell once they're given.
     const isTelling = script?.lines.some(({ text, done }) => !done || text.startsWith("expect ")) ?? false;
-    this.#show("result", hasResult, () => new Result(this.page, (id) => this.#start(id)));
+    this.#show("result", hasResult, () => new Result(this.page, this.#next));
     // A link's result or recipe says more than its preview. Only a preview compares two runs.
     this.#show(
       "preview",
       hasPreview && (!(hasResult || recipe || demand?.story || whole.wait) || "label" in preview),
       () => new PreviewCard(this.page, () => this.#dismiss()),
     );
-    this.#show("load", hasLoad, () => new LoadCard(this.page));
+    this.#show("load", hasLoad, () => new LoadCard(this.page, this.#next));
     if (hasLoad) {
       // Nothing may push the traffic's next step out of sight.
       const { root } = this.#parts.load;
@@ -135,6 +145,7 @@ export class Card {
       () => new Progress(this.page),
       script !== null,
     );
+    this.#afterScript.show(!hasResult && !hasLoad && Boolean(script?.lines.every(({ done }) => done)));
     this.#drawRecipe(recipe);
     this.#takeAim(newest.recipe?.aim ?? null);
     const isBusy = recipe !== null || Object.values(this.#parts).some((part) => !part.root.hidden);
@@ -180,16 +191,19 @@ export class Card {
   /** @param {RecipeState | null} recipe */
   #drawRecipe(recipe) {
     setHidden(byId("recipe"), recipe === null);
+    document.body.toggleAttribute("data-guided", recipe !== null || this.page.store.repair !== null);
     const button = recipe?.press ? document.querySelector(`[data-verb=${recipe.press}]`) : null;
     if (button !== this.#pointed) {
       this.#pointed?.removeAttribute("data-pointed");
       (this.#pointed = button)?.setAttribute("data-pointed", "");
     }
     if (recipe === null) return;
-    const isHeld = recipe.holds && !this.page.isPlaying && this.page.store.viewUs === null;
+    // Only a step for which time waits gives an order.
+    const isHeld = recipe.holds && !this.page.isPlaying;
+    const label = button?.textContent?.trim();
     setText(byId("recipe-title"), recipe.title);
     setText(byId("recipe-says"), recipe.says);
-    setText(byId("recipe-press"), button ? `Press ${button.textContent?.trim()}.` : "");
+    setText(byId("recipe-press"), label ? `${isHeld ? "Press" : "Next:"} ${label}.` : "");
     setText(
       byId("recipe-count"),
       `Step ${recipe.step} of ${recipe.steps}${isHeld ? " · time waits for you" : ""}`,

@@ -18,8 +18,8 @@ export class LoadCard {
   /** True from an offer that starts a new run until that run has traffic: its rows belong with the others. */
   #isContinued = false;
 
-  /** @param {Page} page */
-  constructor(page) {
+  /** @param {Page} page @param {import("./next-item.js").NextItem} next */
+  constructor(page, next) {
     this.page = page;
     this.list = make("ol");
     this.title = make("h2", { tabIndex: -1 });
@@ -28,6 +28,7 @@ export class LoadCard {
     this.limit = make("p.hint");
     this.buttons = [0, 1].map(() => makeOfferButton((offer) => this.#take(offer)));
     this.buttons[0].root.classList.add("primary");
+    this.next = next.makeButton();
     this.lesson = make("a.button.primary", { href: address("lessons/sharding") }, "Learn about shards");
     this.why = makeButton("Why?", () => page.why(null, page.store.whole?.wait?.operation ?? undefined));
     this.stop = makeButton("Stop the traffic", () =>
@@ -38,7 +39,13 @@ export class LoadCard {
       this.title,
       this.news,
       this.says,
-      make("div.offers", ...this.buttons.map(({ root }) => root), this.lesson, this.why, this.stop),
+      make(
+        "div.offers",
+        ...[this.next, ...this.buttons].map(({ root }) => root),
+        this.lesson,
+        this.why,
+        this.stop,
+      ),
       this.limit,
       this.list,
     );
@@ -116,14 +123,23 @@ export class LoadCard {
       : "Press Play to measure this first.";
     // A hot key only shows something where there are shards to defeat.
     const isFine = hasShards && served !== null && !cause;
-    const next = nextOffer(demand) ?? (isFine ? keys : null);
-    const other = isFine ? offers.find(({ label, refusal }) => label !== next?.label && !refusal) : null;
+    const isLast = Boolean(demand?.guide?.is_last);
+    const next = nextOffer(demand) ?? (isFine && !isLast ? keys : null);
+    const other = isFine ? offers.findLast(({ label, refusal }) => label !== next?.label && !refusal) : null;
+    this.next.show(isLast);
     this.buttons[0].show(next, next === MEASURING ? wait : "");
     this.buttons[1].show(other ?? null);
     const limit = next === null && cause === "capacity" ? (addShard?.refusal ?? "") : "";
-    setText(this.limit, next?.note ?? other?.note ?? limit);
+    setText(this.limit, next?.note ?? other?.note ?? (limit || linksNote(this.page.store.whole)));
     this.lesson.hidden = limit === "";
   }
+}
+
+/** Say so if the traffic has brought quicker links than the textbook's. @param {ClusterState | null} state */
+function linksNote(state) {
+  const isQuicker =
+    !state?.run.words && state?.traffic?.restore.some((line) => line.startsWith("set latency "));
+  return isQuicker ? "Links are quicker than usual until you stop the traffic." : "";
 }
 
 /** Describe what a row measures: `2 shards on 6 nodes, hot key`. @param {ClusterState} state */

@@ -127,8 +127,5 @@ function scriptResult({ lines, broken }) {
   ).length;
   if (broken.length > 0)
     return { says: `Finished: ${broken.length} of ${expected} expectations failed`, tone: "bad" };
-  return {
-    says: expected > 1 ? `Finished: all ${expected} expectations held` : "Finished as expected",
-    tone: "good",
-  };
+  return { says: expected > 1 ? `Finished: all ${expected} expectations held` : "Finished", tone: "good" };
 }

@@ -1,64 +1,22 @@
 /**
- * The narrator: the sentence below the picture, and what a screen reader announces. It's the caption while there
- * is one, and otherwise the server's summary of what was last done. A caption that the picture shows in a bubble
- * is only spoken.
+ * The narrator: the sentence below the picture, and what a screen reader announces. A caption that the picture
+ * shows in a bubble is only spoken.
  */
 import { announce } from "../../core/announcer.js";
 import { byId, make } from "../../core/dom.js";
 import { aroundData } from "../../core/phrases.js";
 import { CALM } from "../../core/store.js";
-import { demandToTell, sentenceOf, waitSentenceOf } from "../../diagram/wording.js";
 import { remedyButton } from "../card/offers.js";
+import { lineOf } from "./sentence.js";
+
+/** @import { Line } from "./sentence.js" */
 
 /** A screen reader can't keep up with a script, so summaries are announced at most this often. */
 const SPOKEN_EVERY_MS = 1500;
-/** How long a caption stays during playback if no other follows at once. Cues have short gaps between them. */
-const GAP_MS_MAX = 350;
-/** The same after a bubble in slow motion, where a summary in each gap would pull the eye up and down. */
-const SLOW_GAP_MS_MAX = 900;
 /** A text of up to this many characters always fits its box. */
 const SHORT_CHARACTERS = 60;
 /** Controls that leave slow motion alone: they're for watching it, or only open a menu. */
 const WATCHING = "#narration, .bar, #dock, #card, header, dialog, [aria-haspopup]";
-
-/**
- * @typedef {object} Line
- * @property {string} text
- * @property {string} tone
- * @property {number} [sequence] the event that *Why?* explains
- * @property {number | null} [operation] the write that it explains instead
- * @property {string} [load] for a sentence about heavy load: its cause, which changes less often than its numbers
- */
-
-/**
- * Return what the narrator says at a moment.
- * @param {ClusterState} state @param {MomentState | null} cue the caption that's being told
- * @param {boolean} tellsLoad false in a lesson, where that would give away the answer
- * @param {Page["stage"]["look"]} [look] @returns {Line}
- */
-export function lineOf(state, cue, tellsLoad, look) {
-  const { summary, wait, recipe } = state;
-  const demand = tellsLoad ? demandToTell(state) : null;
-  const notice = cue === null && !recipe ? wait : null;
-  const operation = notice?.operation ?? undefined;
-  const text = notice && waitSentenceOf(state, look);
-  if (text) {
-    const tone = notice.is_stopped ? "bad" : "warning";
-    if (summary?.operations.length) return { ...summary, text, tone, operation };
-    return { text, tone, load: notice.title, operation };
-  }
-  if (cue === null && demand)
-    return {
-      text: demand.says,
-      tone: demand.cause ? "bad" : demand.served === null ? "info" : "good",
-      load: demand.cause ?? "none",
-      operation,
-    };
-  const told = cue ?? summary;
-  return told
-    ? { ...told, text: sentenceOf(told, look) }
-    : { text: "Nothing has happened yet.", tone: "info" };
-}
 
 export class Narrator {
   /** @type {Line} */
@@ -69,7 +27,6 @@ export class Narrator {
   #remedy;
   /** Other pages follow a script, so there's nothing to skip or to mend. */
   #isPlayground = document.body.dataset.page === "play";
-  #captionAtMs = -Infinity;
   #spokenAtMs = -SPOKEN_EVERY_MS;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #later;
@@ -104,9 +61,9 @@ export class Narrator {
     if (target.closest("button, #diagram")) this.page.playback("hurry");
   }
 
-  /** Show the sentence of the moment that has just been painted. @param {ClusterState} state @param {MomentState | null} cue */
-  tell(state, cue) {
-    this.#say(state, cue);
+  /** Show the sentence of the moment that has just been painted. @param {ClusterState} state @param {Line} line */
+  tell(state, line) {
+    this.#say(state, line);
     this.#hideRepetition();
   }
 
@@ -120,20 +77,16 @@ export class Narrator {
     host.classList.toggle("note-repeated", isRepeated);
   }
 
-  /** @param {ClusterState} state @param {MomentState | null} cue */
-  #say(state, cue) {
+  /** @param {ClusterState} state @param {Line} line */
+  #say(state, line) {
     const { store, preparations } = this.page;
-    const { hold } = store;
+    const [{ hold }, { cue = null }] = [store, line];
     if (cue === null && state.summary?.is_aside && preparations.includes(state.command ?? "")) return;
-    const gapMs = this.#isInBubble && store.rate < store.speed ? SLOW_GAP_MS_MAX : GAP_MS_MAX;
-    if (cue !== null) this.#captionAtMs = performance.now();
-    else if (!hold && this.page.isPlaying && performance.now() - this.#captionAtMs < gapMs) return;
     this.#yieldToBubble(cue !== null && hasBubble(this.page.stage.host));
     const isLive = store.viewUs === null && store.isPlaying;
-    const isSlow = hold !== null || (cue !== null && store.rate < store.speed);
+    const isSlow = hold !== null || (cue !== null && (this.#isSlow || store.rate < store.speed));
     this.#offerSkip(isSlow && isLive && this.#isPlayground);
-    const [before, line] = [this.#line, lineOf(state, cue, store.lesson === null, this.page.stage.look)];
-    if (hold) Object.assign(line, { text: hold.says, tone: "info", load: undefined });
+    const before = this.#line;
     this.#line = line;
     this.#followScene(state);
     const isOpening = store.start.scenario === CALM && line.operation === 1; // Nobody has acted yet.
