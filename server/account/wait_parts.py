@@ -68,6 +68,11 @@ class Wait(NamedTuple):
     needs_all: bool
     """False if any one of the followers among the causes would have done."""
 
+    @property
+    def is_given_up(self) -> bool:
+        """True if the leader has stopped waiting for some followers. Its OK may still be on the way."""
+        return any(stage == "timeout" for stage, _ in self.causes)
+
 
 class Hop(NamedTuple):
     """The times of one message."""

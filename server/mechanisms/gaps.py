@@ -99,7 +99,7 @@ LOG_RECYCLED = Mechanism("log-recycled", "a follower that fell off the log", "le
 APPLY_ERROR = Mechanism("apply-error", "replication stopped by a conflict", "interview/statement-or-row")
 APPLY_LAG = Mechanism("apply-lag", "apply lag", "interview/diagnose-lag")
 LEFT_BEHIND = Mechanism("follower-left-behind", "a follower left behind", "interview/pros-and-cons")
-FOLLOWER_DOWN = Mechanism("follower-down", "a failed follower", "lessons/the-log", is_ordinary=True)
+FOLLOWER_DOWN = Mechanism("follower-down", "a failed node", "lessons/the-log", is_ordinary=True)
 PARTITION = Mechanism("partition", "a network partition", "lessons/partitions", is_ordinary=True)
 CATCH_UP = Mechanism("catch-up", "catch-up recovery", "lessons/the-log", is_ordinary=True)
 MESSAGE_LOSS = Mechanism("message-loss", "lost messages", "lessons/dead-or-quiet", is_ordinary=True)

@@ -73,7 +73,7 @@ def held_by(run: Context, wait: Wait, causes: Sequence[Cause] = (), *, is_many: 
             "queue": f"{its} turn at {who}",
             "lock": f"{'earlier writes' if is_many else 'an earlier write'} to the same key",
             "outage": f"{who}, which {are_away}",
-            "timeout": f"{who} until {wait.leader} went on without {them(nodes)}",
+            "timeout": f"{who} until {wait.leader} {'goes' if is_many else 'went'} on without {them(nodes)}",
         }[stage])  # fmt: skip
     return "".join(phrases) + absence
 
@@ -133,9 +133,10 @@ def stopped_watermark(run: Context) -> str:
 @SLOW.answered_by(Mechanism("slow-write", "", ""))
 def _slow(run: Context, wait: Wait) -> Story:
     write, took, cause = wait.write, duration(wait.total_us), held_by(run, wait)
+    waits = "it waited" if wait.is_given_up else "it's waiting"
     first = {
         "ok": f"The OK for {write.noun} took {took}: it waited for {cause}.",
-        "pending": f"There's no OK for {write.noun} after {took}: it's waiting for {cause}.",
+        "pending": f"There's no OK for {write.noun} after {took}: {waits} for {cause}.",
     }.get(write.outcome, f"The client gave up on {write.noun} after {took}: it was waiting for {cause}.")
     blamed = {node for _, node in wait.causes}
     others = [each for each in wait.lanes if each.node not in blamed and each.ready_us is not None]

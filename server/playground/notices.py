@@ -53,7 +53,7 @@ def _of_own_write(run: Context, write: Life) -> WaitNotice | None:
     # The summary and the card already tell of a write that has failed, or can't succeed.
     if write.outcome != "pending" or (obstacle and obstacle.is_stuck):
         return None
-    if wait.total_us < run.account.waits.scale.overdue_us:
+    if wait.is_given_up or wait.total_us < run.account.waits.scale.overdue_us:
         return None
     detail = stopped_watermark(replace(run, shard=write.shard)) or detail
     says = f"The OK for {write.noun} is still waiting for {cause}."
@@ -78,7 +78,7 @@ def _of_trend(run: Context, trend: Trend) -> WaitNotice | None:
 
 def _has_led_to_fallback(run: Context, wait: Wait) -> bool:
     """Return whether a wait ended in the present fallback, which is then the news."""
-    return wait.write.shard in run.account.fallbacks and any(stage == "timeout" for stage, _ in wait.causes)
+    return wait.write.shard in run.account.fallbacks and wait.is_given_up
 
 
 def _of_weaker_oks(run: Context, own: int | None) -> WaitNotice | None:

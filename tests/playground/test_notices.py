@@ -204,3 +204,17 @@ def test_a_follower_that_no_ok_waits_for_slows_nothing_down():
     run = scripted("kafka", f"{TRAFFIC}; set flush 300ms on B; wait 5s", {})
     assert run.state.get("wait") is None
     assert "No OK waits for B's disk" in finish(explain(run, WhyQuestion())).says
+
+
+def test_nothing_is_still_waiting_once_the_leader_has_gone_on():
+    """The OK is on its way to the client for a moment, which slow motion makes long enough to read."""
+    run, said = scripted("kafka", "wait 1s; kill followers; write x 2", {}), set()
+    while not run.evaluate("last_write.ok"):
+        run.step()
+        said.add((run.state.get("wait") or {}).get("says", ""))
+    assert not any("still waiting" in each and "went on" in each for each in said)
+
+
+def test_why_calls_a_dead_leader_a_node():
+    run = scripted("textbook", "wait 1s; kill A; wait 10s; write x 2 to leader; wait 5s", {})
+    assert finish(explain(run, WhyQuestion())).mechanism.name == "a failed node"
