@@ -163,7 +163,8 @@ class Demand:
             return stopped_meter(kind, failure)
         if newest is None or is_new:
             return new_rate_meter(kind, asked)
-        return measured_meter(kind, newest, failure, asked if settings["outstanding"] else 0)
+        wanted = asked if settings["outstanding"] else 0
+        return measured_meter(kind, newest, failure, wanted, is_settled=self._is_settled)
 
     def _is_running(self, client: str, kind: str) -> bool:
         return by_name(self._state["clients"][client]["load"], kind) is not None

@@ -25,11 +25,14 @@ def new_rate_meter(kind: OperationKind, asked: float) -> MeterState:
     return {"says": says, "share": 0, "is_short": False}
 
 
-def measured_meter(kind: OperationKind, sample: TrafficSample, failure: str, wanted: float) -> MeterState:
+def measured_meter(
+    kind: OperationKind, sample: TrafficSample, failure: str, wanted: float, *, is_settled: bool
+) -> MeterState:
     """Return the meter for a sample.
 
     `failure` says what happens to those that don't get through, and is empty if all do. `wanted` is the rate
-    that was asked for if clients may hold requests back, or else 0."""
+    that was asked for if clients may hold requests back, or else 0. Until the rates have settled after a
+    change, an empty `failure` doesn't rule out that requests pile up."""
     rates = sample[kind]
     through, sent = rates["answered"] + rates["stored"], rates["started"]
     if not failure and through < sent / 2 and rates["waiting_us"] >= OVERDUE_US:
@@ -39,7 +42,12 @@ def measured_meter(kind: OperationKind, sample: TrafficSample, failure: str, wan
     # After a failover, all new requests get through while older ones still time out.
     has_recovered = through > 0 and through + rates["unanswered"] > sent + 1 and through >= sent - 1
     is_short = bool(failure) and not has_recovered
-    words = _of(kind, through, sent, is_short)
+    words, share = _of(kind, through, sent, is_short), min(1, through / sent) if sent else 0
+    if not is_short and rounded(through) == rounded(sent):
+        share = 1  # Equal figures fill the track.
+    elif not is_short and through and sent and (is_settled or through > sent):
+        # The two counts only differ by the requests that were on their way at the window's ends.
+        words, share = f"All {rounded(sent)} {kind}s", 1
     outcome = "are answered" if kind == "read" else "are stored" if rates["stored"] else "get an OK"
     says = [f"{words} a second {outcome}", f"{words} a second", f"{words}/s"]
     if kind == "read" and (percent := sample["stale_percent"]):
@@ -47,9 +55,6 @@ def measured_meter(kind: OperationKind, sample: TrafficSample, failure: str, wan
         says = [f"{each}, {percent}% stale" for each in (*says, briefest)] + says[-1:]
     if is_short and through >= sent > 0:
         says = [f"Some {kind}s {failure}", f"{kind.title()}s {failure}"]
-    share = min(1, through / sent) if sent else 0
-    if not is_short and rounded(through) == rounded(sent):
-        share = 1  # Equal figures fill the track.
     return {"says": says, "share": round(share, 2), "is_short": is_short}
 
 

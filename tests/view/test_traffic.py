@@ -215,3 +215,15 @@ def test_the_meter_counts_against_the_rate_that_clients_hold_back() -> None:
     settings = {**STEADY, "outstanding": 1, "client-latency": 90_000}
     meter = played("load reads 20/s", "wait 7s", **settings).state["traffic"]["demand"]["meters"]["read"]
     assert (meter["says"][-1], meter["is_short"]) == ("5 of 20 reads/s", True)
+
+
+def test_a_meter_agrees_that_all_get_through() -> None:
+    """With random arrivals, a window hardly ever has as many answers as requests."""
+    run, seen = played("set client-latency 200ms", "load writes 30/s", "wait 8s", outstanding=0), set()
+    for _ in range(20):
+        run.advance(run.now_us + SAMPLE_US)
+        demand, rates = run.state["traffic"]["demand"], samples(run)[-1]["write"]
+        sent, meter = int(rates["started"] + 0.5), demand["meters"]["write"]
+        assert (demand["says"], meter["share"]) == ("All the writes get through.", 1)
+        seen.add(meter["says"][0].replace(str(sent), "N"))
+    assert seen - {"N of N writes a second get an OK"} == {"All N writes a second get an OK"}
