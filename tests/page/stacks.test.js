@@ -11,6 +11,7 @@ import { DEFAULT_LOOK } from "../../static/js/diagram/look.js";
 import { pointOn } from "../../static/js/diagram/layout/paths.js";
 import { routeOf } from "../../static/js/diagram/messages/routes.js";
 import { boxIn, confirmationPlace, shownIn } from "../../static/js/diagram/logs/stack-rows.js";
+import { drawerFor, wordsIn } from "./drawing.js";
 
 /** Each run's states, one after each event. */
 const RUNS = JSON.parse(readFileSync(process.env.WRITES, "utf-8"));
@@ -118,4 +119,11 @@ test("free play has stacks for up to five nodes, the table for more, and the nod
     [logs({}), logs(six), logs({ clients: { 1: { flows: ["write"] } } }), logs(six, 5)],
     ["columns", "rows", "work", "columns"],
   );
+});
+
+test("no position points at a cell that says “missing”", () => {
+  const state = JSON.parse(readFileSync(process.env.PROMOTED, "utf-8"));
+  const diagram = drawerFor([1010, 369])({ state, timeUs: 6e6 });
+  assert.equal(wordsIn(diagram, ".cell text").filter((each) => each === "missing").length, 2);
+  assert.deepEqual(wordsIn(diagram, ".marks.up .pointer"), []);
 });

@@ -69,6 +69,14 @@ def stranded_standby() -> dict[str, Any]:
     return dict(run.state)
 
 
+def promoted_without_a_write() -> dict[str, Any]:
+    """Return a state in which B's empty first entry has the index of the lost x=2."""
+    script = "[write x 1, wait 1s, cut A followers, write x 2, wait 1s, kill A, promote B, rejoin C, wait 3s]"
+    run = Run(scenario=read_scenario(f"{{system: postgresql, script: {script}}}", "test.yaml"))
+    run.play_script()
+    return dict(run.state)
+
+
 def presets(folder: Path) -> dict[str, Any]:
     """Return the states of a random run of every preset, and of a bare one of each family."""
     with bare_presets(folder) as bare:
@@ -136,6 +144,7 @@ def test_the_pages_modules_with_the_simulators_runs(tmp_path: Path) -> None:
         "STORIES": [random_story(*start) for start in STARTS],
         "PHRASES": phrases(),
         "PRESETS": presets(tmp_path),
+        "PROMOTED": promoted_without_a_write(),
         "RECORDING": recording(),
         "WRITES": writes(),
     }

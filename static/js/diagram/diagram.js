@@ -46,7 +46,7 @@ import { Work } from "./traffic/work.js";
 /** @import { Gauge } from "./gauges/gauges.js" */
 /** @import { Look } from "./look.js" */
 /** @import { Setup, View } from "./stage.js" */
-/** @typedef {{ draw(state: ClusterState, layout: Layout, spot: Spot | null, space: Space): void, boxOf(spot: Spot): Box | null, indexes?: number[], besideOf?: Stacks["besideOf"] }} LogDrawer only stacks have `besideOf` */
+/** @typedef {{ draw(state: ClusterState, layout: Layout, spot: Spot | null, space: Space): void, boxOf(spot: Spot): Box | null, indexes?: number[], besideOf?: Stacks["besideOf"], isCovered?: Stacks["isCovered"] }} LogDrawer only stacks have the last two */
 
 /** With more messages in flight, a playing picture takes a new state only in every other frame. */
 const CROWDED_FROM = 40;

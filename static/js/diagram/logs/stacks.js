@@ -215,6 +215,12 @@ export class Stacks {
     return Array.from({ length }, (_, step) => nextTo(cell, ["right"], gap + 12 * step, step / 10)).flat();
   }
 
+  /** Return whether a cell tells of a lost or dropped write, instead of the empty entry that its node has there. @param {string} node @param {number} index */
+  isCovered(node, index) {
+    const row = this.shown?.rows.find((each) => each.index === index);
+    return row?.cells[node].entry?.kind === "noop" && (hasLoss(row) || row.cells[node].gone !== null);
+  }
+
   get indexes() {
     return this.shown?.rows.map(({ index }) => index);
   }

@@ -45,8 +45,10 @@ export class Positions {
         return box ? { ...box, index } : [];
       });
       set(figure.root, { class: `marks ${state.nodes[node].state}` });
+      // Beside a cell that says "missing", a position would claim that the node has the lost write.
+      const uncovered = slots.filter(({ index }) => !logs.isCovered?.(node, index));
       const pointers =
-        skin && logs.besideOf && !hidesPositions ? pointersOf(skin.positions(state, node), slots) : [];
+        skin && logs.besideOf && !hidesPositions ? pointersOf(skin.positions(state, node), uncovered) : [];
       figure.pointers.update(
         pointers,
         ({ index }) => String(index),
