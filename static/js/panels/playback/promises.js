@@ -19,6 +19,14 @@ export function verdictsOf({ verdicts, traffic, wait }) {
   return { ...verdicts, available: { ...verdicts.available, held: false, headline, says: `${headline}.` } };
 }
 
+/** Return whether a person has had a stale read, and a fresh one since. @param {Pick<ClusterState, "operations">} state */
+export function isStaleReadPast({ operations }) {
+  const reads = Object.values(operations).filter(
+    ({ kind, outcome, background }) => kind === "read" && outcome === "ok" && !background,
+  );
+  return reads.some(({ stale }) => stale) && !reads.at(-1)?.stale;
+}
+
 export class Promises {
   /** @type {Record<string, Verdict> | null} */
   #verdicts = null;
@@ -37,7 +45,8 @@ export class Promises {
     const isUsual =
       Boolean(state.traffic) &&
       !Object.values(state.operations).some((each) => each.stale && !each.background);
-    const failing = `${state.traffic?.demand?.headline || state.wait?.title} ${isUsual}`;
+    const isPast = isStaleReadPast(state);
+    const failing = `${state.traffic?.demand?.headline || state.wait?.title} ${isUsual} ${isPast}`;
     if (state.verdicts === this.#verdicts && failing === this.#failing) return;
     [this.#verdicts, this.#failing] = [state.verdicts, failing];
     const verdicts = verdictsOf(state);
@@ -50,7 +59,9 @@ export class Promises {
     chip.dataset.verdict = key;
     const warning = broken.length === 0 && state.wait?.title;
     chip.className = `verdicts ${broken.length > 0 ? "broken" : warning ? "warned" : "held"}`;
-    const words = warning ? `! ${warning}` : `${broken.length > 0 ? "✗" : "✓"} ${verdicts[key].headline}`;
+    // The chip sums up the whole run, but the picture and the card are about the newest read.
+    const headline = key === "linearizable" && isPast ? "Earlier read was stale" : verdicts[key].headline;
+    const words = warning ? `! ${warning}` : `${broken.length > 0 ? "✗" : "✓"} ${headline}`;
     setText(chip, words);
     chip.title = others.length > 0 ? `${broken.length} promises are broken` : "";
     chip.ariaLabel = `Promises: ${words}${chip.title && `. ${chip.title}`}`;

@@ -30,6 +30,8 @@ const PAINTED = [
   ["violation", "--bad"],
   ["loss", "--bad"],
 ];
+/** A phone's timeline only has room for the gravest marks, each a mark's width from the last. */
+const NARROW = { width: 120, kinds: ["stale", "crash", "loss"], gap: 10 };
 const LEADER_CHANGES = ["leader.started", "leader.stepped_down", "node.killed"];
 /** The most periods of leadership to draw. */
 const BANDS_MAX = 400;
@@ -259,10 +261,7 @@ export class Timeline {
   #paintMarks(context, kind, colour, x, middle) {
     context.fillStyle = context.strokeStyle = colour;
     context.lineWidth = 1.8;
-    let last = -9;
-    for (const mark of this.page.store.marks) {
-      if (mark.kind !== kind || x(mark.at_us) - last < 2) continue;
-      const at = (last = x(mark.at_us));
+    for (const at of placesOf(this.page.store.marks, kind, x, this.#size.width)) {
       context.beginPath();
       if (kind === "ok") context.rect(at - 0.5, middle - 6, 1, 3);
       else if (kind === "election") context.arc(at, middle, 4, 0, 7);
@@ -280,6 +279,19 @@ export class Timeline {
       context.fill();
     }
   }
+}
+
+/** Return where the marks of one kind stand, as far as they fit. @param {Mark[]} marks @param {MarkKind} kind @param {(us: number) => number} x @param {number} width */
+export function placesOf(marks, kind, x, width) {
+  const isNarrow = width < NARROW.width;
+  if (isNarrow && !NARROW.kinds.includes(kind)) return [];
+  /** @type {number[]} */
+  const places = [];
+  for (const mark of marks) {
+    const last = places.at(-1) ?? -Infinity;
+    if (mark.kind === kind && x(mark.at_us) - last >= (isNarrow ? NARROW.gap : 2)) places.push(x(mark.at_us));
+  }
+  return places;
 }
 
 /** Return the marks of the known steps, and the chart's crashes and losses outside of them. @param {Page["store"]} store */
