@@ -20,6 +20,8 @@ from server.cluster.commands import CommandRefused
 from server.cluster.phrases import capital
 from server.guarantees.schema import LifeLine
 from server.language import Wait, WaitUntil, parse_saved, print_command
+from server.mechanisms.context import Context
+from server.mechanisms.leaders import next_write
 from server.narration import describe
 from server.run.frames import FindingFrame, Reason, StartFrame, StepFrame
 from server.run.run import Run
@@ -42,7 +44,7 @@ _TELLTALE = {
 """Events that count as a difference between lanes."""
 _TALLIED = {
     "operation.ended", "leader.started", "leader.stepped_down", "node.killed", "node.restarted",
-    "node.paused", "node.resumed", "node.removed", "setting.changed",
+    "node.paused", "node.resumed", "node.removed", "setting.changed", "insync.learned",
 }  # fmt: skip
 """Events after which all figures are updated. The message count is updated with every message."""
 
@@ -136,6 +138,14 @@ class Lane:
             self.leaderless_us += at_us - self.leaderless_since_us
             self.leaderless_since_us = None
 
+    def _stopped_by(self) -> list[str]:
+        account, leader = self.run.account, self.run.state["leaders"][0]
+        dead = [name for name, node in self.run.state["nodes"].items() if node["state"] == "dead"]
+        if not dead or leader is None or account.state(leader) != "up":
+            return []
+        outlook = next_write(Context(account, self.run.system, self.run.now_us), leader)
+        return dead if outlook.reason in ("waits", "refused") else []
+
     @property
     def title(self) -> str:
         """Its system, or how it replicates if it's the textbook's. Lanes of one system add their modes."""
@@ -165,6 +175,7 @@ class Lane:
             "leaderless_since_us": since_us,
             "messages": self.messages,
             "last_write": self.last_write,
+            "stopped_by": self._stopped_by(),
         }
 
 

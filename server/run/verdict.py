@@ -45,6 +45,8 @@ class Figures(TypedDict):
     leaderless_since_us: int | None
     messages: int
     last_write: LastWrite | None
+    stopped_by: NotRequired[list[str]]
+    """The dead followers, if its leader can't give an OK without them."""
 
 
 class ComparisonVerdict(TypedDict):
@@ -82,6 +84,7 @@ def verdict(figures: Mapping[str, Figures]) -> ComparisonVerdict:
     # Differences come first. A cost that all runs share isn't worth telling beside bad news.
     bad = [*losses, *_leaderless(runs), *sorted(failures, key=lambda each: len(each.titles) == len(runs))]
     costs = [each for each in (*_outages(runs), *_latencies(runs)) if not bad or len(each.titles) < len(runs)]
+    costs = [*_stops(runs), *costs]
     if losses and not _leaderless(runs) and (endings := _endings(runs)):
         headline, detail = _sentences(losses[:1], runs), _sentences(endings, runs)
     elif bad:
@@ -143,6 +146,18 @@ def _endings(runs: _Runs) -> list[_Clause]:
 def _leaderless(runs: _Runs) -> list[_Clause]:
     waiting = [run for run in runs if run["leaderless_since_us"] is not None]
     return _clauses(waiting, lambda _: f"{conjugated(len(waiting), 'are')} without a leader")
+
+
+def _stops(runs: _Runs) -> list[_Clause]:
+    """Return the runs whose next write would get no OK, unless a write has already shown that."""
+
+    def predicate_of(run: Figures) -> str:
+        dead, write = run.get("stopped_by"), run["last_write"]
+        if not dead or (write and not write["is_ok"]):
+            return ""
+        return f"can't give an OK right now ({listed(dead)} {conjugated(len(dead), 'are')} dead)"
+
+    return _clauses(runs, predicate_of)
 
 
 def _outages(runs: _Runs) -> list[_Clause]:

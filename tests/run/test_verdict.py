@@ -9,8 +9,10 @@ from typing import Any
 import pytest
 
 from server.cluster.commands import CommandRefused
+from server.playground.mode_table import table_of
 from server.rooms.catalogue import ours
 from server.rooms.first_runs import FIRST_COMPARISON, new_playground
+from server.run.comparison import Lanes
 from server.run.start import CALM, Start
 from tests.support import tiers
 from tests.support.comparison import THREE, lanes
@@ -110,7 +112,12 @@ def test_a_write_and_a_kill_by_hand_show_the_difference(wait_us: int, lost: list
     [
         (THREE, [], f"No run has lost a write. {SLOWER}"),
         (THREE, ["cas x 9 3"], f"No run has lost a write. {SLOWER}"),
-        (THREE, ["kill A"], f"No run has lost a write. All three runs went 6.3 s without a leader. {SLOWER}"),
+        (
+            THREE,
+            ["kill A"],
+            "No run has lost a write. Sync can't give an OK right now (A is dead). "
+            "All three runs went 6.3 s without a leader.",
+        ),
         (THREE, ["kill B", "write x 2"], f"Sync gave no OK for 1 write. {NONE_LOST} {SLOWER}"),
         (
             THREE,
@@ -143,3 +150,20 @@ def test_whatever_a_person_does_gets_a_verdict(
         run.command(line)
         run.advance(run.now_us + 8_000_000)
     assert "{headline} {detail}".format(**run.state["verdict"]) == says
+
+
+@pytest.mark.parametrize(("system", "stopped"), [("textbook", "Sync"), ("kafka", "Kafka acks=all (min 3)")])
+def test_a_run_that_can_give_no_ok_is_named_before_a_write_shows_it(system: str, stopped: str) -> None:
+    def after(*lines: str) -> Lanes:
+        run = lanes(own=table_of(system).lanes)
+        for line in ("write x 1", "kill leader", *lines):
+            run.command(line)
+            run.advance(run.now_us + 40_000_000)
+        return run
+
+    said = after().state["verdict"]["detail"]
+    assert said.startswith(f"{stopped} can't give an OK right now (A is dead)")
+    assert [each["last_write"]["is_ok"] for each in after("write x 2").state["figures"].values()] == [
+        True, True, False,
+    ]  # fmt: skip
+    assert "can't give" not in after("restart A").state["verdict"]["detail"]

@@ -1976,6 +1976,8 @@ interface Figures {
   leaderless_since_us: number | null;
   messages: number;
   last_write: LastWrite | null;
+  /** The dead followers, if its leader can't give an OK without them. */
+  stopped_by?: string[];
 }
 
 /** The most important result of a comparison, and the rest. */
