@@ -154,3 +154,21 @@ def test_a_linked_run_in_every_mode_opens_a_row_and_comes_back(page: Page, axe: 
     expect(page.locator("#costs .mode")).to_have_text("Sync")
     Visitor(page).press("Undo")
     expect(page.locator("#costs .mode")).to_have_text("Async")
+
+
+def test_the_tables_runs_keep_their_quicker_links_and_say_so(page: Page) -> None:
+    arrive(page)
+    expect(page.locator("#scale")).to_be_hidden()
+    page.goto("/compare/own?table=textbook")
+    expect(page.locator("#scale")).to_be_in_viewport()
+    page.get_by_label("Replication of run 2").select_option("async")
+    expect(page.locator("#verdict")).to_contain_text("Sync took 900 ms longer per write than Async (run 1).")
+    expect(page.locator("#verdict")).not_to_contain_text("run 2")
+
+
+def test_a_phone_has_the_whole_legend_of_the_chart(make_context: MakeContext) -> None:
+    page = make_context(viewport={"width": 390, "height": 664}).new_page()
+    page.goto("/play#share-the-reads")
+    legend = page.locator("#costs > p")
+    expect(legend).to_be_in_viewport(ratio=1)
+    assert legend.evaluate("(it) => it.clientHeight > 11 && it.scrollWidth <= it.clientWidth")

@@ -36,6 +36,9 @@ def test_the_main_button_fills_the_table_and_leads_on(page):
     page.get_by_role("button", name="Back to the table").click()
     page.get_by_label("System").select_option("postgresql")
     expect(row(page, 0)).to_have_text(["1.1 ms", "72 ms", "72 ms"])
+    page.get_by_role("button", name="Textbook under traffic").click()
+    expect(page.locator("dialog h2:visible")).to_have_text("The textbook, not PostgreSQL")
+    page.get_by_role("button", name="Back to the table").click()
     page.get_by_role("link", name="Break them yourself").click()
     expect(page.locator(".lane option:checked")).to_have_text(
         ["PostgreSQL Async", "PostgreSQL ANY 1", "PostgreSQL ANY 2"]

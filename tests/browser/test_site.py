@@ -506,7 +506,7 @@ def test_the_code_to_embed_a_translation_keeps_its_language(learner: Learner) ->
 def test_the_table_of_modes_needs_no_engine(page: Page, server: FileHost) -> None:
     page.goto("/compare?table=mysql&played=follower-dies,advice")
     expect(page.locator("tbody tr").last).to_contain_text("fell back to async")
-    page.get_by_role("button", name="See it under traffic").click()
+    page.get_by_role("button", name="Textbook under traffic").click()
     expect(page.locator("dialog [data-figure=lost]")).to_have_text(["2", "0", "0"])
     assert not server.has_sent_engine()
     page.keyboard.press("Escape")

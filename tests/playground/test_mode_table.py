@@ -6,6 +6,7 @@ from functools import cache
 import pytest
 
 from server.playground.mode_table import RowPlay, table_of, tables
+from server.systems import TEXTBOOK
 from server.systems.modes import MODES
 from server.work import finish
 
@@ -48,7 +49,10 @@ def stopped(system, name, more_faults=()):
     """Return a row whose clusters have stopped at their results."""
     table = table_of(system)
     row = next(each for each in table.rows if each.id == name)
-    play = RowPlay(table, replace(row, fault=[*row.fault, *more_faults]))
+    return played(RowPlay(table, replace(row, fault=[*row.fault, *more_faults])))
+
+
+def played(play):
     for _ in range(2):
         while play.lanes.step():
             pass
@@ -144,3 +148,18 @@ def test_a_heading_names_its_clusters_real_settings(system):
         for setting in column["about"].split(", "):
             name, value = (each.strip(" '") for each in setting.split("="))
             assert mode.values[name] == value
+
+
+@pytest.mark.parametrize("name", CELLS["kafka"])
+def test_kafkas_usual_choice_matches_the_middle_column(name):
+    table = table_of("kafka")
+    row = next(each for each in table.rows if each.id == name)
+    middle = table.lanes[1]
+    play = played(RowPlay(replace(table, lanes=[middle, {**middle, "min-in-sync": 2}]), row))
+    assert texts(play) == [CELLS["kafka"][name][1]] * 2
+
+
+def test_the_textbooks_links_are_quicker_than_the_playgrounds():
+    settings = at_rest("textbook", "healthy").runs[0].state["settings"]
+    assert settings["latency"] < TEXTBOOK.defaults.latency_us
+    assert settings["client-latency"] < TEXTBOOK.defaults.client_latency_us

@@ -32,7 +32,8 @@ const LOOK = {
   hidesIdleClients: true,
   hides: ["term", "bookkeeping", "commit", "replay", "idle-timers"],
 };
-const THIRD = { replication: "sync" };
+/** The settings of the runs in each system's table of modes. @type {Record<string, Record<string, SettingValue>[]>} */
+const TABLES = JSON.parse(byId("main").dataset.tables ?? "{}");
 /** With any seed, async loses a write in this scenario, quorum goes on, and sync waits for the dead leader. */
 const STORY = "ok-before-copies";
 const VALUE_AFTER_STORY = "4";
@@ -141,6 +142,8 @@ async function send(...commands) {
 const laneSettings = () => store.start.lanes ?? [];
 /** The scenario is written for the textbook's settings and time scale. @param {Record<string, SettingValue>[]} settings */
 const isTextbook = (settings) => settings.every(({ system }) => system === undefined);
+/** Return the settings for another textbook run. It gets the others' links, or their times couldn't be compared. @param {string} replication */
+const textbookLane = (replication) => ({ ...laneSettings().find((each) => isTextbook([each])), replication });
 
 /** Restart all runs with some things changed. @param {{ lanes?: Record<string, SettingValue>[], seed?: number, scenario?: string }} changes */
 function begin({ lanes = laneSettings(), seed = store.start.seed, scenario = store.start.scenario ?? CALM }) {
@@ -154,8 +157,7 @@ function takeTable() {
   const system = new URLSearchParams(location.search).get("table");
   if (system === null) return;
   history.replaceState(null, "", location.pathname); // A reload mustn't start again.
-  const tables = JSON.parse(byId("main").dataset.tables ?? "{}");
-  if (Object.hasOwn(tables, system)) begin({ lanes: tables[system], seed: 1, scenario: CALM });
+  if (Object.hasOwn(TABLES, system)) begin({ lanes: TABLES[system], seed: 1, scenario: CALM });
 }
 
 /** @param {string} name @returns {Lane} */
@@ -175,7 +177,7 @@ function makeLane(name) {
   choice.addEventListener("change", () => {
     for (const option of choice.querySelectorAll("option[data-title]"))
       setText(option, option.getAttribute("data-title") ?? "");
-    const own = { [REPLICATIONS.includes(choice.value) ? "replication" : "system"]: choice.value };
+    const own = REPLICATIONS.includes(choice.value) ? textbookLane(choice.value) : { system: choice.value };
     begin({ lanes: laneSettings().map((old, place) => (String(place + 1) === name ? own : old)) });
   });
   const host = make("div.diagram", { role: "group", "aria-label": `Diagram of run ${name}` });
@@ -225,6 +227,7 @@ function change() {
     const { summary } = comparison.lanes[name];
     setText(told, differs || holdOf(name)?.says || (summary ? sentenceOf(summary) : ""));
   }
+  byId("scale").hidden = !laneSettings().some(({ latency }) => latency === TABLES.textbook[0].latency);
   const isPlayable = isTextbook(laneSettings());
   block(
     byId("power-failure"),
@@ -319,7 +322,10 @@ const PRESSES = {
   "power-failure": () => begin({ scenario: STORY }),
   "new-seed": () => begin({ seed: store.start.seed + 1 }),
   "lane-count": () =>
-    begin({ lanes: laneSettings().length === 3 ? laneSettings().slice(0, 2) : [...laneSettings(), THIRD] }),
+    begin({
+      lanes:
+        laneSettings().length === 3 ? laneSettings().slice(0, 2) : [...laneSettings(), textbookLane("sync")],
+    }),
   "show-figures": () =>
     (byId("show-figures").ariaExpanded = String(byId("show-figures").ariaExpanded !== "true")),
   difference: () => playback.seek(firstDifference()?.at_us ?? null),

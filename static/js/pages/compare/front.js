@@ -58,6 +58,7 @@ async function load(plays) {
   byId("table").replaceChildren(loaded.view.root);
   loaded.view.layOut();
   setText(byId("scale"), page.scale);
+  setText(byId("traffic"), choice.selectedIndex === 0 ? "See it under traffic" : "Textbook under traffic");
   played = played.filter((id) => id === ADVICE || Object.hasOwn(page.rows, id));
   show(plays);
 }
@@ -151,7 +152,8 @@ function back() {
 }
 
 async function showTraffic() {
-  const title = `What each mode costs${choice.selectedIndex > 0 ? " in the textbook" : ""}`;
+  const isTextbook = choice.selectedIndex === 0;
+  const title = isTextbook ? "What each mode costs" : `The textbook, not ${choice.selectedOptions[0].text}`;
   const { rows, progress, says, note } = openRows(title, "Back to the table");
   setText(says, "Playing every mode…");
   const page = await download("compare/traffic.json");
@@ -161,7 +163,7 @@ async function showTraffic() {
   setText(says, page.says);
   setText(
     note,
-    `This cluster is quicker than the textbook’s in the table. C is slow, then C is dead, and then the leader dies. ${page.note}`,
+    `Links are quicker here than in the playground${isTextbook ? " or the table" : ""}. C is slow, then C is dead, and then the leader dies. ${page.note}`,
   );
 }
 
