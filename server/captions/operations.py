@@ -220,7 +220,7 @@ class OperationMoments(CaptionBase):
         }
         text = because.get(event.reason, f"{node} first applies what's in its log.")
         until_us = self._arrival_us(event, lambda message: node in (message["source"], message["target"]))
-        self._show(event, text, [node], until_us)
+        self._show(event, text, [node], until_us, topic=Topic(f"read waits {event.reason}", event.operation))
 
     def _on_operation_ended(self, event: events.OperationEnded) -> None:
         operation = self._followed(event.operation)

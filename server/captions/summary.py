@@ -98,6 +98,10 @@ class Summarizer:
             found = orphan(self._account) if is_one_death else None
             if found and found.old == names[0] and not found.write.confirmed_by:
                 return f"{found.old} died without saying OK to {found.write.noun}."
+            if _condition(last) == "dead" and self._account.vacancy():
+                # Those that died earlier are part of the reason why nobody leads.
+                dead = (name for name, node in self._state["nodes"].items() if node["state"] == "dead")
+                names = sorted({*names, *dead})
             return (
                 f"{capital(some(names, f'{len(names)} nodes'))} {verb_for('are', names)} {_condition(last)}."
             )

@@ -58,7 +58,10 @@ def held_by(run: Context, wait: Wait, causes: Sequence[Cause] = (), *, is_many: 
         who, count = listed(nodes, word), len(nodes) if word == "and" else 1
         away = (run.account.waits.absences.get(node, (0, 0, "away"))[2] for node in nodes)
         troubles = listed([_TROUBLES.get(each, each) for each in dict.fromkeys(away)], "or")
-        are_away = f"{conjugated(len(nodes), 'were' if is_past else 'are')} {troubles}"
+        is_over = is_past or not any(
+            run.account.rules.trouble(wait.leader, each, wait.write.shard) for each in nodes
+        )
+        are_away = f"{conjugated(len(nodes), 'were' if is_over else 'are')} {troubles}"
         if stage == "outage" and word == "or" and phrases:
             absence = f" while {listed(nodes)} {are_away}"  # They could have spared it the wait.
             continue

@@ -281,7 +281,7 @@ class _CureTrial(Rerun):
         vacancy = self.account.vacancy() if self.result.kind in LOSSES and self.had_leader else None
         price = f" But {reasons.no_leader(vacancy)}." if vacancy and vacancy.is_stuck else ""
         if self.new_write is not None and self.new_write.is_acknowledged and self.result.kind not in OUTAGES:
-            price = "" if subject and subject.is_acknowledged else " A new write would still get its OK."
+            price = "" if subject and subject.outcome == "ok" else " A new write would still get its OK."
         about = f" ({self.candidate.about})" if self.candidate.about else ""
         says = self.system.wording.say(f"With {label}{about}, {clause}.{price}")
         if any("*" in str(value) for value in self.candidate.settings.values()):

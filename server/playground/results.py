@@ -33,6 +33,7 @@ KEPT_MAX = 50
 """How many earlier results can still be asked about."""
 AT_RISK = "Told OK, but at risk"
 """The title of a loss by the judges' rule, while a running node still has the write and nobody leads."""
+SAVED = "No answer, but saved"
 
 _UNBROKEN = ("survived", "fresh", "rivals", "failed_over", "leadership_moved", "split_vote", "disrupted")
 LOSSES = ("lost", "two_leaders")
@@ -248,7 +249,7 @@ class Results(PartOfRun):
         if account.obstacle(write) is None or write.shard not in account.placed:
             return  # It was too long ago.
         if (says := sentences.without_ok(account, write)) != unanswered.says:
-            self.show(replace(unanswered, says=says))
+            self.show(replace(unanswered, says=says, title=SAVED if sentences.is_saved(write) else None))
 
     def make(self, kind: str, says: str, event: events.Event, *operations: Life) -> Result:
         """Return a result that happens at an event."""
@@ -387,7 +388,8 @@ class Results(PartOfRun):
         if obstacle is not None and (obstacle.reason == "unasked" or obstacle.detail == "failed"):
             return None
         kind = "refused" if write.outcome == "failed" else "unanswered"
-        return self.make(kind, sentences.without_ok(self.run.account, write), event, write)
+        result = self.make(kind, sentences.without_ok(self.run.account, write), event, write)
+        return replace(result, title=SAVED) if sentences.is_saved(write) else result
 
     # --- what's going on ---
 

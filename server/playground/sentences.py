@@ -40,12 +40,17 @@ def without_ok(account: Account, write: Life) -> str:
     return f"{wait.leader} has {write.noun}, but it can't say OK without {missing(wait)}."
 
 
+def is_saved(write: Life) -> bool:
+    """Return whether a write is committed, and in the log that counts."""
+    return write.present > 0 and any(record.committed_us is not None for record in write.records)
+
+
 def _fate(account: Account, write: Life) -> str:
     """Say what has become of a write whose client gave up."""
     having = account.having(write)
     if not having:
         return "No node has it, but the client can't tell."
-    if write.present and any(record.committed_us is not None for record in write.records):
+    if is_saved(write):
         who = some(having, f"{len(having)} nodes")
         return f"It was saved anyway: {who} {verb_for('have', having)} it."
     return "It may or may not have been saved."

@@ -212,6 +212,8 @@ class Room:
         elif isinstance(self.run, RecipeRun) and self.start.recipe is None:  # A link shows its setup.
             self.run.set_up()
             self.told_at_us = self.run.now_us
+            if self.run.awaits_delivery:
+                self.hold()
 
     def set_target(self, wall: float) -> None:
         """Set how far the run should get by `wall`. A limit keeps the run from jumping after a server

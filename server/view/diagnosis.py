@@ -23,7 +23,7 @@ def diagnosis(
             return {"says": says, "action": None, "is_waiting": True}
         return {"says": says, "action": found.remedy or last_resort(account)}
     if demand["served"] is None:
-        kinds = listed([f"{kind}s" for kind in demand["shares"]] or ["requests"])
+        kinds = listed([f"{kind}s" for kind in demand["meters"]])
         return {"says": f"Watch what happens to the {kinds}.", "action": None, "is_waiting": True}
     members = (*state["nodes"], *account.actors)
     if down := [each for each in members if account.state(each) != "up" or each in account.fenced]:

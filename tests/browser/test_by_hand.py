@@ -87,6 +87,6 @@ def test_other_pages_hold_for_the_hand_too(chromium: Browser, path: str) -> None
             press(app, page.get_by_role("button", name="Write x=2"))
             app.advance_until(page.locator(".unsent.held"))
             app.advance(HAND_MS)
-            expect(page.get_by_text("We've stopped time").first).to_be_in_viewport()
+            expect(page.get_by_text("x=2 has its OK, but only A has it.").first).to_be_in_viewport()
             press(app, page.get_by_role("button", name="Kill leader"))
             app.advance_until(page.locator(".unsent", has_text="never sent"))

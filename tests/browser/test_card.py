@@ -42,6 +42,45 @@ def test_a_lost_write_is_named_shared_and_cured(make_context: MakeContext) -> No
     expect(page.locator("[data-setting=replication] [value=quorum]")).to_be_checked()
     expect(page.locator("#script-result")).to_have_attribute("data-tone", "good")
     expect(page.locator("#result")).to_be_hidden()
+    expect(page.locator("#card .primary:visible")).to_have_text("Try “Sync or async?”")
+
+
+@pytest.mark.parametrize(
+    "size", [pytest.param((1366, 657), marks=pytest.mark.smoke), (390, 664)], ids=["laptop", "phone"]
+)
+def test_time_waits_for_the_repair_of_a_hanging_write(
+    make_context: MakeContext, size: tuple[int, int]
+) -> None:
+    page = make_context(viewport={"width": size[0], "height": size[1]}).new_page()
+    visitor = Visitor(page).open("/play?v=1&set=replication:sync&do=0:kill+C&end=1000")
+    visitor.do("write")
+    expect(page.locator("#cure-says")).to_have_text("Time waits for you.")
+    page.reload()
+    for part in ("#cure-says", "#way-out", "#time-out"):
+        expect(page.locator(part)).to_be_in_viewport(ratio=WHOLE)
+    page.locator("#way-out").click()
+    expect(page.locator("#narration")).to_contain_text("is on all three nodes")
+
+    visitor.do("kill")
+    expect(page.locator("#narration")).to_contain_text("is the new leader")
+    visitor.do("write")
+    visitor.press("Let it time out")
+    expect(page.locator("#result-title")).to_contain_text("No answer, but saved")
+
+
+def test_a_loss_under_traffic_has_the_whole_card(make_context: MakeContext) -> None:
+    page = make_context(viewport={"width": 1366, "height": 657}).new_page()
+    visitor = Visitor(page).open()
+    follow(visitor, "Share the reads")
+    visitor.press("Read from all nodes")
+    expect(visitor.button("Add a follower")).to_be_visible()
+    visitor.do("kill")
+    visitor.go_at(QUICKLY)
+    expect(page.locator("#try-again")).to_be_in_viewport(ratio=WHOLE)
+    expect(page.locator(".load-card")).to_be_hidden()
+    visitor.press("Back to the traffic")
+    visitor.press("Stop the traffic")
+    expect(page.locator("[data-setting=reads] [value=round-robin]")).to_be_checked()
 
 
 def test_a_phone_reads_the_past_from_the_menu(make_context: MakeContext) -> None:

@@ -101,7 +101,7 @@ def test_a_write_is_told_hop_by_hop(quiet: Visitor) -> None:
     assert page.evaluate("window.repeated") is None
     assert any(pace.endswith("× slower") for pace in texts["pace"])
     assert "stopped" in texts["pace"]
-    assert "We've stopped time: what if A dies now?" in " ".join(texts["spoken"])
+    assert "x=2 has its OK, but only A has it." in " ".join(texts["spoken"])
     assert captions(quiet)[-2:] == [
         "A says OK without waiting for B and C.",
         "Now the copies of x=2 leave A.",

@@ -229,7 +229,7 @@ def test_a_write_that_timed_out_is_said_to_be_saved() -> None:
 
 def test_the_card_stays_with_the_newer_of_two_hanging_writes() -> None:
     film = filmed("sync", "kill follower, write, write, time out")
-    assert titles(film) == ["x=2 is waiting", "x=3 is waiting", "x=3 got no answer"]
+    assert titles(film) == ["x=2 is waiting", "x=3 is waiting", "No answer, but saved: x=3"]
 
 
 def test_a_replaced_leaders_write_gets_one_card() -> None:
@@ -274,3 +274,28 @@ def test_a_replay_hurries_through_the_election_that_was_just_seen() -> None:
         "A says OK, because a majority has x=2.",
     ]
     assert film.run.scenario.about.endswith("We moved the crash, so that it still comes after the answer.")
+
+
+@pytest.mark.parametrize(
+    ("setup", "presses", "sentence"),
+    [
+        ("async", "kill follower, kill leader", "A and C are dead. There's no leader"),
+        ("sync", "kill follower, kill follower, write, repair", "B and C are back."),
+        ("patroni-strict", "kill follower, kill follower, write, restart", "for B, which was dead."),
+    ],
+)
+def test_a_sentence_knows_who_is_dead_and_who_is_back(setup: str, presses: str, sentence: str) -> None:
+    assert any(sentence in each for each in sentences(filmed(setup, presses)))
+
+
+def test_a_replay_explains_whats_new_in_it() -> None:
+    film = filmed("try-read-the-past-textbook", "step, step")
+    film.try_again()
+    assert "C is missing a write that you know about, so the read waits." in sentences(film)
+
+
+def test_a_node_that_is_removed_doesnt_lose_power() -> None:
+    film = Film("async", "slow")
+    film.rooms.command("tab", "remove C")
+    film.wait(10_000)
+    assert not any(each.topic.startswith("node.killed") for each in film.stills)

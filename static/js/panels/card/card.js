@@ -145,7 +145,9 @@ export class Card {
       () => new Progress(this.page),
       script !== null,
     );
-    this.#afterScript.show(!hasResult && !hasLoad && Boolean(script?.lines.every(({ done }) => done)));
+    const hasEnded = !hasResult && !hasLoad && Boolean(script?.lines.every(({ done }) => done));
+    this.#afterScript.show(hasEnded);
+    byId("script").toggleAttribute("data-ended", hasEnded);
     this.#drawRecipe(recipe);
     this.#takeAim(newest.recipe?.aim ?? null);
     const isBusy = recipe !== null || Object.values(this.#parts).some((part) => !part.root.hidden);

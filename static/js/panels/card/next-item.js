@@ -7,7 +7,7 @@ export class NextItem {
 
   /** @param {HTMLElement[]} items @param {(recipe: string) => unknown} start */
   constructor(items, start) {
-    this.items = items;
+    this.items = items.filter(({ dataset }) => dataset.recipe);
     this.start = start;
   }
 
@@ -35,7 +35,7 @@ export class NextItem {
   }
 
   #next() {
-    const listed = this.items.filter(({ hidden, dataset }) => !hidden && dataset.recipe);
+    const listed = this.items.filter(({ hidden }) => !hidden);
     const place = listed.indexOf([...this.#seen].at(-1) ?? listed[0]);
     const inTurn = [...listed.slice(place + 1), ...listed.slice(0, place + 1)];
     return inTurn.find((each) => !this.#seen.has(each)) ?? inTurn[0];

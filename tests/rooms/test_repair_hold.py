@@ -1,0 +1,94 @@
+"""Playback stands still while a repair can get a person's hanging write its OK."""
+
+from __future__ import annotations
+
+import pytest
+
+from server.rooms.catalogue import ours
+from server.rooms.registry import Rooms
+from server.rooms.requests import PlaybackRequest, PressRequest
+from server.run.replay import play_again
+from server.work import finish
+from tests.support.film import Film, filmed
+
+
+def held() -> Film:
+    film = filmed("sync", "kill follower, write", "quick")
+    assert film.stills[-1].repair
+    return film
+
+
+def outcome(film: Film) -> str:
+    film.wait(20_000)
+    return film.run.state["operations"]["2"]["outcome"]
+
+
+def test_the_run_replays_without_it() -> None:
+    film = held()
+    film.press("repair")
+    assert outcome(film) == "ok"
+    room = film.rooms.look("visitor")
+    again = ours().start_run(room.start)
+    finish(play_again(again, room.commands(), room.run.now_us))
+    assert again.state == room.run.state
+
+
+def test_a_program_that_doesnt_ask_for_it_gets_none() -> None:
+    film = Film("sync", "quick")
+    finish(film.rooms.press("tab", PressRequest("1", ["kill C", "write x 2"])))
+    assert outcome(film) == "unknown"
+
+
+@pytest.mark.parametrize("first", ["load reads 1/s by 2", "load writes 1/s by 2"])
+def test_traffic_goes_on(first: str) -> None:
+    film = Film("sync", "quick")
+    finish(film.rooms.press("tab", PressRequest("1", ["write x 2", "kill C", first], awaits_repairs=True)))
+    assert outcome(film) == "unknown"
+
+
+def test_steady_playback_has_none() -> None:
+    film = Film("sync", "quick")
+    film.rooms.playback("tab", PlaybackRequest("steady"))
+    finish(film.rooms.press("tab", PressRequest("1", ["kill C", "write x 2"], awaits_repairs=True)))
+    assert outcome(film) == "unknown"
+
+
+def test_the_repair_plays_even_after_a_pause() -> None:
+    film = held()
+    film.rooms.playback("tab", PlaybackRequest("pause"))
+    film.rooms.command("tab", "restart C")
+    assert outcome(film) == "ok"
+
+
+def test_another_fault_gets_another_repair() -> None:
+    film = held()
+    film.press("kill follower")
+    film.wait(1000)
+    assert film.stills[-1].repair["commands"] == ["restart B", "restart C"]
+    assert outcome(film) == "pending"
+
+
+def test_a_write_that_was_let_go_isnt_held_again() -> None:
+    film = held()
+    film.rooms.playback("tab", PlaybackRequest("play"))
+    film.rooms.command("tab", "set reads any")
+    assert outcome(film) == "unknown"
+
+
+def test_undo_returns_to_it() -> None:
+    film = held()
+    film.press("repair")
+    assert outcome(film) == "ok"
+    finish(film.rooms.undo("tab"))
+    assert outcome(film) == "pending"
+    assert film.stills[-1].repair["label"] == "Restart C"
+
+
+def test_the_write_still_waits_after_the_server_has_restarted() -> None:
+    film = held()
+    film.rooms.save()
+    film.rooms = Rooms(ours(), film.rooms.store, lambda: film.at_ms / 1000)
+    film.rooms.open("visitor", "tab")
+    assert outcome(film) == "pending"
+    finish(film.rooms.press("tab", PressRequest("again", ["restart C"], plays=True)))
+    assert outcome(film) == "ok"
