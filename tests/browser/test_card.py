@@ -52,7 +52,7 @@ def test_time_waits_for_the_repair_of_a_hanging_write(
     make_context: MakeContext, size: tuple[int, int]
 ) -> None:
     page = make_context(viewport={"width": size[0], "height": size[1]}).new_page()
-    visitor = Visitor(page).open("/play?v=1&set=replication:sync&do=0:kill+C&end=1000")
+    visitor = Visitor(page).open("/play?v=1&set=replication:sync,discovery:connections&do=0:kill+C&end=1000")
     visitor.do("write")
     expect(page.locator("#cure-says")).to_have_text("Time waits for you.")
     page.reload()

@@ -157,7 +157,7 @@ def test_the_timeline_is_the_chart_and_leads_to_an_old_loss(page: Page, axe: str
     expect(time).to_have_text(re.compile(r"^19\."))
 
 
-def test_the_recipe_is_in_sight_on_a_phone_and_leaves_the_settings_as_they_were(page: Page) -> None:
+def test_the_recipe_is_in_sight_on_a_phone_and_keeps_the_choice_of_readers(page: Page) -> None:
     page.set_viewport_size({"width": 390, "height": 664})
     visitor = Visitor(page).open("/play#share-the-reads")
     expect(page.locator(".client-bar")).to_be_visible()
@@ -170,7 +170,7 @@ def test_the_recipe_is_in_sight_on_a_phone_and_leaves_the_settings_as_they_were(
         button.click()
     expect(page.locator("#tries")).to_be_visible()
     expect(page.locator(".dial")).to_have_count(0)
-    expect(visitor.verb("read")).to_have_text("Read x from A")
+    expect(visitor.verb("read")).to_have_text("Read x from B")
 
 
 @pytest.mark.parametrize("size", [(1280, 585), (390, 664)], ids=str)

@@ -38,6 +38,7 @@ def test_traffic_shows_a_loss_and_the_price_of_sync(page):
     card, costs = page.locator("#card"), page.locator("#costs")
     expect(card).to_contain_text("keeps up", timeout=LONG_MS)
     visitor.do("kill")
+    card.get_by_role("button", name="Back to the traffic").click(timeout=LONG_MS)
     card.get_by_role("button", name="Bring A back").wait_for(timeout=LONG_MS)
     lost = re.search(r"(\d+) lost", costs.locator("svg").text_content())[1]
     page.locator("#every-mode").click()

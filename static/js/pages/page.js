@@ -282,8 +282,9 @@ function stillOf(state, cue, nowUs) {
     return { state, timeUs: page.isPlaying ? Math.max(cue.from_us, nowUs - (nowUs % 1e6)) : nowUs };
   const timeUs = cue.from_us + STILL_PART * (cue.until_us - cue.from_us);
   const later = store.stateAt(timeUs);
-  // Another key moment may begin before that.
-  return { state: later?.moment === state.moment ? ofShard(later, store.shard) : state, timeUs };
+  // Another key moment may begin before that. A caption that stays after its end keeps its picture.
+  const isOwn = later !== null && (later.moment === state.moment || cue.until_us <= store.shownUs);
+  return { state: isOwn ? ofShard(later, store.shard) : state, timeUs };
 }
 
 /** @param {NonNullable<Page["still"]>} still */
@@ -306,7 +307,7 @@ function paint(atMs) {
   const view = { atMs, isPlaying, isResponse: paintDue, look: stage.look };
   const line = sentences.pick(state, isSecret ? null : cue, view);
   const told = line.cue && isHere(line.cue, state) ? line.cue : null;
-  const shown = told && told === cue && stillness.matches ? stillOf(state, told, timeUs) : { state, timeUs };
+  const shown = told && stillness.matches ? stillOf(state, told, timeUs) : { state, timeUs };
   stage.set({ isOverview: store.showsAll });
   if (page.still) stage.draw(stillView(page.still));
   else if (stage.look.isSpaceTime) {
