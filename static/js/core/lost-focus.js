@@ -13,6 +13,8 @@ const LANDMARKS = "h1, h2, h3, .outcome-title, .task-title, [role=group]:not(svg
 /** The element that had the focus last, and its ancestors at that time. @type {Element[]} */
 let path = [];
 let focusedAtMs = -Infinity;
+/** True if that element has been unusable since, even if only between two checks. */
+let wasUnusable = false;
 /** The same path from before the stand-in got the focus. @type {Element[] | null} */
 let origin = null;
 /** @type {() => Element | null} */
@@ -23,7 +25,7 @@ export function watchFocus(newest) {
   news = newest;
   addEventListener("focusin", (event) => {
     path = event.composedPath().filter((each) => each instanceof Element);
-    [origin, focusedAtMs] = [null, performance.now()];
+    [origin, focusedAtMs, wasUnusable] = [null, performance.now(), false];
     // Orca reads on from the caret, which Firefox would leave in a field that has gone.
     if (path[0]?.matches("h1, h2, h3, p")) getSelection()?.collapse(path[0], 0);
   });
@@ -32,7 +34,10 @@ export function watchFocus(newest) {
 }
 
 /** Check the focus after a change, before the browser drops it. */
-export const keepFocus = () => void requestAnimationFrame(passOn);
+export function keepFocus() {
+  wasUnusable ||= path.length > 0 && !isUsable(path[0]);
+  requestAnimationFrame(passOn);
+}
 
 /** Pass on a focus that's lost, and return how long ago the focus last moved. */
 export function sinceFocusMs() {
@@ -48,7 +53,7 @@ function passOn() {
   const [last] = path;
   if (last === undefined) return;
   const standIn = document.querySelector(STAND_IN);
-  const isLost = !isUsable(last);
+  const isLost = !isUsable(last) || (wasUnusable && document.activeElement === document.body);
   if (!isLost && (origin === null || standIn !== null)) {
     // A person has left it on purpose, with Esc or by clicking beside it.
     if (document.activeElement === document.body) path = [];
