@@ -68,6 +68,28 @@ def test_time_waits_for_the_repair_of_a_hanging_write(
     expect(page.locator("#result-title")).to_contain_text("No answer, but saved")
 
 
+def test_a_hold_brings_back_a_card_that_was_closed(visitor: Visitor) -> None:
+    page = visitor.page
+    visitor.open("/play?v=1&set=replication:sync,discovery:connections&do=0:kill+C&end=1000")
+    # The card is closed in the frame in which it appears, which is always before the hold.
+    page.evaluate("""() => new MutationObserver((_, observer) => {
+      if (document.querySelector("#result")?.dataset.kind !== "waiting") return;
+      observer.disconnect();
+      document.querySelector("#close-card").click();
+    }).observe(document.querySelector("#card"), { subtree: true, attributes: true })""")
+    visitor.do("write")
+    expect(visitor.button("Let it time out")).to_be_visible()
+
+
+def test_a_card_about_something_that_goes_on_doesnt_lead_away(visitor: Visitor) -> None:
+    page = visitor.page
+    visitor.go_at(QUICKLY)
+    visitor.request("restart", scenario="calm-start", settings={"system": "mysql"})
+    visitor.request("command", text="promote B")
+    expect(page.locator("#result")).to_have_attribute("data-kind", "rivals")
+    expect(page.locator("#result .primary:visible").filter(has_text="Try “")).to_have_count(0)
+
+
 def test_a_loss_under_traffic_has_the_whole_card(make_context: MakeContext) -> None:
     page = make_context(viewport={"width": 1366, "height": 657}).new_page()
     visitor = Visitor(page).open()

@@ -141,3 +141,10 @@ def test_the_modes_differ_in_share_the_reads_too():
     assert totals[0]["lost"] > totals[1]["lost"] == 0
     assert 3 * totals[0]["wait_us"] < totals[1]["wait_us"]
     assert totals[0]["stale"]
+
+
+def test_stopping_restores_a_setting_that_was_chosen_earlier():
+    run = play(playground(), "set latency 70ms", seconds=0.5)
+    play(run, *sharing_commands(), seconds=0.5)
+    play(run, *run.state["traffic"]["restore"], "load stop", seconds=0)
+    assert run.state["settings"]["latency"] == 70_000

@@ -92,3 +92,8 @@ def test_the_write_still_waits_after_the_server_has_restarted() -> None:
     assert outcome(film) == "pending"
     finish(film.rooms.press("tab", PressRequest("again", ["restart C"], plays=True)))
     assert outcome(film) == "ok"
+
+
+def test_the_next_write_is_held_after_one_was_let_go() -> None:
+    film = filmed("sync", "kill follower, write, time out, write")
+    assert film.stills[-1].repair

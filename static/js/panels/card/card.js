@@ -32,6 +32,7 @@ export class Card {
   /** The newest result; null until the run has arrived. @type {string | null} */
   #newest = null;
   #dismissed = "";
+  #wasHeld = false;
   /** The run whose preview was last shown. */
   #previewed = 0;
   #isPreviewDismissed = false;
@@ -102,6 +103,13 @@ export class Card {
       if (newest.result?.is_broken) this.#setOpen(true);
     }
     this.#newest = key;
+    // Only the card says why time stands still, so a hold brings it back.
+    const isHeld = this.page.store.repair !== null;
+    if (isHeld && !this.#wasHeld) {
+      this.#dismissed = "";
+      this.#setOpen(true);
+    }
+    this.#wasHeld = isHeld;
     if (preview !== null && run !== this.#previewed) {
       [this.#previewed, this.#isPreviewDismissed] = [run, false];
       this.#setOpen(true);
