@@ -176,8 +176,8 @@ class ReplicaState(TypedDict):
     leaving: bool
     """True from the leader's decision to remove it until that's certain."""
     follower_number: int | None
-    """Its number as a follower, which it keeps. `None` for the first leader, and for one whose number went to
-    the leader it replaced."""
+    """The 2 of the label "Follower 2". A deposed leader takes the number of the follower that replaced it.
+    `None` while a node has no number, as for the first leader."""
     lane: int | None
     """Its place on the diagram while it addresses all others, as a leader or candidate: 0 above the row of
     nodes, 1 below it, 2 above the first, and so on."""
@@ -760,6 +760,9 @@ class CostFigures(TypedDict):
     """The median of all writes that were sent while there was no fault; `None` if most got no OK."""
     fault_wait_us: NotRequired[int | None]
     """The same for the fault in which writes waited longest. Each is left out if it has no writes."""
+    mean_wait_us: NotRequired[int]
+    p95_wait_us: NotRequired[int]
+    """These two are of the healthy writes that got an OK or, without `healthy_wait_us`, of all that did."""
     fallback_ok: NotRequired[int]
     """The OKs that a leader gave while it had fallen back to fewer copies."""
     uncopied: NotRequired[int]

@@ -303,6 +303,10 @@ class Account(History):
         others = (node for node in self.running(shard) if node != self.leader(shard))
         return [node for node in others if self.replica(node, shard).is_leader]
 
+    def has_slow_disk(self, node: NodeId) -> bool:
+        """Return whether a node's flush outlasts a heartbeat. A quicker one only stalls under overload."""
+        return bool(self.setting("flush", node) > self.setting("heartbeat", node))
+
     def is_healthy(self) -> bool:
         """Return whether everything runs, and every follower copies the one leader of its shard."""
         if self.cuts or "dead" in self.actors.values():

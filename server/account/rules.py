@@ -239,6 +239,19 @@ class StreamingRules(UpstreamRules):
     def chooser(self) -> VacancyReason:
         return "agents" if self.history.setting("agents") else "manual"
 
+    def condition(self, leader: NodeId, own: str | None, shard: int) -> tuple[Condition, str]:
+        """With `FIRST n`, any listed standby that connects takes the place of one that isn't connected."""
+        history = self.history
+        condition, level = super().condition(leader, own, shard)
+        senders = history.newest(events.SendersChanged, leader, shard)
+        if senders is None or not condition.needed or history.setting("semi-sync-order", leader) != "first":
+            return condition, level
+        if {each.standby for each in senders.senders}.issuperset(condition.nodes):
+            return condition, level
+        followers = tuple(node for node in history.full_members(shard) if node != leader)
+        listed = SemiSync(0, history.setting("semi-sync-nodes", leader)).counted(followers)
+        return Condition(condition.needed, tuple(dict.fromkeys((*condition.nodes, *listed)))), level
+
     def is_alone(self, leader: NodeId, own: str | None) -> bool:
         return bool(
             self.history.setting("agent-sync") and self.history.setting("replication", leader) == "async"

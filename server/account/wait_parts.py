@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any, Literal, NamedTuple
 
 from server.cluster.acknowledge import Condition
@@ -129,73 +129,129 @@ class Scale(NamedTuple):
         return cls(usual_us, max(20 * MILLISECOND, trip_us // 6), 2 * SECOND + trip_us, links_us)
 
 
+class Bottleneck(NamedTuple):
+    """The route that decided when the OK could be given, and the nodes that share the blame."""
+
+    marks: list[Mark]
+    needed: list[NodeId]
+    """The leader and the quickest followers, as many as the OK needs."""
+    tied: list[NodeId]
+    """Those of them that were nearly as late as the last. Speeding up only the last would gain little."""
+    spares: list[NodeId]
+    """The slower followers, any of which could have stood in for a needed one."""
+
+
 def split(trail: Trail, account: Account, now_us: int) -> Wait | None:
     """Return a write's wait up to its end, or up to now. Return None if no leader has its request."""
-    write, leader, record = trail.write, trail.leader, trail.record
-    request = trail.request
-    if request is None and record is None:
-        leader = account.leader(write.shard) or ""
-        request = _under_way(
-            account, leader, lambda it: getattr(it.message, "operation", 0) == write.operation
-        )
-        if request is None:
+    write = trail.write
+    if trail.request is None and trail.record is None:
+        trail = _with_request_under_way(trail, account)
+        if trail.request is None:
             return None
-    ok_us = write.confirmed_us or now_us
-
-    def parts(marks: Iterable[Mark], until_us: int = ok_us) -> tuple[Part, ...]:
-        return _parts(marks, write, until_us, account)
-
-    head: list[Mark] = [(request.sent_us, "search", leader)] if request else []
-    head += _hop(request, "client", leader, leader, account) if request else []
-    head.append((record.created_us if record else None, "lock" if trail.is_locked else "queue", leader))
-    own = record.copies.get(leader) if record else None
-    is_saving = own is not None and not account.rules.sends_from_memory
-    is_saving &= not write.confirmed_us or (getattr(own, "flushed_us", None) or now_us + 1) <= ok_us
-    routes = {node: head + _route(trail, node, account) for node in account.placed[write.shard] if record}
-    routes[leader] = [*head, (own.flushed_us, "disk", leader)] if own and is_saving else head
-    ends_us = {node: _end_us(marks, now_us + 1) for node, marks in routes.items()}
-
-    counted = sorted((node for node in trail.condition.nodes if node in routes), key=ends_us.__getitem__)
-    needed = [leader, *counted[: trail.condition.needed]]
-    last = max(needed, key=ends_us.__getitem__)
-    path = routes[last]
-    # Another lane ties if it ends nearly as late: to cure only the last would gain little.
-    tied = [node for node in needed if ends_us[node] >= ends_us[last] - (ends_us[last] - write.called_us) / 2]
-    spares = [node for node in counted if node not in needed and last != leader]
-    given_up = [node for node in trail.first.nodes if ends_us.get(node, 0) > trail.released_us]
-    is_unmet = write.confirmed_us is not None and ends_us[last] > ok_us
-    if given_up and trail.first.needed and (is_unmet or trail.released_us > ends_us[last]):
-        path = [*routes[leader], (trail.released_us, "timeout", given_up[0])]
-        routes |= {node: [*routes[leader], (trail.released_us, "timeout", node)] for node in given_up}
-        tied, spares = given_up, []
-    tail: list[Mark] = [
+    leader, ok_us = trail.leader, write.confirmed_us or now_us
+    routes = _routes(trail, account, now_us)
+    lanes = tuple(_lane(trail, node, routes[node], ok_us, account) for node in routes if node != leader)
+    bottleneck = _bottleneck(trail, routes, now_us)
+    own = trail.record.copies.get(leader) if trail.record else None
+    last_steps: list[Mark] = [
         (own.applied_us if own else None, "replay", leader),
         (write.confirmed_us, "queue", leader),
     ]
-    whole = (*parts([*path, *tail]), Part("client", leader, now_us - ok_us))
+    reply = Part("client", leader, now_us - ok_us)
+    parts = (*_parts([*bottleneck.marks, *last_steps], write, ok_us, account), reply)
+    causes = _causes(trail, parts, routes, bottleneck, ok_us, account)
+    blamed = {node for _, node in causes if node != leader and node in bottleneck.needed}
+    return Wait(
+        write=write,
+        leader=leader,
+        total_us=now_us - write.called_us,
+        parts=tuple(each for each in parts if each.time_us),
+        lanes=lanes,
+        level=trail.level,
+        causes=causes,
+        excess_us=_excess(parts, account).total(),
+        needs_all=not bottleneck.spares or len(blamed) > 1,
+    )
 
-    causes = _excess(whole, account)
+
+def _with_request_under_way(trail: Trail, account: Account) -> Trail:
+    """Return a trail with the request that's on its way to the leader, if there's one."""
+    leader, number = account.leader(trail.write.shard) or "", trail.write.operation
+    request = _under_way(account, leader, lambda sent: getattr(sent.message, "operation", 0) == number)
+    return replace(trail, leader=leader, request=request)
+
+
+def _routes(trail: Trail, account: Account, now_us: int) -> dict[NodeId, list[Mark]]:
+    """Return each node's stages, from the client's call until that node has done its part for the OK."""
+    write, leader, record = trail.write, trail.leader, trail.record
+    to_log: list[Mark] = []
+    if trail.request is not None:
+        to_log.append((trail.request.sent_us, "search", leader))
+        to_log += _hop(trail.request, "client", leader, leader, account)
+    to_log.append((record.created_us if record else None, "lock" if trail.is_locked else "queue", leader))
+    if record is None:
+        return {leader: to_log}
+    routes = {node: to_log + _route(trail, node, account) for node in account.placed[write.shard]}
+    routes[leader] = to_log
+    if (own := record.copies.get(leader)) is not None and not account.rules.sends_from_memory:
+        is_ok_before_flush = write.confirmed_us and (own.flushed_us or now_us + 1) > write.confirmed_us
+        if not is_ok_before_flush:
+            routes[leader] = [*to_log, (own.flushed_us, "disk", leader)]
+    return routes
+
+
+def _lane(trail: Trail, node: NodeId, route: list[Mark], ok_us: int, account: Account) -> Lane:
+    ready_us = trail.ready_us(node)
+    took_us = ready_us - trail.write.called_us if ready_us is not None and ready_us <= ok_us else None
+    counts = node in trail.first.nodes and trail.first.needed > 0
+    return Lane(node, _parts(route, trail.write, ok_us, account), took_us, counts)
+
+
+def _bottleneck(trail: Trail, routes: Mapping[NodeId, list[Mark]], now_us: int) -> Bottleneck:
+    """Return the route that the OK needed last, or the leader's timeout if it stopped waiting."""
+    write, leader = trail.write, trail.leader
+    ends_us = {node: _end_us(marks, now_us + 1) for node, marks in routes.items()}
+    counted = sorted((node for node in trail.condition.nodes if node in routes), key=ends_us.__getitem__)
+    needed = [leader, *counted[: trail.condition.needed]]
+    last = max(needed, key=ends_us.__getitem__)
+    given_up = [node for node in trail.first.nodes if ends_us.get(node, 0) > trail.released_us]
+    is_ok_early = write.confirmed_us is not None and ends_us[last] > write.confirmed_us
+    if given_up and trail.first.needed and (is_ok_early or trail.released_us > ends_us[last]):
+        return Bottleneck(
+            [*routes[leader], (trail.released_us, "timeout", given_up[0])], needed, given_up, []
+        )
+    halfway_us = (write.called_us + ends_us[last]) / 2
+    tied = [node for node in needed if ends_us[node] >= halfway_us]
+    spares = [] if last == leader else [node for node in counted if node not in needed]
+    return Bottleneck(routes[last], needed, tied, spares)
+
+
+def _causes(
+    trail: Trail,
+    parts: Sequence[Part],
+    routes: Mapping[NodeId, list[Mark]],
+    bottleneck: Bottleneck,
+    ok_us: int,
+    account: Account,
+) -> tuple[Cause, ...]:
+    """Return the stages that made a wait slow, or none if it wasn't."""
+    leader, added_us = trail.leader, _excess(parts, account)
+    excess_us = added_us.total()
     # If most of the time went into finding a leader, the failover explains the wait.
-    if (excess_us := causes.total()) < max(account.waits.scale.slow_us, _spent_us(whole, "search")):
-        causes.clear()
-    elif any(node != leader for _, node in largest(causes)):
-        for node in (*tied, *spares):
-            causes |= _excess(parts(routes[node]), account)
+    if excess_us < max(account.waits.scale.slow_us, _spent_us(parts, "search")):
+        return ()
+    if any(node != leader for _, node in largest(added_us)):
+        *before, (end_us, last_stage, _) = bottleneck.marks
+        for node in (*bottleneck.tied, *bottleneck.spares):
+            route = [*before, (end_us, last_stage, node)] if last_stage == "timeout" else routes[node]
+            added_us |= _excess(_parts(route, trail.write, ok_us, account), account)
     # Some leaders apply a write while they wait for its copies, which hides that stage.
-    apply_us = account.setting("apply", leader)
-    if causes and own and own.applied_us and 2 * apply_us > excess_us and own.applied_us <= ok_us:
-        causes |= _excess([Part("replay", leader, apply_us)], account)
-    if causes and (delay_us := _spent_us(whole, "delay")):  # Only named beside another cause.
-        causes["delay", leader] = delay_us
-    lanes = []
-    for node in (each for each in routes if each != leader):
-        ready_us, counts = trail.ready_us(node), node in trail.first.nodes and trail.first.needed > 0
-        took_us = ready_us - write.called_us if ready_us is not None and ready_us <= ok_us else None
-        lanes.append(Lane(node, parts(head + _route(trail, node, account)), took_us, counts))
-    total_us, whole = now_us - write.called_us, tuple(each for each in whole if each.time_us)
-    named = largest(causes)
-    needs_all = not spares or len({node for _, node in named if node != leader and node in needed}) > 1
-    return Wait(write, leader, total_us, whole, tuple(lanes), trail.level, named, excess_us, needs_all)
+    own, apply_us = trail.record and trail.record.copies.get(leader), account.setting("apply", leader)
+    if own and own.applied_us and own.applied_us <= ok_us and 2 * apply_us > excess_us:
+        added_us |= _excess([Part("replay", leader, apply_us)], account)
+    if delay_us := _spent_us(parts, "delay"):  # Our own delay is only named beside another cause.
+        added_us["delay", leader] = delay_us
+    return largest(added_us)
 
 
 def largest(added_us: Counter[Cause]) -> tuple[Cause, ...]:
@@ -215,9 +271,12 @@ def _excess(parts: Iterable[Part], account: Account) -> Counter[Cause]:
     turns_us = 4 * SECOND // capacity if capacity else 0  # A short queue is usual where work takes time.
     spent_us: Counter[Cause] = Counter()
     for stage, node, time_us in parts:
-        spent_us[stage, node] += time_us * (stage not in ("search", "delay"))
+        if stage not in ("search", "delay"):
+            spent_us[stage, node] += time_us
     for stage, node in spent_us:
-        spent_us[stage, node] -= usual_us.get(stage, 0) + turns_us * (stage in ("queue", "replay"))
+        spent_us[stage, node] -= usual_us.get(stage, 0)
+        if stage in ("queue", "replay"):
+            spent_us[stage, node] -= turns_us
     return +spent_us
 
 

@@ -44,9 +44,9 @@ class Trend(NamedTuple):
     example: Wait
     causes: tuple[Cause, ...]
     mean_us: int
-    """The mean wait of the slow samples."""
+    """The mean wait of the slow samples at the example's leader. The `causes` are theirs too."""
     is_general: bool
-    """False if some samples weren't slow."""
+    """False if some samples weren't slow, or went to another leader."""
 
 
 class Waits:
@@ -72,7 +72,9 @@ class Waits:
         """Return a write's wait if it was followed, and was slow or already is."""
         if (trail := self._trails.get(write.operation)) is None:
             return self._slow.get(write.operation)
-        links_us = account.setting("client-latency") + account.setting("latency") * bool(trail.first.needed)
+        links_us = account.setting("client-latency")
+        if trail.first.needed:
+            links_us += account.setting("latency")
         if now_us - write.called_us < self.scale.slow_us + 2 * min(links_us, self.scale.links_us):
             return None  # Splitting every sample would slow the run down.
         wait = split(trail, account, now_us)
@@ -122,7 +124,7 @@ class Waits:
             write = trail.write
             if trail.record is None or write.confirmed_us:
                 continue
-            if trail.leader != account.leader(write.shard):
+            if trail.leader not in (account.leader(write.shard), *account.rivals(write.shard)):
                 self._drop(number)  # The failover explains this wait.
             elif (now := rules.condition(trail.leader, write.replication, write.shard)[0]) != trail.condition:
                 trail.condition, trail.released_us = now, at_us
@@ -245,9 +247,19 @@ class Waits:
         slow = [self._slow[each.operation] for each in samples if each.operation in self._slow]
         if not slow or (len(slow) == 1 and slow[0].total_us < self.scale.overdue_us):
             return None  # One slow sample may be an outlier.
-        # Always use the first slow shard, so that the sentence doesn't flicker.
-        example = min(reversed(slow), key=lambda each: each.write.shard)
-        alike = (each for each in slow if each.leader == example.leader)  # Each leader has its own links.
+        alike = _slowest_leaders_waits(slow)
         causes = largest(Counter(cause for each in alike for cause in each.causes))
-        mean_us = sum(each.total_us for each in slow) // len(slow)
-        return Trend(example, causes, mean_us, len(slow) == len(samples))
+        return Trend(alike[-1], causes, _mean_us(alike), len(alike) == len(samples))
+
+
+def _slowest_leaders_waits(waits: list[Wait]) -> list[Wait]:
+    """Return the waits at the leader where they're longest. Each leader has its own links and its own disk.
+
+    If several leaders are about as slow, choose the first by name, so that the sentence doesn't flicker."""
+    groups = [[each for each in waits if each.leader == name] for name in sorted({it.leader for it in waits})]
+    longest_us = max(map(_mean_us, groups))
+    return next(each for each in groups if 2 * _mean_us(each) > longest_us)
+
+
+def _mean_us(waits: list[Wait]) -> int:
+    return sum(each.total_us for each in waits) // len(waits)

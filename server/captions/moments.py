@@ -22,7 +22,7 @@ from server.account.account import Account
 from server.account.answers import Tie
 from server.account.history import majority_of
 from server.captions.base import CRASH_US, HOLD_US, LOSS_US, Topic
-from server.captions.cues import chained, end_us, make_cue, remaining
+from server.captions.cues import chained, cue_at, end_us, make_cue, remaining
 from server.captions.operations import OperationMoments
 from server.captions.status import different_results
 from server.cluster import events
@@ -78,6 +78,8 @@ class Moments(OperationMoments):
         """The words for the last command, if it cut a region off."""
         self._waiting = ""
         """The last caption about followers that wait for a silent leader."""
+        self._silent = ""
+        """That leader."""
         self._refusal = ""
         """Why a node last refused its vote."""
         self._ignored: tuple[str, list[str | None]] | None = None
@@ -95,6 +97,11 @@ class Moments(OperationMoments):
         if findings:
             self._on_findings(event, findings)
 
+    def silent_leader_at(self, at_us: int) -> str | None:
+        """Return the leader that the caption of a moment says is silent, if it says that."""
+        cue = cue_at(self.cue, at_us)
+        return self._silent if cue is not None and cue["text"] == self._waiting else None
+
     def _candidates(self, term: int) -> list[str]:
         in_term = [name for name in self._voters if self._replica(name)["term"] == term]
         return [name for name in in_term if self._replica(name)["role"] == "candidate"]
@@ -105,6 +112,8 @@ class Moments(OperationMoments):
         super()._on_message_sent(event)
         match event.message:
             case AppendEntries() as message:
+                if event.source == self._silent:
+                    self._end_silence()
                 if self._is_healed and self._account.family.has_elections:
                     self._caption_first_contact(event, message)
                 if "given" in self._state:
@@ -179,9 +188,10 @@ class Moments(OperationMoments):
         self._tell_silence(event, event.node, f"{event.node} freezes. To the others, it looks dead.")
 
     def _on_disk_stalled(self, event: events.DiskStalled) -> None:
-        self._tell_silence(
-            event, event.node, f"{event.node} is stuck on its disk. To the others, it looks dead."
-        )
+        # An overloaded node stalls again and again, and the traffic's sentence says why.
+        if self._account.has_slow_disk(event.node):
+            text = f"{event.node} is stuck on its disk. To the others, it looks dead."
+            self._tell_silence(event, event.node, text)
 
     def _tell_silence(self, event: Event, node: str, text: str) -> None:
         """Say that a node has fallen silent and, if it led, how long the others wait."""
@@ -204,10 +214,20 @@ class Moments(OperationMoments):
             if self._state["nodes"][name]["state"] == "up" and name not in silent
         ]
         if (ring_us := self._first_timeout_us(others)) is not None:
-            self._waiting = f"No more heartbeats come from {node}, so the timers run down."
+            self._waiting, self._silent = (
+                f"No more heartbeats come from {node}, so the timers run down.",
+                node,
+            )
             self._then(self._waiting, others, ring_us, is_quiet=True)
         elif (key := self._state.get("leader_key")) and key["holder"] == node and key["until_us"]:
             self._then(f"{node}'s leader key has to expire first.", [node], key["until_us"], is_quiet=True)
+
+    def _end_silence(self) -> None:
+        """Take back the wait for a silent leader, because it's sending heartbeats again."""
+        self._silent = ""
+        cues = remaining(self.cue, -1)
+        if cues and cues[-1]["text"] == self._waiting:
+            self.cue = chained(cues[:-1])
 
     def _first_timeout_us(self, nodes: list[str]) -> int | None:
         alarms = [self._replica(name)["election_at_us"] for name in nodes if name in self._voters]
@@ -221,7 +241,7 @@ class Moments(OperationMoments):
         if (ring_us := self._first_timeout_us(wait["place"]) or 0) > wait["until_us"]:
             times = max(wait["from_us"], event.at_us), ring_us
             longer = make_cue(
-                event.sequence, wait["shard"], self._waiting, wait["place"], *times, "info", is_quiet=True
+                wait["sequence"], wait["shard"], self._waiting, wait["place"], *times, "info", is_quiet=True
             )
             self.cue = chained([*cues, longer])
 

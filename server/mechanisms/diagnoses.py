@@ -8,6 +8,7 @@ from dataclasses import replace
 from server.account.answers import Grounds, Obstacle
 from server.account.subject import Orphan, orphan, own_write
 from server.account.timeline import NOW
+from server.account.wait_parts import Wait
 from server.cluster import events
 from server.cluster.events import Event
 from server.cluster.phrases import duration
@@ -32,6 +33,7 @@ from server.mechanisms.losses import (
 )
 from server.mechanisms.obstacles import (
     BLOCKED_WRITE,
+    OVERLOAD,
     UNANSWERED,
     UNKNOWN_OUTCOME,
     Unanswered,
@@ -118,7 +120,7 @@ def of_slowness(run: Context, write: Life) -> Diagnosis | None:
     if wait is None or all(stage in ("outage", "timeout", "lock") for stage, _ in wait.causes):
         return None
     if wait.leader != run.account.leader(run.shard) or run.account.rivals(run.shard):
-        return None
+        return _of_slow_old_leader(run, wait)
     if write.outcome != "ok":
         obstacle = run.account.obstacle(write)
         if obstacle is not None and obstacle.is_stuck:
@@ -130,7 +132,27 @@ def of_slowness(run: Context, write: Life) -> Diagnosis | None:
     if not all(each.is_ordinary or each in (SHRUNKEN_ISR, APPLY_LAG) for each in others):
         return None
     is_about_followers = any(node != wait.leader for _, node in wait.causes)
+    if overload := _overload(run, wait):
+        return _joined(slow, overload)
     return _joined(slow, ok, named=[ok]) if ok and is_about_followers else slow
+
+
+def _of_slow_old_leader(run: Context, wait: Wait) -> Diagnosis | None:
+    """Return the wait of a write that its own leader held up, and the takeover that happened meanwhile."""
+    write = wait.write
+    if write.outcome != "ok" or any(node != wait.leader for _, node in wait.causes):
+        return None
+    until = write.returned_sequence or NOW
+    started = run.timeline.last(events.LeaderStarted, write.called_sequence, until, shard=run.shard)
+    takeover = of_takeover(run, started) if started else None
+    return _joined(SLOW.ask(run, wait), *takeover.story.of("takeover")[:2]) if takeover else None
+
+
+def _overload(run: Context, wait: Wait) -> Diagnosis | None:
+    """Return why there's a queue, if a write mainly waited in one."""
+    load = run.account.newest(events.LoadChanged)
+    found = of_event(run, load) if load and wait.causes[0][0] == "queue" else None
+    return found if found and found.mechanism is OVERLOAD else None
 
 
 def _added_wait(run: Context, write: Life) -> Clause | None:

@@ -67,7 +67,11 @@ def _not_told(run: Context, old: NodeId) -> Story | None:
         why = (
             f"{old} was down at the time, and restarted in its old role, because nothing told it about {new}."
         )
-    elif run.timeline.last(events.DiskStalled, node=old) and not run.is_apart(old, new):
+    elif (
+        run.timeline.last(events.DiskStalled, node=old)
+        and run.account.has_slow_disk(old)
+        and not run.is_apart(old, new)
+    ):
         reason, why = (
             "disk",
             f"{old} is stuck waiting for its disk, and handles no message until that flush ends.",

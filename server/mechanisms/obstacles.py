@@ -192,6 +192,8 @@ def _in_doubt(run: Context, asked: Unanswered) -> Story | None:
         got, answer = ("logged", "say OK") if asked.operation.records else ("received", "answer")
         had = f"{asked.obstacle.node} had {got} {asked.operation.noun}"
         first = f"{had}, but {_ENDS[asked.obstacle.reason]} before it could {answer}."
+        if (asked.obstacle.reason, asked.obstacle.detail) == ("deposed", "no majority"):
+            first = f"{had}, but no majority answered it, so it stepped down before it could {answer}."
     return story(first, outlook=outcome_in_doubt(run, asked.operation))
 
 

@@ -202,7 +202,9 @@ def _old_leader_was(run: Context, new: NewLeader) -> str:
         return f"{old} was healthy, but {link.loss_percent}% of its heartbeats were getting lost"
     if delay_us := run.delay_us(old, node, at):
         return f"{old}'s heartbeats took {duration(delay_us)} to reach {node}"
-    if run.timeline.last(events.DiskStalled, new.earlier(run), at, node=old):
+    if run.timeline.last(events.DiskStalled, new.earlier(run), at, node=old) and run.account.has_slow_disk(
+        old
+    ):
         return f"{old} was stuck waiting for its disk"
     if (load := run.account.workloads.get(old)) and load.strained:
         return f"{old} was too busy to send its heartbeats in time"

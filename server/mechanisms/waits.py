@@ -53,21 +53,18 @@ def held_by(run: Context, wait: Wait, causes: Sequence[Cause] = (), *, is_many: 
     whose = f"{wait.leader}'s" if run.account.cluster.shard_count > 1 else "the"
     phrases: list[str] = []
     absence = ""
-    for stage, nodes in sorted(stages.items(), key=lambda each: each[0] in ("outage", "lock")):
-        nodes.sort()
+    for stage, blamed in sorted(stages.items(), key=lambda each: each[0] in ("outage", "lock")):
+        nodes, are_away = sorted(blamed), ""
+        if stage == "outage":
+            nodes, are_away = _outage(run, wait, nodes, is_past=is_past, needs_all=word == "and")
         who, count = listed(nodes, word), len(nodes) if word == "and" else 1
-        away = (run.account.waits.absences.get(node, (0, 0, "away"))[2] for node in nodes)
-        troubles = listed([_TROUBLES.get(each, each) for each in dict.fromkeys(away)], "or")
-        is_over = is_past or not any(
-            run.account.rules.trouble(wait.leader, each, wait.write.shard) for each in nodes
-        )
-        are_away = f"{conjugated(len(nodes), 'were' if is_over else 'are')} {troubles}"
         if stage == "outage" and word == "or" and phrases:
             absence = f" while {listed(nodes)} {are_away}"  # They could have spared it the wait.
             continue
         owners = listed([f"{node}'s" for node in nodes], word)
-        joint = ", and for " if stage == "lock" else f" {word} for "
-        phrases.append(joint * bool(phrases) + {
+        if phrases:
+            phrases.append(", and for " if stage == "lock" else f" {word} for ")
+        phrases.append({
             "client": f"the client's link to {who}",
             "network": f"{whose} {plural(count, 'link')} to {who}",
             "disk": f"{owners} {plural(count, 'disk')}",
@@ -79,6 +76,21 @@ def held_by(run: Context, wait: Wait, causes: Sequence[Cause] = (), *, is_many: 
             "timeout": f"{who} until {wait.leader} {'goes' if is_many else 'went'} on without {them(nodes)}",
         }[stage])  # fmt: skip
     return "".join(phrases) + absence
+
+
+def _outage(
+    run: Context, wait: Wait, nodes: list[str], *, is_past: bool, needs_all: bool
+) -> tuple[list[str], str]:
+    """Return the absent nodes that a wait depends on, and what follows their names: `are dead`."""
+    still_away = [each for each in nodes if run.account.rules.trouble(wait.leader, each, wait.write.shard)]
+    is_over = is_past or not still_away
+    if not is_over and still_away != nodes:
+        # Some are back. If any one node will do, the OK now only waits for those to catch up.
+        is_over = not needs_all
+        nodes = still_away if needs_all else [each for each in nodes if each not in still_away]
+    troubles = dict.fromkeys(run.account.waits.absences.get(node, (0, 0, "away"))[2] for node in nodes)
+    words = listed([_TROUBLES.get(each, each) for each in troubles], "or")
+    return nodes, f"{conjugated(len(nodes), 'were' if is_over else 'are')} {words}"
 
 
 def rule(run: Context, wait: Wait) -> str:

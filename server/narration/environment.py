@@ -258,6 +258,10 @@ def _fenced(memory: Memory, event: events.NodeFenced) -> Telling:
 
 
 def _stalled(memory: Memory, event: events.DiskStalled) -> Telling:
+    if not memory.has_slow_disk(event.node):
+        return bad(
+            f"{event.node} is too busy to finish its flush. Until it does, no other node hears from it."
+        )
     return bad(
         f"{event.node} is stuck waiting for its disk. Until the flush ends, no other node hears from it."
     )

@@ -10,6 +10,7 @@ from typing import NotRequired, TypedDict
 
 from server.cluster import events
 from server.cluster.commands import CommandRefused, Kill, SetSetting, Write
+from server.cluster.phrases import counted
 from server.cluster.settings import SAFETY_SWITCHES
 from server.guarantees import Finding, Life
 from server.language import parse, print_command
@@ -55,6 +56,8 @@ class CureFrame(TypedDict):
     label: str | None
     """The setting that prevents it, or `None` if none was found."""
     says: str
+    is_trade_off: NotRequired[bool]
+    """True if that setting gives up a promise, so it mustn't be the main button."""
     repair: NotRequired[OfferState]
     """For an outage that goes on: the commands that end it."""
 
@@ -66,10 +69,19 @@ class Cure:
     says: str
     label: str | None = None
     start: Start | None = None
+    is_hopeless: bool = False
+    """True if it says that no setting prevents the result."""
+    is_trade_off: bool = False
+    """True if its setting gives up a promise, and it says so."""
+    recovery_us: int | None = None
+    """If it says that the write gets its OK anyway: how long after its call."""
 
     def frame(self) -> CureFrame:
         """Return what a page shows."""
-        return {"label": self.label, "says": self.says}
+        frame: CureFrame = {"label": self.label, "says": self.says}
+        if self.is_trade_off:
+            frame["is_trade_off"] = True
+        return frame
 
 
 def find_result(run: object, sequence: int) -> tuple[PlaygroundRun, Result]:
@@ -87,50 +99,84 @@ def find_cure(run: PlaygroundRun, result: Result) -> Work[Cure]:
         return Cure("This is a recording of real servers, so it can't be replayed under other settings.")
     if result.sequence > EVENTS_MAX or len(commands) >= LINES_MAX - ADDED_LINES_MAX:
         return Cure(TOO_LONG)
-    if result.kind == "no_leader":
-        return Cure("")  # It needs a repair: a setting that lets any node lead would lose data.
-    has_tried, blocking = False, ""
-    nodes = min(run.scenario.first_settings.nodes, len(run.state["nodes"]))
+    recovery = (yield from _recovery(run, result, commands)) if result.kind == "waiting" else None
+    blocking = ""
     for candidate in _candidates(run, result, commands):
+        if recovery is not None and candidate.gives_up:
+            continue
         with suppress(CommandRefused):  # The system can't be set up that way.
-            if not (yield from _takes_writes(_under(run.scenario, candidate), nodes)):
+            if not (yield from _takes_writes(run, candidate)):
                 continue
             trial = _CureTrial(run, result, candidate, commands)
             if not (yield from trial.play()):
-                return Cure(TOO_LONG)
-            if not trial.is_cured():
-                has_tried = True
-            elif trial.takes_writes() or candidate.settings.keys() <= {*SAFETY_SWITCHES}:
-                return trial.cure()
-            else:
-                blocking = blocking or trial.price()
+                return recovery or Cure(TOO_LONG)
+            if not trial.is_cured() or (recovery is not None and not trial.beats(recovery)):
+                continue
+            if trial.takes_writes() or candidate.settings.keys() <= {*SAFETY_SWITCHES}:
+                return trial.cure(recovery)
+            blocking = blocking or trial.price()
+    return recovery or _without_cure(run, result, blocking)
+
+
+def _without_cure(run: PlaygroundRun, result: Result, blocking: str) -> Cure:
+    """Return what to say if no candidate helps. `blocking` tells of one that would stop the cluster."""
+    if result.kind == "no_leader":
+        return Cure("")  # The card offers its repair.
     if result.repair:
-        return Cure(
-            f"That isn't lag. It takes a repair: {in_full_words(result.repair, run.scenario.system)}."
-        )
+        repair = in_full_words(result.repair, run.scenario.system)
+        return Cure(f"That isn't lag. It takes a repair: {repair}.")
     if blocking:
         return Cure(blocking)
-    if has_tried:
-        return Cure("No setting that we tried prevents this.")
-    return Cure("We know of no setting here that prevents this.")
+    return Cure("We found no setting that prevents this.", is_hopeless=True)
+
+
+def _recovery(run: PlaygroundRun, result: Result, commands: list[TimedCommand]) -> Work[Cure | None]:
+    """Return when a waiting write gets its OK if nothing is changed, or None if it doesn't get one soon."""
+    control, number = Rerun(run.scenario), result.operations[-1].operation
+    for command in commands:
+        yield from control.give(command, is_exact=True)
+    write, events_max = control.judges.life(number), control.event_count + EVENTS_AFTER_MAX
+    until_us = max(control.now_us, result.at_us) + SETTLED_US
+    while (
+        write
+        and write.outcome == "pending"
+        and control.now_us < until_us
+        and control.event_count < events_max
+    ):
+        yield from control.play_until(control.now_us + PAUSE_US)
+    if write is None or write.outcome != "ok" or write.returned_us is None:
+        return None
+    says = sentences.recovery(control.account, write)
+    return Cure(run.system.wording.say(says), recovery_us=write.returned_us - write.called_us)
 
 
 def _candidates(run: PlaygroundRun, result: Result, commands: list[TimedCommand]) -> Iterator[CandidateCure]:
-    """Yield the candidates that would change something, safety switches first, then the mechanism's own."""
+    """Yield the candidates that would change something, the most fitting first."""
     first, changes = run.scenario.first_settings, [parse(each.text, run.system) for each in commands]
     changed = {each.setting for each in changes if isinstance(each, SetSetting)}
-    off = [name for name in SAFETY_SWITCHES if name in changed or not first.value(name)]
-    switches = [CandidateCure(f"{listed(off)} on", dict.fromkeys(off, True))] if off else []
-    kind = "stopped_follower" if result.repair else result.kind
-    fitting = [each for each in candidates(run.scenario.system, kind) if each.fits(run.scenario)]
-    fitting.sort(key=lambda each: not each.touches(run.system, result.cured_by))
+    # A setting that let any node lead would lose data, so only one more node can cure a missing leader.
+    ranked = [] if result.kind == "no_leader" else _settings_to_try(run, result, changed)
+    if result.kind in (*OUTAGES, "no_leader") and first.nodes == len(run.state["nodes"]):
+        label = run.system.wording.say(counted(first.nodes + 1, "node"))
+        ranked.append(CandidateCure(label, {"nodes": first.nodes + 1}))
     seen = [(first, set[str]())]  # Two candidates can come to the same replay.
-    for candidate in (*switches, *(each.named_for(run.system, run.simulation.settings) for each in fitting)):
+    for candidate in sorted(ranked, key=lambda each: bool(each.gives_up)):
         with suppress(CommandRefused):
             replay = _under(run.scenario, candidate).first_settings, changed & candidate.settings.keys()
             if replay not in seen:
                 seen.append(replay)
                 yield candidate
+
+
+def _settings_to_try(run: PlaygroundRun, result: Result, changed: set[str]) -> list[CandidateCure]:
+    """Return the safety switches that were off, then the mechanism's own settings, then the others."""
+    first = run.scenario.first_settings
+    off = [name for name in SAFETY_SWITCHES if name in changed or not first.value(name)]
+    switches = [CandidateCure(f"{listed(off)} on", dict.fromkeys(off, True))] if off else []
+    kind = "stopped_follower" if result.repair else result.kind
+    fitting = [each for each in candidates(run.scenario.system, kind) if each.fits(run.scenario)]
+    fitting.sort(key=lambda each: not each.touches(run.system, result.cured_by))
+    return [*switches, *(each.named_for(run.system, run.simulation.settings) for each in fitting)]
 
 
 def _under(scenario: Scenario, candidate: CandidateCure) -> Scenario:
@@ -139,12 +185,17 @@ def _under(scenario: Scenario, candidate: CandidateCure) -> Scenario:
     return replace(scenario, settings={**others, **candidate.settings}, script=())
 
 
-def _takes_writes(scenario: Scenario, nodes: int) -> Work[bool]:
-    """Return whether a healthy cluster of this size says OK to a write, without waiting for a timeout."""
-    run = Rerun(replace(scenario, settings={**scenario.settings, "nodes": nodes}))
-    run.command("write x 1")
-    yield from run.play_until(HEALTHY_US)
-    return (grounds := run.account.confirmations.get(1)) is not None and grounds.reason != "timeout"
+def _takes_writes(run: PlaygroundRun, candidate: CandidateCure) -> Work[bool]:
+    """Return whether a run's cluster, if it's healthy, says OK under a candidate before any timeout."""
+    scenario = _under(run.scenario, candidate)
+    if "nodes" not in candidate.settings:
+        nodes = min(run.scenario.first_settings.nodes, len(run.state["nodes"]))
+        scenario = replace(scenario, settings={**scenario.settings, "nodes": nodes})
+    healthy = Rerun(scenario)
+    healthy.command("write x 1")
+    yield from healthy.play_until(HEALTHY_US)
+    grounds = healthy.account.confirmations.get(1)
+    return grounds is not None and grounds.reason != "timeout"
 
 
 class _CureTrial(Rerun):
@@ -261,6 +312,8 @@ class _CureTrial(Rerun):
         """Return whether the result didn't happen here, and no write was lost instead."""
         if self.broken & {self.result.kind, "lost", "two_leaders"}:
             return False
+        if self.result.kind == "no_leader":
+            return self.new_write is not None and self.new_write.is_acknowledged
         if self.result.kind not in OUTAGES:
             return True
         if (subject := self._subject()) is not None:
@@ -268,27 +321,52 @@ class _CureTrial(Rerun):
         later = (each for each in self.judges.ledger.lives.values() if each.called_us >= self.result.from_us)
         return all(each.outcome in ("ok", "pending") for each in later if each.is_mutation)
 
-    def cure(self) -> Cure:
+    def beats(self, recovery: Cure) -> bool:
+        """Return whether the write got its OK in less than half the time that it takes anyway."""
+        subject = self._subject()
+        if subject is None or subject.returned_us is None:
+            return False
+        return 2 * (subject.returned_us - subject.called_us) < (recovery.recovery_us or 0)
+
+    def cure(self, recovery: Cure | None) -> Cure:
         """Return what happened instead, and the start of a run that shows it."""
-        label, subject, operations = self.candidate.label, self._subject(), self.result.operations
-        clause = "this doesn't happen"
-        if subject is not None and self.result.is_plain:
-            is_after_write = not subject.is_mutation and operations[0].is_mutation
-            missed = self.counterpart(operations[0]) if is_after_write else None
-            clause = sentences.instead(self.judges, subject, missed)
-        if self.result.kind in LOSSES and not self.judges.lost_count:
-            clause = f"nothing is lost. {opening(clause)}" if subject else "nothing is lost"
-        vacancy = self.account.vacancy() if self.result.kind in LOSSES and self.had_leader else None
-        price = f" But {reasons.no_leader(vacancy)}." if vacancy and vacancy.is_stuck else ""
-        if self.new_write is not None and self.new_write.is_acknowledged and self.result.kind not in OUTAGES:
-            price = "" if subject and subject.outcome == "ok" else " A new write would still get its OK."
-        about = f" ({self.candidate.about})" if self.candidate.about else ""
-        says = self.system.wording.say(f"With {label}{about}, {clause}.{price}")
-        if any("*" in str(value) for value in self.candidate.settings.values()):
+        candidate, subject = self.candidate, self._subject()
+        about = f" ({candidate.about})" if candidate.about else ""
+        says = self.system.wording.say(f"With {candidate.label}{about}, {self._instead()}.{self._catch()}")
+        if any("*" in str(value) for value in candidate.settings.values()):
             says += f" {NAME_STANDBYS}"
         end_us = max(self.end_us, subject.returned_us or 0) if subject else self.end_us
-        start = as_start(self, f"Again, with {label}", says + self._moves(), end_us, [self._check()])
-        return Cure(says, label, start)
+        start = as_start(
+            self, f"Again, with {candidate.label}", says + self._moves(), end_us, [self._check()]
+        )
+        if recovery is not None:
+            return replace(recovery, says=f"{recovery.says} {says}", label=candidate.label, start=start)
+        return Cure(says, candidate.label, start, is_trade_off=bool(candidate.gives_up))
+
+    def _instead(self) -> str:
+        """Return a clause that says what happened in place of the result."""
+        subject, operations = self._subject(), self.result.operations
+        is_all_kept = self.result.kind in LOSSES and not self.judges.lost_count
+        if self.result.kind == "no_leader":
+            return "the cluster still has a leader, and takes writes"
+        if subject is None or not self.result.is_plain:
+            return "nothing is lost" if is_all_kept else "this doesn't happen"
+        is_after_write = not subject.is_mutation and operations[0].is_mutation
+        missed = self.counterpart(operations[0]) if is_after_write else None
+        clause = sentences.instead(self.judges, subject, missed)
+        return f"nothing is lost. {opening(clause)}" if is_all_kept else clause
+
+    def _catch(self) -> str:
+        """Return the sentence to append about the candidate's price, or that it has none for later writes."""
+        subject = self._subject()
+        if self.candidate.gives_up:
+            return f" But then {self.candidate.gives_up}."
+        if self.result.kind in (*OUTAGES, "no_leader"):
+            return ""
+        if self.new_write is not None and self.new_write.is_acknowledged:
+            return "" if subject and subject.outcome == "ok" else " A new write would still get its OK."
+        vacancy = self.account.vacancy() if self.result.kind in LOSSES and self.had_leader else None
+        return f" But {reasons.no_leader(vacancy)}." if vacancy and vacancy.is_stuck else ""
 
     def _moves(self) -> str:
         """Return the sentence to append if the replay gives commands at other times."""

@@ -31,15 +31,30 @@ def _sentences(totals: dict[str, CostFigures], everyone: list[CostFigures], part
     """Return a sentence on how some modes did, and one on those that a fault slowed down."""
     quickest_first = sorted(totals, key=lambda name: _usual_us(totals[name], everyone) or inf)
     clauses = {name: _clause(totals[name], everyone) for name in quickest_first}
-    says = _joined(clauses) or f"{listed(list(totals))} did about as well as the others"
-    if len(totals) > 1 and len(alike := set(clauses.values())) == 1:
-        says = f"{listed(list(totals))} did about the same" + "".join(f": each {it}" for it in alike if it)
-    suffered = {name: clause for name, own in totals.items() if (clause := _in_a_fault(own))}
-    untold = {name: clause for name, clause in suffered.items() if not _stopped(totals[name], everyone)}
-    only = "only " * (sum(bool(_in_a_fault(each)) for each in everyone) == 1 < len(everyone))
-    if untold and not any(clauses.values()):
-        return f"During a fault in {part}, {only}{_joined(untold)}."
-    return f"In {part}, {says}." + f" During a fault, {only}{_joined(untold)}." * bool(untold)
+    slowed = _slowed_by_a_fault(totals, everyone)
+    if slowed and not any(clauses.values()):
+        return f"During a fault in {part}, {slowed}."
+    says = f"In {part}, {_outcomes(clauses, list(totals), everyone)}."
+    return f"{says} During a fault, {slowed}." if slowed else says
+
+
+def _outcomes(clauses: dict[str, str], names: list[str], everyone: list[CostFigures]) -> str:
+    """Join the modes' clauses, or say that nothing sets the modes apart."""
+    alike = set(clauses.values())
+    if len(names) == 1 or len(alike) > 1:
+        return _joined(clauses) or f"{listed(names)} did about as well as the others"
+    same = f"{listed(names)} did about the same"
+    if any(_has_longer_median(each, everyone) for each in everyone):
+        same = "no mode was clearly quicker, because a shorter usual wait came with longer slow ones"
+    return f"{same}: each {shared}" if (shared := alike.pop()) else same
+
+
+def _slowed_by_a_fault(totals: dict[str, CostFigures], everyone: list[CostFigures]) -> str:
+    """Say which modes a fault slowed down. Leave out those that it stopped: their clause says that."""
+    slowed = {name: _in_a_fault(own) for name, own in totals.items() if not _stopped(own, everyone)}
+    says = _joined(slowed)
+    is_the_only_one = len(everyone) > 1 and sum(bool(_in_a_fault(each)) for each in everyone) == 1
+    return f"only {says}" if says and is_the_only_one else says
 
 
 def _joined(clauses: dict[str, str]) -> str:
@@ -60,6 +75,25 @@ def _usual_us(own: CostFigures, everyone: list[CostFigures]) -> int | None:
     return own.get("fault_wait_us", own["wait_us"])
 
 
+def _quickest(everyone: list[CostFigures]) -> CostFigures:
+    return min(everyone, key=lambda each: _usual_us(each, everyone) or inf)
+
+
+def _has_longer_median(own: CostFigures, everyone: list[CostFigures]) -> bool:
+    usual_us, least_us = _usual_us(own, everyone), _usual_us(_quickest(everyone), everyone)
+    return usual_us is not None and least_us is not None and usual_us > SLOWER_FROM * least_us
+
+
+def is_slower(own: CostFigures, everyone: list[CostFigures]) -> bool:
+    """Return whether a mode is slower than the quickest: by its median, and no better by its other waits.
+
+    Under overload, a mode can have the shortest median and yet the longest mean and slow tail."""
+    quickest = _quickest(everyone)
+    is_mean_better = own.get("mean_wait_us", inf) < quickest.get("mean_wait_us", 0)
+    is_tail_better = own.get("p95_wait_us", inf) < quickest.get("p95_wait_us", 0)
+    return _has_longer_median(own, everyone) and not (is_mean_better or is_tail_better)
+
+
 def _stopped(own: CostFigures, everyone: list[CostFigures]) -> bool:
     return own["stopped_us"] > min(each["stopped_us"] for each in everyone) + LONGER_STOP_US
 
@@ -69,31 +103,43 @@ def _stale_percent(own: CostFigures) -> float:
 
 
 def _clause(own: CostFigures, everyone: list[CostFigures]) -> str:
+    """Say what a mode did well, and then what it cost."""
     if own["wait_us"] is None:
         return "confirmed no writes"
-    usual_us, good, bad = _usual_us(own, everyone), [], []
-    waits_us = [us for each in everyone if (us := _usual_us(each, everyone)) is not None]
-    is_slower = usual_us is None or usual_us > SLOWER_FROM * min(waits_us)
-    if not is_slower and max(waits_us) > SLOWER_FROM * min(waits_us):
-        good.append("answered sooner")
+    parts = _merits(own, everyone), _costs(own, everyone)
+    return " but ".join(listed(each) for each in parts if each)
+
+
+def _merits(own: CostFigures, everyone: list[CostFigures]) -> list[str]:
+    has_waited = _usual_us(own, everyone) is None or _has_longer_median(own, everyone)
+    merits = []
+    if not has_waited and any(is_slower(each, everyone) for each in everyone):
+        merits.append("answered sooner")
+    # That nothing was lost is worth saying if another mode lost something, or if there's nothing else to say.
+    is_notable = any(each["lost"] for each in everyone) or not (merits or has_waited)
+    if own["failovers"] and not own["lost"] and is_notable:
+        merits.append("lost nothing")
+    return merits
+
+
+def _costs(own: CostFigures, everyone: list[CostFigures]) -> list[str]:
+    usual_us, costs = _usual_us(own, everyone), []
     if own["lost"]:
-        bad.append(f"lost {counted(own['lost'], 'write')}")
-    elif own["failovers"] and (any(each["lost"] for each in everyone) or not (good or is_slower)):
-        good.append("lost nothing")
+        costs.append(f"lost {counted(own['lost'], 'write')}")
     if _stopped(own, everyone):
-        bad.append(f"stopped writes for {number((own['stopped_us'] + 50_000) // 100_000 / 10, 3)} s")
+        costs.append(f"stopped writes for {number((own['stopped_us'] + 50_000) // 100_000 / 10, 3)} s")
     elif usual_us is None:
-        bad.append("left most writes without an OK")
-    elif is_slower:
+        costs.append("left most writes without an OK")
+    elif is_slower(own, everyone):
         is_one_of_two = "fault_wait_us" in own and usual_us == own.get("healthy_wait_us")
-        bad.append(f"waited {_roughly(usual_us)}{' while healthy' * is_one_of_two}")
+        costs.append(f"waited {_roughly(usual_us)}{' while healthy' if is_one_of_two else ''}")
     if _stale_percent(own) > STALER_PERCENT + min(map(_stale_percent, everyone)):
-        bad.append(f"had {number(_stale_percent(own), 1)}% stale reads")
+        costs.append(f"had {number(_stale_percent(own), 1)}% stale reads")
     if uncopied := own.get("uncopied"):
-        bad.append(f"fell back, giving {counted(uncopied, 'OK')} without a copy")
+        costs.append(f"fell back, giving {counted(uncopied, 'OK')} without a copy")
     elif fallback_ok := own.get("fallback_ok"):
-        bad.append(f"fell back to fewer copies for {counted(fallback_ok, 'OK')}")
-    return " but ".join(listed(each) for each in (good, bad) if each)
+        costs.append(f"fell back to fewer copies for {counted(fallback_ok, 'OK')}")
+    return costs
 
 
 def _in_a_fault(own: CostFigures) -> str:

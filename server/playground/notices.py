@@ -11,18 +11,23 @@ from server.cluster.phrases import duration, to_two_digits
 from server.guarantees import Life
 from server.mechanisms.context import Context
 from server.mechanisms.waits import concession, held_by, rule, stopped_watermark, wait_of
-from server.schema import WaitNotice
+from server.schema import ClusterState, WaitNotice
+
+
+def has_write_traffic(state: ClusterState) -> bool:
+    """Return whether any client writes in the background."""
+    return any(each["load"]["write"] for each in state["clients"].values())
 
 
 def notice(run: Context, has_traffic: bool) -> WaitNotice | None:
-    """Return the news about the person's own write if that's their last command, or else about the rest."""
+    """Return the notice about the own write if that was the last command, or else about the traffic."""
     account = run.account
     own = own_write(account)
     is_own = own is not None and own.called_sequence > account.command_sequence
     found = _of_own_write(run, own) if own and (is_own or own.outcome == "pending") else None
     trend = account.waits.trend
     if trend and account.leader(trend.example.write.shard) == trend.example.leader:
-        # Writes that hang are still news after the traffic has stopped, and graver than one that was slow.
+        # Hanging background writes are told even after the traffic has stopped, and before a slow own write.
         is_hung = trend.example.write.outcome == "pending"
         if (found is None and has_traffic) or (is_hung and not (found and found["is_stopped"])):
             found = _of_trend(run, trend)
@@ -77,7 +82,7 @@ def _of_trend(run: Context, trend: Trend) -> WaitNotice | None:
 
 
 def _has_led_to_fallback(run: Context, wait: Wait) -> bool:
-    """Return whether a wait ended in the present fallback, which is then the news."""
+    """Return whether a wait made its leader fall back. The notice is then about the fallback."""
     return wait.write.shard in run.account.fallbacks and wait.is_given_up
 
 

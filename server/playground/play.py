@@ -12,7 +12,7 @@ from server.guarantees import Finding
 from server.language import Expect, parse
 from server.mechanisms.context import Context
 from server.narration.client_names import YOU, fits_roles
-from server.playground.notices import notice
+from server.playground.notices import has_write_traffic, notice
 from server.playground.recipes import TRY_LINE, VARIANTS, VERBS, RecipeStep, Variant, condition
 from server.playground.results import WATCHED, Results
 from server.playground.rules import PlaygroundDemand
@@ -146,8 +146,7 @@ class PlaygroundRun(Run):
         return patches
 
     def _wait_changes(self, event: events.Event) -> list[Patch]:
-        has_traffic = any(each["load"]["write"] for each in self.state["clients"].values())
-        found = notice(Context(self.account, self.system, event.at_us), has_traffic)
+        found = notice(Context(self.account, self.system, event.at_us), has_write_traffic(self.state))
         return [] if found == self.state.get("wait") else [self.projection.amend(["wait"], found)]
 
     def _is_first_own_write(self, event: events.OperationStarted) -> bool:

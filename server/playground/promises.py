@@ -36,6 +36,8 @@ class CandidateCure(NamedTuple):
     """What the label means, if it doesn't say so itself."""
     implies: tuple[str, ...] = ()
     """The settings that the label takes for granted."""
+    gives_up: str = ""
+    """What can go wrong with it that couldn't before, as a clause."""
 
     def named_for(self, system: System, settings: Settings) -> CandidateCure:
         """Return it with a label that lists what it changes in a run, if its own label would mislead."""
@@ -70,6 +72,7 @@ def candidates(system: str, kind: str) -> list[CandidateCure]:
             tuple(row.get("needs", ())),
             row.get("about", ""),
             tuple(row.get("implies", ())),
+            _TABLE["risks"].get(row.get("gives_up"), ""),
         )
         for row in _TABLE["cures"].get(system, ())
         if any(kind in _TABLE["groups"].get(name, [name]) for name in row["against"])

@@ -6,7 +6,7 @@ A result stays on the card while the run goes on, so what happened is in the pas
 from __future__ import annotations
 
 from server.account.account import Account
-from server.cluster.phrases import EXACT, counted, duration
+from server.cluster.phrases import EXACT, counted, duration, to_two_digits
 from server.guarantees import Judges, Life
 from server.guarantees.findings import value_text
 from server.narration import reasons
@@ -54,6 +54,19 @@ def _fate(account: Account, write: Life) -> str:
         who = some(having, f"{len(having)} nodes")
         return f"It was saved anyway: {who} {verb_for('have', having)} it."
     return "It may or may not have been saved."
+
+
+def recovery(account: Account, write: Life) -> str:
+    """Say that a waiting write gets its OK by itself, from the account of a run in which it has."""
+    waited = duration(to_two_digits((write.returned_us or 0) - write.called_us))
+    says = f"If you change nothing, {write.noun} gets its OK after about {waited}"
+    if (grounds := account.confirmations.get(write.operation)) is None:
+        return f"{says}."
+    if not grounds.followers:
+        return f"{says}, when {grounds.node} stops waiting for a copy."
+    if account.setting("agent-sync"):
+        return f"{says}, when {grounds.node}'s agent picks {listed(grounds.followers)} instead."
+    return f"{says}, when {grounds.node} only needs {listed(grounds.followers)}."
 
 
 def stale(read: Life, missed: Life, reason: str = "") -> str:

@@ -129,7 +129,8 @@ class Past:
             if (room := self._table.find(key)) is None:
                 return None
             run, result = find_result(room.run, result_id)
-        if result_id not in run.cures:
+        # Each new command may change what becomes of a write that still waits.
+        if result_id not in run.cures or result.kind == "waiting":
             run.cures[result_id] = yield from self._replayer.sliced(room, find_cure(run, result))
         frame = run.cures[result_id].frame()
         if (repair := (yield from self._replayer.sliced(room, find_repair(run, result)))) is not None:

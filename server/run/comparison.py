@@ -66,6 +66,8 @@ class Lane:
     unanswered_writes: int = 0
     unanswered_reads: int = 0
     latencies_us: list[int] = field(default_factory=list)
+    has_only_opening_write: bool = False
+    """That write makes way for the next: nobody watched it, and it also waited for the cluster to start."""
     leaderless_us: int = 0
     leaderless_since_us: int | None = None
     last_write: LastWrite | None = None
@@ -115,6 +117,9 @@ class Lane:
         if is_read:
             self.stale_reads += operation["stale"] is True
         else:
+            if self.has_only_opening_write:
+                self.latencies_us.clear()
+            self.has_only_opening_write = operation["called_us"] == 0
             self.latencies_us.append((operation["returned_us"] or 0) - operation["called_us"])
             del self.latencies_us[:-LATENCIES_MAX]
 

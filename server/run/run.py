@@ -320,6 +320,10 @@ class Run(Pipeline):
                 line["lost_us"] = self._lost_us[line["operation"]]
         return lines
 
+    def lost_count_at(self, at_us: int) -> int:
+        """Return how many of the writes that are lost now had been found lost by a moment."""
+        return sum(lost_us <= at_us for lost_us in self._lost_us.values())
+
     def evidence(self, promise: str) -> list[FindingFrame]:
         """Return each breach of a promise: a sentence, and the operations involved, earliest first.
 

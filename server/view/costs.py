@@ -53,6 +53,8 @@ class Spell:
     """The writes that were sent while the faults stayed the same. One that failed waited `NEVER_US`."""
 
     waits: Waits = field(default_factory=Waits)
+    answered: Waits = field(default_factory=Waits)
+    """Only those that got an OK."""
     pending: dict[int, int] = field(default_factory=dict)
     """When each write that still waits was sent."""
 
@@ -105,6 +107,9 @@ class Period:
             figures["healthy_wait_us"] = wait_us if wait_us < NEVER_US else None
         if (wait_us := max((each.median_us(now_us) for each in self.faults.values()), default=-1)) >= 0:
             figures["fault_wait_us"] = wait_us if wait_us < NEVER_US else None
+        usual = self.healthy.answered if "healthy_wait_us" in figures else self.waits
+        if (mean_us := usual.mean_us()) is not None:
+            figures["mean_wait_us"], figures["p95_wait_us"] = mean_us, usual.percentile_us(95) or 0
         if counts["fallback_ok"]:
             figures["fallback_ok"], figures["uncopied"] = counts["fallback_ok"], counts["uncopied"]
         return figures
@@ -221,6 +226,8 @@ class CostRecorder:
         for spell in self._pending.pop(event.operation, ()):
             wait_us = at_us - spell.pending.pop(event.operation)
             spell.waits.add(wait_us if event.outcome == "ok" else NEVER_US)
+            if event.outcome == "ok":
+                spell.answered.add(wait_us)
         if life is None or life.replication == "nobody":
             return
         if self.due_us == NEVER_US or self._projection.state["traffic"] is None:

@@ -10,12 +10,13 @@ from typing import TypedDict
 
 from server.cluster import commands, events
 from server.cluster.commands import CommandRefused
-from server.cluster.phrases import capital, sentences_of
+from server.cluster.phrases import capital, conjugated, counted, duration, sentences_of
 from server.language import parse, print_command
 from server.language.imperatives import in_full_words, is_one_deed
 from server.mechanisms.catalogue import Mechanism
 from server.mechanisms.diagnoses import SENTENCES_MAX
 from server.mechanisms.waits import wait_of
+from server.playground.notices import has_write_traffic, notice
 from server.playground.play import PlaygroundRun
 from server.playground.results import Result
 from server.run.branches import TimedCommand
@@ -33,8 +34,8 @@ RUN_EVENTS_MAX = EVENTS_MAX // 3
 COMMANDS_MAX = 500
 SETTLED_US = 20_000_000
 """How far past an event the run is followed, to see what came of it."""
-TOLD_MAX = 4
-"""How many events an answer without proof tells."""
+TAKEOVERS_TOLD = 2
+"""How many takeovers an answer without proof tells."""
 FOLLOWED_EVENTS_MAX = 20_000
 
 OwnCommands = Container[tuple[int, str]] | None
@@ -95,6 +96,10 @@ class Explanation:
     beside_card: BesideCard | None = field(default=None, repr=False)
     bars: list[WaitBar] = field(default_factory=list, repr=False)
     remedy: OfferState | None = field(default=None, repr=False)
+    groups: tuple[tuple[int, ...], ...] = field(default=(), repr=False)
+    """The positions of the `causes`, in groups that are each enough."""
+    needs_no_fault: bool = field(default=False, repr=False)
+    """True if `says` claims that it happens without any fault."""
 
     def __str__(self) -> str:
         return self.says
@@ -125,6 +130,7 @@ class WhyQuestion:
 
 def explain(run: Run, question: WhyQuestion, own: OwnCommands = None) -> Work[Explanation]:
     """Answer a question about a run, which may go on meanwhile. Raises `CommandRefused`."""
+    question = _as_the_page_asks(run, question)
     seen_us = run.now_us if question.at_us is None else min(question.at_us, run.now_us)
     settled_us, count = _extent(run, question, seen_us)
     # The summary speaks of the present, so a run that's short enough is followed that far.
@@ -148,6 +154,20 @@ def explain(run: Run, question: WhyQuestion, own: OwnCommands = None) -> Work[Ex
                 return replace(answer, remedy=(yield from tested_remedy(original, write)))
             return answer
     return _unproven(run, question, given, until_us, "This run is too long to play again without each fault")
+
+
+def _as_the_page_asks(run: Run, question: WhyQuestion) -> WhyQuestion:
+    """Return the question about a slow write, if the page shows that in place of the summary."""
+    if question != WhyQuestion() or (summary := run.summarizer.summary) is None:
+        return question
+    if isinstance(run, PlaygroundRun) and run.is_drawn:
+        found = run.state.get("wait")
+    else:
+        found = notice(outcomes.context(run), has_write_traffic(run.state))
+    operation = found["operation"] if found else None
+    if operation and (operation in summary["operations"] or not summary["operations"]):
+        return WhyQuestion(operation=operation)
+    return question
 
 
 def _with_bars(run: Run, answer: Explanation) -> Explanation:
@@ -196,12 +216,13 @@ def _proven(
 ) -> Work[Explanation]:
     groups, is_chance = yield from replays.causes(outcome)
     omitted = yield from _fewest(replays, outcome, groups)
+    needs_no_fault = is_chance and not groups
     if outcome.diagnosis is not None or outcome.reason:
         told = outcome.told(run)
     elif omitted:
         told = yield from _parting(replays, run, outcome, omitted)
-    else:
-        told = _chain(run, outcome) or ["No fault was needed for that."]
+    elif not (told := _chain(run, outcome)):
+        told, needs_no_fault = ["No fault was needed for that."], True
     cause = [_cause(replays, run, _worth_naming(replays, groups), own, outcome.effect)] if groups else []
     if is_chance and not groups:
         cause = ["No fault was needed: it came down to chance."]
@@ -212,6 +233,8 @@ def _proven(
         says=" ".join(cause + told),
         beside_card=beside_card,
         causes=[replays.given[at].text for at in sorted({at for group in groups for at in group})],
+        groups=tuple(map(tuple, groups)),
+        needs_no_fault=needs_no_fault,
         positions=tuple(omitted),
         from_us=replays.given[omitted[0]].at_us if omitted else 0,
         until_us=outcome.until_us if outcome.sequence is None else max(outcome.until_us, run.now_us),
@@ -319,25 +342,40 @@ def _summary(run: Run) -> str:
 def _unproven(
     run: Run, question: WhyQuestion, given: Sequence[TimedCommand], until_us: int, because: str
 ) -> Explanation:
-    """Tell the mechanism if the question is about the present, or else the events since the last fault."""
+    """Tell the mechanism if the question is about the present, or else the history since the last fault."""
     unproven = f"{because}, so no cause is proven."
-    if run.feed is None and question.at_us in (None, run.now_us):
+    # A busy run has moved on by the time that the question arrives, but its summary may be the same.
+    summary = run.summarizer.summary
+    is_current = question.at_us in (None, run.now_us) or (
+        summary and question.sequence == summary["sequence"]
+    )
+    if run.feed is None and is_current:
         with suppress(OverBudget):
             if (outcome := _outcome(run, question)).diagnosis is not None:
                 says, mechanism = " ".join([unproven, *outcome.told(run)]), outcome.diagnosis.mechanism
                 answer = Explanation(says, is_proven=False, operation=outcome.operation, mechanism=mechanism)
                 return _with_bars(run, answer)
+    event = None if question.sequence is None else run.event(question.sequence)
+    operation = question.operation or (None if event is None else outcomes.operation_in(run, event))
+    says = run.system.wording.say(" ".join([*_history(run, given, until_us), unproven]))
+    return Explanation(says, is_proven=False, operation=operation)
+
+
+def _history(run: Run, given: Sequence[TimedCommand], until_us: int) -> list[str]:
+    """Tell what was lost up to a moment, then the last fault, and who took over after it."""
+    told = []
+    if lost := run.lost_count_at(until_us):
+        told.append(f"{counted(lost, 'write')} got an OK, and {conjugated(lost, 'were')} lost.")
     changes = (
         each
         for each in reversed(given[-COMMANDS_MAX:])
         if not isinstance(parse(each.text, run.system), commands.OPERATIONS)
     )
-    last = next(changes, None)
-    told = list(dict.fromkeys(run.narration(last.at_us if last else 0, until_us)))
-    if len(told) > TOLD_MAX:
-        told = [*told[: TOLD_MAX - 1], "…", told[-1]] if last else told[-TOLD_MAX:]
-    since = f"since “{last.text}”" if last else "last"
-    story = f" This is what happened {since}: {' '.join(told)}" if told else ""
-    event = None if question.sequence is None else run.event(question.sequence)
-    operation = question.operation or (None if event is None else outcomes.operation_in(run, event))
-    return Explanation(f"{unproven}{story}", is_proven=False, operation=operation)
+    if (last := next(changes, None)) is None:
+        return told
+    told.append(f"The last change was “{last.text}”.")
+    starts = (each for each in run.account.timeline.all(events.LeaderStarted) if each.how != "initial")
+    for started in [each for each in starts if last.at_us <= each.at_us <= until_us][-TAKEOVERS_TOLD:]:
+        where = f" shard {started.shard}" if run.account.cluster.shard_count > 1 else ""
+        told.append(f"{started.node} took over{where} {duration(started.at_us - last.at_us)} later.")
+    return told

@@ -82,6 +82,8 @@ def tested_remedy(copy: Rerun, write: Life) -> Work[OfferState | None]:
     if (remedy := _remedy(run, write)) is None:
         return None
     result = "a write then took {}"
+    if run.account.cluster.shard_count > 1:
+        result = copy.system.wording.say(f"a write to shard {run.shard} then took {{}}")
     if run.shard in run.account.fallbacks:
         ended = "WAIT stopped timing out" if run.account.family.writes_choose_wait else "the fallback ended"
         result = ended + ". A write then took {}"

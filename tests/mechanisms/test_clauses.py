@@ -137,7 +137,8 @@ def test_a_replaced_promotion_is_not_named_as_the_cause_of_a_loss():
 
 
 def test_the_card_follows_the_newest_write_that_got_no_answer():
-    assert visit("etcd: write @logged, write @sent, kill leader").card().startswith("x=3 got no answer")
+    card = visit("etcd: write @logged, write @sent, kill leader").card()
+    assert card.startswith("No answer, but saved: x=3")
 
 
 def test_a_loss_names_no_mode_if_that_never_changed():

@@ -81,6 +81,19 @@ def test_what_each_cost_and_lost() -> None:
     assert run.lanes[0].figures()["messages"] == len(sent)
 
 
+def test_the_opening_write_doesnt_count_once_there_is_another() -> None:
+    run = lanes()
+    run.command("write x 1")
+    run.advance(3_000_000)
+    run.command("latency A B 400ms")
+    run.command("latency A C 400ms")
+    run.command("write x 2")
+    run.advance(6_000_000)
+    own = run.lanes[2].run.state["operations"]["2"]
+    assert run.state["figures"]["3"]["write_median_us"] == own["returned_us"] - own["called_us"]
+    assert run.lanes[2].latencies_us == [own["returned_us"] - own["called_us"]]
+
+
 def test_the_first_difference_is_the_first() -> None:
     """The first difference between the lanes is that async replication acknowledges the write earlier."""
     run = lanes()

@@ -127,7 +127,7 @@ def test_a_write_and_a_kill_by_hand_show_the_difference(wait_us: int, lost: list
         (
             THREE[:2],
             ["isolate C", "write x 2", "read x from C"],
-            f"Both runs served 1 stale read. {NONE_LOST} Quorum took 700 ms longer per write than Async.",
+            f"Both runs served 1 stale read. {NONE_LOST} Quorum took 600 ms longer per write than Async.",
         ),
         (
             THREE[1:],

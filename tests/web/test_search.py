@@ -73,6 +73,8 @@ ANSWERS = {
     "Why do consensus algorithms use a leader?": "interview/sheet#explain-raft--why-does-consensus",
     "Can Apache Kafka run without Apache ZooKeeper?": "glossary#term-KRaft",
     "vector clocks": "glossary#term-version-vector",
+    "does adding replicas help writes": "interview/sheet#ten-times",
+    "why 3 nodes rather than 2": "interview/sheet#prevent-split-brain--you-only-have-two-nodes",
     "RequestVote": "glossary#term-RequestVote",
     "quiz me for my exam": "practice",
 }

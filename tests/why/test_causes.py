@@ -8,6 +8,7 @@ from server import Cluster, CommandRefused
 from server.run.run import Run
 from server.why import explanation, search
 from server.work import finish
+from tests.support.walks import played
 
 SEMI_SYNC = "set rpl_semi_sync_source_enabled ON"
 
@@ -174,7 +175,17 @@ def test_past_its_budget_an_earlier_moment_gets_its_events(monkeypatch):
     run.command("kill A")
     run.advance(20_000_000)
     answer = finish(explanation.explain(run, explanation.WhyQuestion(at_us=1_000_000)))
-    assert "no cause is proven. This is what happened since “kill A”: A is dead." in answer.says
+    assert answer.says.startswith("The last change was “kill A”. This run is too long")
+
+
+def test_a_history_is_in_the_past_tense_and_leads_with_what_was_lost(monkeypatch):
+    monkeypatch.setattr(explanation, "RUN_EVENTS_MAX", -1)
+    run = played("textbook", "set send-delay 1s; write x 2; 0.5; kill A; 20; read x; 3")
+    answer = finish(explanation.explain(run, explanation.WhyQuestion(at_us=run.now_us - 5_000_000)))
+    assert re.match(
+        r"1 write got an OK, and was lost\. The last change was “kill A”\. [BC] took over [\d.]+ s later\.",
+        answer.says,
+    )
 
 
 @pytest.mark.parametrize(

@@ -746,7 +746,7 @@ interface Replica {
   voter: boolean;
   /** True from the leader's decision to remove it until that's certain. */
   leaving: boolean;
-  /** Its number as a follower, which it keeps. `None` for the first leader, and for one whose number went to the leader it replaced. */
+  /** The 2 of the label "Follower 2". A deposed leader takes the number of the follower that replaced it. `None` while a node has no number, as for the first leader. */
   follower_number: number | null;
   /** Its place on the diagram while it addresses all others, as a leader or candidate: 0 above the row of nodes, 1 below it, 2 above the first, and so on. */
   lane: number | null;
@@ -1257,6 +1257,9 @@ interface CostFigures {
   healthy_wait_us?: number | null;
   /** The same for the fault in which writes waited longest. Each is left out if it has no writes. */
   fault_wait_us?: number | null;
+  mean_wait_us?: number;
+  /** These two are of the healthy writes that got an OK or, without `healthy_wait_us`, of all that did. */
+  p95_wait_us?: number;
   /** The OKs that a leader gave while it had fallen back to fewer copies. */
   fallback_ok?: number;
   /** How many of those it gave while no other node had the write. */
@@ -2370,6 +2373,8 @@ interface Cure {
   /** The setting that prevents it, or `None` if none was found. */
   label: string | null;
   says: string;
+  /** True if that setting gives up a promise, so it mustn't be the main button. */
+  is_trade_off?: boolean;
   /** For an outage that goes on: the commands that end it. */
   repair?: OfferState;
 }

@@ -13,7 +13,7 @@ const ONGOING = ["waiting", "no_leader", "rivals"];
 /** The server usually answers sooner, and then nobody could read that it's at work. */
 const PATIENCE_MS = 1500;
 
-/** @typedef {{ says: string, label?: string | null, repair?: OfferState, isComing?: boolean }} Cure */
+/** @typedef {{ says: string, label?: string | null, repair?: OfferState, is_trade_off?: boolean, isComing?: boolean }} Cure */
 
 export class Result {
   root = byId("result");
@@ -44,7 +44,7 @@ export class Result {
     const details = byId("result-details");
     this.repair = makeOfferButton((offer) => take(page, offer));
     Object.assign(this.repair.root, { id: "way-out", className: "button primary" });
-    const mainButtons = [this.repair.root, this.again, this.next.root];
+    const mainButtons = [this.repair.root, this.next.root, this.again];
     details.before(...mainButtons, this.timeOut, this.drag, this.replay, this.copy);
     details.addEventListener("click", () => (details.ariaExpanded = String(details.ariaExpanded !== "true")));
   }
@@ -95,8 +95,9 @@ export class Result {
     this.repair.show(cure?.repair ?? null);
     setText(this.again, label ? `Try it again with ${label}` : "");
     this.again.hidden = !label;
-    this.again.classList.toggle("primary", !cure?.repair);
-    const isEnd = cure !== null && !cure.isComing && !cure.repair && !label && !ONGOING.includes(kind);
+    const isAdvised = Boolean(label) && !cure?.is_trade_off;
+    this.again.classList.toggle("primary", isAdvised && !cure?.repair);
+    const isEnd = cure !== null && !cure.isComing && !cure.repair && !isAdvised && !ONGOING.includes(kind);
     this.next.show(isEnd, recipe);
     this.timeOut.hidden = awaited === null;
     this.replay.hidden = this.copy.hidden = awaited !== null;
