@@ -65,6 +65,10 @@ def bars(run: Context, wait: Wait) -> list[WaitBar]:
         holders = listed(sorted([leader, *copies_at_ok(write)]))
         says = f"got its OK after {duration(wait.total_us)}, with the write on {holders}"
     found: list[WaitBar] = [{"name": "Client", "says": says, "segments": segments(wait.parts)}]
+    absent = sorted(node for stage, node in wait.causes if stage == "outage")
+    for segment in found[0]["segments"]:
+        if segment["stage"] == "outage" and len(absent) > 1:  # The client waits for each of them alike.
+            segment["label"] = label("outage", listed(absent))
     for lane in wait.lanes:
         says = "hadn't confirmed it" if write.outcome != "pending" else "hasn't confirmed it"
         if lane.ready_us is not None:

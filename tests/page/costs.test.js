@@ -129,6 +129,21 @@ test("a wait is only called healthy beside the wait in a fault", () => {
   assert.deepEqual(waits({ fault_wait_us: 3000 }, true), ["Usual wait 3 ms"]);
 });
 
+test("the slow writes get a figure if they tell against the usual wait", () => {
+  const slow = (...modes) => {
+    const totals = modes.map(([healthy_wait_us, p95_wait_us]) => ({
+      ...TOTAL,
+      healthy_wait_us,
+      p95_wait_us,
+    }));
+    const figure = shownFigures(totals).find(({ name }) => name === "slow-wait");
+    return figure && totals.map(figure.text);
+  };
+  assert.deepEqual(slow([480e3, 600e3], [350e3, 1100e3]), ["600 ms", "1.1 s"]);
+  assert.equal(slow([480e3, 1100e3], [350e3, 600e3]), undefined);
+  assert.equal(slow([480e3, 600e3], [470e3, 610e3]), undefined);
+});
+
 test("a wait without an OK is never a time", () => {
   const waits = (more) => FIGURES.slice(1, 3).map(({ text }) => text({ ...TOTAL, ...more }));
   assert.deepEqual(waits({ healthy_wait_us: 2000 }), ["2 ms", "–"]);

@@ -7,6 +7,7 @@ import pytest
 from server.playground.cures import Cure, find_cure
 from server.playground.play import PlaygroundRun
 from server.run.scenario_reader import read_scenario
+from server.why.explanation import WhyQuestion, explain
 from server.work import finish
 from tests.support import claims, walks
 
@@ -91,3 +92,8 @@ def test_a_setting_that_gives_up_a_promise_says_so() -> None:
 def test_agents_that_are_paused_are_still_blamed_after_an_earlier_switchover() -> None:
     script = "set pause true; 12; promote B; 25; switchover C; 25; kill C; 5"
     assert walks.played("patroni", script).account.vacancy().reason == "agents paused"
+
+
+def test_the_clients_bar_names_each_standby_that_would_do() -> None:
+    client, *_ = finish(explain(played("strict mode without standbys"), WhyQuestion())).bars
+    assert client["segments"][-1]["label"] == "B and C unavailable"

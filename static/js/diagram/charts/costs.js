@@ -16,6 +16,8 @@ const BIN_US = 1e5;
 const [BAR_EM, STOP_EM] = [0.27, 0.5];
 /** The most waits that the timeline names. */
 const WAITS_NAMED = 3;
+/** A wait counts as longer than another from this ratio on, as in the server's verdict. */
+const SLOWER_FROM = 1.25;
 /** About how wide a label's characters are. */
 const CHARACTER_EM = 0.56;
 
@@ -24,6 +26,9 @@ const seconds = (us) => `${number(Math.round(us / 1e5) / 10, 3)} s`;
 
 /** The median write may have had no OK. @param {number | null | undefined} us @param {unknown} hasOks others had one meanwhile */
 const waitWords = (us, hasOks) => (us !== null ? roughly(us ?? null) : hasOks ? "few OKs" : "no OK");
+/** @param {CostFigures} figures */
+const usualUs = ({ healthy_wait_us, fault_wait_us }) =>
+  healthy_wait_us === undefined ? fault_wait_us : healthy_wait_us;
 /** Without a failover, no loss is no achievement. @param {CostFigures} figures */
 const isUntested = ({ lost, failovers }) => !lost && !failovers;
 
@@ -39,8 +44,7 @@ export const FIGURES = [
   {
     name: "usual-wait",
     title: "Usual wait",
-    text: ({ healthy_wait_us, fault_wait_us, ok }) =>
-      waitWords(healthy_wait_us === undefined ? fault_wait_us : healthy_wait_us, ok),
+    text: (figures) => waitWords(usualUs(figures), figures.ok),
   },
   { name: "wait", title: "Healthy wait", text: (figures) => waitWords(figures.healthy_wait_us, figures.ok) },
   {
@@ -49,6 +53,7 @@ export const FIGURES = [
     text: (figures) => waitWords(figures.fault_wait_us, !figures.stopped_us),
     tone: (figures) => (figures.fault_wait_us === null ? "bad" : ""),
   },
+  { name: "slow-wait", title: "Slowest 5%", text: ({ p95_wait_us }) => roughly(p95_wait_us ?? null) },
   { name: "stopped", title: "Writes stopped", text: ({ stopped_us }) => seconds(stopped_us) },
   {
     name: "lost",
@@ -63,6 +68,17 @@ export const FIGURES = [
   },
 ];
 
+/** Return whether a mode seems quicker than another by its usual wait, but its slow writes are slower. @param {CostFigures[]} modes */
+function isUsualWaitMisleading(modes) {
+  return modes.some((one) =>
+    modes.some(
+      (other) =>
+        SLOWER_FROM * (usualUs(one) ?? Infinity) < (usualUs(other) ?? 0) &&
+        (one.p95_wait_us ?? 0) > (other.p95_wait_us ?? Infinity),
+    ),
+  );
+}
+
 /**
  * Return the figures worth showing for some modes. A wait is only called healthy beside the wait in a fault.
  * @param {CostFigures[]} modes @param {boolean} [hasOneWait]
@@ -70,6 +86,7 @@ export const FIGURES = [
 export function shownFigures(modes, hasOneWait = false) {
   const hasTwo = !hasOneWait && modes.some(({ fault_wait_us }) => fault_wait_us !== undefined);
   const hidden = hasTwo ? ["usual-wait"] : ["wait", "fault-wait"];
+  if (hasOneWait || !isUsualWaitMisleading(modes)) hidden.push("slow-wait");
   if (!modes.some(({ reads }) => reads > 0)) hidden.push("stale");
   return FIGURES.filter(({ name }) => !hidden.includes(name));
 }

@@ -14,12 +14,18 @@ export function waitBars(bars) {
 /** @param {WaitBar} bar @param {number} totalUs */
 function row({ name, says, segments }, totalUs) {
   const track = make("div.wait-track", { ariaHidden: "true" });
-  const key = make("span.wait-key");
+  /** A write can wait in one place several times, and the key names that place once. @type {Map<string, WaitSegment>} */
+  const sums = new Map();
   for (const { stage, label, time_us } of segments) {
-    const words = `${label} ${duration(time_us)}`;
-    const part = track.appendChild(make("i", { "data-stage": stage, title: words }));
+    const part = track.appendChild(
+      make("i", { "data-stage": stage, title: `${label} ${duration(time_us)}` }),
+    );
     part.style.width = `${(100 * time_us) / totalUs}%`;
-    if (time_us >= NAMED_SHARE * totalUs) key.append(make("span", make("i", { "data-stage": stage }), words));
+    sums.set(label, { stage, label, time_us: time_us + (sums.get(label)?.time_us ?? 0) });
   }
+  const key = make("span.wait-key");
+  for (const { stage, label, time_us } of sums.values())
+    if (time_us >= NAMED_SHARE * totalUs)
+      key.append(make("span", make("i", { "data-stage": stage }), `${label} ${duration(time_us)}`));
   return make("li", make("span.wait-name", make("b", name), ` ${says}`), track, key);
 }
