@@ -49,6 +49,7 @@ def test_a_calm_start_says_where_x_is(settings: Settings) -> None:
         ({}, ["read x from B", 3], "You get x=1 from B."),
         ({}, ["cut A C", "write x 2", 1, "read x from C", 1], "You get x=1 from C. That's out of date."),
         ({}, ["kill followers"], "B and C are dead. A is the leader."),
+        ({"nodes": 5}, ["pause B", 1, "pause C"], "C is frozen. A is the leader."),
         ({}, ["kill A"], "A is dead. There's no leader until one is elected."),
         (
             {"failover": "manual"},

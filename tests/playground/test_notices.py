@@ -67,6 +67,14 @@ def test_a_bar_that_outlasts_its_copy_says_why():
     assert why.bars[1]["says"].endswith("ms, and then had to tell A")
 
 
+def test_a_frozen_leader_is_only_blamed_once_the_confirmation_has_reached_it():
+    # B's confirmation of x reaches A a second before that of y.
+    script = "wait 1s; latency A B 2s; write x 1; wait 1s; write y 1; wait 2500ms; pause A; wait 3s"
+    run = scripted("postgresql", script, {**FIRST, "jitter": 0})
+    *_, back, frozen = finish(explain(run, WhyQuestion(operation=2))).bars[0]["segments"]
+    assert (back["label"], back["time_us"], frozen["label"]) == ("link to B", 2_000_000, "A unavailable")
+
+
 def test_the_search_for_a_leader_is_not_blamed_on_a_follower():
     run = scripted("textbook", "load writes 4/s; wait 3s; cut A B", {"keys": 300, "replication": "quorum"})
     for _ in range(20):
@@ -163,6 +171,11 @@ def test_hanging_writes_are_never_green(script):
     assert "at remote_apply, an OK waits until B has replayed" in notice["detail"]
     assert notice["detail"] in why.says
     assert follow(run, why.remedy) is None
+
+
+def test_one_shards_oks_dont_hide_anothers_hanging_writes():
+    run = scripted("kafka", "load writes 8/s; wait 3s; cut A C; wait 4s", {"keys": 300, "shards": 2})
+    assert run.state["wait"]["says"] == "Some writes are waiting for C, which is cut off."
 
 
 @pytest.mark.parametrize("writes", ["load writes 5/s", "write x 1; wait 2s; write y 1"])

@@ -221,6 +221,12 @@ def test_a_write_that_its_leader_never_answered_was_not_misdirected() -> None:
     assert "because A died before it could answer" in player.state["result"]["says"]
 
 
+def test_a_run_from_given_logs_has_a_card_before_its_first_leader() -> None:
+    result = played(["kill B,C"], logs="1,1/1/1").state["result"]
+    assert result["title"] == "No leader is coming"
+    assert "takes a majority: 2 of 3" in result["says"]
+
+
 def test_a_write_stops_waiting_for_followers_once_its_leader_is_dead() -> None:
     player = played(BLOCK, replication="sync")
     assert player.state["result"]["kind"] == "waiting"
