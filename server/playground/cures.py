@@ -373,9 +373,10 @@ class _CureTrial(Rerun):
         moved = [each.text for each in self.retiming.moved if each.at_us > self.result.from_us]
         if not moved:
             return ""
-        if len(moved) == 1 and isinstance(parse(moved[0], self.system), Kill):
+        is_one_crash = len(moved) == 1 and isinstance(parse(moved[0], self.system), Kill)
+        if is_one_crash and not self.retiming.has_awaited_takeover:
             return " We moved the crash, so that it still comes after the answer."
-        return " We moved your later presses, so that each still comes after the same answer."
+        return " We moved your later presses to fit the new timing."
 
     def _check(self) -> str:
         """Return the line with which the replay checks itself."""

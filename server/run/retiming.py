@@ -1,13 +1,15 @@
 """Gives a run's commands to a run with other settings, at the times at which they mean the same.
 
 Somebody who kills the leader just after an OK means that moment, not its time on the clock. So a command that
-followed a client's answer follows it here too, by as much as it did.
+followed a client's answer follows it here too, by as much as it did. One that came just after a takeover
+waits for that too.
 """
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 
+from server.cluster import events
 from server.cluster.commands import OPERATIONS, CommandRefused
 from server.language import parse
 from server.run.branches import TimedCommand
@@ -17,6 +19,8 @@ from server.work import Work
 
 ANSWER_US_MAX = 60_000_000
 """How long a command waits for an answer that doesn't come."""
+TAKEOVER_US_MAX = 2_000_000
+"""A command within this time of a takeover follows it, and waits this long for one that doesn't come."""
 EVENTS_MAX = 80_000
 UNNOTICED_US = 200_000
 """Jitter alone moves an answer by less than this."""
@@ -30,7 +34,8 @@ class Retiming:
         self.numbers: dict[int, int] = {}
         """For each operation that a command started in the old run, its number in the new one."""
         self.moved: list[TimedCommand] = []
-        """The commands that have waited for an answer that came sooner or later than it did."""
+        """The commands that have waited for an answer or a takeover that came sooner or later than it did."""
+        self.has_awaited_takeover = False
         self._later_us = 0
         """How far the new run is behind the old one; negative if it's ahead."""
         self._unanswered: set[int] = set()
@@ -59,6 +64,7 @@ class Retiming:
         for command in commands:
             later_us = self._later_us
             yield from self.reach(command.at_us, command.after)
+            yield from self._await_takeover()
             was_given = yield from self.old.give(command, is_exact=True)
             if command in left_out or not (
                 yield from self.new.give(TimedCommand(self.new.now_us, command.text))
@@ -70,8 +76,25 @@ class Retiming:
                 self._unanswered.add(self.old.simulation.operation_count)
                 self.numbers[self.old.simulation.operation_count] = self.new.simulation.operation_count
 
+    def _await_takeover(self) -> Work[None]:
+        """Let the new run elect the leader that the old one has just elected."""
+        old, new = self.old, self.new
+        starts = _leader_starts(old)
+        if not starts or starts[-1].how == "initial" or old.now_us - starts[-1].at_us > TAKEOVER_US_MAX:
+            return
+        if old.commands and old.commands[-1].at_us >= starts[-1].at_us:
+            return  # An earlier command has waited for it, or has brought it about.
+        until_us = new.now_us + TAKEOVER_US_MAX
+        while len(_leader_starts(new)) < len(starts) and new.now_us < until_us:
+            yield from self._play(new, min(until_us, max(new.now_us, new.next_at_us() or until_us)))
+            self._later_us, self.has_awaited_takeover = new.now_us - old.now_us, True
+
     def _play(self, run: Rerun, until_us: int, after: int | None = None) -> Work[None]:
         for _ in run.play_until(until_us, after):
             if run.event_count > EVENTS_MAX:
                 raise CommandRefused("This run is too long to play again under another setting.")
             yield
+
+
+def _leader_starts(run: Rerun) -> Sequence[events.LeaderStarted]:
+    return run.account.timeline.all(events.LeaderStarted)

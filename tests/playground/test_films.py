@@ -299,3 +299,10 @@ def test_a_node_that_is_removed_doesnt_lose_power() -> None:
     film.rooms.command("tab", "remove C")
     film.wait(10_000)
     assert not any(each.topic.startswith("node.killed") for each in film.stills)
+
+
+def test_a_write_to_a_new_leader_waits_for_its_election_in_the_replay() -> None:
+    film = filmed("try-get-two-leaders-textbook", "step, step, step")
+    film.try_again()
+    outcomes = [(each.value, each.confirmed_by) for each in film.run.account.operations.values()]
+    assert outcomes == [("1", "A"), ("2", "B"), ("3", None)]
