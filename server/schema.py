@@ -760,6 +760,8 @@ class CostFigures(TypedDict):
     """The median of all writes that were sent while there was no fault; `None` if most got no OK."""
     fault_wait_us: NotRequired[int | None]
     """The same for the fault in which writes waited longest. Each is left out if it has no writes."""
+    fault_ok: NotRequired[int]
+    """How many writes of that fault got an OK, if most got none."""
     mean_wait_us: NotRequired[int]
     p95_wait_us: NotRequired[int]
     """These two are of the healthy writes that got an OK or, without `healthy_wait_us`, of all that did."""

@@ -265,7 +265,7 @@ def _spent_us(parts: Iterable[Part], stage: Stage) -> int:
     return sum(each.time_us for each in parts if each.stage == stage)
 
 
-def _excess(parts: Iterable[Part], account: Account) -> Counter[Cause]:
+def _excess(parts: Sequence[Part], account: Account) -> Counter[Cause]:
     """Return how much longer than usual each stage took. Leave out `search` and `delay`."""
     capacity, usual_us = account.setting("capacity"), account.waits.scale.usual_us
     turns_us = 4 * SECOND // capacity if capacity else 0  # A short queue is usual where work takes time.
@@ -273,6 +273,9 @@ def _excess(parts: Iterable[Part], account: Account) -> Counter[Cause]:
     for stage, node, time_us in parts:
         if stage not in ("search", "delay"):
             spent_us[stage, node] += time_us
+    for stage, node in spent_us:
+        if stage == "lock":  # The write that holds the lock takes its turns in the same queue.
+            spent_us[stage, node] -= max(0, turns_us - _spent_us(parts, "queue"))
     for stage, node in spent_us:
         spent_us[stage, node] -= usual_us.get(stage, 0)
         if stage in ("queue", "replay"):

@@ -205,6 +205,9 @@ def shards_clause(state: ClusterState) -> tuple[str, str]:
     """Return the sentence about which shards have no leader, and its tone."""
     leaders = state["leaders"][: len(state["shards"])]
     shards = [str(shard) for shard, leader in enumerate(leaders) if leader is None]
+    for shard, leader in enumerate(leaders):
+        if not shards and leader is not None and state["nodes"][leader]["state"] != "up":
+            return f"{leader} still leads shard {shard}, but it can't answer.", "bad"
     if not shards:
         return "Every shard has a leader.", "info"
     which = (

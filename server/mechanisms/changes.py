@@ -21,13 +21,19 @@ EVENT = Question[Event]("event", "effect", lambda run, event: Clause(sequence=ev
 # --- links and load ---
 
 
-@EVENT.answered_by(gaps.LAG)
-def _link_delayed(run: Context, event: Event) -> Story | None:
+def _delayed_ends(run: Context, event: Event) -> set[str]:
+    """Return the two nodes of this shard whose link an event has delayed, or none."""
     if not isinstance(event, events.LinkChanged) or not event.latency_us:
+        return set()
+    ends = {event.source, event.target}
+    return ends if ends <= {*run.account.placed[run.shard]} else set()
+
+
+@EVENT.answered_by(Mechanism("idle-link", "", ""))
+def _idle_link_delayed(run: Context, event: Event) -> Story | None:
+    if not (ends := _delayed_ends(run, event)):
         return None
-    leader, ends = run.account.leader(run.shard), {event.source, event.target}
-    if not ends <= {*run.account.placed[run.shard]}:
-        return None
+    leader = run.account.leader(run.shard)
     if leader is None and (down := run.out_of_reach("", sorted(ends))):
         return story(f"Nothing travels over that link while {down}.")
     if leader is None:
@@ -35,14 +41,25 @@ def _link_delayed(run: Context, event: Event) -> Story | None:
         gone = f"{leaders.departure(run, last)}, and nobody has taken over" if last else "nobody leads"
         return story(f"That makes no difference yet: {gone}, so no writes travel at all.")
     if leader not in ends:
-        return story(gaps.link_use(run, leader, sorted(ends)))
-    follower, delay = min(ends - {leader}), duration(event.latency_us, EXACT)
+        return None
+    follower = min(ends - {leader})
     if away := run.out_of_reach(leader, [follower]) or run.out_of_reach("", [leader]):
         return story(
             f"That link carries {leader}'s writes to {follower}, but it makes no difference while {away}."
         )
     if run.account.rules.trouble(leader, follower, run.shard):
         return story(f"That makes no difference yet, because {follower} doesn't copy from {leader}.")
+    return None
+
+
+@EVENT.answered_by(gaps.LAG)
+def _link_delayed(run: Context, event: Event) -> Story | None:
+    leader, ends = run.account.leader(run.shard), _delayed_ends(run, event)
+    if not isinstance(event, events.LinkChanged) or not event.latency_us or not ends or leader is None:
+        return None
+    if leader not in ends:
+        return story(gaps.link_use(run, leader, sorted(ends)))
+    follower, delay = min(ends - {leader}), duration(event.latency_us, EXACT)
     changes = run.timeline.all(events.LinkChanged, before=event.sequence)
     before = [each for each in changes if (each.source, each.target) == (event.source, event.target)]
     if before and (before_us := before[-1].latency_us or 0) > event.latency_us:

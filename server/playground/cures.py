@@ -76,9 +76,12 @@ class Cure:
     recovery_us: int | None = None
     """If it says that the write gets its OK anyway: how long after its call."""
 
-    def frame(self) -> CureFrame:
-        """Return what a page shows."""
-        frame: CureFrame = {"label": self.label, "says": self.says}
+    def frame(self, repair: OfferState | None = None) -> CureFrame:
+        """Return what a page shows. Beside a repair, that no setting helps isn't worth saying."""
+        frame: CureFrame = {"label": self.label, "says": "" if repair and self.is_hopeless else self.says}
+        if repair is not None:
+            frame["repair"] = repair
+            frame["says"] = " ".join(filter(None, (repair.get("note"), frame["says"])))
         if self.is_trade_off:
             frame["is_trade_off"] = True
         return frame

@@ -50,9 +50,9 @@ def _outcomes(clauses: dict[str, str], names: list[str], everyone: list[CostFigu
 
 
 def _slowed_by_a_fault(totals: dict[str, CostFigures], everyone: list[CostFigures]) -> str:
-    """Say which modes a fault slowed down. Leave out those that it stopped: their clause says that."""
-    slowed = {name: _in_a_fault(own) for name, own in totals.items() if not _stopped(own, everyone)}
-    says = _joined(slowed)
+    """Say which modes a fault slowed down. One that it stopped is only named beside one that did alike."""
+    told = {_in_a_fault(own) for own in totals.values() if not _stopped(own, everyone)}
+    says = _joined({name: _in_a_fault(own) for name, own in totals.items() if _in_a_fault(own) in told})
     is_the_only_one = len(everyone) > 1 and sum(bool(_in_a_fault(each)) for each in everyone) == 1
     return f"only {says}" if says and is_the_only_one else says
 
@@ -95,6 +95,9 @@ def is_slower(own: CostFigures, everyone: list[CostFigures]) -> bool:
 
 
 def _stopped(own: CostFigures, everyone: list[CostFigures]) -> bool:
+    """Return whether a mode stopped for longer than the others. One slow write's wait isn't a stop."""
+    if own["stopped_us"] < SLOWED_FROM * (own.get("healthy_wait_us") or 0):
+        return False
     return own["stopped_us"] > min(each["stopped_us"] for each in everyone) + LONGER_STOP_US
 
 

@@ -38,6 +38,10 @@ def find_repair(run: Run, result: Result) -> Work[OfferState | None]:
     restarts dead nodes."""
     if not (result.kind in (*OUTAGES, "no_leader") or result.repair):
         return None
+    if result.kind == "waiting":
+        found = yield from _first_that_works(run, result, _repairs(run, result), _ends_wait)
+        if found is not None:
+            return found
     repairs = _repairs(run, result)
     if not result.repair:
         repairs = chain(repairs, _other_settings(run, result))
@@ -62,6 +66,7 @@ def _first_that_works(
         return None
     frozen, spent = pickle.dumps(run, pickle.HIGHEST_PROTOCOL), 0
     erasing: OfferState | None = None
+    warning = ""
     for lines in [[], *repairs]:
         copy: Run = pickle.loads(frozen)
         before, kept = copy.event_count, _kept_writes(copy)
@@ -73,12 +78,24 @@ def _first_that_works(
                 label = _label(lines, erased, run.scenario.system)
                 offer: OfferState = {"label": label, "commands": lines, "settings": None, "refusal": ""}
                 if not erased or _only_restarts(lines):
-                    return offer
+                    return {**offer, "note": warning} if warning and not erased else offer
                 erasing = erasing or offer
+            elif not warning:
+                warning = _promotion_warning(run, copy, lines)
         if (spent := spent + copy.event_count - before) > EVENTS_MAX:
             break
         yield
     return erasing
+
+
+def _promotion_warning(run: Run, copy: Run, lines: list[str]) -> str:
+    """Say what a promotion has lost on a copy, which is why the card offers another repair."""
+    promotion = parse_saved(lines[0]) if lines else None
+    lost = (copy.judges.life(number) for number in copy.judges.lost if number not in run.judges.lost)
+    nouns = [each.noun for each in lost if each is not None]
+    if not isinstance(promotion, Promote) or not nouns:
+        return ""
+    return f"But promoting {promotion.node} would lose {writes_of(nouns)}, which got an OK."
 
 
 def _kept_writes(run: Run) -> list[Life]:
@@ -120,6 +137,13 @@ def _works(run: Run, lines: list[str], result: Result) -> Work[bool]:
         is_led = all(map(account.leader, shards)) and _rival_count(run) <= rivals
         return is_led and run.judges.lost_count <= lost
     return False
+
+
+def _ends_wait(run: Run, lines: list[str], result: Result) -> Work[bool]:
+    """Like `_works`, but the result's own write mustn't be left hanging, as it would at a frozen node."""
+    write = run.account.operations.get(result.operations[-1].operation)
+    works = yield from _works(run, lines, result)
+    return works and (write is None or write.outcome != "pending")
 
 
 def _rescues(run: Run, lines: list[str], result: Result) -> Work[bool]:

@@ -395,7 +395,7 @@ class Results(PartOfRun):
 
     def _ongoing(self, event: events.Event) -> Result | None:
         """Return the present trouble if it has changed, and take the last one off the card."""
-        found = self._waiting(event) or self._vacancy(event) or self._rivals(event)
+        found = self._waiting(event) or self._still_waiting() or self._vacancy(event) or self._rivals(event)
         before, self._trouble = self._trouble, found.says if found else ""
         if before == self._trouble:
             return None
@@ -409,6 +409,18 @@ class Results(PartOfRun):
         if self.shown is None or self.shown.kind not in _ONGOING:
             self._covered = self.shown
         return found
+
+    def _still_waiting(self) -> Result | None:
+        """Return the card of a waiting write whose end is near, so that no other card comes in between."""
+        shown, account = self.shown, self.run.account
+        if shown is None or shown.kind != "waiting" or account.command_sequence > shown.sequence:
+            return None
+        write = shown.operations[-1]
+        if write.outcome != "pending" or not write.records:
+            return None
+        if (leader := write.records[-1].created_by) != account.leader(write.shard):
+            return replace(shown, says=sentences.without_ok(account, write))
+        return replace(shown, says=f"{leader} has {write.noun}, and its OK is no longer held up.")
 
     def _waiting(self, event: events.Event) -> Result | None:
         account = self.run.account

@@ -132,10 +132,8 @@ class Past:
         # Each new command may change what becomes of a write that still waits.
         if result_id not in run.cures or result.kind == "waiting":
             run.cures[result_id] = yield from self._replayer.sliced(room, find_cure(run, result))
-        frame = run.cures[result_id].frame()
-        if (repair := (yield from self._replayer.sliced(room, find_repair(run, result)))) is not None:
-            frame["repair"] = repair
-        return frame
+        cure = run.cures[result_id]
+        return cure.frame((yield from self._replayer.sliced(room, find_repair(run, result))))
 
     def mode(self, key: str, position: int) -> Work[ModeFrame | None]:
         """Return a room's run in one of its modes, or None if there's no such room. Raises `CommandRefused`.

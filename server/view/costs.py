@@ -107,6 +107,9 @@ class Period:
             figures["healthy_wait_us"] = wait_us if wait_us < NEVER_US else None
         if (wait_us := max((each.median_us(now_us) for each in self.faults.values()), default=-1)) >= 0:
             figures["fault_wait_us"] = wait_us if wait_us < NEVER_US else None
+            if wait_us >= NEVER_US:
+                stuck = (each for each in self.faults.values() if each.median_us(now_us) >= NEVER_US)
+                figures["fault_ok"] = max(each.answered.count for each in stuck)
         usual = self.healthy.answered if "healthy_wait_us" in figures else self.waits
         if (mean_us := usual.mean_us()) is not None:
             figures["mean_wait_us"], figures["p95_wait_us"] = mean_us, usual.percentile_us(95) or 0

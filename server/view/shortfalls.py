@@ -152,6 +152,8 @@ def _waits_for_follower(account: Account, *, has_timeout: bool = False) -> Short
         gone = [node for node in condition.nodes if account.rules.trouble(leader, node, shard)]
         if not gone or (missing := condition.needed - len(condition.nodes) + len(gone)) <= 0:
             continue
+        if has_timeout and not _has_logged_waiting_write(account, leader, shard):
+            continue  # This leader soon stops waiting, so writes that hang elsewhere have another cause.
         who = listed(gone) if missing >= len(gone) else " or ".join(gone)
         because = f"writes wait for {who}, which can't confirm them."
         is_curable = sum(return_commands(account, node) is not None for node in gone) >= missing
@@ -159,6 +161,13 @@ def _waits_for_follower(account: Account, *, has_timeout: bool = False) -> Short
         advice = f"{writes} can get its OK until {who} can confirm it, or the leader waits for fewer copies."
         return Shortfall("follower", because, repair(account, gone) if is_curable else None, advice)
     return None
+
+
+def _has_logged_waiting_write(account: Account, leader: str, shard: int) -> bool:
+    records = reversed(account.replica(leader, shard).log.values())
+    writes = (account.operations.get(each.entry.operation or 0) for each in records)
+    newest = next(filter(None, writes), None)
+    return newest is not None and newest.outcome == "pending"
 
 
 def idle_follower(state: ClusterState, account: Account, nodes: Sequence[str]) -> Shortfall | None:

@@ -112,6 +112,8 @@ def _outcome(run: Run, old_leaders: Leaders, since_us: int) -> tuple[str, list[L
         missed = [each for each in asked if judgement and each.operation == judgement.missed]
         return f"a read returns {value_text(read.key, read.result)}, which is out of date", [read, *missed]
     for each in asked:
+        if each.replication == "nobody":
+            continue  # It asked for no answer, so no fault is to blame for that.
         obstacle = account.obstacle(each) if each.outcome == "pending" else None
         if each.outcome in ("failed", "unknown") or (obstacle and obstacle.is_stuck):
             return _fate(run, each), [each]

@@ -151,6 +151,7 @@ test("a wait without an OK is never a time", () => {
     "few OKs",
     "no OK",
   ]);
+  assert.equal(waits({ fault_wait_us: null, fault_ok: 14, stopped_us: 3e6 })[1], "few OKs");
 });
 
 test("a merged bar is as tall as its longest wait", () => {

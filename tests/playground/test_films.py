@@ -10,6 +10,7 @@ from itertools import groupby, islice
 import pytest
 
 from server.playground.recipes import VARIANTS
+from tests.support import walks
 from tests.support.film import READERS, Film, develop, every, filmed, sample, transcript
 from tests.support.presses import SETUPS
 
@@ -306,3 +307,15 @@ def test_a_write_to_a_new_leader_waits_for_its_election_in_the_replay() -> None:
     film.try_again()
     outcomes = [(each.value, each.confirmed_by) for each in film.run.account.operations.values()]
     assert outcomes == [("1", "A"), ("2", "B"), ("3", None)]
+
+
+@pytest.mark.parametrize(
+    ("cluster", "script"), [("etcd", "partition A; write x 2"), ("kafka", "kill B; kill C; 5; write x 2")]
+)
+def test_a_waiting_card_stays_until_its_write_ends(cluster: str, script: str) -> None:
+    run, kinds = walks.played(cluster, f"{script}; 0.5"), set()
+    write = run.account.operations[run.account.last_write]
+    while write.outcome == "pending":
+        kinds.add(run.card.shown and run.card.shown.kind)
+        run.step()
+    assert kinds == {"waiting"}

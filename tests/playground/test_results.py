@@ -146,7 +146,7 @@ def test_a_setting_that_doesnt_help_isnt_offered() -> None:
     player = played(["kill A,B,C", "write x 2", "wait 6"])
     cure = player.cure()
     assert cure["label"] is None
-    assert cure["says"] == "We found no setting that prevents this."
+    assert (cure["says"], cure["repair"]["label"]) == ("", "Restart A, B and C")
     with pytest.raises(CommandRefused, match="No setting"):
         player.rooms.retry("tab", player.state["result"]["id"])
 

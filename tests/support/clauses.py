@@ -733,6 +733,7 @@ CHECKS |= {
     "event/lag": lambda it: (
         it.is_event(e.LoadChanged) or (it.is_event(e.LinkChanged) and it.event.latency_us)
     ),
+    "event/idle-link": lambda it: it.is_event(e.LinkChanged) and it.event.latency_us,
     "event/message-loss": lambda it: _command(it, commands.SetLoss) or it.event.loss_percent,
     "event/overload": lambda it: (
         it.last(e.NodeMeasured, at=NOW, strained=True)

@@ -307,7 +307,7 @@ EXAMPLES = [
     Example("local-read", "raft", "set consistency s; read x from C; wait 1s", "setting consistency"),
     Example("lag", "kafka", "wait 1s; pause B; latency A C 1s", "would wait for B"),
     Example("lag", "postgresql", "wait 1s; promote B; latency A C 1s", "C is pointed at A"),
-    Example("lag", "postgresql", "wait 1s; kill A,B; latency B C 1s", "while B is dead"),
+    Example("idle-link", "postgresql", "wait 1s; kill A,B; latency B C 1s", "while B is dead"),
     Example("partition", "mysql", "wait 1s; cut client 1 C", "client 1's requests to C"),
     Example("partition", "postgresql", "partition A; wait 1s; partition C client 1; wait 1s", "^You split C"),
     Example(

@@ -4,9 +4,14 @@ from __future__ import annotations
 
 import pytest
 
+from server.captions.cues import cue_at
 from server.playground.cures import Cure, find_cure
+from server.playground.every_mode import EveryMode
 from server.playground.play import PlaygroundRun
+from server.playground.repairs import find_repair
 from server.run.scenario_reader import read_scenario
+from server.sharing.links import shared_run
+from server.why import previews
 from server.why.explanation import WhyQuestion, explain
 from server.work import finish
 from tests.support import claims, walks
@@ -97,3 +102,63 @@ def test_agents_that_are_paused_are_still_blamed_after_an_earlier_switchover() -
 def test_the_clients_bar_names_each_standby_that_would_do() -> None:
     client, *_ = finish(explain(played("strict mode without standbys"), WhyQuestion())).bars
     assert client["segments"][-1]["label"] == "B and C unavailable"
+
+
+def test_a_lock_that_only_took_its_turn_isnt_blamed() -> None:
+    run = claims.walk("patroni", 7003)
+    assert run.account.operations[run.account.last_write].outcome == "ok"
+    assert "same key" not in finish(explain(run, claims.page_question(run))).says
+
+
+def test_the_repair_for_a_write_at_a_frozen_node_ends_that_writes_wait() -> None:
+    run = claims.walk("patroni", 7002)
+    assert finish(find_repair(run, run.card.shown))["label"] == "Resume B"
+
+
+@pytest.mark.parametrize("cluster", ["textbook", "patroni", "redis"])
+def test_why_explains_the_missing_leader_while_the_timers_run(cluster: str) -> None:
+    run = walks.played(cluster, "25; kill A; 1")
+    about_caption = WhyQuestion(cue_at(run.moment, run.now_us)["sequence"], None, run.now_us)
+    assert finish(explain(run, about_caption)).says == finish(explain(run, WhyQuestion())).says
+
+
+def test_a_delay_on_an_idle_link_isnt_called_lag() -> None:
+    run = walks.played("textbook", "kill B; 1; latency A B 3s; 1")
+    assert finish(explain(run, WhyQuestion())).mechanism.id == "idle-link"
+
+
+def test_a_shard_whose_leader_is_frozen_isnt_said_to_be_well() -> None:
+    run = claims.walk("kafka shards", 7003)
+    assert run.state["summary"]["text"] == "B is frozen. B still leads partition 1, but it can't answer."
+    assert "gets no answer" not in finish(previews.of_link(shared_run(run)))["says"]
+
+
+def test_writes_that_hang_at_a_frozen_replica_dont_blame_the_new_source() -> None:
+    run = claims.walk("mysql", 7003)
+    run.command("promote B")
+    run.advance(run.now_us + 8_000_000)
+    assert "confirm" not in str(run.state["traffic"]["demand"])
+
+
+def modes_in(run: PlaygroundRun) -> EveryMode:
+    modes = EveryMode(run)
+    for mode in modes.modes:
+        finish(modes.play(mode))
+    return modes
+
+
+def test_one_slow_write_isnt_a_stop() -> None:
+    assert "Quorum waited 2.9 s" in modes_in(claims.walk("textbook", 7001)).says
+
+
+def test_modes_that_fared_alike_in_a_fault_are_named_together() -> None:
+    modes = modes_in(claims.walk("shards", 7001))
+    assert modes.says.endswith("During a fault, Async, Quorum and Sync left most writes without an OK.")
+    assert (modes.totals["Async"]["fault_ok"] > 0, modes.totals["Sync"]["fault_ok"]) == (True, 0)
+
+
+def test_a_card_says_why_its_repair_isnt_the_promotion() -> None:
+    run = walks.played("mysql", "set send-delay 1s; write x 2; 0.1; kill A; 1; write x 3; 3")
+    frame = finish(find_cure(run, run.card.shown)).frame(finish(find_repair(run, run.card.shown)))
+    assert frame["says"] == "But promoting B would lose x=2, which got an OK."
+    assert frame["repair"]["label"] == "Restart A"

@@ -1257,6 +1257,8 @@ interface CostFigures {
   healthy_wait_us?: number | null;
   /** The same for the fault in which writes waited longest. Each is left out if it has no writes. */
   fault_wait_us?: number | null;
+  /** How many writes of that fault got an OK, if most got none. */
+  fault_ok?: number;
   mean_wait_us?: number;
   /** These two are of the healthy writes that got an OK or, without `healthy_wait_us`, of all that did. */
   p95_wait_us?: number;

@@ -50,7 +50,7 @@ export const FIGURES = [
   {
     name: "fault-wait",
     title: "Wait in a fault",
-    text: (figures) => waitWords(figures.fault_wait_us, !figures.stopped_us),
+    text: (figures) => waitWords(figures.fault_wait_us, figures.fault_ok),
     tone: (figures) => (figures.fault_wait_us === null ? "bad" : ""),
   },
   { name: "slow-wait", title: "Slowest 5%", text: ({ p95_wait_us }) => roughly(p95_wait_us ?? null) },

@@ -164,7 +164,7 @@ function withoutButton(page, { omitted, until_us, operation }) {
     if (branches.length > 1 && (await page.jump(() => preview?.from_us))) page.play();
   };
   const button = makeButton("Without that", play, {
-    className: "button small primary",
+    className: "button small",
     title: "Play the same run without this cause. Undo brings this one back.",
   });
   return button;
