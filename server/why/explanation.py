@@ -8,7 +8,6 @@ from dataclasses import dataclass, field, replace
 from itertools import groupby
 from typing import TypedDict
 
-from server.captions.cues import cue_at
 from server.cluster import commands, events
 from server.cluster.commands import CommandRefused
 from server.cluster.phrases import capital, conjugated, counted, duration, sentences_of
@@ -158,9 +157,7 @@ def explain(run: Run, question: WhyQuestion, own: OwnCommands = None) -> Work[Ex
 
 
 def _as_the_page_asks(run: Run, question: WhyQuestion) -> WhyQuestion:
-    """Return the question that a sentence in sight stands for: a slow write, or a missing leader."""
-    if _is_about_waiting_for_failover(run, question):
-        return replace(question, sequence=None)
+    """Return the question about a slow write, if the page shows that in place of the summary."""
     if question != WhyQuestion() or (summary := run.summarizer.summary) is None:
         return question
     if isinstance(run, PlaygroundRun) and run.is_drawn:
@@ -171,14 +168,6 @@ def _as_the_page_asks(run: Run, question: WhyQuestion) -> WhyQuestion:
     if operation and (operation in summary["operations"] or not summary["operations"]):
         return WhyQuestion(operation=operation)
     return question
-
-
-def _is_about_waiting_for_failover(run: Run, question: WhyQuestion) -> bool:
-    """Return whether a question is about the caption between a leader's failure and the failover."""
-    cue = cue_at(run.moment, run.now_us) if run.is_drawn else None
-    if cue is None or cue["sequence"] != question.sequence or not run.account.vacancy():
-        return False
-    return isinstance(run.event(cue["sequence"]), events.NodeKilled | events.NodePaused)
 
 
 def _with_bars(run: Run, answer: Explanation) -> Explanation:
@@ -219,7 +208,7 @@ def _outcome(run: Run, question: WhyQuestion) -> AskedOutcome:
         return AskedOutcome(None, lambda other: True, run.now_us, reason="Nothing has happened yet.")
     if question.sequence >= run.event_count or (event := run.event(question.sequence)) is None:
         raise OverBudget  # It's so long ago that the run no longer knows when.
-    return outcomes.of_event(run, event)
+    return outcomes.of_vacancy_after(run, event) or outcomes.of_event(run, event)
 
 
 def _proven(

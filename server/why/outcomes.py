@@ -108,6 +108,18 @@ def of_news(run: Run) -> AskedOutcome:
     return _of_aftermath(run, replace(action, diagnosis=found.get(shard)), shard)
 
 
+def of_vacancy_after(run: Run, event: Event) -> AskedOutcome | None:
+    """Return the lack of a leader, if an event is the last leader's failure and nobody has taken over."""
+    account = run.account
+    if not isinstance(event, events.NodeKilled | events.NodePaused) or not account.family.has_log:
+        return None
+    if account.cluster.shard_count > 1 or not account.vacancy():
+        return None
+    if account.leadership.newest.get(0, ("",))[0] != event.node:
+        return None
+    return _with_own_write(run, of_leadership(run, 0))
+
+
 def _with_own_write(run: Run, outcome: AskedOutcome) -> AskedOutcome:
     """Return a vacancy or a takeover together with the fate of the person's write, if it decides that."""
     found = orphan(run.account)

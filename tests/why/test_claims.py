@@ -118,8 +118,10 @@ def test_the_repair_for_a_write_at_a_frozen_node_ends_that_writes_wait() -> None
 @pytest.mark.parametrize("cluster", ["textbook", "patroni", "redis"])
 def test_why_explains_the_missing_leader_while_the_timers_run(cluster: str) -> None:
     run = walks.played(cluster, "25; kill A; 1")
+    expected = finish(explain(run, WhyQuestion())).says
+    run.command("set flush 3s on C")  # The summary now tells of this, but the caption doesn't.
     about_caption = WhyQuestion(cue_at(run.moment, run.now_us)["sequence"], None, run.now_us)
-    assert finish(explain(run, about_caption)).says == finish(explain(run, WhyQuestion())).says
+    assert finish(explain(run, about_caption)).says == expected
 
 
 def test_a_delay_on_an_idle_link_isnt_called_lag() -> None:
