@@ -73,7 +73,9 @@ class Summarizer:
         ):
             undone = account.newest(events.SettingChanged)
             if undone and (undone.setting, undone.at_us) == ("capacity", news.event.at_us):
-                return Status("The traffic has stopped, and the settings that came with it are undone.")
+                return Status(
+                    "The traffic has stopped. Its settings are undone, apart from those that you chose."
+                )
             return Status("The traffic has stopped.")
         if news.subject == "event":
             return self._told

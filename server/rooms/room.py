@@ -108,7 +108,7 @@ class Room:
     check: Check | None = None
     """Finds out whether the link that started this run still shows the run that was shared."""
     preview: Preview | None = None
-    """What the run is about to show, if it came from a link or from *Without that*."""
+    """What the run is about to show, if it came from a link or from *Replay without the cause*."""
     number: int = 0
     """The run's number, unique on this server."""
     asked: int = 0

@@ -66,7 +66,7 @@ class WhyFrame(TypedDict):
     causes: list[str]
     is_proven: bool
     omitted: list[int]
-    """The positions of the commands that *Without that* leaves out; empty if the room can't play that run."""
+    """The positions of the commands that a replay without the cause leaves out; empty if none is offered."""
     from_us: int
     until_us: int
     operation: int | None

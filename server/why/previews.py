@@ -1,4 +1,4 @@
-"""Says what a run is about to show, and where to start watching: for a link, and for *Without that*.
+"""Says what a run is about to show, and where to start watching: for a link, or a run without a cause.
 
 Each sentence is measured from a replay on the side.
 """

@@ -176,7 +176,7 @@ def test_why_names_the_cause_and_plays_the_run_without_it(visitor: Visitor) -> N
     page.locator('.grip[data-kind="node"][data-id="A"]').click()
     page.get_by_role("menuitem", name="Why?").click()
     expect(page.locator(".why-answer")).to_contain_text("You killed A")
-    visitor.press("Without that")
+    visitor.press("Replay without the cause")
     expect(page.locator("#preview-says")).to_contain_text("Without killing A but still promoting B, ")
     expect(visitor.button("Restart A")).to_have_count(0)
     visitor.press("Back to your run")

@@ -97,7 +97,7 @@ def test_stopping_restores_your_own_settings(system):
     play(run, "set capacity 40/s", seconds=0.5)
     play(run, *run.state["traffic"]["restore"], "load stop", seconds=0)
     assert (run.simulation.settings, run.state["traffic"]["restore"]) == (before, [])
-    assert run.state["summary"]["text"].endswith("and the settings that came with it are undone.")
+    assert run.state["summary"]["text"].endswith("Its settings are undone, apart from those that you chose.")
 
 
 def test_stopping_keeps_what_you_chose_under_traffic():

@@ -3451,7 +3451,7 @@ interface Cause {
   says: string;
   causes: string[];
   is_proven: boolean;
-  /** The positions of the commands that *Without that* leaves out; empty if the room can't play that run. */
+  /** The positions of the commands that a replay without the cause leaves out; empty if none is offered. */
   omitted: number[];
   from_us: number;
   until_us: number;

@@ -155,7 +155,8 @@ export class Card {
     );
     const hasEnded = !hasResult && !hasLoad && Boolean(script?.lines.every(({ done }) => done));
     this.#afterScript.show(hasEnded);
-    byId("script").toggleAttribute("data-ended", hasEnded);
+    const progress = hasEnded ? "ended" : this.page.isPlaying ? "playing" : "paused";
+    if (byId("script").dataset.progress !== progress) byId("script").dataset.progress = progress;
     this.#drawRecipe(recipe);
     this.#takeAim(newest.recipe?.aim ?? null);
     const isBusy = recipe !== null || Object.values(this.#parts).some((part) => !part.root.hidden);

@@ -163,7 +163,7 @@ function withoutButton(page, { omitted, until_us, operation }) {
     const { branches, preview } = page.store;
     if (branches.length > 1 && (await page.jump(() => preview?.from_us))) page.play();
   };
-  const button = makeButton("Without that", play, {
+  const button = makeButton("Replay without the cause", play, {
     className: "button small",
     title: "Play the same run without this cause. Undo brings this one back.",
   });
