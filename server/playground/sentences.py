@@ -6,6 +6,7 @@ A result stays on the card while the run goes on, so what happened is in the pas
 from __future__ import annotations
 
 from server.account.account import Account
+from server.account.answers import AwaitedFollowers
 from server.cluster.phrases import EXACT, counted, duration, to_two_digits
 from server.guarantees import Judges, Life
 from server.guarantees.findings import value_text
@@ -37,7 +38,18 @@ def without_ok(account: Account, write: Life) -> str:
     if wait.timeout_us:
         timeout = duration(wait.timeout_us, EXACT)
         return f"{wait.leader} has {write.noun}, but it waits up to {timeout} for {missing(wait)}."
-    return f"{wait.leader} has {write.noun}, but it can't say OK without {missing(wait)}."
+    says = f"{wait.leader} has {write.noun}, but it can't say OK without {missing(wait)}."
+    if _may_show_on_followers_first(account, wait, write.shard):
+        return f"{says} Until then, {wait.leader} hides it from readers."
+    return says
+
+
+def _may_show_on_followers_first(account: Account, wait: AwaitedFollowers, shard: int) -> bool:
+    """Return whether a majority commits a write, which followers then show, while its leader still waits."""
+    if not account.family.has_elections or account.setting("replication", wait.leader) != "sync":
+        return False
+    has_majority = len(account.running(shard)) >= account.votes_needed(shard)
+    return has_majority and wait.needed >= account.votes_needed(shard)
 
 
 def is_saved(write: Life) -> bool:

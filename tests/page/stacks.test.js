@@ -127,3 +127,9 @@ test("no position points at a cell that says “missing”", () => {
   assert.equal(wordsIn(diagram, ".cell text").filter((each) => each === "missing").length, 2);
   assert.deepEqual(wordsIn(diagram, ".marks.up .pointer"), []);
 });
+
+test("no position points at a slot that stands for another node's write", () => {
+  const state = JSON.parse(readFileSync(process.env.ELECTED, "utf-8"));
+  const diagram = drawerFor([1010, 369])({ state, timeUs: 9e6 });
+  assert.deepEqual(wordsIn(diagram, ".pointer"), ["← commit, applied 1"]);
+});

@@ -77,6 +77,14 @@ def promoted_without_a_write() -> dict[str, Any]:
     return dict(run.state)
 
 
+def elected_without_a_write() -> dict[str, Any]:
+    """Return a state in which B's empty first entry has the index of x=2, which got no OK."""
+    script = "[write x 1, wait 1s, partition A, write x 2, wait 8s]"
+    run = Run(scenario=read_scenario(f"{{system: raft, script: {script}}}", "test.yaml"))
+    run.play_script()
+    return dict(run.state)
+
+
 def presets(folder: Path) -> dict[str, Any]:
     """Return the states of a random run of every preset, and of a bare one of each family."""
     with bare_presets(folder) as bare:
@@ -142,6 +150,7 @@ def test_the_pages_modules() -> None:
 def test_the_pages_modules_with_the_simulators_runs(tmp_path: Path) -> None:
     inputs = {
         "STORIES": [random_story(*start) for start in STARTS],
+        "ELECTED": elected_without_a_write(),
         "PHRASES": phrases(),
         "PRESETS": presets(tmp_path),
         "PROMOTED": promoted_without_a_write(),

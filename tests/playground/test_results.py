@@ -19,7 +19,7 @@ from server.run.start import Start
 from server.sharing import exchange
 from server.systems import SYSTEMS
 from server.work import finish
-from tests.support import tiers
+from tests.support import tiers, walks
 from tests.support.playground import Player
 
 WRITE = ["write x 2", "until last_write.ok"]
@@ -347,3 +347,9 @@ def test_any_commands_give_whole_sentences_and_no_loss_goes_unreported(seeds: ra
         ]:
             assert says.endswith(".")
             assert "None" not in says
+
+
+def test_the_card_says_why_a_follower_shows_a_write_before_its_leader() -> None:
+    run = walks.played("textbook", "set replication sync; kill C; write x 2; 3")
+    assert [run.state["nodes"][node]["replicas"]["0"]["store"]["x"] for node in "AB"] == ["1", "2"]
+    assert run.state["result"]["says"].endswith("without C (dead). Until then, A hides it from readers.")

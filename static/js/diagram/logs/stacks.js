@@ -215,10 +215,13 @@ export class Stacks {
     return Array.from({ length }, (_, step) => nextTo(cell, ["right"], gap + 12 * step, step / 10)).flat();
   }
 
-  /** Return whether a cell tells of a lost or dropped write, instead of the empty entry that its node has there. @param {string} node @param {number} index */
+  /** Return whether a cell stands for a write that its node lacks, instead of the empty entry that its node has there. @param {string} node @param {number} index */
   isCovered(node, index) {
     const row = this.shown?.rows.find((each) => each.index === index);
-    return row?.cells[node].entry?.kind === "noop" && (hasLoss(row) || row.cells[node].gone !== null);
+    if (!this.shown || row?.cells[node].entry?.kind !== "noop") return false;
+    const hasWrite = Object.values(row.cells).some(({ entry, gone }) => gone || entry?.operation);
+    const isHidden = hiddenBy(this.shown.layout.look).includes("bookkeeping");
+    return hasLoss(row) || row.cells[node].gone !== null || (isHidden && hasWrite);
   }
 
   get indexes() {
