@@ -128,19 +128,25 @@ def of_slowness(run: Context, write: Life) -> Diagnosis | None:
         why = rule(run, wait)
         return _joined(SLOW.ask(run, wait), run.clause(RULE, why, operation=write.operation) if why else None)
     slow, ok = SLOW.ask(run, wait), of_ok(run, write)
-    others = (each.mechanism for each in (ok, WRITTEN.ask(run, write) if write.records else None) if each)
-    if not all(each.is_ordinary or each in (SHRUNKEN_ISR, APPLY_LAG) for each in others):
+    if _has_graver_story(run, write):
         return None
     is_about_followers = any(node != wait.leader for _, node in wait.causes)
     if overload := _overload(run, wait):
-        return _joined(slow, overload)
+        return _joined(slow, overload, named=[overload])
     return _joined(slow, ok, named=[ok]) if ok and is_about_followers else slow
+
+
+def _has_graver_story(run: Context, write: Life) -> bool:
+    found = (of_ok(run, write), WRITTEN.ask(run, write) if write.records else None)
+    mechanisms = (each.mechanism for each in found if each)
+    return not all(each.is_ordinary or each in (SHRUNKEN_ISR, APPLY_LAG) for each in mechanisms)
 
 
 def _of_slow_old_leader(run: Context, wait: Wait) -> Diagnosis | None:
     """Return the wait of a write that its own leader held up, and the takeover that happened meanwhile."""
     write = wait.write
-    if write.outcome != "ok" or any(node != wait.leader for _, node in wait.causes):
+    is_held_by_leader = all(node == wait.leader and stage != "client" for stage, node in wait.causes)
+    if write.outcome != "ok" or not is_held_by_leader:
         return None
     until = write.returned_sequence or NOW
     started = run.timeline.last(events.LeaderStarted, write.called_sequence, until, shard=run.shard)
@@ -151,7 +157,8 @@ def _of_slow_old_leader(run: Context, wait: Wait) -> Diagnosis | None:
 def _overload(run: Context, wait: Wait) -> Diagnosis | None:
     """Return why there's a queue, if a write mainly waited in one."""
     load = run.account.newest(events.LoadChanged)
-    found = of_event(run, load) if load and wait.causes[0][0] == "queue" else None
+    is_queued = wait.causes[0][0] == "queue" or wait.causes[0] == ("replay", wait.leader)
+    found = of_event(run, load) if load and is_queued else None
     return found if found and found.mechanism is OVERLOAD else None
 
 

@@ -75,7 +75,7 @@ def of_link(shared: SharedRun) -> Work[Preview]:
     unsettled, leaders = [each for each in _asked(run) if _is_unsettled(run, each)], _leaders(run)
     texts += yield from _give(run, given[deeds[0] :], EVENTS_MAX)
     yield from _play(run, shared.end_us, EVENTS_MAX)
-    outcome, about = _outcome(run, leaders, first_us)
+    outcome, about = _outcome(run, leaders, first_us, given[deeds[:DEEDS_MAX][-1]].at_us)
     named = [texts[at] for at in deeds[:DEEDS_MAX]]
     did = in_full_words(named, shared.system, inflect=third_person)
     if deeds[DEEDS_MAX:]:
@@ -99,8 +99,10 @@ def _is_unsettled(run: Run, operation: Life) -> bool:
     return operation.is_acknowledged and bool(operation.records and run.account.lacking(operation))
 
 
-def _outcome(run: Run, old_leaders: Leaders, since_us: int) -> tuple[str, list[Life]]:
-    """Return the gravest thing that has happened, as a clause, and the operations that it takes to see it."""
+def _outcome(run: Run, old_leaders: Leaders, since_us: int, last_us: int) -> tuple[str, list[Life]]:
+    """Return the gravest thing that has happened, as a clause, and the operations that it takes to see it.
+
+    The first and the last of the commands that the sentence names came at `since_us` and `last_us`."""
     asked, account = _asked(run), run.account
     if run.judges.lost_count > 1:
         return f"{run.judges.lost_count:,} writes are lost after their OK", _lost(run, asked)
@@ -119,9 +121,10 @@ def _outcome(run: Run, old_leaders: Leaders, since_us: int) -> tuple[str, list[L
             return _fate(run, each), [each]
     leaders = _leaders(run)
     ended = [each for each in asked if each.outcome == "ok" and each.called_us >= since_us]
-    if ended and leaders == old_leaders:
+    if ended and leaders == old_leaders and (ended[-1].returned_us or 0) >= last_us:
         return _fate(run, ended[-1]), []
     kept = [each for each in asked if each.is_acknowledged and 0 < each.called_us <= since_us]
+    kept = [each for each in kept if each.confirmed_by in old_leaders]
     is_replaced = len(leaders) == 1 and leaders != old_leaders and not account.rivals()
     if is_replaced and kept and leaders[0] in account.having(kept[-1]):
         return f"{leaders[0]} takes over with {kept[-1].noun}", []

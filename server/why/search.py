@@ -54,6 +54,16 @@ class Reseed(NamedTuple):
     """Picks the times; it's at least 1."""
 
 
+def _is_suspect(action: object, outcome: AskedOutcome) -> bool:
+    """Return whether a command may be a cause. If the question presumes traffic, that includes its shape."""
+    is_traffic = isinstance(action, commands.StartLoad) or (
+        isinstance(action, commands.SetSetting) and action.setting in ("keys", "key-order", "arrivals")
+    )
+    if is_traffic:
+        return not outcome.presumes_traffic
+    return not isinstance(action, (*commands.OPERATIONS, *_REPAIRS))
+
+
 class _SummarizedRerun(Rerun):
     keeps_summary = True
 
@@ -175,8 +185,7 @@ class Replays:
         actions = dict(enumerate(self.actions[: len(self.given)]))
         if outcome.sequence in self.sequences:
             return FoundCauses([[len(self.given) - 1]])  # It's the command itself.
-        innocent = (*commands.OPERATIONS, *_REPAIRS, *[commands.StartLoad] * outcome.presumes_traffic)
-        suspects = [at for at, each in actions.items() if not isinstance(each, innocent)]
+        suspects = [at for at, each in actions.items() if _is_suspect(each, outcome)]
         for pool in (self._recent(outcome, suspects), suspects):
             if pool and not (yield from self.happens(outcome, pool)):
                 return (yield from self._causes_among(outcome, pool))

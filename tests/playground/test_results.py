@@ -94,7 +94,7 @@ def played(lines: list[str], system: str = "textbook", **settings: Any) -> Playe
             {"min.insync.replicas": 3},
             ["kill C", "wait 12", "write x 2", "wait 1"],
             "refused",
-            "min.insync.replicas=1",
+            "4 brokers",
             "op(2).acked",
         ),
     ],
@@ -351,5 +351,5 @@ def test_any_commands_give_whole_sentences_and_no_loss_goes_unreported(seeds: ra
 
 def test_the_card_says_why_a_follower_shows_a_write_before_its_leader() -> None:
     run = walks.played("textbook", "set replication sync; kill C; write x 2; 3")
-    assert [run.state["nodes"][node]["replicas"][0]["store"]["x"] for node in "AB"] == ["1", "2"]
+    assert [run.state["nodes"][node]["replicas"][0]["store"]["x"]["value"] for node in "AB"] == ["1", "2"]
     assert run.state["result"]["says"].endswith("without C (dead). Until then, A hides it from readers.")

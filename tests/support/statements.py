@@ -419,7 +419,7 @@ def no_ok_comes(run, node, label):
     return not _oks(run, label, node)
 
 
-@claim(rf"{NODE} has {WRITE}, but it can't say OK without ([A-I].* and .*)")
+@claim(rf"{NODE} has {WRITE}, but it can't say OK without ([A-I][^.]* and [^.]*)")
 def needs_them_all(run, node, label, names):
     machine = run.simulation.nodes[node]
     standbys = getattr(machine.replicas[_started(run, label).shard].role, "standbys", None)

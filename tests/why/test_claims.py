@@ -164,3 +164,20 @@ def test_a_card_says_why_its_repair_isnt_the_promotion() -> None:
     frame = finish(find_cure(run, run.card.shown)).frame(finish(find_repair(run, run.card.shown)))
     assert frame["says"] == "But promoting B would lose x=2, which got an OK."
     assert frame["repair"]["label"] == "Restart A"
+
+
+def test_the_traffics_keys_are_no_cause_of_its_slow_writes() -> None:
+    run = claims.walk("mysql", 8001)
+    causes = finish(explain(run, claims.page_question(run))).causes
+    assert "set flush 100ms on B" in causes
+    assert "set keys 300" not in causes
+
+
+def test_a_links_sentence_keeps_the_order_of_events() -> None:
+    def says(run: PlaygroundRun) -> str:
+        return finish(previews.of_link(shared_run(run)))["says"]
+
+    assert says(walks.played("textbook", "kill C; write x 2; 5; cut B C; 1")).endswith(
+        "Then A stays the leader."
+    )
+    assert says(claims.walk("kafka", 8002)) == "Someone promotes B, and B takes over."
