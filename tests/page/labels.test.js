@@ -74,3 +74,13 @@ test("the narrator tells the caption, then what the person did, then how heavy l
   assert.equal(lineOf(aside, null, true).text, "Only 40 get through.");
   assert.equal(lineOf(aside, null, false).text, "A is dead.");
 });
+
+test("a client is drawn as soon as a step asks for its press", () => {
+  const clients = { 1: { last: null }, 2: { last: null } };
+  const shown = (press) =>
+    clientsShown(
+      { clients, run: { names: { 1: "you" } }, recipe: { press, aim: { verb: "write", client: "2" } } },
+      DEFAULT_LOOK,
+    );
+  assert.deepEqual([shown("split"), shown("write")], [["1"], ["1", "2"]]);
+});

@@ -15,12 +15,12 @@ const BOOKKEEPING = /^(–|[-+−✓][A-Z])$/;
 export const drawsEachRequest = ({ traffic }, look) => look.isSketch && !traffic?.flows.length;
 
 /** Return the clients to draw. While there's only "you", the others have no part yet. @param {ClusterState} state @param {Look} look */
-export function clientsShown({ clients, run }, look) {
+export function clientsShown({ clients, run, recipe }, look) {
+  const isBusy = (/** @type {ClientState} */ { last, load }) => last !== null || load?.write || load?.read;
+  // The step that's waiting for a press speaks of its client.
+  const next = recipe?.press && recipe.press === recipe.aim?.verb ? recipe.aim.client : null;
   if (run?.names?.[1] === YOU)
-    return Object.keys(clients).filter(
-      (id) => id === "1" || clients[id].last !== null || clients[id].load?.write || clients[id].load?.read,
-    );
-  const isBusy = (/** @type {ClientState} */ { last, load }) => last !== null || load.write || load.read;
+    return Object.keys(clients).filter((id) => id === "1" || id === next || isBusy(clients[id]));
   // A story names the clients that have a part in it.
   const hasPart = (/** @type {string} */ id) =>
     look.shows.includes("clients") ||

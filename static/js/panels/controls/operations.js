@@ -6,6 +6,8 @@ import { numberedLabel } from "../../diagram/wording.js";
 import { field, fill, list, offer, readRoutes } from "./fields.js";
 import { NUMBER, Requests } from "./requests.js";
 
+/** A button's label with more characters may take two lines. */
+const LONG_LABEL = 22;
 /** @param {string} verb */
 const buttonOf = (verb) => /** @type {HTMLElement} */ (document.querySelector(`[data-verb=${verb}]`));
 /** @param {string} id */
@@ -127,6 +129,7 @@ export class Operations {
       const missing = key === "" ? "key" : verb === "write" && value === "" ? "value" : "";
       const { label, commands } = this.#actionFor(verb);
       if (button !== byId("send-operation")) setText(button, label);
+      button.classList.toggle("long", label.length > LONG_LABEL && button.matches("[data-verb]"));
       offer(page, button, commands[0], missing && `Type a ${missing} first.`);
     }
     byId("cas-form").hidden = !page.offers("cas x 1 2");
