@@ -192,7 +192,7 @@ class OperationMoments(CaptionBase):
             return
         self._unsent = None
         targets = [name for name in self._voters if name != event.node and self._reaches(event.node, name)]
-        if targets and self._operation is None:
+        if targets and self._operation is None and self._account.last_write == write["id"]:
             text, topic = (
                 f"Now the copies of {noun_of(write)} leave {event.node}.",
                 Topic(event.name, write["id"]),

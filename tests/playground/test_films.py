@@ -319,3 +319,9 @@ def test_a_waiting_card_stays_until_its_write_ends(cluster: str, script: str) ->
         kinds.add(run.card.shown and run.card.shown.kind)
         run.step()
     assert kinds == {"waiting"}
+
+
+def test_a_second_write_ends_the_story_of_the_first() -> None:
+    film = filmed("try-read-the-past-textbook", "step, write")
+    develop([film])
+    assert "Now the copies of x=2 leave A." not in [each.text for each in film.shots]
