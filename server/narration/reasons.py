@@ -82,7 +82,9 @@ def no_leader(vacancy: Vacancy, *, is_past: bool = False) -> str:
 
 
 _RULES = {
-    "no majority": "Electing a leader takes a majority: {needed} of {count}, dead or cut-off nodes included.",
+    "no majority": (
+        "Electing a leader takes a majority: {needed} of {count}. No node can get that many votes now."
+    ),
     "no controller": "Only the controller picks a leader, and only among the nodes that it hears from.",
     "no safe replica": "The controller would rather wait for {needs} than risk losing committed writes.",
     "agents paused": "While the agents are paused, failover is up to you.",

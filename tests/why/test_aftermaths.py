@@ -101,7 +101,7 @@ def test_a_write_to_a_replaced_master_is_at_risk_at_once():
 
 def test_the_card_gives_the_rule_behind_the_summary():
     run = play("textbook", "kill A; wait 10s; kill B; wait 15s").run
-    assert "2 of 3, dead or cut-off nodes included" in run.state["result"]["says"]
+    assert "2 of 3. No node can get that many votes now" in run.state["result"]["says"]
     assert run.state["result"]["says"] not in run.state["summary"]["text"]
 
 
