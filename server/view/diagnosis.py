@@ -28,7 +28,9 @@ def diagnosis(
     members = (*state["nodes"], *account.actors)
     if down := [each for each in members if account.state(each) != "up" or each in account.fenced]:
         return {"says": f"The cluster keeps up without {listed(down)}.", "action": last_resort(account)}
-    return {"says": "The cluster keeps up. What if you send more, or kill a node?", "action": None}
+    # A follower can still be far behind, so this speaks only of the clients.
+    says = "The cluster keeps up with its clients. What if you send more, or kill a node?"
+    return {"says": says, "action": None}
 
 
 def trouble(state: ClusterState, account: Account) -> Shortfall | None:

@@ -315,7 +315,7 @@ def _parting(replays: Replays, run: Rerun, outcome: AskedOutcome, omitted: Seque
     only_there = [_first_sentence(each) for each in there if each not in here]
     told = list(dict.fromkeys([*only_here[:1], *only_here[-1:]]))
     if only_there:
-        told.append(f"Without that, this happens instead: {only_there[0]}")
+        told.append(f"Without that, the first difference is this: {only_there[0]}")
     return told or ["Apart from that, nothing has gone differently so far."]
 
 

@@ -105,6 +105,20 @@ def test_a_loss_under_traffic_has_the_whole_card(make_context: MakeContext) -> N
     expect(page.locator("[data-setting=reads] [value=round-robin]")).to_be_checked()
 
 
+def test_a_replay_under_traffic_ends_in_sight(make_context: MakeContext) -> None:
+    page = make_context(viewport={"width": 1366, "height": 657}).new_page()
+    visitor = Visitor(page).open()
+    follow(visitor, "Share the reads")
+    expect(page.locator(".load-card")).to_contain_text("Links are quicker than usual")
+    visitor.press("Read from all nodes")
+    expect(visitor.button("Add a follower")).to_be_visible()
+    visitor.do("kill")
+    visitor.go_at(QUICKLY)
+    page.locator("#try-again").click()
+    expect(page.locator("#script-result")).to_have_text("Finished")
+    expect(page.locator("#script-result")).to_be_in_viewport(ratio=WHOLE)
+
+
 def test_a_phone_reads_the_past_from_the_menu(make_context: MakeContext) -> None:
     page = make_context(viewport={"width": 390, "height": 844}, has_touch=True).new_page()
     visitor = Visitor(page).open()

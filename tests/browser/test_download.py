@@ -287,7 +287,7 @@ def test_an_animation_leaves_out_the_opening_write(page: Page, view: str) -> Non
     visitor = Visitor(page).open("/play")
     expect(page.locator("#narration-text")).to_contain_text("is on all three nodes", timeout=LONG_MS)
     page.get_by_role("button", name="Write x=2").click()
-    expect(page.locator("#narration-text")).to_contain_text("You have your OK", timeout=LONG_MS)
+    expect(page.locator("#narration-text")).to_contain_text("only A has it", timeout=LONG_MS)
     page.locator(".bar").get_by_text(view).click()
     says = " ".join(each["says"] + each["drawn"] for each in watched(visitor)[0])
     assert "A starts saving x=2" in says

@@ -56,11 +56,11 @@ async function load(plays) {
   }
   loaded = { page, view: new ModeTable(page.table, { redraw: () => painter.request(), choose: play }) };
   byId("table").replaceChildren(loaded.view.root);
-  loaded.view.layOut();
   setText(byId("scale"), page.scale);
   setText(byId("traffic"), choice.selectedIndex === 0 ? "See it under traffic" : "Textbook under traffic");
   played = played.filter((id) => id === ADVICE || Object.hasOwn(page.rows, id));
   show(plays);
+  loaded.view.layOut(); // The sentences come first, because the clusters get the height that they leave.
 }
 
 /** Play a row from healthy clusters, or show the ending. @param {string} id */

@@ -130,7 +130,10 @@ export class LoadCard {
     this.buttons[0].show(next, next === MEASURING ? wait : "");
     this.buttons[1].show(other ?? null);
     const limit = next === null && cause === "capacity" ? (addShard?.refusal ?? "") : "";
-    setText(this.limit, next?.note ?? other?.note ?? (limit || linksNote(this.page.store.whole)));
+    // A script's own section needs the room, and the script chose its links.
+    const { whole, script } = this.page.store;
+    const links = script === null ? linksNote(whole) : "";
+    setText(this.limit, next?.note ?? other?.note ?? (limit || links));
     this.lesson.hidden = limit === "";
   }
 }
