@@ -119,6 +119,13 @@ def test_a_replay_under_traffic_ends_in_sight(make_context: MakeContext) -> None
     expect(page.locator("#script-result")).to_be_in_viewport(ratio=WHOLE)
 
 
+def test_the_main_button_goes_on_with_a_paused_measurement(make_context: MakeContext) -> None:
+    link = "/play?v=1&set=capacity:20/s,outstanding:none&do=0:load+reads+36/s+by+2&end=100&look=100"
+    visitor = Visitor(make_context().new_page()).open(link)
+    visitor.press("Play to measure")
+    expect(visitor.button("Read from all nodes")).to_be_visible()
+
+
 def test_a_phone_reads_the_past_from_the_menu(make_context: MakeContext) -> None:
     page = make_context(viewport={"width": 390, "height": 844}, has_touch=True).new_page()
     visitor = Visitor(page).open()

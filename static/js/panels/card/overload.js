@@ -7,6 +7,8 @@ import { perSecond, stopCommands } from "../../core/traffic.js";
 import { makeOfferButton, MEASURING, nextOffer, take } from "./offers.js";
 
 const ROWS_MAX = 5;
+/** Nothing is measured during a pause, so this takes the place of `MEASURING`. */
+const PLAY = { ...MEASURING, label: "Play to measure" };
 
 export class LoadCard {
   /** The setups that have been measured, oldest first, by their description. @type {Map<string, ReturnType<typeof makeRow>>} */
@@ -53,6 +55,7 @@ export class LoadCard {
 
   /** @param {OfferState} offer */
   #take(offer) {
+    if (offer === PLAY) return void this.page.play();
     this.#isContinued = offer.settings !== null;
     void take(this.page, offer);
   }
@@ -118,16 +121,15 @@ export class LoadCard {
   #drawOffers(demand, hasShards) {
     const { cause, served, offers = [] } = demand ?? {};
     const [addShard = null, keys = null] = offers;
-    const wait = this.page.isPlaying
-      ? "This takes a moment. Try again soon."
-      : "Press Play to measure this first.";
     // A hot key only shows something where there are shards to defeat.
     const isFine = hasShards && served !== null && !cause;
     const isLast = Boolean(demand?.guide?.is_last);
     const next = nextOffer(demand) ?? (isFine && !isLast ? keys : null);
     const other = isFine ? offers.findLast(({ label, refusal }) => label !== next?.label && !refusal) : null;
     this.next.show(isLast);
-    this.buttons[0].show(next, next === MEASURING ? wait : "");
+    if (next !== MEASURING) this.buttons[0].show(next);
+    else if (this.page.isPlaying) this.buttons[0].show(next, "This takes a moment. Try again soon.");
+    else this.buttons[0].show(PLAY);
     this.buttons[1].show(other ?? null);
     const limit = next === null && cause === "capacity" ? (addShard?.refusal ?? "") : "";
     // A script's own section needs the room, and the script chose its links.
