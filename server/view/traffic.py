@@ -309,6 +309,10 @@ class Meter:
         found: dict[str, UnconfirmedState] = {}
         for node, number in overdue.items():
             if account and (write := account.operations.get(number)) and (wait := account.awaited(write)):
+                if wait.shortfall:
+                    # A follower that's only late with this write isn't what holds up the whole pile.
+                    silent = {each: wait.missing[each] for each in wait.silent}
+                    wait = wait._replace(more=wait.shortfall, missing=silent)
                 count = sum(each == node for each in self._logged.values())
                 found[node] = {"count": count, "waits_for": awaited_state(wait)}
         return found

@@ -115,6 +115,14 @@ def test_overdue_oks_pile_up_at_the_leader_and_name_whom_they_wait_for(replicati
     assert (pile["waits_for"]["nodes"], pile["waits_for"]["more"]) == (dead.split(", "), 1)
 
 
+def test_a_stuck_pile_doesnt_name_a_follower_that_is_only_late() -> None:
+    lines = "latency A B 3s", "load writes 6/s", "kill C", "wait 4s"
+    pile = played(*lines, replication="sync", failover="manual", **STEADY).state["traffic"]["unconfirmed"][
+        "A"
+    ]
+    assert pile["waits_for"] == {"more": 1, "nodes": ["C"], "troubles": {"C": "dead"}}
+
+
 def test_oks_that_come_in_time_make_no_pile_and_a_pile_goes_with_its_cause() -> None:
     assert stalled(3, "quorum").state["traffic"]["unconfirmed"] == {}
     run = stalled(2)
