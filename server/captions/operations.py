@@ -90,6 +90,8 @@ class OperationMoments(CaptionBase):
         self._is_attempt_told = True
         self._refuser = ""
         """The node that was last said to refuse it."""
+        self._deferrals: set[tuple[str, str]] = set()
+        """The nodes that were said to make it wait, each with its reason."""
         self._unsent: Operation | None = None
         """The last write that was shown getting its OK before its copies had left the leader."""
         self._carried: dict[int, tuple[LogEntry, ...]] = {}
@@ -114,6 +116,8 @@ class OperationMoments(CaptionBase):
     def _is_attempt_news(self, operation: Operation, event: events.MessageSent) -> bool:
         """Return whether an attempt gets captions. The summary has one steady sentence for the others."""
         node, timeout_us = event.target, self._state["settings"]["operation-timeout"]
+        if any(node == deferrer for deferrer, _ in self._deferrals):
+            return False
         is_early = operation["attempts"] <= ATTEMPTS_TOLD
         if operation["attempts"] == 1 or (is_early and event.at_us >= self._sent_us + timeout_us):
             return True
@@ -161,6 +165,7 @@ class OperationMoments(CaptionBase):
                 self.cue = None
             return
         self._operation, self._phase, self._refuser = event.operation, ASKING, ""
+        self._deferrals.clear()
         policy = self._policy(event.target, {"replication": event.replication})
         self._is_synchronous = event.operation_kind != "read" and policy[0] not in ("async", "nobody")
         rule = (self._state["settings"]["leader-reads"],) if event.operation_kind == "read" else policy
@@ -204,6 +209,9 @@ class OperationMoments(CaptionBase):
         if (operation := self._followed(event.operation)) is None:
             return
         node = event.node
+        if (node, event.reason) in self._deferrals:
+            return
+        self._deferrals.add((node, event.reason))
 
         def for_session(name: Naming) -> str:
             reader = name(operation["client"])

@@ -6,6 +6,7 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import TYPE_CHECKING, NamedTuple
 
+from server.captions.cues import cue_at
 from server.cluster import events
 from server.cluster.commands import Command, CommandRefused, Cut, Kill, Partition, Pause, ShutDown
 from server.guarantees import Finding
@@ -92,6 +93,8 @@ class PlaygroundRun(Run):
         shown = self.state["operations"].get(str(self.own_write))
         if shown is None or shown["returned_us"] != now_us or shown["outcome"] != "ok":
             return None
+        if (cue := cue_at(self.moment, now_us)) and cue["from_us"] < now_us:
+            return None  # Something else is being told, and would be told again after the hold.
         account, write = self.account, self.account.operations[shown["id"]]
         node = account.unsent_at(write)
         if node is None or account.state(node) != "up" or self._wants_other_press():

@@ -212,7 +212,19 @@ class Replays:
                 break
             groups.append(sorted(group + (yield from self._needed_repairs(outcome, pool, kept))))
             named += groups[-1]
+        groups = yield from self._enough_alone(outcome, groups)
         return FoundCauses(sorted(groups), is_chance=not groups)
+
+    def _enough_alone(self, outcome: AskedOutcome, groups: list[list[int]]) -> Work[list[list[int]]]:
+        """Drop the groups that are only enough once an innocent command is left out too.
+
+        A dead broker would slow a write down without `set acks 1`, but in this run it didn't."""
+        kept = list(groups)
+        for group in groups:
+            others = {at for each in kept for at in each} - {*group}
+            if others and not (yield from self.happens(outcome, others)):
+                kept.remove(group)
+        return kept
 
     def _minimal(self, outcome: AskedOutcome, pool: list[int], kept: list[int]) -> Work[list[int]]:
         """Leave out halves, then quarters and so on, for as long as the outcome still happens.

@@ -155,6 +155,19 @@ def test_random_presses_keep_the_readers_pace(setup: str) -> None:
     assert faults(films) == []
 
 
+@pytest.mark.parametrize(
+    ("setup", "presses"),
+    [
+        ("redis", "write, kill leader, write"),
+        ("patroni", "split, write, kill follower"),
+        ("etcd", "write, split, read follower"),
+        ("etcd", "kill leader, kill leader, read follower"),
+    ],
+)
+def test_neither_the_hold_nor_a_reads_retry_repeats_a_caption(setup: str, presses: str) -> None:
+    assert faults([filmed(setup, presses)]) == []
+
+
 @pytest.mark.job("presses")
 @pytest.mark.parametrize("reader", READERS)
 @pytest.mark.parametrize("setup", SETUPS)

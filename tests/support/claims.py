@@ -43,6 +43,8 @@ from tests.support.walks import CLUSTERS, new_run
 NO_FAULTS = (*commands.OPERATIONS, *commands_with("repair"))
 CONTROLLED = Counter[str]()
 """How many claims of each kind this process has tried to refute."""
+ALIKE_WITHIN = 1.03
+"""The page's figures come from a histogram, which can't tell waits apart that are this close."""
 Control = Callable[[PlaygroundRun], Iterator[str]]
 
 
@@ -291,9 +293,8 @@ def this_mode_is_quicker(run: PlaygroundRun) -> Iterator[str]:
     CONTROLLED["quicker"] += bool(slower)
     for name in slower:
         for measure in (mean, lambda waits_us: quantiles(waits_us, n=20, method="inclusive")[-1]):
-            if all(
-                measure(took_us[name]) < measure(took_us[other]) for other in totals if other not in slower
-            ):
+            own_us = measure(took_us[name]) * ALIKE_WITHIN
+            if all(own_us < measure(took_us[other]) for other in totals if other not in slower):
                 yield f"{name} is called slower, but its mean or its slow tail is the best: {modes.says}"
 
 

@@ -65,6 +65,11 @@ def test_a_walk(kind: str) -> None:
     assert claims.refuted(run) == [], claims.described(run)
 
 
+@pytest.mark.parametrize(("kind", "seed"), [("patroni", 21), ("kafka", 29)])
+def test_a_walk_that_was_once_explained_wrongly(kind: str, seed: int) -> None:
+    assert claims.refuted(claims.walk(kind, seed)) == []
+
+
 @pytest.mark.job("presses")
 @pytest.mark.parametrize("seed", range(2, 60))
 @pytest.mark.parametrize("kind", claims.KINDS)
