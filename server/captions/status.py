@@ -82,7 +82,8 @@ def of_operation(account: Account, state: ClusterState, number: int | None) -> S
     if obstacle and obstacle.reason == "waiting" and obstacle.wait and obstacle.is_stuck:
         return Status(f"{obstacle.node} has {life.noun}, but {reasons.stuck(obstacle.wait)}.", "bad", number)
     if obstacle and obstacle.vacancy:  # Its client asks one node after another, so this names none.
-        return Status(opening(f"{life.noun} has to wait: {because}."), "bad", number)
+        reason = f". {capital(because)}" if ":" in because else f": {because}"
+        return Status(opening(f"{life.noun} has to wait{reason}."), "bad", number)
     is_stuck = obstacle is not None and obstacle.is_stuck
     if obstacle and not is_stuck and life.records and (progress := _progress(account, life, obstacle)):
         return Status(progress, "info", number)

@@ -277,6 +277,11 @@ def test_retries_are_one_sentence_that_names_whats_missing(setup: str, presses: 
     assert all(each.rate >= 1 for each in film.stills if each.at_ms > last.from_ms and not each.repair)
 
 
+def test_a_reason_with_a_colon_gets_its_own_sentence() -> None:
+    run = walks.played("etcd", "kill B; kill C; 5; write x 2; 1")
+    assert run.state["summary"]["text"].startswith("x=2 has to wait. There's no leader: A stepped down")
+
+
 def test_a_replay_hurries_through_the_election_that_was_just_seen() -> None:
     film = filmed("try-lose-a-write-textbook", "step, step")
     began_ms = film.try_again()

@@ -12,8 +12,9 @@ from collections import Counter
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import replace
+from math import ceil
 from random import Random
-from statistics import mean, quantiles
+from statistics import mean
 
 from server.captions.cues import cue_at
 from server.cluster import commands
@@ -43,7 +44,7 @@ from tests.support.walks import CLUSTERS, new_run
 NO_FAULTS = (*commands.OPERATIONS, *commands_with("repair"))
 CONTROLLED = Counter[str]()
 """How many claims of each kind this process has tried to refute."""
-ALIKE_WITHIN = 1.03
+ALIKE_WITHIN = 1.01
 """The page's figures come from a histogram, which can't tell waits apart that are this close."""
 Control = Callable[[PlaygroundRun], Iterator[str]]
 
@@ -274,6 +275,11 @@ def _refute_hopelessness(run: PlaygroundRun, subject: Life) -> Iterator[str]:
 # --- modes ---
 
 
+def _p95(waits_us: list[float]) -> float:
+    """Return the 95th percentile by nearest rank, so that it's a wait that some write really had."""
+    return sorted(waits_us)[ceil(0.95 * len(waits_us)) - 1]
+
+
 def this_mode_is_quicker(run: PlaygroundRun) -> Iterator[str]:
     if not run.state["traffic"] or len(modes_of(run.system, run.state["settings"])) < 2:
         return
@@ -292,7 +298,7 @@ def this_mode_is_quicker(run: PlaygroundRun) -> Iterator[str]:
     slower = [name for name, each in totals.items() if mode_verdict.is_slower(each, [*totals.values()])]
     CONTROLLED["quicker"] += bool(slower)
     for name in slower:
-        for measure in (mean, lambda waits_us: quantiles(waits_us, n=20, method="inclusive")[-1]):
+        for measure in (mean, _p95):
             own_us = measure(took_us[name]) * ALIKE_WITHIN
             if all(own_us < measure(took_us[other]) for other in totals if other not in slower):
                 yield f"{name} is called slower, but its mean or its slow tail is the best: {modes.says}"
