@@ -60,7 +60,9 @@ def answer_pictures(service: Service, language: str | None) -> Work[dict[str, An
 def _has_picture(question: Lesson) -> bool:
     """Return True for the essentials, and for other answers with a sketch to redraw."""
     sketch = question.sketch
-    return sketch is not None and not sketch.is_table and (question.is_first or bool(sketch.callouts))
+    if sketch is None or sketch.is_table or sketch.table:
+        return False
+    return question.is_first or bool(sketch.callouts)
 
 
 def practice_sheet(

@@ -346,6 +346,7 @@ def _interview_fields(lesson: Lesson) -> dict[str, Any]:
         "topic": lesson.topic or OTHER_TOPIC,
         "first": lesson.is_first,
         "table_of_modes": lesson.sketch is not None and lesson.sketch.is_table,
+        "table": [list(row) for row in lesson.sketch.table] if lesson.sketch else [],
         "system": lesson.settings.get("system"),
         "paragraph": lesson.paragraph,
         "stages": list(dict.fromkeys((each["step"], each["stage"]) for each in screens_of(lesson)[1:])),

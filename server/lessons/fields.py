@@ -256,7 +256,7 @@ class Fields:
 
     def commands(self, name: str) -> Commands:
         """Return a list of command lines; empty if it's missing."""
-        lines = self._each_compiled(name, _script_line)
+        lines = self._each_compiled(name, script_line)
         return tuple(replace(line, entry=number) for number, (_, line) in enumerate(lines, 1))
 
     def _each_compiled(self, name: str, compiler: Callable[[str], T]) -> list[tuple[str, T]]:
@@ -303,7 +303,7 @@ def _unwrapped(value: Any) -> Any:
     return value.plain() if isinstance(value, Fields) else value
 
 
-def _script_line(text: str) -> ScriptLine:
+def script_line(text: str) -> ScriptLine:
     """Read a line. A wait may end with a caption: `wait 2s # Nobody answers.`"""
     command = without_comment(text)
     action = parse_saved(command)

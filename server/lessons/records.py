@@ -210,6 +210,18 @@ class Lesson:
         return [item for each in blocks if each.block == "short_answer" for item in each.items]
 
     @property
+    def outline(self) -> list[list[Sentence]]:
+        """The short answer's sentences by heading; empty unless it begins with one."""
+        points: list[list[Sentence]] = []
+        for item in self.short_answer:
+            if item.heading:
+                points.append([])
+            if not points:
+                return []
+            points[-1].append(item)
+        return points
+
+    @property
     def sketch(self) -> Sketch | None:
         """The picture that the short answer ends on."""
         sketches = [each.sketch for each in self.blocks() if isinstance(each, Sentences) and each.sketch]

@@ -175,6 +175,8 @@ class Deck:
         """Return the slide with this id or, failing that, the first one of its step or of the item."""
         if name.partition(MOMENT)[0] in self._drafts:
             return name
+        if (stated := name.removesuffix("/run")) in self._drafts:  # A table has replaced a sentence's run.
+            return stated
         step, firsts = name.partition("/")[0], {each.id: each.first for each in self.steps}
         return firsts.get(step) or firsts.get(self._former_steps.get(step, ""), self.first)
 

@@ -267,6 +267,10 @@ class LessonLayout:
     def sentence(
         self, item: Sentence, press: str, kicker: str, *, has_marks: bool, heading: str = ""
     ) -> None:
+        if item.table:
+            html = prose.paragraph(item.say) + prose.table(item.table[1:], header=item.table[0])
+            self._add(f"say/{item.id}", "words", press, title=kicker, html=html)
+            return
         look = {**self._look, "marks": list(item.marks)} if has_marks else self._look
         if item.picture == SPACE_TIME:
             look = {**look, "ends_in_space_time": True}

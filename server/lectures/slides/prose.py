@@ -96,10 +96,12 @@ def listing(texts: Iterable[str], space: Space) -> list[str]:
     return [_joined(page) for page in _filled(pieces, space.lines)]
 
 
-def table(rows: Iterable[Iterable[str]]) -> str:
-    """Return plain texts as a table without a head."""
+def table(rows: Iterable[Iterable[str]], header: Iterable[str] = ()) -> str:
+    """Return plain texts as a table."""
     cells = ("".join(f"<td>{_inline(text)}</td>" for text in row) for row in rows)
-    return f"<table><tbody>{''.join(f'<tr>{row}</tr>' for row in cells)}</tbody></table>"
+    names = "".join(f"<th>{_inline(text)}</th>" for text in header)
+    head = names and f"<thead><tr>{names}</tr></thead>"
+    return f"<table>{head}<tbody>{''.join(f'<tr>{row}</tr>' for row in cells)}</tbody></table>"
 
 
 def paragraphs(text: str, space: Space) -> list[str]:

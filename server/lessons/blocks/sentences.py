@@ -11,7 +11,8 @@ from server.lessons.blocks.declarations import Act, Paper, ScreenPart, Wall
 from server.lessons.blocks.focus import SPACE_TIME, SUBJECTS
 from server.lessons.blocks.scene import Setup, opening
 from server.lessons.blocks.sketch import Sketch
-from server.lessons.fields import Commands, Fields, as_saved, check_expression
+from server.lessons.blocks.table import Table, read_table, translated_table
+from server.lessons.fields import Commands, Fields, as_saved, check_expression, script_line
 from server.lessons.marks import NAMED_BY_SENTENCE, named_in
 from server.lessons.measured import VALUE
 
@@ -69,6 +70,8 @@ class Sentence:
     """The point of the answer's outline that begins with this sentence, if one does."""
     is_fresh_start: bool = False
     """True if it leaves the cluster of the sentence before it, in a short answer. Pages and slides say so."""
+    table: Table = ()
+    """Stands in the picture's place if no run can show the sentence. Its run then does nothing."""
 
     @property
     def act(self) -> Act:
@@ -97,7 +100,7 @@ class Sentences(Block):
         if not is_answer:
             return cls(tuple(items))
         # Without a `sketch`, the answer ends on its first space-time figure, or else on its first picture.
-        candidates = sorted(items, key=lambda item: item.picture != SPACE_TIME)
+        candidates = sorted(items, key=lambda item: (item.picture != SPACE_TIME, bool(item.table)))
         point_count = sum(bool(item.heading) for item in items)
         return cls(tuple(items), sketch=Sketch.read(fields, [item.id for item in candidates], point_count))
 
@@ -126,8 +129,10 @@ class Sentences(Block):
             measured = item.measured and translate(f"{own}.measured", item.measured)
             number = item.number and translate(f"{own}.number", item.number)
             heading = item.heading and translate(f"{own}.heading", item.heading)
-            say = translate(own, item.say)
-            return replace(item, say=say, number=number, measured=measured, why=why, heading=heading)
+            say, table = translate(own, item.say), translated_table(item.table, translate, own)
+            return replace(
+                item, say=say, number=number, measured=measured, why=why, heading=heading, table=table
+            )
 
         items = tuple(map(translated, self.items))
         return replace(self, items=items, sketch=self.sketch and self.sketch.translated(translate, key))
@@ -145,6 +150,7 @@ class Sentences(Block):
                 "covers": list(item.covers),
                 "marks": list(item.marks),
                 "picture": item.picture,
+                "table": [list(row) for row in item.table],
             }
             for item in self.items
         ]
@@ -183,7 +189,11 @@ class Answers(Sentences):
 
 def _read_next(fields: Fields, earlier: list[Sentence], is_answer: bool) -> Sentence:
     """Read a sentence that may begin a point, or continue the previous sentence's run."""
-    item = replace(read_sentence(fields), heading=fields.optional_text("heading") or "")
+    item = _read_stated(fields) if "table" in fields else read_sentence(fields)
+    item = replace(item, heading=fields.optional_text("heading") or "")
+    if item.table:
+        return item
+    earlier = [each for each in earlier if not each.table]
     if not fields.flag("continues", False):
         return replace(item, is_fresh_start=is_answer and bool(earlier))
     if not earlier:
@@ -195,6 +205,15 @@ def _read_next(fields: Fields, earlier: list[Sentence], is_answer: bool) -> Sent
     # Replaying the earlier commands reaches the same moment, and lets a link open any sentence.
     previous = earlier[-1]
     return replace(item, setup=previous.setup, before=(*previous.before, *previous.script, *item.before))
+
+
+def _read_stated(fields: Fields) -> Sentence:
+    """Read a sentence that has a table instead of a run."""
+    name, say, table = fields.identifier(), fields.text("say"), read_table(fields)
+    return Sentence(
+        name, say, Setup(), (script_line("wait 1ms"),), "true", "", (), fields.place.line,
+        covers=fields.words("covers"), table=table,
+    )  # fmt: skip
 
 
 def read_sentence(fields: Fields) -> Sentence:

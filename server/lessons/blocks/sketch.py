@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from typing import Self
 
 from server.lessons.blocks.block import Translate
+from server.lessons.blocks.table import Table, read_table, translated_table
 from server.lessons.blocks.whiteboard import read_callout, translated_callouts
 from server.lessons.fields import Fields
 from server.lessons.schema import Callout
@@ -19,10 +20,12 @@ class Sketch:
     callouts: tuple[Callout, ...] = ()
     is_table: bool = False
     """True if the table of modes takes the picture's place."""
+    table: Table = ()
+    """The author's own table in that place, with a row for each point of the outline."""
 
     @classmethod
     def read(cls, fields: Fields, sentences: list[str], point_count: int) -> Self:
-        """Read `sketch`, `callouts` and `table_of_modes` from a short answer. Raises `LessonError`."""
+        """Read `sketch`, `callouts`, `table` and `table_of_modes` from a short answer. Raises `LessonError`."""
         sentence = fields.choice("sketch", tuple(sentences), sentences[0])
         callouts = fields.records("callouts", read_callout)
         if callouts and len(callouts) != point_count:
@@ -33,8 +36,15 @@ class Sketch:
             raise fields.error(
                 "callouts", "an answer ends on a whiteboard or on the table of modes: remove one."
             )
-        return cls(sentence, callouts, is_table)
+        table = read_table(fields)
+        if table and (is_table or callouts):
+            raise fields.error("table", "an answer ends on one picture or table: remove the others.")
+        if table and len(table) != point_count + 1:
+            says = f"give a header, and a row for each `heading`. That makes {point_count + 1}, not {len(table)}."
+            raise fields.error("table", says)
+        return cls(sentence, callouts, is_table, table)
 
     def translated(self, translate: Translate, key: str) -> Self:
-        """Replace the callouts' words."""
-        return replace(self, callouts=translated_callouts(self.callouts, translate, key))
+        """Replace the words of the callouts or the table."""
+        callouts = translated_callouts(self.callouts, translate, key)
+        return replace(self, callouts=callouts, table=translated_table(self.table, translate, key))

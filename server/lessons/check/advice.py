@@ -94,5 +94,5 @@ def _measured(lesson: Lesson) -> Iterator[tuple[int, str]]:
     for step in lesson.steps:
         for item in step.sentences:
             # An answer's picture is its evidence, so words without a value are enough there.
-            if not (item.measured if item in lesson.said else item.values):
+            if not (item.table or (item.measured if item in lesson.said else item.values)):
                 yield item.line, f"{item.id}: {says}"

@@ -75,6 +75,12 @@ def _rubric(lesson: Lesson) -> Iterator[tuple[int, str]]:
             if name not in points:
                 known = ", ".join(points) or "none"
                 yield item.line, f"{item.id}: the rubric has no point {name!r}. Points: {known}."
+    for point in lesson.outline if rubric else ():
+        if not any(item.covers for item in point):
+            yield (
+                point[0].line,
+                f"{point[0].id}: ticking this heading earns nothing. Add `covers` to a sentence.",
+            )
     covered = {name for item in lesson.short_answer for name in item.covers}
     if rubric and (missing := [name for name in points if name not in covered]):
         says = "Say it there, and list the point in that sentence's `covers`."

@@ -208,6 +208,7 @@ export class Walkthrough {
       if (link) link.ariaCurrent = each === screen ? "true" : null;
     }
     markPoint(linkTo(screen));
+    showTable(screen.id);
     this.turns.show(screen);
     const asked = new URLSearchParams(location.search);
     if (screen === this.#firstOf(screen.step)) asked.delete("at");
@@ -290,6 +291,14 @@ function onward(screen, next) {
 /** Return the sentence that a screen plays, or the heading above it. @param {Screen} screen @param {"sentence" | "point"} part @returns {HTMLElement | null} */
 const linkTo = ({ kind, id }, part = "sentence") =>
   kind === "sentence" ? document.querySelector(`.sentences [data-${part}="${CSS.escape(id)}"]`) : null;
+
+/** Put a sentence's table in the picture's place, if it has one. @param {string} id */
+function showTable(id) {
+  const tables = [...document.querySelectorAll("[data-table-of]")];
+  const own = tables.find((each) => each.getAttribute("data-table-of") === id);
+  for (const each of tables) each.toggleAttribute("hidden", each !== own);
+  document.body.toggleAttribute("data-table", own !== undefined);
+}
 
 /** Mark the point of the outline that a sentence belongs to. @param {Element | null} sentence */
 function markPoint(sentence) {
