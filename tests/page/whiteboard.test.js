@@ -45,3 +45,21 @@ test("a write goes down to the leader, a copy across, and a read up", () => {
   };
   assert.deepEqual([direction("writes", 1), direction("copies", 0), direction("reads", 1)], [1, 1, -1]);
 });
+
+test("hidden words aren't read out, and the picture doesn't build up again", () => {
+  const board = new Whiteboard(document.createElement("div"));
+  const state = { run: {}, settings: {}, whiteboard: { nodes: { A: node(true) }, arrows: [] } };
+  const whiteboard = { callouts: [{ at: "node:A", text: "fence it" }] };
+  const seen = [false, true, false].map((hidesWords) => {
+    board.draw(state, { size: { width: 900, height: 400 }, look: { whiteboard, hidesWords } });
+    return [
+      board.root.getAttribute("aria-label").includes("fence it"),
+      board.root.classList.contains("builds-up"),
+    ];
+  });
+  assert.deepEqual(seen, [
+    [true, true],
+    [false, false],
+    [true, false],
+  ]);
+});

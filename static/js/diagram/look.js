@@ -97,6 +97,8 @@ export const DEFAULT_LOOK = {
   holders: [],
   /** The points of a picture to redraw, which then replaces the cluster, and how many are shown. @type {{ callouts: Callout[], shown?: number } | null} */
   whiteboard: null,
+  /** True to show only the numbers of those points, each in its usual place, for somebody to recall their words. */
+  hidesWords: false,
 };
 
 /** The marks that mean nothing until they've been introduced, by topic. */

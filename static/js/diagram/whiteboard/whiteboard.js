@@ -24,6 +24,8 @@ const ON_ARROW = 20;
 export class Whiteboard {
   root = shape("svg", { class: "whiteboard-picture", role: "img" });
   #drawn = "";
+  /** True once its words have been hidden. Whoever recalls them needs all the points at once. */
+  #isRecalled = false;
 
   /** @param {HTMLElement} host */
   constructor(host) {
@@ -34,7 +36,8 @@ export class Whiteboard {
   /** Return whether anything new was drawn. @param {ClusterState} state @param {Pick<import("../stage.js").Setup, "size" | "look">} setup */
   draw(state, { size, look }) {
     if (!state.whiteboard || !look.whiteboard || size.width === 0 || size.height === 0) return false;
-    const drawn = JSON.stringify([size, look.whiteboard, state.whiteboard]);
+    this.#isRecalled ||= look.hidesWords;
+    const drawn = JSON.stringify([size, look.whiteboard, look.hidesWords, state.whiteboard]);
     if (drawn === this.#drawn) return false;
     this.#drawn = drawn;
     const { nodes, arrows } = state.whiteboard;
@@ -70,9 +73,9 @@ export class Whiteboard {
     });
     set(this.root, {
       viewBox: `0 0 ${layout.width} ${layout.height}`,
-      "aria-label": describe(state, state.whiteboard, callouts.slice(0, shown)),
+      "aria-label": describe(state, state.whiteboard, callouts.slice(0, shown), look.hidesWords),
     });
-    this.root.classList.toggle("builds-up", !look.isLargePrint);
+    this.root.classList.toggle("builds-up", !look.isLargePrint && !this.#isRecalled);
     return true;
   }
 }
@@ -181,8 +184,8 @@ function drawArrow(layer, { kind, points }, placer) {
   points.slice(1).forEach((to, leg) => placer.lines.push([[points[leg], to], ON_ARROW]));
 }
 
-/** Return the picture in words. @param {ClusterState} state @param {WhiteboardState} picture @param {Callout[]} callouts */
-function describe(state, picture, callouts) {
+/** Return the picture in words. @param {ClusterState} state @param {WhiteboardState} picture @param {Callout[]} callouts @param {boolean} hidesWords */
+function describe(state, picture, callouts, hidesWords) {
   const nodes = Object.entries(picture.nodes).map(
     ([name, { is_fenced }]) => `${name}: ${roleOf(state, picture, name)}${is_fenced ? ", fenced" : ""}`,
   );
@@ -190,6 +193,6 @@ function describe(state, picture, callouts) {
     ({ kind, source, target }) =>
       `${kind === "lost" ? "A lost answer" : capital(kind)} from ${source} to ${target}`,
   );
-  const points = callouts.map(({ text }, place) => `Point ${place + 1}: ${text}`);
+  const points = callouts.map(({ text }, place) => `Point ${place + 1}${hidesWords ? "" : `: ${text}`}`);
   return `${["A picture to redraw", ...nodes, ...arrows, ...points].join(". ")}.`;
 }
