@@ -402,10 +402,11 @@ def test_our_answers_are_outlines_and_the_basic_ones_come_first_and_have_a_sketc
     [
         ("explain-leader-follower", "reads", "throughput(reads) > 8 and all n in nodes: n.busy < 1"),
         ("explain-leader-follower", "redundant", "not node(A).up and log(B) == log(A)"),
-        ("keep-consistent", "sync", "term == 3 and lost == 2"),  # Both are from the crash under async.
+        ("keep-consistent", "sync", "not node(A).up and lost == 0"),
         ("handle-failover", "fresh", "log(B).writes > log(C).writes"),
         ("handle-failover", "fence", "leaders == 1 and lost == 0"),
-        ("write-heavy", "queue", "count(writes.where(unknown)) > 0"),
+        ("write-heavy", "queue", "refused > 0 and throughput(writes) > 4.5 and throughput(writes) <= 5"),
+        ("write-heavy", "flat", "count(nodes) == 3 and throughput(writes) > 4.5 and throughput(writes) <= 5"),
         ("diagnose-lag", "no-reads", "last_read.node == B"),
     ],
 )
