@@ -850,6 +850,8 @@ class RunFacts(TypedDict):
     """The safety switches that are off."""
     names: NotRequired[dict[str, str]]
     """The names of the clients that have one: `Ann`, `the shop`, or `you` for the only one in use."""
+    is_shipped: NotRequired[bool]
+    """True in our own lessons, which draw a real system's machinery only where it's the subject."""
     title: NotRequired[str]
     """Under a preset: the system's name, as people write it."""
     words: NotRequired[dict[str, str]]
@@ -1165,6 +1167,15 @@ class WaitNotice(TypedDict):
     """True if writes get no OK."""
 
 
+class PastResults(TypedDict):
+    """The results of a run's earlier sentences, which the picture no longer marks."""
+
+    reads: list[int]
+    losses: list[int]
+    lost_by_node: dict[str, int]
+    """As in the traffic's `lost`."""
+
+
 class ClusterState(TypedDict):
     """The visible state at one moment."""
 
@@ -1231,6 +1242,8 @@ class ClusterState(TypedDict):
     whiteboard: NotRequired[WhiteboardState]
     earlier: NotRequired[ClusterState]
     """Only in a lesson: the result that a later step shows beside the cluster."""
+    past: NotRequired[PastResults]
+    """Only in a sentence that continues another."""
     gauges: NotRequired[GaugesState]
     """Only in a lesson that has a gauge."""
     pace: NotRequired[PaceState]

@@ -120,6 +120,8 @@ def _check_marks(
         introduced.update(named_in([slide["title"], slide["html"], question["ask"] if question else ""]))
         drawn = picture.get("topics", []) if picture and "marks" not in picture else []
         for topic in (each for each in drawn if each in MARKS and each not in introduced):
+            if topic == "agents":  # They're drawn with their names.
+                continue
             if topic == "watermark" and picture and not _is_kafka(decks, picture["recording"]):
                 continue
             introduced.add(topic)

@@ -30,11 +30,16 @@ MARKS = {
     "address": DiagramMark("the address that a client remembers", "address", "address|dns"),
     "watermark": DiagramMark("the high watermark", "watermark", "watermarks?"),
     "positions": DiagramMark("log positions", "LSN", r"(\w+_)?lsns?|gtid\w*|(relay|binary) logs?|offsets?"),
+    "agents": DiagramMark(
+        "a real system's agents",
+        "agent",
+        "agents?|controllers?|sentinels?|watchers?|patroni|watchdogs?|leader key|the store|in-sync|isr",
+    ),
 }
 """By topic, as `css/diagram/looks.css` has them. Counts, lags and the like are words, and need none."""
 
-NAMED_BY_SENTENCE = ("address", "watermark", "positions")
-"""The marks that a sentence of an interview answer gets by naming them, because `marks` can't list them."""
+NAMED_BY_SENTENCE = ("address", "watermark", "positions", "agents")
+"""The marks that a sentence of an interview answer also gets by speaking of them."""
 
 _UP_FRONT = ("prose", "poster", "explain")
 _ASKING = (".ask", ".premise", ".text")

@@ -19,6 +19,7 @@ from server.guarantees import Finding
 from server.language import parse_saved, print_command
 from server.lessons.act_captions import ActCaptions
 from server.lessons.blocks.declarations import Act
+from server.lessons.blocks.sentences import Sentence
 from server.lessons.carry_over import carried_over
 from server.lessons.gauges import GaugeReader
 from server.lessons.library import Library
@@ -34,6 +35,7 @@ from server.run.sampled_run import SampledRun
 from server.run.scenario import ScriptLine
 from server.run.script_player import Expectation, ScriptPlayer
 from server.run.start import Start
+from server.schema import PastResults
 from server.view.document import Patch
 from server.work import Work, finish
 
@@ -84,6 +86,7 @@ class LessonPlay(LessonPosition, SampledRun):
         self._earlier: dict[str, Any] | None = None
         """Such a result, until the next event puts it into the state."""
         self._act_captions = ActCaptions(lesson.is_plain, is_sentence=self.sentence is not None)
+        self._is_shipped = lesson.path is not None and not library.is_own(lesson)
         self._names = {str(number): name for number, name in enumerate(lesson.clients, 1)}
         SampledRun.__init__(self, scenario=self.opening.scenario, scenario_id=self.opening.scene)
         self.before = self._play_before(lesson, step)
@@ -105,6 +108,8 @@ class LessonPlay(LessonPosition, SampledRun):
 
     def _additions(self, event: Event, findings: list[Finding]) -> list[Patch]:
         patches = self._gauges.patches(self, event)
+        if event.sequence == 0 and self._is_shipped:
+            patches.append(self.projection.amend(["run", "is_shipped"], True))
         if self._earlier is not None:
             patches, self._earlier = [*patches, self.projection.amend(["earlier"], self._earlier)], None
         return patches if self._paths is None else patches + self._paths.patches(self, event)
@@ -221,13 +226,27 @@ class LessonPlay(LessonPosition, SampledRun):
         yield from self._enter_slowly(step)
         if self.sentence is not None and self.sentence.before:
             self.session.watch(self.sentence, self.facts())
-            yield from self.performing(Act("setup", self.sentence.id, self.sentence.before), 1)
+            yield from self._lead_up_to(self.sentence)
         plan = self.session.plan
         asked = plan.premise if self._place is None else plan.act(self._place)
         if asked is not None and asked.premise_lines:
             yield from self._play_premise(asked)
         if self._ended is not None:
             yield from self._play_again(self._ended)
+
+    def _lead_up_to(self, sentence: Sentence) -> Iterator[None]:
+        """Play a sentence's unseen commands, and note the results that belong to the sentences before it."""
+        if inherited := sentence.before[: sentence.inherited]:
+            yield from self.performing(Act("setup", sentence.id, inherited), 1)
+            operations, traffic = self.state["operations"].values(), self.state["traffic"]
+            past: PastResults = {
+                "reads": [op["id"] for op in operations if op["kind"] == "read" and op["returned_us"]],
+                "losses": [op["id"] for op in operations if op["lost"]],
+                "lost_by_node": dict(traffic["lost"]) if traffic else {},
+            }
+            self.amend_last_step("past", past)
+        if own := sentence.before[sentence.inherited :]:
+            yield from self.performing(Act("setup", sentence.id, own), 1)
 
     def _play_premise(self, act: Act) -> Iterator[None]:
         """Play an act up to its question. It's measured from its first line, as if played in one go."""

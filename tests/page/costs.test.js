@@ -120,13 +120,12 @@ test("an axis has a tick at its top, however tall the chart is", () => {
 });
 
 test("a wait is only called healthy beside the wait in a fault", () => {
-  const waits = (more, hasOneWait) =>
-    shownFigures([{ ...TOTAL, ...more }], hasOneWait)
+  const waits = (more) =>
+    shownFigures([{ ...TOTAL, ...more }])
       .filter(({ name }) => name.endsWith("wait"))
       .map(({ title, text }) => `${title} ${text({ ...TOTAL, ...more })}`);
   assert.deepEqual(waits({ healthy_wait_us: 2000 }), ["Usual wait 2 ms"]);
   assert.deepEqual(waits({ fault_wait_us: 3000 }), ["Healthy wait –", "Wait in a fault 3 ms"]);
-  assert.deepEqual(waits({ fault_wait_us: 3000 }, true), ["Usual wait 3 ms"]);
 });
 
 test("the slow writes get a figure if they tell against the usual wait", () => {

@@ -16,7 +16,7 @@ from server.lessons.fields import Commands, Fields, as_saved, check_expression, 
 from server.lessons.marks import NAMED_BY_SENTENCE, named_in
 from server.lessons.measured import VALUE
 
-MARKS = ("logs", "terms", "lag", "votes", "promises", "leaders", *SUBJECTS)
+MARKS = ("logs", "terms", "lag", "votes", "promises", "leaders", *SUBJECTS, *NAMED_BY_SENTENCE)
 """The marks that the diagram can show for a sentence."""
 PICTURES = (
     "outage",
@@ -56,6 +56,8 @@ class Sentence:
     misconception: str | None = None
     before: Commands = ()
     """Commands that are played unseen, so that `script` starts just before the point."""
+    inherited: int = 0
+    """How many of those belong to the sentences that it continues."""
     number: str = ""
     """A measured value that's the sentence's point, with its unit. `measured` continues it."""
     covers: tuple[str, ...] = ()
@@ -204,7 +206,8 @@ def _read_next(fields: Fields, earlier: list[Sentence], is_answer: bool) -> Sent
         )
     # Replaying the earlier commands reaches the same moment, and lets a link open any sentence.
     previous = earlier[-1]
-    return replace(item, setup=previous.setup, before=(*previous.before, *previous.script, *item.before))
+    played = (*previous.before, *previous.script)
+    return replace(item, setup=previous.setup, before=(*played, *item.before), inherited=len(played))
 
 
 def _read_stated(fields: Fields) -> Sentence:
@@ -262,5 +265,6 @@ def _read_marks(fields: Fields) -> tuple[tuple[str, ...], str | None]:
     if len(pictures) > 1:
         raise fields.error("marks", f"there's room for one picture: choose {' or '.join(pictures)}.")
     marks = tuple(name for name in MARKS if name in named) if "marks" in fields else ("logs",)
-    marks += tuple(each for each in named_in([fields.text("say")]) if each in NAMED_BY_SENTENCE)
+    spoken = named_in([fields.text("say"), fields.optional_text("measured") or ""])
+    marks += tuple(each for each in spoken if each in NAMED_BY_SENTENCE and each not in marks)
     return marks, next(iter(pictures), None)

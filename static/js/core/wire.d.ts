@@ -1341,6 +1341,8 @@ interface RunFacts {
   modified: string[];
   /** The names of the clients that have one: `Ann`, `the shop`, or `you` for the only one in use. */
   names?: Record<string, string>;
+  /** True in our own lessons, which draw a real system's machinery only where it's the subject. */
+  is_shipped?: boolean;
   /** Under a preset: the system's name, as people write it. */
   title?: string;
   /** Under a preset: the system's words, by the textbook word that each replaces. */
@@ -1630,6 +1632,14 @@ interface WaitNotice {
   is_stopped: boolean;
 }
 
+/** The results of a run's earlier sentences, which the picture no longer marks. */
+interface PastResults {
+  reads: number[];
+  losses: number[];
+  /** As in the traffic's `lost`. */
+  lost_by_node: Record<string, number>;
+}
+
 /** The visible state at one moment. */
 interface ClusterState {
   run: RunFacts;
@@ -1694,6 +1704,8 @@ interface ClusterState {
   whiteboard?: WhiteboardState;
   /** Only in a lesson: the result that a later step shows beside the cluster. */
   earlier?: ClusterState;
+  /** Only in a sentence that continues another. */
+  past?: PastResults;
   /** Only in a lesson that has a gauge. */
   gauges?: GaugesState;
   /** Only in a run in real time, where it sets the speed of playback instead of `moment`. */

@@ -3,12 +3,12 @@
  * state; the upper one holds everything that moves with time (messages, election rings), so that a frame repaints
  * only that. It knows nothing about the socket, the panels or the rules of replication. Only `Stage` makes one.
  */
-import { lastIndex, replicaOf, withoutLosses } from "../core/state.js";
+import { lastIndex, replicaOf } from "../core/state.js";
 import { dialectOf, skinOf, wordsOf } from "../core/vocabulary.js";
 import { ByRoads } from "./cluster/by-roads.js";
 import { ClientLinks, Clients } from "./cluster/clients.js";
 import { isWalled, Lanes } from "./cluster/lanes.js";
-import { hasWriters, Nodes } from "./cluster/nodes.js";
+import { Nodes } from "./cluster/nodes.js";
 import { ReadValues } from "./cluster/read-values.js";
 import { Regions } from "./cluster/regions.js";
 import { Rings } from "./cluster/rings.js";
@@ -22,15 +22,15 @@ import { rowOf, standInRegions } from "./layout/region-row.js";
 import { COLUMNS_MIN } from "./layout/row-sizes.js";
 import { Space } from "./layout/space.js";
 import { Rows } from "./logs/rows.js";
-import { subjectOf } from "./logs/stack-rows.js";
 import { Stacks } from "./logs/stacks.js";
 import { castOfWhole } from "./logs/whole-logs.js";
-import { hiddenBy } from "./look.js";
+import { hiddenBy, isSpare } from "./look.js";
 import { throughStacks } from "./messages/chips.js";
 import { Messages } from "./messages/messages.js";
 import { Unsent } from "./messages/unsent.js";
 import { Answers } from "./reads/answers.js";
 import { hasReads } from "./reads/reading.js";
+import { shownOf } from "./shown.js";
 import { Actors } from "./skin/actors.js";
 import { Positions } from "./skin/positions.js";
 import { Subjects } from "./subjects/subjects.js";
@@ -182,7 +182,8 @@ export class Diagram {
       skinOf(state) &&
       layout.isStacked &&
       state.shards.length < 2 &&
-      !look.isCompact;
+      !look.isCompact &&
+      !isSpare(state, look);
     const anchors = nextTo({ x: layout.width / 2, y: layout.tops.sideNames }, ["below"], 3);
     set(this.topic, { "font-size": 11 }); // While drawing, so that large print applies.
     space.offer(this.topic, {
@@ -350,49 +351,4 @@ function hasOwnLanes(state) {
     borders.length === sides.length - 1 &&
     speakers.every((a) => speakers.every((b) => a === b || isWalled(state, a.node, b.node)))
   );
-}
-
-/** Return a state without the losses that a look holds back. @param {ClusterState} given @param {Look} look */
-function shownOf(given, look) {
-  const state = look.shows.includes("writes") ? withoutPastLosses(given) : given;
-  const isPremature = look.isAsking || look.isAsked || look.shows.includes("leaders");
-  const usual = look.losses === "shown" && isPremature ? "delayed" : look.losses;
-  const losses = look.shows.includes("losses") ? "shown" : usual; // An earlier step has shown them.
-  if (hasWriters(state, look)) return asEquals(state);
-  if (look.isCompact) return withoutActors(state);
-  if (losses === "shown" || (losses === "delayed" && dialectOf(state).hasEquals)) return state;
-  const leaders = Object.values(state.nodes).filter(
-    ({ state, replicas }) => state === "up" && replicas[0]?.role === "leader",
-  );
-  return losses === "hidden" || leaders.length > 1 ? withoutLosses(state) : state;
-}
-
-/** Return a state that has forgotten its lost writes, once a newer write is the subject. @param {ClusterState} state @returns {ClusterState} */
-function withoutPastLosses(state) {
-  const kept = Object.entries(state.operations).filter(([, { lost }]) => !lost);
-  if (subjectOf(state)?.lost || kept.length === Object.keys(state.operations).length) return state;
-  const nodes = Object.entries(state.nodes).map(([id, node]) => [
-    id,
-    { ...node, replicas: node.replicas.map((each) => each && { ...each, discarded: [] }) },
-  ]);
-  return { ...state, nodes: Object.fromEntries(nodes), operations: Object.fromEntries(kept) };
-}
-
-/** Return a state with only its nodes and clients. @param {ClusterState} state @returns {ClusterState} */
-function withoutActors(state) {
-  const isActor = (/** @type {string} */ address) => state.others.includes(address);
-  const messages = Object.entries(state.messages).filter(
-    ([, each]) => !isActor(each.source) && !isActor(each.target),
-  );
-  return { ...state, others: [], messages: Object.fromEntries(messages) };
-}
-
-/** Return a state in which each node has only its own writes: no lanes, empty entries or outcomes. @param {ClusterState} state @returns {ClusterState} */
-function asEquals(state) {
-  const nodes = Object.entries(state.nodes).map(([id, node]) => {
-    const replica = replicaOf(state, id);
-    const log = replica.log.filter(({ key }) => key).map((entry, place) => ({ ...entry, index: place + 1 }));
-    return [id, { ...node, replicas: [{ ...replica, log, lane: null }] }];
-  });
-  return { ...state, nodes: Object.fromEntries(nodes), operations: {}, messages: {} };
 }

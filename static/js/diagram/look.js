@@ -105,12 +105,17 @@ export const DEFAULT_LOOK = {
 const DETAILS = ["term", "timer", "commit", "replay", "address", "watermark", "positions"];
 
 /** Return the marks that a look leaves out. Heartbeats are about the timers that they reset. @param {Look} look */
-export function hiddenBy({ hides, unneeded, isGradual, topics, shows }) {
+export function hiddenBy({ hides, unneeded, isGradual, topics, shows, marks }) {
   const isKnown = (/** @type {string} */ topic) =>
     topics.includes(topic) || (topic === "timer" && topics.includes("heartbeat"));
-  const entries = shows.includes("writes") ? ["bookkeeping"] : [];
+  // A new leader's empty entry only matters to a sentence about terms.
+  const hasOnlyWrites = shows.includes("writes") || (isGradual && marks && !isKnown("term"));
+  const entries = hasOnlyWrites ? ["bookkeeping"] : [];
   return [...hides, ...entries, ...(isGradual ? DETAILS : unneeded).filter((topic) => !isKnown(topic))];
 }
+
+/** Return whether a picture leaves out the machinery and the earlier results that its text isn't about. @param {ClusterState} state @param {Look} look */
+export const isSpare = ({ run }, { isGradual }) => isGradual && run.is_shipped === true;
 
 /** Return the attributes for the style sheets; null removes one. @param {Look} look */
 export const attributesOf = (look) => ({

@@ -81,12 +81,12 @@ function isUsualWaitMisleading(modes) {
 
 /**
  * Return the figures worth showing for some modes. A wait is only called healthy beside the wait in a fault.
- * @param {CostFigures[]} modes @param {boolean} [hasOneWait]
+ * @param {CostFigures[]} modes
  */
-export function shownFigures(modes, hasOneWait = false) {
-  const hasTwo = !hasOneWait && modes.some(({ fault_wait_us }) => fault_wait_us !== undefined);
+export function shownFigures(modes) {
+  const hasTwo = modes.some(({ fault_wait_us }) => fault_wait_us !== undefined);
   const hidden = hasTwo ? ["usual-wait"] : ["wait", "fault-wait"];
-  if (hasOneWait || !isUsualWaitMisleading(modes)) hidden.push("slow-wait");
+  if (!isUsualWaitMisleading(modes)) hidden.push("slow-wait");
   if (!modes.some(({ reads }) => reads > 0)) hidden.push("stale");
   return FIGURES.filter(({ name }) => !hidden.includes(name));
 }
@@ -96,7 +96,7 @@ export const uncutUs = (cuts, us) =>
   cuts.reduce((sum, { at_us, length_us }) => sum + (at_us < us ? length_us : 0), us);
 
 /** Return the modes that a run has had, oldest first. @param {CostsState} costs */
-export const periodsOf = ({ periods }) => Object.values(periods).sort((a, b) => a.from_us - b.from_us);
+const periodsOf = ({ periods }) => Object.values(periods).sort((a, b) => a.from_us - b.from_us);
 
 /** Return the wait that the axis needs room for. The few writes that sat out a stop would flatten all others. @param {CostBin[]} bins */
 export function tallestWaitUs(bins) {

@@ -20,7 +20,7 @@ import { isSilent, overtaken, rivalsOf, roleOf, speakersOf, tallyOf } from "./sp
 /** @typedef {{ node: string, lane: number, role: string, tally: Tally | null }} Speaker */
 /** @typedef {{ key: string, speaker: Speaker, node: string, trouble: Trouble, mark: Mark | null, name: string }} Drop */
 /** @typedef {Record<"root" | "hit" | "line" | "head" | "gap" | "slashes" | "tag", SVGElement>} LinkFigure */
-/** @typedef {Record<"root" | "stretch" | "trace" | "ends" | "box" | "sign" | "name", SVGElement> & { link: LinkFigure }} DropFigure */
+/** @typedef {Record<"root" | "stretch" | "trace" | "ends" | "fetches" | "box" | "sign" | "name", SVGElement> & { link: LinkFigure }} DropFigure */
 /** @typedef {Record<"root" | "line" | "beyond", SVGElement> & { cuts: Keyed<{ root: SVGElement }> }} LaneFigure */
 /** @typedef {Record<"root" | "box" | "sum", SVGElement>} HubFigure */
 /** @typedef {{ isCut: boolean, namesEnds?: boolean, tag: string }} Trouble */
@@ -296,6 +296,7 @@ function makeDrop(layer) {
     stretch: shape("path", { class: "hit" }, root),
     trace: shape("path", { class: "trace" }, root),
     ends: shape("text", { class: "ends", "aria-hidden": "true" }, root),
+    fetches: shape("text", { class: "fetches", "aria-hidden": "true" }, root),
     ...withBox(makeLink(root)),
   };
 }
@@ -394,6 +395,15 @@ function drawDrop(wire, drop, layout, state, space) {
   set(sign, { d: SIGNS[mark ?? "open"], transform: `translate(${x},${y}) scale(${size / 22})` });
   if (mark !== null) space.register("tally", centred({ x, y }, isVote ? size * 1.3 : size));
   const junction = centred({ x, y }, layout.box, Math.max(layout.box * 1.2, layout.chip.height));
+  // Without a word, the arrow would seem to carry data into the leader.
+  const isFetching = isFetched && !isOwn && !isStopped && !isSilenced && !layout.look.isCompact;
+  const isRight = x > layout.nodes[speaker.node].x;
+  space.offer(wire.fetches, {
+    kind: "address",
+    wordings: isFetching ? [`${node} fetches from ${speaker.node}`, "fetches"] : [],
+    widthMax: layout.column - 8,
+    anchors: nextTo({ x, y }, isRight ? ["aboveLeft", "belowLeft"] : ["aboveRight", "belowRight"], 6),
+  });
   const brief = trouble.tag && troubleBetween(state, layout.look, speaker.node, node, 0).tag;
   space.offer(figure.tag, {
     kind: "fault",

@@ -11,6 +11,7 @@ import { DEFAULT_LOOK, hiddenBy } from "../look.js";
  * @typedef {object} Cell
  * @property {Entry | null} entry
  * @property {string} leads the label for an empty entry that begins a term: `B leads`
+ * @property {boolean} isFollowed whether a write comes after `entry` in this log
  * @property {string | null} gone the entry that it had there and dropped
  * @property {number} [goneTerm] that entry's term
  * @property {boolean} isLost whether `entry`, or else `gone`, was acknowledged and is lost
@@ -118,6 +119,7 @@ function cellOf(state, node, index, look) {
   return {
     entry,
     leads: author === undefined ? "new leader" : `${author} leads`,
+    isFollowed: log.some((each) => each.index > index && !isBookkeeping(each)),
     gone: isCopiedBack ? null : (gone?.label ?? null),
     goneTerm: gone?.term,
     isLost: operation?.lost === true && operation.index === index && operation.term === shown?.term,

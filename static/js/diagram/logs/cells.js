@@ -85,7 +85,7 @@ export function drawCell(figure, cell, extent, layout, isInLoss, areMixed, subje
   const leadsSize = width >= 72 ? 12 : 11;
   const isNamed =
     entry?.kind === "noop" && leads !== "" && textWidth(leads, `${leadsSize}px ${SANS}`) <= width - 6;
-  // Among many entries, a new leader's empty one would hide the hole that a lost write has left.
+  // Among many entries, a new leader's empty one would hide that it lacks a lost write.
   const isInTheWay =
     !isNamed ||
     layout.isStacked ||
@@ -94,7 +94,10 @@ export function drawCell(figure, cell, extent, layout, isInLoss, areMixed, subje
     (gone !== null && height < 28);
   const isHidden = entry !== null && isBookkeeping(entry) && hiddenBy(layout.look).includes("bookkeeping");
   const coversEvidence = isInLoss || (layout.isStacked && gone !== null);
-  const isEmpty = entry === null || isHidden || (coversEvidence && entry.kind === "noop" && isInTheWay);
+  // Above a later write, an empty cell would be a hole, and a log has none.
+  const mayGo = !cell.isFollowed || layout.look.isBare;
+  const isEmpty =
+    entry === null || (mayGo && (isHidden || (coversEvidence && entry.kind === "noop" && isInTheWay)));
   const look = isEmpty
     ? `cell ${gone === null ? "empty" : "dropped"}${isInLoss ? " lost" : ""}`
     : `cell ${entry.kind} term-${termColour(entry.term)} ${isFlushed ? "flushed" : "received"}${isLost ? " lost" : ""}${isStriped ? " unreadable" : ""}${cell.isRecycled ? " recycled" : ""}`;

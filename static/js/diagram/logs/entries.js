@@ -1,6 +1,6 @@
 /** The facts and marks of a log's entry, which the stacks and the table both draw. */
 import { skinOf } from "../../core/vocabulary.js";
-import { hiddenBy } from "../look.js";
+import { hiddenBy, isSpare } from "../look.js";
 import { shape } from "../svg.js";
 
 export const TERM_COLOURS = 6;
@@ -22,7 +22,8 @@ export const hasTicks = (state) => !skinOf(state) || skinOf(state)?.showsCommits
 /** Return whether unapplied entries are striped. An open question hides that, unless it's the premise. @param {ClusterState} state @param {import("../look.js").Look} look */
 export const hasStripes = (state, look) =>
   look.shows.includes("unapplied") ||
-  (!look.isAsked && (skinOf(state) !== undefined || !hiddenBy(look).includes("replay")));
+  (!look.isAsked &&
+    ((skinOf(state) !== undefined && !isSpare(state, look)) || !hiddenBy(look).includes("replay")));
 
 /** Return the write that has outlived its leader, unless that would answer an open question, or the text is about a loss. @param {ClusterState} state @param {import("../look.js").Look} look */
 export const survivorOf = ({ operations }, { isAsked, spot }) =>

@@ -218,7 +218,7 @@ export class Stacks {
   /** Return whether a cell stands for a write that its node lacks, instead of the empty entry that its node has there. @param {string} node @param {number} index */
   isCovered(node, index) {
     const row = this.shown?.rows.find((each) => each.index === index);
-    if (!this.shown || row?.cells[node].entry?.kind !== "noop") return false;
+    if (!this.shown || row?.cells[node].entry?.kind !== "noop" || row.cells[node].isFollowed) return false;
     const hasWrite = Object.values(row.cells).some(({ entry, gone }) => gone || entry?.operation);
     const isHidden = hiddenBy(this.shown.layout.look).includes("bookkeeping");
     return hasLoss(row) || row.cells[node].gone !== null || (isHidden && hasWrite);

@@ -6,6 +6,7 @@ import { denseHeight } from "../../diagram/shards/dense.js";
 import { overviewHeight } from "../../diagram/shards/overview.js";
 import { Stage } from "../../diagram/stage.js";
 import { promiseLines, ROWS_MAX } from "../../diagram/emphasis/sentence-marks.js";
+import { shownOf } from "../../diagram/shown.js";
 import { actorName, reportWords } from "../../diagram/skin/actors.js";
 import { chartOf } from "./charts.js";
 import { sizeOf } from "./print.js";
@@ -145,7 +146,7 @@ export class Fitter {
   /** @param {ClusterState[]} states @param {number} width @param {Form} form */
   #heightOf(states, width, form) {
     const heights = states.map((state) => {
-      const line = lacksActors(form) && state.others.length > 0 ? HEIGHTS.line : 0;
+      const line = lacksActors(form) && shownOf(state, this.look).others.length > 0 ? HEIGHTS.line : 0;
       return this.#leastSize(state, width, form).height + line;
     });
     return Math.max(...heights);
@@ -276,7 +277,9 @@ export class Fitter {
   /** Say what the actors know, if their boxes are left out. @param {ClusterState} state @param {Form | undefined} form */
   #drawActors(state, form) {
     const isLeftOut = form !== undefined && lacksActors(form);
-    const lines = state.others.map((actor) => `${actorName(state, actor)} · ${reportWords(state, actor)}`);
+    const lines = shownOf(state, this.look).others.map(
+      (actor) => `${actorName(state, actor)} · ${reportWords(state, actor)}`,
+    );
     setText(this.#actors, isLeftOut ? lines.join("   ") : "");
   }
 
