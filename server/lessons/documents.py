@@ -6,6 +6,7 @@ from collections.abc import Iterable
 from typing import Any, TypedDict, TypeVar
 
 from server.lessons.answers import terms_of
+from server.lessons.checklist import answer_minutes, checklist_of
 from server.lessons.learning_paths import LearningPath
 from server.lessons.library import Library
 from server.lessons.outline import Outline
@@ -99,6 +100,7 @@ def document(
         "languages": languages(library, [lesson]),
     }
     if lesson.kind == "interview":
+        shown["checklist"] = checklist_of(lesson)
         shown["terms"] = terms_of(lesson, library.glossary.values())
         shown["synonyms"] = [term.synonyms for term in library.glossary.values() if term.synonyms]
     return {**shown, "english": plain_texts(shown) if lesson.language is not None else []}
@@ -349,6 +351,7 @@ def _interview_fields(lesson: Lesson) -> dict[str, Any]:
         "table": [list(row) for row in lesson.sketch.table] if lesson.sketch else [],
         "system": lesson.settings.get("system"),
         "paragraph": lesson.paragraph,
+        "answer_minutes": answer_minutes(lesson),
         "stages": list(dict.fromkeys((each["step"], each["stage"]) for each in screens_of(lesson)[1:])),
         "sentences": [
             {"id": item.id, "say": item.say, "heading": item.heading, "covers": list(item.covers)}

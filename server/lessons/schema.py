@@ -24,6 +24,24 @@ class Callout(TypedDict):
     text: str
 
 
+class ChecklistPoint(TypedDict):
+    """Something that a candidate ticks if they've said it."""
+
+    text: str
+    says: list[str]
+    """The model answer's sentences under this heading."""
+    covers: list[str]
+    """The ids of the rubric's points. Each is earned once everything that covers it is ticked."""
+
+
+class Checklist(TypedDict):
+    """All that a candidate can tick for one answer."""
+
+    points: list[ChecklistPoint]
+    is_outline: bool
+    """True if the points are the outline's, and so have the numbers of the closing picture."""
+
+
 class Line(TypedDict):
     """One command of what is being played."""
 
@@ -203,7 +221,9 @@ class QuestionScreen(TypedDict):
     id: str
     """Unique within its step."""
     stage: str
-    """Its name in the stage bar."""
+    """Watch, Say it or Go deeper."""
+    topic: str
+    """Its part of that stage, such as Follow-ups."""
     parts: list[int]
     """The parts of its step that it shows, by position."""
     needs: list[ScreenNeed]

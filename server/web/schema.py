@@ -19,7 +19,7 @@ from server.lectures.slides.schema import (
     SlideRecording,
     TablePage,
 )
-from server.lessons.schema import PagePlan
+from server.lessons.schema import Checklist, PagePlan
 from server.lessons.stories.film import Film
 from server.playground.cures import CureFrame
 from server.playground.elections import Winners
@@ -220,6 +220,7 @@ class ModelAnswer(TypedDict):
     """A question's model answer and checklist."""
 
     id: str
+    checklist: Checklist
     sentences: list[ModelSentence]
     rubric: list[RubricPoint]
     terms: list[list[str]]

@@ -59,7 +59,7 @@ class ScreenPart(NamedTuple):
     kind: Literal["text", "activity", "quiz", "sentence", "follow-up", "senior"]
     """Text joins the screen before it, and so does an activity or a quiz after an activity."""
     stage: str = ""
-    """Its name in the stage bar."""
+    """Its name on the button that leads to it. All but the short answer belong to *Go deeper*."""
     ids: Sequence[str] = ()
     """One for each screen that it begins."""
     need: ScreenNeed | None = None

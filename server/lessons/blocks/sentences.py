@@ -119,7 +119,7 @@ class Sentences(Block):
 
     def screen(self) -> list[ScreenPart]:
         """Give each sentence a screen."""
-        stage = "What it hides" if self.block == "hides" else "Play"
+        stage = "What it hides" if self.block == "hides" else "Watch"
         return [ScreenPart("sentence", stage, [item.id for item in self.items])]
 
     def translated(self, translate: Translate, key: str) -> Self:

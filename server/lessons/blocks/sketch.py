@@ -25,7 +25,7 @@ class Sketch:
 
     @classmethod
     def read(cls, fields: Fields, sentences: list[str], point_count: int) -> Self:
-        """Read `sketch`, `callouts`, `table` and `table_of_modes` from a short answer. Raises `LessonError`."""
+        """Read the fields of a short answer that describe its end. Raises `LessonError`."""
         sentence = fields.choice("sketch", tuple(sentences), sentences[0])
         callouts = fields.records("callouts", read_callout)
         if callouts and len(callouts) != point_count:
@@ -40,7 +40,7 @@ class Sketch:
         if table and (is_table or callouts):
             raise fields.error("table", "an answer ends on one picture or table: remove the others.")
         if table and len(table) != point_count + 1:
-            says = f"give a header, and a row for each `heading`. That makes {point_count + 1}, not {len(table)}."
+            says = f"give a header and a row per `heading`. That makes {point_count + 1}, not {len(table)}."
             raise fields.error("table", says)
         return cls(sentence, callouts, is_table, table)
 

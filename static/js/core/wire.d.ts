@@ -253,6 +253,7 @@ interface RubricPoint {
 /** A question's model answer and checklist. */
 interface ModelAnswer {
   id: string;
+  checklist: Checklist;
   sentences: ModelSentence[];
   rubric: RubricPoint[];
   /** The terms that an interviewer listens for, each followed by its other names. */
@@ -282,6 +283,7 @@ interface OutlinedStep {
 /** An interview question. */
 interface DrilledQuestion {
   id: string;
+  checklist: Checklist;
   sentences: ModelSentence[];
   rubric: RubricPoint[];
   terms: string[][];
@@ -2011,6 +2013,22 @@ interface Callout {
   text: string;
 }
 
+/** Something that a candidate ticks if they've said it. */
+interface ChecklistPoint {
+  text: string;
+  /** The model answer's sentences under this heading. */
+  says: string[];
+  /** The ids of the rubric's points. Each is earned once everything that covers it is ticked. */
+  covers: string[];
+}
+
+/** All that a candidate can tick for one answer. */
+interface Checklist {
+  points: ChecklistPoint[];
+  /** True if the points are the outline's, and so have the numbers of the closing picture. */
+  is_outline: boolean;
+}
+
 /** One command of what is being played. */
 interface Line {
   text: string;
@@ -2174,8 +2192,10 @@ interface QuestionScreen {
   step: string;
   /** Unique within its step. */
   id: string;
-  /** Its name in the stage bar. */
+  /** Watch, Say it or Go deeper. */
   stage: string;
+  /** Its part of that stage, such as Follow-ups. */
+  topic: string;
   /** The parts of its step that it shows, by position. */
   parts: number[];
   needs: ScreenNeed[];

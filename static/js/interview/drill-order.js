@@ -1,5 +1,6 @@
 /** Chooses the drill's next question, and says why. */
 import { byWeakness, isWeak } from "./plan.js";
+import { percent } from "./status.js";
 
 /** A weak answer comes back once in a sitting, after this many other questions. */
 const BETWEEN = 3;
@@ -35,8 +36,8 @@ export function nextQuestion(questions, drills, asked, sinceMs) {
 export function reasonFor({ isFirst, isStudied }, last) {
   if (last !== undefined)
     return isWeak(last)
-      ? `Last time, you covered ${last.score} of ${last.of} points.`
+      ? `Last time, you scored ${percent(last)}.`
       : "Last time, you covered every point. Can you still?";
-  if (isStudied) return "You’ve studied this one, but you haven’t scored an answer yet.";
-  return isFirst ? "This is one of the questions to do first." : "You haven’t studied this one yet.";
+  if (isStudied) return "You’ve watched this one, but you haven’t checked your own answer yet.";
+  return isFirst ? "This is one of the questions to do first." : "You haven’t watched this one yet.";
 }

@@ -18,6 +18,7 @@ import {
   shareOfToday,
   wishesOf,
 } from "./plan.js";
+import { placeIn, statusOf, statusWords } from "./status.js";
 
 /** @import { Task, Wishes } from "./plan.js" */
 /** @import { Progress, PlanRecord } from "../learner/progress-format.js" */
@@ -49,27 +50,25 @@ function save(plan) {
 }
 
 /** Return the page's questions and cases. @param {Progress} progress @returns {Task[]} */
-function tasksOf({ drills, cases }) {
+function tasksOf(progress) {
   return [...rows].map(([name, row]) => {
     const [kind, id] = /** @type {["question" | "case", string]} */ (name.split("/"));
-    const { minutes, first, level = 0, system = "", state } = row.dataset;
-    // Skipping a stage or two mustn't keep a question in the plan for good.
-    const isMostlyDone =
-      2 * row.querySelectorAll(".meter .done").length >= row.querySelectorAll(".meter i").length;
-    const isDone = kind === "case" ? id in cases : state === "done" || (id in drills && isMostlyDone);
-    const isFirst = first !== undefined;
+    const { minutes, first, level = 0, system = "" } = row.dataset;
+    const isDone = kind === "case" ? id in progress.cases : statusOf(progress, questionOf(id)).isDone;
     return {
       kind,
       id,
       system,
-      isFirst,
+      isFirst: first !== undefined,
       isDone,
-      isScored: kind === "question" && id in drills,
       minutes: Number(minutes),
       level: Number(level),
     };
   });
 }
+
+/** @param {string} id @returns {import("./status.js").Question} */
+const questionOf = (id) => JSON.parse(rows.get(`question/${id}`)?.dataset.question ?? "");
 
 /** Return the saved share's tasks that still exist. @param {PlanRecord} plan @param {Task[]} tasks @param {Progress} progress */
 function savedShare({ day, share }, tasks, { drills }) {
@@ -99,9 +98,9 @@ function show() {
   const tasks = tasksOf(progress);
   const today = dateOf(Date.now());
   const plan = unsaved ?? progress.plans.interview;
-  const state = JSON.stringify([plan?.date, plan?.at, today, tasks, tasks.map(missingOf), progress.drills]);
+  const state = JSON.stringify([plan?.date, plan?.at, today, tasks, progress.steps, progress.drills]);
   showRows(progress, tasks);
-  offerNextQuestion(tasks);
+  offerNextQuestion(progress, tasks);
   if (state === shown) return;
   shown = state;
   const date = plan?.date ?? null;
@@ -156,28 +155,37 @@ function fillForm({ minutes, level, stack }, dayCount) {
   select(stacks, stack ?? "");
 }
 
-/** Lead the main button to the question that was left open last, or else to the next of those to do first. @param {Task[]} tasks */
-function offerNextQuestion(tasks) {
+/**
+ * Lead the main button to the question that was left open last, or else to the next of those to do first.
+ * @param {Progress} progress @param {Task[]} tasks
+ */
+function offerNextQuestion(progress, tasks) {
   const questions = tasks.filter(({ kind }) => kind === "question");
-  const visitedAt = (/** @type {Task} */ task) => Number(rows.get(nameOf(task))?.dataset.at);
-  const [latest] = questions.filter(visitedAt).sort((a, b) => visitedAt(b) - visitedAt(a));
-  const next = [latest, ...questions.filter(({ isFirst }) => isFirst), ...questions].find(
-    (task) => !task?.isDone,
-  );
+  const visits = questions.map((task) => ({ task, at: statusOf(progress, questionOf(task.id)).at }));
+  const [latest] = visits.filter(({ at }) => at > 0).sort((a, b) => b.at - a.at);
   const link = document.getElementById("start-first");
-  if (!link || !next) return;
+  if (!link || !latest) return;
+  const later = questions.slice(questions.indexOf(latest.task));
+  const first = [...later, ...questions].filter(({ isFirst }) => isFirst && latest.task.isFirst);
+  const next = [latest.task, ...first, ...later, ...questions].find(({ isDone }) => !isDone);
+  if (!next) return;
   const address = new URL(addressOf(next, []));
   if (next.isFirst) address.searchParams.set("path", "first");
   link.setAttribute("href", address.href);
   link.textContent = `Continue: ${linkOf(next).dataset.title}`;
 }
 
-/** Show the cases' progress, and the questions' in the list of those to do first. @param {Progress} progress @param {Task[]} tasks */
-function showRows({ cases }, tasks) {
+/** Show the progress of each question and case. @param {Progress} progress @param {Task[]} tasks */
+function showRows(progress, tasks) {
+  const { cases } = progress;
   for (const task of tasks) {
     const row = /** @type {HTMLElement} */ (rows.get(nameOf(task)));
     if (task.kind === "question") {
-      document.querySelector(`[data-first-of="${task.id}"]`)?.toggleAttribute("data-done", task.isDone);
+      const words = statusWords(statusOf(progress, questionOf(task.id)));
+      for (const each of [row, document.querySelector(`[data-first-of="${task.id}"]`)]) {
+        each?.toggleAttribute("data-done", task.isDone);
+        each?.querySelector(".entry-progress")?.replaceChildren(words);
+      }
       continue;
     }
     /** @type {{ id: string, name: string }[]} */
@@ -205,7 +213,7 @@ function todayOf(share, dayCount, toRead) {
       : `${timeFor(minutesOf(open) + readingMinutes)}${open.length < share.length ? " to go" : ""}`;
   const parts = [heading("h3", "Today", left), taskList(share, open)];
   if (open.some(({ kind }) => kind === "quick"))
-    parts.push(note("In a quick pass, you only answer and compare, with no animation."));
+    parts.push(note("In a quick pass, you say the answer and check it, without watching it first."));
   if (dayCount === 1) parts.push(note("Finish by reading ", sheet, " once, then get some sleep."));
   if (open.length > 0) {
     const label = open.length < share.length ? "Continue" : "Start today’s practice";
@@ -278,24 +286,11 @@ function taskList(tasks, open = []) {
       make("span.minutes", `${task.minutes} min`),
     );
     item.toggleAttribute("data-done", task.isDone);
-    const missing = missingOf(task);
-    if (missing.length > 0)
-      link.append(
-        make("small", `Still to do: ${[...new Set(missing.map(([, stage]) => stage))].join(", ")}`),
-      );
+    if (task.kind === "question" && !task.isDone)
+      link.append(make("small", statusWords(statusOf(load(), questionOf(task.id)))));
     return item;
   });
   return make("ol.task-list", ...items);
-}
-
-/** Return the stages that a question that's begun still lacks, each with its step. @param {Task} task @returns {[step: string, stage: string][]} */
-function missingOf(task) {
-  const row = rows.get(nameOf(task));
-  if (task.kind !== "question" || task.isDone || row?.dataset.state !== "begun") return [];
-  const done = row.dataset.done?.split(" ");
-  /** @type {[string, string][]} */
-  const stages = JSON.parse(row.dataset.stages ?? "[]");
-  return stages.filter(([step]) => !done?.includes(step));
 }
 
 /** Return the page's link to a task's question or case. @param {Task} task */
@@ -308,8 +303,8 @@ const linkOf = ({ kind, id }) =>
 function addressOf(task, open) {
   if (task.kind === "question" || task.kind === "case") {
     const address = new URL(linkOf(task).href);
-    const [first] = missingOf(task);
-    if (first) address.searchParams.set("step", first[0]);
+    const place = task.kind === "question" && !task.isDone ? placeIn(task.id) : {};
+    for (const [name, value] of Object.entries(place)) address.searchParams.set(name, value);
     return address.href;
   }
   const drill = new URL(/** @type {HTMLAnchorElement} */ (byId("to-drill")).href);

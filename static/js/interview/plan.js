@@ -24,7 +24,6 @@ const DURABILITY = {
 const REVIEW_MINUTES = 3;
 /** An answer on the sheet has about 170 words. */
 export const READING_MINUTES = 1;
-const QUICK_MINUTES = 5;
 const REVIEWS_A_DAY = 3;
 const REVIEWS_ON_LAST_DAY = 8;
 export const DAYS_MAX = 365;
@@ -39,7 +38,6 @@ export const DAYS_MAX = 365;
  * @property {number} level the lower, the more basic
  * @property {string} system the real system that it's about, if any
  * @property {boolean} isDone
- * @property {boolean} [isScored] whether the person has compared an answer to it
  */
 /** @import { DrillRecord, PlanRecord } from "../learner/progress-format.js" */
 /** What a person has said about themselves. @typedef {Required<Pick<PlanRecord, "minutes" | "level" | "stack">>} Wishes */
@@ -61,12 +59,11 @@ export const reviewOf = (question, isDone) => ({
   isDone,
 });
 
-/** Return the task of only answering a question and comparing. @param {Task} question @returns {Task} */
+/** Return the task of only saying an answer and checking it. @param {Task} question @returns {Task} */
 export const quickPassOf = (question) => ({
   ...question,
   kind: "quick",
-  minutes: QUICK_MINUTES,
-  isDone: question.isDone || Boolean(question.isScored),
+  minutes: REVIEW_MINUTES,
 });
 
 /** Return whether an answer left out a point of its checklist. @param {DrillRecord | undefined} record */
@@ -109,7 +106,7 @@ export function schedule(tasks, dayCount, wishes) {
   let plan = fill([...first, ...own, ...spread(cases, [...rest, ...foreign])], studyDays, most, true);
   if (plan.leftOut.length > 0) {
     const byLevel = rest.toSorted((a, b) => (a.level - b.level) * (level === "staff" ? -1 : 1));
-    const core = essentialsOf(tasks, wishes).filter((task) => open.includes(task) && !task.isScored);
+    const core = essentialsOf(tasks, wishes).filter((task) => open.includes(task));
     const byImportance = [...new Set([...core, ...first, ...own, ...cases, ...byLevel, ...foreign])];
     const fillDays = (/** @type {number} */ count) => {
       const { days, leftOut } = fill(byImportance, count, most, false);
@@ -190,7 +187,7 @@ export function shareOfToday(tasks, drills, dayCount, morningMs, wishes) {
   const study = schedule(tasks, dayCount, wishes).days[0] ?? [];
   const answeredAt = (/** @type {Task} */ { id }) => drills[id]?.at ?? 0;
   const known = tasks
-    .filter((task) => task.kind === "question" && (task.isDone || task.id in drills))
+    .filter((task) => task.kind === "question" && task.isDone)
     .filter((task) => answeredAt(task) < morningMs && !study.includes(task))
     .sort((a, b) => answeredAt(a) - answeredAt(b));
   const weak = known
@@ -212,7 +209,7 @@ export function shareOfToday(tasks, drills, dayCount, morningMs, wishes) {
  * @param {Task[]} tasks @param {Task[]} share today's @param {Wishes} wishes
  */
 export function closingSheet(tasks, share, wishes) {
-  const practised = tasks.filter(({ isDone, isScored }) => isDone || isScored);
+  const practised = tasks.filter(({ isDone }) => isDone);
   const own = [...share, ...practised.filter(({ isFirst }) => isFirst), ...practised];
   const ids = new Set(own.filter((task) => !isCase(task)).map(({ id }) => id));
   return [...ids].slice(0, Math.max(1, Math.floor((wishes.minutes - minutesOf(share)) / READING_MINUTES)));

@@ -19,7 +19,11 @@ export class StageBar {
       "select",
       { "aria-label": "Stage" },
       ...stages.map(({ id, name }, place) =>
-        make("option", { value: id }, `${name} · ${place + 1} of ${stages.length}`),
+        make(
+          "option",
+          { value: id },
+          stages.length > 3 ? `${name} · ${place + 1} of ${stages.length}` : name,
+        ),
       ),
     );
     this.menu.addEventListener("change", () => open(this.menu.value));

@@ -12,7 +12,7 @@ const HINT_AFTER = { characters: 20, ms: 30_000 };
  * @property {(answer: Answer, isPassed: boolean) => unknown} done called after either button
  * @property {string} [key] under which the typed text survives a reload
  * @property {import("../interview/clock.js").AnswerTimer} [clock] held while the browser asks for the microphone
- * @property {string} [submit] the main button's words
+ * @property {string} [submit] the main button's words; "" leaves it out
  * @property {string} [pass] the words of the button for not answering; "" leaves it out
  * @property {string} [hint]
  * @property {string} [placeholder]
@@ -49,7 +49,7 @@ export class Answer {
     };
     const buttons = make(
       "div.answer-buttons",
-      makeButton(submit, () => finish(false), { className: "button primary" }),
+      submit && makeButton(submit, () => finish(false), { className: "button primary" }),
       canRecord ? this.voice.button : "",
       make("span.spring"),
     );

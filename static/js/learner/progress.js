@@ -225,23 +225,26 @@ export function score(progress, challenge, rev, commands, nowMs) {
 // --- interview practice -----------------------------------------------------------------------------
 
 /**
- * Begin scoring one answer to an interview question. However often its score changes, it counts as one answer.
- * @param {string} question @param {string[]} points the ids of its checklist
- * @returns {(covered: string[]) => boolean} saves the points covered, and returns whether that worked
+ * Save the score of one answer to an interview question. However often it changes, it counts as one answer. With
+ * nothing ticked, the answer hasn't been checked, so the earlier score stands.
+ * @param {string} question @param {string[][]} covers for each box of its checklist, the points that need it
+ * @param {boolean[]} ticks @param {import("./progress-format.js").DrillRecord | null} earlier the score before this answer
+ * @returns {boolean} whether it was saved
  */
-export function answerScorer(question, points) {
-  const times = (load().drills[question]?.times ?? 0) + 1;
-  return (covered) =>
-    update(({ drills }) => {
-      const missed = points.filter((point) => !covered.includes(point));
-      drills[question] = {
-        score: points.length - missed.length,
-        of: points.length,
-        at: Date.now(),
-        times,
-        missed,
-      };
-    });
+export function scoreAnswer(question, covers, ticks, earlier) {
+  const record = { ...pointsOf(covers, ticks), at: Date.now(), times: (earlier?.times ?? 0) + 1 };
+  return update(({ drills }) => {
+    if (ticks.includes(true)) drills[question] = record;
+    else if (earlier !== null) drills[question] = earlier;
+    else delete drills[question];
+  });
+}
+
+/** Count the points for which every box is ticked. @param {string[][]} covers @param {boolean[]} ticks */
+export function pointsOf(covers, ticks) {
+  const of = new Set(covers.flat()).size;
+  const missed = [...new Set(covers.filter((_, place) => !ticks[place]).flat())];
+  return { score: of - missed.length, of, missed };
 }
 
 /**

@@ -48,15 +48,10 @@ function showProgress() {
     const doneCount = counting.filter((step) => done.includes(step)).length;
     const open = isFinished ? undefined : stepToContinue(summary, counting);
     entry.dataset.state = open === undefined ? "done" : done.length > 0 ? "begun" : "";
-    Object.assign(entry.dataset, { done: done.join(" "), at });
     const says = entry.querySelector(".entry-progress");
-    const drill = kind === "interview" ? progress.drills[id] : undefined;
-    // A question's page shows stages, so a count of its steps would mean nothing there.
-    const begun = kind === "interview" ? "started" : `${doneCount} of ${counting.length} done`;
     const facts = [
-      open === undefined ? "✓ done" : done.length > 0 && begun,
+      open === undefined ? "✓ done" : done.length > 0 && `${doneCount} of ${counting.length} done`,
       news.length > 0 ? newsWords(news) : isUpdated && "updated since then",
-      drill && `scored ${drill.score} of ${drill.of}`,
     ];
     if (entry.dataset.par !== undefined) showBest(entry, bestOf(progress, id, rev), done.length > 0);
     else if (says) says.textContent = facts.filter(Boolean).join(" · ");

@@ -235,6 +235,11 @@ export class LessonPanel {
       await this.act({ action: "next" });
       return;
     }
+    this.leave();
+  }
+
+  /** Go to whatever follows this lesson. */
+  leave() {
     if (isFramed) return;
     const { next, folder, onward } = this.root.dataset;
     location.assign(onward ?? address(`${folder}${next ? `/${next}` : ""}${addressOf("")}`));

@@ -29,8 +29,7 @@ export function followPath(root) {
     next ? "Next: " : `That was the last lesson of “${title}”. `,
     make("a", { href }, next?.title ?? "Back to the list"),
   );
-  const words = `${place < count ? "Next question" : "Next"}: ${next?.title}`;
-  document.getElementById("next-question")?.replaceWith(make("a", { id: "next-question", href }, words));
+  document.getElementById("question-place")?.replaceChildren(`Question ${place} of ${count}`);
   for (const other of /** @type {NodeListOf<HTMLAnchorElement>} */ (root.querySelectorAll("a[hreflang]")))
     other.search += `${other.search && "&"}path=${name}`;
 }

@@ -8,7 +8,7 @@ export function choosePicture({ stage, still }, step, { place, playing, has_play
   const sentence = step.querySelector(`[data-sentence="${CSS.escape(item)}"][data-gauge="space-time"]`);
   const when = sentence ? "result" : step.querySelector("[data-space-time]")?.getAttribute("data-space-time");
   const isOver = playing === null && Boolean(item ? items[item] : has_played);
-  const isSummary = playing === null && (place === null || document.body.dataset.screen === "sketch");
+  const isSummary = playing === null && (place === null || "closing" in document.body.dataset);
   const points =
     isSummary && step.querySelector(place ? `[data-sketch="${CSS.escape(item)}"]` : ".whiteboard-points");
   stage.set({

@@ -43,7 +43,7 @@ export class Evidence {
     const focus = step.querySelector("[data-focus]");
     const look = lookOf(focus);
     if (sentence !== null) {
-      if (document.body.dataset.screen !== "sketch") announce(sentence.textContent ?? "", sentence.lang);
+      if (!("closing" in document.body.dataset)) announce(sentence.textContent ?? "", sentence.lang);
       const { marks = "", gauge = "" } = sentence.dataset;
       document.body.dataset.marks = marks;
       return point(stage, sentenceLook(marks.split(" "), gauge, store.state, look));

@@ -1,8 +1,10 @@
 /** The page of an interview question: a lesson whose steps are taken screen by screen, and whose sentences play. */
-import { byId, make } from "../../core/dom.js";
+import { byId } from "../../core/dom.js";
 import { LessonPanel } from "../../lessons/lesson.js";
+import { isDrill, nextInDrill } from "../sitting.js";
 import { Evidence } from "./evidence.js";
-import { Walkthrough, hasPlan } from "./walkthrough.js";
+import { Walkthrough } from "./walkthrough.js";
+import { wayOut } from "./way-out.js";
 
 export class QuestionPanel extends LessonPanel {
   /** @param {Page} page */
@@ -11,21 +13,25 @@ export class QuestionPanel extends LessonPanel {
     this.evidence = new Evidence(page, () => this.current.topics);
     /** @type {Walkthrough} */
     this.walkthrough = new Walkthrough(this);
-    const href = byId("to-plan").getAttribute("href");
-    if (hasPlan())
-      document.getElementById("next-question")?.replaceWith(make("a", { href }, "Back to your plan"));
+    Object.assign(byId("another"), { hidden: !isDrill(), href: nextInDrill() });
+    if (isDrill()) byId("question-place").textContent = "Drill";
+    const whole = document.getElementById("read-whole");
+    whole?.addEventListener("click", () => {
+      whole.ariaExpanded = String(this.root.toggleAttribute("data-whole-answer"));
+    });
     const modes = document.getElementById("modes");
     if (modes) void import("../modes.js").then(({ drawModes }) => drawModes(modes));
   }
 
   async next() {
     if (await this.walkthrough.goOn()) return;
-    if (hasPlan()) byId("to-plan").click();
-    else await super.next();
+    const { href } = wayOut(this.root);
+    if (href) location.assign(href);
+    else this.leave();
   }
 
   async back() {
-    if (!(await this.walkthrough.move(-1))) await super.back();
+    await this.walkthrough.goBack();
   }
 
   async followAddress() {

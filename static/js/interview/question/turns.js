@@ -1,14 +1,12 @@
-/** The candidate's turns: an answer against the clock, first to the question and then to each follow-up. */
-import { announceElement } from "../../core/announcer.js";
-import { byId, make } from "../../core/dom.js";
+/** The candidate's turns: they answer the question, and each follow-up, aloud. Typing, recording and the clock are offers. */
+import { byId, make, makeButton } from "../../core/dom.js";
 import { Kept } from "../../core/kept.js";
-import { load } from "../../learner/progress.js";
-import { SCOPE } from "../../learner/scope.js";
 import { Answer } from "../../learner/answer.js";
-import { AnswerTimer } from "../clock.js";
-import { comparison } from "../compare.js";
-import { leadToChecklist } from "../to-checklist.js";
 import { forgetNotes, keepNote, keptNote } from "../../learner/notes.js";
+import { SCOPE } from "../../learner/scope.js";
+import { AnswerTimer } from "../clock.js";
+import { isDrill, keptSitting } from "../sitting.js";
+import { blanks, checklist } from "./checklist.js";
 
 /** @import { Screen } from "./walkthrough.js" */
 
@@ -18,25 +16,22 @@ const ticks = new Kept(`taken/${SCOPE}`);
 
 export class Turns {
   clock = new AnswerTimer();
-  #face = this.clock.face();
   /** A recording lasts only as long as its box. @type {Map<string, Answer>} */
   #answers = new Map();
   /** The key of the turn whose clock is running. */
   #running = "";
-  /** Called when the comparison is left. @type {(() => void) | null} */
-  #finish = null;
   #host = byId("turn");
 
-  /** @param {HTMLElement} root the question's element @param {(screen: Screen) => void} answered */
-  constructor(root, answered) {
+  /** @param {HTMLElement} root the question's element @param {{ submit(): unknown, scored(): void }} listener `submit` is Ctrl+Enter in the box */
+  constructor(root, listener) {
     /** @type {ModelAnswer} */
     this.model = JSON.parse(this.#host.dataset.model ?? "");
     this.prefix = `question:${root.dataset.lesson}:`;
-    this.answered = answered;
+    this.listener = listener;
     addEventListener("pagehide", () => this.#keepTime());
   }
 
-  /** Return whether a turn was taken. "I don't know" counts, but skipping the question doesn't. @param {Screen} screen */
+  /** Return whether a turn was taken in this tab. @param {Screen} screen */
   isTaken(screen) {
     return keptNote(`${this.#keyOf(screen)}:taken`) !== null;
   }
@@ -46,33 +41,36 @@ export class Turns {
     return this.isTaken(screen) || ticks.get(this.#keyOf(screen)) !== null;
   }
 
-  /** True once the checklist was ticked, or left empty. */
-  get isScored() {
-    const isEarlier = ticks.get(`${this.prefix}answer`) !== null && this.model.id in load().drills;
-    return (
-      keptNote(`${this.prefix}ticks`) !== null ||
-      (isEarlier && keptNote(`${this.prefix}answer:taken`) === null)
-    );
+  /** End a turn, and its recording. @param {Screen} screen */
+  async take(screen) {
+    await this.#answerOf(screen).voice.stop();
+    keepNote(`${this.#keyOf(screen)}:taken`, "");
+    ticks.set(this.#keyOf(screen), "");
+  }
+
+  /** Empty the box and the checklist of an answer that was checked, so that the next one is from memory. @param {Screen} screen */
+  beginAgain(screen) {
+    if (!this.isTaken(screen)) return;
+    const key = this.#keyOf(screen);
+    this.#stopClock();
+    this.#answers.get(key)?.voice.discard();
+    this.#answers.delete(key);
+    forgetNotes(key);
   }
 
   /** Show what a screen has of the candidate's own, and end the previous turn. @param {Screen} screen */
   show(screen) {
-    this.#keepTime();
-    this.clock.stop();
-    void this.#answers.get(this.#running)?.voice.stop();
-    this.#running = "";
-    this.#finish?.();
-    this.#finish = null;
+    this.#stopClock();
     const isOver = screen.kind === "follow-up" && this.isTaken(screen);
     document.body.toggleAttribute("data-answered", isOver);
-    if (screen.kind === "compare") this.#compare(screen);
-    else if (isOver) this.#host.replaceChildren(this.#answerOf(screen).shown());
+    if (screen.kind === "compare") this.#check(screen);
+    else if (isOver) this.#host.replaceChildren(this.#own(screen));
     else if (screen.kind === "ask" || screen.kind === "follow-up") this.#ask(screen);
     else this.#host.replaceChildren();
     // A follow-up reads question, own answer, strong answer.
     const asked = screen.elements.find((part) => part.matches(".follow-up"));
     if (asked) asked.after(this.#host);
-    else byId("finish").before(this.#host);
+    else byId("offers").before(this.#host);
   }
 
   /** Forget everything that was typed and ticked. */
@@ -91,54 +89,58 @@ export class Turns {
     if (this.#running) keepNote(`${this.#running}:ms`, String(Math.round(this.clock.elapsedMs)));
   }
 
+  #stopClock() {
+    this.#keepTime();
+    this.clock.stop();
+    void this.#answers.get(this.#running)?.voice.stop();
+    this.#running = "";
+  }
+
   /** @param {Screen} screen */
   #ask(screen) {
     const isFirst = screen.kind === "ask";
-    this.#running = this.#keyOf(screen);
-    this.#face.classList.add("large");
-    const advice = isFirst ? "Most good answers take about a minute." : "Two or three sentences are enough.";
+    const hasTools = keptNote("tools") === "on";
+    const answer = this.#answerOf(screen);
+    const toggle = () => {
+      keepNote("tools", hasTools ? "off" : "on");
+      this.show(screen);
+      (hasTools ? byId("turn-tools") : answer.field).focus();
+    };
+    const words = hasTools ? "Just say it aloud" : "Type, record or time it";
+    const reason = isFirst && isDrill() ? keptSitting()?.reason : "";
+    const [order, lines = ""] = isFirst
+      ? blanks(this.model)
+      : [make("p.turn-says", "Your turn. Two or three sentences are enough.")];
     this.#host.replaceChildren(
-      this.#answerOf(screen).element,
-      make("div.whiteboard.time-left", this.#face, make("p.talk-text", advice)),
+      order,
+      hasTools ? answer.element : lines,
+      makeButton(words, toggle, { id: "turn-tools", className: "as-link" }),
+      reason ? make("p.hint", reason) : "",
     );
+    if (!hasTools) return;
+    this.#running = this.#keyOf(screen);
     const usedMs = Number(keptNote(`${this.#running}:ms`)) || 0;
     this.clock.start(isFirst ? SECONDS.question : SECONDS.followUp, usedMs);
   }
 
   /** @param {Screen} screen */
-  #compare(screen) {
-    const own = this.#answerOf({ ...screen, kind: "ask" }).shown();
-    const { element, checklist, finish } = comparison(this.model, own, `${this.prefix}ticks`);
-    // An empty checklist only scores zero if the candidate has seen it.
-    if (this.isTaken(screen) && !this.isScored) this.#finish = leadToChecklist(checklist, finish);
-    this.#host.replaceChildren(make("h2.hidden", "Compare"), element);
-    // Later, because a new step hushes what changes with it.
-    setTimeout(() => announceElement(element.querySelector(".strong-answer")));
+  #check(screen) {
+    const { text } = this.#answerOf(screen);
+    const list = checklist(this.model, text, this.#keyOf(screen), this.listener.scored);
+    this.#host.replaceChildren(list, this.#own(screen));
+  }
+
+  /** Return what the candidate typed or recorded, if anything. @param {Screen} screen */
+  #own(screen) {
+    const shown = this.#answerOf(screen).shown("");
+    return shown.childElementCount > 1 ? shown : "";
   }
 
   /** @param {Screen} screen */
   #answerOf(screen) {
     const key = this.#keyOf(screen);
-    const isFirst = screen.kind === "ask";
-    const done = (/** @type {Answer} */ _, /** @type {boolean} */ isPassed) => {
-      if (!(isFirst && isPassed)) {
-        keepNote(`${key}:taken`, "");
-        ticks.set(key, "");
-      }
-      // Orca may miss the next heading if it gets the focus just as the answer box goes.
-      if (isFirst) byId("lesson-title").focus({ preventScroll: true });
-      this.answered(screen);
-      announceElement(document.querySelector(".step:not([hidden]) .model-answer:not(.elsewhere)"));
-    };
-    const answer =
-      this.#answers.get(key) ??
-      new Answer({
-        key,
-        done,
-        clock: this.clock,
-        rows: isFirst ? 7 : 4,
-        pass: isFirst ? "Skip" : "I don’t know",
-      });
+    const options = { key, clock: this.clock, done: this.listener.submit, submit: "", pass: "" };
+    const answer = this.#answers.get(key) ?? new Answer({ ...options, placeholder: "Type your answer." });
     this.#answers.set(key, answer);
     return answer;
   }

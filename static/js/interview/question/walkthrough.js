@@ -4,9 +4,11 @@
  */
 import { byId, make, setText } from "../../core/dom.js";
 import { load } from "../../learner/progress.js";
-import { dateOf } from "../dates.js";
 import { StageBar } from "../stages.js";
+import { keepPlace } from "../status.js";
+import { onwardWords, screenAfter, screenBefore } from "./route.js";
 import { Turns } from "./turns.js";
+import { wayOut } from "./way-out.js";
 
 /** A screen with the elements that it shows. @typedef {QuestionScreen & { elements: HTMLElement[] }} Screen */
 
@@ -19,14 +21,11 @@ const IS_MET = {
   step: (id, { done }) => done.includes(id),
 };
 
-/** The stage that each of these buttons opens. */
-const WAYS_IN = { "walk-through": "Play", "try-first": "Answer", "try-now": "Answer" };
-
 export class Walkthrough {
   /** @type {Screen | null} */
   #screen = null;
-  /** True if the candidate went from the start straight to the answer, so that *Back* returns there. */
-  #isWatchingFirst = false;
+  /** False while the candidate answers without having seen the answer. */
+  #hasSeen = false;
   /** The screen to show once the server has opened its step. @type {Screen | undefined} */
   #wanted;
   /** The request for another step, until the server has answered it. @type {Promise<void> | null} */
@@ -45,45 +44,47 @@ export class Walkthrough {
       elements: each.parts.flatMap((position) => parts[each.step][position]),
     }));
     this.stages = stagesOf(this.screens);
-    this.turns = new Turns(root, (screen) => {
-      if (screen.kind === "ask") void this.move(1);
-      else this.#enter(screen);
-      panel.redraw();
-    });
+    this.turns = new Turns(root, { submit: () => this.goOn(), scored: () => panel.redraw() });
     const host = byId("stage-bar");
     this.bar = new StageBar(host, {
       title: make("span", ...host.childNodes),
       stages: this.stages,
-      open: (id) => this.#open(this.stages[Number(id)].screens[0]),
+      open: (id) => this.#open(this.#firstIn(id)),
       tools: [this.turns.clock.element],
     });
     this.#wanted =
       this.#named(root.dataset.step ?? "") ??
       (host.hasAttribute("data-fresh") ? this.screens[0] : this.#firstOf(root.dataset.step ?? ""));
+    root.dataset.step = this.#wanted.step;
     for (const screen of this.screens)
       for (const link of [linkTo(screen), linkTo(screen, "point")])
         link?.addEventListener("click", (event) => {
           event.preventDefault();
           void this.#open(screen);
         });
-    for (const [id, stage] of Object.entries(WAYS_IN))
-      document.getElementById(id)?.addEventListener("click", () => {
-        this.#isWatchingFirst = stage === "Play";
-        void this.#open(this.#firstIn(stage));
-      });
+    const ways = {
+      "walk-through": () => this.screens[1],
+      "watch-now": () => this.screens[1],
+      "try-first": () => this.#asks[this.#asks.length - 1],
+      "go-deeper": () => this.#firstIn("Go deeper"),
+    };
+    for (const [id, screen] of Object.entries(ways))
+      document.getElementById(id)?.addEventListener("click", () => void this.#open(screen()));
     byId("play-again").addEventListener("click", () => void this.playAgain());
-    byId("skip-play").addEventListener("click", () => {
-      const after = this.#afterPlay();
-      if (after) void this.#open(after);
-    });
+    // A double click on *Check my answer* would leave the question unchecked.
+    const dropSecond = (/** @type {MouseEvent} */ event) => {
+      if (event.detail > 1 && this.#screen?.kind === "compare") event.stopImmediatePropagation();
+    };
+    byId("go-on").addEventListener("click", dropSecond, { capture: true });
   }
 
   /** Do what the onward button says, and return false if the question is over. */
   async goOn() {
-    const way = this.#lesson && this.#wayOn(this.#lesson);
-    if (way?.kind === "result") await this.panel.act({ action: "result", item: this.#screen?.id });
-    else if (way?.kind === "screen") await this.#open(way.screen);
-    else return false;
+    const [screen, way] = [this.#screen, this.#lesson && this.#wayOn(this.#lesson)];
+    if (screen === null || way === null) return false;
+    if (isTurn(screen)) await this.turns.take(screen);
+    if (way.kind === "result") await this.panel.act({ action: "result", item: screen.id });
+    else await this.#open(way.screen);
     return true;
   }
 
@@ -97,25 +98,33 @@ export class Walkthrough {
     if (screen === null) return null;
     const isWatching = screen.kind === "sentence" && lesson.playing !== null;
     if (isWatching && "plain" in document.body.dataset) return { kind: "result", words: "Show the result" };
-    const later = this.screens.slice(this.screens.indexOf(screen) + 1);
-    if (later.length === 0) return null;
+    if (screen.kind === "follow-up" && !this.turns.isTaken(screen))
+      return { kind: "screen", screen, words: "Show a strong answer" };
+    const next = screenAfter(this.screens, screen, this.#visit(lesson));
+    if (next === null) return null;
     const isSkipped = ["cluster", "quiz"].includes(screen.kind) && !this.#isDone(screen, lesson);
-    return { kind: "screen", screen: later[0], words: isSkipped ? "Skip" : onward(screen, later[0]) };
+    return { kind: "screen", screen: next, words: isSkipped ? "Skip" : onwardWords(screen, next) };
   }
 
-  /** Return the first screen after the stage *Play*, if that stage comes next. */
-  #afterPlay() {
-    const later = this.#screen ? this.screens.slice(this.screens.indexOf(this.#screen) + 1) : [];
-    const isNext = this.#screen?.stage !== "Play" && later[0]?.stage === "Play";
-    return isNext ? later.find(({ stage }) => stage !== "Play") : undefined;
+  /** The screens of *Say it* that ask for the answer: first the one with the picture, if there is one. */
+  get #asks() {
+    return this.screens.filter(({ kind }) => kind === "ask");
   }
 
-  /** Go to the next or the previous screen, and return whether there is one. @param {1 | -1} by */
-  async move(by) {
-    const screen = this.#screen && this.screens[this.screens.indexOf(this.#screen) + by];
-    const isToStart = by < 0 && this.#isWatchingFirst && this.#screen === this.#firstIn("Play");
-    if (screen) await this.#open(isToStart ? this.screens[0] : screen);
-    return Boolean(screen);
+  /** @param {LessonState} lesson @returns {import("./route.js").Visit} */
+  #visit(lesson) {
+    return {
+      ask: this.#firstIn("Say it"),
+      needsAll: "framed" in document.body.dataset || document.getElementById("counts") !== null,
+      isWatched: this.stages[0].screens.every((each) => this.#isDone(each, lesson)),
+    };
+  }
+
+  /** Go to the previous screen, if there is one. */
+  async goBack() {
+    if (this.#screen === null || this.#lesson === null) return;
+    const screen = screenBefore(this.screens, this.#screen, this.#visit(this.#lesson));
+    if (screen) await this.#open(screen);
   }
 
   /** Show the screen that the browser's Back or Forward has put into the address. The panel opens its step. */
@@ -133,7 +142,8 @@ export class Walkthrough {
 
   /** Return the steps that are done. The server can't know of answers that never leave the page. @param {LessonState} lesson */
   doneSteps({ done }) {
-    const open = this.screens.filter((screen) => isTurn(screen) && !this.turns.isTicked(screen));
+    // The answer to the question counts for the first step, with the picture or without.
+    const open = this.screens.filter((each) => isTurn(each) && !each.request && !this.turns.isTicked(each));
     return done.filter((step) => !open.some((screen) => screen.step === step));
   }
 
@@ -158,14 +168,15 @@ export class Walkthrough {
     this.#drawProgress(lesson);
   }
 
-  /** Return the step's screen that the address names. @param {string} step */
+  /** Return the step's screen that the address names. Older links have the check in the first step. @param {string} step */
   #named(step) {
     const at = new URLSearchParams(location.search).get("at");
-    return this.screens.find((screen) => screen.step === step && screen.id === at);
+    return this.screens.find(({ id, kind, step: own }) => id === at && (own === step || kind === "compare"));
   }
 
   /** @param {string} stage */
   #firstIn(stage) {
+    if (stage === "Say it") return this.#asks[this.#hasSeen ? 0 : this.#asks.length - 1];
     return this.screens.find((each) => each.stage === stage) ?? this.screens[0];
   }
 
@@ -179,13 +190,15 @@ export class Walkthrough {
     await this.panel.arrival;
     // A step that's on its way would replace this screen when it arrives.
     while (this.#opening) await this.#opening;
+    if (screen.kind === "ask" && this.#screen?.stage !== "Say it") this.turns.beginAgain(screen);
     if (screen.step !== this.#screen?.step) {
       this.#wanted = screen;
       return (this.#opening = this.panel.open(screen.step).finally(() => (this.#opening = null)));
     }
+    const isOnStage = isClosing(screen) && this.#screen !== null && isClosing(this.#screen);
     this.#enter(screen);
     this.panel.redraw();
-    await this.#play(screen);
+    if (!isOnStage) await this.#play(screen);
   }
 
   /** Put the run that a screen is about on the stage. @param {Screen} screen */
@@ -196,11 +209,18 @@ export class Walkthrough {
 
   /** @param {Screen} screen @param {boolean} [takesFocus] */
   #enter(screen, takesFocus = true) {
-    const isSameText = screen.request !== null && this.#screen?.elements[0] === screen.elements[0];
+    const isSameText =
+      screen.request !== null &&
+      screen.stage !== "Say it" &&
+      this.#screen?.elements[0] === screen.elements[0];
     // Another step has got its entry in the history from the panel.
     const isMove = this.#screen?.step === screen.step;
     this.#screen = screen;
+    if (screen.kind === "ask" || screen.stage === "Watch") this.#hasSeen = screen.request !== null;
+    if (!("framed" in document.body.dataset)) keepPlace(this.panel.id, screen);
     document.body.dataset.screen = screen.kind;
+    document.body.toggleAttribute("data-closing", isClosing(screen));
+    this.panel.page.stage.set({ hidesWords: screen.kind === "ask" });
     document.body.toggleAttribute("data-last-screen", screen === this.screens.at(-1));
     for (const each of this.screens) {
       for (const part of each.elements) part.classList.toggle("elsewhere", !screen.elements.includes(part));
@@ -208,7 +228,7 @@ export class Walkthrough {
       if (link) link.ariaCurrent = each === screen ? "true" : null;
     }
     markPoint(linkTo(screen));
-    showTable(screen.id);
+    showTable(isClosing(screen) ? "answer.sketch" : screen.id);
     this.turns.show(screen);
     const asked = new URLSearchParams(location.search);
     if (screen === this.#firstOf(screen.step)) asked.delete("at");
@@ -231,7 +251,7 @@ export class Walkthrough {
   #isDone(screen, lesson) {
     if (screen.kind === "sentence") return Boolean(lesson.items[screen.id]);
     if (isTurn(screen)) return this.turns.isTicked(screen);
-    if (screen.kind === "compare") return this.turns.isScored;
+    if (screen.kind === "compare") return Object.hasOwn(load().drills, this.panel.id);
     // The server's list: a task is solved even if a turn in its step was skipped.
     const state = { ...lesson, done: this.panel.page.store.lesson?.done ?? [] };
     return screen.needs.every(({ kind, ids }) => ids.some((id) => IS_MET[kind](id, state)));
@@ -240,53 +260,28 @@ export class Walkthrough {
   /** Draw the stage bar and the way on. @param {LessonState} lesson */
   #drawProgress(lesson) {
     const screen = /** @type {Screen} */ (this.#screen);
-    const place = this.screens.indexOf(screen);
-    const stage = this.stages.find(({ screens }) => screens.includes(screen)) ?? this.stages[0];
-    // A stage with nothing to do is done once it's behind us.
-    const isPassed = (/** @type {Screen} */ each) => this.screens.indexOf(each) < place || !isReading(each);
-    const done = this.stages.filter(({ screens }) =>
-      screens.every((each) => this.#isDone(each, lesson) && (isPassed(each) || screens.length > 1)),
-    );
+    const { isWatched } = this.#visit(lesson);
+    const done = this.stages.filter(({ screens }) => screens.every((each) => this.#isDone(each, lesson)));
     this.bar.show(
-      stage.id,
+      screen.stage,
       done.map(({ id }) => id),
     );
-    /** @type {HTMLButtonElement} */ (byId("go-back")).disabled = place === 0;
+    /** @type {HTMLButtonElement} */ (byId("go-back")).disabled = screen.kind === "start";
     const go = byId("go-on");
-    const isPlaying = lesson.playing !== null;
-    const isReady = screen.kind === "compare" || this.#isDone(screen, lesson);
-    go.classList.toggle("primary", screen.kind === "sentence" || (isReady && !isPlaying));
-    byId("skip-play").hidden = this.#afterPlay() === undefined;
+    const isTask = ["cluster", "quiz"].includes(screen.kind);
+    go.classList.toggle("primary", !isTask || (this.#isDone(screen, lesson) && lesson.playing === null));
+    document.getElementById("watch-now")?.toggleAttribute("hidden", isWatched);
     const way = this.#wayOn(lesson);
-    if (way === null) {
-      if (hasPlan()) setText(go, "Back to your plan");
-      return;
-    }
-    go.hidden = false;
-    setText(go, way.words);
+    go.hidden = way === null && "framed" in document.body.dataset;
+    setText(go, way?.words ?? wayOut(this.panel.root).words);
   }
 }
 
-/** Return whether a plan says what comes after this question, and not a path. A frame never leaves its page. */
-export const hasPlan = () =>
-  !("framed" in document.body.dataset) &&
-  !("onward" in byId("lesson").dataset) &&
-  (load().plans.interview?.date ?? "") >= dateOf(Date.now());
+/** Return whether the closing picture is on the stage. @param {Screen} screen */
+const isClosing = ({ request }) => request?.action === "result";
 
 /** Return whether a screen asks for the candidate's own words. @param {Screen} screen */
 const isTurn = ({ kind }) => kind === "ask" || kind === "follow-up";
-
-/** @param {Screen} screen */
-const isReading = ({ kind, needs }) => ["start", "senior", "cluster"].includes(kind) && needs.length === 0;
-
-/** Return the words on the button that leads from one screen to the next. @param {Screen} screen @param {Screen} next */
-function onward(screen, next) {
-  if (screen.stage !== next.stage) return next.stage === "Play" ? "Play this answer" : `Next: ${next.stage}`;
-  return (
-    { sentence: "Next sentence", sketch: "Sum it up", "follow-up": "Next follow-up" }[String(next.kind)] ??
-    "Next"
-  );
-}
 
 /** Return the sentence that a screen plays, or the heading above it. @param {Screen} screen @param {"sentence" | "point"} part @returns {HTMLElement | null} */
 const linkTo = ({ kind, id }, part = "sentence") =>
@@ -318,14 +313,8 @@ function partsOf(step) {
   return parts;
 }
 
-/** Group neighbouring screens by their stage. @param {Screen[]} screens */
+/** Group the screens by their stage. @param {Screen[]} screens */
 function stagesOf(screens) {
-  /** @type {{ id: string, name: string, screens: Screen[] }[]} */
-  const stages = [];
-  for (const screen of screens) {
-    const last = stages.at(-1);
-    if (last?.name === screen.stage) last.screens.push(screen);
-    else stages.push({ id: String(stages.length), name: screen.stage, screens: [screen] });
-  }
-  return stages;
+  const names = [...new Set(screens.map(({ stage }) => stage))];
+  return names.map((name) => ({ id: name, name, screens: screens.filter(({ stage }) => stage === name) }));
 }

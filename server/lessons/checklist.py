@@ -1,0 +1,36 @@
+"""The points that a candidate says and then ticks, and the time that this takes."""
+
+from __future__ import annotations
+
+from math import ceil
+
+from server.lessons.records import Lesson
+from server.lessons.schema import Checklist, ChecklistPoint
+
+SENTENCE_SECONDS = 20
+"""A sentence plays for about ten seconds, and its result takes as long to read."""
+TURN_SECONDS = 150
+"""The time to look at the closing picture, say the answer and check it."""
+
+
+def checklist_of(question: Lesson) -> Checklist:
+    """Return the outline's headings, if ticking them can score the whole rubric, and otherwise the rubric."""
+    rubric = question.rubric.points if question.rubric else ()
+    ids = [point["id"] for point in rubric]
+    points = []
+    for sentences in question.outline:
+        covered = {name for item in sentences for name in item.covers}
+        covers = [name for name in ids if name in covered] if rubric else [sentences[0].id]
+        says = [item.say for item in sentences]
+        points.append(ChecklistPoint(text=sentences[0].heading, says=says, covers=covers))
+    scored = {name for point in points for name in point["covers"]}
+    if points and scored.issuperset(ids) and all(point["covers"] for point in points):
+        return {"points": points, "is_outline": True}
+    points = [ChecklistPoint(text=each["text"], says=[], covers=[each["id"]]) for each in rubric]
+    whole = ChecklistPoint(text="I gave a complete answer.", says=[], covers=["answer"])
+    return {"points": points or [whole], "is_outline": False}
+
+
+def answer_minutes(question: Lesson) -> int:
+    """Return the time to watch the answer, say it and check it. The file's `minutes` include going deeper."""
+    return ceil((len(question.short_answer) * SENTENCE_SECONDS + TURN_SECONDS) / 60)
