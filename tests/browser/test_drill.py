@@ -36,7 +36,8 @@ HEARD = "heard.getTracks().map((track) => track.readyState)"
 def take_question(page: Page) -> None:
     """Open the drill and wait until the question can be answered."""
     page.goto("/interview/drill")
-    page.get_by_role("textbox", name="Your answer").focus()
+    page.get_by_role("button", name="Type, record or time it").click()
+    expect(page.get_by_role("textbox", name="Your answer")).to_be_focused()
 
 
 def test_an_answer_can_be_said_and_is_heard_beside_the_paragraph(make_context: MakeContext) -> None:
@@ -58,8 +59,8 @@ def test_an_answer_can_be_said_and_is_heard_beside_the_paragraph(make_context: M
     # Record again, this time with the button, and finish while recording.
     page.get_by_role("button", name="Record again").press("Enter")
     expect(page.locator(".record-time")).to_have_text(re.compile(r"^0:(?!00)"))
-    page.get_by_role("button", name="That’s my answer").press("Enter")
-    expect(page.get_by_role("group", name="Tick what you said")).to_be_visible()
+    page.get_by_role("button", name="Check my answer").press("Enter")
+    expect(page.get_by_role("group", name="Tick the points that you made.")).to_be_visible()
     assert page.evaluate(HEARD) == ["ended"]
     player = page.get_by_label("Your recorded answer")
     expect(player).to_be_visible()
@@ -94,6 +95,6 @@ def test_without_a_microphone_one_types(make_context: MakeContext, missing: str,
     page.get_by_role("button", name="Record").press("Enter")
     expect(page.get_by_role("status").filter(has_text=says)).to_be_visible()
     page.get_by_role("textbox", name="Your answer").fill("One node writes.")
-    page.get_by_role("button", name="That’s my answer").press("Enter")
+    page.get_by_role("button", name="Check my answer").press("Enter")
     expect(page.locator(".own-answer p")).to_have_text("One node writes.")
     expect(page.get_by_label("Your recorded answer")).to_have_count(0)

@@ -1,4 +1,4 @@
-"""Test the page of an interview question: answer, compare, play, and follow-ups."""
+"""Test the page of an interview question: watch, say it, and go deeper."""
 
 from __future__ import annotations
 
@@ -37,66 +37,78 @@ def server(folder: Path) -> Iterator[Server]:
         yield server
 
 
-test_a_question_is_answered_compared_and_played = journeys.test_a_question_is_answered_compared_and_played
+test_a_question_is_watched_said_and_checked = journeys.test_a_question_is_watched_said_and_checked
 
 
-def test_the_checklist_marks_a_sentence_and_a_new_tab_keeps_the_ticks(page: Page) -> None:
+def type_answer(page: Page, words: str) -> None:
+    button(page, "Type, record or time it").click()
+    page.get_by_role("textbox", name="Your answer").fill(words)
+
+
+def test_the_checklist_quotes_a_sentence_and_a_new_tab_keeps_the_ticks(page: Page) -> None:
     """Nothing is ticked for the candidate, and the words stay with their tab."""
     words = "<b>Well</b>. Followers are lagging. Then nothing."
     Learner(page).open("/interview/usual?step=say&at=question")
-    page.get_by_role("textbox", name="Your answer").fill(words)
-    button(page, "That’s my answer").press("Enter")
-    expect(page.locator(".own-answer p")).to_have_text(words.replace("lagging.", "lagging.b"))
+    expect(page.locator("#diagram")).to_be_hidden()
+    type_answer(page, words)
+    button(page, "Check my answer").press("Enter")
+    expect(page.locator(".own-answer p")).to_have_text(words)
     expect(page.get_by_role("checkbox", checked=True)).to_have_count(0)
-    point = page.get_by_role("checkbox", name="I mentioned lag.")
-    expect(point).to_have_accessible_description(re.compile("^You wrote: “Followers are lagging.”"))
+    point = page.get_by_role("checkbox", name="Lag")
+    expect(point).to_have_accessible_description("You wrote: “Followers are lagging.”")
     point.check()
-    expect(page.locator(".own-answer mark.lit")).to_have_text("Followers are lagging.b")
 
     other = page.context.new_page()
     Learner(other).open("/interview/usual?step=say&at=question")
-    for stage in ("Answer", "Compare"):
-        expect(button(other, f"{stage}, done")).to_be_visible()
+    expect(button(other, "Say it, done")).to_be_visible()
+    button(other, "Type, record or time it").click()
     expect(other.get_by_role("textbox", name="Your answer")).to_have_value("")
 
 
-def test_a_phone_leads_to_the_checklist_and_an_unseen_one_scores_nothing(make_context: MakeContext) -> None:
+def test_a_second_answer_is_from_memory_and_unticked_leaves_the_first_score(page: Page) -> None:
+    Learner(page).open("/interview/usual?step=answer&at=answer.say")
+    type_answer(page, TYPED)
+    button(page, "Check my answer").dblclick()
+    page.get_by_role("checkbox", name="Lag").check()
+    button(page, "← Back").click()
+    field = page.get_by_role("textbox", name="Your answer")
+    expect(field).to_have_value(TYPED)
+    for name in ("← Back", "Now you say it"):
+        button(page, name).click()
+    expect(field).to_have_value("")
+    button(page, "Check my answer").click()
+    expect(page.locator("label:has(.missed-before)")).to_have_text("Failure Missed last time")
+    expect(page.get_by_role("checkbox", checked=True)).to_have_count(0)
+    for is_ticked, missed, times in ((True, "lag", 2), (False, "failure", 1)):
+        page.get_by_role("checkbox", name="Failure").set_checked(is_ticked)
+        saved = page.evaluate("JSON.parse(localStorage.progress).drills.usual")
+        assert (saved["missed"], saved["times"]) == ([missed], times)
+
+
+def test_a_phone_has_the_picture_and_all_five_points_in_sight(make_context: MakeContext) -> None:
     page = make_context(viewport=WINDOWS["phone"]).new_page()
-    Learner(page).open("/interview/usual?step=say&at=question")
-    page.get_by_role("textbox", name="Your answer").fill("A follower can lag.\n" * 20)
-    button(page, "That’s my answer").click()
-    expect(button(page, "Score my answer")).to_be_visible()
-    expect(page.locator("#go-on")).to_be_hidden()
-    stages = page.get_by_role("combobox", name="Stage")
-    stages.select_option(index=1)
-    expect(page.get_by_role("textbox", name="Your answer")).to_be_visible()
-    assert page.evaluate("JSON.parse(localStorage.progress ?? '{}').drills?.usual") is None
-
-    stages.select_option(index=2)
-    press(button(page, "Score my answer"))
-    expect(page.get_by_role("checkbox").first).to_be_focused()
-    expect_in_sight(page.get_by_role("checkbox").last)
-    press(button(page, "Play this answer"))
-    expect(page.locator("body")).to_have_attribute("data-screen", "sentence")
-    assert page.evaluate("JSON.parse(localStorage.progress).drills.usual.score") == 0
+    Learner(page).open("/interview/handle-failover?step=answer&at=answer.say")
+    press(button(page, "Check my answer"))
+    expect_in_sight(page.get_by_role("checkbox").nth(4))
+    expect(page.locator("#diagram")).to_be_in_viewport(ratio=1)
+    expect_in_sight(page.locator(".stage-bar .short-title"))
 
 
-def test_the_drill_leads_a_phone_to_the_checklist_too(make_context: MakeContext) -> None:
-    page = make_context(viewport=WINDOWS["phone"]).new_page()
-    page.goto("/interview/drill")
-    button(page, "That’s my answer").click()
-    expect_in_sight(button(page, "Score my answer"))
-    page.get_by_role("combobox", name="Stage").select_option("follow-up")
-    button(page, "I don’t know").click()
-    button(page, "Next question").click()
-    button(page, "That’s my answer").click()
-    assert not page.evaluate("JSON.parse(localStorage.progress ?? '{}').drills")
-
-    press(button(page, "Score my answer"))
-    expect(button(page, "Score my answer")).to_have_count(0)
-    expect_in_sight(page.get_by_role("checkbox").first)
-    button(page, "Next question").click()
-    assert len(page.evaluate("JSON.parse(localStorage.progress).drills")) == 1
+def test_a_table_stands_in_the_pictures_place_and_loses_its_words_for_say_it(page: Page) -> None:
+    Learner(page).open("/interview/tables?step=answer")
+    cells = page.locator(".small-table td span:visible")
+    expect(cells).to_have_text(["99.99%", "53 min"])
+    expect(page.locator("#diagram")).to_be_hidden()
+    button(page, "Next sentence").click()
+    result_of(page, "A failover takes seconds.")
+    expect(cells).to_have_count(0)
+    closing = ["Budget", "53 min", "<b>Outage</b>", "10 s"]
+    for name, words in (("Sum it up", closing), ("Now you say it", []), ("Check my answer", closing)):
+        button(page, name).click()
+        expect(cells).to_have_text(words)
+        expect(page.locator(".small-table .outline-point:visible")).to_have_count(2)
+    page.goto("/interview/sheet?question=tables")
+    expect(cells).to_have_text(closing)
 
 
 def test_nothing_covers_a_sentences_result_on_a_phone(make_context: MakeContext) -> None:
@@ -108,41 +120,41 @@ def test_nothing_covers_a_sentences_result_on_a_phone(make_context: MakeContext)
     expect(page.locator("#more-below")).to_be_hidden()
 
 
-def test_a_score_from_an_earlier_checklist_stays_and_marks_only_the_same_points(page: Page) -> None:
+def test_a_score_from_an_earlier_checklist_stays(page: Page) -> None:
     """Since 0.4.0, this question has lost the point `number`, and gained three before the others."""
     old = {"score": 2, "of": 4, "at": 1, "times": 1, "missed": ["number", "system"]}
     progress = {"version": 1, "steps": {}, "quizzes": {}, "challenges": {}}
     saved = json.dumps({**progress, "drills": {"explain-leader-follower": old}})
     page.add_init_script(f"localStorage.progress ??= {json.dumps(saved)}")
     page.goto("/interview/drill")
-    expect(page.get_by_text("Last time, you covered 2 of 4 points.")).to_be_visible()
-    button(page, "That’s my answer").click()
-    expect(page.locator("label:has(.missed-before)")).to_have_text([re.compile("^I named a real system")])
-    expect(page.get_by_role("checkbox", checked=True)).to_have_count(0)
+    expect(page.get_by_text("Last time, you scored 50%.")).to_be_visible()
+    button(page, "Check my answer").click()
+    expect(page.get_by_role("checkbox").first).not_to_be_checked()
+    assert page.evaluate("JSON.parse(localStorage.progress).drills") == {"explain-leader-follower": old}
 
 
-@pytest.mark.parametrize("last", ["Answer", "Compare"])
+@pytest.mark.parametrize("last", ["Watch", "Say it"])
 def test_the_stage_chosen_last_stays_even_if_another_was_on_its_way(page: Page, last: str) -> None:
     Learner(page).open("/interview/handle-failover?step=say&at=question")
-    expect(page.get_by_role("textbox", name="Your answer")).to_be_visible()
+    expect(button(page, "Check my answer")).to_be_visible()
     choose = """(buttons, names) => new Promise((arrived) => {
       document.addEventListener('lesson:step', () => arrived());
       for (const name of names) buttons.find((each) => each.textContent === name).click();
     })"""
-    page.locator(".stage-bar nav button").evaluate_all(choose, ["Predict", last])
+    page.locator(".stage-bar nav button").evaluate_all(choose, ["Go deeper", last])
     expect(page.locator(".stage-bar [aria-current=step]")).to_have_text(last)
 
 
 def test_a_strong_answer_comes_only_after_a_try(page: Page) -> None:
     Learner(page).open("/interview/usual?step=more")
-    expect(page.get_by_role("timer")).to_have_text(re.compile(r"^(1:00|0:\d\d)$"))
-    expect(page.locator(".strong-answer:visible, .senior:visible, #go-on:visible")).to_have_count(0)
-    button(page, "I don’t know").press("Enter")
+    expect(page.locator(".strong-answer:visible, .senior:visible")).to_have_count(0)
+    button(page, "Show a strong answer").press("Enter")
     expect(page.locator(".strong-answer:visible p")).to_have_text("I'd compare the logs.")
     button(page, "Next follow-up").press("Enter")
     expect(page.get_by_role("heading", name="And then?")).to_be_focused()
     expect(page.locator(".strong-answer:visible")).to_have_count(0)
-    page.get_by_role("textbox", name="Your answer").fill(TYPED)
+    type_answer(page, TYPED)
+    expect(page.get_by_role("timer")).to_have_text(re.compile(r"^(1:00|0:\d\d)$"))
     page.reload()
     expect(page.get_by_role("heading", name="And then?")).to_be_visible()
     expect(page.get_by_role("textbox", name="Your answer")).to_have_value(TYPED)
@@ -150,21 +162,17 @@ def test_a_strong_answer_comes_only_after_a_try(page: Page) -> None:
 
 def test_a_question_leads_back_to_the_plan_if_there_is_one(page: Page) -> None:
     Learner(page).open("/interview/usual?step=more&at=senior")
-    expect(page.locator("#go-on")).to_have_text("Next question →")
+    expect(page.locator("#go-on")).to_have_text("Next question")
     page.goto("/interview")
     page.get_by_label("My interview is in").fill("7")
     page.keyboard.press("Enter")
     expect(page.locator("#plan-body")).to_be_visible()
     Learner(page).open("/interview/usual?step=more&at=senior")
-    expect(page.locator("#after-sketch a")).to_have_text("Back to your plan")
     button(page, "Back to your plan").click()
     expect(page.locator("#plan-body")).to_be_visible()
 
 
-def test_play_is_stepped_with_one_button_or_skipped(page: Page) -> None:
-    Learner(page).open("/interview/usual?step=say&at=compare")
-    button(page, "Skip Play").click()
-    expect(page.locator(".stage-bar [aria-current=step]")).to_have_text("What it hides")
+def test_an_answer_is_stepped_with_one_button(page: Page) -> None:
     Learner(page).open("/interview/write-heavy")
     page.request.get("/stop-clock")
     button(page, "Walk me through it").click()
@@ -177,11 +185,10 @@ def test_play_is_stepped_with_one_button_or_skipped(page: Page) -> None:
     expect(page.locator(".sentences [aria-current]")).not_to_have_text(first)
 
 
-def test_compare_follows_the_answer_and_a_seniors_notes_follow_the_quiz(page: Page) -> None:
-    learner = Learner(page).open("/interview/handle-failover?step=say&at=question")
-    button(page, "Skip").click()
-    expect(page.locator("#turn .model-answer")).to_be_visible()
-    button(page, "Next: Predict").click()
+def test_an_older_link_opens_the_check_and_a_seniors_notes_follow_the_quiz(page: Page) -> None:
+    learner = Learner(page).open("/interview/handle-failover?step=say&at=compare")
+    expect(page.get_by_role("checkbox")).to_have_count(5)
+    button(page, "Go deeper: exceptions and follow-ups").click()
     expect(learner.step.locator(".predict")).to_be_visible()
     expect(page.locator(".model-answer:visible, .sentences:visible")).to_have_count(0)
     learner.open("/interview/handle-failover?step=more&at=forgotten")
@@ -201,15 +208,12 @@ def test_watching_earns_no_score_and_ends_on_a_moment_for_the_playground(page: P
     for name in ("Next sentence", "Show the result", "Sum it up"):
         press(button(page, name))
     expect(page.locator(".callout")).to_have_count(2)
-    expect(page.get_by_role("link", name="Next question: ")).to_be_visible()
     assert not page.evaluate("JSON.parse(localStorage.progress).drills")
     press(button(page, "Open in the playground"))
     expect(page).to_have_url(re.compile("/play"))
     expect(page.locator(".stacks .cell").get_by_text("y=2")).to_have_count(2)
     page.go_back()
     expect(page.locator(".callout")).to_have_count(2)
-    press(button(page, "Now let me try"))
-    expect(page.get_by_role("timer")).to_be_visible()
 
 
 @pytest.mark.parametrize("window", ["laptop", "phone"])
@@ -236,7 +240,7 @@ def test_a_question_starts_bare_and_can_be_started_over(page: Page) -> None:
     learner.try_all(page.locator(".quiz"))
     learner.open("/interview/usual?step=say&at=question")
     field = page.get_by_role("textbox", name="Your answer")
-    field.fill(TYPED)
+    type_answer(page, TYPED)
     lesson_tool(page, "Start over").click()
     with page.expect_navigation():
         button(page, "Clear all answers?").click()
@@ -247,6 +251,7 @@ def test_a_question_starts_bare_and_can_be_started_over(page: Page) -> None:
 def test_the_clock_pauses_and_counts_on_after_zero(page: Page) -> None:
     page.clock.install()
     Learner(page).open("/interview/usual?step=say&at=question")
+    type_answer(page, "")
     button(page, "Pause").click()
     before = page.get_by_role("timer").inner_text()
     page.clock.fast_forward(10_000)
@@ -264,18 +269,19 @@ def test_the_clock_pauses_and_counts_on_after_zero(page: Page) -> None:
 def test_an_older_file_opens_whatever_the_order_of_its_steps(page: Page) -> None:
     """The bare question comes first even so, and a task has the controls that it needs."""
     learner = Learner(page).open("/interview/older")
-    expect(page.locator(".stage-bar nav button")).to_have_text(
-        ["Start", "Answer", "Compare", "Try it", "Follow-ups", "Play"]
-    )
-    button(page, "Let me try first").click()
-    expect(page.get_by_role("textbox", name="Your answer")).to_be_visible()
+    expect(page.locator(".stage-bar nav button")).to_have_text(["Watch", "Say it", "Go deeper"])
+    button(page, "Walk me through it").click()
+    expect(result_of(page, "The others vote.").locator("b")).to_have_count(0)
+    for name in ("Sum it up", "Now you say it", "Check my answer"):
+        button(page, name).click()
+    page.get_by_role("checkbox", name="I gave a complete answer.").check()
+    expect(button(page, "Say it, done")).to_be_visible()
     learner.open("/interview/older?step=first")
     button(page, "Kill leader").click()
     expect(page.locator(".tally")).to_have_text("1 of 1 done")
     button(page, "Next: Follow-ups").click()
-    button(page, "I don’t know").click()
-    button(page, "Play this answer").click()
-    expect(result_of(page, "The others vote.").locator("b")).to_have_count(0)
+    button(page, "Show a strong answer").click()
+    expect(page.get_by_text("It's dead.")).to_be_visible()
 
 
 def test_a_sentence_is_played_again_after_exploring(page: Page) -> None:
@@ -298,8 +304,8 @@ def test_on_a_phone_the_sentence_its_evidence_and_the_way_on_share_the_screen(
     expect(page.locator(".load-gauge")).to_contain_text(re.compile(r"served: 5\.5/s over 4 s"))
     for part in (".sentences [aria-current]", "#diagram", ".sentence-result", ".load-gauge", "#go-on"):
         expect(page.locator(part)).to_be_in_viewport(ratio=0.99)
-    page.get_by_role("combobox", name="Stage").select_option(label="Follow-ups · 6 of 7")
-    expect(page.get_by_role("timer")).to_be_visible()
+    button(page, "Next: Follow-ups").click()
+    expect(page.get_by_role("heading", name="How would you notice?")).to_be_visible()
     button(page, "← Back").click()
     expect(page.locator(".sentences [aria-current]")).to_be_visible()
 
@@ -311,7 +317,9 @@ def test_the_checker_finds_nothing_on_any_screen(
     page = make_context(viewport={"width": width, "height": 800}, color_scheme=theme).new_page()
     for query in (
         "say",
-        "say&at=compare",
+        "say&at=question",
+        "answer&at=answer.say",
+        "answer&at=compare",
         "answer&at=fails",
         "answer&at=answer.sketch",
         "hidden",
@@ -340,9 +348,10 @@ def test_a_translated_question_can_be_embedded_and_printed(page: Page, folder: P
     until(page, is_translated)
     Learner(page).open("/embed/usual?language=de")
     button(page, "Let me try first").click()
-    button(page, "Skip").click()
-    expect(page.locator(".model-answer [lang=de]")).to_contain_text(german)
-    button(page, "Play this answer").click()
+    button(page, "Check my answer").click()
+    button(page, "Read the whole answer").click()
+    expect(page.locator(".whole-answer[lang=de]")).to_contain_text(german)
+    page.locator("#go-on", has_text="Watch the answer").click()
     result_of(page, german)
     expect(page.locator(".sentences [aria-current]")).to_have_attribute("lang", "de")
     page.goto("/interview/usual/print?answers&language=de")
@@ -380,16 +389,14 @@ def test_a_stage_can_be_chosen_while_the_question_opens(page: Page, first_held: 
     is_free = True
     for send in held:
         send()
-    expect(page.locator("body")).to_have_attribute("data-screen", "quiz")
+    expect(page.locator("body")).to_have_attribute("data-screen", "cluster")
 
 
 def test_a_wrong_quiz_answer_leaves_the_way_on_free_on_a_phone(make_context: MakeContext) -> None:
     """*Check* shares the bottom of the screen with *Back* and the onward button."""
     page = make_context(viewport={"width": 390, "height": 740}, has_touch=True).new_page()
-    page.goto("/interview/acks-all")
-    stages = page.locator(".stage-bar select")
-    expect(stages.locator("option").nth(1)).to_be_attached()
-    stages.select_option(index=stages.locator("option").count() - 1)
+    quiz = ours().library.interview["acks-all"].steps[-1].questions[0]
+    page.goto(f"/interview/acks-all?step=more&at={quiz.id}")
     expect(page.locator("body")).to_have_attribute("data-screen", "quiz")
     page.locator('.quiz [data-option="longest"]').tap()
     page.locator(".quiz .check").tap()

@@ -104,7 +104,7 @@ def test_a_lessons_main_button_explains_before_it_leaves(page):
 def test_a_walkthrough_plays_its_first_sentence(page):
     Learner(page).open("/interview/explain-leader-follower")
     page.get_by_role("button", name="Walk me through it").click()
-    expect(page.locator(".stage-bar [aria-current]")).to_contain_text("Play")
+    expect(page.locator(".stage-bar [aria-current]")).to_contain_text("Watch")
     hurry(page)
     expect(page.locator(".sentence-result")).not_to_be_empty(timeout=LONG_MS)
     expect(page.locator("#diagram .node").first).to_be_visible()

@@ -113,9 +113,9 @@ def test_back_goes_a_screen_back_in_a_question(learner: Learner) -> None:
     page = learner.open("/interview/handle-failover").page
     body = page.locator("body")
     page.get_by_role("button", name="Let me try first").click()
-    page.get_by_role("button", name="That’s my answer").click()
+    page.get_by_role("button", name="Check my answer").click()
     expect(body).to_have_attribute("data-screen", "compare")
-    for stage, screen in (("Predict", "cluster"), ("Play", "sentence")):
+    for stage, screen in (("Go deeper", "cluster"), ("Watch", "start")):
         page.locator("#stage-bar").get_by_role("button", name=stage).click()
         expect(body).to_have_attribute("data-screen", screen)
     back, forward = page.go_back, page.go_forward

@@ -18,13 +18,11 @@ from tests.support.browser.visitor import each_look
 EVENING = datetime(2027, 3, 11, 6, 30, tzinfo=UTC)
 """It's still Wednesday 10 March in Los Angeles, whose clocks change on the Sunday after."""
 STUDY = """(id) => {
-  const { rev, steps } = document.querySelector(`[data-entry="${id}"]`).dataset;
   const progress = JSON.parse(localStorage.progress);
-  for (const step of steps.split(" ")) progress.steps[`${id}/${step}@${rev}`] = { done: true };
   progress.drills[id] = { score: 1, of: 4, at: Date.now(), times: 1 };
   localStorage.progress = JSON.stringify(progress);
 }"""
-"""Script that saves a question as studied, with a weak answer."""
+"""Script that saves a question as done, with a weak answer."""
 
 
 def plan(page: Page, days: str) -> None:
@@ -34,8 +32,8 @@ def plan(page: Page, days: str) -> None:
 
 def asked(page: Page) -> Lesson:
     """Return the question that the drill is asking."""
-    expect(page.get_by_role("textbox", name="Your answer")).to_be_visible()
-    return ours().library.of_kind("interview")[page.evaluate("history.state.asked.at(-1)")]
+    expect(page.get_by_role("button", name="Check my answer")).to_be_visible()
+    return ours().library.of_kind("interview")[page.locator("#lesson").get_attribute("data-lesson")]
 
 
 @pytest.mark.smoke
@@ -64,8 +62,9 @@ def test_a_plan_keeps_todays_share_and_rebalances_after_a_missed_day(make_contex
     assert share[1] in others
     page.get_by_role("link", name="Start today’s practice").click()
     assert asked(page).title == share[0]
-    page.get_by_role("button", name="I don’t know").click()
-    page.get_by_role("link", name="Back to Interview").click()
+    page.get_by_role("button", name="Check my answer").click()
+    page.get_by_role("checkbox").first.check()
+    page.get_by_role("button", name="Back to your plan").click()
     expect(page.locator("#plan-body [data-done] a")).to_have_text([f"Answer again: {share[0]}"])
 
     page.get_by_role("button", name="Change the plan").click()
@@ -92,9 +91,10 @@ def test_two_hours_for_tomorrow_have_the_essentials(page: Page) -> None:
             expect(today.locator(f'a[href$="/{name}"], a[href*="?question={name}"]')).to_have_count(1)
         expect(today.locator("li").last).to_contain_text("Design case")
         page.get_by_role("button", name="Change the plan").click()
-    today.get_by_role("link", name="Quick pass: What is split brain").click()
+    page.goto("/interview/drill?question=prevent-split-brain")
+    page.get_by_role("button", name="Type, record or time it").click()
     page.get_by_role("textbox").fill("Both primaries take writes after a netsplit.")
-    page.get_by_role("button", name="That’s my answer").click()
+    page.get_by_role("button", name="Check my answer").click()
     expect(page.locator(".listened-for [data-said]")).to_have_text(["network partition"])
     page.get_by_role("checkbox").first.check()
     page.goto("/interview")
@@ -136,53 +136,51 @@ def test_an_older_plan_opens_and_takes_hours_level_and_stack(page: Page) -> None
     expect(body.locator('.plan-days a[href$="/acks-all"]')).to_have_count(1)
 
 
-def test_the_plan_names_the_stage_that_is_missing_and_leads_there(page: Page) -> None:
+def test_the_list_the_plan_and_continue_say_and_lead_where_a_candidate_was(page: Page) -> None:
+    page.goto("/interview/pros-and-cons?step=say&at=question")
+    page.get_by_role("button", name="Check my answer").click()
+    expect(page.get_by_role("checkbox").first).to_be_visible()
     page.goto("/interview")
+    row = page.locator('[data-first-of="pros-and-cons"]')
+    expect(row.locator(".entry-progress")).to_have_text("said · not checked")
+    expect(page.get_by_role("img", name="Done")).to_have_count(0)
+    page.get_by_role("link", name="Continue: Advantages").click()
+    for box in (page.get_by_role("checkbox").first, *page.get_by_role("checkbox").all()):
+        box.check()
+    page.goto("/interview")
+    expect(row.locator(".entry-progress")).to_have_text("said · scored 100%")
+    expect(page.get_by_role("img", name="Done")).to_have_count(2)
+    expect(page.locator("#start-first")).to_have_attribute("href", re.compile(r"/real-system\?path=first$"))
     plan(page, "7")
-    first = page.locator("#plan-body > .task-list a").first
-    name = first.evaluate("link => link.pathname.split('/').pop()")
-    steps = ours().library.interview[name].steps
-    skipped = next(step.id for step in steps if any(each.is_prediction for each in step.questions))
-    page.evaluate(STUDY, name)
-    page.evaluate(
-        """(step) => {
-          const progress = JSON.parse(localStorage.progress);
-          for (const key in progress.steps) if (key.startsWith(step)) delete progress.steps[key];
-          localStorage.progress = JSON.stringify({ ...progress, drills: {} });
-        }""",
-        f"{name}/{skipped}@",
-    )
-    page.reload()
-    expect(first.locator("small")).to_have_text("Still to do: Predict")
-    expect(first).to_have_attribute("href", re.compile(rf"\?step={skipped}$"))
+    expect(page.locator('#plan-body a[href*="/pros-and-cons"]')).to_have_count(0)
 
 
 @pytest.mark.smoke
-def test_the_drill_shows_the_paragraph_and_keeps_the_score(page: Page) -> None:
-    """Typed words stay text and survive a reload. The next visit begins with the answer that was weak."""
+def test_the_drill_brings_a_weak_answer_back_with_an_empty_page(page: Page) -> None:
+    """Typed words stay text and survive a reload."""
     page.goto("/interview/drill")
-    asked(page)
-    page.get_by_role("button", name="Another question").click()
-    expect(page.locator("main:not([inert])")).to_be_attached()
+    skipped = asked(page)
+    with page.expect_navigation(url=re.compile("keep-consistent")):
+        page.get_by_role("link", name="Skip", exact=True).click()
     question = asked(page)
-    assert question.rubric is not None
-    points = len(question.rubric.points)
+    assert question is not skipped
+    page.get_by_role("button", name="Type, record or time it").click()
     page.get_by_role("textbox", name="Your answer").fill("<b>One node writes.</b>")
     page.keyboard.press("Control+Enter")
-    expect(page.locator(".model-answer")).to_contain_text(as_shown(question.short_answer[0].say))
+    page.get_by_role("button", name="Read the whole answer").click()
+    expect(page.locator("p.whole-answer").first).to_have_text(as_shown(question.short_answer[0].say))
     page.get_by_role("checkbox").first.check()
     page.reload()
     expect(page.locator(".own-answer p")).to_have_text("<b>One node writes.</b>")
-    page.get_by_role("button", name="Take a follow-up").click()
-    page.get_by_role("button", name="That’s my answer").click()
-    expect(page.get_by_role("heading", name="A strong answer")).to_be_visible()
 
     page.goto("/interview")
-    expect(page.locator(f'[data-entry="{question.id}"]')).to_contain_text(f"scored 1 of {points}")
     page.get_by_role("link", name="Start the drill").click()
     assert asked(page).id == question.id
-    page.get_by_role("button", name="That’s my answer").click()
-    expect(page.get_by_text("Missed last time")).to_have_count(points - 1)
+    expect(page.get_by_text("Last time, you scored")).to_be_visible()
+    expect(page.get_by_role("textbox", name="Your answer")).to_have_value("")
+    page.get_by_role("button", name="Check my answer").click()
+    expect(page.get_by_text("Missed last time")).to_have_count(len(question.outline) - 1)
+    expect(page.get_by_role("checkbox", checked=True)).to_have_count(0)
 
 
 def test_a_plan_works_without_storage_and_can_be_removed(page: Page) -> None:
@@ -217,7 +215,7 @@ def test_the_checker_finds_nothing_in_interview_practice(
     page.goto("/interview/drill")
     asked(page)
     check()
-    page.get_by_role("button", name="That’s my answer").click()
+    page.get_by_role("button", name="Check my answer").click()
     expect(page.get_by_role("checkbox").first).to_be_visible()
     check()
 

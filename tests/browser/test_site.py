@@ -106,7 +106,7 @@ test_practice_sheet = practice.test_a_practice_sheet_keeps_its_questions_for_the
 test_practice_wall = practice.test_a_practice_question_is_presented
 test_step_by_step = journeys.test_step_by_step
 test_a_reload_keeps_answers = journeys.test_what_explains_comes_after_the_answers_and_a_reload_keeps_them
-test_a_question_is_answered_compared_and_played = journeys.test_a_question_is_answered_compared_and_played
+test_a_question_is_watched_said_and_checked = journeys.test_a_question_is_watched_said_and_checked
 
 
 def test_a_lesson_can_be_completed_by_keyboard(learner: Learner) -> None:

@@ -70,7 +70,11 @@ def question(path: str, page: Page) -> Iterator[str]:
                 learner.run(block)
             await_result(learner.visitor)
             yield f"{name} done"
-        page.locator("#go-on").dispatch_event("click")
+        if name.startswith("follow-up"):
+            page.get_by_role("button", name="Show a strong answer").click()
+            yield f"{name} answered"
+        way = {"start": "#walk-through", "compare": "#go-deeper"}.get(name.split()[0], "#go-on")
+        page.locator(way).dispatch_event("click")
         expect(page).not_to_have_url(address)
 
 

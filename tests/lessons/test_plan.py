@@ -135,13 +135,24 @@ def test_a_senior_comes_after_the_follow_ups_and_quizzes() -> None:
     ]  # fmt: skip
 
 
-def test_our_questions_compare_right_after_the_answer() -> None:
-    """The comparison has the model answer. A step's own address never leads to it."""
+def test_our_questions_are_watched_and_said_before_anything_else() -> None:
+    """The closing picture stays for *Say it*. A step's own address never leads to the check."""
     for lesson in ours().library.interview.values():
         plan = page_plan(lesson)
         stages = [stage for stage, _ in groupby(each["stage"] for each in plan["screens"])]
-        assert stages[:5] == ["Start", "Answer", "Compare", "Predict", "Play"], lesson.id
+        assert stages == ["Watch", "Say it", "Go deeper"], lesson.id
+        closing = [
+            each["id"] for each in plan["screens"] if (each["request"] or {}).get("action") == "result"
+        ]
+        assert closing == ["answer.sketch", "answer.say", "compare"]
         assert "compare" not in [plan["screens"][step["screen"]]["kind"] for step in plan["steps"]]
+
+
+def test_the_basic_questions_take_at_most_80_presses() -> None:
+    """Each screen of *Watch* takes one, and *Say it* two."""
+    first = [each for each in ours().library.interview.values() if each.is_first]
+    watched = [each for lesson in first for each in screens_of(lesson) if each["stage"] == "Watch"]
+    assert len(watched) + 2 * len(first) <= 80
 
 
 def test_a_first_step_with_something_to_do_comes_after_the_bare_question() -> None:

@@ -129,7 +129,7 @@ test("quick passes go on the next day with the questions that haven't been answe
     names([...today, ...tomorrow]),
     FIRST.map(({ id }) => `quick/${id}`),
   );
-  const later = TASKS.map((each) => ({ ...each, isScored: ids(today).includes(each.id) }));
+  const later = TASKS.map((each) => ({ ...each, isDone: ids(today).includes(each.id) }));
   assert.deepEqual(names(schedule(later, 1, wishes).days[0]), names(tomorrow));
 });
 

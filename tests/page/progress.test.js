@@ -184,12 +184,23 @@ test("only questions that can be asked are counted as due; the others are explai
 test("an answer counts once, however often its score changes, and names the points it missed", () => {
   save({ drills: { cap: { score: 1, of: 3, at: 5, times: 2 } } });
   assert.deepEqual(load().drills.cap, { score: 1, of: 3, at: 5, times: 2, missed: [] });
-  const score = progress.answerScorer("cap", ["choice", "number", "system"]);
-  score([]);
-  score(["system", "choice", "unknown"]);
+  const earlier = load().drills.cap;
+  const covers = [["choice"], ["number", "system"], ["system"]];
+  progress.scoreAnswer("cap", covers, [true, false, false], earlier);
+  progress.scoreAnswer("cap", covers, [true, true, false], earlier);
   const { at, ...rest } = load().drills.cap;
-  assert.deepEqual(rest, { score: 2, of: 3, times: 3, missed: ["number"] });
+  assert.deepEqual(rest, { score: 2, of: 3, times: 3, missed: ["system"] });
   assert.ok(at > 5);
+});
+
+test("an answer without any tick leaves the earlier score, or none", () => {
+  const earlier = { score: 1, of: 3, at: 5, times: 2, missed: ["a"] };
+  for (const before of [earlier, null]) {
+    save({ drills: {} });
+    progress.scoreAnswer("cap", [["a"], ["b"]], [true, false], before);
+    progress.scoreAnswer("cap", [["a"], ["b"]], [false, false], before);
+    assert.deepEqual(load().drills.cap ?? null, before);
+  }
 });
 
 test("a debrief keeps the last levels until a new one is chosen", () => {

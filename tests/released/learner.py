@@ -103,7 +103,7 @@ def drill(page: Page) -> None:
     if page.locator("#to-drill").count():
         page.get_by_label("My interview is in").press("Enter")
         page.locator("#to-drill").click()
-        page.get_by_role("button", name="That’s my answer").click()
+        page.get_by_role("button", name=re.compile("(That’s|Check) my answer")).click()
         page.get_by_role("checkbox").first.check()
         return
     page.locator("#drill-start").click()  # The first releases had the drill beside the list.

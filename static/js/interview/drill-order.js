@@ -1,6 +1,5 @@
-/** Chooses the drill's next question, and says why. */
+/** Chooses the drill's next question. */
 import { byWeakness, isWeak } from "./plan.js";
-import { percent } from "./status.js";
 
 /** A weak answer comes back once in a sitting, after this many other questions. */
 const BETWEEN = 3;
@@ -30,14 +29,4 @@ export function nextQuestion(questions, drills, asked, sinceMs) {
     ...fresh,
   ];
   return again.find((id) => !asked.slice(-BETWEEN).includes(id)) ?? best?.id ?? again[0] ?? null;
-}
-
-/** Return why a question is worth answering now. @param {Candidate} question @param {DrillRecord | undefined} last */
-export function reasonFor({ isFirst, isStudied }, last) {
-  if (last !== undefined)
-    return isWeak(last)
-      ? `Last time, you scored ${percent(last)}.`
-      : "Last time, you covered every point. Can you still?";
-  if (isStudied) return "You’ve watched this one, but you haven’t checked your own answer yet.";
-  return isFirst ? "This is one of the questions to do first." : "You haven’t watched this one yet.";
 }

@@ -32,6 +32,10 @@ function keepWanted() {
     document.querySelector(`.letters [href="#${topic.id}"]`)?.remove();
     topic.remove();
   }
+  // A filter and its stars mean nothing if they'd keep every answer, or none.
+  const starred = wanted.filter((id) => first.includes(id)).length;
+  if (starred === 0 || starred === wanted.length)
+    for (const each of document.querySelectorAll(".about-first")) each.remove();
   for (const name of ["question", "path"]) address.searchParams.delete(name);
   const all = make("a", { href: address.href }, "Show all the answers");
   byId("main").toggleAttribute("data-only-first", isFirst);

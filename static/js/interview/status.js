@@ -12,16 +12,19 @@ const places = new Kept(`question-place/${SCOPE}`);
 export function statusOf(progress, question) {
   const { done, at, isFinished } = summaryOf(progress, question);
   const played = question.stages.filter(([, stage]) => stage === "Watch");
-  const score = Object.hasOwn(progress.drills, question.id) ? progress.drills[question.id] : undefined;
+  const score = scoreOf(progress, question.id);
   return {
     at,
     score,
     isWatched: played.length > 0 && played.every(([step]) => done.includes(step)),
-    isSaid: score !== undefined || done.includes(question.steps[0]),
+    isSaid: score !== null || done.includes(question.steps[0]),
     // Up to 0.10.0, finishing every step earned the tick without a score.
-    isDone: score !== undefined || isFinished,
+    isDone: score !== null || isFinished,
   };
 }
+
+/** Return a question's latest score, or null. An id may be any word, such as `constructor`. @param {Progress} progress @param {string} id */
+export const scoreOf = ({ drills }, id) => (Object.hasOwn(drills, id) ? drills[id] : null);
 
 /** @param {ReturnType<typeof statusOf>} status */
 export const statusWords = ({ isWatched, isSaid, score, isDone }) =>

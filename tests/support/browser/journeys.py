@@ -277,28 +277,10 @@ def result_of(page: Page, sentence: str) -> Locator:
     return page.locator(".sentence-result")
 
 
-def test_a_question_is_answered_compared_and_played(page: Page) -> None:
+def test_a_question_is_watched_said_and_checked(page: Page) -> None:
     Learner(page).open("/interview/usual")
     expect(page.locator("#diagram .node").first).to_be_visible()
-    expect(page.get_by_role("timer")).to_have_count(0)
-    button(page, "Let me try first").press("Enter")
-    expect(page.get_by_role("timer")).to_have_text(re.compile(r"^1:[0-3]\d$"))
-    for hidden in (page.locator("#diagram"), page.get_by_text("A follower can lag.")):
-        expect(hidden).to_be_hidden()
-    assert page.evaluate(DONE_STEPS) == []
-    page.get_by_role("textbox", name="Your answer").fill(TYPED)
-    button(page, "That’s my answer").press("Enter")
-
-    expect(page.get_by_role("checkbox", checked=False)).to_have_count(2)
-    page.get_by_role("checkbox", name="I mentioned lag.").check()
-    expect(page.locator(".model-answer .lit")).to_have_text(["A follower can lag.b"])
-    assert page.evaluate("JSON.parse(localStorage.progress).drills.usual.missed") == ["failure"]
-    assert page.evaluate(DONE_STEPS) == ["usual/say@1"]
-    page.reload()
-    expect(page.locator(".own-answer p")).to_have_text(TYPED)
-    expect(page.get_by_role("checkbox", checked=True)).to_have_count(1)
-
-    button(page, "Play this answer").press("Enter")
+    button(page, "Walk me through it").press("Enter")
     expect(result_of(page, "A follower can lag.").locator("b")).to_have_text("2 writes")
     expect(page.locator(".stacks .cell").get_by_text("y=2")).to_have_count(2)
     expect(page.locator(".client:visible")).to_have_count(1)
@@ -306,9 +288,30 @@ def test_a_question_is_answered_compared_and_played(page: Page) -> None:
     result_of(page, "A leader can die.")
     expect(page.locator(".outage")).to_contain_text("Electing")
     expect(page.locator(".log, .rows")).to_have_count(0)
-    expect(button(page, "Play, done")).to_be_visible()
+    expect(button(page, "Watch, done")).to_be_visible()
     button(page, "Sum it up").press("Enter")
     expect(page.locator(".callout .number")).to_have_text(["1", "2"])
     expect(page.locator(".outline > :visible")).to_have_text(["Lag", "Failure"])
-    expect(page.locator("#go-on")).to_have_text("Next: What it hides")
+
+    button(page, "Now you say it").press("Enter")
+    expect(page.locator(".callout text:visible")).to_have_text(["1", "2"])
+    expect(page.get_by_text("Failure").locator("visible=true")).to_have_count(0)
+    expect(page.get_by_role("timer")).to_have_count(0)
+    assert page.evaluate(DONE_STEPS) == ["usual/answer@1"]
+    button(page, "Type, record or time it").press("Enter")
+    expect(page.get_by_role("timer")).to_have_text(re.compile(r"^1:[0-3]\d$"))
+    page.get_by_role("textbox", name="Your answer").fill(TYPED)
+    button(page, "Check my answer").press("Enter")
+
+    expect(page.locator(".callout").get_by_text("can die")).to_be_visible()
+    expect(page.get_by_role("checkbox", checked=False)).to_have_count(2)
+    assert not page.evaluate("JSON.parse(localStorage.progress).drills")
+    page.get_by_role("checkbox", name="Lag").check()
+    expect(page.locator(".score")).to_have_text("You scored 50%. This question is done.")
+    assert page.evaluate("JSON.parse(localStorage.progress).drills.usual.missed") == ["failure"]
+    assert sorted(page.evaluate(DONE_STEPS)) == ["usual/answer@1", "usual/say@1"]
+    page.reload()
+    expect(page.locator(".own-answer p")).to_have_text(TYPED)
+    expect(page.get_by_role("checkbox", checked=True)).to_have_count(1)
+    expect(page.locator("#go-on")).to_have_text("Next question")
     assert "kill A" not in page.locator("#main").inner_text()

@@ -68,7 +68,7 @@ NEXT_MOVE = """() => {
   const ready = ':not(:disabled, [aria-disabled=true])';
   const open = '.question:not([data-result=right]):has(input:enabled)';
   const moves = {
-    answer: '#lesson .answer-buttons .primary, #try-first',
+    answer: '#lesson .answer-buttons .primary, #walk-through, #go-deeper',
     check: `.check${ready}`,
     choose: `${open}:not(:has(:checked)) .option, .quiz[data-result=wrong] .option:not([data-tried], :has(:checked))`,
     type: `${open} .number input:not([data-tried])`,

@@ -100,11 +100,12 @@ def question(page: Page) -> Iterator[str]:
     yield "opened"
     page.get_by_role("button", name="Let me try first").click()
     yield "asked"
+    page.get_by_role("button", name="Type, record or time it").click()
     page.get_by_role("textbox", name="Your answer").fill("A follower takes over.")
-    page.get_by_role("button", name="That’s my answer").click()
+    page.get_by_role("button", name="Check my answer").click()
     page.get_by_role("checkbox").first.check()
     yield "compared"
-    page.locator(".stage-bar button", has_text="Play").dispatch_event("click")
+    page.get_by_role("button", name="Watch the answer").click()
     hurry(page)
     expect(page.locator(".sentence-result")).not_to_be_empty(timeout=LONG_MS)
     yield "played"

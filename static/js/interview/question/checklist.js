@@ -4,7 +4,7 @@ import { keepNote, keptNote } from "../../learner/notes.js";
 import { load, pointsOf, scoreAnswer } from "../../learner/progress.js";
 import { told } from "../../lessons/questions.js";
 import { mentions, sentencesOf, touching } from "../overlap.js";
-import { percent } from "../status.js";
+import { percent, scoreOf } from "../status.js";
 
 /** @import { DrillRecord } from "../../learner/progress-format.js" */
 
@@ -28,7 +28,7 @@ export function checklist(answer, typed, key, scored) {
   const { points, is_outline: isOutline } = answer.checklist;
   const locale = { language: answer.language ?? "", english: answer.english };
   if (keptNote(`${key}:earlier`) === null)
-    keepNote(`${key}:earlier`, JSON.stringify(load().drills[answer.id] ?? null));
+    keepNote(`${key}:earlier`, JSON.stringify(scoreOf(load(), answer.id)));
   /** @type {DrillRecord | null} */
   const earlier = JSON.parse(keptNote(`${key}:earlier`) ?? "null");
   const kept = keptNote(`${key}:ticks`) ?? "";

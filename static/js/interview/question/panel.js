@@ -1,7 +1,7 @@
 /** The page of an interview question: a lesson whose steps are taken screen by screen, and whose sentences play. */
 import { byId } from "../../core/dom.js";
 import { LessonPanel } from "../../lessons/lesson.js";
-import { isDrill, nextInDrill } from "../sitting.js";
+import { nextInDrill, sitting } from "../sitting.js";
 import { Evidence } from "./evidence.js";
 import { Walkthrough } from "./walkthrough.js";
 import { wayOut } from "./way-out.js";
@@ -13,8 +13,8 @@ export class QuestionPanel extends LessonPanel {
     this.evidence = new Evidence(page, () => this.current.topics);
     /** @type {Walkthrough} */
     this.walkthrough = new Walkthrough(this);
-    Object.assign(byId("another"), { hidden: !isDrill(), href: nextInDrill() });
-    if (isDrill()) byId("question-place").textContent = "Drill";
+    Object.assign(byId("another"), { hidden: sitting === null, href: nextInDrill });
+    if (sitting !== null) byId("question-place").textContent = "Drill";
     const whole = document.getElementById("read-whole");
     whole?.addEventListener("click", () => {
       whole.ariaExpanded = String(this.root.toggleAttribute("data-whole-answer"));

@@ -3,9 +3,10 @@ import { byId, make, makeButton } from "../../core/dom.js";
 import { Kept } from "../../core/kept.js";
 import { Answer } from "../../learner/answer.js";
 import { forgetNotes, keepNote, keptNote } from "../../learner/notes.js";
+import { load } from "../../learner/progress.js";
 import { SCOPE } from "../../learner/scope.js";
 import { AnswerTimer } from "../clock.js";
-import { isDrill, keptSitting } from "../sitting.js";
+import { percent, scoreOf } from "../status.js";
 import { blanks, checklist } from "./checklist.js";
 
 /** @import { Screen } from "./walkthrough.js" */
@@ -107,7 +108,7 @@ export class Turns {
       (hasTools ? byId("turn-tools") : answer.field).focus();
     };
     const words = hasTools ? "Just say it aloud" : "Type, record or time it";
-    const reason = isFirst && isDrill() ? keptSitting()?.reason : "";
+    const last = isFirst && !this.isTaken(screen) ? scoreOf(load(), this.model.id) : null;
     const [order, lines = ""] = isFirst
       ? blanks(this.model)
       : [make("p.turn-says", "Your turn. Two or three sentences are enough.")];
@@ -115,7 +116,7 @@ export class Turns {
       order,
       hasTools ? answer.element : lines,
       makeButton(words, toggle, { id: "turn-tools", className: "as-link" }),
-      reason ? make("p.hint", reason) : "",
+      last ? make("p.hint", `Last time, you scored ${percent(last)}.`) : "",
     );
     if (!hasTools) return;
     this.#running = this.#keyOf(screen);

@@ -5,7 +5,7 @@
 import { byId, make, setText } from "../../core/dom.js";
 import { load } from "../../learner/progress.js";
 import { StageBar } from "../stages.js";
-import { keepPlace } from "../status.js";
+import { keepPlace, scoreOf } from "../status.js";
 import { onwardWords, screenAfter, screenBefore } from "./route.js";
 import { Turns } from "./turns.js";
 import { wayOut } from "./way-out.js";
@@ -251,7 +251,7 @@ export class Walkthrough {
   #isDone(screen, lesson) {
     if (screen.kind === "sentence") return Boolean(lesson.items[screen.id]);
     if (isTurn(screen)) return this.turns.isTicked(screen);
-    if (screen.kind === "compare") return Object.hasOwn(load().drills, this.panel.id);
+    if (screen.kind === "compare") return scoreOf(load(), this.panel.id) !== null;
     // The server's list: a task is solved even if a turn in its step was skipped.
     const state = { ...lesson, done: this.panel.page.store.lesson?.done ?? [] };
     return screen.needs.every(({ kind, ids }) => ids.some((id) => IS_MET[kind](id, state)));
