@@ -689,7 +689,7 @@ class TrafficState(TypedDict):
     """Measurements of all operations, however many there are."""
 
     since_us: int
-    """When the measuring began."""
+    """When the traffic began, or began again after it had been stopped."""
     samples: dict[str, TrafficSample]
     """Two a second for the last 30 s, in no order: a new one takes the place of the oldest."""
     flows: list[FlowState]

@@ -37,7 +37,10 @@ def measured_meter(
     through, sent = rates["answered"] + rates["stored"], rates["started"]
     if not failure and through < sent / 2 and rates["waiting_us"] >= OVERDUE_US:
         failure = "are waiting"  # This is clear even before the rates have settled after a change.
+    outcome = "are answered" if kind == "read" else "are stored" if rates["stored"] else "get an OK"
     if failure and sent < HELD_BACK_SHARE * wanted:
+        if through and rounded(through) == rounded(sent):
+            outcome = "are sent"  # None of them fails: the clients hold the rest back.
         sent = wanted
     # After a failover, all new requests get through while older ones still time out.
     has_recovered = through > 0 and through + rates["unanswered"] > sent + 1 and through >= sent - 1
@@ -48,7 +51,6 @@ def measured_meter(
     elif not is_short and through and sent and (is_settled or through > sent):
         # The two counts only differ by the requests that were on their way at the window's ends.
         words, share = f"All {rounded(sent)} {kind}s", 1
-    outcome = "are answered" if kind == "read" else "are stored" if rates["stored"] else "get an OK"
     says = [f"{words} a second {outcome}", f"{words} a second", f"{words}/s"]
     if kind == "read" and (percent := sample["stale_percent"]):
         briefest = words.removesuffix(" reads")

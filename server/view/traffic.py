@@ -103,6 +103,8 @@ class Meter:
         if kind in _COUNTERS:
             _COUNTERS[kind](self, event, self._recent[-1])
         if is_change:
+            if is_heavy_traffic(event) and demand_of(self._projection.state) is None:
+                patches.append(self._projection.amend(["traffic", "since_us"], event.at_us))
             patches += self._show_demand(None)
         return patches + self._show_restore() if kind in NOTED else patches
 

@@ -146,6 +146,25 @@ def test_the_meter_is_empty_as_soon_as_writes_stop() -> None:
     ]
 
 
+def test_the_meter_does_not_blame_the_cluster_for_writes_that_were_never_sent() -> None:
+    run = played("load writes 30/s", "wait 8s", **{**STEADY, "outstanding": 1, "client-latency": 250_000})
+    assert run.state["traffic"]["demand"]["meters"]["write"]["says"][0] == "2 of 30 writes a second are sent"
+
+
+def test_traffic_begins_again_after_a_stop_but_not_with_a_new_rate() -> None:
+    """Only a request since then earns its client a box beside the traffic."""
+    lines = (
+        "load reads 6/s",
+        "wait 1s",
+        "load stop",
+        "wait 1s",
+        "load writes 6/s",
+        "wait 1s",
+        "load writes 9/s",
+    )
+    assert played(*lines, **STEADY).state["traffic"]["since_us"] == 2_000_000
+
+
 def test_the_meter_names_a_new_rate_until_it_fills_the_window() -> None:
     run, said = played("load reads 6/s", "wait 4s", "load reads 18/s", **STEADY), []
     for _ in range(2):

@@ -1195,7 +1195,7 @@ interface DemandState {
 
 /** Measurements of all operations, however many there are. */
 interface TrafficState {
-  /** When the measuring began. */
+  /** When the traffic began, or began again after it had been stopped. */
   since_us: number;
   /** Two a second for the last 30 s, in no order: a new one takes the place of the oldest. */
   samples: Record<string, TrafficSample>;

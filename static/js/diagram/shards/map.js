@@ -2,7 +2,7 @@
  * The map of the shards: a strip that every request passes, with a part for each shard. The part that a key has
  * chosen shows how: by its hash, its range or its place on the ring. Arrows between the shards are keys that move.
  */
-import { capital, counted, isolated, spelled } from "../../core/phrases.js";
+import { capital, counted, spelled } from "../../core/phrases.js";
 import { perSecond } from "../../core/traffic.js";
 import { wordsOf } from "../../core/vocabulary.js";
 import { hasShardRows } from "../layout/bands.js";
@@ -10,7 +10,7 @@ import { centred, centreOf, padded } from "../layout/box.js";
 import { arrowheadOf, pathOf, pointOn } from "../layout/paths.js";
 import { clamp, fitLabel, Keyed, makeGrip, MONO, SANS, set, shape, show, textWidth, write } from "../svg.js";
 import { areaOf, newestRequest, segmentOf } from "./arrangement.js";
-import { isStopped, rolesOf } from "./words.js";
+import { isStopped, rangeOf, rolesOf } from "./words.js";
 
 /** @import { Layout } from "../layout/layout.js" */
 /** @import { Space } from "../layout/space.js" */
@@ -98,12 +98,9 @@ export class ShardMap {
     this.parts.update(shards, String, ({ root, box, lines, grip }, shard) => {
       const segment = space.register("map", segmentOf(state, layout, shard));
       const chosen = isNews && asked.shard === shard ? asked : undefined;
-      const { first_key: first, is_hot } = state.shards[shard];
+      const [{ is_hot }, range] = [state.shards[shard], rangeOf(state, shard)];
       const title = `${capital(wordsOf(state).shard)} ${shard}`;
-      const names =
-        first === null
-          ? [title, String(shard)]
-          : [`${title}: from “${isolated(first)}”`, `from “${isolated(first)}”`, String(shard)];
+      const names = range ? [`${title}: ${range}`, range, String(shard)] : [title, String(shard)];
       const wordings = [names, chosen ? routingWords(chosen) : [], factsOf(state, layout, shard)];
       const tone = chosen ? (chosen.kind === "read" ? " reading" : " writing") : "";
       set(root, {

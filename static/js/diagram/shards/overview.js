@@ -2,7 +2,7 @@
  * All shards in one picture: the clients, a column for each machine, and a row for each shard. Every row is a
  * leader and its followers seen from afar, and the crown is the only thing that moves.
  */
-import { assignment, capital, counted, isolated } from "../../core/phrases.js";
+import { assignment, capital, counted } from "../../core/phrases.js";
 import { difference, writesAmong } from "../../core/state.js";
 import { perSecond } from "../../core/traffic.js";
 import { countedAs, operationWords, wordsOf } from "../../core/vocabulary.js";
@@ -38,6 +38,7 @@ import {
   holdersOf,
   isStopped,
   leadCount,
+  rangeOf,
   refusalWords,
   restWords,
   rolesOf,
@@ -370,7 +371,7 @@ function drawRow(figure, shard, state, grid) {
   const hasRange = first_key !== null && !isNarrow && !isDense;
   write(figure.name, state.shards.length === 1 ? "" : isNumbered ? String(shard) : title);
   set(figure.name, { x: isNumbered ? 8 : 14, y: hasTwoLines ? -3 : hasRange ? -1 : 4.5 });
-  write(figure.range, hasRange ? fit(`from “${isolated(first_key)}”`, 70, `11px ${SANS}`) : "");
+  write(figure.range, hasRange ? fit(rangeOf(state, shard), 70, `11px ${SANS}`) : "");
   set(figure.tie, { d: `M${x[holders[0]]},0H${x[holders[holders.length - 1]]}` });
   const newest = (leader !== null && state.nodes[leader].replicas[shard]?.log) || [];
   figure.replicas.update(holders, String, ({ root, body, sign, doubt, lag }, name) => {

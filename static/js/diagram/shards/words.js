@@ -1,5 +1,5 @@
 /** The shards in words, for the overview, its table and screen readers. */
-import { counted, number, plural, spelled, withArticle } from "../../core/phrases.js";
+import { counted, isolated, number, plural, spelled, withArticle } from "../../core/phrases.js";
 import { perSecond } from "../../core/traffic.js";
 import { wordsOf } from "../../core/vocabulary.js";
 
@@ -8,6 +8,15 @@ const listed = new Intl.ListFormat("en-GB");
 /** Return the nodes that have a replica of a shard. @param {ClusterState} state @param {number} shard */
 export const holdersOf = (state, shard) =>
   Object.keys(state.nodes).filter((node) => state.nodes[node].replicas[shard]);
+
+/** Return the keys that a shard has, or "" without ranges. @param {ClusterState} state @param {number} shard */
+export function rangeOf({ shards, settings }, shard) {
+  const [first, next] = [shards[shard].first_key, shards[shard + 1]?.first_key];
+  if (first === null) return "";
+  // Chosen splits needn't be letters, and a range of times doesn't begin at "a".
+  const isOpen = shard === 0 && next && settings.splits !== "even";
+  return isOpen ? `before “${isolated(next)}”` : `from “${isolated(first)}”`;
+}
 
 /** Return how many shards a node leads. @param {ClusterState} state @param {string} node */
 export const leadCount = (state, node) =>

@@ -72,13 +72,14 @@ export class Work {
       const isRepeated = !nodes.includes(Object.keys(layout.shards?.centres ?? layout.nodes)[0]); // By a later shard.
       const isNamed =
         capacity > 0 && !isRepeated && node === nodes.find((each) => capacityOf(state, each) === capacity);
+      const isCramped = tank.x < LIMIT_WIDTH;
+      // A shard's frame runs through that narrow margin.
+      const beside =
+        isCramped && layout.shards ? [] : nextTo({ ...tank, height: 8 }, ["left"], 10, isCramped ? 2 : 0);
       space.offer(figure.limit, {
         kind: "position",
         wordings: isNamed ? [`full: ${perSecond(capacity)}`, perSecond(capacity)] : [],
-        anchors: [
-          ...nextTo({ ...tank, height: 8 }, ["left"], 10, tank.x < LIMIT_WIDTH ? 2 : 0),
-          ...nextTo(tank, ["above"], 2.2, 1),
-        ],
+        anchors: [...beside, ...nextTo(tank, ["above"], 2.2, 1)],
       });
     });
     this.marks.draw(state, layout, space);
