@@ -145,7 +145,8 @@ def test_the_list_the_plan_and_continue_say_and_lead_where_a_candidate_was(page:
     expect(row.locator(".entry-progress")).to_have_text("said · not checked")
     expect(page.get_by_role("img", name="Done")).to_have_count(0)
     page.get_by_role("link", name="Continue: Advantages").click()
-    for box in (page.get_by_role("checkbox").first, *page.get_by_role("checkbox").all()):
+    expect(page.get_by_role("checkbox").first).to_be_visible()
+    for box in page.get_by_role("checkbox").all():
         box.check()
     page.goto("/interview")
     expect(row.locator(".entry-progress")).to_have_text("said · scored 100%")
@@ -225,6 +226,11 @@ def test_a_plan_replaces_the_first_list_and_ends_with_its_own_answers(page: Page
     page.locator("#plan-days").fill("1")
     page.get_by_role("button", name="Plan my days").click()
     expect(page.locator("section.first")).to_be_hidden()
-    planned = page.locator("#plan-body > .task-list li:not(:has-text('Design case'))").count()
-    page.get_by_role("link", name=f"your {planned} answers").click()
-    expect(page.locator(".paragraph")).to_have_count(planned, timeout=120_000)
+    links = page.locator("#plan-body > .task-list a")
+    planned = links.evaluate_all("links => links.map((each) => each.pathname.split('/').pop())")
+    sheet = page.get_by_role("link", name=re.compile(r"your \d+ answers"))
+    count = int(sheet.inner_text().split()[1])
+    assert count >= 10  # The day keeps ten minutes for them.
+    sheet.click()
+    expect(page.locator(".paragraph")).to_have_count(count, timeout=120_000)
+    assert set(page.locator(".paragraph").evaluate_all("all => all.map(({ id }) => id)")) <= set(planned)

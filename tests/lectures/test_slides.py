@@ -244,6 +244,18 @@ def test_a_question_plays_each_sentence_then_asks_its_follow_ups(tmp_path: Path)
     assert [each["title"] for each in slides].count(question.follow_ups.questions[0]["ask"]) == 2
 
 
+def test_a_sentence_with_a_table_is_one_slide_that_the_link_to_its_run_finds(tmp_path: Path) -> None:
+    stated = '  - { id: sum, say: "It adds <up>.", table: [ [A, B], [1, "<2>"] ] }\n  - id: one'
+    text = small_lesson.INTERVIEW.replace("  - id: one", stated)
+    library = Library([small_lesson.folder(tmp_path, interview__01_ask=text)])
+    deck = finish(Decks(Catalogue(library)).deck(Item("question", "ask")))
+    (slide,) = (each for each in pressed_through(deck) if "/say/sum" in each["id"])
+    assert slide["picture"] is None
+    assert "It adds &lt;up&gt;.</p><table><thead><tr><th>A</th>" in slide["html"]
+    assert "<td>1</td><td>&lt;2&gt;</td>" in slide["html"]
+    assert deck.find(f"{slide['id']}/run") == slide["id"]
+
+
 def test_a_translation_has_the_originals_answers() -> None:
     """Only the words differ."""
     decks = Decks(ours())

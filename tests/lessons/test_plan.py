@@ -240,7 +240,7 @@ def test_a_new_block_needs_only_its_class_its_template_and_its_name(
 
     parts = browser.get("/interview/ask").text.split("<!--part-->")[1:]
     screen = page_plan(library.find("ask"))["screens"][-1]
-    assert screen["stage"] == "Riddle"
+    assert (screen["stage"], screen["topic"]) == ("Go deeper", "Riddle")
     assert parts[screen["parts"][0]].startswith("<q>Who follows nobody?</q>")
     slides = pressed_through(finish(Decks(Catalogue(library)).deck(Item("question", "ask"))))
     assert [(each["title"], each["html"]) for each in slides if "/riddle" in each["id"]] == [
