@@ -547,6 +547,8 @@ class MessageState(TypedDict):
     """The value that an OK to a read brings."""
     version: NotRequired[int]
     """The index of the entry that set that value."""
+    token: NotRequired[int]
+    """For a read with a session token: the index of the entry that it waits for."""
     routine: NotRequired[bool]
     """For a message that only one protocol knows: true if an idle cluster sends it, too."""
     success: bool | None

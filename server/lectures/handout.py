@@ -271,5 +271,8 @@ def answer_picture(decks: Decks, question: Lesson) -> Work[Printed]:
     end, run = (yield from deck.slide(name)), (yield from deck.slide(f"{name}/run"))
     still = end["picture"]
     if still and question.sketch and question.sketch.callouts:
-        still = still | {"callouts": list(question.sketch.callouts), "is_space_time": False}
+        still = still | {
+            "callouts": list(question.sketch.callouts),
+            "is_space_time": question.sketch.is_figure,
+        }
     return Printed(end, False, still, film=run["picture"])

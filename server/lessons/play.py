@@ -76,9 +76,7 @@ class LessonPlay(LessonPosition, SampledRun):
             lesson, self.sentence.picture if self.sentence else None, is_sentence=self.sentence is not None
         )
         sketch = lesson.sketch
-        is_sketched = (
-            sketch is not None and bool(sketch.callouts) and self._place == f"item:{sketch.sentence}"
-        )
+        is_sketched = sketch is not None and sketch.is_whiteboard and self._place == f"item:{sketch.sentence}"
         first = self.opening.prelude[0] if self.opening.prelude else step
         self._paths = PathRecorder() if is_sketched or first.id in lesson.whiteboard_steps else None
         self._compared = {each.focus.beside for each in lesson.steps if each.focus is not None}

@@ -96,6 +96,8 @@ class MessageFold(Fold):
                 shown["value"], shown["version"] = message.value, message.version
             elif not shown["success"]:
                 shown["refusal"] = message.outcome
+        elif type(message) is ClientRequest and message.kind == "read" and message.token.index:
+            shown["token"] = message.token.index
         links = self.state["links"]
         if links and (link := links.get(f"{event.source}>{event.target}")) and link["cut"]:
             shown["is_sent_into_cut"] = True

@@ -307,6 +307,8 @@ class Deck:
         elif picture["kind"] == "cluster":
             sides, end = (span.first, "before") if shot.part == "before" else (span.last, "after")
             picture["history"] = offer_history(self._clips, sides[0].run, span.parts[cast(Part, end)].key)
+            if shot.part == "after" and ("marks" in shot.look or "ends_in_space_time" in shot.look):
+                picture["played_us"] = span.first[0].run.end_us
         return picture
 
     def _endings(self, shot: Shot) -> Work[list[SlidePicture]]:

@@ -273,7 +273,9 @@ class LessonLayout:
             return
         look = {**self._look, "marks": list(item.marks)} if has_marks else self._look
         if item.picture == SPACE_TIME:
-            look = {**look, "ends_in_space_time": True}
+            look = {**look, "ends_in_space_time": True} | (
+                {"operation": item.operation} if item.operation else {}
+            )
         elif item.picture:
             look = {**look, "below": item.picture}
         shot = Shot(self._runs.stage(item.act.stage), "playing", look)

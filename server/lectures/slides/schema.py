@@ -123,6 +123,10 @@ class SlidePicture(TypedDict):
     """The key of a `SlideRecording` or, for a story, of a `Film`."""
     history: NotRequired[str]
     """The key of a `SlideRecording` of one cluster's run from its start, for the space-time figure."""
+    played_us: NotRequired[int]
+    """When its run began to play, for a figure that leaves out what came before."""
+    operation: NotRequired[int]
+    """The operation that its figure's headline is about."""
     is_space_time: NotRequired[bool]
     """True to show that figure instead of the cluster."""
     is_plain: NotRequired[bool]
@@ -143,7 +147,7 @@ class SlidePicture(TypedDict):
     marks: NotRequired[list[str]]
     """The marks on the diagram, for a sentence of an interview answer."""
     callouts: NotRequired[list[Callout]]
-    """The numbered points of a picture to redraw. With them, that's shown instead of the cluster."""
+    """The numbered points of a picture to redraw. They're on a whiteboard, unless `is_space_time`."""
     callouts_shown: NotRequired[int]
     """How many of them have been drawn so far; without it, all."""
     below: NotRequired[str]

@@ -64,6 +64,8 @@ class Sentence:
     """The ids of the rubric's points that it makes."""
     marks: tuple[str, ...] = ("logs",)
     picture: str | None = None
+    operation: int | None = None
+    """The operation that its space-time figure is about, if the figure can't tell."""
     is_from_step: bool = False
     """True if it continues the run that its step begins with, whatever `setup` says."""
     is_best: bool = False
@@ -152,11 +154,17 @@ class Sentences(Block):
                 "covers": list(item.covers),
                 "marks": list(item.marks),
                 "picture": item.picture,
+                "operation": item.operation,
                 "table": [list(row) for row in item.table],
             }
             for item in self.items
         ]
-        ending = self.sketch and {"sketch": self.sketch.sentence, "callouts": list(self.sketch.callouts)}
+        sketch = self.sketch
+        ending = sketch and {
+            "sketch": sketch.sentence,
+            "callouts": list(sketch.callouts),
+            "is_figure": sketch.is_figure,
+        }
         return {"kind": self.block, "items": items, **(ending or {})}
 
     def is_done(self, played: Mapping[str, bool]) -> bool:
@@ -233,7 +241,7 @@ def read_sentence(fields: Fields) -> Sentence:
     return Sentence(
         name, say, setup, script, expect, measured, (*counted, *values), fields.place.line,
         before=fields.commands("before"), number=number, covers=fields.words("covers"), marks=marks,
-        picture=picture,
+        picture=picture, operation=fields.whole("operation", 1, 1000) if "operation" in fields else None,
     )  # fmt: skip
 
 

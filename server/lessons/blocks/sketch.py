@@ -6,8 +6,9 @@ from dataclasses import dataclass, replace
 from typing import Self
 
 from server.lessons.blocks.block import Translate
+from server.lessons.blocks.focus import SPACE_TIME
 from server.lessons.blocks.table import Table, read_table, translated_table
-from server.lessons.blocks.whiteboard import read_callout, translated_callouts
+from server.lessons.blocks.whiteboard import read_callout, read_figure_callout, translated_callouts
 from server.lessons.fields import Fields
 from server.lessons.schema import Callout
 
@@ -22,12 +23,17 @@ class Sketch:
     """True if the table of modes takes the picture's place."""
     table: Table = ()
     """The author's own table in that place, with a row for each point of the outline."""
+    is_figure: bool = False
+    """True if the callouts are on the run's space-time figure instead."""
 
     @classmethod
     def read(cls, fields: Fields, sentences: list[str], point_count: int) -> Self:
         """Read the fields of a short answer that describe its end. Raises `LessonError`."""
         sentence = fields.choice("sketch", tuple(sentences), sentences[0])
-        callouts = fields.records("callouts", read_callout)
+        is_figure = fields.choice("figure", ("whiteboard", SPACE_TIME), "whiteboard") == SPACE_TIME
+        callouts = fields.records("callouts", read_figure_callout if is_figure else read_callout)
+        if is_figure and not callouts:
+            raise fields.error("figure", "add `callouts`, one for each `heading`.")
         if callouts and len(callouts) != point_count:
             says = f"give one for each `heading`. That makes {point_count}, not {len(callouts)}."
             raise fields.error("callouts", says)
@@ -42,7 +48,12 @@ class Sketch:
         if table and len(table) != point_count + 1:
             says = f"give a header and a row per `heading`. That makes {point_count + 1}, not {len(table)}."
             raise fields.error("table", says)
-        return cls(sentence, callouts, is_table, table)
+        return cls(sentence, callouts, is_table, table, is_figure)
+
+    @property
+    def is_whiteboard(self) -> bool:
+        """True if it has callouts, and they're on a whiteboard."""
+        return bool(self.callouts) and not self.is_figure
 
     def translated(self, translate: Translate, key: str) -> Self:
         """Replace the words of the callouts or the table."""

@@ -18,6 +18,11 @@ _PLACE = re.compile(
     r"(writes|reads)(:[A-Z])?|copies|votes|silence|lost|clients|shard:\d|node:[A-Z]|link:[A-Z]-[A-Z]"
     r"|client:\d|log:[A-Z](:\d+)?"  # Older files have these, which now mean the clients and the node.
 )
+_FIGURE_PLACE = re.compile(
+    r"(request|retry|answer|copy|ack):\d+(:[A-Z])?|wait:\d+|cut|heal|failover|leaders"
+    r"|(crash|restart|pause|resume|handover|leader|deposed|truncate|repeat|deduplicate):[A-Z]"
+)
+"""`static/js/diagram/spacetime/figure.js` gives its items these names."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,6 +71,14 @@ def read_callout(fields: Fields) -> Callout:
     place = fields.text("at")
     if not _PLACE.fullmatch(place):
         raise fields.error("at", "name a place such as node:A, link:A-B, writes, copies, reads or votes.")
+    return Callout(at=place, text=fields.text("text"))
+
+
+def read_figure_callout(fields: Fields) -> Callout:
+    """Read a point of a space-time figure. Raises `LessonError`."""
+    place = fields.text("at")
+    if not _FIGURE_PLACE.fullmatch(place):
+        raise fields.error("at", "name a place such as request:2, answer:2, copy:2, wait:2 or crash:A.")
     return Callout(at=place, text=fields.text("text"))
 
 

@@ -392,7 +392,7 @@ class Player:
         for block in step.blocks:
             if isinstance(block, Whiteboard):
                 callouts, play = block.callouts, self.open(step, seed)
-            elif isinstance(block, Sentences) and block.sketch and block.sketch.callouts:
+            elif isinstance(block, Sentences) and block.sketch and block.sketch.is_whiteboard:
                 callouts = block.sketch.callouts
                 play = self.open(step, seed, f"{END}item:{block.sketch.sentence}")
             else:

@@ -1069,6 +1069,8 @@ interface MessageState {
   value?: string;
   /** The index of the entry that set that value. */
   version?: number;
+  /** For a read with a session token: the index of the entry that it waits for. */
+  token?: number;
   /** For a message that only one protocol knows: true if an idle cluster sends it, too. */
   routine?: boolean;
   success: boolean | null;
@@ -2767,6 +2769,10 @@ interface SlidePicture {
   recording: string;
   /** The key of a `SlideRecording` of one cluster's run from its start, for the space-time figure. */
   history?: string;
+  /** When its run began to play, for a figure that leaves out what came before. */
+  played_us?: number;
+  /** The operation that its figure's headline is about. */
+  operation?: number;
   /** True to show that figure instead of the cluster. */
   is_space_time?: boolean;
   /** True for the picture of a plain lesson. */
@@ -2786,7 +2792,7 @@ interface SlidePicture {
   offers?: Record<string, Record<string, string | number | boolean>>;
   /** The marks on the diagram, for a sentence of an interview answer. */
   marks?: string[];
-  /** The numbered points of a picture to redraw. With them, that's shown instead of the cluster. */
+  /** The numbered points of a picture to redraw. They're on a whiteboard, unless `is_space_time`. */
   callouts?: Callout[];
   /** How many of them have been drawn so far; without it, all. */
   callouts_shown?: number;

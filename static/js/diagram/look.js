@@ -28,6 +28,10 @@ export const DEFAULT_LOOK = {
   isSpaceTime: false,
   /** The operation that such a figure is about; null for the last story. @type {number | null} */
   operation: null,
+  /** When a lesson or a sentence began to play. Its figure leaves out what came before, unless it needs that. @type {number | null} */
+  playedUs: null,
+  /** The numbered points of a figure that an answer ends on. @type {Callout[]} */
+  callouts: [],
   /** True in a playground: such a figure has handles on its commands, and shows the set-up write. */
   isOwnRun: false,
   /** A name from `gauges/gauges.js`. */

@@ -5,10 +5,11 @@ import { awaitedWords, wordsOf } from "../../core/vocabulary.js";
 import { clientLabel } from "../wording.js";
 import { splitBrainsOf } from "./leadership.js";
 import { operationAt } from "./model.js";
-import { writeBefore } from "./story.js";
+import { placeOf, writeBefore } from "./story.js";
 import {
   aftermathOf,
   briefly,
+  detailWords,
   FATES,
   flightWords,
   headlineOf,
@@ -31,6 +32,8 @@ import {
  * @property {string[]} [lanes] those that a band covers
  * @property {boolean} [isSign] a node's signs of one instant share an item
  * @property {import("./model.js").Handle} [handle] the ring that lies on it, if a visitor can drag it
+ * @property {string[]} [places] the names by which a callout can point at it
+ * @property {number} [number] of the callout whose words it has
  * @property {string} [target] where an arrow is going
  * @property {import("./model.js").Flight} [flight]
  */
@@ -99,7 +102,7 @@ export function figureOf(model, story, state, look, keptLanes = []) {
   );
   /** @type {Item[]} */
   const items = [
-    ...story.flights.map((flight) => arrowOf(story, flight, state)),
+    ...story.flights.map((flight) => arrowOf(story, flight, state, look.callouts.length > 0)),
     ...story.courses.flatMap((course) => [
       ...waitsOf(model, story, course, state),
       ...unsentOf(story, course),
@@ -131,6 +134,7 @@ export function figureOf(model, story, state, look, keptLanes = []) {
     );
     const shape = kind === "kill" || kind === "stop" ? "crash" : "mark";
     const same = items.find((each) => each.lane === lane && each.fromUs === at_us && each.isSign);
+    same?.places?.push(placeOf(sign));
     if (same && kind === "truncate" && lost.length === 0) continue;
     const kinds = story.signs.filter((it) => it.lane === lane && it.at_us === at_us).map((it) => it.kind);
     const isBack = kinds.includes("restart");
@@ -143,6 +147,7 @@ export function figureOf(model, story, state, look, keptLanes = []) {
     } else
       items.push({
         isSign: true,
+        places: [placeOf(sign)],
         shape,
         ...words,
         text: `${nameOf(lane)} ${words.text}`,
@@ -157,18 +162,35 @@ export function figureOf(model, story, state, look, keptLanes = []) {
     const us = Math.max(network.at_us, fromUs);
     if (us > network.at_us) words.text = `since earlier, ${words.text}`;
     if (us === network.at_us || (network.cuts.length > 0 && us <= untilUs))
-      items.push({ shape: "network", ...words, fromUs: us, toUs: us, lane: "" });
+      items.push({
+        shape: "network",
+        ...words,
+        fromUs: us,
+        toUs: us,
+        lane: "",
+        places: [network.cuts.length > 0 ? "cut" : "heal"],
+      });
   }
   const band = { lane: "", isSign: true };
   for (const { fromUs, toUs, lanes } of story.failovers) {
     const text =
       toUs === Infinity ? `no ${wordsOf(state).leader} yet` : `failover, ${duration(toUs - fromUs)}`;
-    items.push({ shape: "failover", text, tone: "candidate", fromUs, toUs, lanes, ...band });
+    items.push({
+      shape: "failover",
+      places: ["failover"],
+      text,
+      tone: "candidate",
+      fromUs,
+      toUs,
+      lanes,
+      ...band,
+    });
   }
   for (const each of splitBrains) {
     const text = leadersWords(state, each.lanes.length);
     items.push({
       shape: "rivals",
+      places: ["leaders"],
       text,
       tone: "bad",
       ...each,
@@ -184,6 +206,10 @@ export function figureOf(model, story, state, look, keptLanes = []) {
     if (!item || (other && (other.handle !== "split" || handle !== "crash"))) continue;
     if (other) delete other.handle;
     item.handle = handle;
+  }
+  for (const [place, { at, text }] of look.callouts.entries()) {
+    const item = items.find(({ places, number }) => places?.includes(at) && !number);
+    if (item) Object.assign(item, { text, number: place + 1 });
   }
   const rivals = splitBrains.find(({ toUs }) => toUs === Infinity)?.lanes ?? [];
   const taking = new Set(items.flatMap(({ lane, target }) => [lane, target]).concat(rivals, keptLanes));
@@ -222,14 +248,17 @@ export function figureOf(model, story, state, look, keptLanes = []) {
       .filter(({ lane, target }) => ids.includes(lane) && ids.includes(target))
       .sort((a, b) => a.fromUs - b.fromUs || Number("target" in a) - Number("target" in b)),
     headline:
-      headlineOf(state, story, rivals, (write) => hasSurvived(model, write, untilUs)) ??
-      aftermathOf(state, story, parties),
+      look.callouts.length > 0
+        ? { text: "", tone: "plain" }
+        : (headlineOf(state, story, rivals, (write) => hasSurvived(model, write, untilUs), nameOf) ??
+          aftermathOf(state, story, parties)),
     note: items.length > 0 ? omissionWords(story) : "There are no events to show yet.",
   };
 }
 
-/** @param {Story} story @param {Story["flights"][0]} flight @param {ClusterState} state @returns {Item} */
-function arrowOf({ courses, flights, untilUs }, flight, state) {
+/** @param {Story} story @param {Story["flights"][0]} flight @param {ClusterState} state @param {boolean} isSpare true to leave out how long an answer took @returns {Item} */
+function arrowOf(story, flight, state, isSpare) {
+  const { courses, flights, untilUs } = story;
   const { source: lane, target, sent_us: fromUs, to_us, arrives_us } = flight;
   const drawn = courses.filter(({ operation }) => flight.operations.includes(operation.id));
   const operations = drawn.map((each) => operationAt(each, untilUs));
@@ -241,8 +270,16 @@ function arrowOf({ courses, flights, untilUs }, flight, state) {
     operation !== own.operation && operation.client === target && from_us < own.to_us && own.from_us < to_us;
   if (flight.kind === "ok" && own && own.operation.kind !== "read" && courses.some(overlaps))
     text = `${flight.label} for ${briefly(operations[0])}`;
+  if (isSpare && flight.kind === "ok" && own?.operation.kind !== "read") text = "OK";
+  if (story.isCropped && own) text += detailWords(state, story, flight, own, isSpare);
   const isOver = to_us <= untilUs;
-  const way = { flight, lane, target, fromUs, toUs: isOver ? to_us : arrives_us, tone };
+  let part = ["reply", "fetch"].includes(flight.kind) ? "ack" : "copy";
+  if (flight.operation !== null)
+    part = lane !== own?.operation.client ? "answer" : isFirst ? "request" : "retry";
+  const places = flight.operations.flatMap((id) =>
+    ["", `:${lane}`, `:${target}`].map((end) => `${part}:${id}${end}`),
+  );
+  const way = { flight, places, lane, target, fromUs, toUs: isOver ? to_us : arrives_us, tone };
   if (!isOver || flight.reason === null) return { shape: "arrow", text, ...way };
   return { shape: "dropped", text: [text, FATES[flight.reason]].filter(Boolean).join(", "), ...way };
 }
@@ -259,7 +296,15 @@ function waitsOf(model, { flights, signs, fromUs: beginUs, untilUs }, course, st
   const items = [];
   const add = (/** @type {string} */ lane, /** @type {string} */ text, fromUs = 0, toUs = 0) =>
     fromUs >= beginUs &&
-    items.push({ shape: fromUs === toUs ? "mark" : "wait", lane, text, tone: "plain", fromUs, toUs });
+    items.push({
+      shape: fromUs === toUs ? "mark" : "wait",
+      lane,
+      text,
+      tone: "plain",
+      fromUs,
+      toUs,
+      places: [`wait:${operation.id}`],
+    });
   for (const { source, target, sent_us, to_us, reason } of own) {
     if (source !== operation.client || reason !== null || to_us > untilUs) continue;
     const endUs = Math.min(
@@ -305,11 +350,22 @@ function unsentOf({ signs, flights, untilUs }, { operation, copies }) {
     ({ kind, lane, at_us }) => kind === "leader" && lane !== own.node && at_us >= crash.at_us,
   );
   const text = `${briefly(operation)}, ${isReplaced ? "never" : "not"} sent`;
-  return [{ shape: "unsent", text, tone: "write", lane: own.node, fromUs: own.at_us, toUs: crash.at_us }];
+  return [
+    {
+      shape: "unsent",
+      text,
+      tone: "write",
+      lane: own.node,
+      fromUs: own.at_us,
+      toUs: crash.at_us,
+      places: [`copy:${operation.id}`],
+    },
+  ];
 }
 
 /** Return an item as a sentence for a screen reader. @param {Item} item @param {Figure} figure */
-export function describe({ shape, text, lane, target }, { parties }) {
+export function describe({ shape, text: words, number, lane, target }, { parties }, hidesWords = false) {
+  const text = number ? `Point ${number}${hidesWords ? "" : `, ${words}`}` : words;
   const [from, to] = [lane, target].map((id) => parties.find((party) => party.id === id)?.name ?? "");
   if (target) return `${from} to ${to}: ${text}.${shape === "dropped" ? " It doesn't arrive." : ""}`;
   return text.startsWith(from) ? `${text}.` : `${from}: ${text}.`;

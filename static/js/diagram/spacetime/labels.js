@@ -1,9 +1,10 @@
 /** The labels of a figure, on one line or two, and the anchors around its arrows and points. */
 import { crosses, CROSSING, Placer } from "../layout/placer.js";
+import { calloutForms } from "../whiteboard/callouts.js";
 
 /** @import { Box } from "../layout/box.js" */
 /** @import { Anchor, Line } from "../layout/placer.js" */
-/** @typedef {Box & { lines: string[], size: number, tone: string, atUs: number, isOnLine?: boolean }} Label */
+/** @typedef {Box & { lines: string[], size: number, tone: string, atUs: number, isOnLine?: boolean, number?: number }} Label */
 /** @typedef {(text: string, size: number) => number} Measure */
 
 export const LINE_HEIGHT = 1.22;
@@ -29,21 +30,24 @@ export class Labels extends Placer {
 
   /**
    * Put a label at the best of some anchors. Return whether any had room for less than `costMax`.
-   * @param {{ text: string, tone: string }} words @param {number} size @param {number} atUs @param {Anchor[]} anchors
+   * @param {{ text: string, tone: string, number?: number }} words with a number, they're a callout @param {number} size @param {number} atUs @param {Anchor[]} anchors
    */
-  place({ text, tone }, size, atUs, anchors, costMax = 3 * CROSSING) {
-    const forms = wrappings(text).map((lines) => ({
-      lines,
-      width: Math.max(...lines.map((line) => this.measure(line, size))),
-      height: lines.length * size * LINE_HEIGHT,
-      cost: 2 * (lines.length - 1),
-    }));
+  place({ text, tone, number }, size, atUs, anchors, costMax = 3 * CROSSING) {
+    const forms = number
+      ? calloutForms(text, this.measure)
+      : wrappings(text).map((lines) => ({
+          lines,
+          width: Math.max(...lines.map((line) => this.measure(line, size))),
+          height: lines.length * size * LINE_HEIGHT,
+          cost: 2 * (lines.length - 1),
+        }));
     const best = this.find(forms, anchors, costMax);
     if (best === null) return false;
     this.placed.push({
       ...best,
       size,
       tone,
+      number,
       atUs,
       isOnLine: this.lines.some(([line]) => crosses(line, best)),
     });

@@ -56,13 +56,20 @@ export function layOut(model, untilUs, setting) {
     const turning = figure.items.some(({ handle }) => handle) ? 6 : 3;
     for (const isDownward of size.width < DOWNWARD_BELOW && !look.hasFixedNodes ? [false, true] : [false])
       for (const isEven of [false, true]) {
-        const panel = new Panel(figure, box, { size: labelSize(setting), isDownward, isEven, measure });
+        const panel = new Panel(figure, box, {
+          size: labelSize(setting),
+          isDownward,
+          isEven,
+          isPrinted: look.isLargePrint,
+          measure,
+        });
         panel.writeHeadings("");
         panel.writeLabels();
         const { missing, labels, strokes } = panel;
         const isSteep = (/** @type {Panel["strokes"][0]} */ { shape, item }) =>
           shape === "arrow" && item && panel.along(item.toUs) - panel.along(item.fromUs) < 10;
-        const flaws = 30 * missing + labels.crossings + strokes.filter(isSteep).length / 3;
+        const unplaced = look.callouts.length - labels.placed.filter(({ number }) => number).length;
+        const flaws = 30 * (missing + unplaced) + labels.crossings + strokes.filter(isSteep).length / 3;
         tried.push({
           panel,
           cost: loss + crowding + flaws + (isEven ? 0.5 : 0) + (isDownward ? turning : 0),
@@ -71,7 +78,8 @@ export function layOut(model, untilUs, setting) {
       }
   }
   const [{ panel }] = tried.sort((a, b) => a.cost - b.cost);
-  writeNote(panel, state.shards?.length > 1 ? `This is ${wordsOf(state).shard} ${model.shard}.` : "");
+  if (look.callouts.length === 0)
+    writeNote(panel, state.shards?.length > 1 ? `This is ${wordsOf(state).shard} ${model.shard}.` : "");
   return panel;
 }
 

@@ -25,7 +25,7 @@ import { isIdle, ofShard } from "../../core/state.js";
 /** @typedef {{ at_us: number, field: string, value: unknown }} Change */
 /** @typedef {{ node: string, at_us: number, applied_us: number }} Copy a write in one node's log */
 /** @typedef {{ sequence: number, from_us: number, to_us: number, operation: Operation, first: Operation, changes: Change[], copies: Copy[] }} Course */
-/** @typedef {(typeof SIGNS)[keyof SIGNS] | "stop" | "repeat" | "deduplicate"} SignKind */
+/** @typedef {(typeof SIGNS)[keyof SIGNS] | "stop" | "handover" | "repeat" | "deduplicate"} SignKind */
 /** @typedef {{ kind: SignKind, at_us: number, lane: string, term: number, operations: number[], reason?: Replica["resigned_because"] }} Sign */
 /** @typedef {"crash" | "split" | "read"} Handle */
 /** @typedef {{ at_us: number, cuts: string[], groups: string[][] | null }} Network the cut links, such as `A>B`, from a moment on */
@@ -194,6 +194,7 @@ export class SpaceTime {
     else if (node === undefined || path.length > 5) return;
     else if (path.length === 2 || field === "state") this.#change(id, us, { condition: value ?? "dead" });
     else if (field === "role" || field === "term") this.#change(id, us, { [field]: value });
+    else if (field === "handing_over_to" && value) this.#addSign("handover", id, step);
     else if (field === "applied_index") {
       const course = this.course(node.log.findLast(({ index }) => index === value)?.operation ?? "");
       const copy = course?.copies.findLast((each) => each.node === id);

@@ -1,5 +1,6 @@
 /** Draws a laid-out panel as SVG. It uses only plain shapes, which every program that opens a saved picture knows. */
 import { shape } from "../svg.js";
+import { paintCallout } from "../whiteboard/callouts.js";
 import { LINE_HEIGHT } from "./labels.js";
 import { CRASH_RADIUS } from "./panel.js";
 
@@ -37,7 +38,8 @@ export function paintStroke({ shape: kind, tone, line: [a, b], item }, parent) {
 export const momentOf = ({ fromUs, toUs, target }) => (target ? Math.round((fromUs + toUs) / 2) : fromUs);
 
 /** @param {Omit<import("./labels.js").Label, "text" | "atUs">} label @param {Element} parent */
-export function paintLabel({ x, y, width, height, lines, size, tone, isOnLine }, parent) {
+export function paintLabel({ x, y, width, height, lines, size, tone, isOnLine, number }, parent) {
+  if (number) return paintCallout(parent, number, { x, y, width, height, lines });
   const group = shape("g", { "data-ink": tone }, parent);
   if (tone === "write") shape("rect", { x: x - 3, y, width: width + 6, height, rx: 4 }, group);
   else if (isOnLine) shape("rect", { x, y: y + 2, width, height: height - 3 }, group);

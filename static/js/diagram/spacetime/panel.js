@@ -11,7 +11,7 @@ import { CROSSING } from "../layout/placer.js";
 /** @import { Line } from "../layout/placer.js" */
 /** @import { Measure } from "./labels.js" */
 /** @typedef {{ shape: Item["shape"] | "life" | "down" | "cut" | "break", tone: string, line: Line, item?: Item }} Stroke */
-/** @typedef {{ size: number, isDownward: boolean, isEven: boolean, measure: Measure }} Style `size` is that of a label */
+/** @typedef {{ size: number, isDownward: boolean, isEven: boolean, isPrinted?: boolean, measure: Measure }} Style `size` is that of a label */
 
 export const CRASH_RADIUS = 9;
 /** The room for each kind of handle: its ring in `css/diagram/own-drag.css`, and a gap. */
@@ -198,8 +198,10 @@ export class Panel {
   }
 
   /** Place a label that the figure can't do without. @type {Labels["place"]} */
-  require({ text, tone }, ...rest) {
-    const isPlaced = this.labels.place({ text, tone }, ...rest);
+  require({ text, tone, number }, ...rest) {
+    // On a phone, a callout's words would stand beside the wrong arrow. The page lists them right below.
+    const isBare = number && this.box.width < NARROW && !this.style.isPrinted;
+    const isPlaced = this.labels.place({ text: isBare ? "" : text, tone, number }, ...rest);
     if (!isPlaced) this.missing++;
     return isPlaced;
   }
@@ -295,7 +297,8 @@ export class Panel {
       const name = isAnswer ? `${text} ${target} ${flight.asked?.sent_us}` : `${text} ${lane} ${fromUs}`;
       groups.set(name, [...(groups.get(name) ?? []), item]);
     }
-    for (const group of groups.values()) {
+    const calloutsFirst = [...groups.values()].sort(([a], [b]) => (b.number ?? 0) - (a.number ?? 0));
+    for (const group of calloutsFirst) {
       const anchors = group.map(({ line, lane, target = "", flight }) => {
         const all = beside(line, (0.5 * this.gap) / Math.abs(this.across(target) - this.across(lane)));
         if (!flight?.operation || isDownward) return all;
@@ -320,7 +323,7 @@ export class Panel {
       const tone = spans[0].condition === "up" ? spans[0].role : "muted";
       this.labels.place({ text: role, tone }, Math.min(size, 12), 0, this.#atStart(id), CROSSING);
     }
-    for (const { gapUs, endUs, place } of this.scale.breaks)
+    for (const { gapUs, endUs, place } of told.some(({ number }) => number) ? [] : this.scale.breaks)
       this.labels.place(
         { text: `+${duration(gapUs)}`, tone: "muted" },
         Math.min(size, 12),

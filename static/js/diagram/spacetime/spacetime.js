@@ -36,6 +36,7 @@ export class SpaceTimePicture {
   #toggle = make("button.space-time-toggle", { type: "button", ariaLabel: "Messages of the failover" });
   #isOpen = false;
   #isFilm = false;
+  #hidesWords = false;
   #removal = new AbortController();
   #veil = shape("path", { "data-stroke": "veil" });
   /** The lifelines ahead of the cursor. A film's veil is opaque. */
@@ -118,7 +119,10 @@ export class SpaceTimePicture {
   /** Put the toggle on a corner of the last failover's band. @param {import("../svg.js").Extent} size */
   #placeToggle({ width, height }) {
     const band = this.#panels[0].strokes.findLast(({ shape }) => shape === "failover");
-    this.#toggle.hidden = !band?.item || Boolean(this.#view?.dragging);
+    this.#toggle.hidden =
+      !band?.item ||
+      Boolean(this.#view?.dragging) ||
+      this.#panels[0].figure.items.some(({ number }) => number);
     this.#isOpen &&= !this.#toggle.hidden;
     this.#toggle.ariaExpanded = String(this.#isOpen);
     if (!band?.item) return;
@@ -131,7 +135,7 @@ export class SpaceTimePicture {
   draw(view, setup) {
     const { state, timeUs, history, dragging } = (this.#view = view);
     if (setup.size.width === 0 || setup.size.height === 0) return false;
-    this.#isFilm = setup.look.isFilm;
+    [this.#isFilm, this.#hidesWords] = [setup.look.isFilm, setup.look.hidesWords];
     const scale = scaleToFit(setup.size, ROOMY, LEAST_HEIGHT);
     const size = { width: setup.size.width / scale, height: setup.size.height / scale };
     const setting = {
@@ -227,7 +231,7 @@ export class SpaceTimePicture {
         const times = [item.fromUs, ...(item.shape === "arrow" ? [item.toUs] : [])].map((us) =>
           seconds(state, us),
         );
-        list(`${times.join(" to ")}, ${describe(item, figure)}`, item.fromUs);
+        list(`${times.join(" to ")}, ${describe(item, figure, this.#hidesWords)}`, item.fromUs);
       }
       for (const text of [figure.headline.text, figure.note]) list(text, figure.story.untilUs);
     }
@@ -281,7 +285,9 @@ export class SpaceTimePicture {
       "aria-label": name,
       "aria-valuemax": dragging ? this.#stops.length - 1 : moments.length,
       "aria-valuenow": dragging?.place ?? place + 1,
-      "aria-valuetext": dragging?.says ?? (place < 0 ? "The start" : describe(moments[place], panel.figure)),
+      "aria-valuetext":
+        dragging?.says ??
+        (place < 0 ? "The start" : describe(moments[place], panel.figure, this.#hidesWords)),
     });
   }
 

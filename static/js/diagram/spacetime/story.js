@@ -2,12 +2,13 @@
  * Chooses what a space-time figure tells. A story begins with the last write that somebody asked for, or with the
  * faults that led up to it. It reaches further back for a write that's lost or missed in it, for the operations that
  * the card and the summary speak of, and for a person's last writes. An operation is told whole or not at all.
+ * In a lesson or an answer, the story is only what has been played in front of the reader.
  */
 import { failoversOf, isControl, isVote, splitBrainsOf } from "./leadership.js";
 import { operationAt } from "./model.js";
 
 /** @import { Course, Flight, Network, Sign, SpaceTime } from "./model.js" */
-/** @typedef {Pick<import("../look.js").Look, "operation" | "isOwnRun">} Focus `operation` is one to tell of, instead of the last story */
+/** @typedef {Pick<import("../look.js").Look, "operation" | "isOwnRun" | "playedUs" | "callouts">} Focus `operation` is one to tell of, instead of the last story */
 /**
  * @typedef {object} Story
  * @property {number} fromUs
@@ -20,6 +21,7 @@ import { operationAt } from "./model.js";
  * @property {import("./leadership.js").Failover[]} failovers those that are folded, or that somebody has opened
  * @property {Sign[]} signs
  * @property {Network[]} networks the first one is in force at its beginning
+ * @property {boolean} isCropped true if it's only what a lesson or a sentence has played
  * @property {"" | "details" | "operations" | "earlier"} lacks the most that was left out to make room
  */
 
@@ -141,6 +143,48 @@ function frame(model, untilUs, { operation: chosen, isOwnRun }) {
   };
 }
 
+/**
+ * Narrow a story to the operations that ended or were played since a moment, and those that the text names. A read
+ * brings along the write that its node didn't have yet. Return undefined if there's no such operation.
+ * @param {ReturnType<frame>} framed @param {SpaceTime} model @param {number} untilUs @param {Focus} focus
+ */
+function cropped(framed, model, untilUs, { operation: chosen, playedUs, callouts }) {
+  if (playedUs === null || framed.subject?.operation.background) return undefined;
+  const asked = framed.known.filter(({ operation }) => !operation.background);
+  const named = [chosen, ...callouts.map(({ at }) => Number(at.split(":")[1]))];
+  const isFate = (/** @type {Course["changes"][0]} */ { field, value, at_us }) =>
+    ["lost", "survived_on"].includes(field) && value && at_us >= playedUs && at_us <= untilUs;
+  const played = asked.filter(
+    ({ operation, from_us, to_us, changes }) =>
+      from_us >= playedUs || to_us > playedUs || changes.some(isFate) || named.includes(operation.id),
+  );
+  const subject =
+    played.find(({ operation }) => operation.id === chosen) ??
+    played.findLast((each) => operationAt(each, untilUs).lost) ??
+    played.findLast((each) => operationAt(each, untilUs).stale) ??
+    played.at(-1);
+  if (subject === undefined) return undefined;
+  const missedBy = (/** @type {Course} */ read) => {
+    const { key, target } = read.operation;
+    const write = asked.findLast((it) => isWrite(it) && it.operation.key === key && it.from_us < read.to_us);
+    const isThere = write?.copies.some(
+      ({ node, applied_us }) => node === target && applied_us <= read.from_us,
+    );
+    return isWrite(read) || isThere ? undefined : write;
+  };
+  const [needed, missed] = [new Set([...played, ...played.map(missedBy)]), missedBy(subject)];
+  const known = asked.filter((each) => needed.has(each));
+  const signsUs = callouts.map(
+    ({ at }) => model.signs.findLast((sign) => placeOf(sign) === at)?.at_us ?? playedUs,
+  );
+  const fromUs = Math.min(playedUs, known[0].from_us, ...signsUs);
+  const core = known.filter((each) => each === subject || each === missed);
+  return { ...framed, fromUs, subject, missed, known, core, isChosen: false };
+}
+
+/** Return the name by which a callout points at a sign, such as `crash:A`. @param {Sign} sign */
+export const placeOf = ({ kind, lane }) => `${kind === "kill" ? "crash" : kind}:${lane}`;
+
 /** Return whether a message tells the leader of a new leader or a new in-sync set. @param {Flight} flight */
 function isAnnouncement({ decision, target }) {
   if (!decision) return false;
@@ -227,7 +271,9 @@ function isAboutElection({ core, isOnCard, isChosen }, failover) {
  * @returns {Generator<Story>}
  */
 export function* storiesOf(model, untilUs, focus, isOpen = false) {
-  const framed = frame(model, untilUs, focus);
+  const whole = frame(model, untilUs, focus);
+  const framed = cropped(whole, model, untilUs, focus) ?? whole;
+  const isCropped = framed !== whole;
   const { fromUs, recalledUs, subject, missed, core, known, ownWrites, setUp, isChosen } = framed;
   // Until somebody writes, the set-up write is the only one that the summary can name or a command be dragged along.
   const isSetUpOnly = !isChosen && fromUs > 0 && setUp !== undefined && setUp === known.findLast(isWrite);
@@ -267,7 +313,7 @@ export function* storiesOf(model, untilUs, focus, isOpen = false) {
     const isUnknown =
       subject?.operation.background && !courses.includes(subject) && !operationAt(subject, untilUs).lost;
     return {
-      ...{ fromUs: sinceUs, untilUs, setUp, courses, lacks, flights: kept },
+      ...{ fromUs: sinceUs, untilUs, setUp, courses, lacks, isCropped, flights: kept },
       subject: isUnknown ? undefined : subject,
       omitted: [...new Set([...ownWrites, ...since(sinceUs)])].filter(
         ({ operation }) => !operation.background && !ids.has(operation.id),
@@ -280,6 +326,7 @@ export function* storiesOf(model, untilUs, focus, isOpen = false) {
           each.at_us >= sinceUs &&
           each.at_us <= untilUs &&
           (wanted === all || isOurs(each)) &&
+          (each.kind !== "handover" || isCropped) &&
           (each.kind !== "election" || hasVotes(each)),
       ),
       networks: networks.slice(networks.findLastIndex(({ at_us }) => at_us < sinceUs)),
@@ -330,10 +377,21 @@ export function* storiesOf(model, untilUs, focus, isOpen = false) {
     isOfSubject(each) &&
     !isResent(each) &&
     !(refused.has(each) && !ownIds.includes(each.operation ?? -1) && isAnswered(each));
+  // An ack, or a heartbeat that asks for one, only matters if it arrived before the client's answer left.
+  const isTooLate = (/** @type {Flight} */ { kind, operations, to_us }) =>
+    ["reply", "fetch", "heartbeat"].includes(kind) &&
+    operations.every((id) =>
+      sent.some((each) => each.kind === "ok" && each.operation === id && each.sent_us < to_us),
+    );
+  const isOfScene = (/** @type {Flight} */ each) =>
+    each.isDecisive || each.isUnanswered
+      ? !isVote(each)
+      : each.kind === "hand-over" || (isNeeded(each) && !isTooLate(each) && !isResent(each));
   let filters = [hasData, isNeeded, isEssential];
   if (isOpen && failovers.length > 0) filters = [(each) => isOpened(each) || isNeeded(each)];
-  else if (failovers.length === 0 || isAboutElection(framed, failovers.at(-1)))
+  else if ((failovers.length === 0 && !isCropped) || isAboutElection(framed, failovers.at(-1)))
     filters.unshift(isNotable, decides);
+  else if (isCropped) filters = [isOfScene, isEssential];
 
   const sizeOf = (/** @type {Story} */ story) =>
     story.flights.length + story.signs.length + story.networks.length;

@@ -108,6 +108,25 @@ function answerWords({ label: own, value, to_us }, { kind, key, stale, called_us
   return stale && isHeard ? { text: `${text}, stale`, tone: "bad" } : { text, tone: "follower" };
 }
 
+/**
+ * Return what a lesson's figure adds to a message's label: the term for which it's rejected, the session token that
+ * it carries, or how long a read took if another took far more or less.
+ * @param {ClusterState} state @param {Story} story @param {Flight} flight @param {Story["courses"][0]} course @param {boolean} isSpare
+ */
+export function detailWords(state, { courses, flights }, flight, course, isSpare) {
+  const { kind, token, target, to_us } = flight;
+  if (flights.some((each) => each.isDecisive && each.success === false && each.asked === flight))
+    return `, ${termWords(state, flight.term ?? 0)}`;
+  if (kind !== "ok") return token ? `, token ${token}` : "";
+  const { index, version } = course.operation;
+  const next = flights.find((each) => each.source === target && each.sent_us >= to_us)?.token;
+  if (next && next === (course.operation.kind === "read" ? version : index)) return `, token ${next}`;
+  const reads = courses.filter((each) => each.operation.kind === "read" && each.to_us < Infinity);
+  const timesUs = reads.map((each) => each.to_us - each.from_us);
+  const isUneven = reads.includes(course) && Math.max(...timesUs) > 2 * Math.min(...timesUs);
+  return isUneven && !isSpare ? `, after ${duration(course.to_us - course.from_us)}` : "";
+}
+
 /** @param {string} key @param {string | null} value */
 const readWords = (key, value) =>
   value === null ? `no ${spelled(abbreviated(key))}` : assignment(abbreviated(key), abbreviated(value));
@@ -119,6 +138,7 @@ export function signWords(state, { kind, term, reason }, writes) {
   const [text, tone] = {
     kill: ["crashes", "bad"],
     stop: ["shuts down", "muted"],
+    handover: ["stops taking writes", "plain"],
     restart: ["restarts", "plain"],
     pause: ["pauses", "bad"],
     resume: ["resumes", "plain"],
@@ -153,8 +173,9 @@ export function networkWords({ cuts, groups }, nameOf) {
 export const leadersWords = (state, count) =>
   `${count === 2 ? "two" : count} ${plural(count, wordsOf(state).leader)}`;
 
-/** Return the story's outcome so far. @param {ClusterState} state @param {Story} story @param {string[]} rivals the nodes that all lead at its end @param {(write: import("./model.js").Course) => boolean} hasSurvived @returns {Words | undefined} */
-export function headlineOf(state, { subject, setUp, courses, untilUs, signs, flights }, rivals, hasSurvived) {
+/** Return the story's outcome so far. @param {ClusterState} state @param {Story} story @param {string[]} rivals the nodes that all lead at its end @param {(write: import("./model.js").Course) => boolean} hasSurvived @param {(address: string) => string} nameOf @returns {Words | undefined} */
+export function headlineOf(state, story, rivals, hasSurvived, nameOf) {
+  const { subject, setUp, courses, untilUs, signs, flights, isCropped } = story;
   const leader = signs.findLast(({ kind }) => kind === "leader")?.lane;
   const atOnce = rivals.length > 0 ? `${leadersWords(state, rivals.length)} at once` : "";
   if (subject === undefined) {
@@ -170,7 +191,11 @@ export function headlineOf(state, { subject, setUp, courses, untilUs, signs, fli
   const writes = courses.map((each) => operationAt(each, untilUs)).filter(({ kind }) => kind !== "read");
   const say = (/** @type {string} */ text, tone = "plain") => ({ text, tone });
   if (operation.kind === "read" && outcome === "ok") {
-    const returned = `${node} returned ${readWords(key, result)}`;
+    const hasOtherReader = courses.some(
+      ({ operation: other }) => other.kind === "read" && other.client !== operation.client,
+    );
+    const whom = isCropped && hasOtherReader ? ` to ${nameOf(operation.client)}` : "";
+    const returned = `${node} returned ${readWords(key, result)}${whom}`;
     if (!operation.stale) return say(returned);
     return say(`Stale read: ${returned}`, "bad");
   }
@@ -198,7 +223,9 @@ export function headlineOf(state, { subject, setUp, courses, untilUs, signs, fli
   if (signs.some(({ kind, operations }) => kind === "repeat" && operations[0] === id))
     return say(`${what} was retried, and logged again`, "bad");
   if (outcome === "ok" && atOnce) return say(`${done}, with ${atOnce}`, "bad");
-  const hasOutlived = operation.survived_on || (subject === setUp && leader !== node && hasSurvived(subject));
+  const hasOutlived =
+    operation.survived_on ||
+    ((subject === setUp || (isCropped && leader)) && leader !== node && hasSurvived(subject));
   if (outcome === "ok" && hasOutlived) return say(`${done}, and survived`, "good");
   const isOneOfMany = writes.length > 2 && writes.every((each) => each.outcome === "ok" && !each.lost);
   if (outcome === "ok") return say(isOneOfMany ? `${writes.length} writes got an OK` : done, "good");
@@ -230,7 +257,7 @@ export function aftermathOf(state, { setUp, signs, networks }, parties) {
 }
 
 /** Say what a story leaves out. @param {Story} story */
-export function omissionWords({ lacks, courses, omitted }) {
+export function omissionWords({ lacks, courses, omitted, isCropped }) {
   const names = (/** @type {Story["courses"]} */ some) =>
     some.map(({ operation }) => briefly(operation)).join(" and ");
   if (omitted.length > 0) {
@@ -238,7 +265,7 @@ export function omissionWords({ lacks, courses, omitted }) {
     const what = omitted.length > 2 ? counted(omitted.length, `other ${noun}`) : names(omitted);
     return `Not shown: ${what}${lacks === "earlier" ? ", and earlier events" : ""}.`;
   }
-  if (lacks === "") return "";
+  if (lacks === "" || (lacks === "details" && isCropped)) return "";
   if (lacks === "details") return "Only the main messages are shown.";
   if (lacks === "earlier" || courses.length === 0) return "Only the last events are shown.";
   return `${courses.some(({ operation }) => operation.background) ? "Other" : "Background"} traffic isn't shown.`;

@@ -46,9 +46,14 @@ export const anchorsAround = (box) =>
 
 /** @param {Element} layer @param {number} number @param {string} text @param {Anchor[]} anchors @param {Placer} placer */
 export function drawCallout(layer, number, text, anchors, placer) {
-  const found = placer.find(text ? [...formsOf(text), BARE] : [BARE], anchors, Infinity);
+  const found = placer.find(calloutForms(text), anchors, Infinity);
   if (found === null) return;
   placer.placed.push(padded(found, 0, 3));
+  paintCallout(layer, number, found);
+}
+
+/** @param {Element} layer @param {number} number @param {Box & { lines: string[] }} found */
+export function paintCallout(layer, number, found) {
   const root = shape("g", { class: "callout" }, layer);
   const [x, { y }] = [found.x + RADIUS, centreOf(found)];
   shape("circle", { cx: x, cy: y, r: RADIUS }, root);
@@ -58,19 +63,26 @@ export function drawCallout(layer, number, text, anchors, placer) {
     const offset = (row - (found.lines.length - 1) / 2) * LINE_HEIGHT;
     write(shape("text", { ...type, x: found.x + INDENT, y: y + offset }, root), line);
   });
+  return root;
 }
 
-/** Return the ways to write a callout, on up to three lines. @param {string} text */
-function formsOf(text) {
+/** Return the ways to write a callout: on up to three lines, or as its number alone. @param {string} text */
+export function calloutForms(
+  text,
+  measure = (/** @type {string} */ line, /** @type {number} */ size) =>
+    textWidth(line, `600 ${size}px ${SANS}`),
+) {
+  if (!text) return [BARE];
   const words = text.split(" ");
   const ways = [[words]];
   for (let first = 1; first < words.length; first++)
     for (let second = first + 1; second <= words.length; second++)
       ways.push([words.slice(0, first), words.slice(first, second), words.slice(second)]);
-  return ways.map((rows) => {
+  const forms = ways.map((rows) => {
     const lines = rows.map((row) => row.join(" ")).filter(Boolean);
-    const width = Math.max(...lines.map((line) => textWidth(line, `600 ${TEXT_SIZE}px ${SANS}`)));
+    const width = Math.max(...lines.map((line) => measure(line, TEXT_SIZE)));
     const cost = lines.length - 1 + width / 200;
     return { lines, width: width + INDENT + 5, height: lines.length * LINE_HEIGHT + 4, cost };
   });
+  return [...forms, BARE];
 }

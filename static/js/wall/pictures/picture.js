@@ -52,7 +52,7 @@ async function sceneOf(sheet, picture, showing) {
   if (picture.kind === "story") return new StoryScene(sheet, recording, showing);
   if (picture.kind === "modes") return modesScene(sheet, recording, picture);
   if (picture.table) return tableScene(sheet, recording, picture.table, showing);
-  if (picture.callouts) return whiteboardScene(sheet, recording, picture);
+  if (picture.callouts && !picture.is_space_time) return whiteboardScene(sheet, recording, picture);
   const Kind = picture.kind === "comparison" ? ComparisonScene : ClusterScene;
   return Kind.of(sheet, recording, picture, showing);
 }
