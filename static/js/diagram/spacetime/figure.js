@@ -43,6 +43,10 @@ import {
 export const isOfHandle = ({ shape, flight }, handle) =>
   handle === "read" ? flight?.kind === "read" : shape === (handle === "split" ? "network" : "crash");
 
+/** Return whether a figure with callouts does without an item, unless one is on it. @param {Item} item */
+const isDetail = ({ shape, flight }) =>
+  shape === "failover" || shape === "wait" || (shape === "dropped" && flight?.operation === null);
+
 /** Return whether a follower is synchronous, if the settings name those that every write waits for. @param {ClusterState} state @param {string} node */
 function waitedFor({ settings }, node) {
   const named = String(settings["semi-sync-nodes"]).split(",");
@@ -104,7 +108,7 @@ export function figureOf(model, story, state, look, keptLanes = []) {
   const items = [
     ...story.flights.map((flight) => arrowOf(story, flight, state, look.callouts.length > 0)),
     ...story.courses.flatMap((course) => [
-      ...waitsOf(model, story, course, state),
+      ...(story.cited.includes(course) ? [] : waitsOf(model, story, course, state)),
       ...unsentOf(story, course),
     ]),
   ];
@@ -246,6 +250,7 @@ export function figureOf(model, story, state, look, keptLanes = []) {
     parties,
     items: items
       .filter(({ lane, target }) => ids.includes(lane) && ids.includes(target))
+      .filter((item) => look.callouts.length === 0 || item.number || !isDetail(item))
       .sort((a, b) => a.fromUs - b.fromUs || Number("target" in a) - Number("target" in b)),
     headline:
       look.callouts.length > 0

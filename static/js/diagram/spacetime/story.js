@@ -22,6 +22,7 @@ import { operationAt } from "./model.js";
  * @property {Sign[]} signs
  * @property {Network[]} networks the first one is in force at its beginning
  * @property {boolean} isCropped true if it's only what a lesson or a sentence has played
+ * @property {Course[]} cited the earlier writes that it only has for a read's sake
  * @property {"" | "details" | "operations" | "earlier"} lacks the most that was left out to make room
  */
 
@@ -138,6 +139,7 @@ function frame(model, untilUs, { operation: chosen, isOwnRun }) {
     known,
     ownWrites,
     setUp,
+    cited: /** @type {Course[]} */ ([]),
     isOnCard,
     isChosen: own !== undefined,
   };
@@ -145,7 +147,7 @@ function frame(model, untilUs, { operation: chosen, isOwnRun }) {
 
 /**
  * Narrow a story to the operations that ended or were played since a moment, and those that the text names. A read
- * brings along the write that its node didn't have yet. Return undefined if there's no such operation.
+ * that's answered, or has a token, brings along the write that its node lacked. Return undefined if there's no such operation.
  * @param {ReturnType<frame>} framed @param {SpaceTime} model @param {number} untilUs @param {Focus} focus
  */
 function cropped(framed, model, untilUs, { operation: chosen, playedUs, callouts }) {
@@ -154,9 +156,14 @@ function cropped(framed, model, untilUs, { operation: chosen, playedUs, callouts
   const named = [chosen, ...callouts.map(({ at }) => Number(at.split(":")[1]))];
   const isFate = (/** @type {Course["changes"][0]} */ { field, value, at_us }) =>
     ["lost", "survived_on"].includes(field) && value && at_us >= playedUs && at_us <= untilUs;
+  const ownFlights = (/** @type {Course} */ { operation }) =>
+    model.flights.filter((each) => each.operation === operation.id);
+  // A request can still be on its way after its client has given up.
+  const open = asked.find((each) => [each, ...ownFlights(each)].some(({ to_us }) => to_us > playedUs));
+  const sinceUs = Math.min(playedUs, open?.from_us ?? Infinity);
   const played = asked.filter(
-    ({ operation, from_us, to_us, changes }) =>
-      from_us >= playedUs || to_us > playedUs || changes.some(isFate) || named.includes(operation.id),
+    ({ operation, from_us, changes }) =>
+      from_us >= sinceUs || changes.some(isFate) || named.includes(operation.id),
   );
   const subject =
     played.find(({ operation }) => operation.id === chosen) ??
@@ -165,12 +172,13 @@ function cropped(framed, model, untilUs, { operation: chosen, playedUs, callouts
     played.at(-1);
   if (subject === undefined) return undefined;
   const missedBy = (/** @type {Course} */ read) => {
-    const { key, target } = read.operation;
+    const { key, target } = read.first;
     const write = asked.findLast((it) => isWrite(it) && it.operation.key === key && it.from_us < read.to_us);
     const isThere = write?.copies.some(
       ({ node, applied_us }) => node === target && applied_us <= read.from_us,
     );
-    return isWrite(read) || isThere ? undefined : write;
+    const matters = ownFlights(read).some(({ kind, token }) => kind === "ok" || token);
+    return !isWrite(read) && !isThere && matters ? write : undefined;
   };
   const [needed, missed] = [new Set([...played, ...played.map(missedBy)]), missedBy(subject)];
   const known = asked.filter((each) => needed.has(each));
@@ -178,12 +186,19 @@ function cropped(framed, model, untilUs, { operation: chosen, playedUs, callouts
     ({ at }) => model.signs.findLast((sign) => placeOf(sign) === at)?.at_us ?? playedUs,
   );
   const fromUs = Math.min(playedUs, known[0].from_us, ...signsUs);
+  const cited = known.filter((each) => !played.includes(each));
   const core = known.filter((each) => each === subject || each === missed);
-  return { ...framed, fromUs, subject, missed, known, core, isChosen: false };
+  return { ...framed, fromUs, subject, missed, known, core, cited, isChosen: false };
 }
 
 /** Return the name by which a callout points at a sign, such as `crash:A`. @param {Sign} sign */
 export const placeOf = ({ kind, lane }) => `${kind === "kill" ? "crash" : kind}:${lane}`;
+
+/** Return whether a message is rejected because its term is over. @param {Flight} flight @param {Flight[]} flights */
+export const isFenced = (flight, flights) =>
+  flights.some(
+    ({ asked, success, term }) => asked === flight && success === false && Number(term) > Number(flight.term),
+  );
 
 /** Return whether a message tells the leader of a new leader or a new in-sync set. @param {Flight} flight */
 function isAnnouncement({ decision, target }) {
@@ -274,7 +289,7 @@ export function* storiesOf(model, untilUs, focus, isOpen = false) {
   const whole = frame(model, untilUs, focus);
   const framed = cropped(whole, model, untilUs, focus) ?? whole;
   const isCropped = framed !== whole;
-  const { fromUs, recalledUs, subject, missed, core, known, ownWrites, setUp, isChosen } = framed;
+  const { fromUs, recalledUs, subject, missed, core, known, ownWrites, setUp, cited, isChosen } = framed;
   // Until somebody writes, the set-up write is the only one that the summary can name or a command be dragged along.
   const isSetUpOnly = !isChosen && fromUs > 0 && setUp !== undefined && setUp === known.findLast(isWrite);
   const firstUs = isSetUpOnly ? 0 : (recalledUs[0] ?? fromUs);
@@ -313,7 +328,7 @@ export function* storiesOf(model, untilUs, focus, isOpen = false) {
     const isUnknown =
       subject?.operation.background && !courses.includes(subject) && !operationAt(subject, untilUs).lost;
     return {
-      ...{ fromUs: sinceUs, untilUs, setUp, courses, lacks, isCropped, flights: kept },
+      ...{ fromUs: sinceUs, untilUs, setUp, courses, lacks, isCropped, cited, flights: kept },
       subject: isUnknown ? undefined : subject,
       omitted: [...new Set([...ownWrites, ...since(sinceUs)])].filter(
         ({ operation }) => !operation.background && !ids.has(operation.id),
@@ -383,10 +398,18 @@ export function* storiesOf(model, untilUs, focus, isOpen = false) {
     operations.every((id) =>
       sent.some((each) => each.kind === "ok" && each.operation === id && each.sent_us < to_us),
     );
+  // Of an earlier write, the reader needs only its OK, and its way to the nodes that are read.
+  const isAside = (/** @type {Flight} */ { operation, operations, target }) =>
+    operation === null &&
+    operations.length > 0 &&
+    operations.every((id) => cited.some((each) => each.operation.id === id)) &&
+    !known.some((each) => !isWrite(each) && each.first.target === target);
   const isOfScene = (/** @type {Flight} */ each) =>
     each.isDecisive || each.isUnanswered
       ? !isVote(each)
-      : each.kind === "hand-over" || (isNeeded(each) && !isTooLate(each) && !isResent(each));
+      : each.kind === "hand-over" ||
+        (isFenced(each, sent) && hasData(each)) ||
+        (isNeeded(each) && !isTooLate(each) && !isAside(each) && !isResent(each));
   let filters = [hasData, isNeeded, isEssential];
   if (isOpen && failovers.length > 0) filters = [(each) => isOpened(each) || isNeeded(each)];
   else if ((failovers.length === 0 && !isCropped) || isAboutElection(framed, failovers.at(-1)))

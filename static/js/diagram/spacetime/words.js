@@ -4,6 +4,7 @@ import { operationWords, termWords, wordsOf } from "../../core/vocabulary.js";
 import { earlierMode } from "../wording.js";
 import { isVote } from "./leadership.js";
 import { operationAt } from "./model.js";
+import { isFenced } from "./story.js";
 
 /** @import { Flight, Network, Sign } from "./model.js" */
 /** @import { Story } from "./story.js" */
@@ -115,8 +116,7 @@ function answerWords({ label: own, value, to_us }, { kind, key, stale, called_us
  */
 export function detailWords(state, { courses, flights }, flight, course, isSpare) {
   const { kind, token, target, to_us } = flight;
-  if (flights.some((each) => each.isDecisive && each.success === false && each.asked === flight))
-    return `, ${termWords(state, flight.term ?? 0)}`;
+  if (isFenced(flight, flights)) return `, ${termWords(state, flight.term ?? 0)}`;
   if (kind !== "ok") return token ? `, token ${token}` : "";
   const { index, version } = course.operation;
   const next = flights.find((each) => each.source === target && each.sent_us >= to_us)?.token;
