@@ -10,7 +10,7 @@ import { centred, padded } from "../layout/box.js";
 import { circleOf } from "../layout/layout.js";
 import { nextTo } from "../layout/placer.js";
 import { isClient, landingY, laneY, portOf } from "../layout/wires.js";
-import { hiddenBy } from "../look.js";
+import { hiddenBy, isSpare } from "../look.js";
 import { fit, Keyed, SANS, set, shape, show, write } from "../svg.js";
 import { isSilent, overtaken, rivalsOf, roleOf, speakersOf, tallyOf } from "./speakers.js";
 
@@ -52,10 +52,13 @@ export class Lanes {
 
   /** @param {ClusterState} state @param {Layout} layout @param {Space} space */
   draw(state, layout, space) {
+    // Beside its successor's, a frozen leader's arrows would look as if both were sending.
+    const isFrozen = (/** @type {string} */ node) =>
+      isSpare(state, layout.look) && state.nodes[node].state === "paused" && node !== state.leaders[0];
     const speakers = speakersOf(state)
       .filter(({ lane }) => lane < 4)
       .map((each) =>
-        isSilent(state, each.node)
+        isSilent(state, each.node) || isFrozen(each.node)
           ? { ...each, role: "silent", tally: null }
           : { ...each, role: roleOf(state, each.node), tally: tallyOnLane(state, layout, each.node) },
       );

@@ -7,7 +7,7 @@ import { label } from "../dialects/neutral.js";
 import { pathOf } from "../layout/paths.js";
 import { nextTo } from "../layout/placer.js";
 import { busY, laneY } from "../layout/wires.js";
-import { hiddenBy } from "../look.js";
+import { hiddenBy, isSpare } from "../look.js";
 import { fit, Keyed, makeGrip, SANS, set, shape, textWidth, write } from "../svg.js";
 import { clientName } from "../wording.js";
 import { CARDS } from "./cards.js";
@@ -52,7 +52,8 @@ export class Actors {
       state.others
         .filter((actor) => !groupOf(state, actor).slice(0, -1).includes(actor))
         .flatMap((actor) => endsOf(state, actor).map((end) => [end, actor]))
-        .filter(([end]) => end in layout.nodes || end in layout.clients),
+        .filter(([end]) => end in layout.nodes || end in layout.clients)
+        .filter(([end, actor]) => !isNeedless(state, layout.look, end, actor)),
       String,
       (figure, [node, actor]) => drawLink(figure, node, actor, state, layout, space),
     );
@@ -60,6 +61,14 @@ export class Actors {
     this.boxes.update(boxed, String, (figure, actor) => drawActor(figure, actor, state, layout));
   }
 }
+
+/** A box that lists the nodes is a sentence's evidence by itself, so its working links go when the sentence rests. @param {ClusterState} state @param {Layout["look"]} look @param {string} end @param {string} actor */
+const isNeedless = (state, look, end, actor) =>
+  isSpare(state, look) &&
+  look.marks !== null &&
+  !look.isFilm &&
+  state.actors[actor].status.marked !== undefined &&
+  troubleBetween(state, look, end, actor).tag === "";
 
 /** Return where an actor's links go down. A group's go down from its last member. @param {ClusterState} state @param {Layout} layout @param {string} actor */
 function trunkX(state, { others, clients }, actor) {
