@@ -103,7 +103,11 @@ def test_a_table_stands_in_the_pictures_place_and_loses_its_words_for_say_it(pag
     result_of(page, "A failover takes seconds.")
     expect(cells).to_have_count(0)
     closing = ["Budget", "53 min", "<b>Outage</b>", "10 s"]
-    for name, words in (("Sum it up", closing), ("Now you say it", []), ("Check my answer", closing)):
+    for name, words in (
+        ("Sum it up", closing),
+        ("Now you say it", closing[::2]),
+        ("Check my answer", closing),
+    ):
         button(page, name).click()
         expect(cells).to_have_text(words)
         expect(page.locator(".small-table .outline-point:visible")).to_have_count(2)

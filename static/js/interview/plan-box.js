@@ -166,7 +166,7 @@ function offerNextQuestion(progress, tasks) {
   const link = document.getElementById("start-first");
   if (!link || !latest) return;
   const later = questions.slice(questions.indexOf(latest.task));
-  const first = [...later, ...questions].filter(({ isFirst }) => isFirst && latest.task.isFirst);
+  const first = [...later, ...questions].filter(({ isFirst }) => isFirst);
   const next = [latest.task, ...first, ...later, ...questions].find(({ isDone }) => !isDone);
   if (!next) return;
   const address = new URL(addressOf(next, []));
