@@ -13,9 +13,13 @@ from server.lessons.blocks.poster import Poster
 from server.lessons.check.marks import unintroduced_marks
 from server.lessons.check.player import Player
 from server.lessons.marks import MARKS, named_in
-from server.rooms.catalogue import Catalogue
+from server.lessons.play import LessonPlay
+from server.lessons.requests import start_of
+from server.rooms.catalogue import Catalogue, ours
+from server.schema import ClusterState
 from server.work import finish
 from tests.support import small_lesson
+from tests.support.lesson_moments import opened
 from tests.support.small_lesson import INTERVIEW, PREDICT, SMALL
 
 PLAIN = SMALL.replace("level: 1\n", "level: 1\nplain: true\n", 1)
@@ -103,3 +107,30 @@ def test_a_poster_never_covers_the_subject_that_its_step_shows() -> None:
     blocks = "```poster\ntext: Look.\n```\n```focus\nshows: [writers]\n```\n"
     lesson = small_lesson.lesson(f"{PLAIN}\n## end: The end\n\n{blocks}")
     assert [each.is_above for each in lesson.blocks() if isinstance(each, Poster)] == [True]
+
+
+def test_a_sentence_knows_the_results_of_those_that_it_continues() -> None:
+    library = ours().library
+    question = library.interview["real-system"]
+    step = question.step("answer")
+    assert step is not None
+
+    def state_at(sentence: str) -> ClusterState:
+        return LessonPlay(start_of(question, step, {}, f"end:item:{sentence}"), question, step, library).state
+
+    assert "past" not in state_at("wal")
+    assert state_at("patroni")["past"] == {"reads": [2, 3], "losses": [], "lost_by_node": {}}
+    assert state_at("waits")["past"]["losses"] == [4]
+
+
+def test_our_lessons_draw_their_agents_and_other_authors_keep_theirs(tmp_path: Path) -> None:
+    for lesson in (ours().library.find(name) for name in ("real-systems", "empty-master", "stale-standby")):
+        assert lesson is not None
+        for step in lesson.steps:
+            state = opened(lesson, step).state
+            assert state["run"]["is_shipped"]
+            assert "agents" in lesson.topics[step.id] or not state["others"], step.id
+    library = small_lesson.library(tmp_path, PLAIN)
+    own = library.lessons["small"]
+    play = LessonPlay(start_of(own, own.steps[0], {}), own, own.steps[0], library)
+    assert "is_shipped" not in play.state["run"]

@@ -133,3 +133,32 @@ test("no position points at a slot that stands for another node's write", () => 
   const diagram = drawerFor([1010, 369])({ state, timeUs: 9e6 });
   assert.deepEqual(wordsIn(diagram, ".pointer"), ["← commit, applied 1"]);
 });
+
+const SENTENCE = { isPlain: true, isGradual: true, marks: ["logs"], topics: ["logs"] };
+const shipped = (state) => ({ ...state, run: { ...state.run, is_shipped: true } });
+const wordsOf = (state, look, selector) =>
+  wordsIn(drawerFor([1010, 480], look)({ state, timeUs: 30e6 }), selector).filter(Boolean);
+
+test("a log has no hole above a later write", () => {
+  const words = wordsOf(RUNS.lost.at(-1), look, ".stack-row.lost .cell .label");
+  assert.deepEqual(
+    words.map((each) => each.replace(/. leads/, "leads")),
+    ["x=2", "leads", "leads"],
+  );
+});
+
+test("only our own scenes leave out the agents that they don't name", () => {
+  const state = RUNS.kafka.at(-1);
+  const actors = (each, topics) => wordsOf(each, { ...SENTENCE, topics }, ".actor .name");
+  assert.deepEqual(actors(state, []), ["Controller"]);
+  assert.deepEqual(actors(shipped(state), []), []);
+  assert.deepEqual(actors(shipped(state), ["agents"]), ["Controller"]);
+  assert.deepEqual(wordsOf(state, look, ".fetches"), ["B fetches from A", "C fetches from A"]);
+});
+
+test("an earlier sentence's loss is only marked if this one asks for it", () => {
+  const promoted = JSON.parse(readFileSync(process.env.PROMOTED, "utf-8"));
+  const state = { ...shipped(promoted), past: { reads: [], losses: [2], lost_by_node: {} } };
+  const notes = (shows) => wordsOf(state, { ...SENTENCE, shows }, ".stack-row .note");
+  assert.deepEqual([notes([]), notes(["losses"])], [[], ["x=2 is lost"]]);
+});

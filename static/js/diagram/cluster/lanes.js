@@ -248,6 +248,10 @@ const isBlocked = (state, speaker, node) =>
     (dialectOf(state).fetches && state.links[`${node}>${speaker}`]?.cut),
   );
 
+/** @param {ClusterState} state @param {string} leader @param {string} node */
+const fetchesFrom = (state, leader, node) =>
+  node !== leader && !isBlocked(state, leader, node) && dialectOf(state).isConnected(state, leader, node);
+
 /**
  * Return the x at which a lane is cut on its way to a node. A lane counts as cut only where nobody behind that
  * point can be reached. Otherwise this returns null, and a cut belongs on the node's own drop.
@@ -375,7 +379,9 @@ function drawDrop(wire, drop, layout, state, space) {
     d: `M${x - reach},${y}h${2 * reach}M${x},${y - reach}v${2 * reach}${isOwn ? "" : line}`,
   });
   const [up, down] = [`M${x - 5},${y + layout.box / 2 + 9}h10l-5,-8z`, `M${x - 5},${end - 9}h10l-5,9z`];
-  show(figure.head, (!isOwn || isFetched) && !isStopped && !isSilenced);
+  const isAsked =
+    isFetched && Object.keys(state.nodes).some((each) => fetchesFrom(state, speaker.node, each));
+  show(figure.head, (!isOwn || isAsked) && !isStopped && !isSilenced);
   set(figure.head, { d: isFetched && !isOwn ? up : down });
   drawCut(figure, isStopped && !isBeyond, x, (y + end) / 2 + layout.box * 0.2, space);
   space.reserve([y, end].map((each) => ({ x, y: each })));
@@ -399,7 +405,8 @@ function drawDrop(wire, drop, layout, state, space) {
   if (mark !== null) space.register("tally", centred({ x, y }, isVote ? size * 1.3 : size));
   const junction = centred({ x, y }, layout.box, Math.max(layout.box * 1.2, layout.chip.height));
   // Without a word, the arrow would seem to carry data into the leader.
-  const isFetching = isFetched && !isOwn && !isStopped && !isSilenced && !layout.look.isCompact;
+  const isFetching =
+    isFetched && !isSilenced && fetchesFrom(state, speaker.node, node) && !layout.look.isCompact;
   const isRight = x > layout.nodes[speaker.node].x;
   space.offer(wire.fetches, {
     kind: "address",
