@@ -7,6 +7,7 @@ from functools import lru_cache
 from glob import glob
 from pathlib import Path
 
+from server import paths
 from server.files.text import UnreadableFile, load_text
 from server.lessons.translation import LOCALE
 
@@ -53,6 +54,11 @@ def folder_of(path: Path) -> Path:
         folder = folder.parent
     is_overlay = path.suffix == ".yaml" and LOCALE.fullmatch(folder.name)
     return folder.parent if is_overlay else folder
+
+
+def is_shipped(path: Path | None) -> bool:
+    """Return whether a file is in our own lessons folder. An author's copy of it isn't."""
+    return path is not None and folder_of(path) == paths.folder("lessons").resolve()
 
 
 def is_case(path: Path) -> bool:

@@ -140,11 +140,10 @@ const wordsOf = (state, look, selector) =>
   wordsIn(drawerFor([1010, 480], look)({ state, timeUs: 30e6 }), selector).filter(Boolean);
 
 test("a log has no hole above a later write", () => {
-  const words = wordsOf(RUNS.lost.at(-1), look, ".stack-row.lost .cell .label");
-  assert.deepEqual(
-    words.map((each) => each.replace(/. leads/, "leads")),
-    ["x=2", "leads", "leads"],
-  );
+  const state = JSON.parse(readFileSync(process.env.PROMOTED, "utf-8"));
+  const { log } = replicaOf(state, "B");
+  log.push({ ...log[0], index: 3, term: log[1].term });
+  assert.deepEqual(wordsOf(state, look, ".stack-row.lost .cell .label"), ["x=2", "B leads", "missing"]);
 });
 
 test("only our own scenes leave out the agents that they don't name", () => {

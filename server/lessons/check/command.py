@@ -41,6 +41,7 @@ from server.lessons.folders import (
     is_assessment,
     is_case,
     is_lecture,
+    is_shipped,
 )
 from server.lessons.legacy import LEGACY_WRITTEN
 from server.lessons.library import Library, scenes_of
@@ -106,10 +107,10 @@ def check(
             count, failed = _check_lesson(library, lesson, out)
             tallies.append((count, failed if lesson.status == "ready" else 0))
         for case in library.design_cases.values():
-            tallies.append(check_case(library, case, out, is_strict=_is_ours(case.path)))
+            tallies.append(check_case(library, case, out, is_strict=is_shipped(case.path)))
     for path in files or (library.lecture_files.values() if check_lecture else ()):
         if check_lecture is not None and (not files or is_lecture(path) or has_running_order(path)):
-            tallies.append(check_lecture(library, path, out, _is_ours(path)))
+            tallies.append(check_lecture(library, path, out, is_shipped(path)))
         else:
             tallies.append(_check_file(library, path, out))
     total, failures = sum(count for count, _ in tallies), sum(failed for _, failed in tallies)
@@ -145,7 +146,7 @@ def _check_habits(library: Library, out: TextIO) -> int:
         if shares:
             print(f"Among the questions in {folder},", file=out)
         for share in shares:
-            fails = share.pays and _is_shipped(own[0])
+            fails = share.pays and is_shipped(own[0].path)
             failures += fails
             verdict = "✗" if fails else "Warning:"
             cure = (
@@ -162,7 +163,7 @@ def _check_file(library: Library, path: Path, out: TextIO) -> tuple[int, int]:
         return check_overlay_file(library, path, language, out)
     try:
         if is_case(path):
-            return check_case(library, load_case(path), out, is_strict=_is_ours(path))
+            return check_case(library, load_case(path), out, is_strict=is_shipped(path))
         lesson = load_lesson(path, "assessment" if is_assessment(path) else kind_of(path))
     except CommandRefused as problem:
         says = str(problem)
@@ -182,7 +183,7 @@ def _check_lesson(library: Library, lesson: Lesson, out: TextIO) -> tuple[int, i
     if can_begin:
         player.play()
     count = player.assertions
-    found, warnings = _sorted_out([*findings, *player.findings], is_strict=_is_shipped(lesson))
+    found, warnings = _sorted_out([*findings, *player.findings], is_strict=is_shipped(lesson.path))
     failed = len(found) or (0 if count else 1)
     mark, wip = mark_of(failed, len(warnings)), (" (wip)" if lesson.status == "wip" else "")
     print(f"{mark} {lesson.file}{wip}: {counted(count, len(found), len(warnings))}", file=out)
@@ -202,14 +203,6 @@ def _check_lesson(library: Library, lesson: Lesson, out: TextIO) -> tuple[int, i
     return count, failed
 
 
-def _is_shipped(lesson: Lesson) -> bool:
-    return lesson.path is not None and _is_ours(lesson.path)
-
-
-def _is_ours(path: Path) -> bool:
-    return folder_of(path) == paths.folder("lessons").resolve()
-
-
 def _sorted_out(findings: list[BrokenRule], *, is_strict: bool) -> tuple[list[BrokenRule], list[BrokenRule]]:
     """Return the failures and the warnings. With `is_strict`, everything is a failure."""
     found = sorted(dict.fromkeys(findings), key=lambda each: (each.file, each.line, each.rule))
@@ -219,7 +212,7 @@ def _sorted_out(findings: list[BrokenRule], *, is_strict: bool) -> tuple[list[Br
 
 def _passes_as_legacy(library: Library, lesson: Lesson) -> bool:
     """Return whether a lesson could be c73e251's, and its claims hold under that release's behaviour."""
-    if lesson.has_version or lesson.is_legacy or _is_shipped(lesson):
+    if lesson.has_version or lesson.is_legacy or is_shipped(lesson.path):
         return False
     return not _has_errors(play_lesson(library, replace(lesson, is_legacy=True))[1])
 

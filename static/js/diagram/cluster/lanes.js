@@ -250,7 +250,9 @@ const isBlocked = (state, speaker, node) =>
 
 /** @param {ClusterState} state @param {string} leader @param {string} node */
 const fetchesFrom = (state, leader, node) =>
-  node !== leader && !isBlocked(state, leader, node) && dialectOf(state).isConnected(state, leader, node);
+  node !== leader &&
+  !isBlocked(state, leader, node) &&
+  skinOf(state)?.isConnected(state, leader, node) !== false;
 
 /**
  * Return the x at which a lane is cut on its way to a node. A lane counts as cut only where nobody behind that
