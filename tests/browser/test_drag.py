@@ -98,3 +98,11 @@ def test_a_step_only_gets_its_tick_once_the_slider_has_moved(page: Page) -> None
     expect(link).to_have_class("done")
     page.reload()
     expect(link).to_have_class("done")
+
+
+def test_show_the_answer_lands_on_a_good_value_between_two_failures(page: Page) -> None:
+    page.goto("/lessons/new-replica?step=limit")
+    expect(page.locator(".drag-cells:visible")).to_be_visible(timeout=LONG_MS)
+    page.get_by_role("button", name="Show the answer").click()
+    expect(page.locator(".drag-cells:visible [data-current]")).to_have_attribute("data-tone", "good")
+    expect(page.locator(".drag-why:visible")).not_to_be_empty()

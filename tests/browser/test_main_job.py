@@ -93,7 +93,7 @@ def test_a_lessons_main_button_explains_before_it_leaves(page):
     learner.run(learner.step.locator(".experiment"))
     await_result(learner.visitor)
     main = page.locator("#go-on")
-    expect(main).to_have_text("Explain why")
+    expect(main).to_have_text("Show our answer")
     main.click()
     learner.visitor.settle()
     expect(learner.step).to_have_attribute("data-step", "instant")

@@ -66,7 +66,7 @@ def test_a_lesson(student: Listener, server: Server) -> None:
     run = predict(student).partition("Not quite")[0]
     assert "asks B to write gate=9" in run
     assert "gate=4" not in run  # That's the set-up.
-    student.go_to("Explain why")
+    student.go_to("Show our answer")
     student.press("Return", "Our answer")
     student.go_to("Watch it happen", "shift+Tab")
     student.press("Return", "gate=9")

@@ -99,7 +99,7 @@ def test_a_prediction_gets_its_verdict(window: Window, server: Server) -> None:
     window.click(f"{STEP} .run-it")
     window.click("#skip-film")
     window.see(f"{STEP} [data-result=wrong] .outcome", "Not quite")
-    window.click(f"{STEP} .reflect button", "Compare with ours")
+    window.click("#go-on", "Show our answer")
     window.click("#go-on")
     window.see(f"{STEP}:not([data-step=bet]) .option")
 

@@ -388,3 +388,21 @@ def test_no_other_run_is_shown_before_a_lesson_opens(page: Page) -> None:
     server.send(request)
     expect(leader).to_be_visible()
     expect(page.locator("#go-on")).to_be_enabled()
+
+
+def test_a_wrong_answer_gets_the_right_options_reason_once(page: Page) -> None:
+    """This question also puts its measured value into words."""
+    question = shipped("new-replica").step("join").questions[0]
+    wrong = next(place for place, each in enumerate(question.options) if each.misconception)
+    (right,) = (each for each in question.options if not each.misconception)
+    assert question.measure.means
+    run_option(page, "new-replica?step=join", wrong)
+    assert page.locator(".step:not([hidden])").inner_text().count(as_shown(right.why)) == 1
+
+
+@pytest.mark.parametrize(("cut", "broken", "reverse"), [("A+->+B", 1, 0), ("B+->+A", 0, 1), ("A+B", 1, 0)])
+def test_a_cut_is_drawn_on_its_own_direction(page: Page, cut: str, broken: int, reverse: int) -> None:
+    page.goto(f"/play?v=1&do=0:cut+{cut}&end=100&look=100")
+    expect(page.locator(".wire .tag", has_text="cut")).to_be_visible()
+    expect(page.locator('.link.broken[data-id="A-B"]')).to_have_count(broken)
+    expect(page.locator(".wire > .broken[aria-hidden=true]:visible")).to_have_count(reverse)

@@ -151,3 +151,27 @@ def test_at_least_six_lessons_have_something_to_drag() -> None:
     """Their claims are checked with the rest of each lesson."""
     lessons = ours().library.lessons.values()
     assert sum(any(isinstance(block, Drag) for block in each.blocks()) for each in lessons) >= 6
+
+
+WORSE = '  - { at: [2000], text: late, expect: "true", measured: "{lost}" }\nwhy:'
+
+
+@pytest.mark.parametrize(
+    ("changes", "tick"),
+    [
+        ({}, "300"),
+        ({"why:": WORSE}, "300"),
+        ({"    good: true\n": "", "why:": WORSE}, "2000"),
+        ({"why:": "answer: long\nwhy:"}, "long"),
+        ({"why:": "handle: crash\nwhy:"}, "0"),
+    ],
+)
+def test_the_answer_is_the_value_that_first_cures(changes: dict[str, str], tick: str) -> None:
+    """It isn't the last value, which may fail in another way."""
+    block = DRAG
+    for old, new in changes.items():
+        block = block.replace(old, new)
+    (drag,) = (
+        each for each in small_lesson.lesson(TEXT.replace(DRAG, block)).blocks() if isinstance(each, Drag)
+    )
+    assert drag.values[drag.answer].tick == tick

@@ -71,7 +71,7 @@ def first_lesson(app: SteppedApp) -> Iterator[str]:
     app.page.get_by_text("No, A waits for a copy").first.click()
     press(app, "Run", until="Why did that happen?")
     yield "lesson-prediction"
-    press(app, "Explain why", until="An async leader says OK")
+    press(app, "Show our answer", until="An async leader says OK")
     press(app, "Next", until="Now show what such an")
     press(app, "Write x=1", until="x=1 OK")
     press(app, "Kill leader", until="Promote B")

@@ -182,7 +182,7 @@ def test_the_course_leads_from_the_first_lesson_through_the_basic_questions_to_t
         [paths] = re.findall("data-paths='([^']*)'", browser.get(f"/{onward['page']}").text)
         onward = json.loads(paths)[onward["path"]]["next"]
     assert visited == [*library.learning_paths["pattern"].lessons, *basic]
-    assert re.findall(r'data-entry="([\w-]+)', browser.get("/interview").text)[:6] == basic
+    assert re.findall(r'data-task="question/([\w-]+)', browser.get("/interview").text)[:6] == basic
 
 
 def test_the_hour_covers_the_pattern() -> None:

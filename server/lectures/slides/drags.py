@@ -54,7 +54,13 @@ def _recorded(runs: LessonRuns, step: Step, drag: Drag) -> Work[Clip]:
         stills = [{**stills[-1], "figure": (yield from _figure(drag, shared))}]
         file = yield from packed(stills[0])
         spans = [replace(span, parts={"after": file}) for span in spans]
-    data = yield from packed({"track": _track(drag, found, len(found)), "why": drag.why, "stills": stills})
+    data = yield from packed(
+        {
+            "track": {**_track(drag, found, len(found)), "answer": drag.answer},
+            "why": drag.why,
+            "stills": stills,
+        }
+    )
     return Clip(tuple(spans), {"found": found, "data": data.data})
 
 
@@ -102,7 +108,7 @@ def drag_drafts(runs: LessonRuns, step: Step, drag: Drag, look: Mapping[str, Any
     answer = {"title": drag.why, "question": question, "answer": {"right": [], "why": []}}
     harmful = [place for place, each in enumerate(outcomes) if not drag.outcomes[each].is_good]
     # A figure's shading has every value, so it can rest on one that goes wrong.
-    add("why", "Show the conclusion", harmful[-1] if drag.handle and harmful else last, answer)
+    add("why", "Show the conclusion", harmful[-1] if drag.handle and harmful else drag.answer, answer)
     return drafts
 
 
@@ -111,5 +117,8 @@ def _measured(drag: Drag, shot: Shot, fields: dict[str, Any], clips: Clips) -> W
     if clip.problem is not None:
         return {"title": NOT_AS_EXPECTED}
     found, key = clip.facts["found"], clip.spans[shot.span].parts["after"].key
-    picture = {"kind": "cluster", "recording": key, **shot.look, "track": _track(drag, found, shot.span + 1)}
+    track = _track(drag, found, shot.span + 1)
+    if "answer" in fields and not drag.handle:
+        track = {**_track(drag, found, len(found)), "answer": drag.answer}
+    picture = {"kind": "cluster", "recording": key, **shot.look, "track": track}
     return {"title": "{label}. {says}".format_map(found[shot.span]), "picture": picture, **fields}

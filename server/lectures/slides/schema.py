@@ -109,6 +109,8 @@ class DragTrack(TypedDict):
     bar_max: float
     found: list[DragResult]
     """The first values' runs. On a slide, the last of them is the one in the picture."""
+    answer: NotRequired[int]
+    """The place of the value that answers the question. A slide that has it shows that run instead."""
 
 
 class SlidePicture(TypedDict):

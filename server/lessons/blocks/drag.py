@@ -57,7 +57,7 @@ class Drag(Answers):
     outcomes: tuple[DragRange, ...]
     label: str
     why: str
-    """The conclusion, shown once every outcome has been found."""
+    """The conclusion, shown once the learner has found the answer."""
     bars: str | None
     """The expression whose values are drawn as bars over the track."""
     bars_text: str
@@ -65,6 +65,8 @@ class Drag(Answers):
     """The event that's dragged in a space-time figure, `crash` or `read`; `None` to show the cluster."""
     titles: tuple[str, ...] = ()
     """One for each figure. With `versus`, there are two, and `items` has each value a second time."""
+    answer: int = 0
+    """The place of the value that answers the question."""
 
     paper = "question"
     pauses = True
@@ -111,7 +113,9 @@ class Drag(Answers):
             titles.append(versus.text("title"))
             items += _read_versus(versus, items, claims)
         texts = label, why, bars, bars_text
-        return cls(tuple(items), ask, tuple(values), tuple(outcomes), *texts, handle, tuple(titles))
+        ticks = tuple(value.tick for value in values)
+        answer = ticks.index(fields.choice("answer", ticks, ticks[_usual_answer(values, outcomes, handle)]))
+        return cls(tuple(items), ask, tuple(values), tuple(outcomes), *texts, handle, tuple(titles), answer)
 
     def linked(self, lesson: Lesson, step: Step) -> Block:
         """Start each value's run from the step's scene. Refuse blocks that also need the picture."""
@@ -170,6 +174,17 @@ class Drag(Answers):
     def acts(self) -> list[Act]:
         """The run of each value."""
         return [replace(item.act, is_brief=True) for item in self.items]
+
+
+def _usual_answer(values: list[DragValue], outcomes: list[DragRange], handle: str | None) -> int:
+    """Return the place at which a bad outcome first turns good, or else at which the last outcome begins.
+
+    A crash is dragged to find the harm that it does, so its answer is the first bad value."""
+    good = [outcomes[value.outcome].is_good for value in values]
+    if handle == "crash" and not all(good):
+        return good.index(False)
+    cured = (place for place in range(1, len(values)) if good[place] and not good[place - 1])
+    return next(cured, [value.outcome for value in values].index(len(outcomes) - 1))
 
 
 def _read_versus(versus: Fields, items: list[Sentence], claims: list[str]) -> list[Sentence]:

@@ -2756,6 +2756,8 @@ interface DragTrack {
   bar_max: number;
   /** The first values' runs. On a slide, the last of them is the one in the picture. */
   found: DragResult[];
+  /** The place of the value that answers the question. A slide that has it shows that run instead. */
+  answer?: number;
 }
 
 /** The picture on a slide. It plays on a `run` slide, and stands still on all others. */

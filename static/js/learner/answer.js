@@ -53,6 +53,7 @@ export class Answer {
       canRecord ? this.voice.button : "",
       make("span.spring"),
     );
+    buttons.hidden = !(submit || canRecord || hint || pass);
     this.element = make("div.answer-box", this.field, buttons, this.voice.says);
     if (hint) buttons.append(this.#offerHint(hint));
     if (pass) buttons.append(makeButton(pass, () => finish(true), { className: "quiet-button" }));

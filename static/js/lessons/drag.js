@@ -102,18 +102,17 @@ class Slider {
     if (!hasFigure) this.input.before(makeTrack(track, place, this.#explored[1] + 1));
     this.#part(".drag-says").replaceChildren(...words(says));
     this.input.ariaValueText = `${this.#part(".drag-value").textContent}. ${this.#part(".drag-says").textContent}`;
-    if (this.#decidingPlaces(track).includes(place)) this.#showWhy();
+    if (this.#isDeciding(track, place)) this.#showWhy();
     this.#stage();
   }
 
-  /** Return the places that show the answer, beginning with the first that a learner comes to. @param {DragRuns["track"]} track */
-  #decidingPlaces({ found, outcomes }) {
-    const places = [...found.keys()];
-    if (!("handle" in this.root.dataset))
-      return places.filter((each) => found[each].outcome === outcomes.length - 1);
+  /** Return whether a learner who has come to a place has found the answer. @param {DragRuns["track"]} track @param {number} place */
+  #isDeciding({ found, outcomes, answer = 0 }, place) {
     // A figure opens on its last value, and is dragged back until its band is whole.
-    const harmful = found.findIndex(({ outcome }) => outcomes[outcome ?? -1]?.is_good === false);
-    return places.slice(0, harmful + 1).reverse();
+    if ("handle" in this.root.dataset)
+      return place <= found.findIndex(({ outcome }) => outcomes[outcome ?? -1]?.is_good === false);
+    // A slider that opens within its answer's range has to leave that range first.
+    return found[place].outcome === (found[answer].outcome || 1);
   }
 
   #showWhy() {
@@ -126,7 +125,8 @@ class Slider {
   async #conclude() {
     await this.#loading;
     if (this.#runs === null) return;
-    this.input.valueAsNumber = this.#decidingPlaces(this.#runs.track)[0] ?? this.values.length - 1;
+    this.input.valueAsNumber = this.#runs.track.answer ?? 0;
+    this.#explored = [0, this.values.length - 1];
     this.root.dataset.dragged = "";
     void this.#report();
     this.#draw();

@@ -216,8 +216,11 @@ export class Question {
       if (answer !== null) children.push(make("p.label", "What happened"));
       children.push(truth);
       // A right answer's reason is above.
-      const detail = result.detail ?? (right ? null : result.options[result.correct[0]]?.why);
-      if (detail) children.push(told(make("p.detail"), detail));
+      const reason = right ? null : result.options[result.correct[0]]?.why;
+      const details = [result.detail, reason].flatMap((each) =>
+        each ? [told(make("span"), each), " "] : [],
+      );
+      if (details.length > 0) children.push(make("p.detail", ...details));
     }
     const replay = right === false && typeof answer === "string" ? this.#state?.replays[answer] : undefined;
     if (this.block === "quiz" && right === false && this.#state?.open)

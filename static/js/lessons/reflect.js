@@ -14,13 +14,12 @@ export function startReflect(root, lesson, page) {
 
   const answer = new Answer({
     done: ({ text }) => finish(text),
-    submit: "Compare with ours",
+    submit: "", // The main button shows our answer.
     pass: "",
-    placeholder: "A sentence or two. Nobody marks it, and it stays in this browser.",
-    rows: 3,
+    placeholder: "Write your own answer, if you like. Nobody marks it, and it stays in this browser.",
+    rows: 2,
     canRecord: false,
   });
-  answer.element.querySelector(".primary")?.classList.remove("primary"); // Writing is only an offer.
   answer.field.value = words.text;
   answer.field.setAttribute("aria-labelledby", part("h3").id);
   answer.field.addEventListener("input", () =>
@@ -37,9 +36,10 @@ export function startReflect(root, lesson, page) {
 
   function draw() {
     if (words.isOver) delete root.dataset.asking;
-    else root.dataset.asking = "Explain why";
+    else root.dataset.asking = "Show our answer";
     const remove = makeButton("Remove my answer", () => finish(""), { className: "as-link" });
     const own = words.text === "" ? make("div") : ownAnswer("h4", make("p", words.text), remove);
+    part(".strong-answer h4").classList.toggle("hidden", words.text === ""); // It only tells two answers apart.
     part(".reflect-own").replaceChildren(words.isOver ? own : answer.element);
   }
 

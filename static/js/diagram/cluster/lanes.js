@@ -20,7 +20,7 @@ import { isSilent, overtaken, rivalsOf, roleOf, speakersOf, tallyOf } from "./sp
 /** @typedef {{ node: string, lane: number, role: string, tally: Tally | null }} Speaker */
 /** @typedef {{ key: string, speaker: Speaker, node: string, trouble: Trouble, mark: Mark | null, name: string }} Drop */
 /** @typedef {Record<"root" | "hit" | "line" | "head" | "gap" | "slashes" | "tag", SVGElement>} LinkFigure */
-/** @typedef {Record<"root" | "stretch" | "trace" | "ends" | "fetches" | "box" | "sign" | "name", SVGElement> & { link: LinkFigure }} DropFigure */
+/** @typedef {Record<"root" | "stretch" | "trace" | "ends" | "fetches" | "reverse" | "box" | "sign" | "name", SVGElement> & { link: LinkFigure }} DropFigure */
 /** @typedef {Record<"root" | "line" | "beyond", SVGElement> & { cuts: Keyed<{ root: SVGElement }> }} LaneFigure */
 /** @typedef {Record<"root" | "box" | "sum", SVGElement>} HubFigure */
 /** @typedef {{ isCut: boolean, namesEnds?: boolean, tag: string }} Trouble */
@@ -306,8 +306,17 @@ function makeDrop(layer) {
     trace: shape("path", { class: "trace" }, root),
     ends: shape("text", { class: "ends", "aria-hidden": "true" }, root),
     fetches: shape("text", { class: "fetches", "aria-hidden": "true" }, root),
+    reverse: makeReverse(root),
     ...withBox(makeLink(root)),
   };
+}
+
+/** Create the arrow for a link's way back, which is only drawn while that alone is cut. @param {Element} layer */
+function makeReverse(layer) {
+  const root = shape("g", { class: "link replication broken", "aria-hidden": "true" }, layer);
+  shape("path", { class: "line", d: "M0,18V-8" }, root);
+  shape("path", { class: "slashes", d: "M-4,-8L0,-14L4,-8M-6,6L6,1M-6,11L6,6" }, root);
+  return root;
 }
 
 /** @param {LinkFigure} link */
@@ -359,12 +368,11 @@ function drawDrop(wire, drop, layout, state, space) {
     (!isOwn && skinOf(state)?.isConnected(state, speaker.node, node) === false);
   // Arrows point the way requests go: followers that fetch ask their leader.
   const isFetched = dialectOf(state).fetches === true;
-  // If only the answers are lost, the label says so, and the arrow stays.
   const isStopped = isBlocked(state, speaker.node, node);
   const isBeyond = sharedCutX(state, layout, speaker.node, node) !== null;
   const isElection = role !== "leader" && !isSilenced;
   set(figure.root, {
-    class: `link ${isSilenced ? "silent" : isElection ? "election" : "replication"}${isBeyond ? " beyond" : trouble.isCut ? " broken" : ""}${mark === null ? "" : ` ${mark} ${speaker.tally?.kind}`}${overtaken(state, speaker.node)}`,
+    class: `link ${isSilenced ? "silent" : isElection ? "election" : "replication"}${isBeyond ? " beyond" : isStopped ? " broken" : trouble.isCut ? " one-way" : ""}${mark === null ? "" : ` ${mark} ${speaker.tally?.kind}`}${overtaken(state, speaker.node)}`,
     "aria-label": name,
     // The speaker's own box isn't a link. It belongs to the node, which has its own place in the tab order.
     "data-kind": isOwn ? "node" : "link",
@@ -387,6 +395,11 @@ function drawDrop(wire, drop, layout, state, space) {
   set(figure.head, { d: isFetched && !isOwn ? up : down });
   drawCut(figure, isStopped && !isBeyond, x, (y + end) / 2 + layout.box * 0.2, space);
   space.reserve([y, end].map((each) => ({ x, y: each })));
+  // If only the answers are lost, the arrow stays whole, and a second one beside it has the cut.
+  const back = { x: x + 18, y: end - 12 };
+  show(wire.reverse, trouble.isCut && !isStopped);
+  set(wire.reverse, { transform: `translate(${back.x},${back.y})` });
+  if (trouble.isCut && !isStopped) space.register("cut", centred(back, CUT_SIZE));
   // A vote is a diamond with its candidate's letter, so that nobody takes it for a confirmation's tick.
   const isVote = speaker.tally?.kind === "votes";
   const isCast = isVote && (mark === "given" || mark === "counted");

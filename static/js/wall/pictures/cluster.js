@@ -30,7 +30,7 @@ export class ClusterScene {
     document.addEventListener("wall:picture", scene.#switch);
     if (recording.figure) scene.trackHeight = TRACK_HEIGHT * (recording.figure.sides.length - 1);
     else if (picture.track) {
-      sheet.append(makeTrack(picture.track, picture.track.found.length - 1));
+      sheet.append(makeTrack(picture.track, picture.track.answer ?? picture.track.found.length - 1));
       scene.trackHeight = TRACK_HEIGHT;
     }
     return scene;
