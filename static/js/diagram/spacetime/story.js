@@ -158,12 +158,14 @@ function cropped(framed, model, untilUs, { operation: chosen, playedUs, callouts
     ["lost", "survived_on"].includes(field) && value && at_us >= playedUs && at_us <= untilUs;
   const ownFlights = (/** @type {Course} */ { operation }) =>
     model.flights.filter((each) => each.operation === operation.id);
-  // A request can still be on its way after its client has given up.
-  const open = asked.find((each) => [each, ...ownFlights(each)].some(({ to_us }) => to_us > playedUs));
-  const sinceUs = Math.min(playedUs, open?.from_us ?? Infinity);
+  // A request can still be on its way after its client has given up. What the client did next is then part of it.
+  const late = asked.find(
+    (each) => each.to_us <= playedUs && ownFlights(each).some(({ to_us }) => to_us > playedUs),
+  );
+  const sinceUs = late?.from_us ?? playedUs;
   const played = asked.filter(
-    ({ operation, from_us, changes }) =>
-      from_us >= sinceUs || changes.some(isFate) || named.includes(operation.id),
+    ({ operation, from_us, to_us, changes }) =>
+      from_us >= sinceUs || to_us > playedUs || changes.some(isFate) || named.includes(operation.id),
   );
   const subject =
     played.find(({ operation }) => operation.id === chosen) ??
@@ -295,7 +297,9 @@ export function* storiesOf(model, untilUs, focus, isOpen = false) {
   const firstUs = isSetUpOnly ? 0 : (recalledUs[0] ?? fromUs);
   const sent = model.flights.filter(({ sent_us }) => sent_us >= firstUs && sent_us <= untilUs);
   const flights = withoutRefusedRetries(news(sent, untilUs));
-  const failovers = failoversOf(model, sent, untilUs);
+  const failovers = failoversOf(model, sent, untilUs).filter(
+    ({ toUs }) => !isCropped || toUs > Number(focus.playedUs),
+  );
   const networks = model.networks.filter(({ at_us }) => at_us <= untilUs);
   const since = (/** @type {number} */ us) => known.filter(({ from_us }) => from_us >= us);
   const all = since(fromUs);
