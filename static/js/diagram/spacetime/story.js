@@ -412,7 +412,7 @@ export function* storiesOf(model, untilUs, focus, isOpen = false) {
     each.isDecisive || each.isUnanswered
       ? !isVote(each)
       : each.kind === "hand-over" ||
-        (isFenced(each, sent) && hasData(each)) ||
+        (hasData(each) && [each, each.asked].some((it) => it && isFenced(it, sent))) ||
         (isNeeded(each) && !isTooLate(each) && !isAside(each) && !isResent(each));
   let filters = [hasData, isNeeded, isEssential];
   if (isOpen && failovers.length > 0) filters = [(each) => isOpened(each) || isNeeded(each)];
