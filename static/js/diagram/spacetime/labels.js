@@ -41,7 +41,10 @@ export class Labels extends Placer {
           height: lines.length * size * LINE_HEIGHT,
           cost: 2 * (lines.length - 1),
         }));
-    const best = this.find(forms, anchors, costMax);
+    // A callout begins with its number, which has to stand at the item even when the words are hidden.
+    const ranked =
+      number && text ? anchors.map((each) => ({ ...each, cost: each.cost + 4 * (1 - each.dx) })) : anchors;
+    const best = this.find(forms, ranked, costMax);
     if (best === null) return false;
     this.placed.push({
       ...best,
