@@ -120,7 +120,7 @@ def test_the_check_warns_of_a_point_without_its_arrow(tmp_path: Path, commands: 
 
 
 @pytest.mark.parametrize(
-    "name", [name for name, each in ours().library.interview.items() if each.sketch.callouts]
+    "name", [name for name, each in ours().library.interview.items() if each.sketch.is_whiteboard]
 )
 def test_an_answers_picture_is_simple_and_has_a_failure_only_if_asked(name: str) -> None:
     library = ours().library
@@ -132,7 +132,7 @@ def test_an_answers_picture_is_simple_and_has_a_failure_only_if_asked(name: str)
     assert {"writes", "copies"} <= {each["kind"] for each in arrows}
     has_fault = any(each["state"] != "up" or each["side"] for each in nodes.values())
     has_fault |= any(each["kind"] in ("votes", "silence", "lost") for each in arrows)
-    assert has_fault == (name in ("handle-failover", "retry-a-write", "prevent-split-brain"))
+    assert has_fault == (name in ("handle-failover", "prevent-split-brain", "explain-raft"))
 
 
 def test_a_basic_answer_has_at_most_two_fresh_starts() -> None:
