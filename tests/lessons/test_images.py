@@ -15,7 +15,7 @@ from server.lectures.slides import Decks, Item
 from server.lessons.check.shown import markdown_faults, plain_faults, unshown_parts
 from server.lessons.images import Images
 from server.lessons.library import Library
-from server.rooms.catalogue import Catalogue, ours
+from server.rooms.catalogue import Catalogue
 from server.work import finish
 from tests.support.images import SVG, png, showing, with_images
 from tests.support.small_lesson import library
@@ -134,10 +134,10 @@ def test_a_new_lesson_is_plain_and_listed_after_ours_as_the_authors_own(tmp_path
     (tmp_path / "03-old.md").write_text(re.sub("course: .*\n", "", text).replace("id: mine", "id: old"))
     (tmp_path / "04-lag.md").write_text((paths.folder("lessons") / "04-lag.md").read_text("utf-8"), "utf-8")
     found = Library([paths.folder("lessons"), tmp_path], is_lazy=True)
-    browser, count = browser_of(found), len(ours().library.lessons) - 1  # The first has no number.
+    browser = browser_of(found)
     assert found.lessons["mine"].is_plain
     assert ">Your own lessons: 2 of 2<" in browser.get("/lessons/old").text
-    assert f">Lesson 4 of {count}<" in browser.get("/lessons/lag").text
+    assert ">Lesson 4<" in browser.get("/lessons/lag").text
     _, heading, own = browser.get("/lessons").text.partition("<h2>Your own lessons</h2>")
     assert heading
     assert re.findall(r'data-entry="([\w-]+)".*data-number="(\d+)"', own) == [("mine", "1"), ("old", "2")]

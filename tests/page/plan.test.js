@@ -123,7 +123,7 @@ test("one evening has all the concepts, then the stack's durability and, from se
 });
 
 test("quick passes go on the next day with the questions that haven't been answered", () => {
-  const wishes = wishesOf({ minutes: 30 });
+  const wishes = wishesOf({ minutes: 22 });
   const [today, tomorrow] = schedule(TASKS, 2, wishes).days;
   assert.deepEqual(
     names([...today, ...tomorrow]),
@@ -152,7 +152,7 @@ test("a day begins with the weakest answers, but not with one given today", () =
 });
 
 test("the last day is light: weak answers, then the first questions", () => {
-  const tasks = TASKS.map((each) => ({ ...each, isDone: each.isFirst || each.id === "q0" }));
+  const tasks = TASKS.map((each) => ({ ...each, isDone: each.isFirst || ["q0", "q2"].includes(each.id) }));
   const share = shareOfToday(tasks, { q2: scored(1) }, 1, 100, USUAL);
   assert.deepEqual(
     names(share),
