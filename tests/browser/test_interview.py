@@ -229,10 +229,10 @@ def test_each_of_our_sketches_has_all_its_numbers(make_context: MakeContext, win
             expect(page.locator(".callout:visible")).to_have_count(len(question.sketch.callouts))
 
 
-def test_sync_or_async_ends_on_the_table_of_modes(page: Page) -> None:
+def test_an_answer_can_end_on_the_table_of_modes(page: Page) -> None:
     for address in (
-        "/interview/sync-or-async?step=answer&at=answer.sketch",
-        "/interview/sheet?question=sync-or-async",
+        "/interview/shards?step=answer&at=answer.sketch",
+        "/interview/sheet?question=shards",
     ):
         page.goto(address)
         expect(page.get_by_role("row", name="The leader dies")).to_contain_text("Lost", timeout=90_000)

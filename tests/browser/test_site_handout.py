@@ -29,7 +29,9 @@ STEPS = """() => [...document.querySelectorAll('.sheet-step > :not(h2, h3)')].ma
 
 @pytest.fixture(scope="module")
 def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[FileHost]:
-    files = site_files([ROOT / "tests/support/lessons"], WANTED.__contains__)
+    files = site_files(
+        [ROOT / "tests/support/lessons", ROOT / "tests/support/questions"], WANTED.__contains__
+    )
     with hosted(files, tmp_path_factory.mktemp("site")) as host:
         yield host
 
@@ -133,5 +135,5 @@ def test_an_article_plays_without_the_engine(page: Page) -> None:
     page.goto("interview/sheet.html")
     expect(page.locator(".sheet-picture:not([data-drawn])")).to_have_count(0, timeout=LONG_MS)
     assert page.locator(".sheet-picture[data-drawn]").count() >= 8
-    expect(page.locator("#sync-or-async .mode-table tbody tr")).to_have_count(5)
+    expect(page.locator("#shards .mode-table tbody tr")).to_have_count(5)
     assert not [each for each in asked if "pyodide" in each]
