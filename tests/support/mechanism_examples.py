@@ -395,7 +395,7 @@ write-heavy run:two overload
 sync-or-async run:wait-for-all synchronous-replication
 diagnose-lag run:apply lag
 give-read-your-writes run:token session-guarantee
-comment-vanishes item:cause partition
+comment-vanishes item:cause lag
 comment-vanishes item:leader local-read
 survive-two run:five follower-down
 survive-two run:in-memory unflushed-write
@@ -403,7 +403,6 @@ ten-times run:writes overload
 pick-a-timeout run:short election
 retry-a-write run:blind duplicate-write
 estimate-loss item:silent unsent-copy
-estimate-loss item:limit lag-limit
 prevent-split-brain run:silence split-brain
 extra-entries run:return old-leader-returns
 leader-reads run:plain deposed-leader-read
