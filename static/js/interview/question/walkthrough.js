@@ -220,6 +220,7 @@ export class Walkthrough {
     if (!("framed" in document.body.dataset)) keepPlace(this.panel.id, screen);
     document.body.dataset.screen = screen.kind;
     document.body.toggleAttribute("data-closing", isClosing(screen));
+    document.body.toggleAttribute("data-hides-words", screen.kind === "ask");
     this.panel.page.stage.set({ hidesWords: screen.kind === "ask" });
     document.body.toggleAttribute("data-last-screen", screen === this.screens.at(-1));
     for (const each of this.screens) {
