@@ -229,7 +229,7 @@ export class Walkthrough {
       if (link) link.ariaCurrent = each === screen ? "true" : null;
     }
     markPoint(linkTo(screen));
-    showTable(isClosing(screen) ? "answer.sketch" : screen.id);
+    showTable(screen);
     this.turns.show(screen);
     const asked = new URLSearchParams(location.search);
     if (screen === this.#firstOf(screen.step)) asked.delete("at");
@@ -288,8 +288,9 @@ const isTurn = ({ kind }) => kind === "ask" || kind === "follow-up";
 const linkTo = ({ kind, id }, part = "sentence") =>
   kind === "sentence" ? document.querySelector(`.sentences [data-${part}="${CSS.escape(id)}"]`) : null;
 
-/** Put a sentence's table in the picture's place, if it has one. @param {string} id */
-function showTable(id) {
+/** Put a screen's table in the picture's place, if it has one. @param {Screen} screen */
+function showTable(screen) {
+  const id = isClosing(screen) ? "answer.sketch" : screen.kind === "sentence" && screen.id;
   const tables = [...document.querySelectorAll("[data-table-of]")];
   const own = tables.find((each) => each.getAttribute("data-table-of") === id);
   for (const each of tables) each.toggleAttribute("hidden", each !== own);
