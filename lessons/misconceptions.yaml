@@ -229,7 +229,7 @@ M-SHORTER-IS-BETTER:
   belief: A shorter timeout just makes failover faster.
   tempting: If the leader has really crashed, it does.
   lesson: dead-or-quiet
-  step: long
+  step: tune
 M-LINKS-BREAK-BOTH-WAYS:
   belief: When a link breaks, both ends notice.
   tempting: When you unplug a cable, it stops working in both directions.

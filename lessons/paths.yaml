@@ -7,8 +7,8 @@ quick:
   then: pattern
 pattern:
   title: One hour
-  about: The whole pattern, then sync and async, lag, failover and shards.
-  lessons: [whole-pattern, what-ok-promises, lag, failover, sharding]
+  about: The whole pattern, then your own writes, timeouts, whom to promote, split brain and real systems.
+  lessons: [whole-pattern, my-own-write, dead-or-quiet, failover, split-brain, real-systems]
   then: interview
 # Links and browsers know this path as `hour`.
 hour:

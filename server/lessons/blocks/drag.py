@@ -27,6 +27,8 @@ X = "{x}"
 VALUES_MAX = 16
 """As many as a phone has room for."""
 TICK_CHARACTERS_MAX = 6
+FEW_VALUES, FEW_TICK_CHARACTERS_MAX = 5, 12
+"""A slider with at most this many values has room for longer names."""
 COMMAND_OF = {"crash": "kill", "read": "read"}
 
 
@@ -86,8 +88,10 @@ class Drag(Answers):
         bars, bars_text = _read_bars(fields)
         values, outcomes, items = list[DragValue](), list[DragRange](), list[Sentence]()
         claims = list[str]()
+        count = sum(len(each.items("at")) for each in fields.mappings("outcomes"))
+        tick_max = FEW_TICK_CHARACTERS_MAX if count <= FEW_VALUES else TICK_CHARACTERS_MAX
         for place, outcome in enumerate(fields.mappings("outcomes")):
-            for x, tick in _read_values(outcome):
+            for x, tick in _read_values(outcome, tick_max):
                 name = "-".join([step[:40], "at", *re.findall(r"[a-z0-9]+", tick.lower())])
                 if len(values) == VALUES_MAX:
                     raise outcome.error("at", f"a slider has room for {VALUES_MAX} values.")
@@ -211,7 +215,7 @@ def _read_bars(fields: Fields) -> tuple[str | None, str]:
     return expression.text, text
 
 
-def _read_values(outcome: Fields) -> list[tuple[str, str]]:
+def _read_values(outcome: Fields, tick_max: int) -> list[tuple[str, str]]:
     """Return the values in `at`, each with its tick."""
     values, listed = [], outcome.items("at")
     outcome.take("expect")  # It's read for each value.
@@ -222,8 +226,8 @@ def _read_values(outcome: Fields) -> list[tuple[str, str]]:
             each.end()
         else:
             x = tick = as_written(listed, number)
-        if not isinstance(tick, str) or not 0 < len(tick) <= TICK_CHARACTERS_MAX:
-            says = f"value {number + 1} needs a short name, of up to {TICK_CHARACTERS_MAX} characters"
+        if not isinstance(tick, str) or not 0 < len(tick) <= tick_max:
+            says = f"value {number + 1} needs a short name, of up to {tick_max} characters"
             raise outcome.error("at", f"{says}: write it as {{ x: …, text: … }}.")
         values.append((x, tick))
     if not values:
