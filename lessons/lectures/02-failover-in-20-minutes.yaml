@@ -36,7 +36,6 @@ order:
     title: What about the old leader?
     minutes: 6.5
     notes: |
-      The run is drawn as a space-time diagram: each node has a line, time runs to the right, and an arrow is a message.
       Point back at the first line on the board. The engineer guessed that A was dead, and the guess was wrong.
       Write on the board: 3. Stop the old leader first. That's called fencing.
 
