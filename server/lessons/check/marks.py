@@ -31,9 +31,12 @@ def unintroduced_marks(lesson: Lesson) -> Iterator[tuple[int, str]]:
 
 def strangers(lesson: Lesson, step: Step, state: ClusterState) -> Iterator[str]:
     """Find the parties in a step's run that aren't in its story yet."""
+    actors = list(map(profile_of, state["actors"]))
+    if state["run"].get("is_shipped") and "agents" not in lesson.topics[step.id]:
+        actors = [each for each in actors if not each.chooses_leaders]  # They aren't drawn yet.
     parties = {
         f"a {each.group}" if each.group else each.name: (each.group or each.address, *each.synonyms)
-        for each in map(profile_of, state["actors"])
+        for each in actors
     }
     if state["settings"].get("discovery") == "proxy":
         parties["a proxy"] = ("proxy",)
