@@ -76,8 +76,7 @@ def test_a_cut_between_followers_has_no_words_under_a_node(make_context: MakeCon
 
 def test_a_stopwatch_stands_above_the_wires_on_a_phone(make_context: MakeContext) -> None:
     page = page_of(make_context, 390)
-    Learner(page).open("/lessons/dead-or-quiet?step=tune")
-    page.get_by_role("slider").first.press("ArrowRight")
+    Learner(page).open("/lessons/dead-or-quiet?step=long").work()
     stopwatch = page.locator(".stopwatch")
     expect(stopwatch).to_contain_text("leader", timeout=LONG_MS)
     assert not any(overlap(stopwatch, each) for each in page.locator(".speaker:visible").all())

@@ -29,8 +29,8 @@ def choose(learner: Learner, option: str) -> None:
     [
         ("lessons/what-ok-promises?step=race", ".space-time text", "OK after 1.1 s"),
         ("lessons/what-ok-promises?step=all", ".confirmation:not(.counted)", "E"),
-        ("lessons/my-own-write?step=designs", ".space-time text", "posts=7, stale"),
-        ("lessons/failover?step=night", ".stacks .index", "12"),
+        ("lessons/my-own-write?step=sticky", ".space-time text", "stale"),
+        ("lessons/failover?step=night", ".stacks .cell", "order=5"),
         ("lessons/make-sure-its-dead?step=lease", ".network-side text", "with Patroni’s store"),
         ("lessons/new-replica?step=slot", ".log .title", "20 earlier"),
         ("lessons/sharding?step=hot", ".map-part", "hot key x"),
@@ -89,8 +89,8 @@ def test_a_sliders_conclusion_comes_into_view(page: Page) -> None:
     expect(step.locator(".drag-track")).to_be_visible(timeout=LONG_MS)
     step.get_by_role("slider").press("End")
     expect(step.locator(".drag-why")).to_be_in_viewport(ratio=ALL_LINES)
-    expect(step.locator(".drag-says")).to_contain_text("20 s")
-    expect(page.locator(".stopwatch")).to_have_text("new leader after 20 s")
+    expect(step.locator(".drag-says")).to_contain_text("will carry on")
+    expect(page.locator("#diagram .node.leader")).to_have_count(1)
 
 
 def test_a_tasks_new_hint_comes_into_view(page: Page) -> None:

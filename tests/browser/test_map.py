@@ -31,7 +31,7 @@ def test_a_path_leads_to_its_own_next_lesson_and_the_list_says_where_you_are(lea
     expect(page.locator(".steps a").last).to_have_attribute("aria-current", "step")
     read_on(page)
     page.get_by_role("button", name="Next lesson").click()
-    expect(page.locator(".crumb")).to_contain_text("One hour: 2 of 5")
+    expect(page.locator(".crumb")).to_contain_text(f"One hour: 2 of {len(path)}")
     page.goto(f"/lessons/{path[-1].id}?path=pattern")
     expect(page.locator(".steps [aria-current]")).to_have_count(1)
     page.locator(".steps a").last.click()
@@ -44,7 +44,7 @@ def test_a_path_leads_to_its_own_next_lesson_and_the_list_says_where_you_are(lea
         re.compile(f"{re.escape(path[-1].title)}.*You’re here", re.S)
     )
     expect(page.locator("#so-far")).to_have_text(
-        f"0 of 5 lessons done, {sum(each.minutes for each in path)} min to go"
+        f"0 of {len(path)} lessons done, {sum(each.minutes for each in path)} min to go"
     )
 
 

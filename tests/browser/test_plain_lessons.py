@@ -137,8 +137,10 @@ def run_option(page: Page, address: str, number: int = 0) -> None:
     step = page.locator(".step:not([hidden])")
     expect(step).to_have_attribute("data-step", address.partition("step=")[2], timeout=LONG_MS)
     step.locator(".option label").nth(number).click()
-    step.locator(".run-it").click()
-    hurry(page)
+    for block in step.locator(".experiment").all():
+        block.locator(".run-it").click()
+        hurry(page)
+        expect(block).to_contain_text("Done. Run it again?", timeout=LONG_MS)
     expect(step.locator(".outcome")).to_be_visible(timeout=LONG_MS)
     if step.locator(".reflect").count():
         explain(page)
@@ -165,11 +167,10 @@ def test_a_long_wait_has_a_stopwatch(page: Page) -> None:
 def test_a_failover_has_a_stopwatch(page: Page) -> None:
     page.goto("/lessons/dead-or-quiet?step=long")
     expect(page.locator(".stopwatch")).to_be_attached()
-    page.locator("[data-item=long] button").click()
+    page.get_by_role("button", name="Kill A").click()
     hurry(page)
-    expect(page.locator(".try-says:visible")).to_be_visible(timeout=LONG_MS)
-    expect(page.locator(".stopwatch")).to_have_text("new leader after 20 s")
-    expect(page.locator("[data-item=long] .measured")).to_contain_text("20 s")
+    expect(page.locator(".run-says:visible")).to_contain_text("30 s", timeout=LONG_MS)
+    expect(page.locator(".stopwatch")).to_have_text("new leader after 30 s")
 
 
 def test_a_story_only_shows_the_messages_it_explains(page: Page) -> None:

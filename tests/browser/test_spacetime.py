@@ -82,13 +82,13 @@ def test_the_stale_stretch_begins_at_the_ok(page):
 
 
 def test_a_result_waits_for_the_prediction(page):
-    page.goto("/lessons/my-own-write?step=back")
-    page.get_by_text("8, then 7, then 8").first.click()
+    page.goto("/lessons/my-own-write?step=sticky")
+    expect(page.locator("#diagram .node").first).to_be_visible()
     expect(page.locator(".space-time")).to_have_count(0)
-    page.get_by_role("button", name="Refresh three times").first.click()
+    page.locator("[data-item=own] button").click()
     hurry(page)
     events = page.get_by_role("list", name="Events, in order")
-    expect(events).to_contain_text(re.compile("B to Ben: posts=8.*C to Ben: posts=7, stale"), timeout=LONG_MS)
+    expect(events).to_contain_text(re.compile("token 2.*the read waits.*C to Ann: posts=8"), timeout=LONG_MS)
     page.locator("[data-half=cluster]").click()
     expect(page.locator("#diagram .node").first).to_be_visible()
 

@@ -190,6 +190,16 @@ def test_a_mark_does_not_fall_when_a_finished_step_is_removed(stored: School) ->
     assert [each["percent_done"] for each in teacher.results()["students"]] == [50, 33]
 
 
+def test_a_homework_that_was_set_with_a_step_can_be_finished_without_it(stored: School) -> None:
+    stored.edit(("## look:", "## extra: Extra\nHi.\n\n## look:"))
+    teacher = Teacher(stored.app)
+    earlier = stored.student(teacher).report(done=STEPS[:1])
+    stored.edit()
+    for student in (earlier, stored.student(teacher)):
+        student.report(done=STEPS, revision=stored.library.find("small").revision)
+    assert [each["percent_done"] for each in teacher.results()["students"]] == [100, 100]
+
+
 def test_the_store_takes_only_so_much(stored: School) -> None:
     stored.limit(stored_max=2, records_max=1)
     first, second = Teacher(stored.app), Teacher(stored.app)

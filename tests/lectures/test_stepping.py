@@ -117,7 +117,8 @@ def test_a_hall_of_0_9_0_keeps_its_counts_and_only_a_changed_question_starts_aga
         for slide in walked(finish(decks().deck(order.entries[item].item))):
             hall.show(item, slide)
     counts = {key: vote.rounds[0].total for key, vote in hall.votes.items()}
-    assert counts == {"2/stale/3": 1, "5/back/2": 1, "8/writes/2/2": 1, "5/failover/2": 0, "8/writes/2": 0}
+    kept, new = ("2/stale/3", "5/back/2", "8/writes/2/2"), ("5/failover/2", "5/leaders/2", "8/writes/2")
+    assert counts == dict.fromkeys(kept, 1) | dict.fromkeys(new, 0)
 
 
 def test_words_that_their_question_repeats_take_no_press_but_are_printed() -> None:

@@ -8,11 +8,15 @@ from pathlib import Path
 
 import pytest
 
+from server.lectures.order import read_order
+from server.lectures.slides import Decks
+from server.lessons.carry_over import carried_over
 from server.lessons.check.rules import check_course
 from server.lessons.fields import LessonError
 from server.lessons.library import Library
 from server.lessons.loader import read_lesson
 from server.rooms.catalogue import ours
+from server.work import finish
 from tests.support.serving import ROOT
 from tests.support.small_lesson import SMALL, folder
 from tests.support.web_client import browser_of
@@ -143,3 +147,28 @@ def test_a_row_that_is_no_address_is_explained(tmp_path: Path, table: str, says:
     library = with_moves(tmp_path, table)
     assert says in library.broken[0].says
     assert list(library.lessons) == ["small", "other"]
+
+
+def cut_since_0_10_0() -> list[tuple[str, str]]:
+    """Return the lesson and the id of each step that has gone."""
+    expected = json.loads((ROOT / "tests/released/4d1a0e8/expected.json").read_text(encoding="utf-8"))
+    steps = [each.partition("/")[::2] for each in expected["embedded steps"]["at least"]]
+    return [(name, step) for name, step in steps if not ours().library.has(f"{name}/{step}")]
+
+
+def test_whatever_names_a_step_that_was_cut_finds_its_successor_in_the_same_lesson() -> None:
+    """That's a link, a frame, a running order, a lecture's slide, a room's record and a browser's progress."""
+    library, decks = ours().library, Decks(ours())
+    browser = browser_of(library)
+    assert cut_since_0_10_0()
+    for name, step in cut_since_0_10_0():
+        lesson, successor = library.find(name), library.successor(f"{name}/{step}")
+        assert successor.lesson == name, f"{name}/{step}"
+        for path in (f"/lessons/{name}?step={step}", f"/embed/{name}/{step}"):
+            assert shown(browser.get(path, follow_redirects=True).text) == successor
+        order = read_order(f"title: Mine\norder:\n  - {{ lesson: {name}, steps: [{step}] }}", decks.describe)
+        deck = finish(decks.deck(order.entries[0].item))
+        assert deck.find(f"{step}/prose/1").startswith(f"{successor.step}/")
+        record = carried_over(library, lesson, {"finished": [step], "values": {}})
+        assert record.finished == [successor.step]
+        assert library.former_steps(lesson)[f"{name}/{step}"] == successor.step

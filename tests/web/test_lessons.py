@@ -142,6 +142,10 @@ def test_the_list_names_each_path_above_its_first_lesson(browser: FlaskClient) -
     assert found == named != []
 
 
+ORDINARY_WORDS = {"vote", "outage", "capacity"}
+"""Concepts of the course that need no introduction."""
+
+
 def test_paths_are_true_to_their_names(browser: FlaskClient) -> None:
     """A path takes at most the time in its name, and nearly that. The list shows the sum of its lessons."""
     found, page = ours().library, browser.get("/lessons").text
@@ -185,14 +189,23 @@ def test_the_course_leads_from_the_first_lesson_through_the_basic_questions_to_t
     assert re.findall(r'data-task="question/([\w-]+)', browser.get("/interview").text)[:6] == basic
 
 
-def test_the_hour_covers_the_pattern() -> None:
-    library = ours().library
-    taught = {
-        topic
-        for name in library.learning_paths["pattern"].lessons
-        for topic in library.lessons[name].concepts
-    }
-    assert {"leader", "sync", "async", "replication-lag", "failover", "load-balancing", "shard"} <= taught
+def test_the_hour_teaches_what_the_first_lesson_does_not_and_needs_nothing_else() -> None:
+    """A term of the longer course may only appear once the hour has set it in italics, as a new one."""
+    library, taught, said = ours().library, set(), ""
+    path = [library.lessons[each] for each in library.learning_paths["pattern"].lessons]
+    elsewhere = {topic for each in library.lessons.values() if each not in path for topic in each.concepts}
+    for lesson in path:
+        assert set(lesson.needs) <= taught, lesson.id
+        taught |= {lesson.id, *lesson.concepts}
+        for step in lesson.required_steps():
+            texts = {}
+            for block in (each for each in step.blocks if each.block not in ("note", "your_system")):
+                block.translated(texts.setdefault, f"{block.block}{block.line}")
+            said += " ".join(texts.values()).lower()
+            for term in (each.replace("-", "[ -]") for each in elsewhere - taught - ORDINARY_WORDS):
+                if re.search(rf"\b{term}s?\b", said):
+                    assert re.search(rf"\*[^*.]*\b{term}[^*.]*\*", said), (lesson.id, step.id, term)
+    assert {"read-your-writes", "heartbeat", "promotion", "split-brain", "fencing", "real-systems"} <= taught
 
 
 @pytest.mark.parametrize(
