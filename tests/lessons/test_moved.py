@@ -153,11 +153,12 @@ def cut_since_0_10_0() -> list[tuple[str, str]]:
     """Return the lesson and the id of each step that has gone."""
     expected = json.loads((ROOT / "tests/released/4d1a0e8/expected.json").read_text(encoding="utf-8"))
     steps = [each.partition("/")[::2] for each in expected["embedded steps"]["at least"]]
-    return [(name, step) for name, step in steps if not ours().library.has(f"{name}/{step}")]
+    lessons = ours().library.lessons
+    return [(name, step) for name, step in steps if name in lessons and not lessons[name].step(step)]
 
 
 def test_whatever_names_a_step_that_was_cut_finds_its_successor_in_the_same_lesson() -> None:
-    """That's a link, a frame, a running order, a lecture's slide, a room's record and a browser's progress."""
+    """That's a link, a frame, a running order, a slide, a room's record and a browser's progress."""
     library, decks = ours().library, Decks(ours())
     browser = browser_of(library)
     assert cut_since_0_10_0()

@@ -201,7 +201,7 @@ def test_the_hour_teaches_what_the_first_lesson_does_not_and_needs_nothing_else(
             texts = {}
             for block in (each for each in step.blocks if each.block not in ("note", "your_system")):
                 block.translated(texts.setdefault, f"{block.block}{block.line}")
-            said += " ".join(texts.values()).lower()
+            said += re.sub(r"(?m)^\|.*", "", " ".join(texts.values()).lower())  # A table explains itself.
             for term in (each.replace("-", "[ -]") for each in elsewhere - taught - ORDINARY_WORDS):
                 if re.search(rf"\b{term}s?\b", said):
                     assert re.search(rf"\*[^*.]*\b{term}[^*.]*\*", said), (lesson.id, step.id, term)
