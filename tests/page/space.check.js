@@ -232,7 +232,7 @@ test("a stuck request keeps its link after a later read has been answered", () =
 
 test("a question doesn't say how many votes win", () => {
   const says = (isAsking) =>
-    RUNS.failover.some((view) => drawerFor(LAPTOP, { isAsking })(view).host.textContent.includes("to win"));
+    RUNS.failover.some((view) => drawerFor(LAPTOP, { isAsking })(view).host.textContent.includes("needs "));
   assert.deepEqual([says(false), says(true)], [true, false]);
 });
 

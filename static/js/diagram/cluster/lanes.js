@@ -465,7 +465,7 @@ function drawHub({ root, box, sum }, { node, lane, role, tally }, layout, state,
   const share = `${count} of ${voters}`;
   const isRace = role === "candidate" && rivalsOf(state, node).length > 0;
   const votes = isRace ? `${count} for ${node}` : counted(count, "vote");
-  const due = hasMixedElections(state) ? `in term ${replicaOf(state, node).term}` : `${needed} to win`;
+  const due = hasMixedElections(state) ? `in term ${replicaOf(state, node).term}` : `needs ${needed}`;
   const givesAnswerAway = layout.look.isAsking && !isMet && !hasMixedElections(state);
   const wordings = {
     quorum: [`${share}, ${what}`, share],

@@ -208,7 +208,7 @@ function termLine(state, node, layout) {
     return statusOf(state, node);
   if (layout.look.isAsking) return statusOf(state, node); // The size of a majority may be the answer.
   // The lane's votes have the count, and a small circle has no room for both.
-  if (layout.hasLabelsInside && layout.radius < 48) return `${needed} to win`;
+  if (layout.hasLabelsInside && layout.radius < 48) return `needs ${needed}`;
   const isShort = layout.hasLabelsInside || layout.column < 150;
   return `${isShort ? "" : `term ${replica.term}: `}${replica.votes.length} of ${voters} votes`;
 }
