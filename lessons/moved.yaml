@@ -16,6 +16,8 @@ the-log#two-clients: the-log/order
 
 what-ok-promises/nearest-dies: what-ok-promises/race
 what-ok-promises/forever: lost-after-ok/bet
+what-ok-promises/price: what-ok-promises/all
+what-ok-promises/count: what-ok-promises/four
 what-ok-promises#who-may-lead: failover/right
 what-ok-promises#async-ok: lost-after-ok/bet
 
@@ -58,6 +60,7 @@ split-brain#what-stops: prevent-split-brain/more
 old-leader-returns/others: old-leader-returns/bet
 old-leader-returns/shorter: old-leader-returns/bet
 old-leader-returns/incident: old-leader-returns/bet
+old-leader-returns/recover: old-leader-returns/bet
 old-leader-returns#who-keeps: extra-entries/more
 
 partitions/heal: old-leader-returns/bet

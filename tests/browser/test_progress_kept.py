@@ -52,14 +52,14 @@ def test_progress_from_before_a_rewording(page: Page) -> None:
 
 def test_a_lesson_opens_where_the_learner_stopped(page: Page) -> None:
     """The server has never heard of this learner. A finished lesson opens at the step that it has gained."""
-    finished = ("tail", "bet", "yours", "recall", "task", "keep")
-    steps = {f"old-leader-returns/{step}@3": DONE for step in finished}
+    finished = ("twice", "pause", "order", "keep")
+    steps = {f"the-log/{step}@2": DONE for step in finished}
     steps |= {"split-brain/keep@3": DONE, "split-brain/task@3": {**DONE, "done": False, "at": 2}}
     open_with(page, {"version": 1, "steps": steps})
-    entry = page.locator('[data-entry="old-leader-returns"]')
+    entry = page.locator('[data-entry="the-log"]')
     expect(entry).to_contain_text("✓ done · new step: “")
     entry.locator(".entry-head a").click()
-    expect(page.locator("[data-step=recover] .whats-new")).to_be_visible(timeout=LONG_MS)
+    expect(page.locator("[data-step=task] .whats-new")).to_be_visible(timeout=LONG_MS)
     expect(page.locator(".steps .done")).to_have_count(len(finished))
     page.goto("/lessons/split-brain")
     expect(page.locator(".steps [aria-current]")).to_have_attribute("data-to", "task", timeout=LONG_MS)
