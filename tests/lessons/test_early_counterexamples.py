@@ -54,7 +54,7 @@ CASES = [
         "set flush 2s on B,C; write x 1; wait 5s", "op(1).latency > 2600ms"),
     Counterexample("what-ok-promises", "one spare fewer", {**QUORUM, "nodes": 5},
         "kill E; kill B,C; write x 1; wait 6s", "not op(1).ok"),
-    Counterexample("what-ok-promises", "A's links. The survivor with the most orders",
+    Counterexample("what-ok-promises", "promote the survivor with the most orders",
         {**MANUAL, **QUORUM, "nodes": 7},
         "partition A B C D | E F G; write x 1; wait 2s; kill A,B,C; promote E; wait 1s", "lost == 1"),
     Counterexample("lag", "unless another node has replaced it", MANUAL,
