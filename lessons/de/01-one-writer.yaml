@@ -118,20 +118,20 @@ texts:
     base: "3f2c562076"
     text: "Das Gate zweimal ändern"
 
-  # Neither node knows which gate is right. If each copied the other's write, they'd just swap gates. The usual fix is to let only one node accept writes: the `leader`. The other nodes are `followers`. They copy its writes, in the same order.
+  # Neither node knows which gate is right. The usual fix is to let only one node accept writes: the `leader`. Its `followers` copy them, in the same order.
   step.meet.explain.1:
-    base: "0f1360a414"
-    text: "Keiner der beiden Knoten weiß, welches Gate stimmt. Würde jeder vom anderen kopieren, hätten sie nur die Gates getauscht. Die übliche Lösung: Nur ein Knoten nimmt Schreibvorgänge an, der `Leader`. Die anderen sind `Follower`. Sie kopieren seine Schreibvorgänge in derselben Reihenfolge."
+    base: "c39d016f09"
+    text: "Keiner der beiden Knoten weiß, welches Gate stimmt. Die übliche Lösung: Nur ein Knoten nimmt Schreibvorgänge an, der `Leader`. Seine `Follower` kopieren sie in derselben Reihenfolge."
 
   # Try it with a leader
   run.change.text:
     base: "3dcfa1cad9"
     text: "Mit einem Leader versuchen"
 
-  # Each write went to A first, and A copied it to B and C. Then A told the airline `OK`, which means “saved”. All three logs end with gate 4.
+  # A took both writes, copied them to B and C, and told the airline `OK`, or “saved”. All three logs end with gate 4.
   step.meet.explain.2:
-    base: "4a3c783c47"
-    text: "Jeder Schreibvorgang ging zuerst an A, und A hat ihn zu B und C kopiert. Dann hat A der Airline `OK` gesagt, also „gespeichert“. Alle drei Logs enden mit Gate 4."
+    base: "4f5e49d77d"
+    text: "A hat beide Schreibvorgänge angenommen, zu B und C kopiert und der Airline `OK` gesagt, also „gespeichert“. Alle drei Logs enden mit Gate 4."
 
   # [beat] Read the complaint aloud. [beat] Play it, and ask which node is right. [beat] Then follow a write with your finger: to A, then to B and C.
   step.meet.note.1.say:
@@ -153,10 +153,10 @@ texts:
     base: "49d24602c1"
     text: "Führen ist eine Rolle, und jeder der drei Knoten könnte sie haben. Heute führt A, und alle drei sind sich einig. Aber nichts hindert die Airline daran, sich an einen anderen Knoten zu wenden."
 
-  # B turned the write away, and A accepted it. B got its copy {x} later.
+  # A accepted it, and B got its copy {x} later.
   question.bet.means:
-    base: "1d33cd53fd"
-    text: "B hat den Schreibvorgang abgelehnt, A hat ihn angenommen. B bekam seine Kopie {x} später."
+    base: "753f8f7c2b"
+    text: "A hat ihn angenommen, und B bekam seine Kopie {x} später."
 
   # The gate changes, and the airline sends `gate=9` to B, a `follower`. Which node adds it to its log first?
   question.bet.ask:
@@ -168,10 +168,10 @@ texts:
     base: "ac95e6e72f"
     text: "Knoten B, der es dann an die anderen weitergibt."
 
-  # B is a `follower`, so it didn't accept the write. It told the airline to ask A instead.
+  # B refused the write, and told the airline to ask A.
   question.bet.stored.why:
-    base: "c029b85df4"
-    text: "B ist ein `Follower` und hat es deshalb nicht angenommen. B hat die Airline an A verwiesen."
+    base: "95857f7ea4"
+    text: "B hat den Schreibvorgang abgelehnt und die Airline an A verwiesen."
 
   # Node A, after B has sent the airline there.
   question.bet.refused.text:
@@ -208,10 +208,10 @@ texts:
     base: "861d93bbb6"
     text: "Warum ist das passiert?"
 
-  # B is a `follower`, and followers don't accept writes. It sent the airline to the `leader`, A. While A is the only node that accepts writes, the others can be late, but they get the same gates in the same order.
+  # Followers don't accept writes. While A is the only node that does, the others get the same gates in the same order.
   step.bet.reflection.1.answer:
-    base: "0995f82e08"
-    text: "B ist ein `Follower`, und Follower nehmen keine Schreibvorgänge an. B hat die Airline zum `Leader` A geschickt. Solange nur A Schreibvorgänge annimmt, können die anderen zwar spät dran sein, bekommen aber dieselben Gates in derselben Reihenfolge."
+    base: "64da47c873"
+    text: "Follower nehmen keine Schreibvorgänge an. Solange nur A das tut, bekommen die anderen dieselben Gates in derselben Reihenfolge."
 
   # [beat] Take the vote. [beat] Play it, and stop when B answers.
   step.bet.note.1.say:
@@ -398,17 +398,15 @@ texts:
     base: "fa0d0940dc"
     text: "Was du jetzt kannst"
 
-  # - Say what replication is for: the data outlives a machine (*redundancy*), and more nodes can answer reads (*read scalability*).
-  # - Name its cost: *complexity*. You have more machines to run, copies to keep in step, and a leader to replace when it dies.
-  # - Tell the roles in *leader-follower replication* apart: the `leader` accepts writes. A `follower` refuses them, but can answer reads.
-  # - Find the roles in your database: PostgreSQL says *primary* and *standby*, MySQL says *source* and *replica*.
+  # - With *replication*, data outlives a machine (*redundancy*), and more nodes can answer reads (*read scalability*).
+  # - The `leader` accepts writes. A `follower` refuses them, but can answer reads.
+  # - The cost is *complexity*: more machines, and copies to keep in step.
   step.keep.prose.1:
-    base: "072ac38b1c"
+    base: "f95a080807"
     text: |
-      - Sagen, wozu Replikation dient: Die Daten überleben einen Rechner (*Redundanz*), und mehr Knoten können Leseanfragen beantworten (*Leseskalierung*).
-      - Ihren Preis nennen: *Komplexität*. Du musst mehr Rechner betreiben, Kopien auf demselben Stand halten und einen ausgefallenen Leader ersetzen.
-      - Die Rollen der *Leader-Follower-Replikation* unterscheiden: Der `Leader` nimmt Schreibvorgänge an. Ein `Follower` lehnt sie ab, beantwortet aber Leseanfragen.
-      - Sie in deiner Datenbank finden: PostgreSQL sagt *Primary* und *Standby*, MySQL *Source* und *Replica*.
+      - Mit *Replikation* überleben die Daten einen Rechner (*Redundanz*), und mehr Knoten können Leseanfragen beantworten (*Leseskalierung*).
+      - Der `Leader` nimmt Schreibvorgänge an. Ein `Follower` lehnt sie ab, beantwortet aber Leseanfragen.
+      - Der Preis ist *Komplexität*: mehr Rechner, und Kopien, die auf demselben Stand bleiben müssen.
 
   # What does your own database call the two roles?
   step.keep.note.1.ask:

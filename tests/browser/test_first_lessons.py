@@ -50,7 +50,7 @@ def test_a_write_is_striped_until_it_is_applied(page: Page) -> None:
     expect(page.get_by_role("group", name="Writes behind: at most")).to_be_attached()
     page.locator(".steps [data-to=task]").click()
     for value in range(2, 6):
-        page.get_by_role("button", name=f"Write x={value}").click()
+        page.get_by_role("button", name=f"Write price={value}").click()
     expect(page.locator("#diagram .cell.unreadable .box").last).to_have_css("fill", re.compile("stripes"))
 
 
