@@ -72,3 +72,5 @@ partitions#four: partitions/split
 fresh-reads/lease: fresh-reads/promise
 fresh-reads#which-read: leader-reads/more
 fresh-reads#cheap: fresh-reads/index
+
+sharding/full: sharding/split
