@@ -14,4 +14,4 @@ pattern:
 hour:
   title: Failures
   about: The meaning of an OK, failover, elections and split brain.
-  lessons: [one-writer, what-ok-promises, dead-or-quiet, failover, who-wins, split-brain]
+  lessons: [one-writer, what-ok-promises, dead-or-quiet, failover, who-wins, elections, split-brain]

@@ -223,16 +223,25 @@ def see_progress_file(program: Program) -> dict[str, Any]:
     named = [name for name in progress["drills"] if name in known]
     named += [key for key in progress["challenges"] if key.partition("@")[0] in known]
     steps = {f"{name}/{step['id']}" for name, each in known.items() for step in each["steps"]}
+    steps.update(former for each in known.values() for former in each.get("formerly", ()))
     named += [key for key in [*progress["steps"], *progress["quizzes"]] if key.partition("@")[0] in steps]
     back = fetch_progress(client, client.json("/progress", text)["code"])
     return {"comes back": back, "still named": at_least(named)}
 
 
 def see_lesson(program: Program, folder: str, name: str) -> dict[str, Any]:
-    """Return the ids that embedded links and a learner's progress can name."""
-    steps = program.reader.json(f"/{folder}/{name}.json")["steps"]
-    quizzes = (block["id"] for step in steps for block in step["blocks"] if block["kind"] == "quiz")
-    return {"steps": at_least(step["id"] for step in steps), "quizzes": at_least(quizzes)}
+    """Return the ids that links and progress can name: the lesson's own, and those that lead into it."""
+    lesson = program.reader.json(f"/{folder}/{name}.json")
+    steps = lesson["steps"]
+    quizzes = [block["id"] for step in steps for block in step["blocks"] if block["kind"] == "quiz"]
+
+    def former(prefix: str) -> list[str]:
+        return [each.removeprefix(prefix) for each in lesson.get("formerly", ()) if each.startswith(prefix)]
+
+    return {
+        "steps": at_least([*(step["id"] for step in steps), *former(f"{name}/")]),
+        "quizzes": at_least([*quizzes, *former(f"{name}#")]),
+    }
 
 
 def see_case(program: Program, name: str) -> dict[str, Any]:
