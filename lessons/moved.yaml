@@ -72,5 +72,3 @@ partitions#four: partitions/split
 fresh-reads/lease: fresh-reads/promise
 fresh-reads#which-read: leader-reads/more
 fresh-reads#cheap: fresh-reads/index
-
-sharding/full: sharding/split

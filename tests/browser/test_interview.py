@@ -100,7 +100,7 @@ def test_a_table_stands_in_the_pictures_place_and_loses_its_words_for_say_it(pag
     expect(cells).to_have_text(["99.99%", "53 min"])
     expect(page.locator("#diagram")).to_be_hidden()
     button(page, "Next sentence").click()
-    result_of(page, "A failover takes seconds.")
+    result_of(page, "This failover is soon over.")
     expect(cells).to_have_count(0)
     closing = ["Budget", "53 min", "<b>Outage</b>", "10 s"]
     for name, words in (

@@ -152,6 +152,7 @@ test("only our own scenes leave out the agents that they don't name", () => {
   assert.deepEqual(actors(state, []), ["Controller"]);
   assert.deepEqual(actors(shipped(state), []), []);
   assert.deepEqual(actors(shipped(state), ["agents"]), ["Controller"]);
+  assert.deepEqual(wordsOf(shipped(state), { ...SENTENCE, gauge: "lease" }, ".actor .name"), ["Controller"]);
   assert.deepEqual(wordsOf(state, look, ".fetches"), ["B fetches from A", "C fetches from A"]);
 });
 
