@@ -16,7 +16,7 @@ export function startReflect(root, lesson, page) {
     done: ({ text }) => finish(text),
     submit: "", // The main button shows our answer.
     pass: "",
-    placeholder: "Write your own answer, if you like. Nobody marks it, and it stays in this browser.",
+    placeholder: "Your own answer, if you like. It stays in this browser.",
     rows: 2,
     canRecord: false,
   });
