@@ -117,7 +117,7 @@ def test_a_hall_of_0_9_0_keeps_its_counts_and_only_a_changed_question_starts_aga
         for slide in walked(finish(decks().deck(order.entries[item].item))):
             hall.show(item, slide)
     counts = {key: vote.rounds[0].total for key, vote in hall.votes.items()}
-    kept, new = ("2/stale/3", "5/back/2", "8/writes/2/2"), ("5/failover/2", "5/leaders/2", "8/writes/2")
+    kept, new = ("2/stale/3", "5/back/2/1", "8/writes/2/2"), ("5/failover/2", "5/back/2", "8/writes/2")
     assert counts == dict.fromkeys(kept, 1) | dict.fromkeys(new, 0)
 
 

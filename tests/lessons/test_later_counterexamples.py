@@ -30,13 +30,13 @@ REGIONS = "place A, B, client 1 in West; place C in Central; place D, E in East"
 INDEX = "system=postgresql search_index=log"
 REFUTED = {
     "no standby takes over before the key expires": Counterexample(
-        "13", "or A gives it up", "system=postgresql patroni=on",
+        "13", "or gives it up", "system=postgresql patroni=on",
         "wait 1s; shutdown A; wait 15s; expect leader in (B, C)"),
     "fencing makes a failover safe": Counterexample(
         "13", "doesn't bring back", "system=postgresql",
         f"{STRANDED}; expect always(leaders < 2) and lost == 1"),
     "an old leader never ends up with both sides' writes": Counterexample(
-        "14", "This cluster follows Raft's rules", "system=mysql",
+        "14", "repairs logs as Raft does", "system=mysql",
         f"{STRANDED}; write y 2 to B; restart A; rejoin A; wait 5s; "
         "expect store(A).x == 1 and store(A).y == 2"),
     "MySQL keeps the extra writes and carries on": Counterexample(
@@ -47,7 +47,7 @@ REFUTED = {
         "14", "stays up until", "replication=async",
         "cut A followers; write x 1; wait 1s; switchover B; kill A; wait 20s; expect lost == 1"),
     "the larger side of a split works": Counterexample(
-        "15", "If elections and OKs need a majority", "system=postgresql",
+        "15", "If an `OK` needs a majority", "system=postgresql",
         "partition A client 1 | B C client 2; wait 1min; write x 1; write y 1 by 2 to B; wait 9s; "
         "expect op(1).ok and not op(2).ok"),
     "the repair loses a write that had no majority": Counterexample(
@@ -58,7 +58,7 @@ REFUTED = {
         "16", "can still lose", "failover=manual retries=3 idempotent_retries=on",
         f"{STRANDED}; wait 20s; expect op(1).ok and log(B).writes == 0"),
     "PostgreSQL waits when its synchronous standby is gone": Counterexample(
-        "17", "except in strict mode", "system=postgresql nodes=2 patroni=on synchronous_mode=true",
+        "17", "until something steps in", "system=postgresql nodes=2 patroni=on synchronous_mode=true",
         "wait 30s; expect sync_standby == B; kill B; write x 1; wait 1min; expect op(1).ok"),
     "every new replica needs a snapshot": Counterexample(
         "18", "Once the log's beginning is gone", "batch=1",
@@ -75,11 +75,11 @@ REFUTED = {
         "20", "spread evenly", "nodes=6 shards=6 replication_factor=3 capacity=10/s queue=5 outstanding=none",
         "load writes 18/s on x; wait 5s; expect throughput(writes) < 12"),
     "a leader that asks a majority gives fresh answers": Counterexample(
-        "21", "Writes have to wait for a majority too", "replication=async leader_reads=read-index",
+        "21", "as you do for each write", "replication=async leader_reads=read-index",
         "cut A followers; write x 1; wait 1s; kill A; wait 20s; read x from leader; wait 9s; "
         "expect op(1).ok and op(2).ok and op(2).value == none"),
     "a follower answers from whatever it has": Counterexample(
-        "21", "In etcd, a follower", "system=raft",
+        "21", "Here, a follower", "system=raft",
         "partition C; write x 1; wait 1s; read x from C; wait 3s; expect op(1).ok and not op(2).ok"),
     "a lease only needs clocks of the same speed": Counterexample(
         "21", "promotes a node by hand", "leader_reads=lease latency=10ms client_latency=10ms",
@@ -89,7 +89,7 @@ REFUTED = {
         "22", "To elect a leader", "failover=manual",
         "place A, B in West; kill region West; promote C; write x 1 to C; wait 2s; expect op(1).ok"),
     "three regions lose nothing": Counterexample(
-        "22", "each `OK` still waits for a majority", "nodes=5 replication=semi-sync",
+        "22", "where an `OK` needs three", "nodes=5 replication=semi-sync",
         f"{REGIONS}; latency A B 1ms; latency A client 1 1ms; wait 1s; write x 1; wait until op(1).ok; "
         "kill region West; wait 30s; expect leader != none and store(leader).x == none"),
     "a majority costs one trip to the nearest region": Counterexample(
@@ -97,14 +97,14 @@ REFUTED = {
         f"{REGIONS}; place B in South; latency region West region Central 20ms; write x 1; wait 2s; "
         "expect op(1).latency > 500ms"),
     "async only loses one trip's worth of writes": Counterexample(
-        "22", "while East keeps up", "failover=manual latency=40ms",
+        "22", "as long as East keeps up", "failover=manual latency=40ms",
         "cut A C; write x 1; wait 1min; kill A,B; promote C; wait 1s; expect lost == 1"),
     "one leader never sells a seat twice": Counterexample(
         "23", "survive a failover", "failover=manual",
         "cut A followers; cas seat none Ann; wait 2s; kill A; promote B; cas seat none Bob by 2 to B; "
         "wait 3s; expect op(1).ok and op(2).ok"),
     "at worst, a removed item comes back": Counterexample(
-        "23", "drops one of the changes", f"nodes=2 {PEERS}last-write-wins",
+        "23", "can still drop a change", f"nodes=2 {PEERS}last-write-wins",
         "write jam 1 to A; wait 3s; cut A B; write jam 2 by 2 to B; wait 1s; write jam 0 to A; wait 2s; "
         "heal; wait 5s; expect store(B).jam == 0 and lost == 1"),
     "with W + R > N, a read returns the last confirmed write": Counterexample(
@@ -119,10 +119,10 @@ REFUTED = {
         "24", "No delay is safe", "log_format=statements latency=100ms jitter=0",
         "wait 600ms; compute at sysdate(); wait 3s; expect store(A).at != store(B).at"),
     "an index that reads the log gets every write": Counterexample(
-        "25", "As long as A leads and keeps the slot", f"{INDEX} wal_keep_size=2 max_slot_wal_keep_size=2",
+        "25", "while A keeps its slot", f"{INDEX} wal_keep_size=2 max_slot_wal_keep_size=2",
         "cut A index; load writes 5/s; wait 2s; load stop; heal; wait 30s; expect index_differences > 0"),
     "an outbox only sends what the database keeps": Counterexample(
-        "25", "the database stays up", INDEX,
+        "25", "The database stays up", INDEX,
         f"{STRANDED}; expect indexed(x) == 1 and store(B).x == none"),
     "a failover within a region strands no write": Counterexample(
         "outages/01", "can still strand", "system=mysql",
@@ -149,7 +149,7 @@ REFUTED = {
         f"{STRANDED}; write x 2 to B; wait 1s; delete x to B; wait 1s; cas x none 1 to B; wait 1s; "
         "expect store(B).x == 1"),
     "a leader that nobody replaced shows every write": Counterexample(
-        "04", "gets them first", "system=kafka acks=1",
+        "04", "unless another node has replaced it", "system=kafka acks=1",
         "cut A C; write x 1; wait until op(1).ok; read x from A; wait 1s; expect op(2).ok and op(2).value "
         "== none"),
     "the follower with the most writes is the one to promote": Counterexample(
@@ -158,7 +158,7 @@ REFUTED = {
         "1s; write y 1 by 2 to B; wait until last_write.ok; kill A,B; heal; restart A; expect "
         "log(A).writes > log(C).writes; promote A; wait 5s; expect lost == 1"),
     "waiting for a follower makes a write durable": Counterexample(
-        "05", "on disk too", "system=redis sentinel=off numreplicas=1 wait_timeout=0",
+        "05", "a `follower`'s disk", "system=redis sentinel=off numreplicas=1 wait_timeout=0",
         "write x 1; wait until op(1).ok; kill A; restart A; wait 20s; expect all n in nodes: store(n).x == "
         "none"),
     "a replaced PostgreSQL primary still says OK": Counterexample(
@@ -166,7 +166,7 @@ REFUTED = {
         "partition A | B C store; wait 50s; write x 1 to A; wait 1s; expect leader in (B, C) and "
         "op(1).failed"),
     "a switchover loses nothing while the old leader is up": Counterexample(
-        "14", "has them all", "system=kafka acks=1",
+        "14", "has every write", "system=kafka acks=1",
         "cut A B; write x 1; wait 1s; switchover B; wait 90s; expect lost == 1"),
     "MySQL servers only differ once a row clashes": Counterexample(
         "14", "All that time", "system=mysql",

@@ -124,7 +124,7 @@ def test_a_sentence_knows_the_results_of_those_that_it_continues() -> None:
 
 
 def test_our_lessons_draw_their_agents_and_other_authors_keep_theirs(tmp_path: Path) -> None:
-    for lesson in (ours().library.find(name) for name in ("real-systems", "empty-master", "stale-standby")):
+    for lesson in (ours().library.find(name) for name in ("real-systems", "empty-master", "kafka-2013")):
         for step in lesson.steps:
             state = opened(lesson, step).state
             assert state["run"]["is_shipped"]
