@@ -89,6 +89,7 @@ def write_index(library: Library, name_of: Callable[[Path], str]) -> Index:
         "experiments": [name_of(path) for path in Experiments(library.folders).files().values()],
         "folders": [name_of(folder) for folder in library.folders],
         "images": library.images.names(),
+        "shipped": [each.id for each in library.everything() if library.is_shipped(each)],
         "moved": library.moved,
         "successors": {former: library.successor(former) for former in library.moved},
     }
@@ -117,6 +118,7 @@ def indexed_library(index: Index, locate: Callable[[str], Path]) -> Library:
     library.overlays = overlays
     library.lecture_files = {name: locate(file) for name, file in index["lecture_files"].items()}
     library.images = ListedImages(index["images"])
+    library.known_shipped = index["shipped"]
     library.moved = {former: Successor(*now) for former, now in index["moved"].items()}
     library.known_successors = {
         former: now and Successor(*now) for former, now in index["successors"].items()

@@ -21,7 +21,6 @@ from server.lessons.act_captions import ActCaptions
 from server.lessons.blocks.declarations import Act
 from server.lessons.blocks.sentences import Sentence
 from server.lessons.carry_over import carried_over
-from server.lessons.folders import is_shipped
 from server.lessons.gauges import GaugeReader
 from server.lessons.library import Library
 from server.lessons.limits import single_commands
@@ -85,7 +84,7 @@ class LessonPlay(LessonPosition, SampledRun):
         self._earlier: dict[str, Any] | None = None
         """Such a result, until the next event puts it into the state."""
         self._act_captions = ActCaptions(lesson.is_plain, is_sentence=self.sentence is not None)
-        self._is_shipped = is_shipped(lesson.path)
+        self._is_shipped = library.is_shipped(lesson)
         self._names = {str(number): name for number, name in enumerate(lesson.clients, 1)}
         SampledRun.__init__(self, scenario=self.opening.scenario, scenario_id=self.opening.scene)
         self.before = self._play_before(lesson, step)

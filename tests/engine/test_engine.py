@@ -12,7 +12,9 @@ import pytest
 from server.cluster.commands import CommandRefused
 from server.engine import Engine, store
 from server.engine.library import indexed_library, write_index
-from server.rooms.catalogue import Catalogue
+from server.lessons.play import LessonPlay
+from server.lessons.requests import start_of
+from server.rooms.catalogue import Catalogue, ours
 from tests.support import small_lesson
 from tests.support.engine_pages import EnginePage
 from tests.support.halls import ORDER
@@ -34,6 +36,14 @@ def catalogue(tmp_path_factory: pytest.TempPathFactory) -> Catalogue:
     small_lesson.folder(root, other=small_lesson.SMALL.replace("id: small", "id: other"))
     index = write_index(small_lesson.library(root), str)
     return Catalogue(indexed_library(json.loads(json.dumps(index)), Path))
+
+
+def test_a_built_site_knows_our_own_lessons_without_an_installation(monkeypatch: pytest.MonkeyPatch) -> None:
+    library = indexed_library(json.loads(json.dumps(write_index(ours().library, str))), Path)
+    monkeypatch.delattr("server.paths.folder")
+    lesson = library.find("one-writer")
+    step = lesson.steps[0]
+    assert LessonPlay(start_of(lesson, step, {}), lesson, step, library).state["run"]["is_shipped"]
 
 
 def commands(page: EnginePage, key: str = "own") -> list[str]:
