@@ -40,7 +40,7 @@ def measured_meter(
     outcome = "are answered" if kind == "read" else "are stored" if rates["stored"] else "get an OK"
     if failure and sent < HELD_BACK_SHARE * wanted:
         if through and rounded(through) == rounded(sent):
-            outcome = "are sent"  # None of them fails: the clients hold the rest back.
+            outcome = "are sent"  # No request fails, because the clients hold the rest back.
         sent = wanted
     # After a failover, all new requests get through while older ones still time out.
     has_recovered = through > 0 and through + rates["unanswered"] > sent + 1 and through >= sent - 1

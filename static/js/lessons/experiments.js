@@ -24,6 +24,7 @@ export function drawExperiments({ element, afterwards }, { runs, playing, goal, 
     press.ariaDisabled = String(state === "locked" || state === "later" || playing !== null);
     // Highlight only one button at a time. Experiments below an unsolved task come later.
     press.classList.toggle("primary", isNext && state !== "done" && !isAfterwards);
+    each.toggleAttribute("data-played", state === "done");
     each.toggleAttribute("data-later", !isNext && state !== "done");
     // A run that goes on from another is replayed by the first one's button.
     each.toggleAttribute("hidden", state === "done" && each.hasAttribute("data-continues"));

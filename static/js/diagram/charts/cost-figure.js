@@ -1,4 +1,4 @@
-/** What clients got, below a lesson's or a slide's picture: the chart of its last stretch. */
+/** Draws the chart of recent requests below the picture of a lesson or a slide. */
 import { make } from "../../core/dom.js";
 import { clamp } from "../svg.js";
 import { Chart } from "./chart.js";

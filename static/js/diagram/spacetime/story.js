@@ -402,7 +402,7 @@ export function* storiesOf(model, untilUs, focus, isOpen = false) {
     operations.every((id) =>
       sent.some((each) => each.kind === "ok" && each.operation === id && each.sent_us < to_us),
     );
-  // Of an earlier write, the reader needs only its OK, and its way to the nodes that are read.
+  // For an earlier write, show only its OK and its copies to the nodes that are read.
   const isAside = (/** @type {Flight} */ { operation, operations, target }) =>
     operation === null &&
     operations.length > 0 &&

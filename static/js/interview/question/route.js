@@ -1,4 +1,4 @@
-/** Where the main button and *Back* lead from each screen of a question. */
+/** Finds the next and the previous screen of a question. */
 
 /**
  * @typedef {object} Visit

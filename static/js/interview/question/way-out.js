@@ -1,4 +1,4 @@
-/** Where a question leads once it's over: on in the drill, back to the plan, or to the next question. */
+/** Offers the next thing to do after a question: the drill, the plan or another question. */
 import { address } from "../../core/connection.js";
 import { byId } from "../../core/dom.js";
 import { load } from "../../learner/progress.js";
