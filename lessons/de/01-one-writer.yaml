@@ -203,10 +203,10 @@ texts:
     base: "b5f18e7c24"
     text: "An B schicken"
 
-  # Why did that happen?
+  # Why does B refuse the write?
   step.bet.reflection.1.ask:
-    base: "861d93bbb6"
-    text: "Warum ist das passiert?"
+    base: "569b88d946"
+    text: "Warum lehnt B den Schreibvorgang ab?"
 
   # Followers don't accept writes. While A is the only node that does, the others get the same gates in the same order.
   step.bet.reflection.1.answer:

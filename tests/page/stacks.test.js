@@ -146,6 +146,18 @@ test("a log has no hole above a later write", () => {
   assert.deepEqual(wordsOf(state, look, ".stack-row.lost .cell .label"), ["x=2", "B leads", "missing"]);
 });
 
+test("a bare “lost” never stands beside the write that replaced the lost one", () => {
+  const state = JSON.parse(readFileSync(process.env.PROMOTED, "utf-8"));
+  const fatesOn = (width) =>
+    wordsIn(drawerFor([width, 480], look)({ state, timeUs: 30e6 }), ".stack-row.lost > text");
+  assert.ok(fatesOn(400).includes("lost"));
+  const old = replicaOf(state, "A");
+  old.discarded.push(old.log[1]);
+  old.log[1] = { ...old.log[0], index: 2, term: 2 };
+  assert.ok(!fatesOn(400).includes("lost"));
+  assert.ok(fatesOn(1010).includes("x=2 is lost"));
+});
+
 test("only our own scenes leave out the agents that they don't name", () => {
   const state = RUNS.kafka.at(-1);
   const actors = (each, topics) => wordsOf(each, { ...SENTENCE, topics }, ".actor .name");

@@ -142,10 +142,12 @@ export class Stacks {
     const { node = null, survived_on = null } = told ? state.operations[told.operation] : {};
     // Without room there, a survivor's tick stands at the start of its row.
     const first = fate === "survived" ? this.boxOf({ node: Object.keys(nodes)[0], index }) : null;
+    const label = fitLabel(told?.label ?? "", 70, WORDS_FONT);
+    // Beside the entry that replaced the write, a bare "lost" would seem to mean that entry.
+    const isReplaced = cells[node ?? ""]?.entry?.kind === "write" && !cells[node ?? ""].isLost;
     space.offer(figure.note, {
       kind: "fate",
-      wordings:
-        fate === "lost" ? [`${fitLabel(told?.label ?? "", 70, WORDS_FONT)} is lost`, "lost"] : [fate, "✓"],
+      wordings: fate === "lost" ? [`${label} is lost`, isReplaced ? `${label} lost` : "lost"] : [fate, "✓"],
       anchors: [
         ...this.besideOf((fate === "lost" ? node : survived_on) ?? "", index),
         ...(first ? nextTo(first, ["left"], 4, 2) : []),
@@ -281,7 +283,9 @@ function drawLog(figure, node, { state, layout, rows }, space) {
   );
   const count =
     end - drawn.length - skipped.filter(({ index }) => index <= end && !drawn.includes(index)).length;
-  const earlier = count > 0 && !look.isCompact ? `${count} ${rows[0].isApart ? "more" : "earlier"}` : "";
+  // Above recycled entries, a count would suggest that the node still has them.
+  const isCounted = count > 0 && !look.isCompact && !rows[0].cells[node]?.isRecycled;
+  const earlier = isCounted ? `${count} ${rows[0].isApart ? "more" : "earlier"}` : "";
   // The rows show a small lag by themselves.
   const lags = look.isBare || look.marks?.includes("lag") === false ? [] : lagsOf(state, node, look.isPlain);
   const lag = lagWords(lags.filter(({ count, what }) => count >= rows.length || what === "not applied"));
