@@ -33,7 +33,7 @@ def choose(learner: Learner, option: str) -> None:
         ("lessons/failover?step=night", ".stacks .cell", "order=5"),
         ("lessons/make-sure-its-dead?step=lease", ".network-side text", "with Patroni’s store"),
         ("lessons/new-replica?step=slot", ".log .title", "20 earlier"),
-        ("lessons/sharding?step=hot", ".map-part", "hot key x"),
+        ("lessons/sharding?step=hot", ".map-part", "hot key likes"),
         ("outages/github-2018?step=home", ".stacks .note", "i3=E is lost"),
         ("outages/kafka-truncation?step=crash", ".watermark-name", "high watermark"),
     ],
@@ -57,6 +57,19 @@ def test_the_option_in_the_picture_is_marked(page: Page) -> None:
         expect(marked.locator("..")).to_have_attribute("data-item", option)
         wait = marked.locator(".measured code").first.inner_text()
         expect(page.locator(".stopwatch")).to_have_text(f"waited {wait}")
+
+
+def test_a_decision_says_when_another_choice_is_better(page: Page) -> None:
+    learner = open_on_laptop(page, "/outages/stale-standby?step=decide")
+    for option, verdict in (("start", "There’s a better choice."), ("wait", "✓ That’s the best choice.")):
+        choose(learner, option)
+        expect(learner.step.locator(".try-says > b")).to_have_text(verdict)
+
+
+def test_a_region_that_is_cut_off_has_one_box(page: Page) -> None:
+    open_on_laptop(page, "/outages/github-2018?step=cure")
+    expect(page.locator(".region.cut-off .name")).to_have_text("East · cut off")
+    expect(page.locator(".network-side:visible")).to_have_count(0)
 
 
 @pytest.mark.parametrize(

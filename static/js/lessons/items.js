@@ -28,10 +28,11 @@ export function drawItems({ items, playing, place }) {
       says.dataset.result = tried?.solves ? "right" : "wrong";
       says.prepend(make("b", `${verdictOf(tried?.held ? tried.solves : null)}. `));
     } else {
-      const best = says.parentElement?.querySelector("[data-best].held")?.getAttribute("data-item");
-      const isBest = place === `item:${best}`;
+      const best = says.parentElement?.querySelector("[data-best]")?.getAttribute("data-item");
+      const isBest = place === `item:${best}` && Boolean(tried?.held);
       says.dataset.result = isBest ? "right" : "";
       if (isBest) says.prepend(make("b", "✓ That’s the best choice. "));
+      else if (best && tried?.held) says.prepend(make("b", "There’s a better choice. "));
     }
     if (isNew) reveal(says);
   }

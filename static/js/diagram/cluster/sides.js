@@ -49,6 +49,9 @@ function drawSide(figure, box, space) {
 function boxesOf(state, layout) {
   const [{ groups }, { look }] = [state, layout];
   if (groups === null) return [];
+  // A region's own box shows that it's cut off, so a second box would only add who has a majority.
+  const isRegionCutOff = state.regions?.some((region) => region.is_cut_off);
+  if (look.isPlain && isRegionCutOff && !dialectOf(state).needsMajority) return [];
   const { needed } = majority(state);
   const groupOf = (/** @type {string} */ node) => groups.findIndex((group) => group.includes(node));
   const order = Object.keys(layout.nodes);
