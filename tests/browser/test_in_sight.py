@@ -58,6 +58,16 @@ def tab(make_context: MakeContext, window: str, **options: str) -> Page:
 
 
 @each_window("small laptop", "phone")
+def test_teach_opens_on_the_lectures(make_context: MakeContext, window: str) -> None:
+    page = tab(make_context, window)
+    page.goto("/teach")
+    for card in page.locator("#our-lectures > li").all()[: 1 if window == "phone" else 3]:
+        expect_in_sight(card.get_by_role("link", name="Start"))
+        expect_in_sight(card.get_by_role("button", name="Download"))
+    expect(page.locator("#standard-fencing .button:visible")).to_have_text(["Present", "Download"])
+
+
+@each_window("small laptop", "phone")
 def test_the_home_page(make_context: MakeContext, window: str) -> None:
     page = Visitor(tab(make_context, window)).open("/").page
     button = page.locator("#next")

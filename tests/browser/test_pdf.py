@@ -60,6 +60,7 @@ def test_teach_makes_a_lecture_of_a_pdf_and_a_figure_goes_between_its_pages(page
     choosing.value.set_files({"name": "talk.pdf", "mimeType": "application/pdf", "buffer": TALK})
     expect(page.locator("#entries > li")).to_have_count(1, timeout=LONG_MS)
     page.goto("/teach")
+    page.locator("#standard-fencing summary").click()
     page.locator("#standard-fencing").get_by_role("link", name="Add to my lecture").click()
     page.get_by_role("radio", name="Page 1 Slide 1").check()
     press(page, "Add")

@@ -221,9 +221,11 @@ def test_a_figure_is_saved_embedded_presented_and_added(page: Page) -> None:
         page.get_by_role("button", name="Picture (PNG)").click()
     assert saving.value.path().read_bytes().startswith(b"\x89PNG")
     page.keyboard.press("Escape")
+    page.locator("#standard-every-mode summary").click()
     page.locator("#standard-every-mode").get_by_role("button", name="Embed").click()
     expect(page.get_by_role("dialog").locator("code")).to_have_text([re.compile(r"every-mode\?vote")])
     page.keyboard.press("Escape")
+    card.locator("summary").press("Enter")
     card.get_by_role("button", name="Embed").click()
     expect(page.get_by_role("dialog")).to_contain_text(
         "/embed/standard-monotonic-reads?size=wall&amp;keys=deck&amp;picture="
@@ -232,6 +234,8 @@ def test_a_figure_is_saved_embedded_presented_and_added(page: Page) -> None:
     card.get_by_role("link", name="Present").click()
     expect(page.locator(".wall")).to_have_attribute("data-slide", "run/start", timeout=LONG_MS)
     page.go_back()
+    page.reload()
+    card.locator("summary").click()
     card.get_by_role("link", name="Add to my lecture").click()
     expect(page.locator("#entries h2")).to_have_text(["Monotonic reads"])
     page.get_by_label("Find a figure or a step").fill("monotonic reads")
