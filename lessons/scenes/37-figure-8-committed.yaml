@@ -15,13 +15,13 @@ settings:
   elections: by-hand
 script:
   - wait 2s
-  - stop: Suppose that A copies its entry of term 4 to a majority too, before it dies.
+  - stop: Suppose that while A led, it had copied its entry of term 4 to a majority too.
   - kill A
   - wait 1s
   - timeout E
   - wait until node(E).role == follower
   - expect leader == none
-  - stop: Now B and C refuse E, because their last entries are newer than its own.
+  - stop: A dies. Now B and C refuse E, because their last entries are newer than its own.
   - wait 1s
   - timeout B
   - wait until log(E) == log(B)

@@ -14,12 +14,12 @@ script:
   - write x 1
   - wait until last_write.ok
   - expect log(B).writes == 0 and log(C).writes == 0
-  - stop: A says `OK` to `x=1` while it has the only copy.
+  - stop: You write `x=1`, and A says `OK`.
+  - ask
   - wait 200ms
   - kill A
   - wait 1s
   - stop: A dies before its copies leave.
-  - ask
   - promote B
   - wait 1s
   - stop: An operator makes B the leader.
@@ -27,7 +27,7 @@ script:
   - wait until last_read.ok
   - expect lost == 1
 predict:
-  premise: "A says `OK` to `x=1`, and dies before its copies leave."
+  premise: "A's copies leave a second late. It dies 0.2 s after its `OK` to `x=1`."
   ask: "B is promoted, and you read x from it. What do you get?"
   measure: { probe: "last_read.value" }
   options:

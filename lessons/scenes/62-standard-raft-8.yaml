@@ -16,10 +16,10 @@ logs:
 settings: { clients: 1, jitter: 0, replication: quorum, elections: by-hand }
 script:
   - wait 500ms
-  - stop: A led term 4, and has copied its old entry of term 2 to a majority.
+  - stop: Nobody leads now. While A led term 4, it copied its old entry of term 2 to a majority.
   - kill A
   - wait 1s
-  - stop: A dies before its entry of term 4 reaches anybody.
+  - stop: A dies. Its entry of term 4 never reached anybody.
   - ask
   - timeout E
   - wait until leader == E
@@ -35,4 +35,4 @@ predict:
   measure: { probe: "log(B).kept" }
   options:
     - { id: a, text: "It stays: a majority has it", match: "x == 2", why: "Voters only compare last entries, and E's was newer." }
-    - { id: right, text: "E wins, and replaces it", match: "x == 1", why: "E's last term beats theirs." }
+    - { id: right, text: "E wins, and replaces it", match: "x == 1", why: "E's last term beat theirs. Then A restarted, and dropped its last two entries." }

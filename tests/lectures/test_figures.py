@@ -70,6 +70,11 @@ def test_a_name_that_tells_the_ending_comes_after_the_answer() -> None:
     assert [each["id"] for each in slides if name in (each["title"], each["crumb"])] == ["run/about/1"]
 
 
+def test_the_lost_write_is_asked_about_before_its_picture_says_never_sent() -> None:
+    deck = finish(decks().deck(Item("scenario", "standard-lost-write")))
+    assert recording_of(decks(), finish(deck.slide("run/ask/bet")))["state"]["nodes"]["A"]["state"] == "up"
+
+
 def test_figure_8_has_both_endings() -> None:
     deck = finish(decks().deck(Item("scenario", "standard-raft-8")))
     endings = [recording_of(decks(), finish(deck.slide(name))) for name in ("run/about/1", deck.last)]
