@@ -13,11 +13,14 @@ from typing import Any
 import pytest
 from PIL import Image, ImageChops
 from playwright.sync_api import Browser, Page, expect
+from pptx.enum.text import PP_ALIGN
+from pypdf import PdfReader
 
 from server.web.site.command import site_files
 from tests.browser.conftest import MakeContext, slow_down
 from tests.support.browser.downloads import (
     alt_of,
+    bookmarks_in,
     frames_in,
     image_of,
     pages_in,
@@ -38,14 +41,15 @@ from tests.support.images import with_images
 from tests.support.serving import Server
 
 WHITE = (255, 255, 255)
-AWKWARD = '<b>&"it\'s" ]]> 😀 漢字'
+AWKWARD = '<b>&"it\'s" ]]> 😀 漢字 čas'
 SHOWN = """() => {
   const texts = (selector) => [...document.querySelectorAll(`.wall ${selector}`)]
     .filter((each) => each.checkVisibility()).map((each) => each.textContent);
   return { title: texts(".wall-title").join(""), hasPicture: texts(".wall-picture").length > 0,
-    words: texts(":is(.wall-premise, .wall-kicker, .wall-text, .wall-option-text, .with-advice .advice)") };
+    words: texts(":is(.wall-premise, .wall-kicker, .wall-text, .wall-option-text, .with-advice .advice)"),
+    hasAdvice: texts(".with-advice").length > 0 };
 }"""
-NOTES = "() => [...document.querySelectorAll('#notes > *')].map((each) => each.textContent).join('')"
+NOTES = "() => [...document.querySelectorAll('#notes h2 ~ p')].map((each) => each.textContent)"
 
 
 def offer_figure(page: Page, name: str, teach: str = "/teach") -> None:
@@ -71,7 +75,7 @@ def projected(page: Page, address: str) -> list[dict[str, Any]]:
             expect(console.locator(".wall").first).to_have_attribute("data-slide", projector.data("slide"))
             if not shown:  # This uncovers all notes. It's out of sight until there's something to hide.
                 console.locator("#private").dispatch_event("click")
-            shown.append(slide | {"notes": console.evaluate(NOTES).removeprefix("This slide has no notes.")})
+            shown.append(slide | {"notes": console.evaluate(NOTES)})
         projector.press()
     return shown
 
@@ -94,12 +98,18 @@ def test_slides_have_the_projectors_words_and_notes(page: Page, address: str) ->
         page.locator(".folded-materials > summary").first.click()
         page.locator(f'[data-downloads="{address}"]').click()
     slides = slides_in(saved(page, "PowerPoint"))
+    assert [each.is_numbered for each in slides] == [False] + [True] * (len(slides) - 1)
+    assert slides[0].placeholders == {"title": slides[0].words}
+    assert not [one.notes for one, other in pairwise(slides) if one.notes and one.notes == other.notes]
+    notes = squeezed("".join(each.notes for each in slides))
+    if not address.startswith("teach/"):  # Only a lecture has a title on the projector too.
+        del slides[0]
     for slide, wall in zip(slides, shown, strict=True):
         assert squeezed(slide.placeholders.get("title", "")) == squeezed(wall["title"])
         assert [each for each in wall["words"] if squeezed(each) not in squeezed(slide.words)] == []
-        assert squeezed(re.sub(r"^Right answer\n.*", "", slide.notes)) == squeezed(wall["notes"])
+        assert [each for each in wall["notes"] if squeezed(each) not in notes] == []
         assert slide.links == []  # Nobody else can reach this server.
-        if wall["hasPicture"]:
+        if wall["hasPicture"] and not wall["hasAdvice"]:
             picture, image = slide.pictures[0], image_of(slide.pictures[0])
             assert len(alt_of(picture)) > len("In the picture: ")
             assert re.fullmatch(r".*[^.]\.", alt_of(picture))
@@ -107,8 +117,15 @@ def test_slides_have_the_projectors_words_and_notes(page: Page, address: str) ->
             assert image.getpixel((0, 0)) == WHITE
             assert len(image.getcolors()) > 10
     if address.endswith("mode-table"):
-        assert "Async, Quorum, Sync. Nothing fails, 0.2 s" in alt_of(slides[-1].pictures[0])
-    if "standard-" in address:
+        (table,) = slides[-1].tables
+        head, advice, first, *others = (
+            [cell.text.split("\n")[0] for cell in row.cells] for row in table.rows
+        )
+        assert head == ["", "Async", "Quorum", "Sync"]
+        assert advice[1].startswith("Choose it")
+        assert first[:2] == ["Nothing fails", "0.2 s until the OK"]
+        assert len(others) == 4
+    elif "standard-" in address:
         assert (
             len({(each.left, each.top, each.width, each.height) for (each,) in (s.pictures for s in slides)})
             == 1
@@ -118,11 +135,16 @@ def test_slides_have_the_projectors_words_and_notes(page: Page, address: str) ->
 def test_a_pdf_has_the_same_slides_as_text(page: Page) -> None:
     offer_figure(page, "lost-write")
     slides, pdf = slides_in(saved(page, "PowerPoint")), saved(page, "PDF")
-    assert pdf_alts(pdf) == list(enumerate(alt_of(each.pictures[0]) for each in slides))
-    for slide, each in zip(slides, pages_in(pdf), strict=True):
+    assert pdf_alts(pdf) == list(enumerate((alt_of(each.pictures[0]) for each in slides[1:]), 1))
+    assert "lost" not in slides[0].words  # That's the answer to its question.
+    for number, (slide, each) in enumerate(zip(slides, pages_in(pdf), strict=True), 1):
         assert [round(float(length) * 25.4 / 72) for length in each.mediabox[2:]] == [160, 90]
-        assert sorted(squeezed(each.extract_text())) == sorted(squeezed(slide.words))
-        assert squeezed(each["/Annots"][0].get_object()["/Contents"]) == squeezed(slide.notes)
+        assert sorted(squeezed(each.extract_text())) == sorted(
+            squeezed(slide.words) + (str(number) if slide.is_numbered else "")
+        )
+        assert (
+            "".join(note.get_object().get("/Contents", "") for note in each.get("/Annots", [])) == slide.notes
+        )
     asked, answered = (
         next(at for at, each in enumerate(slides) if mark in each.words) for mark in ("1\t", "✓")
     )
@@ -188,8 +210,13 @@ def test_a_draft_keeps_its_text_images_and_pages(chromium: Browser, tmp_path: Pa
         {"show": "join"},
         {"slide": f"# {AWKWARD}\n\n3. *one* `<i>`\n4. two\n   - inside", "notes": f"{AWKWARD}\x01"},
         {"slide": "# Pictures\n\n![A red <box>](pictures/red.svg) ![Black](<pictures/a b.png>)"},
-        {"slide": "# Table\n\nBefore\n\n| a | b |\n|---|---|\n| 1 | |\n\nAfter"},
-        {"poll": "Why " + "so very " * 18 + "long?", "options": [AWKWARD, "No"], "answer": "No"},
+        {"slide": "# Table\n\nBefore\n\n| a | b |\n|---|--:|\n| 1 | |\n\n[After](https://a.test/b)"},
+        {
+            "poll": "Why " + "so very " * 18 + "long?",
+            "options": [AWKWARD, "No"],
+            "answer": "No",
+            "why": "A ` stays.",
+        },
         {"show": "playground"},
         {"pdf": "gone.pdf", "pages": "1-2", "digest": "0" * 16},
     ]
@@ -221,11 +248,22 @@ def test_a_draft_keeps_its_text_images_and_pages(chromium: Browser, tmp_path: Pa
     assert [alt_of(each) for each in pictures.pictures] == ["A red <box>", "Black"]
     assert [image_of(each).getpixel((1, 1)) for each in pictures.pictures] == [(255, 0, 0), (0, 0, 0)]
     assert table.words.endswith("TableBeforeab1After")
+    assert [cell.text_frame.paragraphs[0].alignment for cell in table.tables[0].rows[0].cells] == [
+        PP_ALIGN.LEFT,
+        PP_ALIGN.RIGHT,
+    ]
+    assert table.notes == "Links\nAfter: https://a.test/b"
     assert AWKWARD in ask.words
+    assert "A ` stays." in answer.words
     assert "✓\tNo" in answer.words
     assert [alt_of(each.pictures[0]) for each in own] == ["Slide 1", "Slide 2"]
     assert len(pages_in(pdf)) == 8
     assert pdf_alts(pdf) == [(2, "A red <box>"), (2, "Black"), (6, "Slide 1"), (7, "Slide 2")]
+    assert bookmarks_in(pdf)[:4] == [(0, AWKWARD), (1, AWKWARD), (2, "Pictures"), (3, "Table")]
+    assert (PdfReader(io.BytesIO(pdf)).metadata or {})["/Title"] == AWKWARD
+    assert AWKWARD in pages_in(pdf)[1]["/Annots"][0].get_object()["/Contents"]
+    # In a literal string, pypdf keeps the byte 0x0D of "č", but other readers don't.
+    assert re.findall(rb"/(?:Title|Contents) \(", pdf) == []
 
 
 def test_a_long_run_says_which_part_its_animation_has(page: Page) -> None:
@@ -316,8 +354,8 @@ def test_a_static_site_makes_the_same_slides(chromium: Browser, page: Page, tmp_
         slides = slides_in(saved(site, "PowerPoint"))
         assert len(pages_in(saved(site, "PDF"))) == len(slides)
         assert host.missed == []
-    assert [(each.words, each.pictures[0].image.sha1) for each in slides] == [
-        (each.words, each.pictures[0].image.sha1) for each in served
+    assert [(each.words, each.pictures[0].image.sha1) for each in slides[1:]] == [
+        (each.words, each.pictures[0].image.sha1) for each in served[1:]
     ]
 
 
@@ -354,6 +392,30 @@ def test_steps_to_put_in_order_keep_their_places(page: Page) -> None:
     slide["question"] |= {"options": ["Promote", "Fence"], "is_vote": False}
     slide["answer"]["right"] = [2, 1]
     assert page.evaluate(OPTIONS, slide) == ["1\tPromote (2nd)", "2\tFence (1st)"]
+
+
+TABS = """async (slide) => {
+  await hidden.show(slide, "pdf");
+  const lines = hidden.copy(hidden.all("pre")[0]).querySelectorAll("text");
+  return Object.fromEntries([...lines].map((each) => [each.textContent.trim(), Number(each.getAttribute("x"))]));
+}"""
+
+
+def test_code_keeps_its_tab_stops(page: Page) -> None:
+    page.goto("/teach/failover-in-20-minutes")
+    page.evaluate(OPEN_WALL)
+    order = {"title": "Mine", "order": [{"slide": "```\na\tb\nccc\td\n```"}]}
+    answer = page.request.post("/teach/slides.json", data={"order": json.dumps(order)})
+    lefts = page.evaluate(TABS, answer.json()["parts"][0]["slides"][0])
+    assert lefts["a"] < lefts["b"] == pytest.approx(lefts["d"], abs=1)
+
+
+def test_an_animation_keeps_the_question_above_its_answer(page: Page) -> None:
+    page.goto("/teach/failover-in-20-minutes")
+    answer = page.request.post("/teach/slides.json", data={"address": "play?scenario=standard-lost-write"})
+    scenes_of = "async (parts) => (await import('/static/js/export/animation.js')).scenesOf(parts)"
+    (told,) = [each for each in page.evaluate(scenes_of, answer.json()["parts"]) if "/answer/" in each["id"]]
+    assert told["kicker"].endswith("What do you get?")
 
 
 def test_the_link_leads_to_the_last_run(chromium: Browser, server: Server) -> None:

@@ -110,7 +110,7 @@ def paragraphs(text: str, space: Space) -> list[str]:
 
 
 def _inline(text: str) -> str:
-    parts = escape(text, quote=False).split("`")
+    parts = re.split("`([^`]*)`", escape(text, quote=False))
     parts[::2] = [re.sub(r"\B\*+\b([^*]+)\*+", r"<em>\1</em>", part) for part in parts[::2]]
     parts[1::2] = [f"<code>{part}</code>" for part in parts[1::2]]
     return "".join(parts)

@@ -36,7 +36,7 @@ export function markAll(root) {
 export function words(text) {
   return text
     .replace(/\b(0[*`]*\s)`lost`/, "$1lost") // That's good news, so it mustn't be red.
-    .split("`")
+    .split(/`([^`]*)`/)
     .flatMap((part, place) => (place % 2 === 0 ? emphasised(part) : mark(make("code", unbroken(part)))));
 }
 

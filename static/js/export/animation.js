@@ -22,7 +22,9 @@ export function scenesOf([{ slides, problem }]) {
     // No speaker fills the pause while a key moment plays, so its sentence is there from the start.
     const isToldNext = slide.kind === "run" && slide.picture?.is_moment && scenes[place + 1]?.answer === null;
     const { html } = isToldNext ? scenes[place + 1] : slide;
-    return { ...slide, html, question: null, answer: null, chosen: null };
+    // An answer makes no sense without its question.
+    const kicker = slide.answer && slide.question ? slide.question.ask : slide.kicker;
+    return { ...slide, html, kicker, question: null, answer: null, chosen: null };
   });
 }
 

@@ -132,23 +132,23 @@ export async function offerSlides(title, source, picture) {
     "PowerPoint",
     "one slide for each press, with notes and text that you can edit",
     async (job) => {
-      const { parts } = await slidesOf(source, job.signal);
-      const pages = await pagesOf(title, parts, "powerpoint", job);
-      if (withFilm.checked) pages.push(animationPage(title, await animate(scenesOf(parts), job)));
-      addLink(pages, parts);
+      const lecture = await slidesOf(source, job.signal);
+      const pages = await pagesOf(lecture, "powerpoint", job);
+      if (withFilm.checked) pages.push(animationPage(title, await animate(scenesOf(lecture.parts), job)));
+      addLink(pages, lecture.parts);
       job.progress("Writing the file…");
       return [named("pptx"), await writePowerPoint(title, pages)];
     },
   );
   if (picture) dialog.choices.append(make("label", withFilm, "End it with the animation"));
-  dialog.offer("PDF", "the same slides, for Beamer or any PDF viewer", async (job) => {
-    const { parts } = await slidesOf(source, job.signal);
-    const pages = await pagesOf(title, parts, "pdf", job);
-    addLink(pages, parts);
+  dialog.offer("PDF", "the same slides, with your notes and the right answers as comments", async (job) => {
+    const lecture = await slidesOf(source, job.signal);
+    const pages = await pagesOf(lecture, "pdf", job);
+    addLink(pages, lecture.parts);
     return [named("pdf"), await writePdf(title, pages, job)];
   });
   if (!picture) return;
-  dialog.offer("Animation (GIF)", "its run with the captions, without the question", async (job) => {
+  dialog.offer("Animation (GIF)", "its run with the captions, without the vote", async (job) => {
     const { parts } = await slidesOf(source, job.signal);
     return [named("gif"), new Blob([await animate(scenesOf(parts), job)], { type: "image/gif" })];
   });

@@ -5,6 +5,8 @@ import { SlideView } from "../wall/slide.js";
 import { loadSheet, NOT_LOADED } from "./loading.js";
 
 export const [WIDTH_PX, HEIGHT_PX] = [1920, 1080];
+/** A file's slides have their number in the bottom right corner, below every picture. */
+export const NUMBER_BOX = new DOMRect(1784, 1036, 100, 32);
 
 export class HiddenWall {
   #host = make("div.hidden-wall", { inert: true });

@@ -1,14 +1,13 @@
 /** Shows each slide on the hidden wall, and collects what a file needs of it. Lengths are in the wall's pixels. */
 import { address } from "../core/connection.js";
-import { make } from "../core/dom.js";
-import { words } from "../core/word-marks.js";
 import { describe } from "../diagram/description.js";
 import { base64, canvasOf, onWhite } from "../panels/sharing/snapshot.js";
 import { imageOf, sentenceOf } from "../pdf/reader.js";
 import { HEIGHT_PX, WIDTH_PX } from "./hidden-wall.js";
 import { loadLibrary } from "./loading.js";
+import { notesOf } from "./notes.js";
 import { indexed, pixelsOf } from "./palette.js";
-import { textsOf } from "./texts.js";
+import { clustersBox, textsOf } from "./texts.js";
 
 /** @import { Job } from "./download.js" */
 /** @typedef {{ box: DOMRect, source: string, alt: string }} PageImage `source` is a data URL */
@@ -20,6 +19,7 @@ import { textsOf } from "./texts.js";
  * @property {PageImage[]} images
  * @property {string} notes
  * @property {string} language
+ * @property {string} [section] the title of the part that begins here
  * @property {{ box: DOMRect, text: string, url: string }} [link]
  */
 
@@ -27,10 +27,12 @@ import { textsOf } from "./texts.js";
 const SCALE = 2;
 /** A ring or a label may reach this far beyond its picture's box. */
 const MARGIN_PX = 10;
+/** A picture in a table leaves this much room for the lines between the rows. */
+const RULE_PX = 2;
 /** The parts of a picture that are read out line by line. */
 const LINES = "tr, li:not([data-coming]), h3, dl, [role=row], .advice, .take-verdict, .take-note";
 /** It's below the widest picture. */
-const LINK_BOX = new DOMRect(36, 1036, 1848, 40);
+const LINK_BOX = new DOMRect(36, 1036, 1700, 40);
 /** These hosts mean another machine, or none, to somebody who opens the file elsewhere. */
 const PRIVATE_HOST =
   /^([^.]*|.*\.(local|localhost)|(0|10|127|169\.254|192\.168|172\.(1[6-9]|2\d|3[01]))\.[\d.]+)$/;
@@ -43,40 +45,43 @@ const ONLY_LIVE = {
 const BLANK = { layout: "picture", texts: [], words: null, images: [], notes: "", language: "en" };
 
 /**
- * Return one page for each press. A run's press rests on the slide after it.
- * @param {string} name the whole lecture's @param {DownloadedPart[]} parts @param {"powerpoint" | "pdf"} format @param {Job} job
+ * Return a title page, and one page for each press. A run's press rests on the slide after it.
+ * @param {DownloadedSlides} lecture @param {"powerpoint" | "pdf"} format @param {Job} job
  */
-export async function pagesOf(name, parts, format, job) {
+export async function pagesOf({ title, parts }, format, job) {
   for (const { title, problem } of parts) if (problem) job.remarks.add(`“${title}” is left out. ${problem}`);
-  const rests = parts.flatMap((part) => part.slides.map((slide) => ({ part, slide })));
+  const slides = parts.flatMap((part) => part.slides);
+  const [opening] = slides;
   /** Neighbours often have the same picture. @type {Map<string, string>} */
   const drawn = new Map();
   /** @type {FilePage[]} */
   const pages = [];
-  for (const [place, { part, slide }] of rests.entries()) {
-    job.progress("Drawing the slides. Keep this tab in view.", place / rests.length);
-    const reason = ONLY_LIVE[slide.kind];
-    if (reason) job.remarks.add(reason);
-    // On the projector, the opening join slide is also the one with the lecture's title.
-    const isTitle = slide.kind === "join" && place === 0;
-    if ((reason && !isTitle) || slide.kind === "run") continue;
-    /** @type {Slide} */
-    const shown = isTitle ? { ...slide, kind: "poster", title: name, crumb: "" } : slide;
-    const page = slide.pdf ? await pdfPage(slide.pdf, job) : await wallPage(shown, format, drawn, job);
-    if (page) pages.push({ ...page, notes: notesOf(slide, part) });
+  for (const part of parts) {
+    for (const { kind } of part.slides) if (ONLY_LIVE[kind]) job.remarks.add(ONLY_LIVE[kind]);
+    const rests = part.slides.filter(({ kind }) => kind !== "run" && !ONLY_LIVE[kind]);
+    const [notes, first] = [notesOf(rests, part.notes), pages.length];
+    for (const [place, slide] of rests.entries()) {
+      job.progress("Drawing the slides. Keep this tab in view.", slides.indexOf(slide) / slides.length);
+      const page = slide.pdf ? await pdfPage(slide.pdf, job) : await wallPage(slide, format, drawn, job);
+      if (page) pages.push({ ...page, notes: notes[place] });
+    }
+    if (pages[first] && parts.length > 1) pages[first].section = part.title;
   }
   if (pages.length === 0) throw new Error(["There’s no slide to save.", ...job.remarks].join(" "));
-  return pages;
+  // A lecturer's own PDF, or a heading at the start, is a title page already.
+  if (opening.kind !== "join" && ["picture", "poster"].includes(pages[0].layout)) return pages;
+  const empty = { crumb: "", kicker: "", number: "", html: "", question: null, picture: null };
+  const page = await wallPage({ ...opening, ...empty, kind: "poster", title }, format, drawn, job);
+  // On the projector, the opening join slide has the title, so its notes belong here.
+  const [notes] = opening.kind === "join" ? notesOf([opening], parts[0].notes) : [""];
+  return [{ ...page, layout: "title", notes, section: parts.length > 1 ? title : "" }, ...pages];
 }
 
 /** @param {Slide} slide @param {string} format @param {Map<string, string>} drawn @param {Job} job @returns {Promise<FilePage>} */
 async function wallPage(slide, format, drawn, { wall, remarks }) {
   await wall.show(slide, format);
   const images = [];
-  // A slider's track stands outside the picture's box, below the words.
-  for (const part of wall.all(".wall-picture, [data-layout=beside] .drag-track")) {
-    const { x, y, width, height } = part.getBoundingClientRect();
-    const box = new DOMRect(x - MARGIN_PX, y - MARGIN_PX, width + 2 * MARGIN_PX, height + 2 * MARGIN_PX);
+  for (const [part, box] of picturesOf(wall, format)) {
     const picture = wall.copy(wall.all(".wall-picture")[0], box);
     const key = new XMLSerializer().serializeToString(picture);
     const source = drawn.get(key) ?? (await pngOf(await canvasOf(picture, SCALE)));
@@ -91,6 +96,20 @@ async function wallPage(slide, format, drawn, { wall, remarks }) {
   const page = { ...BLANK, layout, images, language: lang };
   if (format === "pdf") return { ...page, words: wall.copy(wall.all(".wall-words")[0]) };
   return { ...page, texts: textsOf(wall) };
+}
+
+/** Return the parts of a slide that become images, each with its box. @param {Job["wall"]} wall @param {string} format @returns {[HTMLElement, DOMRect][]} */
+function picturesOf(wall, format) {
+  /** @param {DOMRect} box @param {number} px */
+  const grown = ({ x, y, width, height }, px) => new DOMRect(x - px, y - px, width + 2 * px, height + 2 * px);
+  const [table] = wall.all(".mode-table");
+  if (table && format === "powerpoint") {
+    const box = grown(clustersBox(table), -RULE_PX);
+    return wall.all(".mode-table:not(.with-advice) .clusters").map((part) => [part, box]);
+  }
+  // A slider's track stands outside the picture's box, below the words.
+  const parts = wall.all(".wall-picture, [data-layout=beside] .drag-track");
+  return parts.map((part) => [part, grown(part.getBoundingClientRect(), MARGIN_PX)]);
 }
 
 /** Return what a screen reader would get of a picture: its figures, then its tables and its arrows so far. @param {HTMLElement} part */
@@ -143,20 +162,6 @@ async function pdfPage(page, { remarks }) {
     remarks.add(`${sentenceOf(problem)} What couldn’t be read is left out.`);
     return null;
   }
-}
-
-/** Return what the console shows for a slide. @param {Slide} slide @param {DownloadedPart} part */
-function notesOf({ kind, speaker }, { notes }) {
-  const isAsked = kind === "ask" && speaker?.right.length;
-  return [
-    ...(isAsked ? [{ label: "Right answer", lines: [speaker.right.join(", ")] }] : []),
-    ...(speaker?.notes ?? []),
-    ...(notes ? [{ label: "For this part", lines: notes.trim().split(/\s*\n\s*/) }] : []),
-  ]
-    .map(({ label, lines }) =>
-      [label, ...lines.map((line) => make("p", ...words(line)).textContent)].join("\n"),
-    )
-    .join("\n\n");
 }
 
 /** @param {string} title @param {Uint8Array} gif @returns {FilePage} */

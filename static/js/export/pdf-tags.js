@@ -1,8 +1,8 @@
 /** Tags a PDF's words and pictures, so that a screen reader gets their order and each picture's alternative text. */
 
-/** Return a text as a PDF's hexadecimal string, in UTF-16. @param {string} text */
-const hex = (text) =>
-  `<feff${text.replace(/./gs, (unit) => unit.charCodeAt(0).toString(16).padStart(4, "0"))}>`;
+/** Return the digits of a PDF's hexadecimal string, in UTF-16. @param {string} text */
+export const hex = (text) =>
+  `feff${text.replace(/./gs, (unit) => unit.charCodeAt(0).toString(16).padStart(4, "0"))}`;
 
 /** jsPDF has no tags, so this writes the structure tree of ISO 32000-1, section 14.7, through its hooks. */
 export class PdfTags {
@@ -29,11 +29,11 @@ export class PdfTags {
    */
   tag({ language, alt }, draw) {
     const elements = (this.#pages[this.#writer.getCurrentPageInfo().pageNumber - 1] ??= []);
-    const [type, described] = alt === undefined ? ["P", ""] : ["Figure", `/Alt ${hex(alt)}`];
+    const [type, described] = alt === undefined ? ["P", ""] : ["Figure", `/Alt <${hex(alt)}>`];
     this.#writer.write(`/${type} << /MCID ${elements.length} >> BDC`);
     draw();
     this.#writer.write("EMC");
-    elements.push(`/S /${type} /K ${elements.length} /Lang ${hex(language)} ${described}`);
+    elements.push(`/S /${type} /K ${elements.length} /Lang <${hex(language)}> ${described}`);
   }
 
   /** Return the number of the tree's root object. */

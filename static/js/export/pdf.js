@@ -2,9 +2,9 @@
 import { request } from "../core/connection.js";
 import { make } from "../core/dom.js";
 import { base64 } from "../panels/sharing/snapshot.js";
-import { HEIGHT_PX, WIDTH_PX } from "./hidden-wall.js";
+import { HEIGHT_PX, NUMBER_BOX, WIDTH_PX } from "./hidden-wall.js";
 import { loadLibrary, NOT_LOADED } from "./loading.js";
-import { PdfTags } from "./pdf-tags.js";
+import { hex, PdfTags } from "./pdf-tags.js";
 
 /** Beamer's frame is 160 mm wide. */
 const POINTS_PER_PX = (160 * 72) / 25.4 / WIDTH_PX;
@@ -27,7 +27,7 @@ export async function writePdf(title, pages, job) {
     compress: true,
     putOnlyUsedFonts: true,
   });
-  file.setDocumentProperties({ title: unicode(title), creator: "Follow the Leader" });
+  file.setDocumentProperties({ title: hex(title), creator: "Follow the Leader" });
   for (const name of TYPEFACES) {
     const response = await request(`static/vendor/slides/${name}.ttf`).catch(() => null);
     if (!response?.ok) throw new Error(NOT_LOADED);
@@ -35,17 +35,19 @@ export async function writePdf(title, pages, job) {
     file.addFont(name, name, "normal");
   }
   const tags = new PdfTags(file);
-  for (const [place, { words, images, notes, link, language }] of pages.entries()) {
+  for (const [place, { layout, words, images, notes, link, language, section }] of pages.entries()) {
     job.progress("Writing the file…", place / pages.length);
     if (place > 0) file.addPage();
+    if (section) file.outline.add(null, hex(section), { pageNumber: place + 1 });
     if (words) tags.tag({ language }, () => writeWords(file, words, job.remarks));
     for (const { box, source, alt } of images)
       tags.tag({ language, alt }, () =>
         file.addImage(source, ...points(box.x, box.y, box.width, box.height), undefined, "FAST"),
       );
+    if (words && layout !== "title") tags.tag({ language }, () => writeNumber(file, place + 1));
     // A note's icon would cover the slide, so it's beside the page. Viewers still list it among the comments.
     const bounds = { x: -40, y: 0, w: 20, h: 20 };
-    if (notes) file.createAnnotation({ type: "text", title: "Notes", contents: unicode(notes), bounds });
+    if (notes) file.createAnnotation({ type: "text", title: "Notes", contents: hex(notes), bounds });
     if (link) {
       file
         .setFont(TYPEFACES[0])
@@ -57,7 +59,24 @@ export async function writePdf(title, pages, job) {
     }
     await new Promise((resolve) => setTimeout(resolve)); // This lets the page hear a press on Cancel.
   }
-  return /** @type {Blob} */ (file.output("blob"));
+  return blobOf(file);
+}
+
+/**
+ * jsPDF writes only literal strings, in which readers change the byte 0x0D, as in "č", to a line feed. So it gets
+ * hexadecimal digits, and their brackets are replaced here. That moves no byte, so the file's offsets stay right.
+ * @param {any} file
+ */
+function blobOf(file) {
+  const text = String(file.output()).replace(/\/(Title|Contents) \((feff[\da-f]*)\)/g, "/$1 <$2>");
+  return new Blob([Uint8Array.from(text, (byte) => byte.charCodeAt(0))], { type: "application/pdf" });
+}
+
+/** @param {any} file @param {number} number */
+function writeNumber(file, number) {
+  const [x, y, size] = points(NUMBER_BOX.right, NUMBER_BOX.y + 24, 24);
+  file.setFont(TYPEFACES[0]).setFontSize(size).setTextColor("#44546a");
+  file.text(String(number), x, y, { align: "right", charSpace: 0 });
 }
 
 /** @param {...number} lengthsPx */
@@ -69,12 +88,6 @@ const lengthsOf = (element, ...names) => points(...names.map((name) => Number(el
 /** @param {Element} element @param {string} name */
 const channelsOf = (element, name) =>
   (element.getAttribute(name)?.match(/\d+/g) ?? []).slice(0, 3).map(Number);
-
-/** Return a text as UTF-16, which is how a PDF holds more than Latin letters outside its pages. @param {string} text */
-const unicode = (text) =>
-  `\ufeff${text}`.replace(/./gs, (unit) =>
-    String.fromCharCode(unit.charCodeAt(0) >> 8, unit.charCodeAt(0) & 0xff),
-  );
 
 /** @param {any} file @param {SVGElement} words @param {Set<string>} remarks */
 function writeWords(file, words, remarks) {

@@ -1,22 +1,30 @@
 /** Writes pages as a PowerPoint file. Their words go into the placeholders of a few layouts. */
 import { printable } from "../panels/sharing/snapshot.js";
+import { NUMBER_BOX } from "./hidden-wall.js";
 import { loadLibrary } from "./loading.js";
+import { finishPackage } from "./powerpoint-package.js";
 
 /** @import { FilePage } from "./pages.js" */
 /** @import { PageText, Paragraph } from "./texts.js" */
 
-const [PX_PER_INCH, PX_PER_POINT, EMU_PER_PX] = [144, 2, 6350];
+const [PX_PER_INCH, PX_PER_POINT] = [144, 2];
 /** The height of a single-spaced line, as a multiple of its type's. */
 const SINGLE_LEADING = 1.2;
 const INDENT_EM = 1.3;
-const MIME_TYPE = "application/vnd.openxmlformats-officedocument.presentationml.presentation";
 
 /**
  * Each layout's name, the left and width of its words, and the top, height and type of each placeholder. These
  * apply to a new slide, or one that's reset. Ours have their words where the projector has them.
+ * The slide master gets the title and the text of the first.
  * @type {Record<string, { name: string, x: number, width: number, slots: Record<string, number[]> }>}
  */
 const LAYOUTS = {
+  prose: {
+    name: "Words",
+    x: 136,
+    width: 1648,
+    slots: { lead: [64, 120, 34], title: [190, 190, 72], text: [400, 590, 44] },
+  },
   beside: {
     name: "Picture and words",
     x: 1182,
@@ -29,21 +37,15 @@ const LAYOUTS = {
     width: 1848,
     slots: { lead: [16, 40, 28], title: [56, 70, 54], text: [126, 96, 34] },
   },
-  prose: {
-    name: "Words",
-    x: 136,
-    width: 1648,
-    slots: { lead: [64, 120, 34], title: [190, 190, 72], text: [400, 590, 44] },
-  },
+  title: { name: "Title slide", x: 136, width: 1648, slots: { title: [340, 400, 112] } },
   picture: { name: "Picture", x: 0, width: 0, slots: {} },
 };
 /** The wall's other layouts, with the one that each is like. @type {Record<string, string>} */
 const ALIKE = { table: "above", poster: "prose" };
-/** The fill and the line of a marked option, or of a card. @type {Record<string, string[]>} */
+/** The fill and the line of a marked option. @type {Record<string, string[]>} */
 const FRAME_COLOURS = {
   right: ["DFF3EA", "0F8A5F"],
   chosen: ["F4E8F8", "8B3FA8"],
-  card: ["F1EEE6", "F1EEE6"],
 };
 const PLAIN = { align: "left", valign: "top", margin: 0, color: "tx1" };
 const LINE_COLOUR = "CFCABD";
@@ -87,25 +89,23 @@ export async function writePowerPoint(title, pages) {
       };
       return { placeholder: { options, text: "" } };
     });
-    deck.defineSlideMaster({ title: name, objects });
+    const slideNumber = { ...placeOf(NUMBER_BOX), ...PLAIN, align: "right", fontSize: 12, color: "tx2" };
+    deck.defineSlideMaster({ title: name, objects, slideNumber: "text" in slots && slideNumber });
   }
   const boxes = pages.map((page) => addSlide(deck, page));
-  const files = await JSZip.loadAsync(await deck.write({ outputType: "uint8array" }));
-  await finish(files, pages, boxes);
-  return /** @type {Blob} */ (
-    await files.generateAsync({ type: "blob", mimeType: MIME_TYPE, compression: "DEFLATE" })
-  );
+  return finishPackage(JSZip, await deck.write({ outputType: "uint8array" }), pages, boxes);
 }
 
 /** Return the boxes of the placeholders that the new slide uses. @param {any} deck @param {FilePage} page */
-function addSlide(deck, { layout, texts, images, notes, link, language }) {
+function addSlide(deck, { layout, texts, images, notes, link, language, section }) {
   const { name, slots } = LAYOUTS[ALIKE[layout] ?? layout];
-  const slide = deck.addSlide({ masterName: name });
+  // The library finds a section by its title, so a number keeps two of the same name apart.
+  if (section) deck.addSection({ title: `${deck.sections.length + 1}. ${printable(section)}` });
+  const slide = deck.addSlide({ masterName: name, sectionTitle: deck.sections.at(-1)?.title });
   /** @type {Map<string, DOMRect>} */
   const boxes = new Map();
   // A picture's white margin would cover the edge of an option, so pictures come before those.
-  const isFramed = (/** @type {PageText} */ { role }) => role === "option" || role === "card";
-  for (const text of texts.filter((each) => !isFramed(each))) {
+  for (const text of texts.filter(({ role }) => role !== "option")) {
     const slot = ["premise", "kicker"].includes(text.role) ? "lead" : text.role;
     const runs = runsOf(text.paragraphs, language, text.role === "kicker");
     if (text.rows) addTable(slide, text, text.rows, language);
@@ -118,7 +118,7 @@ function addSlide(deck, { layout, texts, images, notes, link, language }) {
   }
   for (const { box, source, alt } of images)
     slide.addImage({ data: source, ...placeOf(box), altText: printable(alt) || "Picture" });
-  for (const text of texts.filter(isFramed))
+  for (const text of texts.filter(({ role }) => role === "option"))
     slide.addText(runsOf(text.paragraphs, language, text.mark === "other"), frameOf(text));
   if (link) {
     const run = { text: link.text, options: { hyperlink: { url: link.url } } };
@@ -134,8 +134,8 @@ function addSlide(deck, { layout, texts, images, notes, link, language }) {
   return boxes;
 }
 
-/** Return the rounded box around an option or a card. @param {PageText} text */
-function frameOf({ role, box, mark = role }) {
+/** Return the rounded box around an option. @param {PageText} text */
+function frameOf({ role, box, mark = "" }) {
   const [fill, line] = FRAME_COLOURS[mark] ?? ["FFFFFF", LINE_COLOUR];
   const frame = {
     shape: "roundRect",
@@ -151,7 +151,7 @@ function runsOf(paragraphs, lang, isMuted) {
   return paragraphs.flatMap(({ runs, level, number, gapPx, leading }, place) => {
     const indent = (INDENT_EM * runs[0].sizePx) / PX_PER_POINT;
     const marker = number ? { type: "number", startAt: number, indent } : { indent };
-    return runs.map(({ text, sizePx, isBold, isItalic, isCode }, position) => ({
+    return runs.map(({ text, sizePx, isBold, isItalic, isCode, colour = "tx1" }, position) => ({
       text,
       options: {
         ...{
@@ -159,7 +159,7 @@ function runsOf(paragraphs, lang, isMuted) {
           fontSize: sizePx / PX_PER_POINT,
           bold: isBold,
           italic: isItalic,
-          color: isMuted ? "tx2" : "tx1",
+          color: isMuted ? "tx2" : colour,
         },
         ...(isCode && { fontFace: "Courier New" }),
         ...(number !== null && { bullet: marker, indentLevel: level - 1 }),
@@ -174,64 +174,17 @@ function runsOf(paragraphs, lang, isMuted) {
 /** @param {any} slide @param {PageText} table @param {NonNullable<PageText["rows"]>} rows @param {string} language */
 function addTable(slide, { box }, rows, language) {
   const [none, line] = [{ type: "none" }, { type: "solid", pt: 1, color: LINE_COLOUR }];
-  const options = { border: [none, none, line, none], margin: 0, valign: "middle" };
+  /** @param {import("./texts.js").TableCell} cell */
+  const cellOf = ({ paragraphs, align, fill }) => ({
+    text: runsOf(paragraphs, language),
+    options: { border: [none, none, line, none], margin: [0, 0.05, 0, 0.05], valign: "middle", align, fill },
+  });
   slide.addTable(
-    rows.map((cells) => cells.map(({ paragraphs }) => ({ text: runsOf(paragraphs, language), options }))),
+    rows.map((cells) => cells.map(cellOf)),
     {
       ...placeOf(box),
       colW: rows[0].map((cell) => placeOf(cell.box).w),
       rowH: rows.map(([cell]) => placeOf(cell.box).h),
     },
   );
-}
-
-/**
- * Do what the library has no option for: move the placeholders, indent the options, and store each picture once.
- * @param {any} files @param {FilePage[]} pages @param {Map<string, DOMRect>[]} boxes
- */
-async function finish(files, pages, boxes) {
-  /** @param {string} path @param {(root: Document) => void} change */
-  const edit = async (path, change) => {
-    const root = new DOMParser().parseFromString(await files.file(path).async("string"), "application/xml");
-    change(root);
-    files.file(path, new XMLSerializer().serializeToString(root));
-  };
-  /** @type {Map<string, string>} */
-  const stored = new Map();
-  for (const [place, { images }] of pages.entries()) {
-    await edit(`ppt/slides/slide${place + 1}.xml`, (root) => finishShapes(root, boxes[place]));
-    await edit(`ppt/slides/_rels/slide${place + 1}.xml.rels`, (root) =>
-      root.querySelectorAll("[Type$='/image']").forEach((relation, position) => {
-        const [own, { source }] = [String(relation.getAttribute("Target")), images[position]];
-        if (stored.has(source)) files.remove(own.replace("..", "ppt"));
-        else stored.set(source, own);
-        relation.setAttribute("Target", stored.get(source) ?? own);
-      }),
-    );
-  }
-}
-
-/** @param {Document} root @param {Map<string, DOMRect>} boxes */
-function finishShapes(root, boxes) {
-  /** @param {Element | null} element @param {Record<string, number>} lengthsPx */
-  const setLengths = (element, lengthsPx) => {
-    for (const [name, px] of Object.entries(lengthsPx))
-      element?.setAttribute(name, String(Math.round(px * EMU_PER_PX)));
-  };
-  // The library repeats a paragraph's properties before each of its runs, which the format doesn't allow.
-  for (const each of root.querySelectorAll("r ~ pPr")) each.remove();
-  // It may also give a table the id of another shape.
-  root.querySelectorAll("cNvPr").forEach((each, place) => each.setAttribute("id", String(place + 1)));
-  for (const shape of root.querySelectorAll("sp")) {
-    const name = shape.querySelector("cNvPr")?.getAttribute("name") ?? "";
-    const box = boxes.get(name);
-    if (name === "option") setLengths(shape.querySelector("pPr"), { marL: 52, indent: -52 });
-    else if (!box && shape.querySelector("ph")) shape.remove();
-    if (!box) continue;
-    // Whatever a run doesn't set comes from the layout, so another theme can change it.
-    for (const each of shape.querySelectorAll("rPr [val=tx1]")) each.parentElement?.remove();
-    for (const each of name === "title" ? shape.querySelectorAll("rPr") : []) each.removeAttribute("b");
-    setLengths(shape.querySelector("off"), { x: box.x, y: box.y });
-    setLengths(shape.querySelector("xfrm > ext"), { cx: box.width, cy: box.height });
-  }
 }

@@ -2,7 +2,7 @@
 import { numberOf } from "../panels/sharing/copy.js";
 import { printable } from "../panels/sharing/snapshot.js";
 
-/** @typedef {{ text: string, sizePx: number, isBold: boolean, isItalic: boolean, isCode: boolean }} TextRun */
+/** @typedef {{ text: string, sizePx: number, isBold: boolean, isItalic: boolean, isCode: boolean, colour?: string }} TextRun */
 /**
  * @typedef {object} Paragraph
  * @property {TextRun[]} runs
@@ -11,13 +11,14 @@ import { printable } from "../panels/sharing/snapshot.js";
  * @property {number} gapPx the space above it
  * @property {number} leading its lines' height, as a multiple of its type's
  */
+/** @typedef {{ box: DOMRect, paragraphs: Paragraph[], align?: string, fill?: { color: string } }} TableCell */
 /**
  * @typedef {object} PageText
- * @property {"premise" | "kicker" | "title" | "text" | "option" | "card" | "table"} role
+ * @property {"premise" | "kicker" | "title" | "text" | "option" | "table"} role
  * @property {DOMRect} box
  * @property {Paragraph[]} paragraphs
  * @property {string} [mark] how an option is marked, such as `right`
- * @property {{ box: DOMRect, paragraphs: Paragraph[] }[][]} [rows] a table's cells
+ * @property {TableCell[][]} [rows]
  */
 
 /** @param {import("./hidden-wall.js").HiddenWall} wall @returns {PageText[]} */
@@ -38,7 +39,7 @@ export function textsOf(wall) {
       if (nodes.some((each) => each.textContent?.trim()))
         texts.push({ role: "text", ...blockOf(nodes, text) });
       nodes = [];
-      const rows = [...(node?.rows ?? [])].map(({ cells }) => [...cells].map((cell) => blockOf([cell])));
+      const rows = [...(node?.rows ?? [])].map(({ cells }) => [...cells].map(cellOf));
       if (node) texts.push({ role: "table", box: node.getBoundingClientRect(), paragraphs: [], rows });
     }
   }
@@ -50,24 +51,58 @@ export function textsOf(wall) {
     if (place.textContent) paragraphs.at(-1)?.runs.push({ ...plain, text: ` (${place.textContent})` });
     texts.push({ role: "option", box: item.getBoundingClientRect(), paragraphs, mark: item.dataset.mark });
   }
-  for (const card of wall.all(".with-advice .advice")) {
-    const { box, paragraphs } = blockOf([card]);
-    // It's part of the picture, which the wall enlarges.
-    for (const run of paragraphs.flatMap(({ runs }) => runs))
-      run.sizePx = Math.floor((run.sizePx * box.width) / card.offsetWidth);
-    texts.push({ role: "card", box, paragraphs });
-  }
+  texts.push(...wall.all(".mode-table").map(modeTableOf));
   return texts.filter(({ paragraphs, rows }) => rows || paragraphs.length > 0);
 }
 
+/** Return the table of modes. Its second row has the advice, or room for the clusters' picture. @param {HTMLElement} root @returns {PageText} */
+function modeTableOf(root) {
+  const cellsOf = (/** @type {string} */ selector) => [...root.querySelectorAll(selector)].map(cellOf);
+  const body = [...root.querySelectorAll("tbody tr")].map(({ children }) => [...children].map(cellOf));
+  const [box, room] = [root.getBoundingClientRect(), clustersBox(root)];
+  /** @param {TableCell[]} cells @param {number} height */
+  const rowOf = (cells, height) =>
+    body[0].map(({ box: { x, width } }, column) => ({
+      box: new DOMRect(x, 0, width, height),
+      paragraphs: column > 0 ? (cells[column - 1]?.paragraphs ?? []) : [],
+    }));
+  const head = [
+    rowOf(cellsOf("header"), room.y - box.y),
+    rowOf(cellsOf(".with-advice .advice"), room.height),
+  ];
+  return { role: "table", box, paragraphs: [], rows: [...head, ...body] };
+}
+
+/** Return the part of the table of modes between its headings and its rows. @param {Element} root */
+export function clustersBox(root) {
+  const [first, header, body] = ["section", "header", "tbody"].map((name) =>
+    /** @type {Element} */ (root.querySelector(name)).getBoundingClientRect(),
+  );
+  return new DOMRect(first.x, header.bottom, body.right - first.x, body.y - header.bottom);
+}
+
+/** @param {Element} element @returns {TableCell} */
+function cellOf(element) {
+  const { textAlign, backgroundColor } = getComputedStyle(element);
+  const fill = backgroundColor.startsWith("rgb(") ? { color: hexOf(backgroundColor) } : undefined;
+  return { ...blockOf([element]), align: textAlign, fill };
+}
+
+/** @param {string} colour such as `rgb(0, 128, 255)` */
+const hexOf = (colour) =>
+  (colour.match(/\d+/g) ?? []).map((channel) => Number(channel).toString(16).padStart(2, "0")).join("");
+
 /** @param {Element} element @param {string} text @returns {TextRun} */
 function runOf(element, text) {
-  const { fontSize, fontWeight, fontStyle, fontFamily } = getComputedStyle(element);
-  const [sizePx, isBold] = [Math.floor(parseFloat(fontSize)), Number(fontWeight) >= 600];
+  const { fontSize, fontWeight, fontStyle, fontFamily, color } = getComputedStyle(element);
+  // The wall enlarges a picture, and the words in it.
+  const picture = /** @type {HTMLElement | null} */ (element.closest(".picture"));
+  const zoom = picture ? picture.getBoundingClientRect().width / picture.offsetWidth : 1;
   return {
     text: printable(text),
-    sizePx,
-    isBold,
+    sizePx: Math.floor(zoom * parseFloat(fontSize)),
+    colour: picture ? hexOf(color) : undefined,
+    isBold: Number(fontWeight) >= 600,
     isItalic: fontStyle === "italic",
     isCode: fontFamily.includes("monospace"),
   };
@@ -100,7 +135,8 @@ function blockOf(nodes, column) {
   const visit = (node) => {
     const parent = /** @type {Element} */ (node.parentElement);
     if (node instanceof Element) {
-      const isBlock = node.matches("p, li, h3, pre, br, blockquote, ul, ol, tr");
+      if (getComputedStyle(node).display === "none") return;
+      const isBlock = node.matches("p, li, h2, h3, pre, br, blockquote, ul, ol, tr");
       if (isBlock) [open, gapPx] = [null, Math.max(gapPx, parseFloat(getComputedStyle(node).marginTop))];
       node.childNodes.forEach(visit);
       if (isBlock) open = null;

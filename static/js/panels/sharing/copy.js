@@ -141,7 +141,9 @@ function linesOf(node) {
     const [box, last] = [[...range.getClientRects()].findLast(({ width }) => width > 0), lines.at(-1)];
     if (!box) continue; // It's white space that takes no room.
     const shown = letter === "\n" ? " " : letter;
-    if (!last || Math.abs(last.box.y - box.y) > box.height / 2) lines.push({ box, words: shown });
+    // A PDF has no tab stops, so the words after a tab need a place of their own.
+    if (!last || last.words.endsWith("\t") || Math.abs(last.box.y - box.y) > box.height / 2)
+      lines.push({ box, words: shown });
     else {
       last.words += shown;
       last.box.x = Math.min(last.box.x, box.x); // Some scripts run from right to left.
