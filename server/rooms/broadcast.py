@@ -275,6 +275,8 @@ def _add_notes(room: Room, frame: Frame | Keyframe) -> None:
 
 
 def _progress(room: Room, replay: Replay) -> str:
+    if room.is_waiting:
+        return NO_MEMORY
     if not replay.events:
         return "Restoring your run. None of it is lost."
     return f"Restoring your run: {min(99, 100 * room.run.event_count // replay.events)}%. None of it is lost."

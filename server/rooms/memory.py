@@ -1,10 +1,12 @@
-"""Estimates the memory that a room takes, from counts that are cheap to get.
+"""Estimates the memory that a room and the whole process take, from counts that are cheap to get.
 
-`docs/limits.md` says how the sizes here were measured, and `budget.py` keeps their sum within the budget.
+The sizes are fitted to the resident memory of runs with 6 to 5,000 operations a second, on Linux with
+Python 3.11. `budget.py` keeps their sum within the budget.
 """
 
 from __future__ import annotations
 
+import sys
 from itertools import zip_longest
 
 from server.rooms.room import Room
@@ -12,14 +14,19 @@ from server.run.comparison import Lanes
 from server.run.run import Run
 from server.view.lookups import demand_of
 
-PROGRAM_BYTES = 130_000_000
-"""A server without rooms, once it has read its lessons."""
+PROGRAM_BYTES = 150_000_000
+"""A server without rooms, once it has read its lessons and built its search index."""
 ROOM_BYTES = 200_000
-EVENT_BYTES = 320
+TAB_BYTES = 350_000
+EVENT_BYTES = 250
+OPERATION_BYTES = 3_000
+"""An operation that the judges remember, with its log entries and timers. They can't forget an unfinished
+one, so an overloaded cluster's operations take more than all its events."""
 KEY_BYTES = 5_000
 """Most of it is what the judges remember about the key, so the number of replicas hardly matters."""
-GROWTH_BYTES = 4_000_000
-"""The memory that traffic reserves besides its events: enough for about half an hour of checkpoints."""
+INTERPRETER_BYTES = 65_000_000
+BLOCK_BYTES = 90
+"""The average of Python's memory blocks under heavy traffic. Under light traffic, it's about 75."""
 EVENTS_MIN = 5_000
 """The events that every room can keep, however full the server is."""
 
@@ -38,28 +45,35 @@ def has_traffic(room: Room) -> bool:
 
 
 def kept_events(room: Room) -> int:
-    """Return how many events a room has in memory, or `EVENTS_MIN` if that's more."""
-    return max(EVENTS_MIN, sum(len(run.simulation.trace) for run in _runs(room)))
+    """Return how many events a room has in memory."""
+    return sum(len(run.simulation.trace) for run in _runs(room))
 
 
-def size_bytes(room: Room, events: int = 0) -> int:
-    """Return roughly what a room takes now, or will take with this many events."""
-    checkpoints = [room.checkpoints, *(each.checkpoints for each in room.undo.points if each.checkpoints)]
-    return (
-        ROOM_BYTES
-        + EVENT_BYTES * max(events, kept_events(room))
-        + KEY_BYTES * sum(map(_key_count, _runs(room)))
-        + sum(each.packed_bytes for each in checkpoints)
+def size_bytes(room: Room) -> int:
+    """Return roughly what a room takes. While it plays, that includes the `EVENTS_MIN` it will soon have."""
+    events = max(kept_events(room), EVENTS_MIN if room.playing and _runs(room) else 0)
+    return ROOM_BYTES + EVENT_BYTES * events + state_bytes(room) + buffer_bytes(room)
+
+
+def state_bytes(room: Room) -> int:
+    """Return what a room's runs take besides their events. Copying them needs about as much again."""
+    return sum(
+        OPERATION_BYTES * len(run.judges.ledger.lives) + KEY_BYTES * _key_count(run) for run in _runs(room)
     )
 
 
-def traffic_bytes(room: Room) -> int:
-    """Return what to reserve for a room with traffic.
+def buffer_bytes(room: Room) -> int:
+    """Return the part of a room's size that `heap_bytes` can't see, because it's in a few large blocks."""
+    checkpoints = [room.checkpoints, *(each.checkpoints for each in room.undo.points if each.checkpoints)]
+    return TAB_BYTES * len(room.tabs) + sum(each.packed_bytes for each in checkpoints)
 
-    A lesson's or a case's traffic soon ends, and a whole class has it at once. So it reserves a little at a
-    time, while any other run reserves all the events that it can keep."""
-    ends_soon = room.start.lesson is not None or room.start.case is not None
-    return size_bytes(room, 0 if ends_soon else room.limits.events_kept) + GROWTH_BYTES
+
+def heap_bytes() -> int:
+    """Return what the interpreter and all its objects take, garbage included.
+
+    Resident memory wouldn't do: Python reuses what it frees but seldom returns it, so a server that had been
+    full once would stay full."""
+    return INTERPRETER_BYTES + BLOCK_BYTES * sys.getallocatedblocks()
 
 
 def _key_count(run: Run) -> int:

@@ -26,7 +26,7 @@ from server.rooms.undo import UndoPoint, first_command
 from server.work import Result, Work, finish
 
 ANSWERS_KEPT = 50
-"""How many of its newest presses a room recognises."""
+"""How many of its newest presses a room recognises. They aren't stored, so a restored room knows none."""
 UNDER_WAY = "Still working on your last request."
 
 

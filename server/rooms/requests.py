@@ -53,7 +53,7 @@ class PressRequest:
     """Carry out a button's commands at one instant: all of them, or none if one is refused."""
 
     id: Word
-    """Names this request. If it comes again, it gets the same answer and has no effect."""
+    """Names this request. While its room is in memory, a repeat gets the same answer and has no effect."""
     commands: Annotated[list[Line], MaxLen(PRESS_COMMANDS_MAX)]
     press: Press = None
     at_us: Whole | None = None

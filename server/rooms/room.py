@@ -241,11 +241,11 @@ class Room:
         """Advance the run towards its target time until it gets there or the slice is over.
 
         A run that can't keep up slows down instead of falling further and further behind."""
-        if self.replay is not None:
+        if self.is_waiting:
+            self.target_us = float(self.run.now_us)
+        elif self.replay is not None:
             with fast_forward(self.run):
                 self._replay_some(self.replay, time_slice)
-        elif self.is_waiting:
-            self.target_us = float(self.run.now_us)
         elif self.playing:
             until_us = min(int(self.target_us), RUN_LIMITS.time_us_max)
             told_count = self.run.told_count
@@ -323,7 +323,7 @@ class Room:
     def is_behind(self) -> bool:
         """Return whether there's work left in this tick."""
         if self.replay is not None:
-            return True
+            return not self.is_waiting
         if self.is_moving and self.is_in_repair_hold:
             return True  # The search for a repair goes on.
         next_us = self.run.next_at_us()

@@ -86,7 +86,7 @@ class Ticker:
         """Return the loading rooms that work in this tick, and those that wait.
 
         If all took turns, all would be back last. The one that has waited longest works too."""
-        able = [room for room in rooms if self._left_seconds(room) > 0]
+        able = [room for room in rooms if self._left_seconds(room) > 0 and not room.is_waiting]
         chosen = nsmallest(self._table.limits.restored_at_once, able[1:], key=_events_to_replay) + able[:1]
         keys = {room.key for room in chosen}
         return chosen, [room for room in rooms if room.key not in keys]
@@ -221,8 +221,11 @@ class Ticker:
         def place() -> object:
             return id(room.run), room.number, room.commands_count, room.start
 
-        def copying() -> Work[RunCopy]:
-            return self._slices.cut(self._slices.paused(partial(RunCopy, room.simulated, place=place)))
+        def copying() -> Work[RunCopy | None]:
+            if not self._table.budget.admit_copy(room):
+                return None
+            copy = partial(RunCopy, room.simulated, place=place)
+            return (yield from self._slices.cut(self._slices.paused(copy)))
 
         checkpoints = room.checkpoints
         if checkpoints.taking is None and room.replay is not None and room.start.lesson is not None:

@@ -103,6 +103,7 @@ def _run(listener: socket.socket, app: Any, *, is_stored: bool, allows_real: boo
     """Play and answer until a signal comes, then save the rooms and exit the process."""
     import eventlet
 
+    from server.rooms.memory import heap_bytes
     from server.web import real
     from server.web.app import start_playing
     from server.web.process.collector import Collector
@@ -113,7 +114,8 @@ def _run(listener: socket.socket, app: Any, *, is_stored: bool, allows_real: boo
     app.config["CACHE_FOLDER"] = paths.cache_folder() if is_stored else None
     start_playing(app)
     is_idle = app.extensions["sockets"].is_idle
-    collector = Collector(rooms.slices, eventlet.sleep, is_idle, rooms.limits.memory_bytes_max)
+    rooms.table.budget.heap_bytes = heap_bytes
+    collector = Collector(rooms.slices, eventlet.sleep, is_idle, rooms.table.budget.claim_collection)
     collecting = eventlet.spawn(collector.collect), eventlet.spawn(collector.free_runs)
     signals, serving = _answer_until_stopped(listener, app, is_stored)
     if signals:

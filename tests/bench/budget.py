@@ -1,30 +1,58 @@
-"""Part `budget`: a real server's memory under `--memory 1000`, with 200 abandoned rooms and 20 active ones.
+"""Part `budget`: a real server's resident memory, and who has to wait, in three workloads.
 
-Visitors come in groups of twenty. Each starts traffic, makes a write of their own, and closes the tab without
-pausing. The last twenty stay, and play until their runs keep as many events as a room can. Then all the
-others come back. The twenty pause meanwhile, which frees none of their memory, and must then play on.
+- A class: 300 visitors start light traffic, pause and keep their tabs open, under the default budget. Then
+  they all play on.
+- Heavy traffic, under `--memory 400`: five visitors overload their clusters until they have to wait, and
+  leave. Five more do the same with the largest cluster and the highest rate, and then the first five return.
+  A visitor with light traffic plays throughout.
+- Abandoned rooms, under `--memory 1000`: ten groups of twenty start traffic, make a write of their own, and
+  close the tab without pausing. Twenty more stay, and play until their runs have as many events as a room can
+  keep. Then all the others come back. The twenty pause meanwhile, and must then play on.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from contextlib import closing
+from collections.abc import Callable, Iterator
+from contextlib import closing, contextmanager
 from tempfile import TemporaryDirectory
 from time import perf_counter
 from typing import Any
 from urllib.parse import parse_qs
 
+from server.rooms.broadcast import NO_MEMORY
+
 from .browser import served
-from .classroom import resident_megabytes
-from .neighbours import Tab, Visitor
+from .classroom import Learner, resident_megabytes
+from .neighbours import FAST, LARGEST, LOAD, Tab, Visitor
 from .report import Row
 from .websockets import Clients
 
+CLASS, LIGHT = 300, "load writes 6/s"
+SMALL_MB, OVERRUN = 400, 1.1
+HEAVY, HEAVY_US = 5, 12_000_000
+"""How many visitors have heavy traffic at once, and how far they play if they never have to wait."""
+OVERLOAD = (
+    "set outstanding none", "set latency 5ms", "set client-latency 1ms", "set keys 1000",
+    "load writes 1000/s", "load reads 1000/s by 2",
+)  # fmt: skip
 MEMORY_MB = 1_000
 GROUP, ABANDONED = 20, 200
 ABANDONED_US, ACTIVE_US = 10_000_000, 310_000_000
 """How far the runs play. The active ones then have just over 100,000 events."""
 PATIENCE_SECONDS = 600.0
+STUCK_SECONDS = 20.0
+"""Long enough for rooms that were left to be unloaded, and for their garbage to be collected."""
+
+
+class BrowserTab(Tab):
+    """A tab that notes being told to wait. Like a browser's, it asks for compression, which takes memory."""
+
+    asks_for = Learner.asks_for
+    has_waited = False
+
+    def _take(self, packet: bytes) -> None:
+        self.has_waited = self.has_waited or NO_MEMORY.encode() in packet
+        super()._take(packet)
 
 
 class Watch:
@@ -34,22 +62,22 @@ class Watch:
         self.address, self.peak_mb = address, 0.0
         self.groups: list[Clients] = []
 
-    def open(self, tokens: list[str]) -> list[Tab]:
+    def open(self, tokens: list[str]) -> list[BrowserTab]:
         """Open a tab for each visitor, as a new group."""
         self.groups.append(Clients())
-        return self.groups[-1].add([Tab(self.address, token) for token in tokens])
+        return self.groups[-1].add([BrowserTab(self.address, token) for token in tokens])
 
-    def until(self, tabs: list[Tab], is_done: Callable[[Tab], object]) -> None:
+    def until(self, tabs: list[BrowserTab], is_done: Callable[[BrowserTab], object]) -> None:
         """Wait until each of these tabs is done. Raises `TimeoutError`."""
         end_at = perf_counter() + PATIENCE_SECONDS
-        while not all(map(is_done, tabs)):
+        while [tab for tab in tabs if not is_done(tab)]:
             if perf_counter() > end_at:
                 raise TimeoutError("Some runs never got as far as they should.")
             for group in self.groups:
                 group.rest(0.1)
             self.peak_mb = max(self.peak_mb, resident_megabytes(self.address))
 
-    def ask(self, tabs: list[Tab], event: str, **payload: object) -> list[Any]:
+    def ask(self, tabs: list[BrowserTab], event: str, **payload: object) -> list[Any]:
         """Send a request from each tab, and return the answers."""
         numbers = {tab: next(tab.numbers) for tab in tabs}
         for tab, number in numbers.items():
@@ -59,11 +87,28 @@ class Watch:
         assert all(each["ok"] for each in answers), answers
         return answers
 
-    def commands(self, tabs: list[Tab]) -> list[list[str]]:
+    def until_stuck(self, tabs: list[BrowserTab]) -> None:
+        """Wait until each run has played far enough, or waits for memory and hasn't moved for a while."""
+        moved = {tab: (tab.now_us, perf_counter()) for tab in tabs}
+
+        def is_stuck(tab: BrowserTab) -> bool:
+            if tab.now_us != moved[tab][0]:
+                moved[tab] = tab.now_us, perf_counter()
+            return tab.has_waited and perf_counter() - moved[tab][1] > STUCK_SECONDS
+
+        self.until(tabs, lambda tab: is_stuck(tab) or tab.now_us >= HEAVY_US)
+
+    def play_on(self, tabs: list[BrowserTab]) -> None:
+        """Press *Play*, and wait until each run has gone on for a second or has been told to wait."""
+        times = {tab: tab.now_us for tab in tabs}
+        self.ask(tabs, "playback", action="play")
+        self.until(tabs, lambda tab: tab.has_waited or tab.now_us > times[tab] + 1_000_000)
+
+    def commands(self, tabs: list[BrowserTab]) -> list[list[str]]:
         """Return each run's commands with their times, as its link has them."""
         return [parse_qs(each["link"])["do"] for each in self.ask(tabs, "share")]
 
-    def play(self, tokens: list[str], until_us: int) -> list[Tab]:
+    def play(self, tokens: list[str], until_us: int) -> list[BrowserTab]:
         """Let a group start traffic, and play it quickly up to a moment."""
         tabs = self.open(tokens)
         self.ask(tabs, "restart", scenario="try-sync-or-async-textbook")
@@ -76,12 +121,55 @@ class Watch:
 
 
 def budget() -> list[Row]:
+    """Measure each workload on a server of its own."""
+    return light_traffic() + heavy_traffic() + abandoned_rooms()
+
+
+def light_traffic() -> list[Row]:
+    """Count the visitors of a class who are told to wait."""
+    with _watched() as watch:
+        everybody = watch.open([])
+        for _ in range(CLASS // GROUP):
+            tabs = watch.groups[0].add([BrowserTab(watch.address, each) for each in _visitors(watch.address)])
+            watch.ask(tabs, "command", text=LIGHT)
+            watch.play_on(tabs)
+            watch.ask(tabs, "playback", action="pause")
+            everybody += tabs
+        paused_mb = watch.peak_mb
+        watch.play_on(everybody)
+    waited = sum(tab.has_waited for tab in everybody)
+    return [
+        Row(
+            f"budget: of {CLASS} with light traffic, told to wait", str(waited), target="0", is_met=not waited
+        ),
+        Row("budget: … the memory while they pause", f"{paused_mb:.0f} MB"),
+    ]
+
+
+def heavy_traffic() -> list[Row]:
+    """Measure the peak on a server that's too small for its visitors."""
+    with _watched("--memory", str(SMALL_MB)) as watch:
+        watch.ask(watch.open(_visitors(watch.address, 1)), "command", text=LIGHT)
+        first, second = _visitors(watch.address, HEAVY), _visitors(watch.address, HEAVY)
+        for tokens, settings, commands in ((first, {}, OVERLOAD), (second, LARGEST, (*FAST, LOAD))):
+            tabs = watch.open(tokens)
+            watch.ask(tabs, "press", id="heavy", settings=settings, commands=commands)
+            watch.ask(tabs, "playback", action="speed", speed=20)
+            watch.until_stuck(tabs)
+            if tokens is first:
+                watch.groups.pop().close()
+        watch.until_stuck(watch.open(first))
+    most_mb = OVERRUN * SMALL_MB
+    peak, most = f"{watch.peak_mb:.0f} MB", f"≤ {most_mb:.0f} MB"
+    return [
+        Row("budget: peak memory under heavy traffic", peak, target=most, is_met=watch.peak_mb <= most_mb)
+    ]
+
+
+def abandoned_rooms() -> list[Row]:
     """Measure the peak, and count the abandoned rooms that come back with all their commands and time."""
-    with (
-        TemporaryDirectory() as data,
-        served("server", "serve", "--port", "0", "--data", data, "--memory", str(MEMORY_MB)) as address,
-    ):
-        watch, left, whole = Watch(address), [], 0
+    with _watched("--memory", str(MEMORY_MB)) as watch:
+        address, left, whole = watch.address, [], 0
         for _ in range(ABANDONED // GROUP):
             tabs = watch.play(tokens := _visitors(address), ABANDONED_US)
             left.append((tokens, watch.commands(tabs), [tab.now_us for tab in tabs]))
@@ -96,17 +184,27 @@ def budget() -> list[Row]:
         times = {tab: tab.now_us for tab in active}
         watch.ask(active, "playback", action="play")
         watch.until(active, lambda tab: tab.now_us > times[tab] + 1_000_000)
-        watch.groups.pop().close()
     peak, most = f"{watch.peak_mb:.0f} MB", f"≤ {MEMORY_MB:,} MB"
     return [
-        Row("budget: the server's peak memory", peak, target=most, is_met=watch.peak_mb <= MEMORY_MB),
+        Row("budget: peak memory with abandoned rooms", peak, target=most, is_met=watch.peak_mb <= MEMORY_MB),
         Row("budget: abandoned rooms that reopen whole", str(whole), target="all", is_met=whole == ABANDONED),
     ]
 
 
-def _visitors(address: str) -> list[str]:
+@contextmanager
+def _watched(*flags: str) -> Iterator[Watch]:
+    with (
+        TemporaryDirectory() as data,
+        served("server", "serve", "--port", "0", "--data", data, *flags) as address,
+    ):
+        yield (watch := Watch(address))
+        for group in watch.groups:
+            group.close()
+
+
+def _visitors(address: str, count: int = GROUP) -> list[str]:
     tokens = []
-    for _ in range(GROUP):
+    for _ in range(count):
         with closing(Visitor(address)) as visitor:
             tokens.append(visitor.token)
     return tokens

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import tracemalloc
 from pathlib import Path
 from typing import Any
 
@@ -12,17 +13,19 @@ from server.cluster.commands import CommandRefused
 from server.engine.store import PageStore
 from server.rooms import memory
 from server.rooms.broadcast import NO_MEMORY
-from server.rooms.budget import GROWTH_SHARE
+from server.rooms.budget import GROWTH_BYTES, GROWTH_SHARE
 from server.rooms.dispatcher import Dispatcher
 from server.rooms.limits import RoomLimits
 from server.rooms.room import Room
 from server.web.stores.store import Store
 from server.work import finish
 from tests.support.real_rooms import real_harness
-from tests.support.rooms import Harness
+from tests.support.rooms import FakeTimer, Harness
 
 STORY = "try-sync-or-async-textbook"
 LOAD = "load writes 10/s"
+ONE_RUN_BYTES = 6.8e6
+"""Space for two visitors, of whom only one can play traffic."""
 GRACE_SECONDS = RoomLimits().idle_pause_seconds
 
 
@@ -60,8 +63,9 @@ def test_a_room_that_is_left_makes_space_and_comes_back_whole(
     kind: str, is_paused: bool, tmp_path: Path
 ) -> None:
     store = PageStore() if kind == "page" else Store(tmp_path if kind == "folder" else None)
-    harness = server_with(37e6, store)
+    harness = server_with(4.75e6, store)
     left = visit(harness, "own", "command", text=LOAD)
+    harness.pass_time(10, tick_seconds=0.5)
     visit(harness, "own", "playback", action="pause" if is_paused else "play")
     harness.rooms.close("own")
     harness.pass_time(GRACE_SECONDS + 1, tick_seconds=0.5)
@@ -95,7 +99,7 @@ def test_a_room_that_is_left_makes_space_and_comes_back_whole(
     ids=["command", "button", "story", "comparison", "link", "lesson"],
 )
 def test_traffic_waits_for_space_and_then_goes_on_by_itself(requests: list[tuple[str, Any]]) -> None:
-    harness = server_with(39e6)
+    harness = server_with(ONE_RUN_BYTES)
     first = visit(harness, "ann", "command", text=LOAD)
     for event, fields in requests:
         room = visit(harness, "bob", event, **fields)
@@ -110,7 +114,7 @@ def test_traffic_waits_for_space_and_then_goes_on_by_itself(requests: list[tuple
 
 
 def test_a_reload_keeps_its_space_but_a_late_return_waits_until_it_stops_its_traffic() -> None:
-    harness = server_with(39e6)
+    harness = server_with(ONE_RUN_BYTES)
     visit(harness, "ann", "command", text=LOAD)
     harness.rooms.close("ann")
     assert visit(harness, "bob", "command", text=LOAD).is_waiting
@@ -122,10 +126,23 @@ def test_a_reload_keeps_its_space_but_a_late_return_waits_until_it_stops_its_tra
     assert not visit(harness, "ann", "command", text="load stop").is_waiting
 
 
-def test_on_a_full_server_a_quiet_run_plays_on_with_fewer_events(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_paused_room_gives_its_space_to_one_that_waits() -> None:
+    harness = server_with(ONE_RUN_BYTES)
+    paused = visit(harness, "ann", "command", text=LOAD)
+    assert visit(harness, "bob", "command", text=LOAD).is_waiting
+    visit(harness, "ann", "playback", action="pause")
+    harness.pass_time(2, tick_seconds=0.5)
+    assert (paused.reserved_bytes, visit(harness, "bob").is_waiting) == (0, False)
+    assert paused.size_bytes < 1e6
+
+
+@pytest.mark.parametrize("text", ["load writes 1/s", LOAD])
+def test_on_a_full_server_a_steady_run_plays_on_with_fewer_events(
+    text: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(memory, "EVENTS_MIN", 100)
-    harness = server_with(0)
-    room = visit(harness, "ann", "command", text="load writes 1/s")
+    harness = server_with(4e6)
+    room = visit(harness, "ann", "command", text=text)
     harness.pass_time(20, tick_seconds=0.5)
     assert room.run.event_count > 3 * memory.kept_events(room)
     assert room.run.now_us >= 20_000_000
@@ -140,7 +157,7 @@ def test_new_visitors_get_the_last_tenth_and_are_then_refused() -> None:
 
 
 def test_a_run_that_outgrows_its_reservation_asks_again() -> None:
-    harness = server_with(6e6, events_kept=memory.EVENTS_MIN)
+    harness = server_with(6e6)
     room = visit(harness, "ann", "command", text=LOAD)
     assert room.reserved_bytes
     room.run.state["nodes"]["A"]["replicas"][0]["store"].update(dict.fromkeys(range(1_000)))
@@ -148,15 +165,82 @@ def test_a_run_that_outgrows_its_reservation_asks_again() -> None:
     assert room.is_waiting
 
 
+@pytest.mark.parametrize(
+    "commands",
+    [[LOAD], ["set outstanding none", "set keys 1000", "load writes 1000/s", "load reads 1000/s by 2"]],
+)
+def test_the_estimate_is_close_to_what_a_run_allocates(commands: list[str]) -> None:
+    """The operations of an overloaded cluster take more than its events."""
+    room = visit(real_harness(), "ann", "press", id="1", commands=commands)
+    room.pause()
+    estimated_bytes = memory.size_bytes(room)
+    tracemalloc.start()
+    try:
+        while room.run.event_count < 15_000:
+            room.run.step()
+            room.run.take_steps()
+        allocated_bytes = tracemalloc.get_traced_memory()[0]
+    finally:
+        tracemalloc.stop()
+    assert 0.9 < (memory.size_bytes(room) - estimated_bytes) / allocated_bytes < 1.5
+
+
+def test_what_the_estimate_misses_stops_traffic_and_is_collected_once() -> None:
+    harness = server_with(20e6)
+    budget, room = harness.rooms.table.budget, visit(harness, "ann", "command", text=LOAD)
+    assert not budget.claim_collection()
+    budget.heap_bytes = lambda: room.limits.memory_bytes_max
+    harness.pass_time(2, tick_seconds=0.5)
+    assert (room.is_waiting, budget.claim_collection()) == (True, True)
+    harness.pass_time(2, tick_seconds=0.5)
+    assert not budget.claim_collection()
+    budget.heap_bytes = lambda: memory.PROGRAM_BYTES
+    harness.pass_time(2, tick_seconds=0.5)
+    assert not room.is_waiting
+
+
+def test_a_stored_run_waits_for_space_and_comes_back_whole(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(memory, "EVENTS_MIN", 100)
+    harness = server_with(20e6, timer=FakeTimer())
+    budget, left = harness.rooms.table.budget, visit(harness, "ann", "command", text=LOAD)
+    harness.rooms.close("ann")
+    harness.pass_time(GRACE_SECONDS + 1, tick_seconds=0.5)
+    budget.heap_bytes = lambda: int(0.97 * left.limits.memory_bytes_max)
+    harness.pass_time(2, tick_seconds=0.5)
+    assert not harness.rooms.count()
+    back = visit(harness, "ann")
+    harness.pass_time(2, tick_seconds=0.5)
+    assert (back.replay is not None, harness.last("ann")) == (True, {"says": NO_MEMORY})
+    budget.heap_bytes = lambda: 0
+    harness.pass_time(5, tick_seconds=0.25)
+    assert (back.replay, back.commands()) == (None, left.commands())
+    assert back.run.now_us > left.run.now_us
+
+
+def test_a_checkpoint_is_left_out_if_copying_would_pass_the_budget(monkeypatch: pytest.MonkeyPatch) -> None:
+    harness = server_with(20e6, events_kept=200, checkpoint_events=200)
+    room = visit(harness, "ann", "command", text=LOAD)
+    before = room.checkpoints.packed_bytes
+    with monkeypatch.context() as patch:
+        patch.setattr(harness.rooms.table.budget, "used_bytes", room.limits.memory_bytes_max)
+        assert not harness.rooms.table.budget.admit_copy(room)
+        patch.setattr(harness.rooms.table.budget, "admit_copy", lambda _: False)
+        harness.pass_time(5, tick_seconds=0.5)
+    assert (room.checkpoints.packed_bytes, room.run.now_us >= 5_000_000) == (before, True)
+    harness.pass_time(5, tick_seconds=0.5)
+    assert room.checkpoints.packed_bytes > before
+
+
 def test_the_default_holds_the_classes_that_the_manual_promises() -> None:
-    """The learners share their run until each explores, which takes the most."""
+    """Each has reserved space to grow. Only a run that has played for minutes has all its events."""
     harness, limits = real_harness(), RoomLimits()
     space_bytes = GROWTH_SHARE * limits.memory_bytes_max - memory.PROGRAM_BYTES - limits.shared_bytes_max
-    assert 30 * visit(harness, "ann", "restart", scenario=STORY).reserved_bytes < space_bytes
+    assert 300 * visit(harness, "own", "command", text="load writes 6/s").reserved_bytes < space_bytes
+    story_bytes = visit(harness, "ann", "restart", scenario=STORY).reserved_bytes
+    assert 30 * (story_bytes + limits.events_kept * memory.EVENT_BYTES) < space_bytes
     for key in ("bob", "cat"):
         room = visit(harness, key, "lesson", action="open", lesson="whole-pattern", step="shards", still=True)
     assert room.shared is not None
-    assert memory.size_bytes(room) == memory.ROOM_BYTES + memory.EVENTS_MIN * memory.EVENT_BYTES
-    assert 150 * memory.size_bytes(room) < space_bytes
+    assert memory.size_bytes(room) == memory.ROOM_BYTES + memory.TAB_BYTES
     finish(room.own_run())
-    assert 100 * memory.traffic_bytes(room) < space_bytes
+    assert 100 * (memory.size_bytes(room) + GROWTH_BYTES) < space_bytes

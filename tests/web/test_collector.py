@@ -109,13 +109,16 @@ def test_a_full_collection_waits_until_nobody_is_connected() -> None:
     assert (own.is_full_due(blocks), own.is_full_due(2 * blocks)) == (False, True)
 
 
-def test_a_heap_that_outgrows_the_budget_is_collected_but_not_again_and_again() -> None:
-    """The clusters of unloaded rooms wait for a full collection, and the budget doesn't count them."""
-    own = collector.Collector(Slices(lambda: 0.0, 1.0), sys.exit, bool, 2_000_000 * collector.BLOCK_BYTES)
-    own._blocks = 1_000_000
-    assert (own.is_full_due(1_900_000), own.is_full_due(2_100_000)) == (False, True)
-    own._blocks = 2_100_000
-    assert not own.is_full_due(2_200_000)
+def test_there_is_a_full_collection_when_rooms_need_one(monkeypatch: pytest.MonkeyPatch) -> None:
+    """The clusters of unloaded rooms wait for it."""
+    generations = []
+    for name in ("freeze", "set_threshold"):
+        monkeypatch.setattr(gc, name, lambda *_: None)
+    monkeypatch.setattr(gc, "collect", lambda generation=2: generations.append(generation))
+    own = collector.Collector(Slices(lambda: 0.0, 1.0), lambda _: None, bool, iter([False, True]).__next__)
+    with pytest.raises(StopIteration):
+        own.collect()
+    assert generations == [1, 1, 2, 1]
 
 
 def test_the_collector_ends_the_pause_of_the_start(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -9,7 +9,6 @@ from __future__ import annotations
 
 import gc
 import itertools
-import math
 import sys
 from collections import deque
 from collections.abc import Callable
@@ -30,10 +29,6 @@ IDLE_GROWTH = 1.25
 """How much the heap must grow for a full collection while nobody is connected."""
 BUSY_GROWTH_BLOCKS = 20_000_000
 """The growth at which there's one anyway, if the heap has doubled too: about 2 GB."""
-BLOCK_BYTES = 85
-"""The memory of a block, as measured in runs with traffic, rounded up."""
-FULL_GROWTH = 1.1
-"""How much the heap must grow for a full collection once it has reached the budget of memory."""
 FREED_RUNS_MAX = 5_000
 """After this many finished runs there's one too. Each leaves its cluster and its connections in cycles,
 which take about 0.1 MB."""
@@ -52,10 +47,11 @@ class Collector:
         slices: Slices,
         sleep: Callable[[float], object],
         is_idle: Callable[[], bool],
-        memory_bytes_max: float = math.inf,
+        is_needed: Callable[[], bool] = lambda: False,
     ) -> None:
         self._slices, self._sleep, self._is_idle = slices, sleep, is_idle
-        self._blocks_max = memory_bytes_max / BLOCK_BYTES
+        self._is_needed = is_needed
+        """Returns True if rooms need the memory that a full collection would free."""
         self._blocks = sys.getallocatedblocks()
         """The size of the heap after the last full collection."""
         self._ended = deque[dict[str, Any]]()
@@ -70,13 +66,13 @@ class Collector:
         for count in itertools.count(1):
             self._sleep(YOUNG_SECONDS)
             gc.collect(1)
-            if count % FULL_EVERY == 0 and self.is_full_due(sys.getallocatedblocks()):
+            if self._is_needed() or (count % FULL_EVERY == 0 and self.is_full_due(sys.getallocatedblocks())):
                 gc.collect()
                 self._blocks, self._freed_count = sys.getallocatedblocks(), 0
 
     def is_full_due(self, blocks: int) -> bool:
         """Return whether a heap of this many memory blocks is worth a full collection now."""
-        if self._freed_count >= FREED_RUNS_MAX or blocks > max(self._blocks_max, self._blocks * FULL_GROWTH):
+        if self._freed_count >= FREED_RUNS_MAX:
             return True
         if self._is_idle():
             return blocks > self._blocks * IDLE_GROWTH
