@@ -243,6 +243,9 @@ class Room:
         A run that can't keep up slows down instead of falling further and further behind."""
         if self.is_waiting:
             self.target_us = float(self.run.now_us)
+            if self.replay is not None:  # Its visitor must learn why, and be able to start another run.
+                self.replay.is_shown = self.start.lesson is None
+                self.replay.told_at = min(self.replay.told_at, self.wall)
         elif self.replay is not None:
             with fast_forward(self.run):
                 self._replay_some(self.replay, time_slice)

@@ -217,6 +217,19 @@ def test_a_stored_run_waits_for_space_and_comes_back_whole(monkeypatch: pytest.M
     assert back.run.now_us > left.run.now_us
 
 
+def test_a_link_that_does_not_fit_says_so_and_can_be_left(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(memory, "EVENTS_MIN", 100)
+    harness = server_with(20e6, timer=FakeTimer())
+    harness.rooms.table.budget.heap_bytes = lambda: int(0.97 * harness.rooms.limits.memory_bytes_max)
+    harness.pass_time(2, tick_seconds=0.5)
+    visit(harness, "ann", "open", link="v=1&do=0:load+writes+10/s&end=60000&look=59000")
+    harness.pass_time(2, tick_seconds=0.5)
+    keyframes = [each.payload for each in harness.sent["ann"] if each.event == "keyframe"]
+    assert (keyframes[-1].get("notice"), harness.last("ann")) == (NO_MEMORY, {"says": NO_MEMORY})
+    room = visit(harness, "ann", "restart", seed=2)
+    assert (room.replay, room.is_waiting) == (None, False)
+
+
 def test_a_checkpoint_is_left_out_if_copying_would_pass_the_budget(monkeypatch: pytest.MonkeyPatch) -> None:
     harness = server_with(20e6, events_kept=200, checkpoint_events=200)
     room = visit(harness, "ann", "command", text=LOAD)
