@@ -164,5 +164,5 @@ def test_a_figure_is_downloaded(window: Window, server: Server) -> None:
         files.append(base64.b64decode(wait_for(lambda: window.run("return window.savedFile"), kind)))
     slides = slides_in(files[0])
     assert len(pages_in(files[1])) == len(slides)
-    assert len(image_of(slides[0].pictures[0]).getcolors()) > 10
+    assert len(image_of(slides[1].pictures[0]).getcolors()) > 10
     assert len(frames_in(files[2])) > 20
