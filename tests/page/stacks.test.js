@@ -158,6 +158,14 @@ test("a bare “lost” never stands beside the write that replaced the lost one
   assert.ok(fatesOn(1010).includes("x=2 is lost"));
 });
 
+test("no count of earlier entries stands above entries that were recycled", () => {
+  const state = structuredClone(RUNS.sync.at(-1));
+  const counts = () => wordsOf(state, look, ".log .title").filter((each) => /earlier/.test(each));
+  assert.equal(counts().length, 3);
+  replicaOf(state, "A").recycled_index = 4;
+  assert.equal(counts().length, 2);
+});
+
 test("only our own scenes leave out the agents that they don't name", () => {
   const state = RUNS.kafka.at(-1);
   const actors = (each, topics) => wordsOf(each, { ...SENTENCE, topics }, ".actor .name");
