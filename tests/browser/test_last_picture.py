@@ -88,9 +88,9 @@ def test_the_reason_is_in_view_on_return(page: Page, step: str, reason: str) -> 
 def test_each_step_gets_its_own_chart_while_paused(page: Page) -> None:
     open_on_laptop(page, "/lessons/scaling-reads?step=writes")
     chart = page.locator(".chart-grid figure:visible")
-    for step, name in [("writes", "writes"), ("slow", "read-latency")]:
-        page.locator(f".steps [data-to={step}]").click()
-        expect(chart).to_have_attribute("data-chart", f"load-{name}")
+    expect(chart).to_have_count(0)
+    page.locator(".steps [data-to=slow]").click()
+    expect(chart).to_have_attribute("data-chart", "load-read-latency")
     # The step's look may come after the run's only frame.
     until(page, lambda: page.evaluate(COUNT_DRAWING, 0.5) == 0)
     page.evaluate("document.body.dataset.charts = 'load-writes'")

@@ -36,9 +36,8 @@ function factsOf(state, layout, shard) {
   if (layout.logs === "work") {
     const amount = perSecond(rate);
     if (!is_hot && !hasShardRows(layout)) return []; // The columns below it have the figure.
-    return is_hot
-      ? [`${amount}, hot key ${spelled(top_key ?? "")}`, `${amount}, hot`, `▲ ${perSecond(rate)}`]
-      : [amount];
+    const hotKey = `hot key ${spelled(top_key ?? "")}`;
+    return is_hot ? [`${amount}, ${hotKey}`, hotKey, `${amount}, hot`, `▲ ${amount}`] : [amount];
   }
   const { in_sync: inSync, replicas } = state.assignments?.[shard] ?? {};
   if (inSync && inSync.length < replicas.length)
