@@ -14,7 +14,11 @@ const only = (all, isKept) =>
 /** Return the state that a look draws. @param {ClusterState} given @param {Look} look */
 export function shownOf(given, look) {
   let state = isSpare(given, look) ? withoutPast(withoutAgents(given, look), look) : given;
-  if (look.shows.includes("writes") && !subjectOf(state)?.lost) state = forgetting(state, ({ lost }) => lost);
+  // A loss stays until its own client moves on. Another client's write doesn't end it.
+  const isPast = (/** @type {Operation} */ { id, client, background }) =>
+    background || given.clients[client].last !== id;
+  if (look.shows.includes("writes") && !subjectOf(state)?.lost)
+    state = forgetting(state, (each) => each.lost && isPast(each));
   const isPremature = look.isAsking || look.isAsked || look.shows.includes("leaders");
   const usual = look.losses === "shown" && isPremature ? "delayed" : look.losses;
   const losses = look.shows.includes("losses") ? "shown" : usual; // An earlier step has shown them.
