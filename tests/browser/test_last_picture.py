@@ -66,6 +66,13 @@ def test_a_decision_says_when_another_choice_is_better(page: Page) -> None:
         expect(learner.step.locator(".try-says > b")).to_have_text(verdict)
 
 
+def test_no_stream_is_drawn_across_a_split_network(page: Page) -> None:
+    learner = open_on_laptop(page, "/lessons/make-sure-its-dead?step=lease")
+    learner.start(page.get_by_role("button", name="Cut A off"))
+    expect(learner.step.locator(".run-says:visible")).to_contain_text("nobody leads", timeout=LONG_MS)
+    expect(page.locator(".cascade:visible")).to_have_count(0)
+
+
 def test_a_region_that_is_cut_off_has_one_box(page: Page) -> None:
     open_on_laptop(page, "/outages/github-2018?step=cure")
     expect(page.locator(".region.cut-off .name")).to_have_text("East · cut off")

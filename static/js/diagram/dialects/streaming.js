@@ -23,6 +23,8 @@ function senderOf(state, node) {
 function cascade(state, node) {
   const upstream = sourceOf(state, node);
   if (upstream === null || leads(state, upstream)) return null;
+  // An arrow across a split network would say that something still gets through.
+  if (state.groups?.some((group) => group.includes(upstream) && !group.includes(node))) return null;
   return { upstream, isConnected: senderOf(state, node) !== undefined };
 }
 
