@@ -216,6 +216,15 @@ def test_a_phone_says_that_more_options_follow(make_context: MakeContext) -> Non
     expect(more).to_be_hidden()
 
 
+def test_a_phone_counts_only_the_options_that_it_hides(make_context: MakeContext) -> None:
+    page = Learner(tab(make_context, "phone")).open("/lessons/dead-or-quiet?step=freeze").page
+    expect(page.locator("#more-below")).to_contain_text("more option")
+    edge = page.locator("#more-below").bounding_box()["y"]
+    boxes = [each.bounding_box() for each in page.locator(".option:visible").all()]
+    hidden = sum(box["y"] + box["height"] - 10 > edge for box in boxes)
+    expect(page.locator("#more-below")).to_contain_text(f"{hidden} more option")
+
+
 @each_window("laptop")
 def test_no_text_of_the_menu_is_over_another(make_context: MakeContext, window: str) -> None:
     page = tab(make_context, window)

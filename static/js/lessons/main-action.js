@@ -94,12 +94,15 @@ function optionsToCome() {
 
 function offerMore() {
   const button = byId("more-below");
-  const options = optionsToCome().length;
+  const options = optionsToCome();
   const label = unreadLabel() ?? byId("go-on").dataset.onward;
   if (label) setText(byId("go-on"), label);
-  const isHidden = unreadPx() > 0 || (options === 0 && hiddenWords().length === 0);
+  const isHidden = unreadPx() > 0 || (options.length === 0 && hiddenWords().length === 0);
   if (button.hidden !== isHidden) button.hidden = isHidden;
-  setText(button, options > 0 ? `${counted(options, "more option")} ↓` : "More ↓");
+  // An option of which only the lower edge is hidden has been seen.
+  const edge = byId("lesson-foot").getBoundingClientRect().top - MORE_PX + SLACK_PX;
+  const unseen = options.filter((each) => each.getBoundingClientRect().bottom > edge).length;
+  setText(button, unseen > 0 ? `${counted(unseen, "more option")} ↓` : "More ↓");
 }
 
 function showMore() {
