@@ -24,7 +24,7 @@ def join_url(hall: Hall, *, is_test: bool = False) -> str | None:
 def for_phones(hall: Hall) -> schema.PhoneDocument:
     """Return what phones may know. It needs no slide, so they can all come back at once after a restart."""
     position, vote = hall.position, hall.on_phones
-    is_told = position.is_told or position.vote is None
+    is_told = position.is_told or (position.vote is None and vote is not None and vote.happened != "")
     document: schema.PhoneDocument = {
         "number": position.number,
         "code": hall.code,
@@ -65,26 +65,10 @@ def own_answer(hall: Hall, phone: str) -> schema.OwnAnswer | None:
 
 
 def for_wall(hall: Hall) -> schema.WallDocument:
-    """Return what the whole hall may see."""
+    """Return what the whole hall may see, and the next slides in case the connection drops."""
     assert hall.slide is not None
     vote = None if hall.vote is None else _wall_vote(hall.vote)
     return {**_common(hall, public(hall.slide)), "vote": vote}
-
-
-def _spare_slides(hall: Hall) -> list[schema.SpareSlide]:
-    """Return the slides that follow, as far as they don't give away an answer."""
-    spare: list[schema.SpareSlide] = []
-    for item, whole in hall.following:
-        slide, is_result = public(whole), whole["answer"] is not None
-        if slide["chosen"] is not None:  # Without votes, the option that's tried is the right one.
-            break
-        if is_result:
-            slide |= {"kicker": "", "title": "", "number": "", "html": ""}
-            slide |= {"question": None, "answer": None, "link": None}
-        spare.append({"slide": slide, "go": {"item": item, "slide": slide["id"]}})
-        if is_result:
-            break
-    return spare
 
 
 def for_console(hall: Hall, wall: float) -> schema.ConsoleDocument:
@@ -181,7 +165,10 @@ def _common(hall: Hall, slide: Slide) -> schema.SpeakerDocument:
         "url": join_url(hall),
         "qr": _qr(hall),
         "pdfs": files_of(each.item for each in hall.order.entries),
-        "following": _spare_slides(hall),
+        "following": [
+            {"slide": public(each), "go": {"item": item, "slide": each["id"]}}
+            for item, each in hall.following
+        ],
         "has_pages": any(each.item.kind in PAGED for each in hall.order.entries),
     }
 

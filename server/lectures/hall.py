@@ -74,7 +74,7 @@ class Position:
     is_told: bool = False
     """True on a slide that shows the right answer."""
     last_told: str | None = None
-    """The vote whose result stays on the phones while the item goes on without another one."""
+    """The closed vote that stays on the phones while the item goes on without another one."""
     is_blank: bool = False
     shows_join: bool = False
     is_what_if: bool = False
@@ -225,8 +225,8 @@ class Hall:
         position.number += 1
         if item != position.item:
             position.last_told = None
-        elif position.vote is not None:
-            position.last_told = position.vote if position.is_told else None
+        elif self.vote is not None:
+            position.last_told = None if self.vote.is_open else position.vote
         position.item, position.slide, position.played_ms = item, slide["id"], 0
         self.list_runs_of(item, slide)
         position.is_asking, position.is_told = slide["kind"] == "ask", answer is not None
@@ -246,6 +246,17 @@ class Hall:
             if answer is not None and (not answer["right"] or slide["chosen"] in (None, *answer["right"])):
                 held.right, held.why = answer["right"], answer["why"]
                 held.happened, held.link = slide["title"], slide["link"]
+
+    def catch_up(self, item: int, name: str | None) -> None:
+        """Go through the slides that a wall has shown without the server, before this one."""
+        if all((at, slide["id"]) != (item, name) for at, slide in self.following):
+            return
+        for at, slide in self.following:
+            if self.asked is not None:
+                self.asked.close()
+            if (at, slide["id"]) == (item, name):
+                return
+            self.show(at, slide)
 
     def has_other_options(self, slide: Slide) -> bool:
         """Return whether the current slide's options have been edited since its vote began."""

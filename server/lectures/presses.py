@@ -136,10 +136,10 @@ class Presses:
             case "next" | "back" | "ran":
                 return (yield from self._click(hall, action, wall, double_seconds))
             case "go":
-                if request.is_catching_up:
-                    _list_passed_runs(hall, request)
-                    hall.clock.start(wall)
                 item = position.item if request.item is None else request.item
+                if request.is_catching_up:
+                    hall.catch_up(item, request.slide)
+                    hall.clock.start(wall)
                 return (yield from self.go(hall, item, request.slide))
             case "reclaim":
                 self.keep_playground(hall)
@@ -352,13 +352,6 @@ def note_played(hall: Hall, request: ActRequest) -> bool:
         return False
     position.played_ms = played_ms
     return True
-
-
-def _list_passed_runs(hall: Hall, request: ActRequest) -> None:
-    for place, (item, slide) in enumerate(hall.following):
-        if (item, slide["id"]) == (request.item, request.slide):
-            for passed in hall.following[:place]:
-                hall.list_runs_of(*passed)
 
 
 def _sides(hall: Hall) -> list[str]:

@@ -62,7 +62,7 @@ class HallPlace(TypedDict):
 
 
 class SpareSlide(TypedDict):
-    """A slide that the wall can go on to while the server is away. A result has only its picture."""
+    """A slide that the wall can go on to while the server is away, with its answer if it has one."""
 
     slide: Slide
     go: HallPlace

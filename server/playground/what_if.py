@@ -91,6 +91,8 @@ class WhatIfRun(PlaygroundRun):
         """True while it's the recorded run, so that the numbers of its events still apply."""
         self._is_overruled = False
         """True once the speaker has chosen a leader in place of the slide. Its moves no longer apply."""
+        self.key: str | None = None
+        """The key that the buttons write and read."""
         opening = (*lines[:given], _wait_until(from_us))
         super().__init__(replace(scenario, script=opening), None, client_names)
 
@@ -176,7 +178,11 @@ class WhatIfRun(PlaygroundRun):
             lines.append({"text": "wait", "done": len(lines) < self.script_done})
             lines.append({"text": label, "done": len(lines) < self.script_done, "move": move})
         lines.append({"text": "wait", "done": len(lines) < self.script_done})
-        return {"title": self.scenario.title, "about": self.scenario.about, "lines": lines, "broken": []}
+        title, about = self.scenario.title, self.scenario.about
+        frame: ScriptFrame = {"title": title, "about": about, "lines": lines, "broken": []}
+        if self.key is not None:
+            frame["key"] = self.key
+        return frame
 
     @property
     def script_done(self) -> int:

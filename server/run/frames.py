@@ -97,6 +97,8 @@ class ScriptFrame(TypedDict):
     lines: list[LineFrame]
     broken: list[int]
     """The lines whose expectation failed, counted from 0."""
+    key: NotRequired[str]
+    """In a "what if": the key that the slide is about."""
 
 
 class UndoFrame(TypedDict):

@@ -45,6 +45,8 @@ class Start:
     what_if: list[int] | None = None
     """For a "what if": how many of the file's commands are played, the time at which it then waits, and
     the time at which its story opens. An earlier release stored only the first two."""
+    what_if_key: str | None = None
+    """The key that its slide is about."""
     presented_by: str | None = None
     """For a speaker's live run: the source of the hall that started it."""
     recipe: str | None = None

@@ -330,6 +330,17 @@ def test_votes_in_a_deck(server: Server, device: Devices, course_of: Callable[[s
     assert "How many writes" in download.value.path().read_text()
 
 
+def test_a_right_answer_without_a_reason_gets_those_against_the_others(
+    server: Server, device: Devices
+) -> None:
+    console = Console(device(server.url, **CONSOLE), "lessons/whole-pattern?notes&step=writes")
+    phone = Phone(device(server.url, **PHONE), console.code)
+    phone.vote(1)
+    for _ in range(3):
+        console.press()
+    expect(phone.main).to_contain_text(re.compile(r"You got it.*Why not “All 14 of them”\? \w"))
+
+
 def test_a_small_phone_shows_all_four_options(device: Devices) -> None:
     """These votes have the longest premises and options of our lectures."""
     with Server() as server:

@@ -134,7 +134,7 @@ def test_the_keys_open_the_console_and_leave(page: Page) -> None:
 
 
 def test_the_clicker_goes_on_without_the_server(page: Page) -> None:
-    """The run was fetched ahead, so it plays. The server catches up, and only then tells the answer."""
+    """The run was fetched ahead, so it plays, and so was its answer. Later, the server catches up."""
     sockets: list[WebSocketRoute] = []
     is_reachable = True
     has_following = False
@@ -164,12 +164,13 @@ def test_the_clicker_goes_on_without_the_server(page: Page) -> None:
     for _ in range(5):
         projector.press()
     assert projector.data("slide") == "bet/answer/bet"
-    expect(page.locator('[data-mark="right"]')).to_have_count(0)
+    expect(page.locator('[data-mark="right"]')).to_have_count(1)
+    expect(page.locator(".wall-title")).not_to_be_empty()
     page.unroute("**/recordings/*")
     until(page, lambda: len(sockets) > 1)
     is_reachable = True
     sockets[-1].close()
-    expect(page.locator('[data-mark="right"]')).to_have_count(1, timeout=LONG_MS)
+    expect(projector.wall).to_have_attribute("data-phase", "told", timeout=LONG_MS)
 
 
 def test_an_authors_prose_keeps_its_text_and_loads_nothing(page: Page) -> None:
@@ -202,6 +203,15 @@ def test_a_what_if_needs_no_console(page: Page) -> None:
     page.keyboard.press("w")
     expect(live).to_be_hidden()
     assert projector.data("kind") == "run"
+
+
+def test_a_what_if_writes_and_reads_the_slides_own_key(page: Page) -> None:
+    Projector(page, "/lessons/whole-pattern?present&step=back")
+    live = page.locator(".wall-live")
+    page.keyboard.press("w")
+    expect(live.get_by_role("button", name="Write price=5")).to_be_visible()
+    live.locator(".node[data-id=C]").click()
+    expect(live.get_by_role("button", name="Read price from C")).to_be_visible()
 
 
 def test_a_what_if_with_the_mouse_leaves_no_focus_ring(page: Page) -> None:

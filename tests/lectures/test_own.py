@@ -144,7 +144,7 @@ def test_they_are_saved_as_they_are_even_unfinished(text: str) -> None:
 def test_a_poll_has_two_rounds_across_a_restart_and_its_rows_in_the_file(tmp_path: Path) -> None:
     lecture = given_in(tmp_path)
     phones = lecture.voters(1, 1, 1, 2, 2)
-    assert "Three are left" not in str([lecture.wall.last(), phones[0].last()])
+    assert "Three are left" not in str([lecture.wall.last()["slide"], phones[0].last()])
     assert lecture.console.last()["next"] == "Vote again"
     lecture.wall.act("next")
     lecture.crash()

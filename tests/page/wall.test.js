@@ -32,6 +32,19 @@ test("without the server, the clicker goes as far as the slides that were sent a
   assert.deepEqual(after("next", "next", "back", "back").shown, asking);
 });
 
+test("without the server, a vote's split stays on its own slides only", () => {
+  const stop = (id, question) => ({ slide: { id, question }, go: { item: 1, slide: id } });
+  const [ask, ...following] = [
+    stop("ask", { id: "a" }),
+    stop("answer", { id: "a" }),
+    stop("next", { id: "b" }),
+  ];
+  const position = new Position();
+  position.receive({ ...asking, slide: ask.slide, vote: { counts: [1, 2] }, following });
+  const votes = following.map(() => position.press("next") && position.shown.vote);
+  assert.deepEqual(votes, [{ counts: [1, 2] }, null]);
+});
+
 test("a blank screen comes back before the clicker goes on", () => {
   assert.equal(after("blank").shown.blank, true);
   assert.deepEqual(after("blank", "next").shown, asking);

@@ -46,6 +46,11 @@ def filled(value: Any) -> set[str]:
     return set().union(*map(filled, value)) if isinstance(value, list | tuple) else set()
 
 
+def shown(screens: list[Screen]) -> list[Any]:
+    """Return all that screens have heard, without the slides that a wall keeps for a lost connection."""
+    return [each and each | {"following": []} for screen in screens for _, each in screen.heard]
+
+
 def state(lecture: Lecture) -> object:
     hall = lecture.halls.table.by_code[lecture.code]
     return stored(hall).state, stored_answers(hall)
@@ -71,15 +76,16 @@ def test_wall_and_phones_get_no_counts_before_the_split_and_no_answer_before_the
     screens += [lecture.phone(0), Screen(lecture, lecture.browser, role="wall")]  # Both are reloaded.
     assert (wall.last()["vote"]["round"], wall.last()["vote"]["answered"]) == (2, 5)
     assert wall.last()["following"]
-    assert not filled([each.heard for each in screens]) & (counts | answers | speakers)
+    assert not filled(shown(screens)) & (counts | answers | speakers)
+    assert not filled([each.heard for each in phones]) & {"following"}
 
     wall.act("next")
     for screen in screens:
         assert (screen.last()["vote"]["counts"], screen.last()["vote"]["before"]) == ([5, 0], [2, 6])
     wall.act("next")
     assert {each.last()["phase"] for each in screens} == {"run"}
-    before_result = json.dumps([each.heard for each in screens])
-    assert not filled([each.heard for each in screens]) & (answers | speakers)
+    before_result = json.dumps(shown(screens))
+    assert not filled(shown(screens)) & (answers | speakers)
 
     wall.act("ran")
     told = phones[0].last()
@@ -479,6 +485,17 @@ def test_runs_that_the_wall_played_without_the_server_are_listed(lecture: Lectur
     item, slide = next(each for each in hall.following if not each[1]["speaker"]["runs"])
     lecture.wall.act("go", item=item, slide=slide["id"], is_catching_up=True)
     assert len(lecture.console.last()["runs"]) == 1
+
+
+def test_a_vote_that_the_wall_revealed_without_the_server_is_closed_and_told(lecture: Lecture) -> None:
+    (phone,) = lecture.voters(WRONG)
+    following = lecture.wall.last()["following"]
+    place = next(place for place, each in enumerate(following) if each["slide"]["answer"])
+    assert following[place]["slide"]["answer"]["right"] == [RIGHT]
+    lecture.wall.act("go", **following[place + 1]["go"], is_catching_up=True)
+    (vote,) = lecture.halls.table.by_code[lecture.code].votes.values()
+    assert (vote.is_open, bool(vote.why[WRONG - 1]), vote.rounds[0].total) == (False, True, 1)
+    assert phone.last()["phase"] != "open"
 
 
 def test_a_hall_stored_without_a_list_of_runs_has_those_of_its_votes(lecture: Lecture) -> None:

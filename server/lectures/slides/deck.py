@@ -353,7 +353,18 @@ class Deck:
         file = write_scenario(scenario_of(run, self.title))
         opening_us = clip.premise_start[1] if clip.premise_start else clip.spans[0].first[side].run.end_us
         what_if = [given, from_us, min(from_us, shot.begins_us or opening_us)]
-        return Start(scenario=OWN, file=file, client_names=dict(names), what_if=what_if), from_us
+        key = yield from self._key(self._draft(name))
+        start = Start(scenario=OWN, file=file, client_names=dict(names), what_if=what_if, what_if_key=key)
+        return start, from_us
+
+    def _key(self, draft: Draft) -> Work[str | None]:
+        """Return the last key of a slide's run or, if it has none yet, that of a run on the next slides."""
+        for shot in (each.shot for each in (draft, *self._coming(draft)) if each.shot is not None):
+            spans = (yield from self._clips.clip(shot.recipe)).spans
+            for command in reversed(spans[-1].last[0].run.commands) if spans else ():
+                if key := getattr(parse_saved(command.text), "key", None):
+                    return str(key)
+        return None
 
     def _coming(self, draft: Draft) -> Iterator[Draft]:
         for _ in range(AHEAD):

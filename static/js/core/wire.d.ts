@@ -1789,6 +1789,8 @@ interface Script {
   lines: ScriptLine[];
   /** The lines whose expectation failed, counted from 0. */
   broken: number[];
+  /** In a "what if": the key that the slide is about. */
+  key?: string;
 }
 
 /** The state of the *Undo* button. */
@@ -3015,7 +3017,7 @@ interface HallPlace {
   slide: string;
 }
 
-/** A slide that the wall can go on to while the server is away. A result has only its picture. */
+/** A slide that the wall can go on to while the server is away, with its answer if it has one. */
 interface SpareSlide {
   slide: Slide;
   go: HallPlace;

@@ -32,7 +32,8 @@ export class Position {
     if (own === null || isSame(own, stopOf(received))) return { ...received, blank };
     const { slide, go } = own;
     const phase = slide.kind === "run" ? "run" : "shown";
-    const bare = { played_ms: 0, join: false, live: null, vote: null };
+    const isSameVote = go.item === received.item && slide.question?.id === received.slide.question?.id;
+    const bare = { played_ms: 0, join: false, live: null, ...(isSameVote ? {} : { vote: null }) };
     return { ...received, ...bare, item: go.item, slide, phase, blank };
   }
 

@@ -139,6 +139,9 @@ function result({ question, options, right = [], happened, why = [], link }, opt
   const isRight = option !== undefined && right.includes(option);
   const texts = right.map((number) => options[number - 1]);
   const reason = (option && why[option - 1]) || why[right[0] - 1];
+  const against = options.map(
+    (text, place) => why[place] && `Why not “${text.replace(/\.$/, "")}”? ${why[place]}`,
+  );
   const said = new Set([question, ...texts]);
   const unsaid = (/** @type {string | null | undefined} */ text) =>
     text && !said.has(text) && said.add(text) ? [line(text)] : [];
@@ -147,7 +150,7 @@ function result({ question, options, right = [], happened, why = [], link }, opt
     card(link ? "What happened" : "The right answer", texts, "said right"),
     ...unsaid(happened), // Below a wrong answer, it would read as that answer's result.
     ...(option && !isRight ? [card("You said", [options[option - 1]])] : []),
-    ...[reason, note].flatMap(unsaid),
+    ...[...(reason ? [reason] : against), note].flatMap(unsaid),
     ...onward,
   ];
 }

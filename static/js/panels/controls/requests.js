@@ -42,10 +42,10 @@ export class Requests {
 
   /** Return a verb's key. Writes visit the shards in view in turn, and a read follows the last one. @param {string} verb @param {string | null} [given] a task's own */
   keyFor(verb, given) {
-    const { whole, showsAll, shard } = this.store;
+    const { whole, showsAll, shard, script } = this.store;
     const inView = whole?.shards.filter((_, each) => showsAll || each === shard) ?? [];
     const keys = inView.flatMap(({ example_key }) => example_key ?? []);
-    const first = given ?? keys[0] ?? "x";
+    const first = given ?? script?.key ?? keys[0] ?? "x";
     if (first !== keys[0]) return first;
     if (verb === "read") return this.#lastKey || first;
     return keys[(keys.indexOf(this.#lastKey) + 1) % keys.length];
