@@ -1,11 +1,11 @@
 version: 1
 title: Replication in 50 minutes
 about: >-
-  A first lecture on leaders and followers. One shop loses a write, learns to keep it, and grows to two shards.
-  It has six predictions, and assumes only that you've used a database.
+  A first lecture, with six predictions. One shop loses a write, learns to keep it, survives a split network,
+  and grows to two shards. You only need to have used a database.
 minutes: 50
-terms: [node, log, replication, leader, follower, stale read, consistency, asynchronous, failover, majority, synchronous,
-  durability, availability, quorum, shard]
+terms: [log, leader, follower, stale read, consistency, asynchronous, failover, majority, synchronous,
+  durability, availability, quorum, heartbeat, split brain, fencing, shard]
 order:
   - show: join
     minutes: 1
@@ -45,19 +45,105 @@ order:
     title: Keeping the write
     minutes: 4
     notes: |
-      Each cure has a price, which the next step shows.
+      Each cure has a price, which the next step shows. The small letters below an entry are the followers that it waits for.
       At the end, ask: “Can two groups of two, out of three nodes, have nobody in common?” They can't, and that's why a majority works.
 
   - try: sync-or-async
-    votes: [leader-dies, read]
+    votes: [read]
     title: The three modes, side by side
-    minutes: 9
+    minutes: 5.5
     notes: |
-      This is the heart of the lecture. All three clusters get the same write and the same fault, and each press fills a row.
-      Say: “Now you're the shop, and x is your price.”
+      All three clusters get the same write and the same fault, and each press fills a row. The links are slowed down.
       Where there's no vote, let the class call out the next row before you press.
-      Ask which mode they'd choose for payments, and which for page views.
-      You should be about 32 minutes in at the end of this. Then say: “Our shop survives now. Can it grow?”
+      Sync's read is fresh because this C shows a write as soon as it confirms it. Many real followers confirm first.
+      You should be about 29 minutes in at the end of this. Then say: “We skipped something. How did B know that A was dead?”
+
+  - scenario_file: |
+      version: 1
+      title: Heartbeats and timers
+      figure: { clients: [the shop], focus: { logs: none } }
+      settings: { clients: 1, jitter: 0, latency: 200ms }
+      script:
+        - set election-timeout-max 9s on C
+        - set election-timeout-min 9s on C
+        - write price 1
+        - wait 2100ms
+        - stop: How did B notice A's death? Let's rewind. The dots are *heartbeats*, which A sends every second. Each resets a follower's timer, drawn as a ring.
+        - wait 500ms
+        - kill A
+        - wait 2800ms
+        - expect node(B).role == follower
+        - stop: A dies, and nobody is told. Its heartbeats just stop, so the timers run down.
+        - wait until node(B).role == candidate
+        - wait 100ms
+        - stop: B's timer runs out first. That's a *timeout*. B takes A for dead, and asks for votes.
+        - wait until leader == B
+        - wait 1s
+        - stop: B wins. But it only knows that A went quiet. A slow leader, or a broken network, would have looked the same.
+    title: How a death is noticed
+    minutes: 2
+    notes: |
+      A short timeout gives you false alarms, and a long one gives you long outages.
+      Write on the board: a timeout is a guess.
+      To move on, say: “What if the guess is wrong?”
+
+  - scenario_file: |
+      version: 1
+      title: A wasn't dead
+      figure: { clients: [Jo, Ed], focus: { entries: 2, shows: [writes, clients] } }
+      settings: { replication: async, jitter: 0, empty-entry: when-needed, staggered-timeouts: on, quorum-check: off }
+      script:
+        - wait 700ms
+        - partition A client 1 | B C client 2
+        - wait until leader == B
+        - wait 1s
+        - expect leaders == 2
+        - stop: This time, the network has split. B and C have elected B, but A never heard of it. Jo and Ed both want the shop's last lamp.
+        - write lamp Jo by 1 to A
+        - write lamp Ed by 2 to B
+        - wait 2s
+        - expect acknowledged == 2
+        - stop: With async, each leader says `OK`, so the lamp is sold twice. That's *split brain*. Only B's log will count, so Jo's order is `lost`.
+    title: Split brain
+    minutes: 1.5
+    notes: |
+      Count the crowns. From where A stands, it's the other two that have gone quiet.
+      Many leaders step down after a while without a majority. Until then, this is what happens.
+
+  - scenario_file: |
+      version: 1
+      title: Two cures for split brain
+      about: >-
+        Only one side of a split can have a majority, so with a quorum, only that side's leader can say `OK`.
+        The other cure is *fencing*: switch the old leader off before you replace it.
+      figure: { clients: [Jo, Ed], focus: { entries: 2, shows: [writes, clients] } }
+      settings: { replication: quorum, jitter: 0, empty-entry: when-needed, staggered-timeouts: on, quorum-check: off }
+      script:
+        - wait 700ms
+        - partition A client 1 | B C client 2
+        - wait until leader == B
+        - wait 1s
+        - expect leaders == 2
+        - stop
+        - write lamp Ed by 2 to B
+        - wait until last_write.ok
+        - write lamp Jo by 1 to A
+        - wait 2s
+        - expect log(A).writes == 1
+      predict:
+        premise: The same split, but now with Quorum. Ed buys the lamp from B, and then Jo asks A for it.
+        ask: What does Jo hear?
+        measure: { probe: last_write.outcome }
+        options:
+          - { id: ok, text: That the lamp is hers, match: x == ok, why: "A took her order, but it couldn't get a second copy." }
+          - { id: sold, text: That the lamp is sold, match: x == failed, why: "A can't hear B, so it knows nothing of Ed's order." }
+          - { id: waits, text: Nothing either way, match: x == pending, why: "A waits for a second copy, which can't get through. Only Ed has an `OK`." }
+    title: The same split, with a quorum
+    minutes: 3.5
+    notes: |
+      There are still two crowns. A quorum doesn't stop the old leader from leading, or from answering reads with an old price.
+      The price of this cure is that Jo's side can't buy anything until the network is repaired.
+      To move on, say: “Our shop survives now. Can it grow?”
 
   - lesson: whole-pattern
     steps: [writes, shards]
@@ -67,22 +153,52 @@ order:
       The columns show how busy each machine is again.
       Write on the board: followers share the reads, and shards share the writes.
 
-  - try: spread-a-topic
+  - scenario_file: |
+      version: 1
+      title: The same pattern in Kafka
+      system: kafka
+      figure: { clients: [the shop] }
+      settings: { shards: 3, clients: 1, jitter: 0 }
+      script:
+        - wait 1s
+        - stop: Kafka calls a shard a *partition*, and a node a *broker*. Each row is one partition, with its own leader and two followers.
+        - write lamp 1
+        - wait 1s
+        - write rug 1
+        - wait 1s
+        - write sofa 1
+        - wait 1s
+        - expect shard(lamp) != shard(rug) and shard(rug) != shard(sofa) and shard(lamp) != shard(sofa)
+        - stop: Each key picks a partition, and each broker leads one, so all three take writes. The small 0 is a write's place in its log.
     title: The same pattern in Kafka
-    minutes: 3.5
+    minutes: 1
     notes: |
-      Kafka calls a node a broker, and a shard a partition. An offset is a position in a log.
-      The high watermark is how far every in-sync replica has got. Readers see no further.
-      Skip this if you're late.
+      The shards share three machines here, instead of having three each.
 
   - lesson: whole-pattern
-    steps: [names, draw, keep]
-    title: What to take home
-    minutes: 3.5
+    steps: [names, draw]
+    title: The same parts in real systems
+    minutes: 2
     notes: |
       Ask who uses one of these systems.
 
-  - end: What does your own database wait for before it says OK?
+  - slide: |
+      # What you get, and what it costs
+
+      | you get | it costs |
+      |---|---|
+      | the same log everywhere | a limit on writes, per shard |
+      | reads from followers | reads that can be stale |
+      | failover | a risk of split brain |
+      | a quick `OK`, with async | writes that can be lost |
+      | durability, with a quorum | a slower `OK` |
+    title: What to take home
     minutes: 1
     notes: |
-      You have five minutes left for questions. To try one out, go back to its slide and press W.
+      Let the class name the slide on which they saw each cost.
+
+  - end: One leader takes the writes. Followers copy them, share the reads, and can take over.
+    minutes: 0.5
+    notes: |
+      Ask everyone to look up one thing this week: what does their own database wait for before it says OK?
+      You have five minutes left for questions.

@@ -30,7 +30,9 @@ def test_a_handout_prints_its_pictures_and_shows_answers_on_request(page: Page) 
 
 
 def test_a_story_keeps_its_names_and_verdicts_on_paper(page: Page) -> None:
-    page.goto("/teach/kafka-and-postgresql-in-45-minutes/print")
+    printed = page.request.post("/teach/new/print", form={"order": "order: [story: leader-dies]"})
+    page.route("**/teach/new/print", lambda route: route.fulfill(response=printed))
+    page.goto("/teach/new/print")
     story = page.locator(f"{PICTURES}[data-drawn]:has(.take-verdict)").first
     expect(story).to_be_visible(timeout=60_000)
     frame, name, verdict = (
@@ -46,7 +48,7 @@ def test_a_story_keeps_its_names_and_verdicts_on_paper(page: Page) -> None:
 def test_the_first_lectures_handout_has_four_pages(page: Page) -> None:
     for query in ("", "?answers"):
         page.goto(f"/teach/replication-in-50-minutes/print{query}", timeout=60_000)
-        expect(page.locator(f"{PICTURES}[data-drawn]")).to_have_count(6, timeout=60_000)
+        expect(page.locator(f"{PICTURES}[data-drawn]")).to_have_count(7, timeout=60_000)
         for paper in ("A4", "Letter"):
             assert len(re.findall(rb"/Type /Page\b", page.pdf(format=paper))) == 4, (query, paper)
 

@@ -129,7 +129,8 @@ def test_words_that_their_question_repeats_take_no_press_but_are_printed() -> No
         handout(decks(), [Entry(Item("lesson", "whole-pattern", ("stale",)))], has_answers=False)
     )
     assert chapter.sections[0].parts[0].slide["id"] == "stale/prose/1"
-    assert pressed("real-systems", "kafka")[1][0]["kind"] == "words"  # It says more than its premise.
+    assert pressed("real-systems", "postgresql")[1][0]["kind"] == "ask"  # Its premise joins two paragraphs.
+    assert pressed("split-brain", "off")[1][0]["kind"] == "words"  # It says more than its premise.
 
 
 def test_a_failover_is_printed_in_its_order() -> None:

@@ -69,6 +69,14 @@ def test_a_vote_rests_on_its_fault_and_its_run_gives_the_answer(system, answers)
         assert (lane["nodes"]["C"]["state"], list(lane["operations"])) == ("dead", ["1"])
 
 
+def test_a_vote_comes_before_the_row_whose_picture_would_answer_it():
+    slides = slides_of(votes=("read",))
+    assert [filled(each) for each in slides if each["kind"] == "ask"] == [["healthy", "leader-dies"]]
+    assert sorted(filled(slides[-1])) == sorted(ROWS)
+    (answer,) = (each["answer"] for each in slides if each["answer"])
+    assert "Only Sync waited for C" in answer["why"][answer["right"][0] - 1]
+
+
 def test_a_wait_that_ended_in_a_timeout_is_off_the_scale_of_the_bars():
     table = slides_of("mysql")[-1]["picture"]["table"]
     waits_us = {row["id"]: row["cells"][-1]["wait_us"] for row in table["rows"]}

@@ -103,6 +103,26 @@ def test_the_slides_own_buttons_give_the_slides_own_result(lecture: str) -> None
     assert drawn >= 5
 
 
+@pytest.mark.parametrize(
+    ("lesson", "slide", "key"),
+    [
+        ("whole-pattern", "one/prose/1", "price"),
+        ("whole-pattern", "failover/answer/failover", "price"),
+        ("whole-pattern", "reads/run/share/result", "price"),
+        ("split-brain", "promote/ask/promote", "seat"),
+    ],
+)
+def test_its_buttons_get_the_slides_own_key(lesson: str, slide: str, key: str) -> None:
+    assert what_if(Item("lesson", lesson), slide).script_frame["key"] == key
+
+
+def test_a_figure_names_its_clients_on_its_slides_and_in_its_what_if() -> None:
+    item = Item("scenario", text="figure: { clients: [Jo, Ed] }\nscript: [write seat Ed by 2, wait 1s]")
+    deck = finish(decks().deck(item))
+    drawn = recording_of(decks(), finish(deck.slide(deck.last)))["state"]
+    assert drawn["run"]["names"] == what_if(item, deck.last).state["run"]["names"] == {"1": "Jo", "2": "Ed"}
+
+
 @pytest.mark.parametrize("slide", ["bet/ask/bet", "bet/run/crash", RESULT, "bet/why-not/bet.five"])
 def test_it_starts_just_before_the_fault_on_every_slide_of_a_question(slide: str) -> None:
     run = what_if(LOST, slide)

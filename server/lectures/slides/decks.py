@@ -18,7 +18,7 @@ from server.lectures.slides.minutes import Length, length_of, minutes_of
 from server.lectures.slides.mode_table import check_votes, table_deck
 from server.lectures.slides.pdfs import PdfPages, pdf_deck
 from server.lectures.slides.recipes import recipe_drafts, variant_of
-from server.lectures.slides.scenarios import figure_of, prediction_of, scenario_drafts
+from server.lectures.slides.scenarios import FigureRun, figure_of, prediction_of, scenario_drafts
 from server.lectures.slides.stories import story_drafts
 from server.lessons.lookup import BrokenFile, NoSuchPage, find_story
 from server.lessons.records import Lesson, Step
@@ -187,7 +187,7 @@ class Decks:
             scenario = _linked(_query(item.text))
         else:
             scenario = own_scenario(item.text) if item.text else self._named(item.name)
-        return scenario, partial(Run, scenario=scenario)
+        return scenario, partial(FigureRun, scenario=scenario)
 
     def _other_ending(self, name: str) -> Work[list[Draft]]:
         """Return the slides of the scenario that follows a figure. Its own `then` isn't followed."""

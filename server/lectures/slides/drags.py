@@ -16,6 +16,7 @@ from server.lectures.slides.clips import Clip, ClipRecipe, Clips
 from server.lectures.slides.deck import Draft, Shot
 from server.lectures.slides.histories import history_of
 from server.lectures.slides.lesson_runs import LessonRuns
+from server.lectures.slides.prose import paragraph
 from server.lectures.slides.recorder import Recorder, packed
 from server.lectures.slides.schema import DragResult, DragTrack, SlideQuestion
 from server.lessons.blocks.drag import Drag, X
@@ -121,4 +122,5 @@ def _measured(drag: Drag, shot: Shot, fields: dict[str, Any], clips: Clips) -> W
     if "answer" in fields and not drag.handle:
         track = {**_track(drag, found, len(found)), "answer": drag.answer}
     picture = {"kind": "cluster", "recording": key, **shot.look, "track": track}
-    return {"title": "{label}. {says}".format_map(found[shot.span]), "picture": picture, **fields}
+    result = found[shot.span]
+    return {"picture": picture, **(fields or {"title": result["label"], "html": paragraph(result["says"])})}

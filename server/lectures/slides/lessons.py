@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterable, Sequence
 from functools import partial
 from typing import Any
@@ -168,11 +169,15 @@ class LessonLayout:
             is_to_come = is_to_come and not any(each.continues for each in self.step.experiments)
             if is_to_come and self.lesson.plan[self.step.id].act(stages[0]):
                 shot = Shot(asked.stages[stages[0]], "before", self._look)
-            last = self.drafts[-1] if self.drafts else None
-            if last and last.id == f"{self.step.id}/prose/1":
-                last.is_repeated = last.fields["html"] == prose.paragraph(asked.premise)
+            self._pass_over(asked.premise)
             self.drafts.append(asked.asking(self.step.id, shot))
         self._answer()
+
+    def _pass_over(self, premise: str) -> None:
+        """Let *Next* pass over the step's text if the question that follows has it all as its premise."""
+        last = self.drafts[-1] if self.drafts else None
+        if last and last.id == f"{self.step.id}/prose/1":
+            last.is_repeated = re.sub(r"</p>\s*<p>", " ", last.fields["html"]) == prose.paragraph(premise)
 
     def _is_follow_up(self, question: Question) -> bool:
         """Return whether a question repeats the premise of one whose run is already on the wall."""
@@ -285,6 +290,7 @@ class LessonLayout:
 
     def drag(self, drag: Drag) -> None:
         """Add a slider's slides."""
+        self._pass_over(shown_premise(self.step, drag))
         self.drafts += drag_drafts(self._runs, self.step, drag, self._look)
 
     def choices(self, ask: str, items: Sequence[Sentence], *, has_right_answer: bool) -> None:

@@ -21,6 +21,7 @@ STEP_MINUTES = 1
 RUN_VOTE_MINUTES = 4
 """Reading the question, voting, talking to a neighbour, voting again, the run and its explanation."""
 VOTE_MINUTES = 2
+DRAG_MINUTES = 3
 SCREEN_SECONDS = 15
 """To look at a new picture, and say a sentence about it."""
 WORD_SECONDS = 0.4
@@ -75,7 +76,7 @@ def _minutes(block: Block) -> int:
         case Tries():
             return RUN_VOTE_MINUTES
         case Drag():
-            return 1
+            return DRAG_MINUTES
         case Sentences():
             return (len(block.items) + 1) // 2
     return 0

@@ -5,8 +5,9 @@ from __future__ import annotations
 import gzip
 import json
 from collections.abc import Sequence
+from dataclasses import replace
 from functools import partial
-from itertools import accumulate, pairwise
+from itertools import accumulate, groupby, pairwise
 from typing import Any
 
 from server.cluster.commands import CommandRefused
@@ -42,6 +43,7 @@ def check_votes(table: Table, votes: Sequence[str]) -> None:
 
 def table_deck(clips: Clips, title: str, table: Table, votes: Sequence[str]) -> Work[Deck]:
     """Play every row, and lay the table out. The rows in `votes` are asked first."""
+    table = replace(table, rows=_votes_first(table.rows, votes))
     whole, played = yield from _measured(clips, table)
 
     def shot(row: Row, part: Part, filled: int, /, **changes: Any) -> Shot:
@@ -51,21 +53,21 @@ def table_deck(clips: Clips, title: str, table: Table, votes: Sequence[str]) -> 
         return Shot(_recipe(table, row), part, {"kind": "table", "table": state})
 
     first, last = table.rows[0], table.rows[-1]
+    aside = "Think of yourself as a shop, and of x as a price."
     if table.system != TEXTBOOK.name:
-        title = f"{table.title}: {title}"
-    fields: dict[str, Any] = {"title": title, "html": prose.paragraph(f"{OPENING} {table.scale}")}
+        title, aside = f"{table.title}: {title}", table.scale
+    fields: dict[str, Any] = {"title": title, "html": prose.paragraph(f"{OPENING} {aside}")}
     opening = shot(first, "before", 0, row=None)
     drafts = [Draft(f"{first.id}/start", "words", f"Show “{title}”", fields, opening, paper="nothing")]
     for place, (row, clip) in enumerate(zip(table.rows, played, strict=True)):
         fields = {"title": row.title, "crumb": ""}
         result = {**fields, "html": prose.paragraph(row.says)}
         if row.id in votes:
-            question, right = (
-                _question(table, row),
-                [list(map(list, row.options)).index(clip.facts["counted"]) + 1],
-            )
-            fields |= {"question": question, "right": right}
-            result |= {**fields, "answer": {"right": right, "why": [""] * len(row.options)}}
+            options, counted = [list(each) for each in row.options], clip.facts["counted"]
+            right = [options.index(counted) + 1]
+            why = [row.says if each == counted else "" for each in options]
+            fields |= {"question": _question(table, row), "right": right}
+            result |= {**fields, "answer": {"right": right, "why": why}}
             asked = {**fields, "title": row.ask}
             drafts.append(
                 Draft(f"{row.id}/ask", "ask", "Ask the question", asked, shot(row, "before", place))
@@ -98,6 +100,14 @@ def page_recipe(clips: Clips, table: Table) -> ClipRecipe:
         return Clip(facts={"data": (yield from packed({"table": whole, "rows": rows, **words})).data})
 
     return ClipRecipe(("table", table.system), make)
+
+
+def _votes_first(rows: Sequence[Row], votes: Sequence[str]) -> tuple[Row, ...]:
+    """Put a vote before the other rows with its fault, because their pictures would answer it."""
+    ordered: list[Row] = []
+    for _, alike in groupby(rows, lambda row: row.fault):
+        ordered += sorted(alike, key=lambda row: bool(row.fault) and row.id not in votes)
+    return tuple(ordered)
 
 
 def _question(table: Table, row: Row) -> SlideQuestion:

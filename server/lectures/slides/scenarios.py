@@ -69,6 +69,18 @@ class StandardFigure(NamedTuple):
     """True to show what clients got in every mode, instead of the key moments."""
     table_votes: tuple[str, ...] | None = None
     """If it shows its system's table of modes instead: the rows that the hall votes on."""
+    clients: tuple[str, ...] = ()
+    """The clients' names, in order."""
+
+
+class FigureRun(Run):
+    """A run whose clients have the names in its scenario's `figure` block."""
+
+    def _first_names(self) -> dict[str, str]:
+        figure = figure_of(self.scenario)
+        if figure is None or not figure.clients:
+            return super()._first_names()
+        return {str(number): name for number, name in enumerate(figure.clients, 1)}
 
 
 def figure_of(scenario: Scenario) -> StandardFigure | None:
@@ -99,6 +111,7 @@ def _read_figure(text: str, title: str) -> StandardFigure | None:
         fields.whole("moment", 0, MOMENTS_MAX, 0),
         fields.flag("modes", False),
         votes,
+        fields.words("clients"),
     )
     fields.end()
     return figure

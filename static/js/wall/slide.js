@@ -17,7 +17,7 @@ const TITLE_PX = { poster: 112, prose: 72, beside: 54, above: 54, table: 46 };
 /** A 4:3 wall has fewer pixels, and more height for words. */
 const STRETCHED_TITLE_PX = 60;
 /** The largest type of a premise and its options. */
-const OPTIONS_PX = { usual: 40, roomy: 44 };
+const OPTIONS_PX = { inRow: 34, usual: 40, roomy: 44 };
 /** The height of the words above a wide picture. */
 const ABOVE_PX = 200;
 /** The heights in which a premise and the options are fitted. */
@@ -198,7 +198,7 @@ export class SlideView {
     const premisePx = PREMISE_HEIGHT_PX[hasOptions ? "withOptions" : "alone"] * stretch;
     fitText(premise, layout === "prose" || stretch > 1 ? OPTIONS_PX.roomy : OPTIONS_PX.usual, premisePx);
     const optionsPx = (layout === "above" ? ABOVE_PX : OPTIONS_HEIGHT_PX) * stretch;
-    if (layout === "table") options.style.fontSize = "";
+    if (layout === "table") fitText(options, OPTIONS_PX.inRow, optionsPx);
     else if (hasOptions) fitOptions(options, parseFloat(premise.style.fontSize), optionsPx);
     // A run's words take its place. A quiz keeps it for its answer, so that nothing moves.
     premise.hidden = !premise.hasChildNodes() || (slide.picture !== null && slide.kind !== "ask");

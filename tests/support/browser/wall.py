@@ -29,7 +29,8 @@ FAULTS = """() => {
     const range = document.createRange();
     range.selectNodeContents(node);
     const boxes = [...range.getClientRects()].filter(({ width }) => width > 0);
-    if (boxes.length === 0) continue;
+    // A heading without height is only for screen readers.
+    if (boxes.length === 0 || (element.offsetHeight === 0 && getComputedStyle(element).overflow === "clip")) continue;
     const matrix = element.getScreenCTM?.();
     let block = element;
     while (!matrix && getComputedStyle(block).display.match(/^(inline|contents)$/)) block = block.parentElement;
