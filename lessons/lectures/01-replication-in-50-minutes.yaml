@@ -61,7 +61,7 @@ order:
   - scenario_file: |
       version: 1
       title: Heartbeats and timers
-      figure: { clients: [the shop], focus: { logs: none } }
+      figure: { clients: [the shop], focus: { entries: 2, shows: [writes] } }
       settings: { clients: 1, jitter: 0, latency: 200ms }
       script:
         - set election-timeout-max 9s on C

@@ -18,7 +18,7 @@ SWEEP_SECONDS = 60.0
 """How often to look for unused halls."""
 EARLIER_SOURCES = {
     # replication-in-50-minutes
-    "d2c869fd4d3be8d86f4a861c25175dd277764c3119a6567bb455c288ed3b8c2c": (
+    "23793c23e957cca81465f30669598ff1f869469a66f34a09e226931a0e1ef2a8": (
         "0dd742b25e6af82f73d0c3f877f1aa3c09de9d2e3c19144982f6462cfe72d945",
         "3c785958f0b86fe391c886c547259cbb39c7de9037c84920f45b7a2ba021ef77",
         "9002647e0fbdb5b0c03129080f6bbe952e7e481266f319cfc00c3f9119277d55",

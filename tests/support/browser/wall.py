@@ -87,11 +87,11 @@ CIRCLES = """() => {
   const shards = [".map-part", ".machine-back"].map((name) => wall.querySelectorAll(`.wall-picture ${name}`).length);
   const regions = [...wall.querySelectorAll(".wall-picture .regions > * > rect:first-child")].map((each) => each.getAttribute("width"));
   return Object.fromEntries(circles.map(([id, { x, y, width }]) =>
-    [[id, shards, ...regions].join(" "), [x - frame.x, y - frame.y, width].map((length) => Math.round((length * 1920) / frame.width))]));
+    [[id, wall.dataset.layout, shards, ...regions].join(" "), [x - frame.x, y - frame.y, width].map((length) => Math.round((length * 1920) / frame.width))]));
 }"""
 """JavaScript that returns the left, top and width of each node's circle, in the wall's own pixels.
 
-A node's key changes with the shards, whether nodes hold several of them, and the regions, because those may move it."""
+A node's key changes with the slide's layout, the shards, whether nodes hold several of them, and the regions, because those may move it."""
 
 FROZEN = """{
   const ask = requestAnimationFrame;
