@@ -72,7 +72,10 @@ def projected(page: Page, address: str) -> list[dict[str, Any]]:
                     "words": [],
                     "hasPicture": False,
                 }
-            expect(console.locator(".wall").first).to_have_attribute("data-slide", projector.data("slide"))
+                expect(console.locator("#next-says")).not_to_be_empty()  # It draws no join slide.
+            else:
+                drawn = console.locator(".wall").first
+                expect(drawn).to_have_attribute("data-slide", projector.data("slide"))
             if not shown:  # This uncovers all notes. It's out of sight until there's something to hide.
                 console.locator("#private").dispatch_event("click")
             shown.append(slide | {"notes": console.evaluate(NOTES)})
