@@ -136,6 +136,7 @@ def run_option(page: Page, address: str, number: int = 0) -> None:
     page.goto(f"/lessons/{address}")
     step = page.locator(".step:not([hidden])")
     expect(step).to_have_attribute("data-step", address.partition("step=")[2], timeout=LONG_MS)
+    expect(page.locator("body[data-connection=open]")).to_be_attached()
     step.locator(".option label").nth(number).click()
     for block in step.locator(".experiment").all():
         block.locator(".run-it").click()
@@ -391,13 +392,14 @@ def test_no_other_run_is_shown_before_a_lesson_opens(page: Page) -> None:
     expect(page.locator("#go-on")).to_be_enabled()
 
 
-def test_a_wrong_answer_gets_the_right_options_reason_once(page: Page) -> None:
+@pytest.mark.parametrize("is_right", [False, True])
+def test_an_answer_gets_the_right_options_reason_once(page: Page, is_right: bool) -> None:
     """This question also puts its measured value into words."""
     question = shipped("new-replica").step("join").questions[0]
     wrong = next(place for place, each in enumerate(question.options) if each.misconception)
     (right,) = (each for each in question.options if not each.misconception)
     assert question.measure.means
-    run_option(page, "new-replica?step=join", wrong)
+    run_option(page, "new-replica?step=join", question.options.index(right) if is_right else wrong)
     assert page.locator(".step:not([hidden])").inner_text().count(as_shown(right.why)) == 1
 
 

@@ -176,3 +176,10 @@ def test_the_answer_is_the_value_that_first_cures(changes: dict[str, str], tick:
         each for each in small_lesson.lesson(TEXT.replace(DRAG, block)).blocks() if isinstance(each, Drag)
     )
     assert drag.values[drag.answer].tick == tick
+
+
+def test_a_slider_that_begins_well_is_answered_where_it_turns_bad() -> None:
+    text = TEXT.replace("    good: true\n", "").replace('text: "gone"\n', 'text: "gone"\n    good: true\n')
+    (drag,) = (each for each in small_lesson.lesson(text).blocks() if isinstance(each, Drag))
+    assert [each.is_good for each in drag.outcomes] == [True, False]
+    assert drag.values[drag.answer].tick == "300"

@@ -230,6 +230,22 @@ def test_a_link_that_does_not_fit_says_so_and_can_be_left(monkeypatch: pytest.Mo
     assert (room.replay, room.is_waiting) == (None, False)
 
 
+def test_replays_that_wait_for_space_take_no_turns_from_another(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(memory, "EVENTS_MIN", 100)
+    harness = server_with(20e6, timer=FakeTimer(), restored_at_once=1)
+    harness.rooms.table.budget.heap_bytes = lambda: int(0.97 * harness.rooms.limits.memory_bytes_max)
+    harness.pass_time(2, tick_seconds=0.5)
+    link = "v=1&do=0:load+writes+10/s&end=60000&look=59000"
+    waiting = [visit(harness, key, "open", link=link) for key in ("ann", "bob", "cat")]
+    quiet = visit(harness, "dan", "open", link="v=1&do=0:write+x+1&end=3000000&look=2999000")
+    assert quiet.replay is not None
+    while quiet.replay is not None:
+        before = quiet.run.event_count
+        harness.tick(0.25)
+        assert quiet.run.event_count > before
+    assert all(room.is_waiting for room in waiting)
+
+
 def test_a_checkpoint_is_left_out_if_copying_would_pass_the_budget(monkeypatch: pytest.MonkeyPatch) -> None:
     harness = server_with(20e6, events_kept=200, checkpoint_events=200)
     room = visit(harness, "ann", "command", text=LOAD)

@@ -23,6 +23,7 @@ import websocket
 
 from server.real.links import free_ports
 from server.rooms.limits import RoomLimits
+from server.rooms.memory import BLOCK_BYTES, INTERPRETER_BYTES, PROGRAM_BYTES
 from server.rooms.ticker import TICK_SECONDS
 from tests.support import tiers
 from tests.support.serving import ROOT, Server, patched
@@ -461,6 +462,15 @@ def test_a_host_sets_the_budget_of_memory() -> None:
             in requests.get(f"{server.url}metrics", timeout=60).text
         )
     assert "Use a number of MB" in run_command("serve", "--memory", "2GB").stderr
+
+
+def test_the_budget_counts_memory_that_no_room_accounts_for() -> None:
+    count = 2_000_000
+    code = f"app.objects = [object() for _ in range({count})]; rooms.table.budget.review(rooms.table.clock())"
+    with Server(program=patched(code)) as server:
+        metrics = requests.get(f"{server.url}metrics", timeout=60).text
+    (used,) = re.findall(r"(?m)^follow_the_leader_memory_bytes (.+)", metrics)
+    assert float(used) > INTERPRETER_BYTES + count * BLOCK_BYTES > PROGRAM_BYTES
 
 
 def test_help_explains_the_language() -> None:
