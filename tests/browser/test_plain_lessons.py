@@ -136,7 +136,6 @@ def run_option(page: Page, address: str, number: int = 0) -> None:
     page.goto(f"/lessons/{address}")
     step = page.locator(".step:not([hidden])")
     expect(step).to_have_attribute("data-step", address.partition("step=")[2], timeout=LONG_MS)
-    expect(page.locator("body[data-connection=open]")).to_be_attached()
     step.locator(".option label").nth(number).click()
     for block in step.locator(".experiment").all():
         block.locator(".run-it").click()
@@ -390,6 +389,26 @@ def test_no_other_run_is_shown_before_a_lesson_opens(page: Page) -> None:
     server.send(request)
     expect(leader).to_be_visible()
     expect(page.locator("#go-on")).to_be_enabled()
+
+
+def test_a_prediction_made_before_the_page_has_connected_counts(page: Page) -> None:
+    held, is_open = [], False
+
+    def hold(socket: WebSocketRoute) -> None:
+        socket.connect_to_server().on_message(
+            lambda sent: socket.send(sent) if is_open else held.append((socket, sent))
+        )
+
+    page.route_web_socket(re.compile("socket.io"), hold)
+    page.route(re.compile("transport=polling"), lambda route: None)
+    page.goto("/lessons/new-replica?step=join")
+    until(page, lambda: held)
+    step = page.locator(".step:not([hidden])")
+    step.locator(".option label").first.click()
+    is_open = True
+    for socket, sent in held:
+        socket.send(sent)
+    expect(step.locator(".run-it")).to_have_attribute("aria-disabled", "false", timeout=LONG_MS)
 
 
 @pytest.mark.parametrize("is_right", [False, True])

@@ -128,6 +128,8 @@ export class Question {
     this.root.hidden = this.block === "observe" && !state.open && !isOver;
     if (this.block === "observe" && wasHidden && state.open) announceElement(this.root.querySelector(".ask"));
     if (isOther && state.answer !== null) this.#showAnswer(state.answer);
+    // A prediction that was ticked before the page had connected has never been sent.
+    else if (isFresh && state.open && this.#countsAtOnce) void this.#send();
     for (const input of this.#inputs()) input.disabled = isOver;
     for (const button of this.root.querySelectorAll(".move"))
       /** @type {HTMLButtonElement} */ (button).disabled = isOver;
