@@ -101,7 +101,7 @@ order:
         - stop: This time, the network has split. B and C have elected B, but A never heard of it. Jo and Ed both want the shop's last lamp.
         - write lamp Jo by 1 to A
         - write lamp Ed by 2 to B
-        - wait 2s
+        - wait 4s
         - expect acknowledged == 2
         - stop: With async, each leader says `OK`, so the lamp is sold twice. That's *split brain*. Only B's log will count, so Jo's order is `lost`.
     title: Split brain
@@ -125,15 +125,14 @@ order:
         - wait 1s
         - expect leaders == 2
         - stop
-        - write lamp Ed by 2 to B
-        - wait until last_write.ok
         - write lamp Jo by 1 to A
-        - wait 2s
-        - expect log(A).writes == 1
+        - write lamp Ed by 2 to B
+        - wait 4s
+        - expect log(A).writes == 1 and op(2).ok
       predict:
-        premise: The same split, but now with Quorum. Ed buys the lamp from B, and then Jo asks A for it.
+        premise: The same split, but now with Quorum. Jo asks A for the lamp, and Ed asks B.
         ask: What does Jo hear?
-        measure: { probe: last_write.outcome }
+        measure: { probe: op(1).outcome }
         options:
           - { id: ok, text: That the lamp is hers, match: x == ok, why: "A took her order, but it couldn't get a second copy." }
           - { id: sold, text: That the lamp is sold, match: x == failed, why: "A can't hear B, so it knows nothing of Ed's order." }

@@ -18,7 +18,7 @@ SWEEP_SECONDS = 60.0
 """How often to look for unused halls."""
 EARLIER_SOURCES = {
     # replication-in-50-minutes
-    "23793c23e957cca81465f30669598ff1f869469a66f34a09e226931a0e1ef2a8": (
+    "a138016bf9d5d7e676b2ccd0084097e7783d70cbb2230209b26e45735e0d50d8": (
         "0dd742b25e6af82f73d0c3f877f1aa3c09de9d2e3c19144982f6462cfe72d945",
         "3c785958f0b86fe391c886c547259cbb39c7de9037c84920f45b7a2ba021ef77",
         "9002647e0fbdb5b0c03129080f6bbe952e7e481266f319cfc00c3f9119277d55",
