@@ -213,7 +213,7 @@ def _wait(run: Run, write: Operation, later: Operation) -> Result:
     if write["outcome"] == "pending":
         return "No OK", "bad", ("it's still waiting, and may still count", "still waits")
     if write["outcome"] != "ok":
-        return "No OK", "bad", ("you gave up, but it may still count", "outcome unknown")
+        return "No OK", "bad", ("you gave up, but it may still count", "(maybe kept)")
     if _has_fallen_back(run):
         return _took(write), "plain", ("then it fell back to async", "then async")
     if (left := _left_isr(run)) and _wait_us(write) > 2 * _wait_us(later):
@@ -226,7 +226,7 @@ def _loss(run: Run, write: Operation, later: Operation) -> Result:
     if write["lost"]:
         return "Lost", "bad", ("after its OK", "after its OK")
     if later["outcome"] != "ok":
-        return "Kept", "good", ("but without A, no more OKs", "but writes stop")
+        return "Kept", "good", ("but without A, no more OKs", "(writes stop)")
     if _has_fallen_back(run):
         return "Kept", "good", ("but it then falls back to async", "then async")
     return "Kept", "good", NO_NOTE
