@@ -64,7 +64,7 @@ OWN_MOVE = """async () => {
       await drawn();
       if (move < known) continue;
       times.handle.push(performance.now() - began);
-      while (!figure.ariaValueText.includes("order=2")) await drawn();
+      while (!figure.ariaValueText.includes("x=2")) await drawn();
       times.outcome.push(performance.now() - began);
       began = performance.now();
       await fetch("/healthz");

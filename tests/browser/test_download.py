@@ -418,7 +418,9 @@ def test_an_animation_keeps_the_question_above_its_answer(page: Page) -> None:
     answer = page.request.post("/teach/slides.json", data={"address": "play?scenario=standard-lost-write"})
     scenes_of = "async (parts) => (await import('/static/js/export/animation.js')).scenesOf(parts)"
     (told,) = [each for each in page.evaluate(scenes_of, answer.json()["parts"]) if "/answer/" in each["id"]]
-    assert told["kicker"].endswith("What do you get?")
+    (asked,) = [each for each in answer.json()["parts"][0]["slides"] if each["kind"] == "ask"]
+    assert told["kicker"].endswith("?")
+    assert told["kicker"].rpartition(". ")[2] in json.dumps(asked, ensure_ascii=False)
 
 
 def test_the_link_leads_to_the_last_run(chromium: Browser, server: Server) -> None:

@@ -21,7 +21,7 @@ def test_a_handout_prints_its_pictures_and_shows_answers_on_request(page: Page) 
     expect(page.locator(".top")).to_be_hidden()
     expect(page.get_by_role("button", name="Print")).to_be_hidden()
     asked = page.locator(f"{PICTURES}[data-asked]").first
-    expect(asked).to_contain_text("order=8")
+    expect(asked).to_contain_text("x=8")
     frame, drawn = asked.bounding_box(), asked.locator("> div").bounding_box()
     assert frame is not None
     assert drawn is not None

@@ -307,12 +307,12 @@ def test_pointing_at_a_word_picks_out_what_it_means(page: Page) -> None:
     """Pointing at `leader` or at an entry in the text highlights it on the diagram."""
     page.goto("/lessons/lost-after-ok?step=bet")
     question = page.locator(".step:not([hidden]) .question")
-    expect(page.locator("#diagram .stacks")).to_contain_text("order=7")
+    expect(page.locator("#diagram .stacks")).to_contain_text("x=7")
     question.locator("code", has_text="leader").hover()
     expect(page.locator("#diagram .node.follower").first).to_have_css("opacity", "0.25")
     expect(page.locator("#diagram .node.leader")).to_have_css("opacity", "1")
-    question.locator("code", has_text="order=8").first.hover()
-    expect(page.locator("#diagram .stacks [data-pointed]").first).to_contain_text("order=8")
+    question.locator("code", has_text="x=8").first.hover()
+    expect(page.locator("#diagram .stacks [data-pointed]").first).to_contain_text("x=8")
 
 
 def test_a_phone_keeps_the_logs_in_view(make_context: MakeContext) -> None:

@@ -17,12 +17,12 @@ LOST = "v=1&do=1000:cut+A+followers;1100:write+x+2;2000:kill+A&end=15000"
 def figure_of(page, address):
     page.goto(address)
     figure = page.locator(".space-time")
-    expect(figure).to_contain_text("order=2", timeout=LONG_MS)
+    expect(figure).to_contain_text("x=2", timeout=LONG_MS)
     return figure
 
 
 def expect_outcomes(figure, *outcomes):
-    headlines = figure.locator("text", has_text=re.compile("^order=2 (got|was)"))
+    headlines = figure.locator("text", has_text=re.compile("^x=2 (got|was)"))
     expect(headlines).to_have_text([re.compile(f"{each}$") for each in outcomes])
 
 

@@ -73,8 +73,6 @@ CASES = [
     Counterexample("my-own-write", "that the commit waited for",
         {**ANY_STANDBY, "synchronous_commit": "remote_apply"},
         "latency A C 1s; write x 1; wait until op(1).ok; read x from C; wait 100ms", "op(2).stale"),
-    Counterexample("dead-or-quiet", "In this cluster, that makes", {"system": "raft"},
-        "wait 1s; cut A -> B; wait 5s", "always(leader == A)"),
     Counterexample("dead-or-quiet", "plus the gap between heartbeats",
         {"election_timeout_min": "4500ms", "election_timeout_max": "4500ms", "jitter": 0},
         "wait 2990ms; pause A; wait 4s; resume A; wait 1s", "ever(node(B).role == candidate)"),

@@ -107,7 +107,7 @@ def test_the_entries_that_fill_a_gap_are_news() -> None:
     news = set()
     for _ in stretches(play, act, 1):
         news |= {each["label"] for each in play.state["messages"].values() if each["count"] > 0}
-    assert "order=4 +2" in news
+    assert "x=4 +2" in news
 
 
 def test_two_nodes_that_drop_writes_get_one_caption_each() -> None:

@@ -140,6 +140,12 @@ export class Stacks {
     // A write's fate stands beside the node that decided it.
     const told = writes.find(({ isLost, hasSurvived }) => isLost || hasSurvived);
     const { node = null, survived_on = null } = told ? state.operations[told.operation] : {};
+    // A red band behind another write of the same row would say that it's lost too.
+    if (fate === "lost" && node !== null && node in nodes && writes.some(({ isLost }) => !isLost)) {
+      const { x, width } = answerPlace(layout, node);
+      const left = x - width / 2 - 4;
+      set(figure.band, { x: left, width: nodes[node].x + chip.width / 2 + 4 - left });
+    }
     // Without room there, a survivor's tick stands at the start of its row.
     const first = fate === "survived" ? this.boxOf({ node: Object.keys(nodes)[0], index }) : null;
     const label = fitLabel(told?.label ?? "", 70, WORDS_FONT);
