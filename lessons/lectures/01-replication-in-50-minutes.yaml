@@ -160,7 +160,7 @@ order:
       settings: { shards: 3, clients: 1, jitter: 0 }
       script:
         - wait 1s
-        - stop: Kafka calls a shard a *partition*, and a node a *broker*. Each row is one partition, with its own leader and two followers.
+        - stop: Kafka stores streams of events. It calls a shard a *partition*, and a node a *broker*. Each row is one partition, and a *controller* picks its leader.
         - write lamp 1
         - wait 1s
         - write rug 1
@@ -168,7 +168,7 @@ order:
         - write sofa 1
         - wait 1s
         - expect shard(lamp) != shard(rug) and shard(rug) != shard(sofa) and shard(lamp) != shard(sofa)
-        - stop: Each key picks a partition, and each broker leads one, so all three take writes. The small 0 is a write's place in its log.
+        - stop: Each key picks a partition, and each broker leads one. With more brokers, each would hold only some partitions. The 0 is a write's place in its log.
     title: The same pattern in Kafka
     minutes: 1
     notes: |

@@ -82,7 +82,7 @@ order:
       script:
         - write order 1
         - wait 1s
-        - stop: This is one Kafka partition. The *controller* chooses its leader, and lists the replicas that keep up, or are *in sync*.
+        - stop: In this Kafka partition, B asks A for new orders, as the arrow shows. The *controller* chooses the leader, and lists the replicas that are *in sync*.
         - ask
         - cut A B
         - write order 2
@@ -116,7 +116,7 @@ order:
       version: 1
       title: A synchronous standby
       system: postgresql
-      figure: { clients: [the customer], focus: { entries: 2, shows: [writes, clients], gauge: wait } }
+      figure: { clients: [the customer], focus: { entries: 2, shows: [writes, clients, unapplied], gauge: wait } }
       settings: { nodes: 2, clients: 1, jitter: 0, synchronous_standby_names: b }
       script:
         - write order 1
@@ -204,7 +204,7 @@ order:
         measure: { probe: "leaders" }
         options:
           - { id: without, text: "B, without `order=2`", match: x == 1, why: "B isn't on the list, and by default only those on it can lead." }
-          - { id: nobody, text: "Nobody, until A is back", match: x == 0, why: "Only A is known to have every confirmed order, so Kafka waits for it." }
+          - { id: nobody, text: "Nobody, until A is back", match: x == 0, why: "The list is empty now. A was the last on it, so only A is sure to have every confirmed order." }
     title: "Kafka: the only copy dies"
     minutes: 3.5
     notes: |

@@ -18,7 +18,7 @@ SWEEP_SECONDS = 60.0
 """How often to look for unused halls."""
 EARLIER_SOURCES = {
     # replication-in-50-minutes
-    "a138016bf9d5d7e676b2ccd0084097e7783d70cbb2230209b26e45735e0d50d8": (
+    "c123199c205f094a861a39a8fce29f3ac273cb24218dd9b6161231a90eb40ce2": (
         "0dd742b25e6af82f73d0c3f877f1aa3c09de9d2e3c19144982f6462cfe72d945",
         "3c785958f0b86fe391c886c547259cbb39c7de9037c84920f45b7a2ba021ef77",
         "9002647e0fbdb5b0c03129080f6bbe952e7e481266f319cfc00c3f9119277d55",
@@ -31,7 +31,7 @@ EARLIER_SOURCES = {
         "e3ce07abc2fbb550780e7975f389e1b0f4d7078dacecf59847e4b50962cf296d",
     ),
     # kafka-and-postgresql-in-45-minutes
-    "21b32f0b265f8063cf24b8871def409a51aa13889dd9835fa83f0c4cb6b43759": (
+    "1311f0990cb0ec7a12fd117623c4777cdd0c98e87b4de42f7d08ad63aae6f22d": (
         "592d887d28f0dfd92991aa44a6fb5cc66caa739e5c8b8cd366370359e6dfbe42",
         "bcd4b9c869fcbaa52882c3d3591935cef80d43c7b75e3c679560be290ef37d95",
         "18b87ae2ef73de47bada6f42ced7820f2ed1992081d4b0ee25e9387bb397d521",
