@@ -36,7 +36,7 @@ class MemoryBudget:
         self._rooms, self._loader, self._evict = rooms, loader, evict
         self._is_tight = False
         self._uncounted_bytes = 0
-        """What the process takes beyond the estimates, such as the clusters of finished runs."""
+        """Memory that the estimates miss, such as the clusters of finished runs."""
         self._lasting_bytes = 0
         """The part of that which the last full collection didn't free."""
 

@@ -123,8 +123,9 @@ def test_a_clicker_stops_at_both_ends_of_each_outcome(tmp_path: Path) -> None:
     pictures = [slide["picture"] for slide in slides if slide["picture"]]
     assert [len(picture["track"]["found"]) for picture in pictures] == [0, 1, 3, 4, 5, 5]
     assert [slides[place]["title"] for place in (0, 2, 5)] == [
-        "When is the write safe?", "A dies after 100 ms. `1` write is gone.", "The copy needs its time.",
+        "When is the write safe?", "A dies after 100 ms", "The copy needs its time.",
     ]  # fmt: skip
+    assert slides[2]["html"] == "<p><code>1</code> write is gone.</p>"
     assert recording_of(decks, slides[2]) == runs_of(library)["stills"][2]
 
 

@@ -1,4 +1,4 @@
-/** What a look leaves out of a state. */
+/** Tests that a look hides the right parts of a state. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { shownOf } from "../../static/js/diagram/shown.js";
