@@ -140,7 +140,7 @@ def test_reading_on_in_a_frame_that_reaches_below_the_window(
     chromium: Browser, course_of: Callable[[str], str], server: Server, width: int
 ) -> None:
     style = f"width: {width}px; height: 1200px; margin-top: 230px"
-    course = course_of(f'<iframe style="{style}" src="{server.url}embed/split-brain"></iframe>')
+    course = course_of(f'<iframe style="{style}" src="{server.url}embed/the-log"></iframe>')
     with new_context(chromium, viewport=WINDOWS["laptop"]) as context:
         student = Student(context.new_page(), course, is_framed=True)
         onward = student.frame.locator("#go-on.primary")
@@ -149,7 +149,7 @@ def test_reading_on_in_a_frame_that_reaches_below_the_window(
         student.page.evaluate("scrollTo(0, 0)")
         expect(onward).to_have_text("Read on ↓")
         press(onward)
-        expect_in_sight(student.frame.locator("[data-step=cut] .explain"))
+        expect_in_sight(student.frame.locator("[data-step=twice] .explain").last)
 
 
 @each_window("small laptop", "phone")

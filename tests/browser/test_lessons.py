@@ -48,7 +48,7 @@ def test_a_wrong_answer_is_refuted_and_the_way_leads_back(learner: Learner) -> N
     echo = learner.step.locator(".echo")
     expect(echo).to_contain_text("You predicted")
     expect(echo.locator(".truth")).to_have_text("About as many as were still on their way")
-    expect(echo.locator(".detail")).to_have_text(re.compile(r"^Acknowledged writes lost: \d+\.$"))
+    expect(echo.locator(".detail")).to_have_text(re.compile(r"^Acknowledged writes lost: \d+\.\s*$"))
     learner.visitor.go_at("1")
     learner.press(echo.get_by_role("button", name="Watch it happen"))
     expect(page.locator("#away")).to_contain_text("Watch why it isn’t")
@@ -279,7 +279,7 @@ def test_the_lists_say_when_quiz_items_come_back(learner: Learner) -> None:
         expect(page.get_by_role("button", name="Review now")).to_be_hidden()
     page.goto("/lessons")
     learner.press(page.get_by_role("link", name="the interview drill"))
-    expect(page.get_by_role("textbox", name="Your answer")).to_be_visible()
+    expect(page.get_by_role("button", name="Type, record or time it")).to_be_visible()
 
 
 @pytest.mark.smoke
@@ -404,7 +404,7 @@ def test_a_question_leads_to_the_next_question(learner: Learner) -> None:
     """An interview question links to the next question, not to a lesson."""
     last = shipped("explain-leader-follower", "interview").steps[-1]
     learner.open(f"/interview/explain-leader-follower?step={last.id}&at=senior")
-    expect(learner.page.locator("#go-on")).to_have_text("Next question →")
+    expect(learner.page.locator("#go-on")).to_have_text("Next question")
 
 
 def test_a_question_about_a_run_comes_into_view_on_a_phone(make_context: MakeContext) -> None:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 from playwright.sync_api import Page, expect
 
 from tests.support.browser.course import as_shown, shipped
@@ -25,7 +27,7 @@ def test_our_reasons_wait_for_words_that_stay_in_the_browser(page: Page) -> None
     hurry(page)
 
     field, own, ours = (
-        step.get_by_label("Why did that happen?").locator("textarea"),
+        step.get_by_role("textbox", name=re.compile(r"^Why .+\?$")),
         step.locator(".own-answer p"),
         step.locator(".strong-answer p"),
     )

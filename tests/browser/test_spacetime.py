@@ -14,10 +14,10 @@ CRASH = "/lessons/lost-after-ok?step=timing"
 LOST = "v=1&do=1000:cut+A+followers;1100:write+x+2;2000:kill+A&end=15000"
 
 
-def figure_of(page, address):
+def figure_of(page, address, write="x=2"):
     page.goto(address)
     figure = page.locator(".space-time")
-    expect(figure).to_contain_text("x=2", timeout=LONG_MS)
+    expect(figure).to_contain_text(write, timeout=LONG_MS)
     return figure
 
 
@@ -69,7 +69,7 @@ def test_a_finger_drags_the_crash(make_context, address):
 
 
 def test_the_stale_stretch_begins_at_the_ok(page):
-    figure = figure_of(page, "/lessons/my-own-write?step=moment")
+    figure = figure_of(page, "/lessons/my-own-write?step=moment", "posts=8")
     figure.press("Home")
     expect(figure).to_have_attribute("aria-valuetext", re.compile(r"reads 0\ss after"))
     # Both are measured in one call, because a new drawing replaces their elements.

@@ -14,7 +14,7 @@ from tests.support.browser.wall import Projector
 OPENINGS = {
     "recycled": (
         "lessons/new-replica?step=gap",
-        "A’s log: recycled up to x=22",
+        "A’s log: recycled up to price=22",
         "A firewall blocks .* A to D",
     ),
     "disk": ("lessons/new-replica?step=slot", "A’s disk: 5 of 12, 5 kept for D"),

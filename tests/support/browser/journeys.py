@@ -69,7 +69,7 @@ def test_the_presses_tell_the_story(home: Visitor) -> None:
     for name in ("Try both in the playground", "Practise for interviews"):
         expect(page.get_by_role("link", name=name)).to_be_in_viewport()
     press(home, "See the whole pattern")
-    expect(page.locator("#lesson-place")).to_have_text("One hour: 1 of 5")
+    expect(page.locator("#lesson-place")).to_have_text("One hour: 1 of 6")
 
 
 def test_the_story_goes_on_after_a_reload(home: Visitor) -> None:
