@@ -283,6 +283,11 @@ test("a lost write stays in its cell when a newer one takes its index", () => {
   assert.deepEqual(wordsIn(diagram, ".lost [data-log=A] :is(.label, .gone)"), ["x=3", "x=2"]);
 });
 
+test("a lost write shrinks to its value in a cell that's too narrow for both", () => {
+  const diagram = drawerFor([444, 300], { logs: "columns" })(RUNS["replaced word"].at(-1));
+  assert.deepEqual(wordsIn(diagram, ".lost [data-log=A] :is(.label, .gone)"), ["seat=Ed", "Jo"]);
+});
+
 test("a message's pill is measured in the typeface that its words get", () => {
   const sheet = readFileSync(new URL("../../static/css/diagram/messages.css", import.meta.url), "utf8");
   const [, selector] = sheet.match(/^(.*) text \{\n {2}font-family: var\(--sans\)/m);

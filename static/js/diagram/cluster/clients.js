@@ -300,13 +300,19 @@ function lastWords(operation, state, look, hasAsked) {
               `${what} … needs ${awaitedWords(state, operation, true)}`,
             ]
           : [];
-    return { texts: [...trouble, `${what} …`], class: operation.kind === "read" ? "reading" : "writing" };
+    const brief = trouble.length > 0 ? [`${what} … waits`] : [];
+    return {
+      texts: [...trouble, ...brief, `${what} …`],
+      class: operation.kind === "read" ? "reading" : "writing",
+    };
   }
-  if (operation.lost) return { texts: [`${what} OK, then lost`, `${what} lost`, "lost"], class: "bad" };
+  if (operation.lost)
+    return { texts: [`${what} OK, then lost`, `${what} OK, lost`, `${what} lost`, "lost"], class: "bad" };
   const tookUs = (operation.returned_us ?? 0) - operation.called_us;
   // A scene's first data may take no time at all.
   const after = tookUs <= 0 || look.isPlain ? "" : ` after ${waitWords(tookUs)}`;
-  if (operation.outcome === "unknown") return { texts: [`${what}: no answer`, `${what} ?`], class: "doubt" };
+  if (operation.outcome === "unknown")
+    return { texts: [`${what}: no answer`, "no answer", `${what} ?`], class: "doubt" };
   if (operation.outcome === "failed")
     return { texts: [`${what} failed${after}`, `${what} failed`, "failed"], class: "bad" };
   if (operation.kind !== "read" || (look.isSketch && !operation.stale))

@@ -133,9 +133,11 @@ export function drawCell(figure, cell, extent, layout, isInLoss, areMixed, subje
   const whole = isEmpty ? (gone ?? "") : isNamed ? "" : entry.label;
   offerWhole(figure.root, fitted(whole), whole);
   // A low cell has a replaced entry on its left, or a lost write's OK would seem to be the newer entry's.
-  const goneWidth = gone === null ? 0 : textWidth(gone, `11px ${MONO}`) + 6;
   const labelWidth = textWidth(label, font);
-  const isBeside = !isEmpty && isLow && isInLoss && gone !== null && goneWidth + labelWidth <= room;
+  const beside =
+    !isEmpty && isLow && isInLoss && gone !== null ? fitBeside(gone, label, room - labelWidth - 6) : "";
+  const isBeside = beside !== "";
+  const goneWidth = textWidth(beside, `11px ${MONO}`) + 6;
   const middle = (width - key + covered) / 2 + shift;
   set(figure.label, {
     x: isBeside ? middle + goneWidth / 2 : middle,
@@ -143,7 +145,7 @@ export function drawCell(figure, cell, extent, layout, isInLoss, areMixed, subje
     "font-size": (isNamed && !isEmpty) || (isEmpty && gone === null && width < 72) ? leadsSize : size,
   });
   show(figure.gone, isReplaced || isBeside);
-  if (isBeside) write(figure.gone, gone);
+  if (isBeside) write(figure.gone, beside);
   else
     write(figure.gone, isReplaced ? fitLabel(gone, width - (layout.isNarrow ? 10 : 34), `11px ${MONO}`) : "");
   set(
@@ -152,4 +154,11 @@ export function drawCell(figure, cell, extent, layout, isInLoss, areMixed, subje
   );
   show(figure.tick, !isEmpty && isCommitted);
   set(figure.tick, { transform: `translate(${width - 5},3) scale(0.8)` });
+}
+
+/** Return a replaced entry's label if it fits, or else its value if the newer entry shows the same key. @param {string} gone @param {string} label @param {number} room */
+function fitBeside(gone, label, room) {
+  const keyEnd = gone.indexOf("=") + 1;
+  const forms = label.startsWith(gone.slice(0, keyEnd)) ? [gone, gone.slice(keyEnd)] : [gone];
+  return forms.find((form) => textWidth(form, `11px ${MONO}`) <= room) ?? "";
 }

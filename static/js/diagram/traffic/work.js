@@ -78,7 +78,7 @@ export class Work {
         isCramped && layout.shards ? [] : nextTo({ ...tank, height: 8 }, ["left"], 10, isCramped ? 2 : 0);
       space.offer(figure.limit, {
         kind: "position",
-        wordings: isNamed ? [`full: ${perSecond(capacity)}`, perSecond(capacity)] : [],
+        wordings: isNamed ? [`max ${perSecond(capacity)}`, perSecond(capacity)] : [],
         anchors: [...beside, ...nextTo(tank, ["above"], 2.2, 1)],
       });
     });
