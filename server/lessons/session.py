@@ -318,6 +318,10 @@ class Session:
             raise CommandRefused("This question is closed: you've already seen the right answer.")
         checked_answer(question, answer)
         self.memory.answers[name] = answer
+        # A later step may have played this one's experiments to set its scene. The learner hasn't seen them.
+        for run in self.step.experiments:
+            if run.id not in self.memory.runs and not question.is_observation:
+                self.memory.measured.get(name, {}).pop(f"run:{run.id}", None)
         self._document = None
 
     def hint(self) -> None:

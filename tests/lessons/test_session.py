@@ -449,6 +449,21 @@ def test_a_jump_into_the_middle_plays_what_leads_there(tmp_path: Path) -> None:
     assert question(play)["result"]["right"] is True
 
 
+def test_a_prediction_that_was_jumped_over_waits_for_its_run(tmp_path: Path) -> None:
+    """A later step plays the experiment to set its scene, but the learner hasn't seen it."""
+    found = library(tmp_path, SMALL.replace("use: plain\nspeed: 0.5", "speed: 0.5"))
+    memory = opened(found, "again").session.memory
+    assert "bet" in memory.measured
+    lesson = found.lessons["small"]
+    play = opened(found, "bet", start_of(lesson, lesson.step("bet"), memory.as_json()))
+    play.command('lesson answer bet "both"')
+    assert question(play)["result"] is None
+    play.command('lesson answer bet "none"')
+    play.command("lesson run bet")
+    play_on(play, 6)
+    assert question(play)["result"]["right"] is True
+
+
 def test_a_refutation_is_played(tmp_path: Path) -> None:
     """The run that refutes a wrong option plays to its end, and all its expectations hold."""
     found = library(tmp_path)

@@ -151,7 +151,7 @@ class Student:
         move, target = self._next_move(), frame.locator("[data-move-target]")
         before, verdicts = self._words(), frame.locator(VERDICT).all_text_contents()
         self.pressed.append(move)
-        if move in ("choose", "type", "try", "drag"):
+        if move in ("answer", "choose", "type", "try", "drag"):
             self._reach(target)
         elif move == "on" and self.other_windows and self._checked_url != frame.url:
             self._checked_url = frame.url  # Only once, because it undoes the scrolling of *Read on*.
