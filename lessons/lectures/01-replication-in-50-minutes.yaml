@@ -5,7 +5,7 @@ about: >-
   and grows to two shards. You only need to have used a database.
 minutes: 50
 terms: [log, leader, follower, stale read, consistency, asynchronous, failover, majority, synchronous,
-  durability, availability, quorum, heartbeat, split brain, fencing, shard]
+  durability, availability, quorum, heartbeat, split brain, shard]
 order:
   - show: join
     minutes: 1
@@ -112,10 +112,10 @@ order:
 
   - scenario_file: |
       version: 1
-      title: Two cures for split brain
+      title: A cure, and its cost
       about: >-
         Only one side of a split can have a majority, so with a quorum, only that side's leader can say `OK`.
-        The other cure is *fencing*: switch the old leader off before you replace it.
+        The lamp is sold once, but Jo can't buy anything until the network is repaired.
       figure: { clients: [Jo, Ed], focus: { entries: 2, shows: [writes, clients] } }
       settings: { replication: quorum, jitter: 0, empty-entry: when-needed, staggered-timeouts: on, quorum-check: off }
       script:
@@ -141,7 +141,7 @@ order:
     minutes: 3.5
     notes: |
       There are still two crowns. A quorum doesn't stop the old leader from leading, or from answering reads with an old price.
-      The price of this cure is that Jo's side can't buy anything until the network is repaired.
+      The other cure is fencing: switch the old leader off before you replace it.
       To move on, say: “Our shop survives now. Can it grow?”
 
   - lesson: whole-pattern
@@ -168,7 +168,7 @@ order:
         - write sofa 1
         - wait 1s
         - expect shard(lamp) != shard(rug) and shard(rug) != shard(sofa) and shard(lamp) != shard(sofa)
-        - stop: Each key picks a partition, and each broker leads one. With more brokers, each would hold only some partitions. The 0 is a write's place in its log.
+        - stop: A write's key picks its partition, whose log counts from 0. Each broker leads one partition. With more brokers, each would hold only some.
     title: The same pattern in Kafka
     minutes: 1
     notes: |

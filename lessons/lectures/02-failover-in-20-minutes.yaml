@@ -60,7 +60,7 @@ order:
         - write seat Ed by 2 to B
         - wait 2500ms
         - expect acknowledged == 1 and op(2).ok and lost == 0 and always(leaders < 2)
-        - stop: Jo and Ed both click, and the seat is sold once, to Ed. The price is that Jo gets no answer.
+        - stop: Jo and Ed both click, and the seat is sold once, to Ed. The cost is that Jo gets no answer.
     title: Fencing
     minutes: 2.5
     notes: |

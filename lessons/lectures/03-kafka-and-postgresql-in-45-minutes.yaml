@@ -30,7 +30,7 @@ order:
         - heal
         - wait 3s
         - expect leader == none
-        - stop: A dies. PostgreSQL doesn't promote anybody by itself.
+        - stop: A dies before the link is back. PostgreSQL doesn't promote anybody by itself.
         - promote B
         - wait 1s
         - expect lost == 1
@@ -82,7 +82,7 @@ order:
       script:
         - write order 1
         - wait 1s
-        - stop: In this Kafka partition, B asks A for new orders, as the arrow shows. The *controller* chooses the leader, and lists the replicas that are *in sync*.
+        - stop: In Kafka, B asks A for new orders, so the arrow points at A. The *controller* chooses the leader, and lists the replicas that are *in sync*.
         - ask
         - cut A B
         - write order 2
@@ -242,11 +242,35 @@ order:
       Ask who would wait and who would go on: first for payments, then for page views.
       To move on, say: “Better not to get here. One setting prevents it.”
 
-  - lesson: real-systems
-    steps: [kafka]
+  - scenario_file: |
+      version: 1
+      title: Ask for two copies
+      system: kafka
+      figure: { clients: [the customer], focus: { entries: 2, shows: [writes, clients] } }
+      settings: { nodes: 2, clients: 1, jitter: 0, min.insync.replicas: 2 }
+      script:
+        - write order 1
+        - wait 1s
+        - kill B
+        - wait until count(in_sync) == 1 within 25s
+        - wait 1s
+        - stop: Go back to where B had died, and had left the list. This time, `min.insync.replicas` is 2, and not 1.
+        - ask
+        - write order 2
+        - wait 1s
+        - expect log(A).writes == 1
+      predict:
+        premise: With `acks = all`, an `OK` waits for the whole list. The list's minimum is 2, and only A is on it.
+        ask: An order comes in. What does A do?
+        measure: { probe: "last_write.outcome" }
+        options:
+          - { id: ok, text: "It confirms the order.", match: x == ok, why: "That happened with the default minimum of 1." }
+          - { id: nothing, text: "It waits until B is back.", match: x == pending, why: "That's what PostgreSQL does." }
+          - { id: error, text: "It refuses the order.", match: x == failed, why: "The list is too short, so A doesn't even store it. Nothing is confirmed with one copy, but nobody can order until B is back." }
     title: "Kafka: ask for two copies"
     minutes: 4
     notes: |
+      The error is NOT_ENOUGH_REPLICAS. Kafka's Java producer retries it for two minutes before the application sees it.
       Fill in the second row: Kafka goes on alone, or refuses if you set a minimum.
       Write the usual choice on the board: three replicas, min.insync.replicas = 2, and no unclean elections.
       You should be about 30 minutes in at the end of this. Then say: “So much for writers. What do readers see?”

@@ -18,7 +18,7 @@ SWEEP_SECONDS = 60.0
 """How often to look for unused halls."""
 EARLIER_SOURCES = {
     # replication-in-50-minutes
-    "c123199c205f094a861a39a8fce29f3ac273cb24218dd9b6161231a90eb40ce2": (
+    "2180601e3a5b4f132e298c4d15634ad6049131f2fa6892501069f7082d3a3010": (
         "0dd742b25e6af82f73d0c3f877f1aa3c09de9d2e3c19144982f6462cfe72d945",
         "3c785958f0b86fe391c886c547259cbb39c7de9037c84920f45b7a2ba021ef77",
         "9002647e0fbdb5b0c03129080f6bbe952e7e481266f319cfc00c3f9119277d55",
@@ -26,12 +26,12 @@ EARLIER_SOURCES = {
         "bcbf7d3591fa93120cc710d3dfba16b3628354a2565a6cc1c15fd549addeb68b",
     ),
     # failover-in-20-minutes
-    "13e44423f3b2aaaf6b5b0568901af623c2c7d178727846f85aad1f6439bcc713": (
+    "910ef94d7c165f7f439651b818097267eafcf03fd4268786f958368d8349c2bd": (
         "1455329d7a99133d83f0858ac43c30c86622d1c48e4ff61b5cd4e3a627fcf858",
         "e3ce07abc2fbb550780e7975f389e1b0f4d7078dacecf59847e4b50962cf296d",
     ),
     # kafka-and-postgresql-in-45-minutes
-    "1311f0990cb0ec7a12fd117623c4777cdd0c98e87b4de42f7d08ad63aae6f22d": (
+    "9bad11fdde30b82e3fc3adc75b9c5aed73222b57a316ee4f04d3164a3d3866fc": (
         "592d887d28f0dfd92991aa44a6fb5cc66caa739e5c8b8cd366370359e6dfbe42",
         "bcd4b9c869fcbaa52882c3d3591935cef80d43c7b75e3c679560be290ef37d95",
         "18b87ae2ef73de47bada6f42ced7820f2ed1992081d4b0ee25e9387bb397d521",

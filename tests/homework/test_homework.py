@@ -442,11 +442,10 @@ def test_the_most_missed_questions_become_ten_minutes_on_the_wall() -> None:
         bo.report("lessons/lag", answers=answers | {"instant": "error", "bet": "grows"}, tried="applies")
         bo.report("lessons/lag", tried="far")
         results = teacher.results()
-        assert [(each["missed"], len(each["beliefs"])) for each in results["questions"]] == [
-            (2, 1), (1, 1), (2, 2), (2, 1),
-        ]  # fmt: skip
+        counts = [(each["missed"], len(each["beliefs"])) for each in results["questions"]]
+        assert counts == [(2, 1), (1, 1), (2, 2)]  # The quiz is in an optional step.
         order = results["opening"]["order"]
-        assert [each.get("steps") for each in order] == [None, ["instant"], ["flat"], ["recall"]]
+        assert [each.get("steps") for each in order] == [None, ["instant"], ["bet"], ["flat"]]
         assert sum(each["minutes"] for each in order) == 10
         assert "2 of 2 missed" in order[1]["notes"]
         assert teacher.browser.post("/halls", json={"order": json.dumps(results["opening"])}).json["ok"]

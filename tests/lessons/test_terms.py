@@ -64,4 +64,4 @@ def test_an_evasive_answer_marks_nothing() -> None:
 def test_a_tasks_buttons_get_the_key_of_its_solution() -> None:
     task = ours().library.lessons["split-brain"].steps[-2].task
     assert task is not None
-    assert task.page()["key"] == "seat"
+    assert task.page()["key"] == "ticket"

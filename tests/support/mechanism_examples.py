@@ -377,7 +377,7 @@ search-index run:race dual-writes
 github-2018 run:back split-brain
 gitlab-2017 run:load log-recycled
 gitlab-2017 item:erase last-copy-erased lost > 0
-cloudflare-2020 run:flap partial-partition election
+cloudflare-2020 run:again partial-partition election
 kafka-2013 run:shrink shrunken-isr
 kafka-2013 run:back unclean-election
 kafka-truncation run:back watermark-truncation

@@ -165,7 +165,8 @@ def test_each_place_on_the_answer_sheet_gets_its_picture(client: FlaskClient) ->
     places = re.findall(r'data-answer-of="([^"]+)"', client.get("/interview/sheet").text)
     pictures = client.get("/interview/sheet/pictures.json").get_json()
     assert sorted(places) == sorted(pictures)
-    assert len(places) == 6 + 4  # The basic questions, and the essentials that have a whiteboard.
+    sketches = {each.id: each.sketch for each in ours().library.interview.values()}
+    assert set(places) == {name for name, sketch in sketches.items() if sketch and sketch.callouts}
     for each in pictures.values():
         assert client.get(f"/recordings/{each['picture']['recording']}.json").status_code == 200
         assert 3 <= len(each["picture"]["callouts"]) <= 5

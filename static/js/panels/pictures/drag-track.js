@@ -20,17 +20,26 @@ export function makeTrack({ label, ticks, outcomes, bars, bar_max, found }, curr
     cell.toggleAttribute("data-flips", place > 0 && !!result && result.outcome !== known[place - 1].outcome);
     return cell;
   });
-  const ranges = outcomes.flatMap(({ text }, outcome) => {
-    const own = ticks.filter((_, place) => known.at(place)?.outcome === outcome);
-    const [tone, range] = [toneOf(outcome), own.length > 1 ? `${own[0]} to ${own.at(-1)}` : own[0]];
-    return range
-      ? make("p", { "data-tone": tone }, make("b", `${MARKS[tone]} ${range}:`), " ", ...words(text))
-      : [];
-  });
+  const legend = (/** @type {string} */ values, /** @type {number | null | undefined} */ outcome) => {
+    const tone = toneOf(outcome);
+    if (typeof outcome !== "number") return make("p", make("b", `${MARKS[tone]} ${values}`));
+    const name = make("b", `${MARKS[tone]} ${values}:`);
+    return make("p", { "data-tone": tone }, name, " ", ...words(outcomes[outcome].text));
+  };
+  // Named values don't form ranges, as numbers do, so each gets a line.
+  const isList = !bars && !ticks.some((tick) => /\d/.test(tick));
+  const lines = isList
+    ? ticks.map((tick, place) => legend(tick, known.at(place)?.outcome))
+    : outcomes.flatMap((_, outcome) => {
+        const own = ticks.filter((_, place) => known.at(place)?.outcome === outcome);
+        return own.length === 0
+          ? []
+          : legend(own.length > 1 ? `${own[0]} to ${own.at(-1)}` : own[0], outcome);
+      });
   return make(
-    "div.drag-track",
-    make("p.drag-bars", ...words(bars ? `${bars}, in one run each` : "One run each")),
+    isList ? "div.drag-track.list" : "div.drag-track",
+    make("p.drag-bars", ...words(bars ? `${bars}, in one run each` : label)),
     make("div.drag-cells", { "aria-hidden": "true" }, ...cells),
-    make("div.drag-ranges", ...(count === 0 ? [make("p", ...words(label))] : ranges)),
+    make("div.drag-ranges", ...(count === 0 && bars ? [make("p", ...words(label))] : lines)),
   );
 }
