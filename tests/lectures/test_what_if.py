@@ -116,6 +116,12 @@ def test_its_buttons_get_the_slides_own_key(lesson: str, slide: str, key: str) -
     assert what_if(Item("lesson", lesson), slide).script_frame["key"] == key
 
 
+def test_its_buttons_get_the_last_key_of_a_run_that_has_several() -> None:
+    """The earlier keys usually only set the scene."""
+    item = Item("scenario", text="script: [write stock 5, wait 1s, write seat Ed, wait 1s, kill A, wait 1s]")
+    assert what_if(item, finish(decks().deck(item)).last).script_frame["key"] == "seat"
+
+
 def test_a_figure_names_its_clients_on_its_slides_and_in_its_what_if() -> None:
     item = Item("scenario", text="figure: { clients: [Jo, Ed] }\nscript: [write seat Ed by 2, wait 1s]")
     deck = finish(decks().deck(item))
