@@ -55,7 +55,7 @@ order:
     notes: |
       All three clusters get the same write and the same fault, and each press fills a row. The links are slowed down.
       Where there's no vote, let the class call out the next row before you press.
-      Sync's read is fresh because this C shows a write as soon as it confirms it. Many real followers confirm first.
+      Sync's read is fresh because this C applies a write, and so shows it, as soon as it confirms it. Many real followers confirm first.
       You should be about 29 minutes in at the end of this. Then say: “We skipped something. How did B know that A was dead?”
 
   - scenario_file: |
@@ -79,7 +79,7 @@ order:
         - stop: B's timer runs out first. That's a *timeout*. B takes A for dead, and asks for votes.
         - wait until leader == B
         - wait 1s
-        - stop: B wins. But it only knows that A went quiet. A slow leader, or a broken network, would have looked the same.
+        - stop: B wins. But all it knows is that A went quiet. It would have seen the same if A were slow, or the network broken.
     title: How a death is noticed
     minutes: 2
     notes: |
@@ -90,7 +90,7 @@ order:
   - scenario_file: |
       version: 1
       title: A wasn't dead
-      figure: { clients: [Jo, Ed], focus: { entries: 2, shows: [writes, clients] } }
+      figure: { clients: [Jo, Ed], focus: { entries: 2, shows: [writes, clients, leaders] } }
       settings: { replication: async, jitter: 0, empty-entry: when-needed, staggered-timeouts: on, quorum-check: off }
       script:
         - wait 700ms
@@ -102,8 +102,8 @@ order:
         - write lamp Jo by 1 to A
         - write lamp Ed by 2 to B
         - wait 4s
-        - expect acknowledged == 2
-        - stop: With async, each leader says `OK`, so the lamp is sold twice. That's *split brain*. Only B's log will count, so Jo's order is `lost`.
+        - expect acknowledged == 2 and op(1).lost
+        - stop: With async, each leader says `OK`, so the lamp is sold twice. That's *split brain*. After the repair, only B's log will count, and Jo will lose her order.
     title: Split brain
     minutes: 1.5
     notes: |
@@ -125,14 +125,14 @@ order:
         - wait 1s
         - expect leaders == 2
         - stop
-        - write lamp Jo by 1 to A
         - write lamp Ed by 2 to B
+        - write lamp Jo by 1 to A
         - wait 4s
-        - expect log(A).writes == 1 and op(2).ok
+        - expect log(A).writes == 1 and op(1).ok
       predict:
         premise: The same split, but now with Quorum. Jo asks A for the lamp, and Ed asks B.
         ask: What does Jo hear?
-        measure: { probe: op(1).outcome }
+        measure: { probe: op(2).outcome }
         options:
           - { id: ok, text: That the lamp is hers, match: x == ok, why: "A took her order, but it couldn't get a second copy." }
           - { id: sold, text: That the lamp is sold, match: x == failed, why: "A can't hear B, so it knows nothing of Ed's order." }
@@ -168,7 +168,7 @@ order:
         - write sofa 1
         - wait 1s
         - expect shard(lamp) != shard(rug) and shard(rug) != shard(sofa) and shard(lamp) != shard(sofa)
-        - stop: A write's key picks its partition, whose log counts from 0. Each broker leads one partition. With more brokers, each would hold only some.
+        - stop: A write's key picks its partition, whose log counts from 0. Here, each broker leads one partition and copies the other two. More brokers would share them out.
     title: The same pattern in Kafka
     minutes: 1
     notes: |

@@ -30,7 +30,7 @@ order:
         - heal
         - wait 3s
         - expect leader == none
-        - stop: A dies before the link is back. PostgreSQL doesn't promote anybody by itself.
+        - stop: The link comes back, but A has died. PostgreSQL doesn't promote anybody by itself.
         - promote B
         - wait 1s
         - expect lost == 1
@@ -61,7 +61,7 @@ order:
         - restart A
         - wait 2s
         - expect leaders == 2
-        - stop: Somebody restarts A. Nothing tells it about B, so it comes up as a second primary.
+        - stop: Somebody restarts A. Nothing tells it about B, so it comes up as a second primary. Neither copies the other.
         - rejoin A
         - rewind A
         - wait 3s
@@ -99,12 +99,12 @@ order:
         - expect store(B).order == 2
       predict:
         premise: With `acks = all`, the default, an `OK` waits for the whole list. The link fails, `order=2` reaches A, and A dies at once.
-        ask: What becomes of that order?
+        ask: What becomes of that order in the end?
         measure: { probe: "lost + 2 * acknowledged" }
         options:
           - { id: lost, text: "Confirmed, then lost", match: x == 5, why: "B hadn't fetched it, so A never said `OK`." }
           - { id: late, text: "Confirmed, and kept", match: x == 4, why: "Kafka's client retries by itself. It had no answer, so it sent the order again, to B." }
-          - { id: error, text: "Rejected, and gone", match: x == 2, why: "The client didn't give up. It tried again by itself." }
+          - { id: error, text: "Never confirmed", match: x == 2, why: "The client didn't give up. It tried again by itself." }
     title: "Kafka: the same crash"
     minutes: 5
     notes: |
@@ -226,7 +226,7 @@ order:
         - kill A
         - restart B
         - wait 30s
-        - stop: You can let B lead, although it isn't in sync. That's an *unclean election*.
+        - stop: You can let B lead, although it isn't in sync. That's an *unclean election*, and it's off by default.
         - promote B
         - wait 2s
         - expect leader == B and lost == 1
@@ -260,7 +260,7 @@ order:
         - wait 1s
         - expect log(A).writes == 1
       predict:
-        premise: With `acks = all`, an `OK` waits for the whole list. The list's minimum is 2, and only A is on it.
+        premise: With `acks = all`, an `OK` waits for the whole list. That list should have at least two on it, but only A is left.
         ask: An order comes in. What does A do?
         measure: { probe: "last_write.outcome" }
         options:
@@ -298,8 +298,8 @@ order:
 
       | | PostgreSQL | Kafka |
       |---|---|---|
-      | waits for | the standbys you list | all that are in sync |
-      | if they're gone | hangs | goes on, or refuses |
+      | waits for | the standby you name | all that are in sync |
+      | if that's gone | hangs | goes on, or refuses |
       | you can read | what's been applied | up to the watermark |
     title: The table, filled in
     minutes: 2

@@ -18,7 +18,7 @@ SWEEP_SECONDS = 60.0
 """How often to look for unused halls."""
 EARLIER_SOURCES = {
     # replication-in-50-minutes
-    "2180601e3a5b4f132e298c4d15634ad6049131f2fa6892501069f7082d3a3010": (
+    "e9bf1039926c7eae699967fb85c97fc711aa95e9ed20ca8d7fed5e558051a72c": (
         "0dd742b25e6af82f73d0c3f877f1aa3c09de9d2e3c19144982f6462cfe72d945",
         "3c785958f0b86fe391c886c547259cbb39c7de9037c84920f45b7a2ba021ef77",
         "9002647e0fbdb5b0c03129080f6bbe952e7e481266f319cfc00c3f9119277d55",
@@ -31,7 +31,7 @@ EARLIER_SOURCES = {
         "e3ce07abc2fbb550780e7975f389e1b0f4d7078dacecf59847e4b50962cf296d",
     ),
     # kafka-and-postgresql-in-45-minutes
-    "9bad11fdde30b82e3fc3adc75b9c5aed73222b57a316ee4f04d3164a3d3866fc": (
+    "40f984330a4d0b8ec21dc3c2589932e5b88042d22d9956e104c85aef85ebc100": (
         "592d887d28f0dfd92991aa44a6fb5cc66caa739e5c8b8cd366370359e6dfbe42",
         "bcd4b9c869fcbaa52882c3d3591935cef80d43c7b75e3c679560be290ef37d95",
         "18b87ae2ef73de47bada6f42ced7820f2ed1992081d4b0ee25e9387bb397d521",

@@ -7,6 +7,7 @@ import { place } from "../../static/js/diagram/emphasis/caption.js";
 import { centred, padded } from "../../static/js/diagram/layout/box.js";
 import { crosses } from "../../static/js/diagram/layout/placer.js";
 import { laneY } from "../../static/js/diagram/layout/wires.js";
+import { answerPlace } from "../../static/js/diagram/logs/stack-rows.js";
 import { extentOf } from "../../static/js/diagram/messages/spacing.js";
 import { drawerFor, PLAYGROUND, shownIn, wordsIn } from "./drawing.js";
 
@@ -286,6 +287,18 @@ test("a lost write stays in its cell when a newer one takes its index", () => {
 test("a lost write shrinks to its value in a cell that's too narrow for both", () => {
   const diagram = drawerFor([444, 300], { logs: "columns" })(RUNS["replaced word"].at(-1));
   assert.deepEqual(wordsIn(diagram, ".lost [data-log=A] :is(.label, .gone)"), ["seat=Ed", "Jo"]);
+});
+
+test("a narrow client still says that its lost write had an OK", () => {
+  const diagram = drawerFor([444, 300], { isPlain: true })(RUNS["sold twice"].at(-1));
+  assert.equal(wordsIn(diagram, ".client.bad text").at(-1), "seat=Jo OK, lost");
+});
+
+test("an OK stays on its own side of a split", () => {
+  const { layout } = drawerFor([444, 300], { isPlain: true })(RUNS["sold twice"].at(-1));
+  const { A, B, C } = layout.nodes;
+  assert.ok(answerPlace(layout, "A").x < A.x);
+  assert.ok(B.x < answerPlace(layout, "B").x && answerPlace(layout, "B").x < C.x);
 });
 
 test("a message's pill is measured in the typeface that its words get", () => {

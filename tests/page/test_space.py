@@ -47,6 +47,10 @@ SCRIPTS = {
         "kafka",
         "set acks 1; 3; cut A B; cut A C; write seat Jo; 1; kill A; heal; 15; write seat Ed; 2; restart A; 9",
     ),
+    "sold twice": (
+        "textbook",
+        "partition A client 1 | B C client 2; write seat Jo; 1; 9; write seat Ed by 2 to B; 2",
+    ),
     "fetching": ("kafka", "write x 2; " + "0.0002; " * 14 + "1"),
     "errant": ("mysql", "partition A client 1; promote B; 1; write x 2; 15; heal; rejoin A; 5"),
 }

@@ -28,6 +28,7 @@ SUBJECTS = (
     "writes",
     "fire",
     "losses",
+    "leaders",
 )
 """The things that a run's state can't ask for, because only the text makes them matter."""
 VALUES_MAX = 2

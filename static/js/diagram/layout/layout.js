@@ -195,6 +195,7 @@ function placeNodes(room, cast) {
     columns: hasColumns(cast) ? form.count : table.columns,
     ...{ aside, rowsHead: rows.head, rowsFoot: rows.foot, rowPitch: logs === "rows" ? rows.pitch : 0 },
     hasReads: cast.hasReads === true,
+    sides: cast.sides ?? [],
     /** The shards, the height of their rows, and the width of their map on the left. */
     ...{ shards: cast.shards, shardPitch: form.shardPitch, inset },
     meterPitch: form.meter,

@@ -105,7 +105,8 @@ export function confirmationPlace(shown, node) {
   if (layout.look.isCompact)
     return { ...answerPlace(layout, confirmations.leader), y: cell.y + cell.height / 2 };
   const { length } = confirmations.marks;
-  const room = roomBeside(layout, confirmations.leader);
+  const hasAnswerBeside = answerPlace(layout, confirmations.leader).x > cell.x + cell.width;
+  const room = hasAnswerBeside ? 0 : roomBeside(layout, confirmations.leader);
   const pitch = CONFIRMATION_PITCH[length * CONFIRMATION_PITCH.wide <= room ? "wide" : "narrow"];
   const width = pitch === CONFIRMATION_PITCH.wide ? pitch - 4 : pitch - 1;
   if (length * pitch <= room)
@@ -126,12 +127,18 @@ export function roomBeside({ nodes, chip, width }, node) {
 }
 
 /** Return the place of a node's OKs: on the left of its stack or, without room, on its edge, which they cover by `overlap`. @param {Layout} layout @param {string} node */
-export function answerPlace({ nodes, chip, column }, node) {
+export function answerPlace({ nodes, chip, column, sides }, node) {
   const gap = column - chip.width;
   const width = ANSWER_WIDTH[gap > 70 ? "wide" : "narrow"];
   const left = nodes[node].x - chip.width / 2;
-  const isFirst = Object.keys(nodes)[0] === node;
-  const room = isFirst ? Math.max(gap - 1, width) : gap - 1;
+  const names = Object.keys(nodes);
+  const place = names.indexOf(node);
+  const side = sides.find((each) => each.includes(node)) ?? names;
+  // On the border of a split, the OK would seem to belong to the other side, so it goes on the right.
+  const isOnBorder = place > 0 && !side.includes(names[place - 1]) && gap > width && gap <= 70;
+  if (isOnBorder && side.includes(names[place + 1]))
+    return { x: left + chip.width + Math.min(gap - 1 - width, 3) + width / 2, width, overlap: 0 };
+  const room = place === 0 ? Math.max(gap - 1, width) : gap - 1;
   const start = Math.max(1, left - Math.min(room, width + (gap > 70 ? 12 : 3)));
   return { x: start + width / 2, width, overlap: Math.max(0, start + width - left) };
 }

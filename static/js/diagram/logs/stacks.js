@@ -143,8 +143,9 @@ export class Stacks {
     // A red band behind another write of the same row would say that it's lost too.
     if (fate === "lost" && node !== null && node in nodes && writes.some(({ isLost }) => !isLost)) {
       const { x, width } = answerPlace(layout, node);
-      const left = x - width / 2 - 4;
-      set(figure.band, { x: left, width: nodes[node].x + chip.width / 2 + 4 - left });
+      const left = Math.min(x - width / 2, nodes[node].x - chip.width / 2) - 4;
+      const right = Math.max(x + width / 2, nodes[node].x + chip.width / 2) + 4;
+      set(figure.band, { x: left, width: right - left });
     }
     // Without room there, a survivor's tick stands at the start of its row.
     const first = fate === "survived" ? this.boxOf({ node: Object.keys(nodes)[0], index }) : null;
