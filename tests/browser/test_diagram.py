@@ -216,6 +216,7 @@ def test_a_scenario_about_terms_shows_them(visitor: Visitor) -> None:
     expect(terms.first).to_have_text("term 2")
 
 
+@pytest.mark.smoke
 def test_each_stretch_of_a_lane_means_one_link(visitor: Visitor) -> None:
     """A wire is 24 px wide all along. It names its link, and the first click ends the hint."""
     page = visitor.page

@@ -275,7 +275,7 @@ export class Stage {
   #listen(onChosen) {
     const choose = (/** @type {Event} */ event, /** @type {Point | null} */ point) => {
       const found = event.target instanceof Element ? event.target.closest("[data-kind]") : null;
-      const element = found?.querySelector(".grip, .link") ?? found;
+      const element = found?.querySelector(".grip, .link[data-kind]") ?? found;
       if (element === null || !this.host.contains(found)) return; // A slide has a kind too.
       event.preventDefault();
       element.dispatchEvent(new Event("chosen", { bubbles: true }));
