@@ -91,8 +91,8 @@ def test_the_reason_is_in_view_and_the_result_comes_back(page: Page, width: int,
 
 def test_a_narrow_picture_keeps_labels_that_dots_would_not_shorten(page: Page) -> None:
     page.set_viewport_size({"width": 320, "height": 256})
-    page.goto("/lessons/failover/read")
-    expect(page.locator("#step-night .cell .label", has_text="x=9")).to_have_count(3, timeout=LONG_MS)
+    page.goto("/lessons/lost-after-ok/read")
+    expect(page.locator("#step-orders .cell .label", has_text="x=5")).to_have_count(2, timeout=LONG_MS)
 
 
 def test_paper_has_the_folded_reasons_and_a_readable_ok(page: Page) -> None:

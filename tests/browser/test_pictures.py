@@ -63,7 +63,7 @@ def test_an_embed_in_large_print_scales_with_its_frame(page: Page) -> None:
 
 def test_an_embedded_step_takes_the_walls_look(page: Page) -> None:
     """Unlike an embedded vote, it starts with the step's words."""
-    page.goto("/embed/sharding/spread?size=wall")
+    page.goto("/embed/sharding/keys?size=wall")
     expect(page.locator(".wall :is(.overview, .map-part):visible").first).to_be_visible()
     expect(page.locator(".wall")).to_have_attribute("data-kind", "words")
 

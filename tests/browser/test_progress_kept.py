@@ -78,11 +78,11 @@ def test_progress_from_a_newer_version(page: Page) -> None:
 
 
 def test_a_card_counts_only_the_steps_of_its_total(page: Page) -> None:
-    steps = {f"lost-after-ok/{step}@5": DONE for step in ("timing", "moment")}
+    steps = {f"lost-after-ok/{step}@5": DONE for step in ("timing", "task")}
     open_with(page, {"version": 1, "steps": steps})
     card = page.locator("[data-entry=lost-after-ok]")
-    expect(card).to_contain_text("6 steps")
-    expect(card).to_contain_text("1 of 6 done")
+    expect(card).to_contain_text("5 steps")
+    expect(card).to_contain_text("1 of 5 done")
 
 
 def test_a_lesson_and_the_list_say_if_progress_cannot_be_saved(page: Page) -> None:

@@ -78,7 +78,10 @@ def test_a_question_lands_on_its_answer_and_the_clock_waits_to_be_asked(page: Pa
     follow_up = page.locator(":target h4").inner_text()
     page.locator(":target").get_by_role("link", name="Practise").click()
     expect(page.get_by_role("heading", name=follow_up, level=3)).to_be_visible(timeout=LONG_MS)
+    expect(page.get_by_role("timer")).to_have_count(0)
+    page.get_by_role("button", name="Type, record or time it").click()
     expect(page.get_by_role("timer").first).to_be_visible()
+    expect(page.get_by_role("alert").filter(has_text="didn’t answer")).to_have_count(0)
 
 
 def test_one_box_takes_commands_and_searches(quiet: Visitor) -> None:

@@ -21,6 +21,7 @@ SIZES = [*sight.SHORT, *ORDINARY]
 IN_FULL = [
     *tiers.spread(TOURS, SIZES),
     *product(["playground", "prediction", "panels", "/lessons/what-ok-promises"], SIZES[:1]),
+    ("/compare", SIZES[0]),
     ("/lessons/sample", ORDINARY[0]),  # Its last step has the fullest footer.
 ]
 

@@ -51,7 +51,7 @@ def test_it_is_drawn(cluster, page, tmp_path):
     cluster.do("cut witness B", "wait 1s")
     show("cut.html")
     expect(page.get_by_label("Witness, sees A lead")).to_be_visible()
-    expect(page.locator(".link.broken")).to_have_attribute("data-id", "B-witness")
+    expect(page.locator(".link.broken:visible")).to_have_attribute("data-id", "B-witness")
     cluster.do("kill witness", "wait 1s")
     show("dead.html")
     expect(page.locator(".actor.dead")).to_contain_text("Witness")

@@ -27,6 +27,16 @@ ENTRIES = """(entries) => entries.map((entry) => ({
   says: entry.querySelector('.entry-progress')?.textContent ?? '',
   bars: [...entry.querySelectorAll('.meter i')].map((bar) => bar.classList.contains('done')),
 }))"""
+QUESTIONS = """async (rows) => {
+  const { load, summaryOf } = await import('/static/js/learner/progress.js');
+  return rows.map((row) => {
+    const question = JSON.parse(row.dataset.question);
+    const says = row.querySelector('.entry-progress').textContent;
+    const { done } = summaryOf(load(), question);
+    return { entry: question.id, says, done, drill: load().drills[question.id] };
+  });
+}"""
+"""The list of questions shows no single steps and only a percentage, so this asks the module that it uses."""
 LISTEN = "window.heard = []; addEventListener('message', ({ data }) => heard.push(data));"
 
 
@@ -86,7 +96,7 @@ def returning_learner(program: Program, browser: Browser) -> Iterator[Page]:
 
 def listed(page: Page, folder: str) -> list[dict[str, Any]]:
     """Open a list, and return what it shows of each entry."""
-    page.goto(f"/{folder}")
+    page.goto(f"/{folder}?path=all")  # Otherwise, it has only the path that the learner last chose.
     expect(page.locator("[data-entry][data-state]").first).to_be_attached()
     return page.locator("[data-entry]").evaluate_all(ENTRIES)
 
@@ -94,19 +104,33 @@ def listed(page: Page, folder: str) -> list[dict[str, Any]]:
 def see_progress(program: Program, browser: Browser) -> dict[str, Any]:
     """Return the steps that count as done, the scores of drills, and the best scores in challenges."""
     with returning_learner(program, browser) as page:
-        lessons, questions, challenges = (
-            listed(page, each) for each in ("lessons", "interview", "challenges")
-        )
+        lessons, challenges = (listed(page, each) for each in ("lessons", "challenges"))
+        page.goto("/interview")
+        expect(page.locator("[data-question][data-done]").first).to_be_attached()
+        questions = page.locator("[data-question]").evaluate_all(QUESTIONS)
     done = [
         f"{each['entry']}/{step}"
-        for each in lessons + questions
+        for each in lessons
         for step, is_done in zip(each["steps"].split(), each["bars"], strict=False)
         if is_done
     ]
+    # A step that was cut passes its mark on to its successor.
+    done += [
+        former
+        for each in lessons
+        for former, step in json.loads(each["formerly"]).items()
+        if f"{each['entry']}/{step}" in done
+    ]
+    done += [f"{each['entry']}/{step}" for each in questions for step in each["done"]]
+    begun = [each["entry"] for each in lessons + challenges if each["state"]]
+    begun += [each["entry"] for each in questions if each["says"]]
+    drills = {each["entry"]: each["drill"] for each in questions if each["drill"]}
+    percents = {name: str(round(100 * each["score"] / each["of"])) for name, each in drills.items()}
+    assert numbers(questions, r"scored (\d+)%") == percents
     return {
         "done": at_least(done),
-        "begun": at_least(each["entry"] for each in lessons + questions + challenges if each["state"]),
-        "drills": numbers(questions, r"scored (\d+ of \d+)"),
+        "begun": at_least(begun),
+        "drills": {name: f"{each['score']} of {each['of']}" for name, each in drills.items()},
         "best": numbers(challenges, r"best (\d+)"),
     }
 
@@ -146,7 +170,6 @@ def see_debrief(program: Program, browser: Browser) -> dict[str, Any]:
     session = json.dumps(read_json(program.corpus.folder / STORAGE_FILE)["session"])
     with returning_learner(program, browser) as page:
         page.goto("/interview")
-        expect(page.locator("[data-entry][data-state]").first).to_be_attached()
         row = page.locator(f"[data-task='case/{CASE.rpartition('/')[2]}'] .entry-progress")
         expect(row).to_contain_text("done")
         page.evaluate(f"Object.assign(sessionStorage, {session})")

@@ -117,6 +117,9 @@ class Visitor:
 
     def request(self, name: str, **payload: object) -> None:
         """Send a request that must be accepted. This sets a test up faster than the page's controls do."""
+        if not self.page.evaluate("'socket' in window"):  # On a busy machine, the page may be polling.
+            self.page.reload()
+            self.wait()
         answer = self.page.evaluate(REQUEST, [name, payload])
         assert answer["ok"], answer
 
