@@ -106,7 +106,7 @@ def test_a_hall_of_0_9_0_keeps_its_counts_and_only_a_changed_question_starts_aga
         pytest.skip("This copy has no history.")
     order = read_order(shown.stdout.decode(), decks().describe)
     stored = {
-        "2/stale/3": ["It waits for the new one.", "It gives the old one.", "It refuses to answer."],
+        "2/stale/3": ["It waits for the new price.", "It gives the old price.", "It refuses to answer."],
         "5/back/2": ["It takes over from B.", "It copies B's log."],
         "8/writes/2": ["An option that has since been reworded", "All 14 of them"],
     }
