@@ -396,6 +396,40 @@ def test_a_stage_can_be_chosen_while_the_question_opens(page: Page, first_held: 
     expect(page.locator("body")).to_have_attribute("data-screen", "cluster")
 
 
+def test_on_a_slow_connection_each_screen_takes_one_press_onward(page: Page) -> None:
+    held, is_slow = [], False
+
+    def connect(socket: WebSocketRoute) -> None:
+        socket.connect_to_server().on_message(
+            lambda sent: held.append((socket, sent)) if is_slow else socket.send(sent)
+        )
+
+    def press_twice_before_any_answer() -> None:
+        nonlocal is_slow
+        is_slow = True
+        for _ in range(2):
+            page.locator("#go-on").click()
+        is_slow = False
+        while held:
+            socket, sent = held.pop(0)
+            socket.send(sent)
+        learner.visitor.settle()
+
+    page.route_web_socket(re.compile("socket.io"), connect)
+    learner = Learner(page).open("/interview/older")
+    button(page, "Walk me through it").click()
+    result_of(page, "The others vote.")
+    # The page shows the next screen of a step by itself, so a press on that screen counts.
+    expect(button(page, "Sum it up")).to_be_visible()
+    press_twice_before_any_answer()
+    expect(button(page, "Check my answer")).to_be_visible()
+    # Another step comes from the server. Until then, a second press would skip it.
+    learner.open("/lessons/lag").run(learner.step.locator(".experiment"))
+    expect(button(page, "Next →")).to_be_visible(timeout=LONG_MS)
+    press_twice_before_any_answer()
+    expect(learner.step).to_have_attribute("data-step", "instant")
+
+
 def test_a_wrong_quiz_answer_leaves_the_way_on_free_on_a_phone(make_context: MakeContext) -> None:
     """*Check* shares the bottom of the screen with *Back* and the onward button."""
     page = make_context(viewport={"width": 390, "height": 740}, has_touch=True).new_page()

@@ -128,16 +128,18 @@ export class LessonPanel {
       (this.#pressed = /** @type {Element} */ (target).closest("button"));
     this.root.addEventListener("click", notePress, { capture: true });
     byId("go-back").addEventListener("click", () => void this.back());
-    let isLeaving = false;
+    /** The addresses of the screens whose press the server hasn't answered yet. @type {Set<string>} */
+    const leaving = new Set();
     let hasExplained = false;
     byId("go-on").addEventListener("click", async ({ detail: clicks }) => {
       if (hasExplained && clicks === 2) return; // A double click would skip what it has just shown.
-      if (isLeaving) return; // A second press on a slow connection would skip a step.
+      const screen = location.search;
+      if (leaving.has(screen)) return; // A second press on a slow connection would skip a step.
       if (this.isReplaying) this.page.seek(null);
       hasExplained = showUnread();
       if (hasExplained) return;
-      isLeaving = true;
-      await this.next().finally(() => (isLeaving = false));
+      leaving.add(screen);
+      await this.next().finally(() => leaving.delete(screen));
     });
     byId("show-me").addEventListener("click", () => void this.act({ action: "show" }));
     byId("restore").addEventListener("click", () => void this.act({ action: "restore" }));
