@@ -22,6 +22,8 @@ import { askedBy, readingOf } from "../reads/reading.js";
 
 export const WRITES = ["write", "cas", "delete"];
 export const ANSWER_WIDTH = { wide: 34, narrow: 24 };
+/** Up to this width between two stacks, an OK is narrow, and stands close to its own. */
+const NARROW_GAP_MAX = 70;
 /** From one confirmation to the next: with a tick, and with only a letter. */
 export const CONFIRMATION_PITCH = { wide: 36, narrow: 17 };
 
@@ -129,17 +131,18 @@ export function roomBeside({ nodes, chip, width }, node) {
 /** Return the place of a node's OKs: on the left of its stack or, without room, on its edge, which they cover by `overlap`. @param {Layout} layout @param {string} node */
 export function answerPlace({ nodes, chip, column, sides }, node) {
   const gap = column - chip.width;
-  const width = ANSWER_WIDTH[gap > 70 ? "wide" : "narrow"];
+  const isWide = gap > NARROW_GAP_MAX;
+  const width = ANSWER_WIDTH[isWide ? "wide" : "narrow"];
   const left = nodes[node].x - chip.width / 2;
   const names = Object.keys(nodes);
   const place = names.indexOf(node);
   const side = sides.find((each) => each.includes(node)) ?? names;
   // On the border of a split, the OK would seem to belong to the other side, so it goes on the right.
-  const isOnBorder = place > 0 && !side.includes(names[place - 1]) && gap > width && gap <= 70;
+  const isOnBorder = place > 0 && !side.includes(names[place - 1]) && gap > width && !isWide;
   if (isOnBorder && side.includes(names[place + 1]))
     return { x: left + chip.width + Math.min(gap - 1 - width, 3) + width / 2, width, overlap: 0 };
   const room = place === 0 ? Math.max(gap - 1, width) : gap - 1;
-  const start = Math.max(1, left - Math.min(room, width + (gap > 70 ? 12 : 3)));
+  const start = Math.max(1, left - Math.min(room, width + (isWide ? 12 : 3)));
   return { x: start + width / 2, width, overlap: Math.max(0, start + width - left) };
 }
 
