@@ -95,6 +95,16 @@ def test_a_narrow_picture_keeps_labels_that_dots_would_not_shorten(page: Page) -
     expect(page.locator("#step-orders .cell .label", has_text="x=5")).to_have_count(2, timeout=LONG_MS)
 
 
+@pytest.mark.parametrize(("name", "width"), [("real-systems", 900), ("what-travels", 390)])
+def test_a_sliders_legend_leaves_room_for_the_client(page: Page, name: str, width: int) -> None:
+    page.set_viewport_size({"width": width, "height": 800})
+    page.goto(f"/lessons/{name}/read", timeout=4 * LONG_MS)
+    picture = page.locator(".sheet-picture[data-drawn]:has(.drag-track)")
+    picture.scroll_into_view_if_needed(timeout=4 * LONG_MS)
+    expect(picture.locator(".client").first).to_be_in_viewport(ratio=0.9)
+    expect(picture.locator(".list .drag-cells")).to_be_hidden()  # They would repeat the list.
+
+
 def test_paper_has_the_folded_reasons_and_a_readable_ok(page: Page) -> None:
     page.goto("/lessons/failover/read")
     answer, ok = page.locator("#step-emergency .right p"), page.locator("[data-means=ok]").first

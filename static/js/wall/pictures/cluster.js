@@ -14,6 +14,8 @@ import { recordingOf, statesOf } from "./recordings.js";
 /** @import { Showing } from "./picture.js" */
 
 const TRACK_HEIGHT = 90;
+/** Below this width, a track's legend takes up to two more lines. */
+const WRAPPED_LEGEND = { width: 600, height: 36 };
 /** Up to this many nodes leave room for larger print on a 4:3 wall. */
 const FEW_NODES_MAX = 5;
 
@@ -71,7 +73,9 @@ export class ClusterScene {
 
   /** @param {number} width @param {boolean} [isWhole] */
   heightFor(width, isWhole) {
-    return this.fitter.heightFor(this.states, width, isWhole) + this.trackHeight;
+    const isWrapped = width < WRAPPED_LEGEND.width && this.sheet.querySelector(".drag-track") !== null;
+    const legendHeight = isWrapped ? WRAPPED_LEGEND.height : 0;
+    return this.fitter.heightFor(this.states, width, isWhole) + this.trackHeight + legendHeight;
   }
 
   layOut() {
