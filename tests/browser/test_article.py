@@ -105,6 +105,17 @@ def test_a_sliders_legend_leaves_room_for_the_client(page: Page, name: str, widt
     expect(picture.locator(".list .drag-cells")).to_be_hidden()  # They would repeat the list.
 
 
+def test_a_time_stays_on_one_line_but_a_command_keeps_its_spaces(page: Page) -> None:
+    page.goto("/lessons")
+    marked = """async (html) => {
+      const words = Object.assign(document.createElement('p'), { innerHTML: html });
+      (await import('/static/js/core/word-marks.js')).markAll(words);
+      return words.textContent;
+    }"""
+    html = "2 s, <code>1.7 ms</code>, <code>wait 3 s</code>"
+    assert page.evaluate(marked, html) == "2\xa0s, 1.7\xa0ms, wait 3 s"
+
+
 def test_paper_has_the_folded_reasons_and_a_readable_ok(page: Page) -> None:
     page.goto("/lessons/failover/read")
     answer, ok = page.locator("#step-emergency .right p"), page.locator("[data-means=ok]").first

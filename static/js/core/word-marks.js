@@ -28,8 +28,12 @@ export const unbroken = (text) => text.replace(/(\d\**(?= m?s\b)|\b[Ss]hard(?= \
 export function markAll(root) {
   for (const code of root.querySelectorAll("code")) mark(code);
   const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
-  for (let node; (node = walker.nextNode());)
-    if (!node.parentElement?.closest("code, script")) node.nodeValue = unbroken(node.nodeValue ?? "");
+  for (let node; (node = walker.nextNode());) {
+    const text = node.nodeValue ?? "";
+    // A command may be copied, so it keeps its plain spaces. A measured time is also set as code.
+    if (/^[\d.,]+ m?s$/.test(text) || !node.parentElement?.closest("code, script"))
+      node.nodeValue = unbroken(text);
+  }
 }
 
 /** Turn plain text into nodes, with `backticks` set as code and *stars* as emphasis. @param {string} text @returns {(Node | string)[]} */
