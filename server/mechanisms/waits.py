@@ -82,14 +82,19 @@ def _outage(
     run: Context, wait: Wait, nodes: list[str], *, is_past: bool, needs_all: bool
 ) -> tuple[list[str], str]:
     """Return the absent nodes that a wait depends on, and what follows their names: `are dead`."""
-    still_away = [each for each in nodes if run.account.rules.trouble(wait.leader, each, wait.write.shard)]
+    present = {each: run.account.rules.trouble(wait.leader, each, wait.write.shard) for each in nodes}
+    still_away = [each for each in nodes if present[each]]
     is_over = is_past or not still_away
     if not is_over and still_away != nodes:
         # Some are back. If any one node will do, the OK now only waits for those to catch up.
         is_over = not needs_all
         nodes = still_away if needs_all else [each for each in nodes if each not in still_away]
-    troubles = dict.fromkeys(run.account.waits.absences.get(node, (0, 0, "away"))[2] for node in nodes)
-    words = listed([_TROUBLES.get(each, each) for each in troubles], "or")
+    if is_over:
+        troubles = [run.account.waits.absences.get(node, (0, 0, "away"))[2] for node in nodes]
+    else:
+        # The absences are those from the newest leader, and this write may wait at an older one.
+        troubles = [present[node] or "away" for node in nodes]
+    words = listed([_TROUBLES.get(each, each) for each in dict.fromkeys(troubles)], "or")
     return nodes, f"{conjugated(len(nodes), 'were' if is_over else 'are')} {words}"
 
 

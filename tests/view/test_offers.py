@@ -111,6 +111,13 @@ def test_the_card_names_every_follower_that_a_leader_cannot_reach():
     assert says == "B and C are cut off from A, so they get no writes."
 
 
+def test_the_card_says_what_keeps_followers_from_an_old_leader_now():
+    run = counting.pressed(counting.pressed(begin("postgresql-waits", "reads"), "split"), "promote")
+    for each, trouble in ((run, "cut off"), (counting.pressed(run, "heal"), "not replicating")):
+        says = each.state["traffic"]["demand"]["guide"]["says"]
+        assert says == f"Writes wait for B or C, which are {trouble}."
+
+
 def test_healing_warns_of_a_leader_that_is_about_to_be_replaced():
     run = counting.pressed(begin("kafka-minimum", "reads"), "kill follower")
     run = counting.pressed(run, "split")
