@@ -135,6 +135,12 @@ def test_some_steps_of_a_lesson_show_no_seams() -> None:
     assert (slide["crumb"], "The goal:" in slide["html"]) == ("", True)
 
 
+def test_a_task_of_one_command_is_run_without_a_goal() -> None:
+    deck = finish(Decks(ours()).deck(Item("lesson", "whole-pattern", steps=("one",))))
+    assert "The goal" not in finish(deck.slide("one/prose/1"))["html"]
+    assert finish(deck.slide("one/do/one"))["kicker"] == "Write a price"
+
+
 def test_nothing_public_tells_the_answer_before_the_result(tmp_path: Path) -> None:
     """The question's slides have no answer, reason or link, and its picture has no future."""
     decks, deck = small(tmp_path)

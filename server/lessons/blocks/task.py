@@ -100,7 +100,11 @@ class Task(Block):
         return task
 
     def slides(self, wall: Wall) -> None:
-        """List the goal, then play the solution."""
+        """List the goal, then play the solution. A single command is no puzzle, so it's simply run."""
+        commands = [each for each in self.solution if not isinstance(each.action, Directive)]
+        if len(self.goal) == len(commands) == 1:
+            wall.play(f"do:{self.id}", f"Run it: {self.goal[0].text}", self.goal[0].text)
+            return
         kicker = "The goal: any one of these" if self.need == "any" and len(self.goal) > 1 else "The goal"
         wall.goal(kicker, [clause.text for clause in self.goal])
         if self.solution:
