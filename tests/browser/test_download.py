@@ -298,8 +298,10 @@ WATCH = """() => {
     const bar = document.querySelector("dialog.download progress");
     if (!wall || !bar.value) return;
     const shown = (selector) => [...wall.querySelectorAll(selector)].filter((each) => each.checkVisibility());
+    const caption = wall.querySelector(".wall-caption");
+    const beside = getComputedStyle(caption).opacity === "0" ? "" : caption.textContent;
     const text = (selector) => shown(selector).map((each) => each.textContent).join(" ");
-    frames_.set(bar.value, { says: text(".wall-words"), drawn: text(".wall-picture text") });
+    frames_.set(bar.value, { says: text(".wall-words"), drawn: text(".wall-picture text"), beside });
   });
 }"""
 
@@ -333,6 +335,16 @@ def test_an_animation_leaves_out_the_opening_write(page: Page, view: str) -> Non
     says = " ".join(each["says"] + each["drawn"] for each in watched(visitor)[0])
     assert "A starts saving x=2" in says
     assert "A starts saving x=1" not in says
+
+
+@pytest.mark.parametrize("settings", ["nodes:3", "nodes:4,shards:2,replication-factor:3"])
+def test_an_animation_tells_a_sentence_in_one_place(page: Page, settings: str) -> None:
+    """It stands in a bubble, and is gone with it. With shards, there are no bubbles."""
+    visitor = Visitor(page).open(f"/play?v=1&set={settings}&do=1s:write+x+1&end=4s&look=4s")
+    expect(page.locator("#time")).to_have_text("4.00 s", timeout=LONG_MS)
+    frames = watched(visitor)[0]
+    assert any("OK" in each["says"] for each in frames)
+    assert any(each["beside"] for each in frames) == ("shards" in settings)
 
 
 def test_a_change_of_mode_repeats_nothing_in_an_animation(page: Page) -> None:

@@ -104,7 +104,9 @@ export class ClusterScene {
     if (this.fitter.stage.look.isSpaceTime)
       this.fitter.drawSpaceTime({ state, timeUs: timeUs - earlyUs, ...this.#figure });
     else this.fitter.draw(state, timeUs, { isMoving }, this.showing.isPlaying && !this.picture.is_moment);
-    return captionOf(state, timeUs);
+    const caption = captionOf(state, timeUs);
+    if (caption) this.sheet.classList.toggle("had-bubble", "captioned" in this.fitter.stage.host.dataset);
+    return caption;
   }
 
   /** @param {number} timeUs */
