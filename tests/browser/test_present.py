@@ -196,6 +196,13 @@ def test_play_goes_through_a_figures_moments_up_to_its_question(page: Page) -> N
     expect(projector.wall.locator(".cell .gone:visible")).to_have_text(["2", "2", "2", "4"])
 
 
+def test_a_slide_of_given_logs_has_a_client_only_if_it_asks_for_something(page: Page) -> None:
+    Projector(page, "/play?present&scenario=standard-raft-8")
+    expect(page.locator(".wall .clients")).to_have_css("opacity", "0")
+    Projector(page, "/play?present&v=1&set=logs:1,1,2/1,1/1,elections:by-hand&do=1s:write+x+1&end=2s").press()
+    expect(page.locator(".wall .clients")).to_have_css("opacity", "1")
+
+
 def test_a_frame_hands_the_arrow_keys_to_its_deck(
     chromium: Browser, server: Server, course_of: Callable[[str], str]
 ) -> None:

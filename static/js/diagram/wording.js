@@ -14,9 +14,11 @@ const BOOKKEEPING = /^(–|[-+−✓][A-Z])$/;
 /** Return whether even fast traffic is drawn request by request: in slow motion, a sketch would wait long for its first flow. @param {ClusterState} state @param {Look} look */
 export const drawsEachRequest = ({ traffic }, look) => look.isSketch && !traffic?.flows.length;
 
+/** Return whether a client has asked for anything, or sends traffic. @param {ClientState} client */
+export const isBusy = ({ last, load }) => Boolean(last !== null || load?.write || load?.read);
+
 /** Return the clients to draw. While there's only "you", the others have no part yet. @param {ClusterState} state @param {Look} look */
 export function clientsShown({ clients, run, recipe }, look) {
-  const isBusy = (/** @type {ClientState} */ { last, load }) => last !== null || load?.write || load?.read;
   // The step that's waiting for a press speaks of its client.
   const next = recipe?.press && recipe.press === recipe.aim?.verb ? recipe.aim.client : null;
   if (run?.names?.[1] === YOU)

@@ -2,7 +2,7 @@
 import { cueAt } from "../../core/state.js";
 import { neededIn } from "../../diagram/legend/needs.js";
 import { spotOf } from "../../diagram/emphasis/spots.js";
-import { sentenceOf } from "../../diagram/wording.js";
+import { isBusy, sentenceOf } from "../../diagram/wording.js";
 import { sentenceLook } from "../../diagram/emphasis/sentence-marks.js";
 import { makeTrack } from "../../panels/pictures/drag-track.js";
 import { choice } from "./choice.js";
@@ -45,6 +45,9 @@ export class ClusterScene {
     // The part to show is chosen once, so that nothing jumps when a node or a shard is added.
     this.states = [this.stateAt(Infinity), this.stateAt(-Infinity)];
     const look = lookOf(picture, this.states[0], showing);
+    // Given logs need no client to write them.
+    const { given, clients } = this.states[0];
+    look.lacksClients = Boolean(given) && !Object.values(clients).some(isBusy);
     this.sheet = sheet;
     sheet.classList.toggle("only-nodes", picture.has_only_nodes === true);
     this.followsRun = picture.topics === undefined;

@@ -107,7 +107,7 @@ export class Fitter {
   /** Return the forms that could be shown, the fullest first. @param {ClusterState} state @returns {Form[]} */
   #formsOf(state) {
     const { nodes } = state;
-    const { isFilm, marks, hasRowDetails } = this.look;
+    const { isFilm, marks, hasRowDetails, lacksClients } = this.look;
     const logs = this.#logsOf(state);
     /** @type {Form[]} */
     const bare = [
@@ -121,7 +121,7 @@ export class Fitter {
       ];
     if (logs === "none" || this.#hasChart) return [{ logs, part: "all" }, ...bare];
     // Given logs are the subject, and their rows show the votes too.
-    if (state.given) return [{ logs, part: "all" }, { logs, part: "rows" }, ...bare];
+    if (state.given) return [{ logs, part: "all", lacksClients }, { logs, part: "rows" }, ...bare];
     /** @type {Form[]} */
     const whole = [{ logs, part: "all" }];
     // Up to five logs keep their layout from slide to slide, and in a "what if".
