@@ -45,6 +45,16 @@ def test_only_the_picture_in_view_plays(page: Page) -> None:
     assert sockets == []
 
 
+def test_a_run_that_is_too_quick_for_captions_ends_on_its_own_sentence(page: Page) -> None:
+    page.goto("/lessons/whole-pattern/read#step-kept")
+    bar = page.locator("#step-kept .picture-bar").last
+    sentence = bar.locator("p").text_content()
+    assert sentence
+    bar.get_by_role("button", name="Play").click()
+    expect(bar.get_by_role("button")).to_have_text("Play again", timeout=LONG_MS)
+    expect(bar.locator("p")).to_have_text(sentence)
+
+
 @pytest.mark.parametrize("name", cases(list(ours().library.lessons), by_day=["lag"]))
 def test_no_question_stands_above_empty_logs_or_an_empty_chart(page: Page, name: str) -> None:
     page.goto(f"/lessons/{name}/read", timeout=4 * LONG_MS)

@@ -69,6 +69,22 @@ def test_a_reload_resumes_a_run_where_it_was_paused(page: Page) -> None:
             expect(window.locator(f"{wall} .wall-caption")).to_have_text(caption)
 
 
+def test_a_run_that_is_too_quick_for_captions_shows_none(page: Page) -> None:
+    """A whole failover takes under three seconds here, and its result has the sentence."""
+    projector = Projector(page, "/lessons/whole-pattern?present&step=kept")
+    projector.press()
+    said = page.evaluate(
+        """async () => {
+          const [wall, said] = [document.querySelector(".wall"), new Set()];
+          for (window.plays = true; wall.dataset.kind === "run"; await new Promise(requestAnimationFrame))
+            said.add(wall.querySelector(".wall-caption").textContent + wall.querySelector(".bubble").textContent);
+          return [...said];
+        }"""
+    )
+    assert said == [""]
+    expect(page.locator(".wall-text")).to_contain_text("C takes over")
+
+
 def test_a_reload_after_a_run_has_ended_shows_its_end(page: Page) -> None:
     """The wall's `ran` was lost. After the reload time doesn't pass, so a replay would never get there."""
     projector = Projector(page, QUESTION)

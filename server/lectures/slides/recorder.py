@@ -153,7 +153,7 @@ class Recorder:
         elif pace is not None:
             self._beats = pace(self.steps, self._beats[0]["at_us"], run.now_us)
         steps = self.steps if len(self.steps) <= EXACT_STEPS_MAX else (yield from self._frames())
-        playing = yield from self._packed(state, steps, self._beats)
+        playing = yield from self._packed(state, steps, self._beats, is_brisk=is_brisk)
         after = yield from self._packed(run.state, [], self._still())
         parts: dict[Part, Packed] = {"before": before, "playing": playing, "after": after}
         return ClipSpan(parts, first, _sides(run), playing_ms=self._beats[-1]["position_ms"])
@@ -187,10 +187,14 @@ class Recorder:
         return [{"at_us": self.run.now_us, "position_ms": 0}]
 
     def _packed(
-        self, state: Mapping[str, Any], steps: list[StepFrame], beats: list[SlideBeat]
+        self, state: Mapping[str, Any], steps: list[StepFrame], beats: list[SlideBeat], is_brisk: bool = False
     ) -> Work[Packed]:
-        lag = {} if self._lag is None else {"lag": self._lag.samples}
-        return packed({"state": state, "steps": steps, "beats": beats, "start": self.run.start, **lag})
+        recording: dict[str, Any] = {"state": state, "steps": steps, "beats": beats, "start": self.run.start}
+        if self._lag is not None:
+            recording["lag"] = self._lag.samples
+        if is_brisk:
+            recording["is_brisk"] = True
+        return packed(recording)
 
     def _catch_up(self) -> None:
         """Take the newest steps. The time until then passed at the pace that applied before them."""

@@ -41,6 +41,8 @@ class SlideRecording(TypedDict):
     """Their sequence numbers rise, with gaps. In a busy run, one step stands for many events."""
     beats: list[SlideBeat]
     """The pace of playback, with its slow motion and the time to read captions."""
+    is_brisk: NotRequired[bool]
+    """True if that pace leaves no time to read captions, so none is shown."""
     start: StartFrame
     lag: NotRequired[list[SlideLag]]
     """From the run's start to the last beat, if the step shows a chart of it."""

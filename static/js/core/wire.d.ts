@@ -2696,6 +2696,8 @@ interface SlideRecording {
   steps: Step[];
   /** The pace of playback, with its slow motion and the time to read captions. */
   beats: SlideBeat[];
+  /** True if that pace leaves no time to read captions, so none is shown. */
+  is_brisk?: boolean;
   start: StartFrame;
   /** From the run's start to the last beat, if the step shows a chart of it. */
   lag?: SlideLag[];

@@ -25,6 +25,7 @@ class Player {
       onCaption: (text) => text && this.#say(text),
       onEnd: () => {
         this.#enter("still", "Play again");
+        if (!this.#caption.hasChildNodes()) this.#say(root.dataset.caption ?? ""); // A brisk run has told nothing.
         void this.#show();
       },
     });

@@ -53,6 +53,7 @@ export class ClusterScene {
     this.followsRun = picture.topics === undefined;
     this.fitter = new Fitter(sheet, look, { paint: showing.redraw }, recording.lag);
     this.picture = picture;
+    this.hasCaptions = !recording.is_brisk;
     this.showing = showing;
     const { figure } = recording;
     const place = (picture.track?.found.length ?? 1) - 1;
@@ -104,17 +105,18 @@ export class ClusterScene {
     // The next moment's command is given at the very instant at which this one rests.
     const endsAtCommand = this.picture.is_moment === true && this.picture.until_ms === undefined;
     const earlyUs = Number(endsAtCommand && timeUs < (this.#figure.untilUs ?? 0));
+    const hasBubble = this.hasCaptions && this.showing.isPlaying && !this.picture.is_moment;
     if (this.fitter.stage.look.isSpaceTime)
       this.fitter.drawSpaceTime({ state, timeUs: timeUs - earlyUs, ...this.#figure });
-    else this.fitter.draw(state, timeUs, { isMoving }, this.showing.isPlaying && !this.picture.is_moment);
-    const caption = captionOf(state, timeUs);
+    else this.fitter.draw(state, timeUs, { isMoving }, hasBubble);
+    const caption = this.hasCaptions ? captionOf(state, timeUs) : null;
     if (caption) this.sheet.classList.toggle("had-bubble", "captioned" in this.fitter.stage.host.dataset);
     return caption;
   }
 
   /** @param {number} timeUs */
   sentenceAt(timeUs) {
-    return captionOf(this.stateAt(timeUs), timeUs)?.text ?? "";
+    return this.hasCaptions ? (captionOf(this.stateAt(timeUs), timeUs)?.text ?? "") : "";
   }
 
   close() {
