@@ -19,6 +19,7 @@ from server.guarantees.observed import Record
 
 if TYPE_CHECKING:
     from server.account.account import Account
+    from server.account.answers import Trouble
 
 Stage = Literal[
     "search", "client", "queue", "lock", "delay", "network", "disk", "replay", "outage", "timeout"
@@ -67,6 +68,8 @@ class Wait(NamedTuple):
     """How much longer than usual those stages took."""
     needs_all: bool
     """False if any one of the followers among the causes would have done."""
+    troubles: Mapping[NodeId, Trouble]
+    """Why each node had last been away, by the end of this wait. It may have had other troubles since."""
 
     @property
     def is_given_up(self) -> bool:
@@ -171,6 +174,7 @@ def split(trail: Trail, account: Account, now_us: int) -> Wait | None:
         causes=causes,
         excess_us=_excess(parts, account).total(),
         needs_all=not bottleneck.spares or len(blamed) > 1,
+        troubles={node: trouble for node, (_, _, trouble) in account.waits.absences.items()},
     )
 
 

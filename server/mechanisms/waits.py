@@ -90,9 +90,9 @@ def _outage(
         is_over = not needs_all
         nodes = still_away if needs_all else [each for each in nodes if each not in still_away]
     if is_over:
-        troubles = [run.account.waits.absences.get(node, (0, 0, "away"))[2] for node in nodes]
+        troubles = [wait.troubles.get(node, "away") for node in nodes]
     else:
-        # The absences are those from the newest leader, and this write may wait at an older one.
+        # A wait's troubles are those with the newest leader, and this write may wait at an older one.
         troubles = [present[node] or "away" for node in nodes]
     words = listed([_TROUBLES.get(each, each) for each in dict.fromkeys(troubles)], "or")
     return nodes, f"{conjugated(len(nodes), 'were' if is_over else 'are')} {words}"

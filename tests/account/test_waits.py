@@ -4,7 +4,7 @@ from random import Random
 
 import pytest
 
-from server.mechanisms.waits import wait_of
+from server.mechanisms.waits import held_by, wait_of
 from server.why.outcomes import context
 from tests.support import tiers
 from tests.support.mechanism_examples import scripted
@@ -85,6 +85,16 @@ def test_one_follower_would_not_do_for_a_quorum_of_two_with_a_spare():
     faults = [f"set flush 400ms on {node}" for node in "BCD"]
     *_, wait = written("postgresql", {"nodes": 4, "synchronous_standby_names": "ANY 2 (*)"}, faults)
     assert ({*wait.causes}, wait.needs_all) == ({("disk", node) for node in "BCD"}, True)
+
+
+@pytest.mark.parametrize(
+    ("fault", "repair", "trouble"), [("pause C", "resume C", "frozen"), ("cut A C", "heal", "cut off")]
+)
+def test_a_past_wait_keeps_its_reason_after_another_fault(fault, repair, trouble):
+    script = f"wait 2s; {fault}; write x 1; wait 2s; {repair}; wait 3s; kill C; wait 1s"
+    run = scripted("textbook", script, SYNC)
+    wait = wait_of(context(run), run.account.operations[1])
+    assert held_by(context(run), wait) == f"C, which was {trouble}"
 
 
 def test_hanging_traffic_takes_bounded_memory():
