@@ -5,6 +5,7 @@ import test from "node:test";
 
 import { place } from "../../static/js/diagram/emphasis/caption.js";
 import { centred, padded } from "../../static/js/diagram/layout/box.js";
+import { pointOn } from "../../static/js/diagram/layout/paths.js";
 import { crosses } from "../../static/js/diagram/layout/placer.js";
 import { laneY } from "../../static/js/diagram/layout/wires.js";
 import { answerPlace } from "../../static/js/diagram/logs/stack-rows.js";
@@ -299,6 +300,30 @@ test("an OK stays on its own side of a split", () => {
   const { A, B, C } = layout.nodes;
   assert.ok(answerPlace(layout, "A").x < A.x);
   assert.ok(B.x < answerPlace(layout, "B").x && answerPlace(layout, "B").x < C.x);
+});
+
+test("a leader's confirmations leave the next leader's OK in sight", () => {
+  const view = RUNS.unfenced.at(-1);
+  for (const width of [390, 444, 520, 600, 1010]) {
+    const { marks } = drawerFor([width, 320])(view).space;
+    const [confirmations, answers] = ["confirmation", "answer"].map((name) =>
+      marks.filter(({ kind }) => kind === name),
+    );
+    assert.ok(confirmations.length === 2 && answers.length > 0);
+    assertApart(confirmations, answers, `${width} px`);
+  }
+});
+
+test("a caption leaves room for a read's answer to pass", () => {
+  for (const size of [LAPTOP, [1070, 612], [1500, 790]]) {
+    const diagram = drawerFor(size)(RUNS["leader read"].at(-1));
+    const [answer] = chipsOf(diagram);
+    const cue = { text: "A finds x=1 in its own copy.", place: [], actor: "A" };
+    const bubble = place(diagram.space, diagram.layout, cue);
+    const { width, height } = extentOf(answer);
+    for (let part = 0; part <= 1; part += 0.02)
+      assert.ok(!collide(bubble, centred(pointOn(answer.path, part), width, height)), `${size}`);
+  }
 });
 
 test("a message's pill is measured in the typeface that its words get", () => {

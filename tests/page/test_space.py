@@ -23,6 +23,7 @@ SCRIPTS = {
     "failover": ("textbook", "write city Oslo; 0.7; kill A; 3; 0.4; 0.4; 0.4; 5; restart A; 2"),
     "promotion": ("postgresql", "kill A; 1; promote B; 1; write x 2 to B; 120"),
     "stale": ("textbook", "latency A C 2s; write x 2; 1; read x from C; 0.45; 5; read y from B; 2"),
+    "leader read": ("textbook", "read x by 2 from A; 0.45"),
     "unapplied": ("textbook", "set apply 5s on B; write x 2; 2; read x from B; 1"),
     "refused": ("textbook", "write x 2 to B; 3"),
     "eight": ("textbook", "; ".join(f"write x {n}" for n in range(2, 9)) + "; 3; kill A; 10"),
@@ -50,6 +51,12 @@ SCRIPTS = {
     "sold twice": (
         "textbook",
         "partition A client 1 | B C client 2; write seat Jo; 1; 9; write seat Ed by 2 to B; 2",
+    ),
+    "unfenced": (
+        "textbook",
+        "set replication quorum; set fencing off; set quorum-check off; "
+        "partition A client 1 | B C client 2; 12; "
+        "write x 2 by 2 to leader; 4; write x 3 by 1 to A; write x 4 by 1 to A; 1",
     ),
     "fetching": ("kafka", "write x 2; " + "0.0002; " * 14 + "1"),
     "errant": ("mysql", "partition A client 1; promote B; 1; write x 2; 15; heal; rejoin A; 5"),

@@ -127,6 +127,8 @@ export function place(space, layout, { text, place: about, actor = about[0] }) {
       { x, y: aboveLanes, dx: 0, dy: -1, cost },
       { x, y: Math.max(2, layout.tops.clients), dx: 0, dy: 1, cost: cost + 0.5 },
     );
+    // Past the end of the lanes, there's room for more lines below a client.
+    if (own && !isNode) anchors.push({ x, y: own.y + own.height + TAIL, dx: 0, dy: 1, cost: cost + 0.75 });
   }
   const bubble = space.find(forms, anchors, CROSSING);
   return bubble && { ...bubble, tip: own && tipOf(bubble, own, isNode) };

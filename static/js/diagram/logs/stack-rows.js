@@ -100,15 +100,23 @@ export function boxIn({ layout, rows }, spot) {
 
 /** Return the place of a follower's confirmation: beside the leader's entry, or else on its lower edge. @param {Shown} shown @param {string} node */
 export function confirmationPlace(shown, node) {
-  const { confirmations, index = 0, layout } = shown;
+  const { confirmations, index = 0, layout, state } = shown;
   const cell = confirmations && boxIn(shown, { node: confirmations.leader, index });
   const place = confirmations?.marks.findIndex(([each]) => each === node) ?? -1;
   if (!cell || place < 0) return null;
   if (layout.look.isCompact)
     return { ...answerPlace(layout, confirmations.leader), y: cell.y + cell.height / 2 };
   const { length } = confirmations.marks;
-  const hasAnswerBeside = answerPlace(layout, confirmations.leader).x > cell.x + cell.width;
-  const room = hasAnswerBeside ? 0 : roomBeside(layout, confirmations.leader);
+  // They leave room for this leader's OK, and for one that another leader gave in the same row.
+  const writes = shown.rows.find((row) => row.index === index)?.writes ?? [];
+  const gaps = [
+    confirmations.leader,
+    ...writes.map(({ operation }) => state.operations[operation].node ?? ""),
+  ]
+    .flatMap((each) => (each in layout.nodes ? answerPlace(layout, each) : []))
+    .filter(({ x }) => x > cell.x + cell.width)
+    .map(({ x, width }) => x - width / 2 - cell.x - cell.width - 3);
+  const room = Math.min(roomBeside(layout, confirmations.leader), ...gaps);
   const pitch = CONFIRMATION_PITCH[length * CONFIRMATION_PITCH.wide <= room ? "wide" : "narrow"];
   const width = pitch === CONFIRMATION_PITCH.wide ? pitch - 4 : pitch - 1;
   if (length * pitch <= room)

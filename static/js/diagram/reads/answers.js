@@ -80,7 +80,7 @@ export class Answers {
         const path = answerPath(layout, read.client, node, cell);
         set(figure.line, { d: pathOf(path) });
         set(figure.head, arrowheadOf(path));
-        space.reserve(path);
+        space.reserve(path, true);
         show(figure.source, cell !== null);
         if (cell) set(figure.source, { ...space.register("source", padded(cell, 4, 2.5)), rx: 9 });
 
