@@ -326,6 +326,18 @@ test("a caption leaves room for a read's answer to pass", () => {
   }
 });
 
+test("a read's answer pushes no count of earlier entries off its stack", () => {
+  for (const size of [PHONE, [480, 330], [600, 400]]) {
+    const [before, after] = [-3, -1].map((step) =>
+      drawerFor(size, { isPlain: true, isGradual: true, logs: "columns" })(RUNS["late read"].at(step))
+        .space.placed.filter(({ text }) => text.includes("earlier"))
+        .map(({ x }) => x),
+    );
+    assert.equal(before.length, 3, `${size}`);
+    assert.deepEqual(after, before, `${size}`);
+  }
+});
+
 test("a message's pill is measured in the typeface that its words get", () => {
   const sheet = readFileSync(new URL("../../static/css/diagram/messages.css", import.meta.url), "utf8");
   const [, selector] = sheet.match(/^(.*) text \{\n {2}font-family: var\(--sans\)/m);

@@ -24,6 +24,7 @@ SCRIPTS = {
     "promotion": ("postgresql", "kill A; 1; promote B; 1; write x 2 to B; 120"),
     "stale": ("textbook", "latency A C 2s; write x 2; 1; read x from C; 0.45; 5; read y from B; 2"),
     "leader read": ("textbook", "read x by 2 from A; 0.45"),
+    "late read": ("textbook", "; ".join(f"write x {n}; 2" for n in range(2, 9)) + "; read x from B; 2"),
     "unapplied": ("textbook", "set apply 5s on B; write x 2; 2; read x from B; 1"),
     "refused": ("textbook", "write x 2 to B; 3"),
     "eight": ("textbook", "; ".join(f"write x {n}" for n in range(2, 9)) + "; 3; kill A; 10"),

@@ -197,6 +197,8 @@ export class Diagram {
     if (layout.part !== "rows")
       space.register("foot", { x: 0, y, width: layout.width, height: layout.height - y });
     space.placeLabels();
+    // A caption would hide a passing answer. The labels are below it, so they can keep their places.
+    for (const path of this.answers.paths) space.reserve(path, true);
     this.pointer.draw(state, layout, this, look.spot);
     const shown = layout.isStacked && this.#stacks?.shown;
     this.messages.draw(

@@ -48,6 +48,9 @@ function drawBrief({ root, line, head, source, passed, note }, label, circle, sp
 }
 
 export class Answers {
+  /** The ways of the answers that are drawn. @type {Point[][]} */
+  paths = [];
+
   /** @param {Element} layer */
   constructor(layer) {
     this.figures = new Keyed(() => {
@@ -61,6 +64,7 @@ export class Answers {
   /** @param {ClusterState} state @param {Layout} layout @param {LogDrawer} logs @param {Space} space */
   draw(state, layout, logs, space) {
     const readings = answered(state, layout);
+    this.paths = [];
     this.figures.update(
       readings,
       ({ read }) => read.client,
@@ -80,7 +84,8 @@ export class Answers {
         const path = answerPath(layout, read.client, node, cell);
         set(figure.line, { d: pathOf(path) });
         set(figure.head, arrowheadOf(path));
-        space.reserve(path, true);
+        space.reserve(path);
+        this.paths.push(path);
         show(figure.source, cell !== null);
         if (cell) set(figure.source, { ...space.register("source", padded(cell, 4, 2.5)), rx: 9 });
 
