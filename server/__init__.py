@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 
 __all__ = ["Cluster", "CommandRefused", "ExpectationFailed", "SweepInterrupted", "sweep"]
 
-__version__ = "0.11.0"
+__version__ = "0.12.0"
 """The only place that names the version; the package's metadata is built from it."""
 
 

@@ -151,6 +151,17 @@ MIGRATIONS = (
     ALTER TABLE homework ADD COLUMN name_label TEXT NOT NULL DEFAULT '';
     ALTER TABLE student ADD COLUMN choice INTEGER NOT NULL DEFAULT 0;
     """,
+    # 9: a copy of each browser's drafts, lab code and progress.
+    """
+    CREATE TABLE mirror (
+        visitor TEXT PRIMARY KEY,
+        used_at REAL NOT NULL,
+        size INTEGER NOT NULL,
+        versions TEXT NOT NULL,
+        records TEXT NOT NULL
+    );
+    CREATE INDEX mirror_by_use ON mirror (used_at, size);
+    """,
 )
 _IN_POSTGRESQL = {
     "INTEGER": "BIGINT",
