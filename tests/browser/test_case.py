@@ -11,7 +11,7 @@ from playwright.sync_api import Locator, Page, WebSocketRoute, expect
 
 from tests.browser.conftest import MakeContext
 from tests.support.browser.looks import NOT_THERE, VIOLATIONS, sideways
-from tests.support.browser.visitor import PATIENCE_MS
+from tests.support.browser.visitor import PATIENCE_MS, agree
 
 SHOP = "ticket-shop"
 OBVIOUS = {"place": "two", "mode": "majority"}
@@ -145,7 +145,7 @@ def test_the_obvious_design_of_the_ticket_shop_is_run_broken_and_debriefed(make_
     changes = page.locator(".debrief-designs b")
     expect(changes).to_have_text([re.compile("one in Central")])
     candidate.press("Run the design that holds")
-    candidate.press("Replace your design and its answers?")
+    agree(candidate.page)
     expect(candidate.ticks).to_have_count(3, timeout=PATIENCE_MS)
 
 

@@ -11,6 +11,7 @@ from playwright.sync_api import Locator, Page, expect
 from server.lectures.order import parse_order
 from tests.support.browser.editor import add, open_file, press, titles
 from tests.support.browser.pdfs import LONG_MS, click_on, numbered, open_pdf
+from tests.support.browser.visitor import agree
 
 FILL = """for (let size = 2 ** 22, count = 0; size >= 1; )
   try { localStorage[count++] = "x".repeat(size); } catch { size /= 2; }"""
@@ -125,6 +126,8 @@ def test_a_pdf_stays_as_long_as_any_draft_shows_it(page: Page) -> None:
         page.get_by_role("dialog").get_by_role("button", name="Delete").click()
         page.get_by_role("link", name="Make your own lecture").click()
         press(page, "Remove talk.pdf from this browser")
+        if says.startswith("Removed"):
+            agree(page)
         expect(page.locator("#says")).to_contain_text(says)
 
 

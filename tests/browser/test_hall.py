@@ -14,7 +14,7 @@ from playwright.sync_api import Browser, BrowserContext, Page, expect
 
 from tests.support.browser.hall import BET, CONSOLE, PHONE, Console, Phone
 from tests.support.browser.pacing import new_context
-from tests.support.browser.visitor import PATIENCE_MS
+from tests.support.browser.visitor import PATIENCE_MS, agree
 from tests.support.serving import ROOT, Server
 
 Devices = Callable[..., BrowserContext]
@@ -145,7 +145,8 @@ def test_a_second_vote_with_hands_and_the_end(server: Server, device: Devices, a
     assert violations(phone.page, axe) == []
 
     console.tab("Results")
-    console.page.locator("#end").dblclick()
+    console.page.locator("#end").click()
+    agree(console.page)
     expect(phone.main).to_contain_text("This lecture has ended.")
     expect(wall.locator(".wall-foot")).to_contain_text("This lecture has ended.")
     link = console.page.get_by_role("link", name="Open the run").get_attribute("href") or ""

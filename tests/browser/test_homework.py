@@ -25,7 +25,7 @@ from tests.support.browser.lab import LabPage
 from tests.support.browser.learner import LONG_MS, Learner, explain
 from tests.support.browser.looks import VIOLATIONS, sideways
 from tests.support.browser.pacing import new_context
-from tests.support.browser.visitor import PATIENCE_MS, until
+from tests.support.browser.visitor import PATIENCE_MS, agree, until
 from tests.support.serving import Server
 
 OWN_WORDS = "Because of carrier pigeons."
@@ -139,8 +139,8 @@ def predict(learner: Learner, *options: str) -> None:
 
 
 def leave(page: Page, button: str) -> None:
-    for _ in range(2):
-        page.locator(button).press("Enter")
+    page.locator(button).press("Enter")
+    agree(page)
     expect(page.locator("#join")).to_be_visible()
 
 
@@ -291,8 +291,8 @@ def test_the_check_comes_first_and_last_and_every_page_can_be_used(campus: Campu
     look(teacher)
     press(teacher, "Results", "link")
     expect(teacher).to_have_url(address)
-    for _ in range(2):
-        teacher.locator("#delete").press("Enter")
+    teacher.locator("#delete").press("Enter")
+    agree(teacher)
     expect(teacher.locator("#news")).to_contain_text("has been deleted")
     page.reload()
     expect(page.locator("#refusal")).to_contain_text("There's no homework with the code")
@@ -339,8 +339,8 @@ def test_every_kind_of_item_reports_and_the_teacher_can_edit_and_remove(campus: 
         expect(titles(teacher)).to_have_text(["How to vote", "Find the cause", "Mine"])
     teacher.go_back()
     teacher.get_by_label("Their no.").fill("1")
-    for _ in range(2):
-        teacher.locator("#remove").press("Enter")
+    teacher.locator("#remove").press("Enter")
+    agree(teacher)
     expect(teacher.locator("#sum")).to_contain_text("Nobody has joined")
     page.reload()
     expect(page.locator("#news")).to_have_text("Your record has been removed from this homework.")
@@ -515,8 +515,8 @@ def test_three_weeks_with_a_restart_and_a_lost_code(campus: Campus, tmp_path: Pa
     expect(library.locator("#join-says")).to_contain_text("Was that you?")
     open_item(student)
     teacher.get_by_label("Their no.").fill("1")
-    for _ in range(2):
-        teacher.locator("#reissue").press("Enter")
+    teacher.locator("#reissue").press("Enter")
+    agree(teacher)
     key = teacher.locator("#student-news code").inner_text()
     check(student, "at-once", None)  # This answer waits for the new code.
     expect(student.locator("#news")).to_contain_text("has replaced that personal code")

@@ -20,7 +20,7 @@ from tests.support.browser.journeys import TYPED, button, result_of
 from tests.support.browser.learner import LONG_MS, Learner, lesson_tool
 from tests.support.browser.looks import VIOLATIONS, sideways
 from tests.support.browser.student import WINDOWS, expect_in_sight, press
-from tests.support.browser.visitor import hurry, until
+from tests.support.browser.visitor import agree, hurry, until
 from tests.support.serving import ROOT, Server
 
 
@@ -247,7 +247,7 @@ def test_a_question_starts_bare_and_can_be_started_over(page: Page) -> None:
     type_answer(page, TYPED)
     lesson_tool(page, "Start over").click()
     with page.expect_navigation():
-        button(page, "Clear all answers?").click()
+        agree(page)
     button(page, "Let me try first").click()
     expect(field).to_have_value("")
 

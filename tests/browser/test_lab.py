@@ -15,6 +15,7 @@ from server.rooms.progress import CODE_CHARACTERS_MAX
 from tests.browser.conftest import MakeContext
 from tests.support.browser.hearing import Hearing
 from tests.support.browser.lab import VERDICT_MS, LabPage
+from tests.support.browser.visitor import agree
 from tests.support.lab_solutions import CASES, ORDINARY_PYTHON
 
 APPENDS_WHATEVER_COMES = """\
@@ -100,7 +101,7 @@ def test_a_pass_leads_on_and_everything_is_kept(page: Page) -> None:
     expect(lab.wait()).to_contain_text("OK")
     expect(lab.editor).to_contain_text("# Mine")
     lab.press("Use our code")
-    lab.press("Replace yours?")
+    agree(lab.page)
     expect(lab.editor).not_to_contain_text("# Mine")
     lab.editor.press("ControlOrMeta+z")
     expect(lab.editor).to_contain_text("# Mine")

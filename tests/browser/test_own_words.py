@@ -8,7 +8,7 @@ from playwright.sync_api import Page, expect
 
 from tests.support.browser.course import as_shown, shipped
 from tests.support.browser.learner import LONG_MS, explain
-from tests.support.browser.visitor import hurry
+from tests.support.browser.visitor import agree, hurry
 
 WORDS = "<b>Zebras</b> & `lag`"
 STORED = "Object.keys(localStorage).filter((key) => localStorage[key].includes('Zebras'))"
@@ -52,6 +52,7 @@ def test_our_reasons_wait_for_words_that_stay_in_the_browser(page: Page) -> None
     assert not any("Zebras" in each for each in sent)
 
     step.get_by_role("button", name="Remove my answer").click()
+    agree(page)
     expect(own).to_have_count(0)
     expect(ours).to_be_visible()
     assert page.evaluate(STORED) == []
@@ -69,5 +70,6 @@ def test_the_list_of_lessons_removes_all_answers(page: Page) -> None:
     page.locator("#keep-title").click()
     expect(box).to_contain_text("1 answer in your own words")
     box.get_by_role("button").dblclick()
+    agree(page)
     expect(box).to_have_text("Your own words are removed.")
     assert page.evaluate("Object.keys(localStorage).filter((key) => key.startsWith('own-words'))") == []

@@ -24,6 +24,7 @@ from tests.support.browser.pdfs import (
     open_pdf,
     written,
 )
+from tests.support.browser.visitor import agree
 from tests.support.serving import Server
 
 TALK = numbered(4)
@@ -144,6 +145,7 @@ def test_another_browser_asks_for_the_file_and_notices_a_different_one(page: Pag
     editor.goto("/teach/new")
     editor.locator("[data-do=Remove]").click()
     press(editor, "Remove renamed.pdf from this browser")
+    agree(editor)
     choose(page, "Choose the file", numbered(3, "Draft"), "draft.pdf")
     press(page, "Use it anyway")
     expect(wall.locator(".wall-pdf")).to_have_text("talk.pdf has no page 4.")

@@ -13,7 +13,7 @@ from server.rooms.catalogue import ours
 from tests.browser.conftest import MakeContext
 from tests.support.browser.course import as_shown
 from tests.support.browser.looks import VIOLATIONS, sideways
-from tests.support.browser.visitor import each_look
+from tests.support.browser.visitor import agree, each_look
 
 EVENING = datetime(2027, 3, 11, 6, 30, tzinfo=UTC)
 """It's still Wednesday 10 March in Los Angeles, whose clocks change on the Sunday after."""
@@ -192,6 +192,7 @@ def test_a_plan_works_without_storage_and_can_be_removed(page: Page) -> None:
     expect(page.locator("#plan-body")).to_contain_text(re.compile("can’t save your plan.*Today"))
     page.get_by_role("button", name="Change the plan").click()
     page.get_by_role("button", name="Remove the plan").click()
+    agree(page)
     expect(page.get_by_role("heading", name="Make a plan")).to_be_focused()
     expect(page.locator("#plan-body")).to_be_hidden()
 

@@ -9,6 +9,7 @@ from typing import Any
 from playwright.sync_api import Page, expect
 
 from tests.support.browser.learner import LONG_MS
+from tests.support.browser.visitor import agree
 
 DONE = {"done": True, "tries": 0, "hints": 0, "prediction": None, "seen": 1, "at": 1}
 
@@ -46,6 +47,7 @@ def test_progress_from_before_a_rewording(page: Page) -> None:
     assert gone.get_by_role("link").evaluate("link => link.pathname") == "/interview/retry-a-write"
     assert saved(page)["quizzes"][removed] == quizzes[removed]
     gone.get_by_role("button", name="Remove it from my reviews").click()
+    agree(page)
     expect(gone).to_be_hidden()
     assert list(saved(page)["quizzes"]) == [reworded]
 

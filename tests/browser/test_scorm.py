@@ -26,7 +26,7 @@ from server.web.site.folder import Files
 from tests.support.browser.learner import CURRENT, LONG_MS, Learner, lesson_tool
 from tests.support.browser.pacing import new_context
 from tests.support.browser.site import FileHost, hosted
-from tests.support.browser.visitor import PATIENCE_MS, until
+from tests.support.browser.visitor import PATIENCE_MS, agree, until
 from tests.support.serving import ROOT
 
 PACKED = ["sample", "one-writer", "stranded-writes", "github-2018", "split-brain"]
@@ -198,7 +198,7 @@ def test_a_lesson_is_resumed_completed_and_scored(page: Page) -> None:
 
     with learner.page.expect_navigation():
         lesson_tool(learner.page, "Start over").click()
-        learner.page.locator("#again").click()
+        agree(learner.page)
     until(page, lambda: core(page, "lesson_location") == "gap")
     assert not learner_in(page).is_done(1)
     kept = leave(page)["core"]

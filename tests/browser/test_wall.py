@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import Page, WebSocketRoute, expect
 
 from tests.browser.conftest import MakeContext
-from tests.support.browser.visitor import until
+from tests.support.browser.visitor import agree, until
 from tests.support.browser.wall import LONG_MS, Projector
 
 QUESTION = "/lessons/lost-after-ok?present&step=bet"
@@ -44,9 +44,13 @@ def test_a_clicker_alone_reaches_the_explained_result(page: Page) -> None:
     projector.press("PageUp")
     assert projector.data("slide") == "bet/run/crash/moment/2"
     page.keyboard.press("r")
-    expect(page.get_by_role("button", name="Clear all answers?")).to_be_visible()
-    projector.press("r")
-    assert projector.data("kind") == "poster"
+    for key in ("r", "r", "Enter", "r", "PageDown"):  # Neither a bouncing key nor the clicker agrees.
+        page.keyboard.press(key)
+    expect(page.get_by_role("dialog")).to_have_count(0)
+    assert projector.data("slide") == "bet/run/crash/moment/2"
+    page.keyboard.press("r")
+    agree(page)
+    until(page, lambda: projector.data("kind") == "poster")
 
 
 def test_a_reload_resumes_a_run_where_it_was_paused(page: Page) -> None:

@@ -47,12 +47,12 @@ export function replaceKeepingFocus(host, children) {
   if (position >= 0) children[Math.min(position, children.length - 1)]?.focus();
 }
 
-/** Show a modal dialog instead of an earlier one of its kind. A click outside closes it. @param {HTMLDialogElement} dialog */
+/** Show a modal dialog instead of an earlier one of its kind. A single click outside closes it. @param {HTMLDialogElement} dialog */
 export function showDialog(dialog) {
   document.querySelector(`dialog.${dialog.className}`)?.remove();
   document.body.append(dialog);
   dialog.addEventListener("close", () => dialog.remove());
-  dialog.addEventListener("click", (event) => event.target === dialog && dialog.close());
+  dialog.addEventListener("click", ({ target, detail }) => target === dialog && detail < 2 && dialog.close());
   dialog.showModal();
 }
 
@@ -129,24 +129,6 @@ export function setText(element, text) {
   const { firstChild, lastChild } = element;
   if (firstChild instanceof Text && firstChild === lastChild) firstChild.data = text;
   else element.textContent = text;
-}
-
-/** How long a button waits for confirmation. */
-const SURE_MS = 4000;
-
-/**
- * Return whether a button was pressed a second time. The first press shows the question.
- * @param {HTMLElement} press @param {string} question
- */
-export function isConfirmed(press, question) {
-  if (press.dataset.asked !== undefined) return true;
-  press.dataset.asked = press.textContent ?? "";
-  press.textContent = question;
-  setTimeout(() => {
-    press.textContent = press.dataset.asked ?? "";
-    delete press.dataset.asked;
-  }, SURE_MS);
-  return false;
 }
 
 /** The reason for a control that a challenge forbids. */

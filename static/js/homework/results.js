@@ -1,9 +1,10 @@
 /** The teacher's page of a homework: its links, the class's picture, and the opening of the next lecture. */
 import "../header/header.js";
 import { announce } from "../core/announcer.js";
+import { confirmed } from "../core/choice.js";
 import { makeCopyButton } from "../core/clipboard.js";
 import { address } from "../core/connection.js";
-import { byId, isConfirmed, make, makeButton, saveFile, setText } from "../core/dom.js";
+import { byId, make, makeButton, saveFile, setText } from "../core/dom.js";
 import { requestPersistence } from "../core/persistence.js";
 import { offerOpener } from "../teach/opener.js";
 import { ask } from "./api.js";
@@ -133,7 +134,8 @@ offer("close", "manage-says", async () => {
   await load();
 });
 offer("delete", "manage-says", async () => {
-  if (!isConfirmed(byId("delete"), "Delete every record?")) return;
+  const says = "This deletes the homework for good, with every student’s record, answers and mark.";
+  if (!(await confirmed(`Delete “${homework.title}”?`, says, "Delete"))) return;
   await ask("delete", own);
   forgetOwn(homework.code);
   for (const id of ["results", "sharing", "students-part"]) byId(id).hidden = true;
@@ -169,18 +171,10 @@ function chosenStudent() {
   return student;
 }
 
-/** Return the student whose number is typed, once a button is pressed again for them. @param {string} id @param {string} question */
-function confirmedStudent(id, question) {
-  const student = chosenStudent();
-  const says = `Number ${student.number} is ${labelOf(student)}.`;
-  const wasShown = byId("student-news").textContent === says;
-  setText(byId("student-news"), says);
-  return isConfirmed(byId(id), question) && wasShown ? student : null;
-}
-
 byId("one-student").onsubmit = saying("student-says", async () => {
-  const student = confirmedStudent("reissue", "Replace their code?");
-  if (!student) return;
+  const student = chosenStudent();
+  const says = `Number ${student.number} is ${labelOf(student)}. Their personal code stops working, and their work stays.`;
+  if (!(await confirmed("Give them a new code?", says, "Replace their code"))) return;
   const { key } = await ask("reissue", { ...own, student: student.number });
   byId("student-news").replaceChildren(
     "Give this to ",
@@ -209,8 +203,9 @@ nameField.onkeydown = (/** @type {KeyboardEvent} */ event) => {
   byId("rename").click();
 };
 offer("remove", "student-says", async () => {
-  const student = confirmedStudent("remove", "For good?");
-  if (!student) return;
+  const student = chosenStudent();
+  const says = `Number ${student.number} is ${labelOf(student)}. This deletes their steps, answers and mark for good.`;
+  if (!(await confirmed("Remove this student?", says, "Remove"))) return;
   await ask("remove", { ...own, student: student.number });
   /** @type {HTMLFormElement} */ (byId("one-student")).reset();
   setText(byId("student-news"), "");

@@ -1,6 +1,7 @@
 /** The page on which a teacher sets homework. After `#change-` or `#again-`, its address names one to begin from. */
 import "../header/header.js";
-import { byId, isConfirmed, make, makeButton, setText } from "../core/dom.js";
+import { confirmed } from "../core/choice.js";
+import { byId, make, makeButton, setText } from "../core/dom.js";
 import { drawPractice } from "../teach/practice-preview.js";
 import { ask } from "./api.js";
 import { previewParts, questionCount } from "./check-answers.js";
@@ -68,8 +69,10 @@ function draw() {
 
 function drawOwn() {
   const rows = allOwn().map((own) => {
-    const forget = (/** @type {any} */ { currentTarget }) => {
-      if (!isConfirmed(currentTarget, "Saved its link? Press again")) return;
+    const forget = async () => {
+      const says =
+        "This browser forgets its secret link. Unless you’ve saved that, you can’t open its results again.";
+      if (!(await confirmed(`Forget “${own.title}” here?`, says, "Forget it"))) return;
       forgetOwn(own.code);
       drawOwn();
       byId("homework-title").focus();

@@ -1,9 +1,10 @@
 /** A student's page of a homework: joining, what to do, and everything that the teacher sees of them. */
 import "../header/header.js";
 import { announce } from "../core/announcer.js";
+import { confirmed } from "../core/choice.js";
 import { makeCopyButton } from "../core/clipboard.js";
 import { address } from "../core/connection.js";
-import { byId, isConfirmed, make, makeButton, setText } from "../core/dom.js";
+import { byId, make, makeButton, setText } from "../core/dom.js";
 import { Kept, keptInTab } from "../core/kept.js";
 import { requestPersistence } from "../core/persistence.js";
 import { assessmentForm } from "../lessons/assessment.js";
@@ -202,22 +203,18 @@ function offerNameForm(id, work) {
   );
 }
 
-/** @param {string} id the button's @param {string} question @param {() => Promise<void>} work */
-function offerWayOut(id, question, work) {
-  byId(id).onclick = saying("own-says", async () => {
-    if (isConfirmed(byId(id), question)) await work();
-  });
-}
-
 offerNameForm("join", (naming) => enter("join", unusedKey, naming));
 offerNameForm("naming", (naming) => enter("name", ownKey(), naming));
 offerForm("resume", () => enter("record", typed("own-key").replace(/[\s-]/g, "").toUpperCase()));
-offerWayOut("leave", "Noted your code? Press again", async () => {
+byId("leave").onclick = saying("own-says", async () => {
+  if (!(await confirmed("Leave this computer?", "Note your personal code first.", "Leave"))) return;
   const hasUnsent = waiting().some(([, each]) => each.key === ownKey());
   const but = hasUnsent ? ", but it keeps your unsent work and your code until it can send them" : "";
   leave(`This browser has forgotten you${but}. Your personal code brings your work back.`);
 });
-offerWayOut("withdraw", "Remove it for good?", async () => {
+byId("withdraw").onclick = saying("own-says", async () => {
+  const says = "This deletes your steps, answers and mark for good, so your teacher no longer sees them.";
+  if (!(await confirmed("Remove your record?", says, "Remove"))) return;
   await ask("withdraw", { code, key: ownKey() });
   leave("Your record has been removed. Your teacher no longer sees it.");
 });

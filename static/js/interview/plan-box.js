@@ -1,4 +1,5 @@
 /** The plan on `/interview`: today's share, the days after it, and the form that makes it. */
+import { confirmed } from "../core/choice.js";
 import { byId, make } from "../core/dom.js";
 import { counted, duration } from "../core/phrases.js";
 import { whenShown } from "../lessons/index.js";
@@ -363,5 +364,8 @@ byId("plan-change").addEventListener("click", () => {
   form.hidden = !form.hidden;
   if (!form.hidden) field.focus();
 });
-byId("plan-remove").addEventListener("click", () => choose(null));
+byId("plan-remove").addEventListener("click", async () => {
+  const says = "This removes your interview’s date and each day’s share. Your scores stay.";
+  if (await confirmed("Remove your plan?", says, "Remove")) choose(null);
+});
 whenShown(show);

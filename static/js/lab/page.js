@@ -1,7 +1,8 @@
 /** The lab's page. It changes stages without loading again, because Python takes seconds to start. */
 import { announce, announceElement } from "../core/announcer.js";
+import { confirmed } from "../core/choice.js";
 import { address } from "../core/connection.js";
-import { byId, isConfirmed, make, makeButton, saveFile, setText, upTo } from "../core/dom.js";
+import { byId, make, makeButton, saveFile, setText, upTo } from "../core/dom.js";
 import { decoded } from "../learner/progress-file.js";
 import { CODE_CHARACTERS_MAX } from "../learner/progress-format.js";
 import "../header/header.js";
@@ -356,8 +357,9 @@ const PRESSES = {
   "lab-show-reference": () => showPane(Boolean(byId("lab-reference").hidden)),
   "lab-save": () => saveFile("replica.py", new Blob([editor.text()], { type: "text/x-python" })),
   "lab-open": () => picker.click(),
-  "lab-ours"() {
-    if (!isConfirmed(byId("lab-ours"), "Replace yours?")) return;
+  async "lab-ours"() {
+    const says = `Our starting code takes the place of the code that you wrote for stage ${stage}.`;
+    if (!(await confirmed("Replace your code?", says, "Replace it"))) return;
     replaceCode(
       given.starters[stage - 1],
       stage === 1 ? "Started over." : `This is our solution of stage ${stage - 1}.`,

@@ -1,5 +1,6 @@
 /** The lists of lessons, interview questions and challenges, with this browser's progress and the exercises due. */
-import { isConfirmed, make, saveFile, setText } from "../core/dom.js";
+import { confirmed } from "../core/choice.js";
+import { make, saveFile, setText } from "../core/dom.js";
 import { kept } from "../core/kept.js";
 import { requestPersistence } from "../core/persistence.js";
 import { counted } from "../core/phrases.js";
@@ -152,8 +153,9 @@ if (ownWords && countOwnWords() > 0) {
   const [says, press] = /** @type {HTMLElement[]} */ ([...ownWords.children]);
   ownWords.hidden = false;
   says.textContent = `This browser also has ${counted(countOwnWords(), "answer")} in your own words, which never ${countOwnWords() === 1 ? "leaves" : "leave"} it.`;
-  press.addEventListener("click", () => {
-    if (!isConfirmed(press, "Remove for good?")) return;
+  press.addEventListener("click", async () => {
+    const goes = `This removes ${counted(countOwnWords(), "answer")} that you wrote in lessons. Your progress stays.`;
+    if (!(await confirmed("Remove your own words?", goes, "Remove"))) return;
     forgetOwnWords();
     says.textContent = "Your own words are removed.";
     says.focus();

@@ -2,8 +2,9 @@
  * The lesson panel beside the cluster. The server tracks progress and checks every answer; this panel
  * displays the result and turns clicks into requests. All steps are in the page from the start.
  */
+import { confirmed } from "../core/choice.js";
 import { address } from "../core/connection.js";
-import { byId, isConfirmed, setOpening } from "../core/dom.js";
+import { byId, setOpening } from "../core/dom.js";
 import { keptInTab } from "../core/kept.js";
 import { Controls } from "../panels/controls/controls.js";
 import { Challenge } from "./challenge.js";
@@ -144,7 +145,7 @@ export class LessonPanel {
     byId("show-me").addEventListener("click", () => void this.act({ action: "show" }));
     byId("restore").addEventListener("click", () => void this.act({ action: "restore" }));
     byId("explore").addEventListener("click", () => void this.act({ action: "explore" }));
-    document.getElementById("again")?.addEventListener("click", () => void this.beginAgain(byId("again")));
+    document.getElementById("again")?.addEventListener("click", () => void this.beginAgain());
     byId("back-home").addEventListener("click", () => void this.goHome());
     addEventListener("popstate", () => void this.followAddress());
     // The room has moved on while the browser kept this page for its Back button.
@@ -247,9 +248,10 @@ export class LessonPanel {
     location.assign(onward ?? address(`${folder}${next ? `/${next}` : ""}${addressOf("")}`));
   }
 
-  /** Clear this lesson's answers and go back to the first step. The button asks for confirmation first. @param {HTMLElement} press */
-  async beginAgain(press) {
-    if (!isConfirmed(press, "Clear all answers?")) return;
+  /** Clear this lesson's answers and go back to the first step. */
+  async beginAgain() {
+    const says = "This clears your answers here, and what you wrote in your own words.";
+    if (!(await confirmed("Start over?", says, "Clear my answers"))) return;
     if (!(await this.act({ action: "again" }))) return;
     this.forgetAnswers();
     // The page's previous state doesn't apply to a lesson that starts over.

@@ -1,5 +1,6 @@
 /** Asks a learner to explain a step's run, and holds our explanations back until they've answered or asked for them. */
 import { announceElement, announceUncovered } from "../core/announcer.js";
+import { confirmed } from "../core/choice.js";
 import { make, makeButton } from "../core/dom.js";
 import { Answer, ownAnswer } from "../learner/answer.js";
 import { keepOwnWords, ownWords } from "./own-words.js";
@@ -34,10 +35,15 @@ export function startReflect(root, lesson, page) {
     for (const each of [root, ...(root.parentElement?.querySelectorAll(".explain") ?? [])]) reveal(each);
   }
 
+  async function removeAnswer() {
+    if (await confirmed("Remove your answer?", "This removes what you wrote for this step.", "Remove"))
+      finish("");
+  }
+
   function draw() {
     if (words.isOver) delete root.dataset.asking;
     else root.dataset.asking = "Show our answer";
-    const remove = makeButton("Remove my answer", () => finish(""), { className: "as-link" });
+    const remove = makeButton("Remove my answer", removeAnswer, { className: "as-link" });
     const own = words.text === "" ? make("div") : ownAnswer("h4", make("p", words.text), remove);
     part(".strong-answer h4").classList.toggle("hidden", words.text === ""); // It only tells two answers apart.
     part(".reflect-own").replaceChildren(words.isOver ? own : answer.element);

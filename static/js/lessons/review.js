@@ -1,7 +1,9 @@
 /** The review box: says which quiz questions are due, and asks them one after another, in today's wording. */
 import { announceElement } from "../core/announcer.js";
+import { confirmed } from "../core/choice.js";
 import { address, request } from "../core/connection.js";
 import { byId, make, makeButton } from "../core/dom.js";
+import { counted } from "../core/phrases.js";
 import { DAY_MS, due, forget, load, returning, review, update } from "../learner/progress.js";
 import { told } from "./questions.js";
 import { dueWords, goneWords, sortDue, waitingWords } from "./review-words.js";
@@ -48,7 +50,9 @@ function showGone(gone, { successors }) {
       .map(({ path, title }) => [path, title]),
   );
   const links = [...steps].map(([path, title]) => make("li", make("a", { href: address(path) }, title)));
-  const remove = () => {
+  const remove = async () => {
+    const says = `This takes ${counted(gone.length, "question")} that the lessons no longer have out of your reviews.`;
+    if (!(await confirmed("Remove from your reviews?", says, "Remove"))) return;
     update((progress) => gone.forEach((name) => forget(progress, name)));
     void offerReview();
   };

@@ -1,5 +1,5 @@
 /** Asks before a link from another site replaces the visitor's work. */
-import { choose } from "../core/choice.js";
+import { confirmed } from "../core/choice.js";
 
 /** The server says so, or else `site/arrival.js`. */
 export const isOutsideLink = () => "outsideLink" in document.body.dataset;
@@ -8,17 +8,14 @@ export const isOutsideLink = () => "outsideLink" in document.body.dataset;
 export async function mayReplaceRun(isBack = false) {
   if (isBack) {
     const presented = "The run on the projector isn’t the one you’ve been working on in the playground.";
-    const answers = ["Keep my run", "Open the projector’s"];
-    return (await choose("Replace your run?", presented, answers)) === answers[1];
+    return confirmed("Replace your run?", presented, "Open the projector’s", "Keep my run");
   }
   const says = "This link opens another run in place of the one you’ve been working on.";
   return !isOutsideLink() || mayOpen("Replace your run?", says, "Keep my run");
 }
 
 /** Ask, and resolve to whether the link is to open. @param {string} title @param {string} says @param {string} keep the other button */
-export async function mayOpen(title, says, keep) {
-  return (await choose(title, says, [keep, "Open the link"])) === "Open the link";
-}
+export const mayOpen = (title, says, keep) => confirmed(title, says, "Open the link", keep);
 
 /**
  * Return whether a lesson's run may hold the learner's own commands. A restored one has nothing to undo.

@@ -1,4 +1,5 @@
 /** PDFs in the editor of running orders: opening one, its small pages, and adding items between them. */
+import { confirmed } from "../core/choice.js";
 import { byId, make, makeButton, setText } from "../core/dom.js";
 import { counted } from "../core/phrases.js";
 import { askForMissing } from "./missing.js";
@@ -238,6 +239,8 @@ export class PdfEditing {
           return this.#editor.say(
             `${name} stays, because “${user}” shows it. Delete that lecture or its pages first.`,
           );
+        const says = "This removes this browser’s copy. The file that you opened stays where it is.";
+        if (!(await confirmed(`Remove ${name}?`, says, "Remove"))) return;
         await removePdf(digest);
         this.#editor.say(`Removed ${name} from this browser.`);
         byId("open-pdf").focus();

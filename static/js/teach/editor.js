@@ -2,7 +2,7 @@
 import "../header/header.js";
 import { announce } from "../core/announcer.js";
 import { makeCopyButton } from "../core/clipboard.js";
-import { choose } from "../core/choice.js";
+import { confirmed } from "../core/choice.js";
 import { address } from "../core/connection.js";
 import { byId, make, setText } from "../core/dom.js";
 import { requestPersistence } from "../core/persistence.js";
@@ -222,7 +222,7 @@ function edit(id, content) {
 /** Resolve to whether another draft may take this one's place on the page. */
 async function mayLeave() {
   const says = "This browser couldn’t store your last changes. To keep them, stay and save a file.";
-  return !isAtRisk() || (await choose("Leave this lecture?", says, ["Stay", "Leave"])) === "Leave";
+  return !isAtRisk() || confirmed("Leave this lecture?", says, "Leave", "Stay");
 }
 
 /** Edit a lecture as a draft of its own. A second click on a link finds the first one's. @param {Draft} next */

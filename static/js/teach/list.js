@@ -1,6 +1,6 @@
 /** The Teach page: the lecturer's own drafts, and the links that start a lecture. */
 import "../header/header.js";
-import { choose } from "../core/choice.js";
+import { choose, confirmed } from "../core/choice.js";
 import { makeCopyButton } from "../core/clipboard.js";
 import { address } from "../core/connection.js";
 import { byId, isShortcut, make, makeButton, setText } from "../core/dom.js";
@@ -38,8 +38,8 @@ function copy(version) {
 
 /** @param {string} id @param {Version} draft */
 async function remove(id, draft) {
-  const says = "This deletes it and its earlier versions from this browser, and can’t be undone.";
-  if ((await choose(`Delete “${nameOf(draft)}”?`, says, ["Keep it", "Delete"])) !== "Delete") return;
+  const says = "This deletes the draft and its earlier versions for good.";
+  if (!(await confirmed(`Delete “${nameOf(draft)}”?`, says, "Delete", "Keep it"))) return;
   deleteDraft(id);
   show();
   const hasPdf = draft.entries.some(({ fields }) => fields.pdf);

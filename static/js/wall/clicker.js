@@ -1,10 +1,12 @@
 /** Turns keys and the bar of buttons into the speaker's actions. */
-import { isConfirmed, isShortcut } from "../core/dom.js";
+import { confirmed } from "../core/choice.js";
+import { isShortcut } from "../core/dom.js";
 import { isSwitchedOff } from "../core/kept.js";
 import { PageNumber } from "./page-number.js";
 
 /** How long the bar stays after the pointer has moved. */
 const BAR_MS = 5000;
+const STARTS_OVER = "You go back to the first slide, and every vote opens again. The counts so far are kept.";
 const PRESSABLE = "button, a, summary, select, [role=button], [type=checkbox], [type=radio], .dial";
 
 /** Actions by key, in lower case. A clicker sends the first two, and often `.`. @type {Record<string, string>} */
@@ -48,8 +50,9 @@ function stayAwake() {
 /** True from a click until Tab is pressed: the focus is then wherever the click left it. */
 let hasClicked = false;
 
-/** Return whether a key belongs to the control that has the focus. The clicker's own keys never do. @param {KeyboardEvent} event */
+/** Return whether a key belongs to the control that has the focus. The clicker's own keys only belong to a question. @param {KeyboardEvent} event */
 function isForControl({ key, target }) {
+  if (document.querySelector("dialog.confirm") && key !== "F5") return true;
   if (!(target instanceof Element) || ["PageDown", "PageUp", "F5"].includes(key)) return false;
   if (/^(Arrow|Escape)/.test(key) && target.closest("[data-dragged]")) return true;
   if (hasClicked && key !== "Escape" && target.closest(PRESSABLE)) return false;
@@ -73,10 +76,9 @@ export function listen(bar, act, presses) {
     document.body.dataset.keys = "";
     timer = setTimeout(() => delete document.body.dataset.keys, BAR_MS);
   };
-  const restart = /** @type {HTMLElement} */ (bar.querySelector('[data-action="restart"] span'));
-  const press = (/** @type {string} */ action) => {
-    if (action === "restart" && !isConfirmed(restart, "Clear all answers?")) showBar();
-    else if (action !== "picture" || bar.querySelector('[data-action="picture"]')) act(action);
+  const press = async (/** @type {string} */ action) => {
+    if (action === "restart" && !(await confirmed("Start over?", STARTS_OVER, "Start over"))) return;
+    if (action !== "picture" || bar.querySelector('[data-action="picture"]')) act(action);
   };
   for (const button of bar.querySelectorAll("button"))
     button.addEventListener("click", () => press(button.dataset.action ?? ""));
@@ -99,7 +101,7 @@ export function listen(bar, act, presses) {
       if (hasClicked) /** @type {HTMLElement | null} */ (document.activeElement?.closest(PRESSABLE))?.blur();
       if (event.repeat && !presses?.turnsPage(action)) return;
       if (isNumber) act("pick", { option: Number(key) });
-      else press(action);
+      else void press(action);
     },
     { capture: true },
   );

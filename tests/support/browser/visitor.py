@@ -388,6 +388,11 @@ def hurry(page: Page | FrameLocator, speed: str = QUICKLY) -> None:
     page.locator("#speed").select_option(speed, force=True)
 
 
+def agree(page: Page | FrameLocator) -> None:
+    """Agree in the dialog that asks before something is destroyed."""
+    page.locator("dialog.confirm .kill").click()
+
+
 def keep_messages(page: Page) -> None:
     """Keep passing messages such as "Copied" in view: long timers that start from now on never fire."""
     page.evaluate("""() => {

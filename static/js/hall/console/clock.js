@@ -1,5 +1,6 @@
 /** The lecture's clock, and how it compares with the running order's minutes. */
-import { byId, isConfirmed, setText } from "../../core/dom.js";
+import { confirmed } from "../../core/choice.js";
+import { byId, setText } from "../../core/dom.js";
 import { stopwatch } from "../../core/phrases.js";
 
 /** Say how a time compares with the stretch that's planned for the current item. @param {number} seconds @param {number} from @param {number} until */
@@ -18,9 +19,10 @@ export class LectureTimer {
 
   /** @param {HallAct} act */
   constructor(act) {
-    const reset = byId("clock-reset");
     byId("clock-switch").onclick = () => act("clock", { state: this.#doc?.clock.running ? "pause" : "run" });
-    reset.onclick = () => isConfirmed(reset, "Reset to 0:00?") && act("clock", { state: "reset" });
+    byId("clock-reset").onclick = async () =>
+      (await confirmed("Reset the clock?", "It goes back to 0:00.", "Reset")) &&
+      act("clock", { state: "reset" });
     setInterval(() => this.#draw(), 500);
   }
 

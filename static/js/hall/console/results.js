@@ -1,6 +1,7 @@
 /** The votes and the runs so far, and the end of the lecture. */
+import { confirmed } from "../../core/choice.js";
 import { address } from "../../core/connection.js";
-import { byId, isConfirmed, make } from "../../core/dom.js";
+import { byId, make } from "../../core/dom.js";
 import { counted } from "../../core/phrases.js";
 import { words } from "../../core/word-marks.js";
 import { runList } from "../runs.js";
@@ -8,8 +9,8 @@ import { redraw } from "./redraw.js";
 
 /** @param {HallAct} act */
 export function offerEnding(act) {
-  const end = byId("end");
-  end.onclick = () => isConfirmed(end, "End it for everyone?") && act("end");
+  const says = "This ends it on the projector and on every phone. The counts stay.";
+  byId("end").onclick = async () => (await confirmed("End the lecture?", says, "End it")) && act("end");
 }
 
 /** @param {ConsoleDocument} doc @param {boolean} isCovered */

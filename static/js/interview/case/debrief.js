@@ -1,6 +1,7 @@
 /** Debrief: what was measured, what wasn't asked, and the candidate's words beside three sample sentences. */
+import { confirmed } from "../../core/choice.js";
 import { address } from "../../core/connection.js";
-import { isConfirmed, make, makeButton } from "../../core/dom.js";
+import { make, makeButton } from "../../core/dom.js";
 import { capital, counted } from "../../core/phrases.js";
 import { LEVELS } from "../../learner/progress-format.js";
 import { caseScorer } from "../../learner/progress.js";
@@ -91,8 +92,9 @@ function ways(interview) {
     status.textContent = link ? "" : `Couldn’t open this run. ${error?.says ?? says ?? ""}`;
     if (link) location.assign(address(`play?${link}`));
   });
-  const over = quietButton("Start over", () => {
-    if (isConfirmed(over, "Delete your words and start over?")) interview.startOver();
+  const over = quietButton("Start over", async () => {
+    const says = "This deletes your design, and everything that you wrote or recorded in this case.";
+    if (await confirmed("Start over?", says, "Delete and start over")) interview.startOver();
   });
   return make(
     "div.answer-buttons.debrief-ways",

@@ -1,5 +1,6 @@
 /** The debrief's two designs: the candidate's choices, beside the case's own and the reasons for them. */
-import { isConfirmed, make, makeButton } from "../../core/dom.js";
+import { confirmed } from "../../core/choice.js";
+import { make, makeButton } from "../../core/dom.js";
 import { pickText } from "./choose.js";
 import { section, words } from "./parts.js";
 
@@ -28,8 +29,10 @@ export function designs(interview) {
   });
   const titles = ["Your design", "A design that holds"].map((text) => make("th", { scope: "col" }, text));
   const table = make("table", make("thead", make("tr", ...titles)), make("tbody", ...rows));
-  const run = makeButton("Run the design that holds", () => {
-    if (isConfirmed(run, "Replace your design and its answers?")) interview.tryDefaultDesign();
+  const run = makeButton("Run the design that holds", async () => {
+    const says =
+      "The design that holds takes the place of your choices, and your reasons for them are removed.";
+    if (await confirmed("Replace your design?", says, "Replace it")) interview.tryDefaultDesign();
   });
   return section("debrief-designs", "Choice by choice", table, ...(choices.some(differs) ? [run] : []));
 }
