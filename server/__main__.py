@@ -213,8 +213,12 @@ def add_build(choices: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     building.add_argument(
         "--language", metavar="LOCALE", help="with --scorm: the lessons' language, such as de"
     )
-    building.add_argument(
+    grades = building.add_mutually_exclusive_group()
+    grades.add_argument(
         "--one-grade", action="store_true", help="with --scorm: one item and one grade for all the lessons"
+    )
+    grades.add_argument(
+        "--separate-grades", action="store_true", help="with --scorm: an item and a score for each lesson"
     )
 
 
@@ -349,7 +353,8 @@ def delegate(flags: argparse.Namespace) -> int:
     if flags.subcommand == "build":
         from server.web.site import command as building
 
-        return building.main(flags.folder, flags.lessons, flags.scorm, flags.language, flags.one_grade)
+        has_one_grade = flags.one_grade if flags.one_grade or flags.separate_grades else None
+        return building.main(flags.folder, flags.lessons, flags.scorm, flags.language, has_one_grade)
     if flags.subcommand == "copy-data":
         from server.web.stores import copying
 

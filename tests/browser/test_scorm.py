@@ -73,7 +73,7 @@ FIRST_RELEASE = saved_text({"answers": {}, "reached": ["gap"], "values": {}}, {"
 
 @pytest.fixture(scope="module")
 def files(tmp_path_factory: pytest.TempPathFactory) -> Files:
-    return built(tmp_path_factory.mktemp("package"), "--scorm", *PACKED)
+    return built(tmp_path_factory.mktemp("package"), "--separate-grades", "--scorm", *PACKED)
 
 
 def built(place: Path, *flags: str) -> Files:

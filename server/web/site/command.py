@@ -26,9 +26,16 @@ MOODLE_SETTINGS = (
     '"Require status": otherwise the activity shows as done at its first score.'
 )
 SEVERAL_GRADES = (
-    "Each lesson is an item with a score of its own, and Moodle's grade is the best of them by default.\n"
-    "For their mean, build with --one-grade. Open edX gets the mean either way."
+    'Each lesson is an item with a score of its own. In Moodle, set "Grading method" to "Average grade":\n'
+    "otherwise the grade is the best lesson's score. Open edX takes the mean."
 )
+CHOOSE_GRADES = """\
+Nothing was built. Choose how these {count} lessons are graded:
+  --one-grade        Recommended. The grade is the mean of the lessons' scores.{split}
+  --separate-grades  Each lesson has its own score. By default, Moodle's grade is the best of them,
+                     so one lesson can earn 100.
+To replace a zip that students have begun, use --separate-grades unless you built it with --one-grade.
+With the other flag, the platform wouldn't find their records."""
 
 
 def main(
@@ -36,17 +43,20 @@ def main(
     lessons: Path | None = None,
     packed: Sequence[str] | None = None,
     language: str | None = None,
-    has_one_grade: bool = False,
+    has_one_grade: bool | None = None,
 ) -> int:
-    """Build the site, or a SCORM package of the `packed` lessons, and return the exit code."""
+    """Build the site, or a SCORM package of the `packed` lessons, and return the exit code.
+
+    `has_one_grade` is None if neither flag for grades was given."""
     folders = [] if lessons is None else [lessons]
     try:
         if lessons is not None and not lessons.is_dir():
             raise BuildFailed(f"There's no folder {lessons}. --lessons takes a folder of lessons.")
         if packed:
             _write_package(target, folders, packed, language, has_one_grade)
-        elif has_one_grade:
-            raise BuildFailed("--one-grade only goes with --scorm. A site has no grades.")
+        elif has_one_grade is not None:
+            flag = "--one-grade" if has_one_grade else "--separate-grades"
+            raise BuildFailed(f"{flag} only goes with --scorm. A site has no grades.")
         elif language is not None:
             raise BuildFailed("--language only goes with --scorm. A site has all translations.")
         else:
@@ -88,19 +98,23 @@ def _write_site(target: Path, folders: list[Path]) -> None:
 
 
 def _write_package(
-    target: Path, folders: list[Path], names: Sequence[str], language: str | None, has_one_grade: bool
+    target: Path, folders: list[Path], names: Sequence[str], language: str | None, has_one_grade: bool | None
 ) -> None:
     scorm.check(target)
     catalogue = _catalogue(folders)
     lessons = scorm.choose(catalogue.library, names, language)
-    if has_one_grade and len(lessons) > scorm.ONE_GRADE_LESSONS_MAX:
+    is_too_long = len(lessons) > scorm.ONE_GRADE_LESSONS_MAX
+    if has_one_grade is None and len(lessons) > 1:
+        split = f"\n{'':21}It takes up to {scorm.ONE_GRADE_LESSONS_MAX}, so split them into several zips."
+        raise BuildFailed(CHOOSE_GRADES.format(count=len(lessons), split=split * is_too_long))
+    if has_one_grade and is_too_long:
         raise BuildFailed(
             f"--one-grade takes up to {scorm.ONE_GRADE_LESSONS_MAX} lessons, because a platform keeps only "
             f"so much for one grade. Split these {len(lessons)} into several zips."
         )
     engine = _engine(folders, _report)
     _report("Packing the lessons…")
-    scorm.write(target, scorm.package(catalogue, lessons, *engine, has_one_grade=has_one_grade))
+    scorm.write(target, scorm.package(catalogue, lessons, *engine, has_one_grade=bool(has_one_grade)))
     megabytes = target.stat().st_size / 1e6
     print(f"Wrote {target} ({megabytes:.0f} MB). Upload it to your course platform as a SCORM 1.2 package.")
     print(*(f"  {scorm.describe_points(each)}" for each in lessons), POINTS, sep="\n")
