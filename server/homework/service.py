@@ -68,8 +68,8 @@ class HomeworkService:
         self._buckets = BoundedCache[Hashable, Bucket](VISITORS_MAX)
 
     def _ask(self, use: Callable[[], Result]) -> Result:
-        with self._rooms.locked():
-            return self._rooms.leases.call(use)
+        """Use the store without the rooms' lock, so that only this request waits for the disk."""
+        return self._rooms.leases.attempt(use)
 
     def find(self, typed: str) -> LoadedHomework:
         """Return the homework with a code, however it was typed."""
@@ -82,10 +82,6 @@ class HomeworkService:
                 "homework has been deleted.",
             )
         return LoadedHomework(*found)
-
-    def forget_expired(self) -> None:
-        """Delete every homework whose time is up."""
-        self._ask(lambda: self._store.forget_expired(self._rooms.wall()))
 
     def _spend(self, visitor: Hashable) -> None:
         wall, pace = self._rooms.wall(), Pace(self.limits.visitor_burst, self.limits.visitor_per_second)

@@ -62,6 +62,8 @@ class StoredStudent(NamedTuple):
 class HomeworkStorage(Protocol):
     """Each method is one transaction, safe beside other workers'. All raise `StoreUnusable`.
 
+    A change is on disk once its method returns, and a name that it removes is erased.
+
     A `key` is the digest of a student's personal code."""
 
     def add(self, homework: StoredHomework, versions: Sequence[StoredVersion], most: int) -> bool:
@@ -81,9 +83,6 @@ class HomeworkStorage(Protocol):
 
     def delete(self, code: str) -> None:
         """Delete a homework with all records."""
-
-    def forget_expired(self, wall: float) -> None:
-        """Delete every homework whose time is up."""
 
     def join(self, code: str, key: str, name: str, wall: float, most: int, most_of_all: int) -> None:
         """Add a student, unless they're there already, or this homework or the store has its most."""

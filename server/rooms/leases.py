@@ -18,7 +18,7 @@ from threading import Condition, RLock
 from weakref import WeakSet
 
 from server.cluster.commands import CommandRefused
-from server.rooms.storage import UNUSABLE, Change, Displaced, Storage, StoreUnusable
+from server.rooms.storage import DAMAGED, UNUSABLE, Change, Displaced, Storage, StoreUnusable
 from server.work import Result
 
 log = logging.getLogger(__name__)
@@ -36,7 +36,7 @@ class Interrupted(CommandRefused):
     """The refusal of whatever needs the store while it fails, or a room that has moved. It will pass."""
 
     def __init__(self, cause: str, is_uncertain: bool = False) -> None:
-        super().__init__(f"{cause} {UNCERTAIN if is_uncertain else UNSAVED}")
+        super().__init__(cause if cause == DAMAGED else f"{cause} {UNCERTAIN if is_uncertain else UNSAVED}")
         self.cause, self.is_uncertain = cause, is_uncertain
 
     @property
@@ -235,7 +235,8 @@ class Leases:
             raise Interrupted(MOVED) from None
         except StoreUnusable as problem:
             if self.fault is None and not self.is_closing:  # Log it once, not for every click.
-                log.error("%s Requests are refused until that's fixed.", problem)
+                effect = "" if problem.cause == DAMAGED else " Requests are refused until that's fixed."
+                log.error("%s%s", problem, effect)
             self.fault = problem.reason
             raise Interrupted(problem.cause, problem.is_uncertain) from None
 

@@ -24,6 +24,7 @@ ROW_BYTES = 150
 UNUSABLE = "The server can't use its database right now."
 UNREACHABLE = "The server can't reach its database right now."
 FULL = "The server has no space left to save anything."
+DAMAGED = "The server's database is damaged. Ask its administrator to restore a backup."
 NEWER = "This server is older than its database, and has to be upgraded."
 
 

@@ -49,6 +49,7 @@ from server.web import (
     sharing,
     shortcuts,
     static_files,
+    sweeping,
     systems,
     teach,
 )
@@ -164,7 +165,7 @@ def start_playing(app: flask.Flask) -> None:
     sockets.socketio.start_background_task(app.extensions["hall_sockets"].play)
     sockets.socketio.start_background_task(watchdog.keep_reporting, sockets.socketio.sleep)
     sockets.socketio.start_background_task(pages.prepare, app, sockets.socketio.sleep)
-    sockets.socketio.start_background_task(homework.keep_sweeping, app, sockets.socketio.sleep)
+    sockets.socketio.start_background_task(sweeping.keep_sweeping, app, sockets.socketio.sleep)
 
 
 def _add_data(app: flask.Flask, catalogue: Catalogue) -> None:

@@ -2,23 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from contextlib import suppress
 from functools import cache, partial
 from typing import TYPE_CHECKING, Any
 
 import flask
 
 from server.lessons.library import Library
-from server.rooms.leases import Interrupted
 from server.rooms.registry import Rooms
 from server.web.visitors import Visitors
 
 if TYPE_CHECKING:
     from server.web.homework_views import HomeworkViews
 
-FIRST_SWEEP_SECONDS = 30.0
-SWEEP_SECONDS = 3600.0
 PAGES = (
     ("/teach/homework", "homework"),
     ("/teach/homework/results", "homework_results"),
@@ -55,12 +50,3 @@ def add_routes(app: flask.Flask, rooms: Rooms, library: Library, visitors: Visit
     app.add_url_rule("/homework/<action>.json", "homework_action", action, methods=["POST"])
     app.url_defaults(pass_a_lecture)
     app.extensions["homework"] = views
-
-
-def keep_sweeping(app: flask.Flask, sleep: Callable[[float], object]) -> None:
-    """Delete expired homework soon after the start, and then every hour."""
-    sleep(FIRST_SWEEP_SECONDS)
-    while True:
-        with suppress(Interrupted):
-            app.extensions["homework"]().service.forget_expired()
-        sleep(SWEEP_SECONDS)

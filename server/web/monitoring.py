@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Any, cast
 
 import flask
 from prometheus_client import CONTENT_TYPE_LATEST, generate_latest
 
 from server.lectures.halls import Halls
 from server.web.sockets import Sockets
+from server.web.stores.database import damaged
+from server.web.stores.store import Store
 
 LATE_SECONDS_MAX = 1.0
 """A server whose ticks keep beginning later than this is unhealthy."""
@@ -39,6 +41,10 @@ def health(sockets: Sockets) -> dict[str, Any]:
     found = sockets.rooms.health()
     late_seconds = sockets.metrics.lateness_seconds()
     found |= {"database": "ok" if found["ok"] else "unusable", "lateness_ms": round(late_seconds * 1000)}
+    database = cast(Store, sockets.rooms.store).database
+    if database.damage is not None:
+        says = str(damaged("this server's database", database.damage))
+        found |= {"ok": False, "database": "damaged", "error": {"says": says}}
     if found["ok"] and late_seconds > LATE_SECONDS_MAX:
         says = f"The server is overloaded: its rooms advance {late_seconds:.1f} s late. Add a worker."
         found |= {"ok": False, "error": {"says": says}}

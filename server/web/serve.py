@@ -101,14 +101,17 @@ def serve(
 
 def _run(listener: socket.socket, app: Any, *, is_stored: bool, allows_real: bool) -> NoReturn:
     """Play and answer until a signal comes, then save the rooms and exit the process."""
-    import eventlet
+    import eventlet.tpool
 
     from server.rooms.memory import heap_bytes
     from server.web import real
     from server.web.app import start_playing
     from server.web.process.collector import Collector
+    from server.web.stores.sqlite import Sqlite
 
     rooms = app.extensions["sockets"].rooms
+    if isinstance(rooms.store.database, Sqlite):
+        rooms.store.database.wait_for_disk = eventlet.tpool.execute
     if allows_real:
         eventlet.spawn(real.allow(app).keep_sweeping)
     app.config["CACHE_FOLDER"] = paths.cache_folder() if is_stored else None
@@ -148,7 +151,8 @@ def _answer_until_stopped(listener: socket.socket, app: Any, is_stored: bool) ->
     accepting = listening.Listener(listener, lambda: connections.free() > 0)
     bases = (listening.IdleConnectionMixin, eventlet.wsgi.HttpProtocol)
     signals = catch_signals(is_stored)
-    print(listening.greeting(listener), flush=True)
+    place = app.extensions["sockets"].rooms.store.database.place
+    print(listening.greeting(listener, place), flush=True)
     serving = eventlet.spawn(
         eventlet.wsgi.server,
         accepting,

@@ -25,7 +25,7 @@ from server.lessons.assessments import answer_key
 from server.lessons.library import Library
 from server.rooms.catalogue import Catalogue, ours
 from server.rooms.transfer import DAY_SECONDS
-from server.web import homework
+from server.web import sweeping
 from server.web.app import create_app, open_rooms
 from server.web.site.pages import Pages
 from server.web.stores.homework_store import HomeworkStore
@@ -128,9 +128,7 @@ def test_records_are_gone_once_they_are_removed_deleted_or_expired(stored: Schoo
 
     def sweep_after(days: float) -> None:
         stored.clock.now += days * DAY_SECONDS
-        rests = iter([None])
-        with pytest.raises(StopIteration):
-            homework.keep_sweeping(stored.app, lambda _: next(rests))
+        sweeping.sweep(stored.app)
 
     sweep_after(199.9)
     assert len(second.results()["students"]) == 1

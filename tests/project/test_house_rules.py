@@ -69,7 +69,7 @@ ONLY_IN: dict[str, set[str]] = {
     "socket": {"web", "real"},
     "time": {"web", "engine", "explore", "real"},
     "random": {"cluster", "explore", "lab"},
-    "threading": {"rooms", "real"},
+    "threading": {"rooms", "real", "web/stores/sqlite.py"},
     "urllib": {"sharing", "engine", "lessons/images.py", "web/site/addresses.py"},
     "datetime": set(),
     "uuid": set(),

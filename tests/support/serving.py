@@ -63,7 +63,7 @@ class Server:
         database: str | None = None,
     ) -> None:
         store = ["--database", database] if database else [] if data is None else ["--data", str(data)]
-        self.url = ""
+        self.url = self.greeting = ""
         self.errors: list[str] = []
         """Lines that the server wrote to stderr; empty if all went well."""
         self._process = subprocess.Popen(
@@ -87,7 +87,7 @@ class Server:
         if found is None:
             self.end()
             raise RuntimeError(f"The server did not start: {line}{''.join(self.errors)}")
-        self.url = found[0]
+        self.url, self.greeting = found[0], line + self.says()
         return self
 
     def __exit__(

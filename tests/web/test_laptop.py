@@ -110,7 +110,7 @@ def test_the_printed_addresses_can_be_opened(
 ) -> None:
     monkeypatch.setattr(reach, "own_addresses", lambda: ["192.0.2.7"])
     listener: Any = SimpleNamespace(getsockname=lambda: (host, 8000))
-    printed = [word for word in listening.greeting(listener).split() if "://" in word]
+    printed = [word for word in listening.greeting(listener, "memory").split() if "://" in word]
     assert printed == [f"http://{each}:8000/" for each in shown]
 
 

@@ -146,10 +146,11 @@ def address(listener: socket.socket) -> str:
     return f"http://[{host}]:{port}/" if ":" in host else f"http://{host}:{port}/"
 
 
-def greeting(listener: socket.socket) -> str:
-    """Return what the server prints once it's running."""
+def greeting(listener: socket.socket, place: str) -> str:
+    """Return what the server prints once it's running. `place` is where its data is."""
     host, port = listener.getsockname()[:2]
     says = f"Follow the Leader is running at {address(listener)} (press Ctrl-C to stop)."
+    says += f"\nIts data is kept in {place}."
     if host in reach.EVERYWHERE and (others := reach.own_addresses()):
         says += "\nOn your network, it's at " + " or ".join(f"http://{each}:{port}/" for each in others)
     return says

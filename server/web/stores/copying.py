@@ -15,6 +15,7 @@ from server.cluster.phrases import counted
 from server.files import console
 from server.rooms.storage import StoreUnusable
 from server.web.stores import opening
+from server.web.stores.database import damaged
 from server.web.stores.sqlite import FILE, Sqlite, lock_folder
 
 NOUNS = {
@@ -56,6 +57,8 @@ def _copy(folder: Path, url: str | None) -> str:
         finally:
             os.close(lock)
         with closing(Sqlite(Path(temporary), str(folder))) as source, closing(opening.connect(url)) as target:
+            if source.damage is not None:
+                raise damaged(source.place, source.damage)
             execute = source.connection.execute
             names = [name for (name,) in execute("SELECT name FROM sqlite_master WHERE type = 'table'")]
             # A table comes after those that it refers to.

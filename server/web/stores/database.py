@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import Any, NamedTuple, Protocol
 
-from server.rooms.storage import Change, Statement
+from server.rooms.storage import DAMAGED, Change, Statement, StoreUnusable
 
 Row = tuple[Any, ...]
 
@@ -26,23 +26,45 @@ class Owner(NamedTuple):
 class Database(Protocol):
     """A database with the newest schema. Methods that use it raise `StoreUnusable`."""
 
+    place: str
+    """What messages call it."""
+    damage: str | None
+    """The first sign that it's damaged. Only a restore mends that, which takes a restart."""
+
     def read(self, *statements: Statement) -> list[list[Row]]:
         """Return the rows of each statement, all as of the same moment."""
 
     def write(self, *statements: Statement, fence: Owner | None = None) -> list[list[Row]]:
         """Run statements as one transaction, and return the rows of each. Raises `Displaced`."""
 
+    def write_flushed(self, *statements: Statement) -> list[list[Row]]:
+        """Like `write`, but wait until it would survive a power cut.
+
+        Others go on meanwhile, so call this through `Leases.attempt`, without the rooms' lock."""
+
+    def erase(self, *statements: Statement) -> list[list[Row]]:
+        """Like `write_flushed`, and leave nothing in a data folder of what it deletes or replaces."""
+
     def used_bytes(self) -> int:
         """Return roughly how much is stored, without the space that deleting has freed."""
 
-    def check_space(self) -> None:
-        """Check that there's free space, as far as a write can't tell."""
+    def maintain(self) -> None:
+        """Finish any erasing, and check that there's free space, as far as a write can't tell."""
 
     def in_background(self, work: Callable[[], None]) -> None:
         """Run work that uses this database, in a thread of its own if it may have to wait."""
 
     def close(self) -> None:
         """Close the database. It can't be used afterwards."""
+
+
+def damaged(place: str, reason: str) -> StoreUnusable:
+    """Return the error for a database that has to be restored."""
+    says = (
+        f"The data in {place} is damaged: {reason}. Stop the server, and restore your backup. The manual has "
+        'the steps under "Backup and restore".'
+    )
+    return StoreUnusable(says, reason, DAMAGED)
 
 
 def marks(values: Sequence[object]) -> str:

@@ -32,7 +32,7 @@ class HomeworkStore:
             "ON CONFLICT DO NOTHING"
         )
         is_own = "code = ? AND secret = ?"
-        *_, added = self._database.write(
+        *_, added = self._database.write_flushed(
             (insert, [*row, most]),
             *(_version(each, is_own, code, secret) for each in versions),
             (f"SELECT 1 FROM homework WHERE {is_own}", [code, secret]),
@@ -46,7 +46,7 @@ class HomeworkStore:
             f"has_check = ?, edition = edition + 1 WHERE {unchanged}"
         )
         texts = homework.title, json.dumps(homework.items), json.dumps(homework.due), homework.name_label
-        _, found, *_ = self._database.write(
+        _, found, *_ = self._database.write_flushed(
             _lock(homework.code),
             (f"SELECT 1 FROM homework WHERE {unchanged}", own),
             *(_version(each, unchanged, *own) for each in versions),
@@ -56,7 +56,7 @@ class HomeworkStore:
 
     def set_secret(self, code: str, secret: str, wall: float) -> str | None:
         """Replace the digest of the teacher's secret. Return the homework's title, if it exists."""
-        _, found = self._database.write(
+        _, found = self._database.write_flushed(
             ("UPDATE homework SET secret = ? WHERE code = ? AND expires_at > ?", [secret, code, wall]),
             ("SELECT title FROM homework WHERE code = ? AND secret = ?", [code, secret]),
         )
@@ -77,22 +77,24 @@ class HomeworkStore:
         return homework, [StoredVersion(*each) for each in versions]
 
     def add_version(self, code: str, version: StoredVersion) -> None:
-        self._database.write(_lock(code), _version(version, "code = ?", code))
+        self._database.write_flushed(_lock(code), _version(version, "code = ?", code))
 
     def set_closed(self, code: str, is_closed: bool) -> None:
-        self._database.write(("UPDATE homework SET is_closed = ? WHERE code = ?", [int(is_closed), code]))
+        update = "UPDATE homework SET is_closed = ? WHERE code = ?"
+        self._database.write_flushed((update, [int(is_closed), code]))
 
     def delete(self, code: str) -> None:
-        self._database.write(("DELETE FROM homework WHERE code = ?", [code]))
+        self._database.erase(("DELETE FROM homework WHERE code = ?", [code]))
 
     def forget_expired(self, wall: float) -> None:
+        """Delete every homework whose time is up."""
         (expired,) = self._database.read(("SELECT code FROM homework WHERE expires_at <= ?", [wall]))
         for (code,) in expired:  # All at once could take longer than a statement may.
             self.delete(code)
 
     def join(self, code: str, key: str, name: str, wall: float, most: int, most_of_all: int) -> None:
         is_new = "NOT EXISTS (SELECT 1 FROM student WHERE homework = ? AND key = ?)"
-        self._database.write(
+        self._database.write_flushed(
             (f"UPDATE homework SET joined = joined + 1 WHERE code = ? AND {is_new}", [code, code, key]),
             (
                 "INSERT INTO student SELECT code, joined, ?, ?, ?, '', 0 FROM homework WHERE code = ? "
@@ -108,7 +110,7 @@ class HomeworkStore:
 
     def set_name(self, code: str, key: str, name: str) -> None:
         update = "UPDATE student SET name = ? WHERE homework = ? AND key = ? AND name = ''"
-        self._database.write((update, [name, code, key]))
+        self._database.write_flushed((update, [name, code, key]))
 
     def rename(self, code: str, number: int, name: str) -> bool:
         return self._update_student(code, number, "name = ?, choice = 0", name)
@@ -124,9 +126,9 @@ class HomeworkStore:
         return self._update_student(code, number, f"key = ?, replaced_keys = {replaced}", key)
 
     def _update_student(self, code: str, number: int, changes: str, *values: object) -> bool:
-        """Change a student's row, and return whether it exists."""
+        """Change a student's row, erase its old values, and return whether it exists."""
         own = "WHERE homework = ? AND number = ?"
-        _, found = self._database.write(
+        _, found = self._database.erase(
             (f"UPDATE student SET {changes} {own}", [*values, code, number]),
             (f"SELECT 1 FROM student {own}", [code, number]),
         )
@@ -183,14 +185,14 @@ class HomeworkStore:
             "SET revision = excluded.revision, answer = excluded.answer, is_final = excluded.is_final "
             "WHERE student_answer.is_final = 0"
         )
-        self._database.write(
+        self._database.write_flushed(
             ("UPDATE student SET worked_at = ? WHERE homework = ? AND key = ?", [wall, code, key]),
             *([(add_steps, [item, " ".join(steps), wall, code, key])] if steps else []),
             *((add_answer, [*row[:-1], int(row.is_final), code, key]) for row in rows),
         )
 
     def remove_student(self, code: str, number: int) -> None:
-        self._database.write(("DELETE FROM student WHERE homework = ? AND number = ?", [code, number]))
+        self._database.erase(("DELETE FROM student WHERE homework = ? AND number = ?", [code, number]))
 
 
 def _lock(code: str) -> Statement:

@@ -25,7 +25,7 @@ def open_store(data: str | None, url: str | None) -> Store:
         store = Store(None, connect(url))
     else:
         check_folder(data or "")
-        store = Store(None if data == paths.MEMORY else Path(data or paths.data_folder()))
+        store = Store(None if data == paths.MEMORY else Path(data or paths.data_folder()).absolute())
     store.secret()  # The first write, so that a store that takes none is refused here.
     return store
 

@@ -31,7 +31,7 @@ from server.rooms.storage import (
     StoreUnusable,
 )
 from server.web.stores import migrations
-from server.web.stores.database import ROWS_PER_INSERT, Owner, Row
+from server.web.stores.database import ROWS_PER_INSERT, Owner, Row, damaged
 
 CONNECTIONS_MAX = 10
 """Connections of one worker."""
@@ -53,6 +53,8 @@ _DISPLACED, _NEWER = "FL001", "FL002"
 """The SQLSTATEs of `begin_as`."""
 _STOPPING = ("57P01", "57P02", "57P03")
 """The SQLSTATEs of a shutdown, of a crash, and of a server that takes no connections yet."""
+_DAMAGED = ("XX001", "XX002")
+"""The SQLSTATEs of a damaged table or index."""
 _FOUNDATION = f"""
     CREATE TABLE schema_version (version INTEGER NOT NULL);
     INSERT INTO schema_version VALUES (0);
@@ -113,6 +115,7 @@ class Postgresql:
     def __init__(self, url: str) -> None:
         given = _read_url(url)
         self.place = f"the PostgreSQL database {given.get('dbname', '')}".strip()
+        self.damage: str | None = None
         self._options: dict[str, Any] = {
             "connect_timeout": CONNECT_SECONDS, "fallback_application_name": "follow-the-leader", **given,
             "client_encoding": "UTF8", "autocommit": True, "prepare_threshold": None,
@@ -177,6 +180,9 @@ class Postgresql:
             if state == _DISPLACED:
                 raise Displaced from None
             reason = _reason(problem)
+            if state in _DAMAGED:
+                self.damage = self.damage or reason
+                raise damaged(self.place, reason) from None
             is_down = isinstance(problem, psycopg.OperationalError)
             cause = {_NEWER: NEWER, "53100": FULL}.get(state or "", UNREACHABLE if is_down else UNUSABLE)
             raise StoreUnusable(f"Can't save rooms in {self.place}: {reason}.", reason, cause) from None
@@ -212,6 +218,14 @@ class Postgresql:
 
     def write(self, *statements: Statement, fence: Owner | None = None) -> list[list[Row]]:
         return self._run("READ COMMITTED", statements, fence)
+
+    def write_flushed(self, *statements: Statement) -> list[list[Row]]:
+        """Write: PostgreSQL flushes every commit."""
+        return self.write(*statements)
+
+    def erase(self, *statements: Statement) -> list[list[Row]]:
+        """Write: only PostgreSQL decides when a deleted row's bytes are overwritten."""
+        return self.write(*statements)
 
     def _run(self, mode: str, statements: Sequence[Statement], fence: Owner | None) -> list[list[Row]]:
         opening: list[Statement] = [
@@ -262,7 +276,7 @@ class Postgresql:
         )
         return sum(int(rows[0][0]) for rows in self.read(*sums))
 
-    def check_space(self) -> None:
+    def maintain(self) -> None:
         """Do nothing: only a write can tell."""
 
     def in_background(self, work: Callable[[], None]) -> None:

@@ -7,13 +7,14 @@ import os
 import sqlite3
 import sys
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager, suppress
+from contextlib import closing, contextmanager, suppress
 from pathlib import Path
+from threading import RLock
 from weakref import finalize
 
 from server.rooms.storage import FULL, NEWER, UNUSABLE, Displaced, Statement, StoreUnusable
 from server.web.stores import migrations
-from server.web.stores.database import Owner, Row
+from server.web.stores.database import Owner, Row, damaged
 
 FILE = "rooms.sqlite"
 OWN_FOLDER = "Stop that server, or use --data DIR to give this one its own folder."
@@ -21,6 +22,10 @@ OLDEST_VERSION = (3, 34)
 """RHEL 9 has this one. It has neither `RETURNING` nor `DROP COLUMN`."""
 _SPACE_BYTES = 256 * 1024
 """With less free space than this, the disk counts as full."""
+_PAGE_BYTES_MIN = 512
+"""A shorter file has been cut off. SQLite would take one of 0 or 1 bytes for a new database."""
+_BUSY_MS = 2000
+"""How long a transaction waits for another process."""
 
 
 class _Connection(sqlite3.Connection):
@@ -45,19 +50,30 @@ class Sqlite:
                 "data in PostgreSQL with --database URL."
             )
         self._folder = folder
-        self._place = place or ("memory" if folder is None else str(folder))
+        self.place = place or ("memory" if folder is None else str(folder))
+        self.damage: str | None = None
+        self.wait_for_disk: Callable[[Callable[[], None]], None] = lambda flush: flush()
+        """Calls a function that blocks. A server replaces this, so that others go on meanwhile."""
+        self._lock = RLock()
+        """Lets threads share the connection."""
+        self._has_traces = True
+        """True while the write-ahead log may hold something that was erased, as it may after a crash."""
         self._unlock: Callable[[], object] = lambda: None
         self._is_open = False
         with self._guarded():
             if folder is not None and is_owner:
                 folder.mkdir(parents=True, exist_ok=True, mode=0o700)
                 self._unlock = finalize(self, os.close, lock_folder(folder))
+                _prepare_files(folder)
             path = ":memory:" if folder is None else folder / FILE
-            # Callers hold the registry's lock, so threads can share the connection.
+            if isinstance(path, Path) and path.stat().st_size < _PAGE_BYTES_MIN:
+                self._unlock()
+                raise damaged(self.place, f"{FILE} is empty or cut off")
             self.connection: sqlite3.Connection = sqlite3.connect(
-                path, check_same_thread=False, isolation_level=None, factory=_Connection
+                path, _BUSY_MS / 1000, check_same_thread=False, isolation_level=None, factory=_Connection
             )
             try:
+                self.connection.execute("PRAGMA secure_delete = ON")
                 if is_owner:
                     self._prepare()
             except BaseException:
@@ -72,19 +88,27 @@ class Sqlite:
             yield
         except (OSError, sqlite3.Error) as problem:
             reason = getattr(problem, "strerror", None) or str(problem)
-            says = f"Can't save rooms in {self._place}: {reason.rstrip('.')}."
+            code = getattr(problem, "sqlite_errorcode", 0) & 0xFF  # Without an extended code's detail.
+            if code in (sqlite3.SQLITE_CORRUPT, sqlite3.SQLITE_NOTADB):
+                self.damage = self.damage or reason
+                raise damaged(self.place, reason) from problem
+            says = f"Can't save rooms in {self.place}: {reason.rstrip('.')}."
             if not self._is_open:
                 says += " Choose another folder with --data DIR."
             is_full = getattr(problem, "errno", None) in (errno.ENOSPC, errno.EDQUOT)
-            is_full = is_full or getattr(problem, "sqlite_errorcode", None) == sqlite3.SQLITE_FULL
+            is_full = is_full or code == sqlite3.SQLITE_FULL
             raise StoreUnusable(says, reason, FULL if is_full else UNUSABLE) from problem
 
     def _prepare(self) -> None:
         execute = self.connection.execute
-        execute("PRAGMA busy_timeout = 2000")
+        self._schema()
+        # What's still whole is served, so damage refuses a start only if the start itself runs into it.
+        with suppress(StoreUnusable), self._guarded():
+            if execute("PRAGMA quick_check(1)").fetchall() != [("ok",)]:
+                self.damage = f"part of {FILE} can't be read"
         self._migrate()
         execute("PRAGMA journal_mode = WAL")
-        # A power failure may lose the last few writes. A server crash loses nothing.
+        # A server crash loses nothing. A power cut may lose the writes since the last `write_flushed`.
         execute("PRAGMA synchronous = NORMAL")
         execute("PRAGMA foreign_keys = ON")
 
@@ -92,7 +116,9 @@ class Sqlite:
         """Bring the database to the newest schema, all at once or not at all.
 
         Foreign keys must be off, or rebuilding a table would delete the rows that refer to it."""
-        if steps := migrations.for_sqlite(self._schema()):
+        if steps := migrations.for_sqlite(schema := self._schema()):
+            if schema and self.damage is None:
+                self.connection.execute("VACUUM")  # Earlier releases left removed names in free space.
             version = f"PRAGMA user_version = {len(migrations.MIGRATIONS)}"
             with self.connection:  # Rolls back if a step fails.
                 self.connection.executescript(f"BEGIN; {steps} {version}; COMMIT;")
@@ -105,7 +131,7 @@ class Sqlite:
                 f"a newer version of Follow the Leader wrote this folder (schema {schema}), and nothing in "
                 "it was changed. Upgrade, or use --data DIR to give this server its own folder"
             )
-            raise StoreUnusable(f"Can't save rooms in {self._place}: {reason}.", reason, NEWER)
+            raise StoreUnusable(f"Can't save rooms in {self.place}: {reason}.", reason, NEWER)
         return schema
 
     def read(self, *statements: Statement) -> list[list[Row]]:
@@ -115,8 +141,33 @@ class Sqlite:
         # A transaction that has read already can't wait for another process's write.
         return self._run("BEGIN IMMEDIATE", statements, fence)
 
+    def write_flushed(self, *statements: Statement) -> list[list[Row]]:
+        # `synchronous = FULL` would do the same flush inside the commit, where it stops the whole server.
+        rows = self.write(*statements)
+        if (folder := self._folder) is not None:
+            with self._guarded():
+                self.wait_for_disk(lambda: _flush(folder / f"{FILE}-wal"))
+        return rows
+
+    def erase(self, *statements: Statement) -> list[list[Row]]:
+        rows = self.write_flushed(*statements)
+        self._empty_log()
+        return rows
+
+    def _empty_log(self) -> None:
+        """Empty the write-ahead log, which has earlier versions of pages.
+
+        That's impossible while a backup reads the file. Then `maintain` tries again, and nobody waits."""
+        with self._lock, self._guarded():
+            execute, self._has_traces = self.connection.execute, True
+            execute("PRAGMA busy_timeout = 0")
+            try:
+                self._has_traces = bool(execute("PRAGMA wal_checkpoint(TRUNCATE)").fetchall()[0][0])
+            finally:
+                execute(f"PRAGMA busy_timeout = {_BUSY_MS}")
+
     def _run(self, begin: str, statements: Sequence[Statement], fence: Owner | None) -> list[list[Row]]:
-        with self._guarded(), self.connection:
+        with self._lock, self._guarded(), self.connection:
             execute = self.connection.execute
             execute(begin)
             self._schema()
@@ -130,8 +181,10 @@ class Sqlite:
         pages, free, size = (rows[0][0] for rows in self.read(*((f"PRAGMA {each}", ()) for each in names)))
         return int((pages - free) * size)
 
-    def check_space(self) -> None:
-        """Check that there's free disk space. SQLite notices a full disk only when its files have to grow."""
+    def maintain(self) -> None:
+        """Finish any erasing, and check for space. SQLite notices a full disk only when its files grow."""
+        if self._has_traces:
+            self._empty_log()
         if self._folder is None:
             return
         with self._guarded():
@@ -149,6 +202,25 @@ class Sqlite:
         """Close the file. The database can't be used afterwards."""
         self.connection.close()
         self._unlock()
+
+
+def _prepare_files(folder: Path) -> None:
+    """Create the database if it's missing, and make its files private. SQLite copies its mode to new ones."""
+    if not (folder / FILE).exists():
+        new = folder / f"{FILE}.new"  # An empty file counts as damaged, so it gets its header first.
+        new.touch(0o600)
+        with closing(sqlite3.connect(new)) as database:
+            database.execute("PRAGMA journal_mode = WAL")
+        new.replace(folder / FILE)
+    for ending in ("", "-wal", "-shm", "-journal"):
+        path = folder / f"{FILE}{ending}"
+        with suppress(FileNotFoundError, PermissionError):  # Only a file's owner may change its mode.
+            path.chmod(path.stat().st_mode & 0o700)
+
+
+def _flush(path: Path) -> None:
+    with path.open("r+b") as file:
+        os.fsync(file)
 
 
 def lock_folder(folder: Path, advice: str = OWN_FOLDER) -> int:

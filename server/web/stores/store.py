@@ -11,7 +11,7 @@ from pathlib import Path
 from server.rooms.storage import Change, Displaced, StoredRoom
 from server.run.branches import Branch, TimedCommand
 from server.run.start import Start
-from server.web.stores.database import Database, Owner, Row, inserts, marks
+from server.web.stores.database import Database, Owner, Row, damaged, inserts, marks
 from server.web.stores.hall_store import HallStore
 from server.web.stores.sqlite import Sqlite
 
@@ -36,12 +36,15 @@ class Store:
         """Return the key that signs room cookies. It's created once and stored with the rooms."""
         if self._secret is None:
             create = "INSERT INTO secret VALUES (?) ON CONFLICT DO NOTHING", [secrets.token_bytes(32)]
-            self._secret = bytes(self.database.write(create, ("SELECT value FROM secret", ()))[1][0][0])
+            _, ((secret,),) = self.database.write_flushed(create, ("SELECT value FROM secret", ()))
+            self._secret = bytes(secret)
         return self._secret
 
     def check(self) -> None:
-        """Check that the database takes writes and has free space."""
-        self.database.check_space()
+        """Check that the database takes writes, has free space, and has shown no damage."""
+        self.database.maintain()
+        if (damage := self.database.damage) is not None:
+            raise damaged(self.database.place, damage)
         code = secrets.token_hex()
         self.database.write(
             ("INSERT INTO progress VALUES (?, 0, ?)", [code, secrets.token_hex(_TRIAL_BYTES // 2)]),
@@ -172,6 +175,10 @@ class Store:
             (f"DELETE FROM progress WHERE kept_at < ? OR code NOT IN ({newest})", [since, most - 1]),
             (f"INSERT INTO progress SELECT ?, max(at), ? FROM ({times}) AS times", [code, document, wall]),
         )
+
+    def forget_progress(self, before: float) -> None:
+        """Delete the documents that were stored before a time."""
+        self.database.erase(("DELETE FROM progress WHERE kept_at < ?", [before]))
 
     def kept_progress(self, code: str, since: float) -> str | None:
         statement = "SELECT document FROM progress WHERE code = ? AND kept_at >= ?"
