@@ -65,7 +65,7 @@ rpl_semi_sync_slave_enabled = ON
 """,
     "Kafka with three replicas": """\
 # server.properties
-process.roles=broker
+process.roles=broker,controller
 node.id=1
 default.replication.factor=3
 unclean.leader.election.enable=true
@@ -73,6 +73,7 @@ unclean.leader.election.enable=true
     "Kafka in a compose file": """\
 # compose.yaml
 x-settings: &settings
+  KAFKA_PROCESS_ROLES: broker,controller
   KAFKA_DEFAULT_REPLICATION_FACTOR: 3
   KAFKA_MIN_INSYNC_REPLICAS: 2
 services:

@@ -8,11 +8,12 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from server.configurations.formats import FORMATS, recognize
-from server.configurations.meaning import TEMPLATE, LineRemark, Meaning
+from server.configurations.meaning import TEMPLATE, UNTIL_RESTART, LineRemark, Meaning
 from server.configurations.pasted import CONDITIONAL, UNFILLED, Pasted
 from server.configurations.servers import kafka, mysql, patroni
 from server.configurations.syntax import SettingLine, fault
 from server.configurations.wrappers import commands, containers, manifests, outputs, redis, scripts
+from server.configurations.wrappers import kafka as kafka_cluster
 from server.configurations.wrappers.source import OPTIONS, VALUES, Source
 from server.files.text import UnreadableFile
 from server.narration.words import listed
@@ -79,7 +80,7 @@ def find(pasted: Pasted, kind: str) -> Work[Found]:
         )
     found, sources = [], redis.with_sentinels(sources)
     _count_servers(sources)
-    for source in _joined(sources):
+    for source in kafka_cluster.joined(_joined(sources)):
         found.append((yield from _interpreted(source, pasted, kind)))
     by_kind = [[each for each in found if each.source.kind == name] for name in FORMATS]
     best = max((max(same, key=_rank_among_servers) for same in by_kind if same), key=_rank_among_kinds)
@@ -108,7 +109,11 @@ def _sources_after_commands(text: str, kind: str) -> Work[list[Source]]:
             source.no_verdict = source.no_verdict or f"{_BROKERS_ALONE} {_ask_servers('kafka')}"
         if found.unclear_line:
             source.no_verdict = source.no_verdict or _unclear(found.unclear_line, found.kind)
-        source.lines += found.lines
+        # Redis can rewrite its file, but not its flags.
+        reverts = not source.is_output and (bool(source.style) or not found.is_rewritten)
+        source.lines += [
+            line._replace(is_temporary=reverts and line.note == UNTIL_RESTART) for line in found.lines
+        ]
         source.commands = found.numbers
     return sources
 
@@ -124,6 +129,11 @@ def _sources(text: str, kind: str, script: str) -> Work[list[Source]]:
     outer = [row[margin:] for _, row in rows if not row[margin].isspace()]
     own = kind or (yield from recognize(text))
     sources = (yield from outputs.sources_in(text)) or (yield from redis.replies_in(text))
+    if sources and sources[0].kind == "kafka":  # The output may come with the file that needed it.
+        taken = {number for each in sources for number in each.accounted}
+        rest = "\n".join(row * (number not in taken) for number, row in enumerate(text.split("\n"), 1))
+        if re.search(f"{FORMATS['kafka'].decisive}|{FORMATS['kafka'].signs}|kafka_", rest, re.IGNORECASE):
+            sources += yield from _sources(rest, "kafka", scripts.language_of(rest))
     is_nested = False
     if not sources and 2 * sum(bool(_YAML_ROW.match(row)) for row in outer) > len(outer):
         sources = yield from manifests.sources_in(text)
@@ -214,6 +224,9 @@ def _interpreted(source: Source, pasted: Pasted, kind: str) -> Work[Found]:
         if known == "options":
             known = yield from mysql.server_of(source.lines)
         source.kind, is_guessed = known or "mysql", not known
+    for line in source.lines if source.kind == "mariadb" else ():
+        if line.number in source.commands and not line.note:
+            raise fault("MariaDB has no SET PERSIST. Use SET GLOBAL, and change the file too.", line.number)
     lines = [
         line._replace(value=CONDITIONAL) if line.number in pasted.conditional else line
         for line in source.lines
@@ -230,6 +243,10 @@ def _interpreted(source: Source, pasted: Pasted, kind: str) -> Work[Found]:
         ) from None
     if is_guessed:
         meaning.assumed.append("The server is MySQL. If it's MariaDB, choose that kind of file.")
+    if not source.is_output:
+        says = f"Nothing overrides these settings, such as {FORMATS[source.kind].overrides}."
+        ask = _ask_servers(source.kind, lead="To check, paste")
+        meaning.assumed.append(says if source.kind == "patroni" else f"{says} {ask}")
     for line, says in source.skipped:
         meaning.skip(line, says)
     if source.unseen:
@@ -309,6 +326,10 @@ def _rank_among_kinds(found: Found) -> tuple[bool, bool, bool, bool, int, bool]:
     )
 
 
+def _is_on(meaning: Meaning, sides: str) -> bool:
+    return any(meaning.value(f"rpl_semi_sync_{side}_enabled") == "ON" for side in sides.split("|"))
+
+
 def _account_for_others(best: Found, found: list[Found]) -> None:
     meaning, seen = best.meaning, set()
     same = [each for each in found if each.source.kind == best.source.kind]
@@ -316,11 +337,19 @@ def _account_for_others(best: Found, found: list[Found]) -> None:
         meaning.withhold(
             "No verdict: we only found a replica's settings. Paste those of the server that takes the writes."
         )
-    on = {name for each in same for name, given in each.meaning.values.items() if given.value == "ON"}
-    waits = [bool(re.search("source|master", name)) for name in on if name.endswith("_enabled")]
-    if waits == [True] and any(each.source.is_replica and each.source.lines for each in same):
+    replicas = [each.meaning for each in same if each.source.is_replica and each.source.lines]
+    if (
+        replicas
+        and _is_on(meaning, "source|master")
+        and not any(_is_on(each, "replica|slave") for each in replicas)
+    ):
         meaning.withhold(
             "No verdict: the leader has semi-sync on, but no replica here does. Turn it on there."
+        )
+    if {each.value("replica-priority") for each in replicas} == {"0"} != {meaning.value("replica-priority")}:
+        meaning.withhold(
+            "No verdict: every replica here has replica-priority 0, so Sentinel promotes none. The master's "
+            "own value doesn't count. Raise it on a replica."
         )
     for source, other in same:
         if other is meaning:
@@ -347,10 +376,17 @@ def _check_unread(best: Found, sources: list[Source], pasted: Pasted) -> Work[No
     understood = {number for source in sources for number in source.accounted}
     unknown = "|sentinel" * (best.meaning.value("sentinel") == "off")  # It may have an image of its own.
     decisive = re.compile(f"{FORMATS[best.source.kind].decisive}|{_CHARTS_OUTSIDE}{unknown}", re.IGNORECASE)
+    # A running server's output overrides the lines of a file that comes with it.
+    printed = (
+        {mysql.LOAD_PLUGIN, *(line.name for line in best.source.lines)}
+        if best.source.where == outputs.QUERY
+        else ()
+    )
     for number, row in enumerate(pasted.text.split("\n"), 1):
         yield
         if (
             number not in understood
+            and row.partition("=")[0].strip().replace("-", "_").removeprefix("loose_") not in printed
             and decisive.search(row := row.partition("#")[0])
             and not _UNSET.search(row)
         ):

@@ -34,6 +34,8 @@ class FileFormat:
     """The first values of a run, before any line changes them."""
     show_command: str = ""
     """The command that prints a running server's settings in a form that we read."""
+    overrides: str = ""
+    """The things that win over the file without showing in it."""
 
 
 _SYNCHRONOUS = (
@@ -61,6 +63,7 @@ FORMATS = {
         r"|synchronous_(?:commit|standby_names?)|hot_standby|primary_conninfo|recovery_\w+)[ \t=]",
         f"{_SYNCHRONOUS}|wal.?level|failover|pgpool|repmgr|patroni",
         show_command="psql -c 'SHOW ALL'",
+        overrides="ALTER SYSTEM, ALTER ROLE or a flag",
     ),
     "patroni": FileFormat(
         "patroni.yml",
@@ -73,6 +76,7 @@ FORMATS = {
         f"{_SYNCHRONOUS}|loop.?wait|retry.?timeout|maximum.?lag|failsafe|standby.?(?:cluster|host)",
         {"patroni": "on"},
         "patronictl show-config",
+        "a member's own postgresql section, ALTER SYSTEM or ALTER ROLE",
     ),
     "mysql": FileFormat(
         "my.cnf for MySQL",
@@ -83,6 +87,7 @@ FORMATS = {
         _OPTION_SIGNS,
         _SEMI_SYNC,
         show_command="mysql -t -e 'SHOW GLOBAL VARIABLES'",
+        overrides="SET PERSIST, SET GLOBAL, a flag or a later option file",
     ),
     "mariadb": FileFormat(
         "my.cnf for MariaDB",
@@ -93,6 +98,7 @@ FORMATS = {
         _OPTION_SIGNS,
         _SEMI_SYNC,
         show_command="mariadb -t -e 'SHOW GLOBAL VARIABLES'",
+        overrides="SET GLOBAL, a flag or a later option file",
     ),
     "kafka": FileFormat(
         "server.properties",
@@ -107,6 +113,7 @@ FORMATS = {
         r"|flush.?(?:interval.?)?messages|(?<![a-z])acks\b|\breplicationFactor:",
         {"replication-factor": 1, "flush": 30_000_000},
         kafka.DESCRIBE_TOPIC,
+        "a topic's own value or a default that the cluster has stored",
     ),
     "redis": FileFormat(
         "redis.conf and sentinel.conf",
@@ -120,6 +127,7 @@ FORMATS = {
         r"append(?:only|fsync)|min.?(?:replicas|slaves).?(?:to|max)|(?:replica|slave).?priority|cluster.?enabled"
         r"|down.?after|failover.?timeout|sentinel.?(?:monitor|quorum)",
         show_command="redis-cli CONFIG GET '*'",
+        overrides="CONFIG SET or a flag",
     ),
 }
 """Every format, by its name in requests."""

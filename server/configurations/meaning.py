@@ -17,6 +17,7 @@ NOT_MODELLED = "The simulator doesn't have these settings."
 POWER = "With this value, a power cut can lose commits. The simulator doesn't model that."
 TEMPLATE = "No verdict: this is a template"
 OVERRIDDEN = "Another line sets the same thing, and that one counts."
+UNTIL_RESTART = "This command only lasts until a restart, so we assume that your file says the same."
 _INCLUDED = "This pulls in other files, which we can't see. Paste their lines in its place."
 _MISSPELT_MIN = 12
 """Shorter names are too much like other real ones to guess at."""
@@ -78,6 +79,12 @@ class Meaning:
 
     def use(self, line: SettingLine, name: str, value: object, note: str = "") -> None:
         """Note a value. It replaces an earlier one."""
+        earlier = self.values.get(name)
+        if line.is_temporary and earlier and earlier.note != UNTIL_RESTART and earlier.value != str(value):
+            self.withhold(
+                f"No verdict: line {line.number} only lasts until a restart, and then line {earlier.line} "
+                f"counts again. Our faults restart servers, so give {name} the same value in both."
+            )
         self.drop(name)
         self.values[name] = ServerValue(line.number, str(value), note or line.note)
 

@@ -63,6 +63,8 @@ class SettingLine(NamedTuple):
     """False for a number or a switch in YAML."""
     note: str = ""
     """The value's origin, if the line doesn't spell it out."""
+    is_temporary: bool = False
+    """True for a command that a restart would undo in favour of the lines before it."""
 
 
 Reading = Work[list[SettingLine]]

@@ -22,7 +22,7 @@ from .report import Row
 
 FILES = {
     "Patroni in strict mode": "synchronous_mode: true\nsynchronous_mode_strict: true",
-    "Kafka with 5 replicas": "default.replication.factor=5\nmin.insync.replicas=3",
+    "Kafka with 5 replicas": "Topic: t ReplicationFactor: 5 Configs: min.insync.replicas=3",
     "Redis with Sentinel": "appendonly no\nsentinel monitor m 10.0.0.1 6379 2",
 }
 

@@ -94,7 +94,7 @@ def test_the_table_fills_as_it_goes_and_survives_a_failed_request(page: Page) ->
     """Half a table has no verdict. A file that the simulator can't judge has no table."""
     open_page(page)
     page.route(re.compile(r"row.json.*done=\d{4}&"), lambda route: route.abort("aborted"), times=1)
-    paste(page, "default.replication.factor=3\nmin.insync.replicas=2")
+    paste(page, "Topic: t ReplicationFactor: 3 Configs: min.insync.replicas=2")
     expect(page.locator("#verdict")).to_have_text("No verdict yet", timeout=SLOWLY_MS)
     expect(page.locator("#rows button")).to_have_count(4)
     page.get_by_role("button", name="Try again").click()

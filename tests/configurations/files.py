@@ -97,6 +97,7 @@ WRAPPED = {
         f"""x-common: &common
   KAFKA_DEFAULT_REPLICATION_FACTOR: 3
   KAFKA_MIN_INSYNC_REPLICAS: "2"
+  KAFKA_PROCESS_ROLES: broker,controller
 services:
   one: {{image: "confluentinc/cp-kafka:7.7", environment: {{<<: *common, KAFKA_SSL_KEY_PASSWORD: {SECRET}}}}}
   two: {{image: "confluentinc/cp-kafka:7.7", environment: *common}}

@@ -56,7 +56,7 @@ FILES = {
         [*(f"bootstrap: {{dcs: {{{x}}}}}" for x in PATRONI), *PARAMETERS],
     ),
     "redis": ("replicaof 10.0.0.1 6379", REDIS),
-    "kafka": ("default.replication.factor=2", KAFKA),
+    "kafka": ("process.roles=broker,controller\ndefault.replication.factor=2", KAFKA),
 }
 """How each kind of file begins, and the lines that it may have."""
 

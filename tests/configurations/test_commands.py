@@ -40,7 +40,7 @@ def result(text: str, kind: str = "") -> tuple[object, ...]:
             SEMI_SYNC,
         ),
         (
-            f"[mysqld]\n{SEMI_SYNC}0\n[client]\nmysql> SET GLOBAL rpl_semi_sync_source_timeout = 500;",
+            f"[mysqld]\n{SEMI_SYNC}0\n[client]\nmysql> SET PERSIST rpl_semi_sync_source_timeout = 500;",
             SEMI_SYNC,
         ),
         (
@@ -50,7 +50,7 @@ def result(text: str, kind: str = "") -> tuple[object, ...]:
         ('save 1 1\nCONFIG SET save "60 5"\nCONFIG REWRITE', "save 60 5"),
         (
             f"{THREE}$ {ALTER} min.insync.replicas=2,a=[b,c] --topic t\n{ALTER}=min.insync.replicas=1",
-            f"{THREE}min.insync.replicas=2",
+            f"{THREE}min.insync.replicas=2\nprocess.roles=broker,controller",
         ),
         (f"CREATE ROLE r LOGIN PASSWORD 'pass;w0rd'; ALTER SYSTEM SET {WAITS};", WAITS),
         (

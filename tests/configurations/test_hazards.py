@@ -17,7 +17,7 @@ WATCHED = "sentinel monitor m 10.0.0.1 6379 2\n"
 LOCKED = f"{WATCHED}requirepass passw0rd\nappendonly no\n"
 REPLICAS_LOGIN, SENTINELS_LOGIN = "masterauth passw0rd\n", "sentinel auth-pass m passw0rd\n"
 KNOWN = "sentinel known-{} m 10.0.0.{} 6379\n".format
-BROKER = "default.replication.factor=3\nmin.insync.replicas=2\n"
+BROKER = "Topic: t ReplicationFactor: 3 Configs: min.insync.replicas=2\nnode.id=1\n"
 COMBINED = f"{BROKER}process.roles=broker,controller\ncontroller.quorum.voters=1@a:9093"
 LOGICAL = "wal_level = logical\nsynchronous_standby_names = "
 MYSQL = "[mysqld]\nserver_id = 7\n"

@@ -70,7 +70,10 @@ def test_wrapped_settings_are_found_on_their_own_lines(name: str) -> None:
         (PAIR.format("--log-bin", "--log-bin") + "\n  setup: {image: mysql}", {"chosen": "nodes=2"}),
         ("MYSQL_REPLICATION_MODE=slave\nMYSQL_MASTER_HOST=a", {"no_verdict": "only found a replica's"}),
         (TOPIC, {"no_verdict": "from its brokers"}),
-        (f"{TOPIC}\n---\nconfig: {{min.insync.replicas: 2}}", {"chosen": "replicas=2; replication-factor=3"}),
+        (
+            f"{TOPIC}\n---\napiVersion: kafka.strimzi.io/v1\nconfig: {{min.insync.replicas: 2}}",
+            {"chosen": "replicas=2; replication-factor=3"},
+        ),
         ("kraft: {}\nlisteners: {}", {"no_verdict": "a chart's values"}),
         (
             "controller: {replicaCount: 3}\nbroker: {replicaCount: 2}\ndefaultReplicationFactor: 3",

@@ -7,15 +7,16 @@ import re
 from server.configurations import hazards
 from server.configurations.meaning import Harm, Meaning, Misspellings
 from server.configurations.pasted import UNFILLED
+from server.configurations.servers.kafka_nodes import DESCRIBE_TOPIC as DESCRIBE_TOPIC
+from server.configurations.servers.kafka_nodes import FLUSH as FLUSH
+from server.configurations.servers.kafka_nodes import REPLICAS as REPLICAS
+from server.configurations.servers.kafka_nodes import STORED, in_force
 from server.configurations.syntax import SettingLine, fault
 from server.narration.words import listed
 from server.systems import SYSTEMS
 from server.systems.parameters import AmountParameter
 from server.work import Work
 
-REPLICAS = "default.replication.factor"
-FLUSH = "log.flush.interval.messages"
-DESCRIBE_TOPIC = "kafka-topics.sh --bootstrap-server <broker> --describe --topic <topic>"
 PARAMETERS = {
     name: each for name, each in SYSTEMS["kafka"].parameters.items() if each.file.endswith(".properties")
 }
@@ -37,12 +38,16 @@ _IF_ABSENT = {
 
 def of_topic(lines: list[SettingLine]) -> list[SettingLine]:
     """Return a topic's settings under the names of the broker's defaults for them."""
-    return [line._replace(name=_TOPIC_NAMES.get(line.name, line.name)) for line in lines]
+    return [
+        line._replace(name=_TOPIC_NAMES.get(line.name, line.name), section=line.section or STORED)
+        for line in lines
+    ]
 
 
 def read(lines: list[SettingLine]) -> Work[Meaning]:
     """Read the lines of `server.properties`, and perhaps a producer's."""
-    meaning = Meaning("Kafka")
+    meaning = Meaning("Kafka", assumed=["The cluster runs a current Kafka with KRaft."])
+    lines = in_force(meaning, lines)
     last = {line.name: line for line in lines}
     for line in lines:
         yield
@@ -69,10 +74,7 @@ def read(lines: list[SettingLine]) -> Work[Meaning]:
     _check_controllers(meaning, last)
     if meaning.value(FLUSH, "1") != "1":
         meaning.drop(FLUSH, "Only a value of 1 puts every record on disk before its OK.")
-    meaning.assumed = [
-        "The cluster runs a current Kafka with KRaft, and the topic doesn't override these settings.",
-        *(says for name, says in _IF_ABSENT.items() if name not in meaning.values),
-    ]
+    meaning.assumed += [says for name, says in _IF_ABSENT.items() if name not in meaning.values]
     if "bootstrap.servers" in last and REPLICAS not in last:
         meaning.unreplicated = (
             f"No verdict: this is a client's file. Add the broker's {REPLICAS} and min.insync.replicas."

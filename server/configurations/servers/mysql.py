@@ -340,6 +340,16 @@ class _OptionReader:
         """Say what follows from a file that's only for the leader, or only for a follower."""
         meaning = self.meaning
         waits, confirms = (self._own_name(f"rpl_semi_sync_{side}_enabled") for side in ("master", "slave"))
+        if (
+            self.is_mysql
+            and meaning.value(waits) == "ON"
+            and not (self.strict or self.plugins & {"source", "master"})
+        ):
+            meaning.withhold(
+                f"No verdict: MySQL ignores line {meaning.values[waits].line} unless the semi-sync plugin is "
+                "installed, and no line here loads it. Paste the output of "
+                "mysql -t -e 'SHOW GLOBAL VARIABLES'."
+            )
         if confirms not in meaning.values:
             meaning.assumed.append("Followers have semi-sync turned on in their own files.")
         elif (meaning.value(waits), meaning.value(confirms)) == ("ON", "OFF"):

@@ -91,10 +91,16 @@ def read(lines: list[SettingLine]) -> Work[Meaning]:
     _read_modes(meaning, found)
     _read_tags(meaning, found)
     has_bootstrap = any("bootstrap" in (line.section[:9], line.name) for line in lines)
-    if is_local and not meaning.problems and not has_bootstrap:
+    if is_local and not has_bootstrap:
         meaning.unreplicated = (
             "No verdict: this member's file has no bootstrap section, so it gets the cluster's settings from "
             "another. Paste the output of patronictl show-config."
+        )
+    outside = {line.name for line in lines if is_local and not line.section}
+    if outside >= TIMERS.keys() and found.keys() & TIMERS.keys():
+        meaning.withhold(
+            "No verdict: this seems to be a member's file and the cluster's settings in one. Those override "
+            "bootstrap.dcs, so paste only the output of patronictl show-config."
         )
     waits = [
         line for name, line in found.items() if name.startswith("synchronous_") and DYNAMIC in line.section

@@ -20,6 +20,8 @@ PARAMETERS = {
 }
 WAL_SIZES = ("wal_keep_size", "max_slot_wal_keep_size")
 FLUSHES = ("fsync", "full_page_writes")
+FLAG = "the command line"
+"""The section of a setting that's given with `-c`. It wins over every file, and over `ALTER SYSTEM`."""
 BY_HAND = "Nothing fails over by itself: an operator promotes the freshest running follower."
 SWITCHES = {"on": "on", "true": "on", "yes": "on", "1": "on"} | dict.fromkeys(
     ("off", "false", "no", "0"), "off"
@@ -29,6 +31,10 @@ _WAL_SIZE = "Here each write counts as 1 MB of WAL, so these sizes would mislead
 _STAR = (
     "With wal_level = logical, * also matches logical consumers, such as change data capture. One of them "
     "can confirm a commit that no standby has, which the table doesn't try. List your standbys by name."
+)
+_PATRONIS = (
+    "No verdict: Patroni writes this file, and changes it when a standby fails. Paste only the output of "
+    "patronictl show-config."
 )
 _WAL_LEVELS = ("minimal", "replica", "logical", "archive", "hot_standby")
 _REPLICATION = re.compile(
@@ -80,6 +86,7 @@ def read_integer(text: str, unit: str = "") -> int | None:
 def read(lines: list[SettingLine]) -> Work[Meaning]:
     """Read the lines of `postgresql.conf`."""
     meaning = Meaning("PostgreSQL", assumed=[BY_HAND])
+    lines = sorted(lines, key=lambda line: line.section == FLAG)
     last = {line.name: line for line in lines}
     others: dict[str, SettingLine] = {}
     for line in lines:
@@ -87,6 +94,8 @@ def read(lines: list[SettingLine]) -> Work[Meaning]:
         name = line.name.lower()
         if name == INCLUDE:
             meaning.include(line)
+            if (line.value or "").endswith("postgresql.base.conf"):
+                meaning.withhold(_PATRONIS)
         elif name in PARAMETERS and line is not last[line.name]:
             meaning.use(line, name, "")  # PostgreSQL never checks this value, and the next one replaces it.
         elif name in PARAMETERS:

@@ -9,7 +9,8 @@ from dataclasses import dataclass, field
 from itertools import pairwise
 
 from server.configurations import syntax
-from server.configurations.servers import kafka
+from server.configurations.meaning import UNTIL_RESTART
+from server.configurations.servers import kafka, kafka_nodes
 from server.configurations.syntax import MYSQL_SCOPE, PROGRAM_PATH, SETTING_COMMAND, SettingLine, fault
 from server.configurations.wrappers import scripts
 from server.work import Work
@@ -37,7 +38,6 @@ _SPACE = re.compile(r"\s*+")
 _VALUE = r"""(?:'(?>[^']|'')*+'|"[^"]*+"|[\w.+-]++)"""
 _ALTER = re.compile(rf'"?([\w.]++)"?\s*+(?:=|TO\b)\s*+({_VALUE}(?>\s*+,\s*+{_VALUE})*+)', re.IGNORECASE)
 _ASSIGNMENT = re.compile(rf"{MYSQL_SCOPE}?`?([\w.]++)`?\s*+:?=\s*+({_VALUE})\s*+(?:,\s*+|$)", re.IGNORECASE)
-_UNTIL_RESTART = "This command only lasts until a restart, so we assume that your file says the same."
 _EXAMPLES = {
     "postgresql": "ALTER SYSTEM SET name = 'value';",
     "mysql": "SET GLOBAL name = value;",
@@ -59,13 +59,15 @@ class PastedCommands:
     """The lines that the commands take up, with their checks and replies."""
     unclear_line: int = 0
     """A statement that affects replication in a way that we don't read."""
+    is_rewritten: bool = False
+    """True if Redis is told to write its settings into its file."""
     rest: str = ""
     """The text without the commands. No line changes its number."""
 
     @property
     def changes_only_brokers(self) -> bool:
         """True if one of Kafka's settings is changed for the brokers, and not for the topic."""
-        of_topic = {line.name for line in self.lines if line.section}
+        of_topic = {line.name for line in self.lines if line.section != kafka_nodes.STORED}
         return self.kind == "kafka" and any(line.name not in of_topic for line in self.lines)
 
 
@@ -97,6 +99,7 @@ def _read(text: str, found: PastedCommands) -> Work[PastedCommands]:
             found.unclear_line = found.unclear_line or number
         elif is_sql and any(SETTING_COMMAND.match(row.strip()) for row in whole[1].split("\n")):
             raise fault("this statement runs into the next one. End it with a semicolon.", number)
+        found.is_rewritten = not change and (found.is_rewritten or "CONFIG REWRITE" in whole[1].upper())
         breaks = whole[0].count("\n")
         if change or is_sql or is_aside:
             found.numbers.update(range(number, number + breaks + 1))
@@ -106,9 +109,10 @@ def _read(text: str, found: PastedCommands) -> Work[PastedCommands]:
         position, number = whole.end(), number + breaks
     found.rest = "".join(rest)
     if found.kind == "kafka":
-        if len({line.section for line in found.lines} - {""}) > 1:
+        if len({line.section for line in found.lines} - {kafka_nodes.STORED}) > 1:
             raise fault("these commands change several topics. Paste those for only one.", found.first_line)
-        found.lines.sort(key=lambda line: bool(line.section))  # A topic overrides the brokers' default.
+        # A topic overrides the brokers' default.
+        found.lines.sort(key=lambda line: line.section != kafka_nodes.STORED)
     return found
 
 
@@ -129,7 +133,7 @@ def _apply(found: PastedCommands, change: re.Match[str], command: str, number: i
             case "redis":
                 found.lines += _config_set(arguments, number)
             case "kafka":
-                found.lines += _kafka_configs(_shell_words(command), number)
+                _kafka_configs(found, _shell_words(command), number)
             case _:
                 found.lines += yield from _patronictl(_shell_words(command), number)
     except ValueError:
@@ -165,7 +169,7 @@ def _alter_system(found: PastedCommands, arguments: str, is_reset: bool, number:
 
 def _set_global(arguments: str, persists: bool, number: int) -> list[SettingLine]:
     lines: list[SettingLine] = []
-    note = "" if persists else _UNTIL_RESTART
+    note = "" if persists else UNTIL_RESTART
     while arguments or not lines:
         setting = _ASSIGNMENT.match(arguments)
         if setting is None or setting[2].upper() == "DEFAULT":
@@ -184,22 +188,30 @@ def _config_set(arguments: str, number: int) -> list[SettingLine]:
             texts = ['""', value]
         else:
             texts = [value if re.fullmatch(r"[\w.-]+", value) else json.dumps(value)]
-        lines += [SettingLine(number, name, text, note=_UNTIL_RESTART) for text in texts]
+        lines += [SettingLine(number, name, text, note=UNTIL_RESTART) for text in texts]
     return lines
 
 
-def _kafka_configs(words: list[str], number: int) -> list[SettingLine]:
-    """Return the added settings. Those of a topic have its name as their section."""
+def _kafka_configs(found: PastedCommands, words: list[str], number: int) -> None:
+    """Note the added settings. Those of a topic have its name as their section."""
     lines, options = [], dict(pairwise(words))
     section = options.get("--entity-name" if options.get("--entity-type") == "topics" else "--topic", "")
     for option, settings in pairwise(words):
         if option == "--add-config":
             for setting in re.findall(r"(?>\[[^\[\]]*+\]|[^,])++", settings):
                 name, value = setting.split("=", 1)
-                lines.append(SettingLine(number, name.strip(), value.strip("[] "), section))
+                lines.append(
+                    SettingLine(number, name.strip(), value.strip("[] "), section or kafka_nodes.STORED)
+                )
     if not lines or "--delete-config" in words:
         raise ValueError
-    return kafka.of_topic(lines) if section else lines
+    # A running cluster takes only these. One broker's own value is refused, or unknown to the controller.
+    is_one_brokers = not section and options.keys() & {"--broker", "--entity-name"}
+    changeable = () if is_one_brokers else (kafka_nodes.MINIMUM, kafka_nodes.UNCLEAN, kafka.FLUSH)
+    lines = kafka.of_topic(lines) if section else lines
+    if any(line.name in kafka.NAMES and line.name not in changeable for line in lines):
+        found.unclear_line = found.unclear_line or number
+    found.lines += lines
 
 
 def _patronictl(words: list[str], number: int) -> syntax.Reading:

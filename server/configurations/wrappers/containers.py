@@ -9,7 +9,7 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from server.configurations import syntax
-from server.configurations.servers import kafka
+from server.configurations.servers import kafka, postgresql
 from server.configurations.syntax import SettingLine
 from server.configurations.wrappers import redis
 from server.configurations.wrappers.source import OTHER_FILE, Source, names_a_replica, unmodelled
@@ -331,7 +331,7 @@ def _read_postgresql(container: Container, source: Source) -> Work[None]:
     for before, word in pairwise([CommandWord(0, ""), *words]):
         flag = re.fullmatch(r"(-c ?|--)?([\w.-]+)=(.*)", word.text, re.DOTALL)
         if flag and (flag[1] or before.text == "-c"):
-            source.lines.append(SettingLine(word.number, flag[2].replace("-", "_"), flag[3]))
+            source.lines.append(SettingLine(word.number, flag[2].replace("-", "_"), flag[3], postgresql.FLAG))
             if source.lines[-1].name == "config_file":
                 source.cannot_see(word.number, "a file")
 

@@ -8,7 +8,7 @@ from typing import Any
 from server.configurations import syntax
 from server.configurations.formats import FORMATS, recognize
 from server.configurations.pasted import UNFILLED
-from server.configurations.servers import kafka, patroni
+from server.configurations.servers import kafka, kafka_nodes, patroni
 from server.configurations.syntax import SettingLine, flattened, line_of, merged
 from server.configurations.wrappers import containers
 from server.configurations.wrappers.containers import CommandWord, Container
@@ -95,6 +95,10 @@ class _Finder:
             return
         yield from self._walk(document, "", False)
         found = self.sources[first:]
+        for each in found if "strimzi" in str(_at(document, "apiVersion")) else ():
+            each.lines = [
+                line._replace(section=line.section or kafka_nodes.EVERY_NODE) for line in each.lines
+            ]
         for each in found if self.where == "a ConfigMap" else ():  # A template can add whole files to it.
             each.inserted_in = range(document.lines.get("data", document.line), each.inserted_in.stop + 2)
         if _at(document, "kind") in ("Deployment", "StatefulSet", "Pod", "Job", "CronJob"):

@@ -186,7 +186,8 @@ def replies_in(text: str) -> Work[list[Source]]:
         is_alias = "slave" in name and name.replace("slave", "replica") in found
         if not (is_unset or is_alias or name in ("quorum", "parallel-syncs", *redis.SENTINEL_TIMES)):
             lines.append(line)
-    source = Source("redis", lines, "a reply of redis-cli")
+    source = Source("redis", lines, "a reply of redis-cli", is_output=True)
+    source.is_replica = any(line.name in ("replicaof", "slaveof") for line in lines)
     source.understood = {number + step for number, _ in items for step in (0, is_raw)}
     if (replicas := _count(found, "num-slaves")) is not None:
         source.nodes = 1 + replicas

@@ -39,6 +39,8 @@ class Source:
     """True if it adds to other such parts, as the files of a ConfigMap and the keys of a chart do."""
     is_topic: bool = False
     """True if it only has what a topic overrides of its brokers' settings."""
+    is_output: bool = False
+    """True if a running server printed it, so that it has what's in force."""
     is_sentinel: bool = False
     """True if it's a Sentinel's, whose lines go with those of the Redis servers."""
     is_template: bool = False
