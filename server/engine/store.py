@@ -143,7 +143,14 @@ class PageStore:
         """Return 0: the server's limits don't apply, because this store has its own."""
         return 0
 
-    def forget_unseen_since(self, wall: float) -> int:
+    def spare_bytes(self) -> int:
+        """Return 0: the visitor's own rooms never make space."""
+        return 0
+
+    def forget_spare(self, size_bytes: int) -> None:
+        """Do nothing: no room is spare."""
+
+    def forget_unseen_since(self, wall: float, played_since: float) -> int:
         """Delete the rooms of frames that nobody has seen since `wall`. The visitor's own never expire."""
         old = [
             key for key, room in self._rooms.items() if visitor_of(key) != VISITOR and room["seen_at"] < wall
@@ -191,8 +198,8 @@ class PageHalls:
         return self.state_change(hall)
 
     def state_change(self, hall: StoredHall) -> Change:
-        """Return the same change: a hall is small."""
-        return [("hall", [asdict(hall)])]
+        """Return the same change: a hall is small. Its state shows whether it has counts."""
+        return [("hall", [{name: each for name, each in asdict(hall).items() if name != "has_counts"}])]
 
     def answer_change(self, code: str, answer: StoredAnswer) -> Change:
         """Return no change."""
@@ -207,8 +214,7 @@ class PageHalls:
 
         try:
             hall = StoredHall(**json.loads(self._store.texts[HALLS + code]))
-            restored(hall, ())
-            return replace(hall, used_at=float(hall.used_at)), []
+            return replace(hall, used_at=float(hall.used_at), has_counts=restored(hall, ()).has_counts), []
         except (AttributeError, LookupError, TypeError, ValueError):
             return None
 
@@ -216,14 +222,15 @@ class PageHalls:
         going = (each for each in self._latest() if not each.is_ended)
         return next((each.code for each in going if (each.speaker, each.source) == (speaker, source)), None)
 
-    def recent(self, speaker: str, most: int) -> list[tuple[StoredHall, bool]]:
-        """Return the speaker's halls, the latest first. No phone has answered in any."""
-        return [(each, False) for each in self._latest() if each.speaker == speaker][:most]
+    def recent(self, speaker: str, most: int) -> list[StoredHall]:
+        """Return all of the speaker's halls, the latest first: the page keeps few."""
+        return [each for each in self._latest() if each.speaker == speaker]
 
-    def forget(self, before: float, most: int) -> None:
-        """Delete the halls last used before `before`, and all beyond `most`."""
-        for place, hall in enumerate(self._latest()):
-            if place >= most or hall.used_at < before:
+    def forget(self, before: float, counted_before: float, most: int) -> None:
+        """Delete the halls that have expired, and all beyond `most`: first the older ones without counts."""
+        latest = self._latest()
+        for place, hall in enumerate(latest[:1] + sorted(latest[1:], key=lambda each: not each.has_counts)):
+            if place >= most or hall.used_at < (counted_before if hall.has_counts else before):
                 self._store.write(HALLS + hall.code, None)
 
     def _latest(self) -> list[StoredHall]:

@@ -49,7 +49,7 @@ def escaped(text: str) -> str:
 
 def plain(authored: str) -> str:
     """Return an author's text on one line, without the backticks that mark code."""
-    return " ".join(authored.replace("`", "").split())
+    return " ".join(re.sub("`([^`]*)`", r"\1", authored).split())
 
 
 def _distinct(headings: Iterable[str]) -> list[str]:

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 
 from server.cluster.commands import CommandRefused
+from server.cluster.phrases import listed
 from server.files.spreadsheets import BYTE_ORDER_MARK, CsvFile, plain
 from server.homework.items import LAB_STAGES
 from server.homework.names import visible
@@ -19,6 +21,8 @@ FormatTime = Callable[[float], str]
 VERDICTS = {True: 1, False: 0, None: ""}
 GRADEBOOK_HEADINGS = ("Student", "ID", "SIS User ID", "SIS Login ID", "Section")
 """Canvas needs these first, and takes any other column for an assignment. Moodle asks which is which."""
+_RESERVED = re.compile("Points Possible|(Current|Final|Override) (Score|Points|Grade)")
+"""Canvas drops a row or a column that has such words, unless they're in lower case."""
 
 
 def students_csv(tally: ClassTally, format_time: FormatTime) -> Work[str]:
@@ -73,23 +77,31 @@ def _question_headings(questions: Sequence[QuestionTally], titles: Mapping[str, 
 
 
 def marks_csv(tally: ClassTally, choice: MarkChoice, format_time: FormatTime) -> str:
-    """Return one mark for each name, for a gradebook's import. Raises `CommandRefused`.
+    """Return one mark for each student, for a gradebook's import. Raises `CommandRefused`.
 
     There's no byte order mark, and no row of possible points: Moodle would take that for a student."""
     if choice == "so_far" and not tally.marking.has_come_due:
         raise CommandRefused("Nothing is due yet. Choose another mark.")
     if choice not in tally.gradebook.marks:
         raise CommandRefused("No item is due at that time. Refresh the results, and choose again.")
-    heading = f"{tally.homework.stored.title}: {_mark_heading(choice, format_time)}"
+    if clashes := tally.gradebook.name_clashes():  # A gradebook would give both rows to one of them.
+        raise CommandRefused(
+            f"Students no. {listed([str(each) for each in clashes[0]])} have the same name, so a gradebook "
+            "couldn't tell whose mark is whose. Rename one, or say that they're the same student."
+        )
+    heading = f"{_unreserved(tally.homework.stored.title)}: {_mark_heading(choice, format_time)}"
     file = CsvFile([*GRADEBOOK_HEADINGS, heading], quotes_texts=True)
     for student in tally.gradebook.records_for(choice):
-        # Canvas would take a row with those words for the assignment's maximum.
-        name = visible(student["name"]).replace("Points Possible", "points possible")
+        name = _unreserved(visible(student["name"]))
         # Canvas tries both ids, and then the name. Where semicolons separate cells, one could begin a
         # formula in any column but the first.
         login = "" if ";" in name else name
         file.add([name, "", login, login, "", tally.gradebook.mark_of(student, choice)])
     return file.text
+
+
+def _unreserved(text: str) -> str:
+    return _RESERVED.sub(lambda found: found[0].lower(), text)
 
 
 def _mark_heading(choice: MarkChoice, format_time: FormatTime) -> str:

@@ -1,8 +1,9 @@
-"""Decides which record gives each mark, when several records have one name."""
+"""Decides which record gives each mark, when a student has several."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
+from itertools import chain
 
 from server.homework.names import folded
 from server.homework.requests import MarkChoice
@@ -12,19 +13,31 @@ from server.homework.schema import HomeworkStudent
 class Gradebook:
     """The named records of a class.
 
-    A student who loses their code joins again, so one record can have week 1 and another week 2. Each mark
-    therefore comes from the record that's best for it, unless the teacher has chosen one."""
+    One student can have several, such as one with week 1 and another with week 2. Each mark therefore
+    comes from the record that's best for it, unless the teacher has chosen one."""
 
     def __init__(self, due_times: Sequence[float]) -> None:
         self._due_times = due_times
         self.marks: list[MarkChoice] = ["all", "so_far", *due_times]
-        self._records: dict[str, list[HomeworkStudent]] = {}
+        self._records: dict[str | int, list[HomeworkStudent]] = {}
+        """By student."""
         self._choices: dict[int, int] = {}
 
-    def add(self, record: HomeworkStudent, choice: int) -> None:
+    def add(self, record: HomeworkStudent, person: str | int, choice: int) -> None:
         """Add a record. `choice` is higher if the teacher chose it later, and 0 if they never did."""
         self._choices[record["number"]] = choice
-        self._records.setdefault(folded(record["name"]), []).append(record)
+        self._records.setdefault(person, []).append(record)
+
+    def namesakes(self) -> list[list[int]]:
+        """Return the numbers of each student's records, if they have several."""
+        return [[each["number"] for each in own] for own in self._records.values() if len(own) > 1]
+
+    def name_clashes(self) -> list[list[int]]:
+        """Return the numbers of the records with each name that different students have."""
+        by_name: dict[str, list[list[int]]] = {}
+        for own in self._records.values():
+            by_name.setdefault(folded(own[0]["name"]), []).append([each["number"] for each in own])
+        return [sorted(chain(*students)) for students in by_name.values() if len(students) > 1]
 
     def mark_of(self, record: HomeworkStudent, mark: MarkChoice) -> int | None:
         """Return one of a record's marks."""
@@ -35,7 +48,7 @@ class Gradebook:
         return record["percent_by_due"][self._due_times.index(mark)]
 
     def records_for(self, mark: MarkChoice) -> list[HomeworkStudent]:
-        """Return the record that gives this mark, for each name."""
+        """Return the record that gives this mark, for each student."""
 
         def rank(record: HomeworkStudent) -> tuple[int, ...]:
             work = record["percent_so_far"] or 0, sum(record["done"])

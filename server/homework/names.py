@@ -4,11 +4,10 @@ from __future__ import annotations
 
 import re
 import unicodedata
-from collections.abc import Sequence
 
 from server.cluster.commands import CommandRefused
 from server.files.spreadsheets import escaped
-from server.homework.schema import HomeworkStudent
+from server.homework.storage import StoredStudent
 
 _JOINERS = r"\u180b-\u180f\u200c\u200d\ufe00-\ufe0f"
 """These have no shape, but Persian, Mongolian, Indic scripts and emoji need them after their own signs."""
@@ -37,9 +36,6 @@ def folded(name: str) -> str:
     return unicodedata.normalize("NFKC", escaped(re.sub(f"[{_JOINERS}]", "", visible(name)))).casefold()
 
 
-def namesakes(students: Sequence[HomeworkStudent]) -> list[list[int]]:
-    """Return the numbers of the students who share each name."""
-    groups: dict[str, list[int]] = {}
-    for each in students:
-        groups.setdefault(folded(each["name"]), []).append(each["number"])
-    return [numbers for name, numbers in groups.items() if name and len(numbers) > 1]
+def person_of(student: StoredStudent) -> str | int:
+    """Return what the records of one student have in common: their name, or else the record's number."""
+    return student.number if student.is_apart or not student.name else folded(student.name)

@@ -77,7 +77,7 @@ class TeacherRequest:
     code: Text
     secret: Text
     student: Number = 0
-    """The number of the student to remove, rename, choose or give a new code."""
+    """The number of the student to remove, rename, choose, merge or give a new code."""
     name: Text = ""
     """Their new name."""
     mark: MarkChoice = "all"
@@ -96,7 +96,7 @@ class StudentRequest:
     key: Text
     name: Text = ""
     may_share_name: bool = True
-    """False asks for a refusal if somebody else has that name."""
+    """True says that any other student with that name is somebody else. False asks for a refusal then."""
 
 
 @dataclass(frozen=True, slots=True)

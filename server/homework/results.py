@@ -10,7 +10,7 @@ from server.homework.gradebook import Gradebook
 from server.homework.items import KeptQuestion
 from server.homework.loaded import FirstAnswer, LoadedHomework, checks_of
 from server.homework.marks import Marking, percent
-from server.homework.names import folded
+from server.homework.names import person_of
 from server.homework.schema import HomeworkQuestion, HomeworkStudent
 from server.homework.storage import StoredStudent
 from server.lessons.library import Library
@@ -84,9 +84,9 @@ class ClassTally:
         return [each for each in dict.fromkeys(self._tallies.values()) if each.counts or not each.is_earlier]
 
     def add(self, student: StoredStudent) -> None:
-        """Count a record. Of several with one name, each question gets the earliest record's answer."""
+        """Count a record. Of one student's several, each question gets the earliest record's answer."""
         answers, checks = self.homework.answers_of(student), checks_of(student)
-        person = folded(student.name) or student.number
+        person = person_of(student)
         if len(checks) > self._checks.get(person, (0, []))[0]:
             self._checks[person] = len(checks), answers
         own = {
@@ -109,6 +109,7 @@ class ClassTally:
                 "number": student.number,
                 "name": student.name,
                 "worked_at": student.worked_at,
+                "expires_at": student.expires_at,
                 "done": done,
                 "marked_steps": marked,
                 "finished": [not steps for steps in left],
@@ -125,7 +126,7 @@ class ClassTally:
             }
         )
         if student.name:
-            self.gradebook.add(self.students[-1], student.choice)
+            self.gradebook.add(self.students[-1], person, student.choice)
 
     def finish(self) -> Work[None]:
         """Add up what depends on all of a student's records. Call this once they've all been added."""

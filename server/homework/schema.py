@@ -51,7 +51,7 @@ class HomeworkOutline(TypedDict):
     has_check: bool
     is_closed: bool
     expires_at: float
-    """In seconds since 1970, like all times here."""
+    """When it's deleted, unless somebody uses it again. In seconds since 1970, like all times here."""
     items: list[HomeworkItem]
     removed: list[HomeworkItem]
     """The items that were taken out. Their answers are kept."""
@@ -107,6 +107,8 @@ class HomeworkRecord(TypedDict):
     number: int
     name: str
     worked_at: float
+    expires_at: float
+    """When it's deleted, unless they work again."""
     work: list[HomeworkWork]
     """For each item, in order."""
     checks: list[str]
@@ -132,6 +134,7 @@ class HomeworkStudent(TypedDict):
     number: int
     name: str
     worked_at: float
+    expires_at: float
     done: list[int]
     """The number of steps, for each item."""
     marked_steps: list[MarkedSteps]
@@ -145,7 +148,7 @@ class HomeworkStudent(TypedDict):
     percent_by_due: list[int]
     """For each of the results' `due_times`."""
     is_in_gradebook: bool
-    """True for one record of each name: the teacher's choice, or else the one with the best mark so far."""
+    """True for one record of each student: the teacher's choice, or else the best so far."""
     is_chosen: bool
     gives_a_mark: bool
     """True if a gradebook gets any of its marks."""
@@ -223,7 +226,9 @@ class HomeworkResults(TypedDict):
     """True if it was asked to stop after the first students, and there may be more."""
     questions: list[HomeworkQuestion]
     namesakes: list[list[int]]
-    """The numbers of the students who share each name."""
+    """The numbers of the records that count as one student, for each student who has several."""
+    name_clashes: list[list[int]]
+    """The numbers of the records with one name, for each name that different students have."""
     due_times: list[float]
     """The items' different due times, in order."""
     check: HomeworkCheck | None

@@ -9,6 +9,8 @@ from __future__ import annotations
 import hmac
 import json
 from collections.abc import Callable, Hashable
+from contextlib import suppress
+from functools import partial
 from typing import Protocol
 
 from server.cluster.commands import CommandRefused
@@ -32,6 +34,7 @@ from server.lectures.order import fields_of
 from server.lessons.assessments import FORMS, PHASES, form_for
 from server.lessons.library import Library
 from server.lessons.practice.kinds import check_numbers
+from server.rooms.leases import Interrupted
 from server.rooms.limits import HomeworkLimits
 from server.rooms.rate_limit import Bucket, Pace
 from server.rooms.registry import Rooms
@@ -40,6 +43,8 @@ from server.work import BoundedCache, Result, SharedWork, Work
 
 STUDENTS_PER_READ = 50
 VERSIONS_KEPT = 500
+SLACK_SECONDS = 3600.0
+"""A homework is extended by this much more than it needs, so that few requests have to write its row."""
 CLOSED = "Your teacher has closed this homework."
 CHANGED = "This homework was changed in another tab or browser, so nothing was saved."
 
@@ -82,6 +87,14 @@ class HomeworkService:
                 "homework has been deleted.",
             )
         return LoadedHomework(*found)
+
+    def _extend(self, homework: LoadedHomework) -> float:
+        """Note that a homework is in use. Return the time until which today's work is kept."""
+        expires_at = self._rooms.wall() + self.limits.forgotten_seconds
+        if homework.stored.expires_at < expires_at:
+            self._ask(lambda: self._store.extend(homework.code, expires_at + SLACK_SECONDS))
+            homework.stored = homework.stored._replace(expires_at=expires_at + SLACK_SECONDS)
+        return expires_at
 
     def _spend(self, visitor: Hashable) -> None:
         wall, pace = self._rooms.wall(), Pace(self.limits.visitor_burst, self.limits.visitor_per_second)
@@ -195,6 +208,8 @@ class HomeworkService:
                 "This link doesn't open the results. Use the whole secret link that you got when you set the "
                 "homework. If it's lost or was replaced, ask this server's administrator for a new one."
             )
+        with suppress(Interrupted):  # A full store still shows the results.
+            self._extend(homework)
         return homework
 
     def tally(self, homework: LoadedHomework, is_partial: bool = False) -> ClassTally:
@@ -228,7 +243,8 @@ class HomeworkService:
             "students": tally.students,
             "is_partial": is_partial and len(tally.students) == STUDENTS_PER_READ,
             "questions": questions,
-            "namesakes": names.namesakes(tally.students),
+            "namesakes": tally.gradebook.namesakes(),
+            "name_clashes": tally.gradebook.name_clashes(),
             "due_times": tally.marking.due_times,
             "check": tally.check.document() if homework.stored.has_check else None,
             "opening": order and fields_of(order),
@@ -265,6 +281,12 @@ class HomeworkService:
         """Make a record the one that a gradebook gets for its name, or take that back."""
         self._update(number, lambda: self._store.choose(homework.code, number, is_chosen))
 
+    def merge(self, homework: LoadedHomework, number: int) -> None:
+        """Count all records that have this one's name as one student, whatever they said."""
+        for numbers in self.tally(homework).gradebook.name_clashes():
+            if number in numbers:
+                self._ask(partial(self._store.merge, homework.code, numbers))
+
     def _update(self, number: int, update: Callable[[], bool]) -> None:
         if not self._ask(update):
             raise CommandRefused(f"There's no student with the number {number}.")
@@ -279,8 +301,9 @@ class HomeworkService:
         key, most = _stored_key(homework, request.key), (limits.students_max, limits.records_max)
         self._spend(visitor)
         self._refuse_if_replaced(homework, key)
-        name = self._name(homework, request)
-        self._ask(lambda: self._store.join(stored.code, key, name, wall, *most))
+        name, is_apart = self._name(homework, request)
+        new = StoredStudent(0, name, wall, self._extend(homework), {}, [], {}, is_apart=is_apart)
+        self._ask(lambda: self._store.join(stored.code, key, new, *most))
         if self._ask(lambda: self._store.student(stored.code, key)) is None:
             raise CommandRefused("This homework is full. Tell your teacher. You can still do the lessons.")
 
@@ -288,12 +311,13 @@ class HomeworkService:
         """Name a record that began before the teacher asked for names."""
         if not self.student(homework, request.key).name:
             self._spend(visitor)
-            name, key = self._name(homework, request), _stored_key(homework, request.key)
-            self._ask(lambda: self._store.set_name(homework.code, key, name))
+            naming, key = self._name(homework, request), _stored_key(homework, request.key)
+            self._ask(lambda: self._store.set_name(homework.code, key, *naming))
 
-    def _name(self, homework: LoadedHomework, request: StudentRequest) -> str:
+    def _name(self, homework: LoadedHomework, request: StudentRequest) -> tuple[str, bool]:
+        """Return a student's name, and whether they've said that another student with it is somebody else."""
         if not homework.stored.asks_names:
-            return ""
+            return "", False
         name = names.one_line(request.name, "Your name", self.limits.name_characters_max)
         if not any(map(str.isalnum, name)):
             label = homework.stored.name_label
@@ -301,15 +325,15 @@ class HomeworkService:
             raise HomeworkRefused(
                 "unnamed", f"{wanted} first, so that your teacher knows whose work this is."
             )
-        if not request.may_share_name:
-            others = self._ask(lambda: self._store.names(homework.code, _stored_key(homework, request.key)))
-            if names.folded(name) in map(names.folded, others):
-                raise HomeworkRefused(
-                    "taken",
-                    "Somebody has already joined with that name or id. Was that you? Then go on with your "
-                    "personal code, or ask your teacher for a new one.",
-                )
-        return name
+        others = self._ask(lambda: self._store.names(homework.code, _stored_key(homework, request.key)))
+        is_taken = names.folded(name) in map(names.folded, others)
+        if is_taken and not request.may_share_name:
+            raise HomeworkRefused(
+                "taken",
+                "Somebody has already joined with that name or id. Was that you? Then go on with your "
+                "personal code, or ask your teacher for a new one.",
+            )
+        return name, is_taken
 
     def _refuse_if_replaced(self, homework: LoadedHomework, key: str) -> None:
         if self._ask(lambda: self._store.is_replaced(homework.code, key)):
@@ -327,6 +351,8 @@ class HomeworkService:
                 "This homework has no record with that personal code. Check it for typing mistakes. If it's "
                 "right, it belongs to another homework, or the record has been removed.",
             )
+        with suppress(Interrupted):  # A full store still shows the record.
+            self._extend(homework)
         return student
 
     def record(self, homework: LoadedHomework, student: StoredStudent) -> HomeworkRecord:
@@ -336,6 +362,7 @@ class HomeworkService:
             "number": student.number,
             "name": student.name,
             "worked_at": student.worked_at,
+            "expires_at": student.expires_at,
             "work": homework.work_of(student),
             "checks": checks_of(student),
             "check_answers": check.answers(),
@@ -369,9 +396,11 @@ class HomeworkService:
         rows = [row for row in rows if row.question not in final]
         steps = [step for step in steps if step not in student.done.get(report.item, ())]
         if steps or rows:
-            key, wall = _stored_key(homework, report.key), self._rooms.wall()
+            key, times = _stored_key(homework, report.key), (self._rooms.wall(), self._extend(homework))
             self._ask(
-                lambda: self._store.add_work(homework.code, key, report.item, steps, rows, wall, was_finished)
+                lambda: self._store.add_work(
+                    homework.code, key, report.item, steps, rows, *times, was_finished
+                )
             )
 
     def _keep_current(self, homework: LoadedHomework, name: str, item: items.CurrentItem | None) -> None:
@@ -394,5 +423,5 @@ def _due_times(old: StoredHomework, choices: NewHomework, wall: float) -> dict[s
             raise CommandRefused("That due time has already passed. Choose a later one, or leave it empty.")
         if not at < old.expires_at:
             days = counted(int((old.expires_at - wall) // DAY_SECONDS), "day")
-            raise CommandRefused(f"This homework will be deleted in {days}. Choose a due time before that.")
+            raise CommandRefused(f"Choose a due time within {days}. An unused homework is deleted then.")
     return {item: at for item, at in old.due.items() if item not in choices.items} | due

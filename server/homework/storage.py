@@ -50,6 +50,7 @@ class StoredStudent(NamedTuple):
     number: int
     name: str
     worked_at: float
+    expires_at: float
     done: dict[str, list[str]]
     """The steps that they've done, by item."""
     rows: list[AnswerRow]
@@ -57,6 +58,8 @@ class StoredStudent(NamedTuple):
     """When each item's newest step arrived, up to the one that finished it. 0 if 0.3.0 stored it."""
     choice: int = 0
     """Higher for a record that the teacher chose later, among those of one name. 0 if they haven't."""
+    is_apart: bool = False
+    """True if they said that they're not the other student of that name."""
 
 
 class HomeworkStorage(Protocol):
@@ -81,16 +84,19 @@ class HomeworkStorage(Protocol):
     def set_closed(self, code: str, is_closed: bool) -> None:
         """Close or reopen a homework."""
 
+    def extend(self, code: str, expires_at: float) -> None:
+        """Keep a homework at least until a time. This alone isn't flushed."""
+
     def delete(self, code: str) -> None:
         """Delete a homework with all records."""
 
-    def join(self, code: str, key: str, name: str, wall: float, most: int, most_of_all: int) -> None:
-        """Add a student, unless they're there already, or this homework or the store has its most."""
+    def join(self, code: str, key: str, student: StoredStudent, most: int, most_of_all: int) -> None:
+        """Add a student with the next number, unless they're there, or the homework or the store is full."""
 
     def names(self, code: str, but_key: str) -> list[str]:
         """Return the names of all students but one."""
 
-    def set_name(self, code: str, key: str, name: str) -> None:
+    def set_name(self, code: str, key: str, name: str, is_apart: bool) -> None:
         """Name a student who has no name."""
 
     def rename(self, code: str, number: int, name: str) -> bool:
@@ -98,6 +104,9 @@ class HomeworkStorage(Protocol):
 
     def choose(self, code: str, number: int, is_chosen: bool = True) -> bool:
         """Make a record the one that counts for its name, or undo that. Return False if there's none."""
+
+    def merge(self, code: str, numbers: Sequence[int]) -> None:
+        """Let some records count as one student with all others of their name."""
 
     def replace_key(self, code: str, number: int, key: str) -> bool:
         """Give a student another key. Return False if there's no such student."""
@@ -119,6 +128,7 @@ class HomeworkStorage(Protocol):
         steps: Sequence[str],
         rows: Sequence[AnswerRow],
         wall: float,
+        expires_at: float,
         was_finished: bool = False,
     ) -> None:
         """Add an item's steps and answers to a record, if it exists. A final answer stays."""

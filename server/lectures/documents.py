@@ -110,7 +110,11 @@ def for_console(hall: Hall, wall: float) -> schema.ConsoleDocument:
             "test_url": join_url(hall, is_test=True),
             "test_qr": _qr(hall, "&test"),
         },
-        "results": [_result(vote) for vote in hall.votes.values() if vote.has_answers or vote.link],
+        "results": [
+            _result(vote, hall.position.session)
+            for vote in sorted(hall.votes.values(), key=lambda vote: -vote.session)
+            if vote.has_answers or vote.link
+        ],
         "runs": hall.runs,
         "csv": f"hall/{hall.code}/votes.csv",
         "covered": None,
@@ -226,11 +230,12 @@ def _console_vote(vote: Vote) -> schema.ConsoleVote:
     return shown
 
 
-def _result(vote: Vote) -> schema.ConsoleResult:
+def _result(vote: Vote, session: int) -> schema.ConsoleResult:
     return {
         "question": vote.question,
         "options": vote.options,
         "rounds": [vote.counts(each) for each in vote.rounds],
         "right": vote.right,
         "link": vote.link,
+        "earlier_session": None if vote.session == session else vote.session,
     }

@@ -5,7 +5,7 @@ from __future__ import annotations
 from server.files.spreadsheets import BYTE_ORDER_MARK, CsvFile, plain
 from server.lectures.hall import Hall
 
-HEADINGS = ("question", "round", "option", "answer", "phones", "hands", "total", "right", "run")
+HEADINGS = ("question", "round", "option", "answer", "phones", "hands", "total", "right", "run", "session")
 
 
 def votes_csv(hall: Hall, root: str, suffix: str = "") -> str:
@@ -21,12 +21,13 @@ def votes_csv(hall: Hall, root: str, suffix: str = "") -> str:
             for option, (answer, phones, hands) in enumerate(counts, 1) if each.total else ():
                 right = "yes" if option in vote.right else "no" if vote.right else ""
                 texts = plain(vote.question), number, option, plain(answer)
-                file.add((*texts, phones, hands, phones + hands, right, link))
-    counted = {vote.link for vote in hall.votes.values() if vote.has_answers and vote.link}
+                file.add((*texts, phones, hands, phones + hands, right, link, vote.session))
+    counted = {vote.link for vote in hall.session_votes.values() if vote.has_answers and vote.link}
     for run in hall.runs:
         if run["link"] not in counted:
             title = " · ".join(dict.fromkeys((run["part"], run["title"])))
-            file.add((plain(title), *[""] * (len(HEADINGS) - 2), _url(root, run["link"], suffix)))
+            link = _url(root, run["link"], suffix)
+            file.add((plain(title), *[""] * (len(HEADINGS) - 3), link, hall.position.session))
     return BYTE_ORDER_MARK + file.text
 
 

@@ -12,6 +12,7 @@ from server.lectures.schema import ConsoleStep, PhoneDocument, ShownRun
 from server.lectures.slides import Deck, Slide
 from server.lectures.votes import Vote
 from server.rooms.leases import Lease
+from server.rooms.limits import HallLimits
 from server.rooms.rate_limit import Bucket
 
 LETTERS = "23456789ABCDEFGHJKMNPQRSTUVWXYZ"
@@ -93,6 +94,7 @@ class Position:
     """The title of that run, if the slide has several side by side."""
     runs: dict[str, ShownRun] = field(default_factory=dict)
     """The runs that the hall has seen, in order."""
+    session: int = 1
 
 
 @dataclass(slots=True)
@@ -154,6 +156,16 @@ class Hall:
         return None if self.position.vote is None else self.votes.get(self.position.vote)
 
     @property
+    def session_votes(self) -> dict[str, Vote]:
+        """The votes since it last started over."""
+        return {key: vote for key, vote in self.votes.items() if vote.session == self.position.session}
+
+    @property
+    def has_counts(self) -> bool:
+        """True if anybody has answered in any session."""
+        return any(vote.has_answers for vote in self.votes.values())
+
+    @property
     def on_phones(self) -> Vote | None:
         """The vote that phones show."""
         return self.votes.get(self.position.vote or self.position.last_told or "")
@@ -172,7 +184,7 @@ class Hall:
     def stopped_at(self) -> str | None:
         """Its position in words, or None if nothing has happened since it began."""
         position, entries = self.position, self.order.entries
-        if position.number <= 1 and not any(vote.has_answers for vote in self.votes.values()):
+        if position.number <= 1 and not self.has_counts:
             return None
         entry = entries[position.item]
         if entry.item.kind == "pdf":
@@ -185,7 +197,7 @@ class Hall:
         found: dict[str, ShownRun] = {}
         for key, run in self.position.runs.items():
             found.setdefault(run["link"] or key, run)
-        for key, vote in self.votes.items():  # A hall that was stored without a list has only these.
+        for key, vote in self.session_votes.items():  # A hall that was stored without a list has only these.
             if vote.link:
                 part = self.order.entries[int(key.partition("/")[0])].title
                 found.setdefault(vote.link, {"part": part, "title": vote.question, "link": vote.link})
@@ -237,7 +249,8 @@ class Hall:
         if self.has_other_options(slide):
             self._set_aside(position.vote)
         if position.is_asking:
-            vote = self.votes.setdefault(position.vote, Vote(position.number, "", [], []))
+            new = Vote(position.number, "", [], [], session=position.session)
+            vote = self.votes.setdefault(position.vote, new)
             vote.question, vote.options = question["ask"], question["options"]
             vote.premise = question["premise"]
             vote.right, vote.picture = slide["speaker"]["right"], slide["picture"]
@@ -270,7 +283,15 @@ class Hall:
         self.votes = {f"{key}/{old.id}" if name == key else name: each for name, each in self.votes.items()}
 
     def start_over(self) -> None:
-        """Forget the votes, the runs, the position and the time. The code stays, and so do the phones."""
-        self.position = Position(self.position.number, address=self.position.address)
-        self.clock, self.votes = LectureTimer(), {}
-        self.is_stored = False  # Its stored answers have to go too.
+        """Forget the runs, the position and the time. The code stays, and so do the phones.
+
+        Votes with answers are set aside, and a new session begins. Raises `CommandRefused`."""
+        old, answered = self.position, [key for key, vote in self.session_votes.items() if vote.has_answers]
+        if answered and old.session >= (most := HallLimits().sessions_max):
+            raise CommandRefused(f"This lecture already holds {most} sessions. End it, and start a new one.")
+        self.votes = {key: vote for key, vote in self.votes.items() if vote.has_answers}
+        for key in answered:
+            self.votes[key].picture, self.votes[key].why = None, []  # Every press stores them again.
+            self._set_aside(key)
+        self.position = Position(old.number, address=old.address, session=old.session + bool(answered))
+        self.clock = LectureTimer()

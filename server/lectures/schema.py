@@ -175,6 +175,8 @@ class ConsoleResult(TypedDict):
     rounds: list[list[int]]
     right: list[int]
     link: str | None
+    earlier_session: int | None
+    """The number of its session, if the lecture has started over since."""
 
 
 class ConsoleCover(TypedDict):

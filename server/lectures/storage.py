@@ -26,6 +26,8 @@ class StoredHall:
     """The position, the clock and the votes, as JSON."""
     is_ended: bool
     used_at: float
+    has_counts: bool = False
+    """True if anybody has answered, by phone or by hand."""
 
 
 class StoredAnswer(NamedTuple):
@@ -58,11 +60,13 @@ class HallStorage(Protocol):
     def find(self, speaker: str, source: str) -> str | None:
         """Return the code of the speaker's latest hall that has this source and hasn't ended."""
 
-    def recent(self, speaker: str, most: int) -> list[tuple[StoredHall, bool]]:
-        """Return the speaker's halls, the latest first, and whether any phone has answered in each."""
+    def recent(self, speaker: str, most: int) -> list[StoredHall]:
+        """Return the speaker's latest halls, and then their earlier ones that have counts."""
 
-    def forget(self, before: float, most: int) -> None:
-        """Delete the halls last used before `before`, and all beyond `most`: first those without answers."""
+    def forget(self, before: float, counted_before: float, most: int) -> None:
+        """Delete the halls last used before `before`, or `counted_before` if they have counts.
+
+        Also delete all beyond `most`, first those without counts."""
 
 
 class LectureStorage(Storage, Protocol):
@@ -81,8 +85,9 @@ def stored(hall: Hall) -> StoredHall:
     }
     state = json.dumps({"position": asdict(hall.position), "clock": asdict(hall.clock), "votes": votes})
     order = json.dumps(asdict(hall.order))
+    is_ended = hall.position.is_ended
     return StoredHall(
-        hall.code, hall.speaker, hall.source, order, state, hall.position.is_ended, hall.used_at
+        hall.code, hall.speaker, hall.source, order, state, is_ended, hall.used_at, hall.has_counts
     )
 
 
@@ -109,9 +114,14 @@ def restored(hall: StoredHall, answers: Iterable[StoredAnswer]) -> Hall:
     for answer in answers:
         rounds[answer.vote, answer.round].phones[answer.phone] = answer.option
     position, clock = Position(**state["position"]), LectureTimer(**state["clock"])
-    fields = json.loads(hall.order)
-    entries = tuple(Entry(**each | {"item": Item(**each["item"])}) for each in fields["entries"])
-    order = RunningOrder(**fields | {"entries": entries})
+    order = order_of(hall)
     return Hall(
         hall.code, hall.speaker, hall.source, order, hall.used_at, position, clock, votes, is_stored=True
     )
+
+
+def order_of(hall: StoredHall) -> RunningOrder:
+    """Return a stored hall's running order."""
+    fields = json.loads(hall.order)
+    entries = tuple(Entry(**each | {"item": Item(**each["item"])}) for each in fields["entries"])
+    return RunningOrder(**fields | {"entries": entries})

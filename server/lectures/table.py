@@ -10,9 +10,10 @@ from typing import NamedTuple
 
 from server.cluster.commands import CommandRefused
 from server.lectures.hall import CODE_LENGTH, LETTERS, Hall, read_code
-from server.lectures.storage import HallStorage, StoredAnswer, restored, stored, stored_answers
+from server.lectures.storage import HallStorage, StoredAnswer, order_of, restored, stored, stored_answers
 from server.rooms.leases import Leases
 from server.rooms.limits import HallLimits
+from server.rooms.transfer import DAY_SECONDS
 
 SWEEP_SECONDS = 60.0
 """How often to look for unused halls."""
@@ -39,7 +40,7 @@ EARLIER_SOURCES = {
 }
 """For each of our lectures whose items have changed: the sources under which releases stored its halls."""
 RECENT_MAX = 30
-"""How many of a speaker's halls are looked at for their list."""
+"""How many of a speaker's halls are looked at for their list, besides those with counts."""
 
 
 class HallSummary(NamedTuple):
@@ -51,6 +52,8 @@ class HallSummary(NamedTuple):
     has_counts: bool
     days: int
     """Whole days since it was last used."""
+    days_left: int
+    """Days until it's deleted, unless it's used again."""
 
 
 class HallTable:
@@ -104,17 +107,20 @@ class HallTable:
 
     def given_by(self, speaker: str) -> list[HallSummary]:
         """Return the speaker's whole lectures, and any other hall with counts. Raises `CommandRefused`."""
-        given = []
-        for found, has_phones in self._leases.call(lambda: self._store.recent(speaker, RECENT_MAX)):
-            hall, days = restored(found, ()), int(max(0.0, self._clock() - found.used_at) // (24 * 3600))
-            has_counts = has_phones or any(vote.has_answers for vote in hall.votes.values())
-            if has_counts or len(hall.order.entries) > 1:
-                given.append(HallSummary(hall.code, hall.order.title, found.is_ended, has_counts, days))
+        given, limits = [], self.limits
+        for hall in self._leases.call(lambda: self._store.recent(speaker, RECENT_MAX)):
+            order, days = order_of(hall), int(max(0.0, self._clock() - hall.used_at) // DAY_SECONDS)
+            kept_seconds = limits.counts_forgotten_seconds if hall.has_counts else limits.forgotten_seconds
+            days_left = int(kept_seconds // DAY_SECONDS) - days
+            if hall.has_counts or len(order.entries) > 1:
+                given.append(
+                    HallSummary(hall.code, order.title, hall.is_ended, hall.has_counts, days, days_left)
+                )
         return given
 
     def with_live_run(self, speaker: str) -> Hall | None:
         """Return a copy of the speaker's unfinished hall that uses their live room, if any."""
-        for found, _ in self._leases.call(lambda: self._store.recent(speaker, RECENT_MAX)):
+        for found in self._leases.call(lambda: self._store.recent(speaker, RECENT_MAX))[:RECENT_MAX]:
             hall = restored(found, ())
             if not found.is_ended and (hall.position.is_what_if or hall.position.live_item is not None):
                 return hall
@@ -188,9 +194,8 @@ class HallTable:
                 hall.lease.send()
             elif _is_unused(hall) and wall - hall.used_at >= limits.idle_unload_seconds:
                 del self.by_code[hall.code]
-        self._leases.call_in_background(
-            lambda: self._store.forget(wall - limits.forgotten_seconds, limits.stored_max)
-        )
+        before = wall - limits.forgotten_seconds, wall - limits.counts_forgotten_seconds
+        self._leases.call_in_background(lambda: self._store.forget(*before, limits.stored_max))
 
 
 def _is_unused(hall: Hall) -> bool:

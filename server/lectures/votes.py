@@ -58,6 +58,8 @@ class Vote:
     why: list[str] = field(default_factory=list)
     link: str | None = None
     premise: str = ""
+    session: int = 1
+    """The class that it was put to: see `Hall.start_over`."""
 
     @property
     def round(self) -> int:

@@ -31,7 +31,8 @@ class RoomLimits:
     """The most that one room stores, with all its branches. A visitor has a room for each kind of page."""
     small_room_bytes: int = 64 * 2**10
     large_rooms_until_bytes: int = 1024 * 2**20
-    """Once the store holds this much, no room grows beyond `small_room_bytes`."""
+    """Once the store holds this much, old runs are deleted. Without any, no room grows beyond
+    `small_room_bytes`."""
     new_rooms_until_bytes: int = 1792 * 2**20
     """Once it holds this much, there are no new rooms."""
     stored_bytes_max: int = 2048 * 2**20
@@ -79,6 +80,8 @@ class RoomLimits:
     """How long a room stays in memory after its last tab is closed."""
     forgotten_seconds: float = 24 * 3600.0
     """How long a room is stored after its last tab is closed."""
+    played_forgotten_seconds: float = 30 * 24 * 3600.0
+    """The same for a playground's run with commands. After `forgotten_seconds`, it may have to make space."""
     idle_us: int = 1_000_000
     """How long nothing must be narrated for the run to count as idle."""
     skipped_us_max: int = 60_000_000
@@ -148,7 +151,11 @@ class HallLimits:
     idle_unload_seconds: float = 1_800.0
     """How long a hall stays in memory, and its clock runs, after its last screen has left."""
     forgotten_seconds: float = 30 * 24 * 3600.0
-    """How long a hall and its counts are stored after it was last used."""
+    """How long a hall without answers is stored after it was last used."""
+    counts_forgotten_seconds: float = 200 * 24 * 3600.0
+    """The same for a hall with answers, by phone or by hand."""
+    sessions_max: int = 20
+    """How many classes' counts a hall holds. Starting over after any answer begins another session."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -168,4 +175,4 @@ class HomeworkLimits:
     visitor_burst: float = 20.0
     """Homeworks that one visitor can set or join at once, refilled at `visitor_per_second`."""
     forgotten_seconds: float = 200 * 24 * 3600.0
-    """How long a homework and its records are stored after it was set."""
+    """How long a homework is stored after its last use, and a student's record after their last work."""

@@ -150,7 +150,7 @@ class RoomLoader:
     def forget_unseen_since(self, wall: float) -> None:
         """Delete the cached runs and stored rooms whose last tab closed before `wall`."""
         self._cached = {key: each for key, each in self._cached.items() if each[0].seen_at >= wall}
-        self._saver.forget_unseen_since(wall)
+        self._saver.forget_unseen_since(wall, self.limits)
 
 
 def _newest_checkpoint(room: Room) -> Checkpoint | None:

@@ -72,12 +72,13 @@ class RoomSaver:
             raise CommandRefused(NO_NEW)
         return self.leases.claim(key), self.leases.call(lambda: self.store.load(key))
 
-    def forget_unseen_since(self, wall: float) -> None:
+    def forget_unseen_since(self, wall: float, limits: RoomLimits) -> None:
         """Delete old rooms and measure what's left, in the background."""
 
         def tidy() -> None:
-            self.store.forget_unseen_since(wall)
+            self.store.forget_unseen_since(wall, self._clock() - limits.played_forgotten_seconds)
             self.space.measure()
+            self.space.make_space(limits)
 
         self.leases.call_in_background(tidy)
 

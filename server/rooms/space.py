@@ -1,4 +1,4 @@
-"""Keeps the stored rooms within their limits, by refusing what would add to them. It never deletes any.
+"""Keeps the stored rooms within their limits, by deleting spare ones, and then by refusing more.
 
 A client without cookies is a new visitor each time, so a limit for each visitor isn't enough. As the store
 fills up, it first refuses what few people need, and last what those who are already here need.
@@ -28,16 +28,28 @@ class StoreSpace:
 
     def __init__(self, store: Storage) -> None:
         self.used_bytes = 0
+        self._spare_bytes = 0
         self._store = store
 
     def measure(self) -> None:
         """Ask the store, which other workers fill too. If it can't tell, keep the estimate."""
         with suppress(StoreUnusable):
-            self.used_bytes = self._store.used_bytes()
+            self.used_bytes, self._spare_bytes = self._store.used_bytes(), self._store.spare_bytes()
+
+    def make_space(self, limits: RoomLimits) -> None:
+        """Delete the oldest spare rooms if the store is beyond its first limit. Raises `StoreUnusable`."""
+        if self._spare_bytes and self.used_bytes >= limits.large_rooms_until_bytes:
+            self._store.forget_spare(self.used_bytes - limits.large_rooms_until_bytes)
+            self.measure()
+
+    @property
+    def _needed_bytes(self) -> int:
+        """The bytes that count towards a refusal. Spare rooms don't, because the next sweep deletes them."""
+        return self.used_bytes - self._spare_bytes
 
     def takes_new_rooms(self, limits: RoomLimits) -> bool:
         """Return whether there's space for a visitor who has no room yet."""
-        return self.used_bytes < limits.new_rooms_until_bytes
+        return self._needed_bytes < limits.new_rooms_until_bytes
 
     def check_start(self, room: Room, start: Start) -> int:
         """Return how many bytes a room would grow by with another run. Raises `CommandRefused`."""
@@ -53,9 +65,9 @@ class StoreSpace:
         if after > before:
             if after > limits.room_bytes_max:
                 raise CommandRefused(ROOM_FULL)
-            if self.used_bytes >= limits.stored_bytes_max:
+            if self._needed_bytes >= limits.stored_bytes_max:
                 raise CommandRefused(NO_MORE)
-            if self.used_bytes >= limits.large_rooms_until_bytes and after > limits.small_room_bytes:
+            if self._needed_bytes >= limits.large_rooms_until_bytes and after > limits.small_room_bytes:
                 raise CommandRefused(NO_LARGE)
         return after - before
 

@@ -95,11 +95,19 @@ class Storage(Protocol):
     def load(self, key: str) -> StoredRoom | None:
         """Return a stored room, or None."""
 
-    def forget_unseen_since(self, wall: float) -> int:
-        """Delete every room that nobody has opened or seen since `wall`. Return how many."""
+    def forget_unseen_since(self, wall: float, played_since: float) -> int:
+        """Delete every room that nobody has opened or seen since `wall`. Return how many.
+
+        A playground's run with commands becomes *spare* instead, if it was seen since `played_since`."""
+
+    def spare_bytes(self) -> int:
+        """Return roughly how much the spare rooms take."""
+
+    def forget_spare(self, size_bytes: int) -> None:
+        """Delete the oldest spare rooms, until about this much is free."""
 
     def used_bytes(self) -> int:
-        """Return roughly how much is stored, without the space that deleting has freed."""
+        """Return roughly how much is stored, without browsers' copies or freed space."""
 
     def keep_progress(self, code: str, document: str, wall: float, since: float, most: int) -> None:
         """Store a document under a code. Delete any from before `since`, and the oldest beyond `most`."""

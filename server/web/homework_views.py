@@ -50,7 +50,7 @@ ACTIONS: dict[str, type[Any]] = {
     "create": NewHomework,
     "change": HomeworkChange,
     "preview": CheckPreviewRequest,
-    **dict.fromkeys(("outline", "results", "csv", "marks"), TeacherRequest),
+    **dict.fromkeys(("outline", "results", "csv", "marks", "merge"), TeacherRequest),
     **dict.fromkeys(("reissue", "rename", "choose", "close", "reopen", "delete", "remove"), TeacherRequest),
     **dict.fromkeys(("join", "name", "record", "withdraw"), StudentRequest),
     "report": WorkReport,
@@ -182,6 +182,8 @@ class HomeworkViews:
                 service.rename(found, request.student, request.name)
             case "choose":
                 service.choose(found, request.student, request.is_chosen)
+            case "merge":
+                service.merge(found, request.student)
             case "close" | "reopen":
                 service.set_closed(found, action == "close")
             case "delete":

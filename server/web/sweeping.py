@@ -27,6 +27,7 @@ def sweep(app: flask.Flask) -> None:
     store: Store = rooms.store
     deletions: list[Callable[[float], object]] = [
         HomeworkStore(store.database).forget_expired,
+        lambda _: store.database.scrub("student"),
         lambda wall: store.forget_progress(wall - KEPT_DAYS * DAY_SECONDS),
     ]
     for delete in deletions:

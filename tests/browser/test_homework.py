@@ -453,6 +453,15 @@ def give_marks(teacher: Page) -> None:
         _, *rows = csv.reader(Path(download.value.path()).read_text("utf-8").splitlines())
         return [(row[0], row[-1]) for row in rows]
 
+    expect(teacher.locator("#sum")).to_have_text("2 students joined, and 1 finished all that’s due so far.")
+    press(teacher, "Marks for a gradebook")
+    expect(teacher.locator("#news")).to_contain_text("no. 1 and 2 have the same name")
+    press(teacher, "Rename no. 2")
+    expect(teacher.get_by_label("Their name or id")).to_be_focused()
+    expect(teacher.get_by_label("Their no.")).to_have_value("2")
+    press(teacher, "They’re the same student")
+    expect(teacher.locator("#clashes-part")).to_be_hidden()
+    expect(teacher.locator("#news")).to_be_empty()
     expect(teacher.locator("#sum")).to_have_text("1 student joined, and 1 finished all that’s due so far.")
     assert marks() == [("s1234567", "100")]
     teacher.get_by_label("Which work").select_option(index=2)

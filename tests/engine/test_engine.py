@@ -195,6 +195,20 @@ def test_the_links_in_a_lectures_counts_name_files(catalogue: Catalogue) -> None
     assert "https://school.example/a/play.html?v=" in counts
 
 
+def test_a_lectures_counts_outlast_starting_over_and_a_month(catalogue: Catalogue) -> None:
+    page, order = EnginePage(catalogue), "order: [{lesson: small/bet}]"
+    code = json.loads(page.request("halls", "POST", body=json.dumps({"order": order}))["body"])["code"]
+    page.connect("wall", "/hall", code=code, role="wall")
+    while (shown := page.last("document", "wall"))["phase"] != "open":
+        page.send("act", "wall", action="next", number=shown["number"])
+        page.pass_time(0.5)
+    assert page.send("act", "wall", action="hands", number=shown["number"], counts=[17, 4])["ok"]
+    assert page.send("act", "wall", action="restart", number=shown["number"])["ok"]
+    again = EnginePage(catalogue, page.kept)
+    again.engine.store.halls.forget(float("inf"), 0.0, 1)
+    assert ",0,17,17," in again.request(f"hall/{code}/votes.csv")["body"]
+
+
 def test_a_recording_waits_for_its_files_and_can_be_tried_again(catalogue: Catalogue) -> None:
     unpacked: list[str] = []
     page = EnginePage(catalogue, unpack=unpacked.append).connect()

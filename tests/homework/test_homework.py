@@ -19,7 +19,7 @@ import pytest
 from server.__main__ import main
 from server.homework import items
 from server.homework.results import QuestionTally
-from server.homework.storage import AnswerRow
+from server.homework.storage import AnswerRow, StoredStudent
 from server.lectures.slides.lessons import LessonLayout
 from server.lessons.assessments import answer_key
 from server.lessons.library import Library
@@ -75,7 +75,7 @@ def test_the_store_itself_keeps_a_final_answer(stored: School) -> None:
     """Two workers may both have read the record before either one writes."""
     teacher = Teacher(stored.app)
     store, code = HomeworkStore(stored.shared.open().database), teacher.code
-    store.join(code, "key", "", 1.0, 9, 9)
+    store.join(code, "key", StoredStudent(0, "", 1.0, 3.0, {}, [], {}), 9, 9)
     for steps, answer, is_final in (
         (["a"], "x", False),
         (["b", "a"], "y", True),
@@ -83,7 +83,9 @@ def test_the_store_itself_keeps_a_final_answer(stored: School) -> None:
         ([], "z", False),
     ):
         for key in ("key", "removed"):
-            store.add_work(code, key, "item", steps, [AnswerRow("item", "bet", "1", answer, is_final)], 2.0)
+            store.add_work(
+                code, key, "item", steps, [AnswerRow("item", "bet", "1", answer, is_final)], 2.0, 3.0
+            )
     (student,) = store.students(code, 0, 9)
     assert (set(student.done["item"]), student.rows) == ({"a", "b"}, [AnswerRow("item", "bet", "1", "y")])
 
@@ -107,7 +109,7 @@ def test_a_class_that_arrives_at_once_gets_its_places_and_no_more(stored: School
     assert Student(stored.app, teacher.code).refusal("join").startswith("other: This homework is full.")
 
 
-def test_records_are_gone_once_they_are_removed_deleted_or_expired(stored: School) -> None:
+def test_records_are_gone_once_they_are_removed_or_deleted(stored: School) -> None:
     first = Teacher(stored.app, asks_names=True)
     ada, bo, cy = (
         stored.student(first, name).report(answers={"later": "after"}) for name in ("Ada", "Bo", "Cy")
@@ -123,18 +125,27 @@ def test_records_are_gone_once_they_are_removed_deleted_or_expired(stored: Schoo
     assert stored.rows() == []
     assert cy.refusal("record").startswith("gone: There's no homework with the code")
 
-    second = Teacher(stored.app)
-    stored.student(second).report(done=STEPS)
 
-    def sweep_after(days: float) -> None:
+def test_a_homework_expires_from_its_last_use_and_a_record_from_its_last_work(stored: School) -> None:
+    teacher = Teacher(stored.app)
+    ada, bo = stored.student(teacher), stored.student(teacher)
+
+    def records_after(days: float) -> list[int]:
         stored.clock.now += days * DAY_SECONDS
         sweeping.sweep(stored.app)
+        return [number for (number,) in stored.shared.sql("SELECT number FROM student ORDER BY number")]
 
-    sweep_after(199.9)
-    assert len(second.results()["students"]) == 1
-    stored.clock.now += 0.1 * DAY_SECONDS + 1
-    assert second.refusal("results").startswith("gone: ")
-    sweep_after(0)
+    told = bo.record()["expires_at"]
+    assert records_after(199.9) == [1, 2]
+    assert ada.report(done=STEPS).record()["expires_at"] == stored.clock.now + 200 * DAY_SECONDS
+    assert bo.record()["expires_at"] == told, "looking isn't work"
+    assert records_after(0.2) == records_after(199.7) == [1]
+    teacher.change(due={"lessons/small": stored.clock.now + 199 * DAY_SECONDS})
+    assert records_after(199.9) == []
+    assert teacher.results()["students"] == []
+    stored.clock.now += 200.1 * DAY_SECONDS
+    assert teacher.refusal("results").startswith("gone: ")
+    records_after(0)
     assert stored.rows() == []
 
 

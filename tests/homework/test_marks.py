@@ -76,6 +76,7 @@ def test_an_item_without_a_due_time_is_never_due(school: School) -> None:
 def test_a_gradebook_gets_one_record_for_each_id(stored: School) -> None:
     teacher = Teacher(stored.app, asks_names=True)
     _, second, _ = (stored.student(teacher, name) for name in ("s1", "S1", "s1"))
+    teacher.do("merge", student=1)
     assert marks(teacher) == [("s1", 0)]
     second.report(done=STEPS[:2])
     assert marks(teacher) == [("S1", 66)]
@@ -106,6 +107,7 @@ def test_each_mark_comes_from_the_best_record_for_it(stored: School) -> None:
     teacher = Teacher(stored.app, *due, asks_names=True, due=due)
     for item in due:
         finish(stored.student(teacher, "s1"), [item])
+    teacher.do("merge", student=2)
 
     def weeks() -> list[int]:
         return [mark for at in due.values() for _, mark in marks(teacher, mark=at)]
@@ -130,6 +132,8 @@ def test_invisible_characters_make_no_second_student(school: School) -> None:
         persian[::2],
     ):
         school.student(teacher, name)
+    for number in (1, 6):
+        teacher.do("merge", student=number)
     assert marks(teacher) == [("s77", 0), (persian, 0)]
 
 
@@ -191,12 +195,37 @@ def test_a_homework_of_0_4_0_gets_a_label_and_a_new_name(
         assert teacher.do("outline")["homework"]["name_label"] == "Login"
 
 
-def test_a_question_counts_a_name_once(stored: School) -> None:
+def test_a_question_counts_a_student_once(stored: School) -> None:
     teacher = Teacher(stored.app, SMALL, asks_names=True)
     for name, choice in (("ada", "none"), ("Ada", "both"), ("Bo", "both")):
         stored.student(teacher, name).report(answers={"bet": choice})
-    (question,) = [each for each in teacher.results()["questions"] if each["answered"]]
-    assert sorted(each["count"] for each in question["options"]) == [1, 1]
+    assert [sorted(each) for each in teacher.counts().values()] == [[1, 2]]
+    teacher.do("merge", student=1)
+    assert [sorted(each) for each in teacher.counts().values()] == [[1, 1]]
+
+
+def test_students_who_said_that_they_differ_never_share_a_mark(stored: School) -> None:
+    teacher = Teacher(stored.app)
+    unnamed = stored.student(teacher)
+    teacher.change(asks_names=True)
+    stored.student(teacher, "Wei Zhang")
+    stored.student(teacher, "wei zhang").report(done=STEPS)
+    unnamed.report(done=STEPS[:1]).do("name", name="Wei Zhang", may_share_name=True)
+    results = teacher.results()
+    assert (results["name_clashes"], results["namesakes"]) == ([[1, 2, 3]], [])
+    rows = [(row["percent done"], row["in the gradebook"]) for row in teacher.table()]
+    assert rows == [("33", "1"), ("0", "1"), ("100", "1")]
+    assert "no. 1, 2 and 3 have the same name" in teacher.refusal("marks")
+    teacher.do("rename", student=1, name="Wei Z")
+    teacher.do("rename", student=3, name="Wei Z")
+    assert "no. 1 and 3 have the same name" in teacher.refusal("marks")
+    teacher.do("rename", student=3, name="Wei Zhang 2")
+    assert marks(teacher) == [("Wei Z", 33), ("Wei Zhang", 0), ("Wei Zhang 2", 100)]
+
+
+def test_canvas_drops_no_column_for_its_title(school: School) -> None:
+    teacher = Teacher(school.app, title="Final Grade, not Current Points", asks_names=True)
+    assert '"final grade, not current points: percent done"' in teacher.do("marks")["csv"]
 
 
 # --- edited lessons ---

@@ -209,7 +209,7 @@ def test_a_bad_due_time_or_a_stale_form_changes_nothing(stored: School) -> None:
     assert teacher.refusal("change", **stale).startswith("changed: ")
     assert not store.change(read, versions)  # Another worker had read it already.
     assert "already passed" in teacher.refusal("change", **teacher.form(due={SMALL: now}))
-    assert "deleted in 200 days" in teacher.refusal("change", **teacher.form(due={SMALL: 1e12}))
+    assert "within 200 days" in teacher.refusal("change", **teacher.form(due={SMALL: 1e12}))
     assert "already passed" in Person(stored.app).refusal("create", items=[SMALL], due={SMALL: 0})
     assert stored.rows() == rows
 
@@ -221,7 +221,7 @@ def test_a_name_that_is_taken_never_opens_that_record(school: School) -> None:
     second = Student(school.app, teacher.code)
     assert "Was that you?" in second.refusal("join", name=" zoe\u0308  li", may_share_name=False)
     assert second.join("zoë li").record()["work"][0]["done"] == 0
-    assert teacher.results()["namesakes"] == [[1, 2]]
+    assert teacher.results()["name_clashes"] == [[1, 2]]
 
 
 def test_no_name_is_a_formula_or_a_special_row_in_the_marks(school: School) -> None:

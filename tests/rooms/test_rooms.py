@@ -364,7 +364,7 @@ def test_tabs_and_commands_and_rooms_have_a_maximum(make_harness: MakeHarness) -
 
 
 def test_an_unwatched_room_stands_still_then_leaves_memory_then_is_forgotten(harness: Harness) -> None:
-    """An unwatched room stops after 10 s, leaves memory after 30 minutes, and is deleted after a day."""
+    """An unwatched room stops after 10 s, leaves memory after 30 minutes, and is deleted after 30 days."""
     harness.open()
     harness.command("write x 1")
     harness.rooms.close("tab")
@@ -376,7 +376,7 @@ def test_an_unwatched_room_stands_still_then_leaves_memory_then_is_forgotten(har
     harness.open("key", "again")
     assert (harness.last("again")["now_us"], harness.last("again")["playing"]) == (stopped_us, True)
     harness.rooms.close("again")
-    harness.pass_time(25 * 3600.0, tick_seconds=60.0)
+    harness.pass_time(31 * 24 * 3600.0, tick_seconds=3600.0)
     harness.open("key", "later")
     assert harness.last("later")["sequence"] == -1
 

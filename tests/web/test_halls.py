@@ -308,7 +308,7 @@ def test_the_premise_stays_with_a_question_on_the_wall_and_on_phones(lecture: Le
     assert lecture.phone(1).last()["vote"]["premise"] == premise
 
 
-def test_starting_over_forgets_the_votes_for_good(lecture: Lecture) -> None:
+def test_starting_over_keeps_the_earlier_counts_apart(lecture: Lecture) -> None:
     (phone,) = lecture.voters(RIGHT)
     old = phone.last()["vote"]["id"]
     lecture.wall.act("restart")
@@ -316,8 +316,24 @@ def test_starting_over_forgets_the_votes_for_good(lecture: Lecture) -> None:
     lecture.crash()
     assert lecture.wall.last()["item"] == 0
     lecture.go_to_question()
-    assert lecture.phone().vote(RIGHT, vote=old)["error"]["kind"] == "late"
+    assert lecture.phone().vote(WRONG, vote=old)["error"]["kind"] == "late"
     assert lecture.wall.last()["vote"]["answered"] == 0
+    assert lecture.phone().vote(WRONG) == {"ok": True}
+    lecture.crash()
+    results = [(each["earlier_session"], each["rounds"]) for each in lecture.console.last()["results"]]
+    assert results == [(None, [[0, 1]]), (1, [[1, 0]])]
+    rows = csv.DictReader(io.StringIO(lecture.browser.get(f"/hall/{lecture.code}/votes.csv").text))
+    counts = [(row["session"], row["total"]) for row in rows if row["total"]]
+    assert counts == [("1", "1"), ("1", "0"), ("2", "0"), ("2", "1")]
+
+
+def test_only_sessions_with_answers_count_towards_their_limit(lecture: Lecture) -> None:
+    lecture.halls.table.by_code[lecture.code].position.session = HallLimits().sessions_max
+    lecture.go_to_question()
+    assert lecture.wall.act("restart")["ok"]
+    lecture.voters(RIGHT)
+    assert "start a new one" in says(lecture.wall.act("restart"))
+    assert lecture.console.last()["results"][0]["rounds"] == [[1, 0]]
 
 
 def test_a_what_if_runs_in_the_speakers_own_room_and_comes_back(lecture: Lecture) -> None:
@@ -564,8 +580,18 @@ def test_halls_expire_and_those_without_answers_go_first(lecture: Lecture) -> No
     lecture.pass_time(29 * 24 * 3600)
     assert lecture.store.halls.load(rehearsal) is None
     assert lecture.store.halls.load(lecture.code) is not None
-    lecture.pass_time(2 * 24 * 3600)
+    assert "counts kept for 171 more days" in lecture.browser.get("/teach").text
+    lecture.pass_time(172 * 24 * 3600)
     assert "There's no lecture" in lecture.phone().last("closed")["says"]
+
+
+def test_hands_keep_a_lecture_as_long_as_phones_do(lecture: Lecture) -> None:
+    lecture.go_to_question()
+    assert lecture.console.act("hands", counts=[3, 4])["ok"]
+    rehearsal = lecture.start(address="/play")["code"]
+    lecture.crash(opens_screens=False)
+    lecture.pass_time(199 * 24 * 3600)
+    assert (lecture.store.halls.has(lecture.code), lecture.store.halls.has(rehearsal)) == (True, False)
 
 
 def test_the_clicker_gets_past_a_lesson_that_has_broken(lecture: Lecture) -> None:
@@ -583,12 +609,12 @@ def test_the_csv_has_counts_and_a_link_and_its_text_stays_text(lecture: Lecture)
     lecture.wall.act("hands", counts=[10, 0])
     for action in ("next", "next", "ran"):
         lecture.wall.act(action)
-    lecture.halls.table.by_code[lecture.code].vote.options = ["=1+1", "`1/2`"]
+    lecture.halls.table.by_code[lecture.code].vote.options = ["=1+1", "`1/2` or a ` b"]
     text = lecture.browser.get(f"/{lecture.console.last()['csv']}").data.decode("utf-8-sig")
     rows = list(csv.DictReader(io.StringIO(text)))
     assert [[row[name] for name in ("answer", "phones", "hands", "total", "right")] for row in rows] == [
         ["'=1+1", "1", "10", "11", "yes"],
-        ["1/2", "2", "0", "2", "no"],
+        ["1/2 or a ` b", "2", "0", "2", "no"],
     ]
     assert rows[0]["run"].startswith("http://localhost/play?v=1")
 

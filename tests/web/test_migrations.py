@@ -12,6 +12,7 @@ from pathlib import Path
 
 import pytest
 
+from server.lectures.storage import restored
 from server.rooms.requests import RestartRequest
 from server.rooms.storage import StoreUnusable
 from server.run.branches import Branch, TimedCommand
@@ -41,15 +42,21 @@ def test_a_released_folder_keeps_every_row(folder: Path) -> None:
     assert all(before[table] for table in ("secret", "room", "branch", "command"))
     with closing(Store(folder)) as store:
         assert {store.load(room["key"]).start.version for room in before["room"]} == {1}
+        halls = (restored(*store.halls.load(hall["code"])) for hall in before.get("hall", ()))
+        has_counts = {hall.code: hall.has_counts for hall in halls}
     after = rows(folder)
     for old, new in zip(before.pop("room"), after.pop("room"), strict=True):
         assert json.loads(new.pop("start")) == {"version": 1} | json.loads(old.pop("start"))
-        assert new == old
+        assert new == old | {"kept_bytes": 0}
     added = {
         "homework": {"due": "{}", "edition": 0, "name_label": ""},
-        "student": {"replaced_keys": "", "choice": 0},
+        "student": {"replaced_keys": "", "choice": 0, "is_apart": 0},
         "student_steps": {"done_at": 0},
     }
+    told = {row["code"]: row["expires_at"] for row in before.get("homework", ())}
+    assert all(row.pop("expires_at") == told[row["homework"]] for row in after["student"])
+    for hall in after["hall"]:
+        assert hall.pop("has_counts") == has_counts[hall["code"]]
     before = {name: [added.get(name, {}) | row for row in found] for name, found in before.items()}
     assert after == {name: [] for name in after} | before
 

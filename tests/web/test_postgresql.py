@@ -7,6 +7,7 @@ import shutil
 import signal
 import socket
 import sqlite3
+import subprocess
 import sys
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -20,6 +21,7 @@ from psycopg.conninfo import conninfo_to_dict
 
 from server import paths
 from server.__main__ import main
+from server.lectures.storage import restored
 from server.real.problems import wait_for
 from server.rooms import storage
 from server.rooms.leases import UNCERTAIN, UNSAVED, Interrupted
@@ -212,6 +214,29 @@ def test_a_migration_that_fails_changes_nothing(
     with pytest.raises(StoreUnusable, match="division by zero"):
         shared.open()
     assert shared.sql("SELECT count(*) FROM secret") == [(1,)]
+
+
+def test_a_released_database_keeps_its_dates_and_its_counts(postgresql: Postgresql) -> None:
+    url = postgresql.new_database()
+    dump = ROOT / "tests/released/6a5331c/postgresql.sql"
+    subprocess.run(["psql", "--quiet", "--file", dump, url], check=True, capture_output=True)
+    with closing(opening.open_store(None, url)) as store:
+        dates, codes = store.database.read(
+            ("SELECT s.expires_at = h.expires_at FROM student s JOIN homework h ON homework = code", ()),
+            ("SELECT code FROM hall", ()),
+        )
+        halls = [store.halls.load(code) for (code,) in codes]
+    assert set(dates) == {(True,)}
+    assert [hall.has_counts for hall, _ in halls] == [restored(*each).has_counts for each in halls]
+    assert any(hall.has_counts for hall, _ in halls)
+
+
+def test_damage_that_postgresql_reports_stays_a_fault(shared: SharedPostgresql) -> None:
+    store = shared.open()
+    with pytest.raises(StoreUnusable, match="is damaged: invalid page"):
+        store.database.read(("DO $$ BEGIN RAISE 'invalid page' USING ERRCODE = 'data_corrupted'; END $$", ()))
+    with pytest.raises(StoreUnusable, match="restore your backup"):
+        store.check()
 
 
 def test_a_newer_database_is_refused_at_the_start(shared: SharedPostgresql) -> None:

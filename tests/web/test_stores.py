@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -14,6 +15,7 @@ from server.rooms import storage
 from server.rooms.leases import MOVED, Interrupted
 from server.rooms.requests import PlaybackRequest, RestartRequest
 from server.rooms.storage import Displaced, StoredRoom
+from server.rooms.transfer import DAY_SECONDS
 from server.run.branches import Branch, TimedCommand
 from server.run.start import Start
 from tests.support.halls import RIGHT, WRONG, Lecture, Screen
@@ -95,8 +97,8 @@ def test_a_forgotten_room_takes_no_write_from_its_last_owner(shared: Shared) -> 
     store, room = shared.open(), StoredRoom("key", Start(), 1.0, True, 5.0, [Branch(1, "main", None)], 1)
     store.begin(room)
     epoch = store.claim("key", 10.0)
-    assert store.forget_unseen_since(9.0) == 0, "it has just been opened"
-    assert store.forget_unseen_since(11.0) == 1
+    assert store.forget_unseen_since(9.0, 0.0) == 0, "it has just been opened"
+    assert store.forget_unseen_since(11.0, 0.0) == 1
     assert shared.sql("SELECT * FROM owner") == shared.sql("SELECT * FROM branch") == []
     assert store.claim("key", 12.0) != epoch
     with pytest.raises(Displaced):
@@ -109,7 +111,7 @@ def test_a_paused_room_with_an_open_tab_isnt_forgotten(shared: Shared, worker: W
     harness.take(harness.rooms.playback("tab", PlaybackRequest("pause")))
     harness.tick(20 * 3600)
     harness.command("write x 1")  # It's stored after the tick's note.
-    assert harness.rooms.store.forget_unseen_since(harness.clock.now - 3600) == 0
+    assert harness.rooms.store.forget_unseen_since(harness.clock.now - 3600, 0.0) == 0
 
 
 # --- one owner ---
@@ -217,13 +219,14 @@ def test_halls_without_answers_are_forgotten_first(shared: Shared, tmp_path: Pat
     lecture.voters(RIGHT)
     rehearsal, halls = lecture.start(address="/play")["code"], lecture.store.halls
     recent = halls.recent(halls.load(rehearsal)[0].speaker, 5)
-    assert [(hall.code, has_answers) for hall, has_answers in recent] == [
+    assert [(hall.code, hall.has_counts) for hall in recent] == [
         (rehearsal, False),
         (lecture.code, True),
     ]
-    halls.forget(0.0, 1)
+    assert halls.recent(recent[0].speaker, 1) == recent, "counts are listed however old they are"
+    halls.forget(0.0, 0.0, 1)
     assert (halls.has(rehearsal), halls.has(lecture.code)) == (False, True)
-    halls.forget(lecture.clock.now + 1, 1)
+    halls.forget(0.0, lecture.clock.now + 1, 1)
     assert shared.sql("SELECT * FROM answer") == []
     assert not lecture.wall.act("next")["ok"]
 
@@ -319,5 +322,54 @@ def test_the_used_bytes_follow_what_is_stored(shared: Shared) -> None:
         StoredRoom("key", Start(file="x" * 500_000), 1, True, 5, [Branch(1, "main", None)], 1, commands)
     )
     assert 1_000_000 < store.used_bytes() - empty < 1_400_000
-    store.forget_unseen_since(10)
+    store.forget_unseen_since(10, 10)
     assert store.used_bytes() - empty < 50_000
+
+
+def test_the_copies_of_browsers_dont_count_towards_the_rooms(shared: Shared) -> None:
+    store = shared.open()
+    empty = store.used_bytes()
+    store.database.write(("INSERT INTO mirror VALUES ('key', 0, ?, '{}', ?)", [500_000, "x" * 500_000]))
+    assert abs(store.used_bytes() - empty) < 10_000
+
+
+def played(key: str, seen_at: float, size_bytes: int = 0) -> StoredRoom:
+    commands = {1: [TimedCommand(0, "write x 1")]}
+    return StoredRoom(
+        key, Start(file="x" * size_bytes), 1, True, seen_at, [Branch(1, "main", None)], 1, commands
+    )
+
+
+def test_a_run_that_somebody_played_stays_30_days_from_its_last_use(shared: Shared, worker: Worker) -> None:
+    harness = worker()
+    store, now = harness.rooms.store, harness.clock.now
+
+    def left_after(days: float, *keys: str) -> None:
+        harness.tick(days * DAY_SECONDS)
+        found = sorted((key,) for key in keys)
+        tick_until(harness, lambda: sorted(shared.sql("SELECT key FROM room")) == found)
+
+    for key in ("back", "gone", "gone-compare", "gone-lesson"):
+        store.begin(played(key, now))
+    store.begin(replace(played("untouched", now), commands={}))
+    left_after(29, "back", "gone", "gone-compare")
+    store.claim("back", harness.clock.now)
+    store.note(played("back", harness.clock.now))
+    left_after(29, "back")
+    left_after(2)
+
+
+def test_old_runs_are_deleted_before_anything_is_refused(shared: Shared, worker: Worker) -> None:
+    limits = ("large_rooms_until_bytes", "new_rooms_until_bytes", "stored_bytes_max")
+    harness = worker(**dict.fromkeys(limits, 2_500_000))
+    store, space = harness.rooms.store, harness.rooms.saver.space
+    for days in (3, 4, 2, 0):
+        store.begin(played(f"days{days}", harness.clock.now - days * DAY_SECONDS, 1_000_000))
+    tick_until(harness, lambda: 0 < space.used_bytes < 2_500_000)
+    assert sorted(shared.sql("SELECT key FROM room")) == [("days0",), ("days2",)]
+    harness.open()
+    harness.rooms.begin("tab", Start(file="x" * 1_000_000))  # This passes every limit until the next sweep.
+    harness.command("write x 1")
+    harness.tick(60)
+    tick_until(harness, lambda: store.load("days2") is None)
+    assert store.load("days0") is not None

@@ -4,8 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import json
-import re
-import shlex
 import shutil
 import socket
 import ssl
@@ -32,8 +30,7 @@ from tests.bench.websockets import Client, Clients
 from tests.support import worker_faults
 from tests.support.forked_workers import Forker
 from tests.support.schools import open_school
-from tests.support.serving import ROOT, Server
-from tests.support.tabs import Tab, visit
+from tests.support.serving import Server
 
 pytestmark = pytest.mark.slow
 
@@ -285,37 +282,3 @@ def test_a_worker_keeps_reporting_to_the_watchdog(tmp_path_factory: pytest.TempP
         with Server(env={"NOTIFY_SOCKET": path, "WATCHDOG_USEC": "1000000"}):
             assert b"READY=1" in iter(lambda: systemd.recv(100), None)
             assert [systemd.recv(100) for _ in range(3)] == [b"WATCHDOG=1"] * 3
-
-
-@pytest.mark.parametrize("store", ["sqlite", "postgresql"])
-def test_the_backup_of_a_running_server_brings_its_rooms_back(
-    store: str, tmp_path: Path, request: pytest.FixtureRequest
-) -> None:
-    """The commands are those of the manual."""
-    if store == "sqlite":
-        if shutil.which("sqlite3") is None:
-            pytest.skip("The program sqlite3 isn't installed.")
-        lines = re.findall(
-            r"^(?:test|sqlite3) .*", (ROOT / "docs/hosting.md").read_text("utf-8"), re.MULTILINE
-        )
-        backup, restore = (adapted(line, {"/var/lib/follow-the-leader": "data"}) for line in lines)
-        old = new = dict[str, Any](data=tmp_path / "data")
-    else:
-        postgresql = request.getfixturevalue("postgresql")
-        old, new = ({"database": postgresql.new_database()} for _ in range(2))
-        lines = re.findall(r"^pg_.*", (ROOT / "docs/database.md").read_text("utf-8"), re.MULTILINE)
-        backup = adapted(lines[0], {".dump rooms": f".dump {old['database']}"})
-        restore = adapted(lines[1], {"NEW": new["database"]})
-
-    with Server(**old) as server, Tab(server, cookie := visit(server)) as room:
-        room.event("keyframe")
-        assert room.ask("command", {"text": "write k before"}) == {"ok": True}
-        if store == "sqlite":  # Without a backup, the restore has to leave the data alone.
-            assert subprocess.run(restore, shell=True, cwd=tmp_path).returncode != 0
-        subprocess.run(shlex.split(backup), cwd=tmp_path, check=True)
-        assert room.ask("command", {"text": "write k after"}) == {"ok": True}
-    subprocess.run(restore, shell=True, cwd=tmp_path, check=True)
-    with Server(**new) as server, Tab(server, cookie) as room:
-        room.event("keyframe")
-        file = requests.get(f"{server.url}export/scenario.yaml", headers={"Cookie": cookie}, timeout=30)
-        assert re.findall(r"write k (\w+)", file.text) == ["before"]

@@ -43,10 +43,13 @@ class Database(Protocol):
         Others go on meanwhile, so call this through `Leases.attempt`, without the rooms' lock."""
 
     def erase(self, *statements: Statement) -> list[list[Row]]:
-        """Like `write_flushed`, and leave nothing in a data folder of what it deletes or replaces."""
+        """Like `write_flushed`, and overwrite in a data folder what it deletes or replaces."""
+
+    def scrub(self, table: str) -> None:
+        """Remove the rare copy of an erased row that SQLite left when it moved rows between pages."""
 
     def used_bytes(self) -> int:
-        """Return roughly how much is stored, without the space that deleting has freed."""
+        """Return roughly how much is stored, without browsers' copies or freed space."""
 
     def maintain(self) -> None:
         """Finish any erasing, and check that there's free space, as far as a write can't tell."""

@@ -9,7 +9,8 @@ from server.lectures.storage import StoredAnswer, StoredHall
 from server.rooms.storage import Change
 from server.web.stores.database import Database, Row, inserts
 
-_HAS_ANSWERS = "EXISTS (SELECT 1 FROM answer WHERE answer.hall = code)"
+LISTED_MAX = 300
+"""The most halls in a speaker's list."""
 
 
 class HallStore:
@@ -22,20 +23,23 @@ class HallStore:
         row = (hall.code, hall.speaker, hall.source, hall.order, hall.state, int(hall.is_ended), hall.used_at)
         return [
             ("DELETE FROM hall WHERE code = ?", [hall.code]),
-            *inserts("hall", [row]),
+            *inserts("hall", [(*row, int(hall.has_counts))]),
             *inserts("answer", [(hall.code, *answer) for answer in answers]),
         ]
 
     def state_change(self, hall: StoredHall) -> Change:
-        values = (hall.state, int(hall.is_ended), hall.used_at, hall.code)
-        return [("UPDATE hall SET state = ?, is_ended = ?, used_at = ? WHERE code = ?", values)]
+        values = (hall.state, int(hall.is_ended), hall.used_at, int(hall.has_counts), hall.code)
+        return [
+            ("UPDATE hall SET state = ?, is_ended = ?, used_at = ?, has_counts = ? WHERE code = ?", values)
+        ]
 
     def answer_change(self, code: str, answer: StoredAnswer) -> Change:
         statement = (
             "INSERT INTO answer VALUES (?, ?, ?, ?, ?) "
             "ON CONFLICT (hall, vote, round, phone) DO UPDATE SET option = excluded.option"
         )
-        return [(statement, (code, *answer))]
+        counted = "UPDATE hall SET has_counts = 1 WHERE code = ? AND has_counts = 0"
+        return [(statement, (code, *answer)), (counted, [code])]
 
     def has(self, code: str) -> bool:
         return bool(self._database.read(("SELECT 1 FROM hall WHERE code = ?", [code]))[0])
@@ -54,25 +58,27 @@ class HallStore:
         (rows,) = self._database.read((statement, [speaker, source]))
         return str(rows[0][0]) if rows else None
 
-    def recent(self, speaker: str, most: int) -> list[tuple[StoredHall, bool]]:
-        statement = f"SELECT *, {_HAS_ANSWERS} FROM hall WHERE speaker = ? ORDER BY used_at DESC LIMIT ?"
-        (rows,) = self._database.read((statement, [speaker, most]))
-        return [(_hall(row[:-1]), bool(row[-1])) for row in rows]
+    def recent(self, speaker: str, most: int) -> list[StoredHall]:
+        latest = "SELECT code FROM hall WHERE speaker = ? ORDER BY used_at DESC LIMIT ?"
+        listed = f"speaker = ? AND (has_counts = 1 OR code IN ({latest}))"
+        statement = f"SELECT * FROM hall WHERE {listed} ORDER BY used_at DESC LIMIT {LISTED_MAX}"
+        return list(map(_hall, self._database.read((statement, [speaker, speaker, most]))[0]))
 
-    def forget(self, before: float, most: int) -> None:
-        kept = f"SELECT code FROM hall WHERE used_at >= ? ORDER BY {_HAS_ANSWERS} DESC, used_at DESC LIMIT ?"
+    def forget(self, before: float, counted_before: float, most: int) -> None:
+        is_kept = "used_at >= CASE has_counts WHEN 1 THEN ? ELSE ? END"
+        kept = f"SELECT code FROM hall WHERE {is_kept} ORDER BY has_counts DESC, used_at DESC LIMIT ?"
         old = f"SELECT code FROM hall WHERE code NOT IN ({kept})"
         # The epoch goes first, so that a hall is never deleted under an owner who can still write it.
         self._database.write(
-            (f"DELETE FROM owner WHERE name IN ({old})", [before, most]),
+            (f"DELETE FROM owner WHERE name IN ({old})", [counted_before, before, most]),
             (
                 f"DELETE FROM hall WHERE code IN ({old}) "
                 "AND NOT EXISTS (SELECT 1 FROM owner WHERE name = code)",
-                [before, most],
+                [counted_before, before, most],
             ),
         )
 
 
 def _hall(row: Row) -> StoredHall:
     hall = StoredHall(*row)
-    return replace(hall, is_ended=bool(hall.is_ended))
+    return replace(hall, is_ended=bool(hall.is_ended), has_counts=bool(hall.has_counts))

@@ -83,24 +83,33 @@ class HomeworkStore:
         update = "UPDATE homework SET is_closed = ? WHERE code = ?"
         self._database.write_flushed((update, [int(is_closed), code]))
 
+    def extend(self, code: str, expires_at: float) -> None:
+        update = "UPDATE homework SET expires_at = ? WHERE code = ? AND expires_at < ?"
+        self._database.write((update, [expires_at, code, expires_at]))
+
     def delete(self, code: str) -> None:
         self._database.erase(("DELETE FROM homework WHERE code = ?", [code]))
 
     def forget_expired(self, wall: float) -> None:
-        """Delete every homework whose time is up."""
-        (expired,) = self._database.read(("SELECT code FROM homework WHERE expires_at <= ?", [wall]))
-        for (code,) in expired:  # All at once could take longer than a statement may.
-            self.delete(code)
+        """Delete every homework and every record whose time is up."""
+        expired = "SELECT code FROM homework WHERE expires_at <= ? UNION SELECT homework FROM student WHERE"
+        (codes,) = self._database.read((f"{expired} expires_at <= ?", [wall, wall]))
+        for (code,) in codes:  # All at once could take longer than a statement may.
+            self._database.erase(
+                ("DELETE FROM homework WHERE code = ? AND expires_at <= ?", [code, wall]),
+                ("DELETE FROM student WHERE homework = ? AND expires_at <= ?", [code, wall]),
+            )
 
-    def join(self, code: str, key: str, name: str, wall: float, most: int, most_of_all: int) -> None:
+    def join(self, code: str, key: str, student: StoredStudent, most: int, most_of_all: int) -> None:
+        row = [key, student.name, student.worked_at, student.expires_at, int(student.is_apart)]
         is_new = "NOT EXISTS (SELECT 1 FROM student WHERE homework = ? AND key = ?)"
         self._database.write_flushed(
             (f"UPDATE homework SET joined = joined + 1 WHERE code = ? AND {is_new}", [code, code, key]),
             (
-                "INSERT INTO student SELECT code, joined, ?, ?, ?, '', 0 FROM homework WHERE code = ? "
+                "INSERT INTO student SELECT code, joined, ?, ?, ?, '', 0, ?, ? FROM homework WHERE code = ? "
                 "AND (SELECT count(*) FROM student WHERE homework = ?) < ? "
                 "AND (SELECT count(*) FROM student) < ? ON CONFLICT DO NOTHING",
-                [key, name, wall, code, code, most, most_of_all],
+                [*row, code, code, most, most_of_all],
             ),
         )
 
@@ -108,9 +117,9 @@ class HomeworkStore:
         select = "SELECT name FROM student WHERE homework = ? AND key <> ?"
         return [name for (name,) in self._database.read((select, [code, but_key]))[0]]
 
-    def set_name(self, code: str, key: str, name: str) -> None:
-        update = "UPDATE student SET name = ? WHERE homework = ? AND key = ? AND name = ''"
-        self._database.write_flushed((update, [name, code, key]))
+    def set_name(self, code: str, key: str, name: str, is_apart: bool) -> None:
+        update = "UPDATE student SET name = ?, is_apart = ? WHERE homework = ? AND key = ? AND name = ''"
+        self._database.write_flushed((update, [name, int(is_apart), code, key]))
 
     def rename(self, code: str, number: int, name: str) -> bool:
         return self._update_student(code, number, "name = ?, choice = 0", name)
@@ -120,6 +129,10 @@ class HomeworkStore:
             return self._update_student(code, number, "choice = 0")
         newest = "(SELECT max(choice) FROM student WHERE homework = ?)"
         return self._update_student(code, number, f"choice = {newest} + 1", code)
+
+    def merge(self, code: str, numbers: Sequence[int]) -> None:
+        update = f"UPDATE student SET is_apart = 0 WHERE homework = ? AND number IN {marks(numbers)}"
+        self._database.write_flushed((update, [code, *numbers]))
 
     def replace_key(self, code: str, number: int, key: str) -> bool:
         replaced = f"substr(key || ' ' || replaced_keys, 1, {REPLACED_CHARACTERS})"
@@ -148,12 +161,13 @@ class HomeworkStore:
         chosen = f"FROM student WHERE homework = ? AND {condition}"
         own, both = f"WHERE homework = ? AND student IN (SELECT number {chosen})", [code, code, *values]
         found, steps, answers = self._database.read(
-            (f"SELECT number, name, worked_at, choice {chosen}", [code, *values]),
+            (f"SELECT number, name, worked_at, expires_at, choice, is_apart {chosen}", [code, *values]),
             (f"SELECT student, item, steps, done_at FROM student_steps {own}", both),
             (f"SELECT student, item, question, revision, answer, is_final FROM student_answer {own}", both),
         )
         students = {
-            number: StoredStudent(number, name, at, {}, [], {}, choice) for number, name, at, choice in found
+            number: StoredStudent(number, name, worked_at, expires_at, {}, [], {}, choice, bool(is_apart))
+            for number, name, worked_at, expires_at, choice, is_apart in found
         }
         for number, item, done, done_at in steps:
             students[number].done[item] = done.split()
@@ -170,6 +184,7 @@ class HomeworkStore:
         steps: Sequence[str],
         rows: Sequence[AnswerRow],
         wall: float,
+        expires_at: float,
         was_finished: bool = False,
     ) -> None:
         own = "FROM student WHERE homework = ? AND key = ?"
@@ -186,7 +201,10 @@ class HomeworkStore:
             "WHERE student_answer.is_final = 0"
         )
         self._database.write_flushed(
-            ("UPDATE student SET worked_at = ? WHERE homework = ? AND key = ?", [wall, code, key]),
+            (
+                "UPDATE student SET worked_at = ?, expires_at = ? WHERE homework = ? AND key = ?",
+                [wall, expires_at, code, key],
+            ),
             *([(add_steps, [item, " ".join(steps), wall, code, key])] if steps else []),
             *((add_answer, [*row[:-1], int(row.is_final), code, key]) for row in rows),
         )

@@ -151,7 +151,9 @@ MIGRATIONS = (
     ALTER TABLE homework ADD COLUMN name_label TEXT NOT NULL DEFAULT '';
     ALTER TABLE student ADD COLUMN choice INTEGER NOT NULL DEFAULT 0;
     """,
-    # 9: a copy of each browser's drafts, lab code and progress.
+    # 9: a copy of each browser's drafts, lab code and progress. A student's record has its own expiry, and
+    # can stand apart from others of its name. Runs and halls that people used are kept for longer. In a
+    # hall's state, a vote without hands or a second round has `"rounds": [[]]`.
     """
     CREATE TABLE mirror (
         visitor TEXT PRIMARY KEY,
@@ -161,6 +163,16 @@ MIGRATIONS = (
         records TEXT NOT NULL
     );
     CREATE INDEX mirror_by_use ON mirror (used_at, size);
+    ALTER TABLE student ADD COLUMN expires_at REAL NOT NULL DEFAULT 0;
+    UPDATE student SET expires_at = (SELECT expires_at FROM homework WHERE code = student.homework);
+    ALTER TABLE student ADD COLUMN is_apart INTEGER NOT NULL DEFAULT 0;
+    ALTER TABLE room ADD COLUMN kept_bytes INTEGER NOT NULL DEFAULT 0;
+    CREATE INDEX room_by_use ON room (kept_bytes, seen_at);
+    ALTER TABLE hall ADD COLUMN has_counts INTEGER NOT NULL DEFAULT 0;
+    UPDATE hall SET has_counts = 1 WHERE code IN (SELECT hall FROM answer)
+        OR replace(state, '"rounds": [[]]', '') LIKE '%"rounds": [%';
+    DROP INDEX hall_by_use;
+    CREATE INDEX hall_by_use ON hall (has_counts, used_at, code);
     """,
 )
 _IN_POSTGRESQL = {

@@ -227,6 +227,9 @@ class Postgresql:
         """Write: only PostgreSQL decides when a deleted row's bytes are overwritten."""
         return self.write(*statements)
 
+    def scrub(self, table: str) -> None:
+        """Do nothing, for the same reason."""
+
     def _run(self, mode: str, statements: Sequence[Statement], fence: Owner | None) -> list[list[Row]]:
         opening: list[Statement] = [
             (f"SET TRANSACTION ISOLATION LEVEL {mode}", ()),

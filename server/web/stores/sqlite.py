@@ -154,6 +154,20 @@ class Sqlite:
         self._empty_log()
         return rows
 
+    def scrub(self, table: str) -> None:
+        """Write the table anew, because `secure_delete` overwrites a freed page whole."""
+        if self.damage is not None:
+            return
+        steps = [f"CREATE TABLE copy AS SELECT * FROM {table}", f"DELETE FROM {table}"]
+        steps += [f"INSERT INTO {table} SELECT * FROM copy", "DROP TABLE copy"]
+        with self._lock, self._guarded():
+            self.connection.execute("PRAGMA foreign_keys = OFF")  # The rows that refer to it must stay.
+            try:
+                self.write(*((each, ()) for each in steps))
+            finally:
+                self.connection.execute("PRAGMA foreign_keys = ON")
+        self._empty_log()
+
     def _empty_log(self) -> None:
         """Empty the write-ahead log, which has earlier versions of pages.
 
@@ -176,10 +190,11 @@ class Sqlite:
             return [execute(*statement).fetchall() for statement in statements]
 
     def used_bytes(self) -> int:
-        """Return the size of the file's pages that are in use. Adding up the rows would stop the server."""
-        names = ("page_count", "freelist_count", "page_size")
-        pages, free, size = (rows[0][0] for rows in self.read(*((f"PRAGMA {each}", ()) for each in names)))
-        return int((pages - free) * size)
+        """Count the file's pages that are in use. Adding up the rows would stop the server."""
+        asked = [f"PRAGMA {each}" for each in ("page_count", "freelist_count", "page_size")]
+        asked.append("SELECT coalesce(sum(size), 0) FROM mirror")
+        pages, free, size, copies = (rows[0][0] for rows in self.read(*((each, ()) for each in asked)))
+        return int((pages - free) * size - copies)
 
     def maintain(self) -> None:
         """Finish any erasing, and check for space. SQLite notices a full disk only when its files grow."""

@@ -8,7 +8,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import fields
 from pathlib import Path
 
-from server.rooms.storage import Change, Displaced, StoredRoom
+from server.rooms.storage import ROW_BYTES, Change, Displaced, StoredRoom
 from server.run.branches import Branch, TimedCommand
 from server.run.start import Start
 from server.web.stores.database import Database, Owner, Row, damaged, inserts, marks
@@ -17,6 +17,8 @@ from server.web.stores.sqlite import Sqlite
 
 _TRIAL_BYTES = 16 * 1024
 """The size of the row that tries out a database. It's too large for the space left in a page."""
+_HAS_NO_OWNER = "NOT EXISTS (SELECT 1 FROM owner WHERE name = key)"
+_IS_SPARE = f"kept_bytes > 0 AND {_HAS_NO_OWNER}"
 
 
 class Store:
@@ -63,8 +65,9 @@ class Store:
             "DO UPDATE SET epoch = owner.epoch + 1, opened_at = excluded.opened_at"
         )
         # The first epoch is the time, so that a name that's deleted and used again doesn't repeat one.
-        _, ((epoch,),) = self.database.write(
+        *_, ((epoch,),) = self.database.write(
             (statement, [name, int(wall * 1_000_000), wall]),
+            ("UPDATE room SET kept_bytes = 0 WHERE key = ? AND kept_bytes > 0", [name]),
             ("SELECT epoch FROM owner WHERE name = ?", [name]),
         )
         return int(epoch)
@@ -93,7 +96,9 @@ class Store:
         ]
         return [
             ("DELETE FROM room WHERE key = ?", [room.key]),
-            *inserts("room", [(room.key, start, room.speed, int(room.playing), room.seen_at, room.branch)]),
+            *inserts(
+                "room", [(room.key, start, room.speed, int(room.playing), room.seen_at, room.branch, 0)]
+            ),
             *inserts("branch", [_branch_row(room.key, branch) for branch in room.branches]),
             *inserts("command", commands),
         ]
@@ -135,18 +140,36 @@ class Store:
             commands=by_branch,
         )
 
-    def forget_unseen_since(self, wall: float) -> int:
-        unseen = "FROM room WHERE seen_at < ? AND NOT EXISTS (SELECT 1 FROM owner WHERE name = key)"
-        _, ((count,),), _ = self.database.write(
+    def forget_unseen_since(self, wall: float, played_since: float) -> int:
+        # A spare room is marked with its size, so that later sweeps need only the index.
+        unseen = f"kept_bytes = 0 AND seen_at < ? AND {_HAS_NO_OWNER}"
+        size = f"(SELECT sum({ROW_BYTES} + length(text)) FROM command WHERE command.room = key)"
+        expired = f"FROM room WHERE ({unseen}) OR ({_IS_SPARE} AND seen_at < ?)"
+        *_, ((count,),), _ = self.database.write(
             (
                 "DELETE FROM owner WHERE opened_at < ? AND NOT EXISTS (SELECT 1 FROM hall WHERE code = name) "
                 "AND NOT EXISTS (SELECT 1 FROM room WHERE key = name AND seen_at >= ?)",
                 [wall, wall],
             ),
-            (f"SELECT count(*) {unseen}", [wall]),
-            (f"DELETE {unseen}", [wall]),
+            (
+                f"UPDATE room SET kept_bytes = coalesce(length(start) + {size}, 0) "
+                f"WHERE {unseen} AND (key NOT LIKE ? OR key LIKE ?)",
+                [wall, "%-%", "%-compare"],  # See `room_key`.
+            ),
+            (f"SELECT count(*) {expired}", [wall, played_since]),
+            (f"DELETE {expired}", [wall, played_since]),
         )
         return int(count)
+
+    def spare_bytes(self) -> int:
+        select = "SELECT coalesce(sum(kept_bytes), 0) FROM room WHERE kept_bytes > 0"
+        return int(self.database.read((select, ()))[0][0][0])
+
+    def forget_spare(self, size_bytes: int) -> None:
+        older = "sum(kept_bytes) OVER (ORDER BY seen_at, key) - kept_bytes"
+        spare = f"SELECT key, {older} AS older_bytes FROM room WHERE kept_bytes > 0"
+        oldest = f"SELECT key FROM ({spare}) AS spare WHERE older_bytes <= ?"
+        self.database.write((f"DELETE FROM room WHERE {_IS_SPARE} AND key IN ({oldest})", [size_bytes]))
 
     def used_bytes(self) -> int:
         return self.database.used_bytes()

@@ -42,7 +42,7 @@ type AnswerTo<T extends string> =
   T extends `real/${string}` ? RealAnswer :
   unknown;
 
-type HomeworkAction = "create" | "change" | "preview" | "outline" | "results" | "csv" | "marks" | "reissue" | "rename" | "choose" | "close" | "reopen" | "delete" | "remove" | "join" | "name" | "record" | "withdraw" | "report";
+type HomeworkAction = "create" | "change" | "preview" | "outline" | "results" | "csv" | "marks" | "merge" | "reissue" | "rename" | "choose" | "close" | "reopen" | "delete" | "remove" | "join" | "name" | "record" | "withdraw" | "report";
 
 /** The fields that an action takes. */
 type HomeworkRequestFor<T extends string> =
@@ -53,6 +53,7 @@ type HomeworkRequestFor<T extends string> =
   T extends `results` ? TeacherRequest :
   T extends `csv` ? TeacherRequest :
   T extends `marks` ? TeacherRequest :
+  T extends `merge` ? TeacherRequest :
   T extends `reissue` ? TeacherRequest :
   T extends `rename` ? TeacherRequest :
   T extends `choose` ? TeacherRequest :
@@ -3144,6 +3145,8 @@ interface ConsoleResult {
   rounds: number[][];
   right: number[];
   link: string | null;
+  /** The number of its session, if the lecture has started over since. */
+  earlier_session: number | null;
 }
 
 /** Replaces these fields on a console that the class can see, so that they don't give away an answer. */
@@ -3266,7 +3269,7 @@ interface HomeworkOutline {
   name_label: string;
   has_check: boolean;
   is_closed: boolean;
-  /** In seconds since 1970, like all times here. */
+  /** When it's deleted, unless somebody uses it again. In seconds since 1970, like all times here. */
   expires_at: number;
   items: HomeworkItem[];
   /** The items that were taken out. Their answers are kept. */
@@ -3317,6 +3320,8 @@ interface HomeworkRecord {
   number: number;
   name: string;
   worked_at: number;
+  /** When it's deleted, unless they work again. */
+  expires_at: number;
   /** For each item, in order. */
   work: HomeworkWork[];
   /** The phases of the check that they've handed in at least once. */
@@ -3340,6 +3345,7 @@ interface HomeworkStudent {
   number: number;
   name: string;
   worked_at: number;
+  expires_at: number;
   /** The number of steps, for each item. */
   done: number[];
   marked_steps: MarkedSteps[];
@@ -3352,7 +3358,7 @@ interface HomeworkStudent {
   percent_so_far: number | null;
   /** For each of the results' `due_times`. */
   percent_by_due: number[];
-  /** True for one record of each name: the teacher's choice, or else the one with the best mark so far. */
+  /** True for one record of each student: the teacher's choice, or else the best so far. */
   is_in_gradebook: boolean;
   is_chosen: boolean;
   /** True if a gradebook gets any of its marks. */
@@ -3423,8 +3429,10 @@ interface HomeworkResults {
   /** True if it was asked to stop after the first students, and there may be more. */
   is_partial: boolean;
   questions: HomeworkQuestion[];
-  /** The numbers of the students who share each name. */
+  /** The numbers of the records that count as one student, for each student who has several. */
   namesakes: number[][];
+  /** The numbers of the records with one name, for each name that different students have. */
+  name_clashes: number[][];
   /** The items' different due times, in order. */
   due_times: number[];
   check: HomeworkCheck | null;
@@ -3900,7 +3908,7 @@ interface CheckPreviewRequest {
 interface TeacherRequest {
   code: string;
   secret: string;
-  /** The number of the student to remove, rename, choose or give a new code. */
+  /** The number of the student to remove, rename, choose, merge or give a new code. */
   student?: number;
   /** Their new name. */
   name?: string;
@@ -3917,7 +3925,7 @@ interface StudentRequest {
   code: string;
   key: string;
   name?: string;
-  /** False asks for a refusal if somebody else has that name. */
+  /** True says that any other student with that name is somebody else. False asks for a refusal then. */
   may_share_name?: boolean;
 }
 

@@ -1,5 +1,5 @@
 /** The options of the file for a gradebook: which mark, and which of the records that share a name. */
-import { make } from "../core/dom.js";
+import { make, makeButton } from "../core/dom.js";
 import { dueText } from "./due.js";
 import { exactly, momentOf } from "./words.js";
 
@@ -28,7 +28,32 @@ export function unnamedNote({ asks_names: asksNames }, { students }) {
 }
 
 /**
- * Return radio buttons for each name that several records share. A value is a student's number, or 0 for no choice.
+ * Return the ways to settle each name that different students have.
+ * @param {HomeworkResults} results
+ * @param {(student: HomeworkStudent) => void} rename @param {(student: HomeworkStudent) => void} merge
+ */
+export const clashChoices = ({ students, name_clashes: clashes }, rename, merge) =>
+  clashes.map((numbers) => {
+    const records = students.filter((each) => numbers.includes(each.number));
+    const lines = records.map((each) => make("p", `No. ${each.number}: ${summaryOf(each)}`));
+    const ways = [
+      ...records.map((each) => makeButton(`Rename no. ${each.number}`, () => rename(each))),
+      makeButton("They’re the same student", () => merge(records[0])),
+    ];
+    return make(
+      "fieldset",
+      make("legend", make("bdi", records[0].name)),
+      ...lines,
+      make("div.ways", ...ways),
+    );
+  });
+
+/** @param {HomeworkStudent} record */
+const summaryOf = (record) =>
+  `${record.percent_done}% of all items; last worked ${momentOf(record.worked_at)}`;
+
+/**
+ * Return radio buttons for each student who has several records. A value is a student's number, or 0 for no choice.
  * @param {HomeworkResults} results
  */
 export function namesakeChoices({ students, namesakes, due_times: times }) {
@@ -47,8 +72,7 @@ export function namesakeChoices({ students, namesakes, due_times: times }) {
       const marks = times.map(
         (at, place) => `${each.percent_by_due[place]}% of the work due ${dueText(at)}; `,
       );
-      const rest = `${each.percent_done}% of all items; last worked ${momentOf(each.worked_at)}`;
-      return radio(each.number, `No. ${each.number}: ${marks.join("")}${rest}`);
+      return radio(each.number, `No. ${each.number}: ${marks.join("")}${summaryOf(each)}`);
     });
     const legend = make("legend", make("bdi", records[0].name));
     return make("fieldset", legend, radio(0, "The best record for each mark"), ...choices);

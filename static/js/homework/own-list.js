@@ -15,10 +15,14 @@ export const keepOwn = (own) => kept.set(own.code, JSON.stringify(own));
 /** @param {string} code */
 export const forgetOwn = (code) => kept.set(code, null);
 
-/** Return those that haven't expired, newest first. @returns {OwnHomework[]} */
+/**
+ * Return them, newest first. `expiresAt` only gives that order: every use postpones the real date, and this
+ * browser doesn't hear of the students'.
+ * @returns {OwnHomework[]}
+ */
 export const allOwn = () =>
   kept
     .names()
     .map((name) => kept.parsed(name))
-    .filter((each) => each?.expiresAt * 1000 > Date.now())
+    .filter((each) => each?.secret)
     .sort((a, b) => b.expiresAt - a.expiresAt);

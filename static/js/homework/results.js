@@ -8,7 +8,7 @@ import { byId, make, makeButton, saveFile, setText } from "../core/dom.js";
 import { requestPersistence } from "../core/persistence.js";
 import { offerOpener } from "../teach/opener.js";
 import { ask } from "./api.js";
-import { chosenMark, namesakeChoices, offerMarks, unnamedNote } from "./gradebook.js";
+import { chosenMark, clashChoices, namesakeChoices, offerMarks, unnamedNote } from "./gradebook.js";
 import { allOwn, forgetOwn, keepOwn, resultsLink } from "./own-list.js";
 import { marksOf, printedTables, studentTable } from "./student-table.js";
 import { checkParts, questionCard } from "./tables.js";
@@ -36,8 +36,8 @@ async function load() {
   if (answer.results.is_partial) {
     drawFirstRows(answer);
     answer = await ask("results", own);
-    setText(byId("news"), "");
   }
+  setText(byId("news"), "");
   ({ homework, results } = answer);
   requestPersistence();
   const listed = allOwn().find((each) => each.code === homework.code);
@@ -68,6 +68,9 @@ function drawLinks({ url, is_local: isLocal }) {
   byId("large-qr").setAttribute("href", qr);
   byId("only-here").hidden = !isLocal;
   setText(byId("expires"), dayOf(homework.expires_at));
+  const first = dayOf(Math.min(homework.expires_at, ...results.students.map((each) => each.expires_at)));
+  const records = `A student’s record goes sooner if they stop working. Download the marks before ${first} to have them all.`;
+  setText(byId("records-expire"), results.students.length > 0 ? records : "");
   setText(byId("close"), homework.is_closed ? "Reopen" : "Close");
 }
 
@@ -109,6 +112,8 @@ function draw() {
   offerMarks(markField, results);
   byId("gradebook").hidden = !students.some((each) => each.name);
   byId("namesakes").replaceChildren(...namesakeChoices(results));
+  byId("clashes").replaceChildren(...clashChoices(results, beginRenaming, merge));
+  byId("clashes-part").hidden = results.name_clashes.length === 0;
   byId("namesakes-part").hidden = results.namesakes.length === 0;
   for (const id of ["csv", "students-part"]) byId(id).hidden = students.length === 0;
 }
@@ -161,6 +166,22 @@ byId("namesakes").onchange = ({ target }) => {
     }
   });
 };
+
+/** @param {HomeworkStudent} student */
+function beginRenaming({ number, name }) {
+  [numberField.valueAsNumber, nameField.value] = [number, name];
+  nameField.focus();
+}
+
+/** @param {HomeworkStudent} student */
+function merge({ number }) {
+  saying("clashes-says", async () => {
+    await ask("merge", { ...own, student: number });
+    await load();
+    announce("They now count as one student.");
+    byId("marks").focus();
+  })();
+}
 
 const typedStudent = () => results.students.find((each) => each.number === numberField.valueAsNumber);
 

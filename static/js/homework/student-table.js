@@ -25,7 +25,7 @@ function nameOf(student) {
 }
 
 /**
- * Return each student's records that count: the one that the teacher chose, or else all with their name.
+ * Return each student's records that count: the one that the teacher chose, or else all of theirs.
  * @param {Pick<HomeworkResults, "students" | "namesakes">} results
  */
 function recordsByStudent({ students, namesakes }) {

@@ -23,7 +23,7 @@ export function drawResults({ results: all, runs, slide, csv, ended }, isCovered
   redraw(byId("runs"), runs, () => runList(runs));
   byId("csv").setAttribute("href", address(csv));
   redraw(byId("results"), results, () =>
-    results.map(({ question, rounds, right, link }) => {
+    results.map(({ question, rounds, right, link, earlier_session: session }) => {
       const scores = rounds.flatMap((counts) => {
         const total = counts.reduce((sum, count) => sum + count, 0);
         if (total && right.length === 0) return counted(total, "answer");
@@ -35,7 +35,7 @@ export function drawResults({ results: all, runs, slide, csv, ended }, isCovered
         : "";
       return make(
         "li",
-        make("p", ...words(question)),
+        make("p", session ? make("span.hint", `Earlier session ${session} · `) : "", ...words(question)),
         make("b", scores.join("; then ") || "Nobody voted"),
         " ",
         run,
