@@ -231,11 +231,15 @@ class EtcdCluster(RealCluster):
         self.parameters[name] = text
 
 
-def request(port: int, path: str, body: str | None, seconds: float, method: str = "POST") -> Any:
+def request(
+    port: int, path: str, body: str | None, seconds: float, method: str = "POST", login: str = ""
+) -> Any:
     """Return a member's answer. After an error, a proposal may still commit, so its outcome is unknown."""
     try:
         with closing(HTTPConnection(LOOPBACK, port, timeout=seconds)) as connection:
-            connection.request("GET" if body is None else method, path, body)
+            connection.request(
+                "GET" if body is None else method, path, body, {"Authorization": login} if login else {}
+            )
             response = connection.getresponse()
             answer = json.load(response)
     except ConnectionRefusedError:

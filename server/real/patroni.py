@@ -2,15 +2,18 @@
 
 Each node advertises one address to all the others, so its proxy has to find out who's calling. Every agent
 logs in under a name of its own, which is in the first bytes that it sends to a server or to another agent.
+
+Other users of the machine can reach loopback, and the servers, the agents and the store could each run a
+command for them. So all three need the cluster's random password.
 """
 
 from __future__ import annotations
 
 import importlib.metadata
 import json
+import os
 import signal
 import sys
-from base64 import b64encode
 from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from functools import partial
@@ -34,6 +37,8 @@ from server.systems import SYSTEMS
 
 STORE = "store"
 SCOPE = "cluster"
+ROOT = "root"
+"""The one account of the store, and of each agent's API."""
 BY_ITSELF = "Patroni does that by itself."
 TAGS = ("nofailover", "nosync", "failover_priority")
 """The parameters in each agent's own file. The others are in the store."""
@@ -104,10 +109,13 @@ class PatroniCluster(PostgresqlCluster):
         ports = free_ports(self.cleanup)
         self._ports = {node: next(ports) for node in self.nodes}
         self._api_ports = {node: next(ports) for node in self.nodes}
-        self._start_store(next(ports), next(ports))
+        self._password = os.urandom(16).hex()
+        self._start_store(next(ports))
         self._publish_settings()
         self.copy_databases(self.server_version)
-        roles = "".join(f"create role {_user(node)} superuser login\n" for node in self.nodes)
+        password = f"password '{self._password}'\n"
+        roles = f"set password_encryption = 'scram-sha-256'\nalter role postgres {password}"
+        roles += "".join(f"create role {_user(node)} superuser login {password}" for node in self.nodes)
         for node in self.nodes:
             self._write_agent_file(node)
         primary, *standbys = self.nodes
@@ -122,8 +130,9 @@ class PatroniCluster(PostgresqlCluster):
             wait_for(lambda: self._wake() and self.sync_standby() is None, "nosync to take effect")
         self._wake()  # As in the simulator, every agent's loop begins now.
 
-    def _start_store(self, port: int, peer_port: int) -> None:
-        self._store_port, url, peer_url = port, f"http://{LOOPBACK}:{port}", f"http://{LOOPBACK}:{peer_port}"
+    def _start_store(self, port: int) -> None:
+        self._store_port, url = port, f"http://{LOOPBACK}:{port}"
+        peer_url = "unix://peers:0"  # Peers need no password, so this is a socket in the scratch folder.
         flags = {
             "data-dir": STORE,
             "listen-client-urls": url,
@@ -131,25 +140,38 @@ class PatroniCluster(PostgresqlCluster):
             "listen-peer-urls": peer_url,
             "initial-advertise-peer-urls": peer_url,
             "initial-cluster": f"default={peer_url}",
+            "bcrypt-cost": "4",  # The cheapest, because the driver logs in for every request.
         }
         arguments = [f"--{name}={text}" for name, text in flags.items()]
         self.processes[STORE] = self.scratch.spawn(STORE, [self._etcd, *arguments])
-        wait_for(lambda: self._read_key("config") is None, "etcd to start")
+        wait_for(lambda: self._ask_store("auth/role/list"), "etcd to start")
+        self._ask_store("auth/user/add", name=ROOT, password=self._password)
+        self._ask_store("auth/role/add", name=ROOT)
+        self._ask_store("auth/user/grant", user=ROOT, role=ROOT)
+        self._ask_store("auth/enable")
+
+    def _account(self, user: str) -> dict[str, str]:
+        return {"username": user, "password": self._password}
+
+    def _basic(self, user: str) -> str:
+        """Return the HTTP header's value with which a user logs in to an agent."""
+        return f"Basic {etcd.encoded(f'{user}:{self._password}')}"
 
     def _write_agent_file(self, node: NodeId) -> None:
-        login = {"username": _user(node), "password": "none", "sslmode": "disable", "gssencmode": "disable"}
+        login = self._account(_user(node)) | {"sslmode": "disable", "gssencmode": "disable"}
         server_proxy = self.links.proxy(self._caller, node, self._ports[node])
         api_proxy = self.links.proxy(self._caller, node, self._api_ports[node])
         store_proxy = self.links.proxy(node, STORE, self._store_port)
         settings = {
             "scope": SCOPE,
             "name": node,
-            "etcd3": {"hosts": f"{LOOPBACK}:{store_proxy}", "use_proxies": True},
+            "etcd3": {"hosts": f"{LOOPBACK}:{store_proxy}", "use_proxies": True, **self._account(ROOT)},
             "restapi": {
                 "listen": f"{LOOPBACK}:{self._api_ports[node]}",
                 "connect_address": f"{LOOPBACK}:{api_proxy}",
+                "authentication": self._account(ROOT),
             },
-            "ctl": {"authentication": {"username": _user(node), "password": "none"}},
+            "ctl": {"authentication": self._account(_user(node))},
             "watchdog": {"mode": "off"},  # By default, Patroni would use this machine's.
             "postgresql": {
                 "listen": f"{LOOPBACK}:{self._ports[node]}",
@@ -158,7 +180,7 @@ class PatroniCluster(PostgresqlCluster):
                 "bin_dir": str(self.programs),
                 "pgpass": str(self.scratch.root / f"{node}.pgpass"),
                 "authentication": {
-                    "superuser": {"username": "postgres"},
+                    "superuser": self._account("postgres"),
                     "replication": login,
                     "rewind": login,
                 },
@@ -168,15 +190,19 @@ class PatroniCluster(PostgresqlCluster):
         self.scratch.write(f"{node}.yml", json.dumps(settings))
 
     async def _caller(self, streams: Streams) -> Address:
-        """Return the node whose name is in a connection's first bytes, and leave them for the callee."""
+        """Return the node whose name is in a connection's first bytes, and leave them for the callee.
+
+        An agent's API has only one account, so the caller's own login is replaced with it."""
         reader = streams[0]
         data = await reader.read(CHUNK_BYTES_MAX)
         if reader.at_eof():
             raise EOFError
-        reader.feed_data(data)
         for node in self.nodes:
-            if _user(node).encode() in data or b64encode(f"{_user(node)}:none".encode()) in data:
+            login = self._basic(_user(node)).encode()
+            if _user(node).encode() in data or login in data:
+                reader.feed_data(data.replace(login, self._basic(ROOT).encode()))
                 return node
+        reader.feed_data(data)
         return "operator"
 
     def launch(self, node: NodeId) -> None:
@@ -198,9 +224,8 @@ class PatroniCluster(PostgresqlCluster):
         """Begin a loop in every agent, by a change of the configuration that changes nothing."""
         for node in self.processes.keys() & self.nodes:
             with suppress(NotHere, Unanswered):
-                etcd.request(
-                    self._api_ports[node], "/config", '{"unset": null}', etcd.QUESTION_SECONDS, "PATCH"
-                )
+                port, login = self._api_ports[node], self._basic(ROOT)
+                etcd.request(port, "/config", '{"unset": null}', etcd.QUESTION_SECONDS, "PATCH", login)
         return True
 
     def _has_settled(self) -> bool:
@@ -212,9 +237,13 @@ class PatroniCluster(PostgresqlCluster):
 
     # --- the store ----------------------------------------------------------------------------------
 
+    def _ask_store(self, path: str, token: str = "", **fields: str) -> Any:
+        body = json.dumps(fields)
+        return etcd.request(self._store_port, f"/v3/{path}", body, etcd.QUESTION_SECONDS, login=token)
+
     def _call_store(self, path: str, name: str, **fields: str) -> Any:
-        body = json.dumps({"key": etcd.encoded(f"/service/{SCOPE}/{name}"), **fields})
-        return etcd.request(self._store_port, f"/v3/kv/{path}", body, etcd.QUESTION_SECONDS)
+        token = self._ask_store("auth/authenticate", name=ROOT, password=self._password)["token"]
+        return self._ask_store(f"kv/{path}", token, key=etcd.encoded(f"/service/{SCOPE}/{name}"), **fields)
 
     def _read_key(self, name: str) -> str | None:
         found = self._call_store("range", name).get("kvs")
@@ -313,7 +342,8 @@ class PatroniCluster(PostgresqlCluster):
         return super().has_rejoined(node) and not (is_due and self.sync_standby() is None)
 
     def _patronictl(self, action: str, candidate: NodeId) -> str:
-        settings = {"scope": SCOPE, "etcd3": {"hosts": f"{LOOPBACK}:{self._store_port}"}}
+        store = {"hosts": f"{LOOPBACK}:{self._store_port}", **self._account(ROOT)}
+        settings = {"scope": SCOPE, "etcd3": store, "ctl": {"authentication": self._account(ROOT)}}
         file = self.scratch.write("patronictl.yml", json.dumps(settings))
         program = (sys.executable, "-c", "from patroni.ctl import ctl; ctl()")
         try:

@@ -54,7 +54,11 @@ CONFIGURATION = {
     "log_line_prefix": "",
 }
 """The settings that differ from PostgreSQL's defaults."""
-INITDB = ("-U", "postgres", "-A", "trust", "-E", "UTF8", "--data-checksums", "--no-sync", "--wal-segsize=1")
+INITDB = (
+    "-U", "postgres", "--auth-local=trust", "--auth-host=scram-sha-256", "-E", "UTF8", "--data-checksums",
+    "--no-sync", "--wal-segsize=1",
+)  # fmt: skip
+"""Only the sockets need no password, because the scratch folder keeps other users away from them."""
 SCHEMA = """
 create table store (key text primary key, value text)
 create table writes (operation integer)

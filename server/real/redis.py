@@ -1,12 +1,14 @@
 """Real Redis: a master, two replicas and three Sentinels.
 
 Each process announces one address to all the others: that of the proxy in front of it. It makes its own
-calls from a loopback address of its own, which tells the proxy who's calling.
+calls from a loopback address of its own, which tells the proxy who's calling. Other users of the machine
+can reach those proxies, so every process needs the cluster's random password.
 """
 
 from __future__ import annotations
 
 import json
+import os
 import shutil
 import sys
 from collections.abc import Mapping, Sequence
@@ -57,6 +59,8 @@ class RedisCluster(RealCluster):
 
     title = "Redis"
     others: ClassVar[tuple[Address, ...]] = SENTINELS
+    password: str | None = None
+    """None until the cluster starts. Before that, nothing listens outside the scratch folder."""
 
     @classmethod
     def variant(cls, parameters: Mapping[str, object]) -> type[RealCluster]:
@@ -89,11 +93,13 @@ class RedisCluster(RealCluster):
     def start(self) -> None:
         """Let the replicas sync, then start the Sentinels and wait until each has heard from everybody."""
         names, (master, *replicas) = (*self.nodes, *self.others), self.nodes
+        self.password = os.urandom(16).hex()
         self._ports = {name: self.links.proxy(self._caller, name, self.socket(name)) for name in names}
         self._promotions, self._masters = dict.fromkeys(self.nodes, 0), {master}
         for node in self.nodes:
             lines = [f"{name} {json.dumps(text)}" for name, text in self._parameters_in("redis.conf").items()]
             lines += [f"replica-announce-ip {LOOPBACK}", f"replica-announce-port {self._ports[node]}"]
+            lines += [f"requirepass {self.password}", f"masterauth {self.password}"]
             lines.append(f"repl-diskless-sync-max-replicas {len(replicas)}")  # The first sync needn't wait.
             self._write_file(node, lines + [f"replicaof {self._address(master)}"] * (node != master))
         self.boot(master)
@@ -121,11 +127,12 @@ class RedisCluster(RealCluster):
             f"announce-ip {LOOPBACK}",
             f"announce-port {self._ports[name]}",
             f"monitor {MASTER} {self._address(self.nodes[0])} {quorum}",
+            f"auth-pass {MASTER} {self.password}",
             *(f"{setting} {MASTER} {text}" for setting, text in own.items()),
             *(f"known-replica {MASTER} {self._address(node)}" for node in self.nodes[1:]),
             *(f"known-sentinel {MASTER} {self._address(each)} {ids[each]}" for each in ids),
         ]
-        return [f"sentinel {line}" for line in lines]
+        return [f"requirepass {self.password}", *(f"sentinel {line}" for line in lines)]
 
     def _write_file(self, name: Address, lines: list[str]) -> None:
         places = {"dir": self.scratch.folder(name), "unixsocket": self.socket(name)}
@@ -198,8 +205,37 @@ class RedisCluster(RealCluster):
 
     # --- asking -------------------------------------------------------------------------------------
 
+    def _send(
+        self, name: Address, requests: Sequence[Request], seconds: float = QUESTION_SECONDS
+    ) -> list[Any]:
+        """Send requests in one piece, and return their replies. Raises `NotHere`, `Rejected` or `Unanswered`.
+
+        Each call has a new connection: `WAIT` is about its own, and a failover closes them all."""
+        connection = redis.UnixDomainSocketConnection(
+            str(self.socket(name)),
+            password=self.password,
+            socket_timeout=seconds,
+            protocol=2,
+            decode_responses=True,
+            driver_info=None,
+        )
+        is_sent = False
+        try:
+            connection.connect()
+            is_sent = True
+            connection.send_packed_command([b"".join(connection.pack_commands(requests))])
+            return [connection.read_response() for _ in requests]
+        except (redis.ReadOnlyError, redis.BusyLoadingError) as problem:
+            raise NotHere(str(problem)) from None
+        except redis.ResponseError as problem:
+            raise Rejected(str(problem)) from None
+        except (redis.RedisError, OSError) as problem:
+            raise Unanswered(str(problem)) if is_sent else NotHere("connection refused") from None
+        finally:
+            connection.disconnect()
+
     def _ask(self, name: Address, *words: str | int) -> Any:
-        return send(self.socket(name), [words])[0]
+        return self._send(name, [words])[0]
 
     def _info(self, name: Address) -> dict[str, str]:
         return dict(line.partition(":")[::2] for line in self._ask(name, "INFO").splitlines())
@@ -212,9 +248,7 @@ class RedisCluster(RealCluster):
         if operation.is_routed and not self.leads(node):
             raise NotHere("not a master")
         if operation.kind == "read":
-            value: str | None = send(self.socket(node), [("HGET", "store", operation.key)], PATIENCE_SECONDS)[
-                0
-            ]
+            value: str | None = self._send(node, [("HGET", "store", operation.key)], PATIENCE_SECONDS)[0]
             return value
         key, value = operation.key, operation.value
         change = ("HDEL", "store", key) if value is None else ("HSET", "store", key, value)
@@ -226,10 +260,10 @@ class RedisCluster(RealCluster):
         ]
         wait = operation.replication.split() if operation.replication else self._usual_wait()
         if not wait:
-            send(self.socket(node), requests, PATIENCE_SECONDS)
+            self._send(node, requests, PATIENCE_SECONDS)
             return None
         try:
-            count = send(self.socket(node), [*requests, wait], PATIENCE_SECONDS)[-1]
+            count = self._send(node, [*requests, wait], PATIENCE_SECONDS)[-1]
         except Rejected as problem:
             if wait[0] not in str(problem):
                 raise
@@ -268,7 +302,7 @@ class RedisCluster(RealCluster):
             return self._ask(node, *words)
         # Redis carries out all that arrives in one piece before it serves anybody else.
         requests = [("CONFIG", "SET", STALE_DATA, "yes"), words, ("CONFIG", "SET", STALE_DATA, "no")]
-        return send(self.socket(node), requests)[1]
+        return self._send(node, requests)[1]
 
     def details(self, node: NodeId) -> dict[str, Any]:
         """Return a node's master, the state of its link, and its counts of resyncs."""
@@ -325,13 +359,13 @@ class RedisCluster(RealCluster):
 
     def promote(self, node: NodeId) -> None:
         """Run `REPLICAOF NO ONE`."""
-        send(self.socket(node), [("REPLICAOF", "NO", "ONE"), ("CONFIG", "REWRITE")])
+        self._send(node, [("REPLICAOF", "NO", "ONE"), ("CONFIG", "REWRITE")])
         self.leads(node)
 
     def rejoin(self, node: NodeId) -> None:
         """Run `REPLICAOF` with the newest master."""
         address = self._address(self.one("leader")).split()
-        send(self.socket(node), [("REPLICAOF", *address), ("CONFIG", "REWRITE")])
+        self._send(node, [("REPLICAOF", *address), ("CONFIG", "REWRITE")])
 
     def configure(self, nodes: list[NodeId], name: str, text: str) -> None:
         """Run `CONFIG SET` or `SENTINEL SET`, edit a dead node's file, or change what clients wait for."""
@@ -353,7 +387,7 @@ class RedisCluster(RealCluster):
             self.parameters[name] = text
 
     def _configure_node(self, node: NodeId, name: str, text: str) -> None:
-        send(self.socket(node), [("CONFIG", "SET", name, text), ("CONFIG", "REWRITE")])
+        self._send(node, [("CONFIG", "SET", name, text), ("CONFIG", "REWRITE")])
         busy = ("aof_rewrite_in_progress", "aof_rewrite_scheduled")
         wait_for(lambda: "1" not in map(self._info(node).get, busy), f"{node} to write its first AOF")
 
@@ -362,29 +396,6 @@ class UnwatchedRedisCluster(RedisCluster):
     """The driver of Redis without Sentinels."""
 
     others = ()
-
-
-def send(socket: Path, requests: Sequence[Request], seconds: float = QUESTION_SECONDS) -> list[Any]:
-    """Send requests in one piece, and return their replies. Raises `NotHere`, `Rejected` or `Unanswered`.
-
-    Each call has a new connection: `WAIT` is about its own, and Sentinel closes them all in a failover."""
-    connection = redis.UnixDomainSocketConnection(
-        str(socket), socket_timeout=seconds, protocol=2, decode_responses=True, driver_info=None
-    )
-    is_sent = False
-    try:
-        connection.connect()
-        is_sent = True
-        connection.send_packed_command([b"".join(connection.pack_commands(requests))])
-        return [connection.read_response() for _ in requests]
-    except (redis.ReadOnlyError, redis.BusyLoadingError) as problem:
-        raise NotHere(str(problem)) from None
-    except redis.ResponseError as problem:
-        raise Rejected(str(problem)) from None
-    except (redis.RedisError, OSError) as problem:
-        raise Unanswered(str(problem)) if is_sent else NotHere("connection refused") from None
-    finally:
-        connection.disconnect()
 
 
 def _fields(reply: list[str]) -> dict[str, str]:

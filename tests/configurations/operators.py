@@ -208,7 +208,8 @@ class RedisOperator(Operator):
     def run_all(self, node: str, commands: list[str]) -> str:
         """Use one session."""
         program = self.cluster.program.with_name("redis-cli")
-        output = self.cluster.scratch.run([program, "-s", self.cluster.socket(node)], "\n".join(commands))
+        login = ("-s", self.cluster.socket(node), "--no-auth-warning", "-a", self.cluster.password)
+        output = self.cluster.scratch.run([program, *login], "\n".join(commands))
         assert not re.search("(?m)^ERR", output), output
         return output
 
@@ -426,6 +427,10 @@ class KafkaOperator(ManagedOperator):
 
     def old_value(self, noted: str, command: str) -> str:
         return noted.split()[0]
+
+    def pasted(self, node: str = "A") -> str:
+        """The controller's file has the same lines, so they stand for both roles."""
+        return super().pasted(node).replace("process.roles=broker", "process.roles=broker,controller")
 
     def files(self, node: str) -> list[Path]:
         """The controller goes with A."""

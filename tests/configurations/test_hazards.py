@@ -125,7 +125,14 @@ def test_the_replies_that_we_ask_of_redis_and_sentinel_get_a_verdict() -> None:
     with installed("redis", parameters={"quorum": "3"}) as cluster:
         questions = {"A": ("CONFIG", "GET", "*"), cluster.others[0]: ("SENTINEL", "MASTER", "mymaster")}
         for form in ("--raw", "--no-raw"):
-            client = (cluster.program.with_name("redis-cli"), form, "-s")
+            client = (
+                cluster.program.with_name("redis-cli"),
+                form,
+                "--no-auth-warning",
+                "-a",
+                cluster.password,
+                "-s",
+            )
             replies = [
                 cluster.scratch.run([*client, cluster.socket(name), *words])
                 for name, words in questions.items()
