@@ -10,6 +10,11 @@ from server.cluster.phrases import assignment, counted, duration, mention, times
 
 __all__ = ["Finding", "Promise", "Verdict", "counted", "seconds", "value_text"]
 
+PARTLY_CHECKED = (
+    "No violation was found, but this run is so long that each operation was only compared with recent ones."
+)
+"""Stands in for a promise's claim once the judges have forgotten operations that could disprove it."""
+
 
 class Finding(NamedTuple):
     """Something that a judge noticed at one event. It's a record, never an exception."""
@@ -62,6 +67,10 @@ class Promise:
         """Note that there was an occasion to break it."""
         if not self.is_judged:
             self.is_judged, self._verdict = True, None
+
+    def note_forgetting(self) -> None:
+        """Claim less from now on, because a breach may be missed."""
+        self.claim, self._verdict = PARTLY_CHECKED, None
 
     def break_with(self, says: str, *operations: int) -> Finding:
         """Record a breach and return its finding."""

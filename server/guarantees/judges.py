@@ -92,6 +92,8 @@ class Judges:
             self.reads.judgements.pop(operation, None)
             self.linearizability.found.pop(operation, None)
         self.sessions.forget()
+        for promise in self.sessions.promises() if forgotten else ():
+            promise.note_forgetting()
         self._note_searched(self.linearizability.forget_before(sequence, examined_max))
         self._forgotten_operation = max([self._forgotten_operation, *forgotten])
         return forgotten
@@ -439,7 +441,12 @@ class Judges:
         """Return what a new write or an answered read can change about the verdicts without a finding. Most
         change nothing."""
         judged = [promise.is_judged for promise in self._client_promises]
-        return judged, self.availability.unanswered, len(self.linearizability.open)
+        return (
+            judged,
+            self.availability.unanswered,
+            len(self.linearizability.open),
+            self.linearizability.claim,
+        )
 
 
 _HANDLERS: dict[type[events.Event], Callable[[Judges, Any], None]] = {

@@ -22,7 +22,7 @@ from server.cluster.events import EntryApplied, EntryRevealed
 from server.cluster.functions import FunctionCall, first_result
 from server.cluster.messages import LogEntry
 from server.cluster.phrases import counted, mention
-from server.guarantees.findings import Finding, Verdict
+from server.guarantees.findings import PARTLY_CHECKED, Finding, Verdict
 from server.guarantees.ledger import Ledger, Life
 from server.guarantees.linearizability import HistoryOperation, KeyVerdict, check_key
 from server.guarantees.observed import ObservedCluster, ObservedReplica, ObservedShard, Record, is_same
@@ -80,6 +80,8 @@ class LiveLinearizability:
     found: dict[int, str | None] = field(default_factory=dict)
     """The value found by each cas that changed nothing, when its entry was applied."""
     scan: Scan = field(default_factory=Scan)
+    claim: str = "One order of all operations explains every answer."
+    """The sentence shown while it holds. The log's order proves it at any length, but a search doesn't."""
 
     def key(self, name: str) -> LiveKey:
         """Return the key's history, creating it if necessary."""
@@ -303,8 +305,14 @@ class LiveLinearizability:
         self.open.pop(key.key, None)
         key.decided_count = key.ended_count
         if key.verdict.held:
+            self.claim = PARTLY_CHECKED if key.forgotten_count else self.claim
             return []
-        key.verdict = key.verdict._replace(says=key.two_results or key.verdict.says)
+        says, (first, *others) = key.verdict.says, key.verdict.counterexample
+        if key.forgotten_count and not others and first.kind == "read" and first.value is not None:
+            # The search takes a value whose write is forgotten for one that was never written.
+            read = f"{mention(key.key)} was read as {mention(first.value)}"
+            says = f"Not linearizable: {read}, although a later write had finished before that read began."
+        key.verdict = key.verdict._replace(says=key.two_results or says)
         self.violated[key.key] = key.verdict
         named = tuple(operation.identity for operation in key.verdict.counterexample)
         return [Finding("linearizable", False, key.verdict.says, named)]
@@ -336,7 +344,7 @@ class LiveLinearizability:
         if self.open:
             names = ", ".join(map(mention, self.open))
             return Verdict(_TITLE, None, f"Not decided yet for {names}: too much to search at once.")
-        return Verdict(_TITLE, True, "One order of all operations explains every answer.")
+        return Verdict(_TITLE, True, self.claim)
 
 
 def _stored(shard: ObservedShard, key: str) -> tuple[str | None, Record | None]:

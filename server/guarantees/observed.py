@@ -393,6 +393,8 @@ class ObservedShard:
         for record in self.scan.take(
             self.records.values(), examined_max, lambda each: each.created_sequence < sequence
         ):
+            if record.entry.kind == "noop":
+                continue  # Its stand-in would pass for a write, whose loss breaks a promise. A term has one.
             is_undecided = record.entry.kind == "cas" and record.is_effective is None and record.is_held()
             if record.entry.operation not in operations and not is_undecided and not self.is_in_use(record):
                 old.append(record)

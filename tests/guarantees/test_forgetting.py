@@ -14,6 +14,7 @@ from server.cluster.families import FAMILIES
 from server.explore.case import play_seed
 from server.explore.families import PROFILES
 from server.guarantees import Judges, ledger
+from server.guarantees.findings import PARTLY_CHECKED
 from server.language import parse
 from tests.support import tiers
 
@@ -62,6 +63,51 @@ def test_random_faults_are_counted_the_same(family: str, shards: int, seed: int)
     policies = PROFILES[family].policies
     policy = policies[seed // 2 % len(policies)] if seed % 2 else "async"
     compare(play_seed(policy, seed + 4, family=family, shards=shards).trial.simulation.trace)
+
+
+def trace_of(*lines: str, **values: str) -> list[Event]:
+    """Return the trace of a run with a second between its commands."""
+    simulation = Simulation(Settings().with_values(values), 1)
+    for line in lines:
+        simulation.execute(parse(line))
+        simulation.run_until(simulation.now_us + 1_000_000)
+    return simulation.trace
+
+
+def after_a_lost_write(*lines: str) -> tuple[Judges, Judges]:
+    """Compare the judges on a run in which x=7 is the last write to survive a failover."""
+    before = [f"write x {number}" for number in range(8)]
+    before += ["cut A B", "cut A C", "write x lost", "kill A", "promote B", "read y"]
+    before += ["heal"] * 8  # Time for the client to find the new leader.
+    return compare(trace_of(*before, *lines, replication="async", failover="manual"))
+
+
+def test_a_forgotten_write_is_not_said_to_be_never_written() -> None:
+    _, short = after_a_lost_write("read x")
+    assert short.verdicts()["linearizable"].says == (
+        "Not linearizable: x was read as 7, although a later write had finished before that read began."
+    )
+
+
+def test_a_long_run_claims_no_more_than_was_checked() -> None:
+    """A lost write takes away the log's proof, and the search that follows doesn't see old operations."""
+    full, short = after_a_lost_write("write x new", "read x")
+    for name in ("linearizable", "read_your_writes"):
+        assert (short.verdicts()[name].held, short.verdicts()[name].says) == (True, PARTLY_CHECKED)
+    assert full.verdicts()["linearizable"].says == "One order of all operations explains every answer."
+    assert all(each.says != PARTLY_CHECKED for each in full.verdicts().values())
+
+
+def test_the_order_of_the_log_proves_a_run_of_any_length() -> None:
+    full, short = compare(trace_of(*(f"write x {number}" for number in range(8)), "read x"))
+    assert len(short.ledger.lives) < len(full.ledger.lives)
+    assert short.verdicts()["linearizable"] == full.verdicts()["linearizable"]
+    assert short.verdicts()["monotonic_writes"].says == PARTLY_CHECKED
+
+
+def test_an_old_empty_entry_is_not_taken_for_a_lost_commit() -> None:
+    """A former leader commits its term's first entry long after it was replaced."""
+    compare(play_seed(PROFILES["primary"].policies[1], 7, family="primary").trial.simulation.trace)
 
 
 def promotions_under_load(seed: int) -> list[Event]:

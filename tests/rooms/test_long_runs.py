@@ -353,7 +353,10 @@ def test_a_long_branch_can_be_entered_without_checkpoints() -> None:
     room_of(harness).checkpoints.taken.clear()
     enter(harness, 1)
     harness.tick()
-    assert (play(harness).now_us, play(harness).state) == (before.now_us, before.state)
+    assert play(harness).now_us == before.now_us
+    for run in (play(harness), before):
+        run.advance(run.now_us + 100_000)  # Verdicts say that operations are forgotten at the next event.
+    assert play(harness).state == before.state
     assert before.event_count > 2_000
 
 
