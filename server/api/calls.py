@@ -26,10 +26,13 @@ class Call:
     """The path of that URL."""
     suffix: str = ""
     """The ending of a page's path: `.html` on a site of plain files."""
+    needs_room: bool = False
+    """What its `Route` says."""
 
     @property
     def room(self) -> str | None:
         """The key of the room that the request is about. `?page=` names the page."""
+        assert self.needs_room, "Set needs_room in this Route, or it fails on a server with several workers."
         return None if self.visitor is None else room_key(self.visitor, self.query.get("page"))
 
     def number(self, name: str, default: int) -> int:

@@ -33,6 +33,8 @@ class Route(NamedTuple):
     """The largest body. For a file it's one byte more: the handler gets that much, and says why not."""
     is_part: bool = False
     """True if the reply is the main part of a page. Flask's own view then sends the whole page."""
+    needs_room: bool = False
+    """True if the handler needs the visitor's room in this worker's memory. `Call.room` insists on it."""
 
     def load(self) -> Callable[..., Work[Reply]]:
         """Return the handler, which takes the `Service`, the `Call` and the parts of the path."""
@@ -40,16 +42,16 @@ class Route(NamedTuple):
 
 
 HANDLERS = {
-    "history": Route("GET", "/history.json", "runs:history"),
-    "track": Route("GET", "/track.json", "runs:track"),
-    "cure": Route("GET", "/cure.json", "runs:cure"),
-    "why": Route("GET", "/why.json", "runs:why"),
-    "winners": Route("GET", "/winners.json", "runs:winners"),
-    "mode": Route("GET", "/mode.json", "runs:mode"),
-    "moved": Route("GET", "/moved.json", "runs:moved"),
+    "history": Route("GET", "/history.json", "runs:history", needs_room=True),
+    "track": Route("GET", "/track.json", "runs:track", needs_room=True),
+    "cure": Route("GET", "/cure.json", "runs:cure", needs_room=True),
+    "why": Route("GET", "/why.json", "runs:why", needs_room=True),
+    "winners": Route("GET", "/winners.json", "runs:winners", needs_room=True),
+    "mode": Route("GET", "/mode.json", "runs:mode", needs_room=True),
+    "moved": Route("GET", "/moved.json", "runs:moved", needs_room=True),
     "logs_read": Route("POST", "/logs/read.json", "runs:read_logs"),
-    "export": Route("GET", "/export/<name>", "runs:export"),
-    "bring": Route("POST", "/scenario", "runs:open_scenario", FILE_BYTES_MAX + 1),
+    "export": Route("GET", "/export/<name>", "runs:export", needs_room=True),
+    "bring": Route("POST", "/scenario", "runs:open_scenario", FILE_BYTES_MAX + 1, needs_room=True),
     "experiment_report": Route("GET", "/experiments/<name>/results.json", "experiments:report"),
     "experiment_given": Route("GET", "/experiments/<name>/given.json", "experiments:given"),
     "experiment_table": Route("GET", "/experiments/<name>/results.csv", "experiments:table"),

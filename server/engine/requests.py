@@ -28,7 +28,8 @@ def respond(service: Service, visitor: str, request: Mapping[str, Any]) -> Work[
                 return refusal(f"This request is too large. The limit is {route.bytes_max:,} bytes.", 413)
             fields = dict(reversed(parse_qsl(query, keep_blank_values=True)))  # The first of a name counts.
             root = request.get("root") or "/"
-            call = Call(visitor, fields, body[: route.bytes_max], root, urlsplit(root).path, ".html")
+            base = urlsplit(root).path
+            call = Call(visitor, fields, body[: route.bytes_max], root, base, ".html", route.needs_room)
             return (yield from _handled(route.load(), service, call, parts))
     for rule, what in NEEDS_SERVER.values():
         if match_rule(rule, path) is not None:

@@ -47,7 +47,8 @@ class FlaskHost:
         request.max_content_length = route.bytes_max
         body = request.get_data(cache=False) if request.method == "POST" else b""
         visitor = visitors.key(visitors.present_token())
-        call = Call(visitor, request.args, body, reach.root_url(), f"{request.script_root}/")
+        base = f"{request.script_root}/"
+        call = Call(visitor, request.args, body, reach.root_url(), base, needs_room=route.needs_room)
         return self._response(finish(route.load()(self.service, call, **parts)))
 
     def _response(self, reply: Reply) -> flask.Response:

@@ -13,6 +13,7 @@ import hashlib
 
 import flask
 
+from server.api.routes import HANDLERS
 from server.lectures.documents import LIVE_PAGE
 from server.rooms.registry import Rooms
 from server.web.middleware import ROUTE
@@ -22,8 +23,6 @@ from server.web.visitors import Visitors
 KEY_LENGTH = 8
 RECONNECT_HEADER = "X-Reconnect"
 """Tells a page that its socket is on another worker than the one that its key leads to now."""
-ROOM_ENDPOINTS = ("history", "track", "cure", "mode", "why", "export", "bring")
-"""The routes that need the visitor's room in this worker's memory."""
 MOVED = "Your run is moving to another server. Try again in a moment."
 
 
@@ -80,7 +79,8 @@ def add_to(app: flask.Flask, rooms: Rooms, visitors: Visitors) -> None:
         return str(flask.g.get("route") or key_of(token or visitors.page_token()))
 
     def check_room_is_here() -> flask.Response | None:
-        if not is_routed() or flask.request.endpoint not in ROOM_ENDPOINTS:
+        route = HANDLERS.get(flask.request.endpoint or "")
+        if not is_routed() or route is None or not route.needs_room:
             return None
         key = visitors.present_key()
         return None if key is None or rooms.table.is_open_here(key) else ask_to_reconnect(refusal(MOVED, 409))

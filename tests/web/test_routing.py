@@ -8,6 +8,7 @@ from typing import Any
 
 import pytest
 
+from server.api.routes import HANDLERS
 from server.web.routing import RECONNECT_HEADER
 from tests.support.halls import ORDER, Lecture
 
@@ -71,11 +72,23 @@ def test_a_handout_asks_the_worker_that_made_it_for_its_recordings(lecture: Lect
 def test_a_page_whose_socket_is_elsewhere_is_told_to_reconnect(lecture: Lecture) -> None:
     browser = lecture.browser
     paths = ["/history.json", "/track.json", "/cure.json", "/export/scenario.yaml"]
+    paths += ["/why.json", "/mode.json", "/winners.json", "/moved.json"]
     socket = lecture.app.extensions["socketio"].test_client(lecture.app, auth={"room": lecture.token})
     assert not any(RECONNECT_HEADER in browser.get(path).headers for path in paths)
     socket.disconnect()  # The room stays in memory, where it may fall behind.
     assert all(RECONNECT_HEADER in browser.get(path).headers for path in [*paths, "/recordings/gone.json"])
     assert RECONNECT_HEADER in browser.post("/scenario", data="script: []").headers
+
+
+def test_a_route_cannot_use_the_room_without_saying_so(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """It fails with one worker too, so whoever adds it finds out."""
+    monkeypatch.setitem(HANDLERS, "history", HANDLERS["history"]._replace(needs_room=False))
+    lecture = Lecture(tmp_path)
+    lecture.app.testing = True
+    with pytest.raises(AssertionError, match="Set needs_room"):
+        lecture.browser.get("/history.json")
 
 
 def test_one_process_gives_out_no_keys_and_ignores_those_it_gets(tmp_path: Path) -> None:
