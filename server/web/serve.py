@@ -150,6 +150,7 @@ def _answer_until_stopped(listener: socket.socket, app: Any, is_stored: bool) ->
     app.extensions["sockets"].connections_max = connections.size
     accepting = listening.Listener(listener, lambda: connections.free() > 0)
     bases = (listening.IdleConnectionMixin, eventlet.wsgi.HttpProtocol)
+    eventlet.wsgi.RESPONSE_414 = listening.ADDRESS_TOO_LONG
     signals = catch_signals(is_stored)
     place = app.extensions["sockets"].rooms.store.database.place
     print(listening.greeting(listener, place), flush=True)

@@ -152,6 +152,11 @@ def test_huge_messages_are_refused(server: Server, size: int) -> None:
     assert is_well(server)
 
 
+def test_an_address_that_is_too_long_gets_a_sentence(server: Server) -> None:
+    answer = requests.get(f"{server.url}play?do={'x' * 8_200}", timeout=60)
+    assert (answer.status_code, answer.text.startswith("This address is too long.")) == (414, True)
+
+
 def test_http_garbage_leaves_no_trace(server: Server) -> None:
     """The server refuses foreign origins and survives malformed HTTP without any error output."""
     polling = f"{server.url}socket.io/?EIO=4&transport=polling"

@@ -50,6 +50,11 @@ SHORTAGES = (errno.EMFILE, errno.ENFILE, errno.ENOBUFS, errno.ENOMEM)
 """Errors of `accept` that go away when another connection closes."""
 AIRPLAY_PORTS = (5000, 7000)
 SUGGESTED_PORTS = range(8000, 8020)
+ADDRESS_TOO_LONG = (
+    b"HTTP/1.0 414 URI Too Long\r\nContent-Type: text/plain\r\nConnection: close\r\n\r\n"
+    b"This address is too long. The limit is about 8,000 characters. Check that you copied only the link.\n"
+)
+"""Replaces the web server's own answer, which is empty. Such a request never reaches the application."""
 
 
 class PortTaken(OSError):

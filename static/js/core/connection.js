@@ -80,6 +80,11 @@ const NO_ANSWER = {
   says: "The server didn’t answer, so this may or may not have happened. Check the diagram before you try again.",
 };
 
+/** The largest request. The server closes a socket that sends more than 64 KiB, and a request has an envelope. */
+const REQUEST_BYTES_MAX = 65_000;
+/** @type {Refusal} */
+const TOO_LARGE = { says: "That’s too much text to send, so nothing was changed. Try something shorter." };
+
 /** Return a time as the server counts it. While the past plays, the page shows fractions of a microsecond. @param {number} us */
 const whole = (us) => Math.floor(us);
 
@@ -200,6 +205,7 @@ export function connect(listener, page = document.body.dataset.page) {
         ok: false,
         error: { says: "You’re not connected to the server, so nothing was sent." },
       };
+    if (new Blob([JSON.stringify(payload)]).size > REQUEST_BYTES_MAX) return { ok: false, error: TOO_LARGE };
     const answer = /** @type {Answer | null} */ (await askOnce(socket, event, payload, ANSWER_WITHIN_MS));
     return answer ?? { ok: false, error: NO_ANSWER };
   }
