@@ -44,6 +44,11 @@ def has_traffic(room: Room) -> bool:
     return any(demand_of(run.state) and run.feed is None for run in _runs(room))
 
 
+def requests_per_second(room: Room) -> float:
+    """Return the background traffic that a room's runs are asked to send."""
+    return sum(demand["offered"] for run in _runs(room) if (demand := demand_of(run.state)))
+
+
 def kept_events(room: Room) -> int:
     """Return how many events a room has in memory."""
     return sum(len(run.simulation.trace) for run in _runs(room))
@@ -60,6 +65,12 @@ def state_bytes(room: Room) -> int:
     return sum(
         OPERATION_BYTES * len(run.judges.ledger.lives) + KEY_BYTES * _key_count(run) for run in _runs(room)
     )
+
+
+def second_run_bytes(room: Room) -> int:
+    """Return roughly what a replay of a room's runs takes. It keeps events that the room may have let go."""
+    events = sum(min(run.event_count, room.limits.events_kept) for run in _runs(room))
+    return EVENT_BYTES * events + state_bytes(room)
 
 
 def buffer_bytes(room: Room) -> int:

@@ -9,7 +9,6 @@ from server.cluster.commands import CommandRefused
 from server.lessons.play import LessonPlay
 from server.rooms.catalogue import Catalogue
 from server.rooms.checkpoints import Checkpoint, still_to_give
-from server.rooms.limits import RoomLimits
 from server.rooms.room import Room
 from server.rooms.slices import Slices
 from server.run.branches import TimedCommand
@@ -62,7 +61,7 @@ class Replayer:
         one."""
         run = yield from self.resumed(room, checkpoint)
         course = play_again(run, still_to_give(commands, checkpoint), until_us, events)
-        yield from self.sliced(room, _letting_go(run, unseen(run, course), until_us, room.limits))
+        yield from self.sliced(room, _letting_go(run, unseen(run, course), until_us, room))
         return run
 
     def beginning(self, room: Room, checkpoint: Checkpoint | None) -> Begin:
@@ -83,14 +82,14 @@ def unseen(run: AnyRun, course: Iterator[None]) -> Iterator[None]:
         yield
 
 
-def _letting_go(run: AnyRun, course: Iterator[None], until_us: int, limits: RoomLimits) -> Work[None]:
+def _letting_go(run: AnyRun, course: Iterator[None], until_us: int, room: Room) -> Work[None]:
     """Replay a long run without piling up old events and steps, which its room would drop all at once."""
     count, last_us = run.event_count, run.now_us
     for _ in course:
-        if run.event_count >= max(count + LET_GO_EVENTS, 2 * limits.history_steps):
+        if run.event_count >= max(count + LET_GO_EVENTS, 2 * room.limits.history_steps):
             if until_us - run.now_us > run.now_us - last_us:  # The last steps have the newest captions.
                 run.take_steps()
-            run.keep_newest(limits.events_kept)
+            run.keep_newest(room.events_kept)
             count, last_us = run.event_count, run.now_us
         yield
 

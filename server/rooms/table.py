@@ -7,7 +7,7 @@ from contextlib import suppress
 
 from server.cluster.commands import CommandRefused
 from server.rooms.broadcast import Delivery, Tab
-from server.rooms.budget import MemoryBudget
+from server.rooms.budget import EVICTED, MemoryBudget
 from server.rooms.leases import Interrupted, Lease
 from server.rooms.limits import RoomLimits
 from server.rooms.loader import RoomLoader
@@ -25,10 +25,6 @@ UNTOUCHED = "Paused, because nobody has used this page for a while. Press Play t
 INTERRUPTED = "room.interrupted"
 """The event that tells a page why its connection is closed, and that it should come back."""
 SUPERSEDED = "Another run has started in the meantime. Try again."
-EVICTED = (
-    "This page was disconnected because the server is full and you hadn't used the page for a while. Your "
-    "run is saved. Reload the page to continue."
-)
 
 
 def room_to_evict(rooms: Iterable[Room], wall: float) -> Room | None:
@@ -189,8 +185,7 @@ class RoomTable:
 
     def _make_space(self, wall: float) -> None:
         """Unload the least used rooms until another one fits. Raises `CommandRefused` if all are in use."""
-        limits = self.limits
-        while len(self.by_key) >= limits.rooms_max or self.budget.used_bytes > limits.memory_bytes_max:
+        while len(self.by_key) >= self.limits.rooms_max or not self.budget.make_light_space(0, wall, 1.0):
             if (room := room_to_evict(self.by_key.values(), wall)) is None:
                 raise CommandRefused(
                     f"This server is full: all {len(self.by_key):,} rooms are in use. Try again later."
@@ -217,11 +212,12 @@ class RoomTable:
                 self._unload(room)
         self.loader.forget_unseen_since(wall - self.limits.forgotten_seconds)
 
-    def _unload(self, room: Room) -> None:
+    def _unload(self, room: Room, says: str = EVICTED) -> None:
         """Remove a room from memory. It's restored from the store when its visitor returns."""
         for connection in room.tabs:
             del self.by_connection[connection]
-            self._closed.append(Delivery(connection, "room.closed", {"says": EVICTED}))
+            self._closed.append(Delivery(connection, "room.closed", {"says": says}))
+        room.tabs.clear()  # This ends the replays that it has asked for.
         self._saver.note_position(room)
         del self.by_key[room.key]
         self.loader.cache_run(room)

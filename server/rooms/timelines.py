@@ -279,7 +279,7 @@ class Timelines:
             room = Room(
                 old.key, point.start or old.start, old.run, self._table.limits, wall, wall, tabs=old.tabs
             )
-            room.branches, room.undo = point.branches(), old.undo
+            room.branches, room.undo, room.events_kept = point.branches(), old.undo, old.events_kept
             room.kept_drag = old.kept_drag if point.start is None else None
             if (checkpoints := old.checkpoints if point.start is None else point.checkpoints) is not None:
                 room.checkpoints = checkpoints.before(room.branches)

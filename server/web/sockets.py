@@ -6,6 +6,7 @@ import itertools
 import logging
 import time
 from collections.abc import Iterable
+from functools import partial
 from typing import Any, cast
 
 import flask
@@ -31,7 +32,7 @@ from server.web import reconnecting, routing
 from server.web.encoding import encode_payload
 from server.web.middleware import is_from_here
 from server.web.process.metrics import Metrics
-from server.web.process.scheduler import share_sockets
+from server.web.process.scheduler import PATIENCE_SECONDS, share_sockets
 from server.web.visitors import COOKIE, Visitors
 
 log = logging.getLogger(__name__)
@@ -127,6 +128,9 @@ class Sockets:
         """How many connections the process can hold."""
         self._is_stopping = False
         rooms.ticker.backlog = self.backlog
+        visitors.scheduler.memory_turn = partial(
+            rooms.table.budget.second_run, patience=PATIENCE_SECONDS, sleep=socketio.sleep
+        )
         share_sockets(socketio, visitors.scheduler)
         socketio.on_event("connect", self.connect)
         socketio.on_event("disconnect", self.disconnect)

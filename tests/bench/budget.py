@@ -1,10 +1,13 @@
-"""Part `budget`: a real server's resident memory, and who has to wait, in three workloads.
+"""Part `budget`: a real server's resident memory, and who has to wait, in four workloads.
 
 - A class: 300 visitors start light traffic, pause and keep their tabs open, under the default budget. Then
   they all play on.
 - Heavy traffic, under `--memory 400`: five visitors overload their clusters until they have to wait, and
   leave. Five more do the same with the largest cluster and the highest rate, and then the first five return.
-  A visitor with light traffic plays throughout.
+  A visitor with light traffic plays throughout. Last, twenty newcomers start light traffic, one after
+  another, while all other tabs stay open.
+- Second runs, under `--memory 400`: five visitors overload their clusters until they have to wait. All at
+  once, they act in the past, fetch their history, ask *Why?*, download their runs and undo.
 - Abandoned rooms, under `--memory 1000`: ten groups of twenty start traffic, make a write of their own, and
   close the tab without pausing. Twenty more stay, and play until their runs have as many events as a room can
   keep. Then all the others come back. The twenty pause meanwhile, and must then play on.
@@ -13,19 +16,26 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, contextmanager
 from tempfile import TemporaryDirectory
 from time import perf_counter
-from typing import Any
+from typing import Any, TypeVar
+from urllib.error import HTTPError
 from urllib.parse import parse_qs
+from urllib.request import Request, urlopen
 
 from server.rooms.broadcast import NO_MEMORY
+from server.web.process.scheduler import Busy
+from server.web.visitors import TOKEN_HEADER
 
 from .browser import served
 from .classroom import Learner, resident_megabytes
 from .neighbours import FAST, LARGEST, LOAD, Tab, Visitor
 from .report import Row
 from .websockets import Clients
+
+Awaited = TypeVar("Awaited")
 
 CLASS, LIGHT = 300, "load writes 6/s"
 SMALL_MB, OVERRUN = 400, 1.1
@@ -35,6 +45,7 @@ OVERLOAD = (
     "set outstanding none", "set latency 5ms", "set client-latency 1ms", "set keys 1000",
     "load writes 1000/s", "load reads 1000/s by 2",
 )  # fmt: skip
+NEWCOMERS, NEWCOMER_SECONDS = 20, 5.0
 MEMORY_MB = 1_000
 GROUP, ABANDONED = 20, 200
 ABANDONED_US, ACTIVE_US = 10_000_000, 310_000_000
@@ -67,8 +78,8 @@ class Watch:
         self.groups.append(Clients())
         return self.groups[-1].add([BrowserTab(self.address, token) for token in tokens])
 
-    def until(self, tabs: list[BrowserTab], is_done: Callable[[BrowserTab], object]) -> None:
-        """Wait until each of these tabs is done. Raises `TimeoutError`."""
+    def until(self, tabs: list[Awaited], is_done: Callable[[Awaited], object]) -> None:
+        """Wait until each of these tabs or requests is done. Raises `TimeoutError`."""
         end_at = perf_counter() + PATIENCE_SECONDS
         while [tab for tab in tabs if not is_done(tab)]:
             if perf_counter() > end_at:
@@ -79,13 +90,51 @@ class Watch:
 
     def ask(self, tabs: list[BrowserTab], event: str, **payload: object) -> list[Any]:
         """Send a request from each tab, and return the answers."""
-        numbers = {tab: next(tab.numbers) for tab in tabs}
-        for tab, number in numbers.items():
-            tab.emit(event, payload, number)
-        self.until(tabs, lambda tab: numbers[tab] in tab.answers)
+        return self.ask_each(event, dict.fromkeys(tabs, payload))
+
+    def ask_each(self, event: str, payloads: dict[BrowserTab, dict[str, object]]) -> list[Any]:
+        """Send each tab's own request, again if the server is busy, and return the answers."""
+        numbers: dict[BrowserTab, int] = {}
+
+        def is_answered(tab: BrowserTab) -> bool:
+            _, answer = tab.answers.get(numbers.get(tab, 0), (0.0, {}))
+            if tab not in numbers or answer.get("error", {}).get("says") == str(Busy()):
+                numbers[tab] = next(tab.numbers)
+                tab.emit(event, payloads[tab], numbers[tab])
+            return numbers[tab] in tab.answers
+
+        self.until(list(payloads), is_answered)
         answers = [tab.answers[number][1] for tab, number in numbers.items()]
         assert all(each["ok"] for each in answers), answers
         return answers
+
+    def fetch(self, tokens: list[str], path: str) -> None:
+        """Fetch an address for all these visitors at once, and again if the server says so."""
+
+        def get(token: str) -> None:
+            while True:
+                try:
+                    with urlopen(Request(self.address + path, headers={TOKEN_HEADER: token})) as response:
+                        if response.read() and response.status == 200:
+                            return
+                except HTTPError as refusal:
+                    if refusal.code != 429:
+                        raise
+
+        with ThreadPoolExecutor(len(tokens)) as pool:
+            requests = [pool.submit(get, token) for token in tokens]
+            self.until(requests, lambda each: each.done())
+        for each in requests:
+            each.result()
+
+    def seconds_to_play(self, token: str) -> float:
+        """Return how long a newcomer waits from opening a tab until their traffic plays, or they give up."""
+        began_at = perf_counter()
+        tabs = self.groups[0].add([BrowserTab(self.address, token)])
+        self.ask(tabs, "command", text=LIGHT)
+        from_us, end_at = tabs[0].now_us, began_at + STUCK_SECONDS
+        self.until(tabs, lambda tab: tab.now_us > from_us + 200_000 or perf_counter() > end_at)
+        return perf_counter() - began_at
 
     def until_stuck(self, tabs: list[BrowserTab]) -> None:
         """Wait until each run has played far enough, or waits for memory and hasn't moved for a while."""
@@ -122,7 +171,7 @@ class Watch:
 
 def budget() -> list[Row]:
     """Measure each workload on a server of its own."""
-    return light_traffic() + heavy_traffic() + abandoned_rooms()
+    return light_traffic() + heavy_traffic() + second_runs() + abandoned_rooms()
 
 
 def light_traffic() -> list[Row]:
@@ -147,7 +196,7 @@ def light_traffic() -> list[Row]:
 
 
 def heavy_traffic() -> list[Row]:
-    """Measure the peak on a server that's too small for its visitors."""
+    """Measure the peak on a server that's too small for its visitors, and how long newcomers wait there."""
     with _watched("--memory", str(SMALL_MB)) as watch:
         watch.ask(watch.open(_visitors(watch.address, 1)), "command", text=LIGHT)
         first, second = _visitors(watch.address, HEAVY), _visitors(watch.address, HEAVY)
@@ -159,11 +208,31 @@ def heavy_traffic() -> list[Row]:
             if tokens is first:
                 watch.groups.pop().close()
         watch.until_stuck(watch.open(first))
-    most_mb = OVERRUN * SMALL_MB
-    peak, most = f"{watch.peak_mb:.0f} MB", f"≤ {most_mb:.0f} MB"
+        seconds = max(watch.seconds_to_play(token) for token in _visitors(watch.address, NEWCOMERS))
+    what, most = f"budget: … the longest wait of {NEWCOMERS} light newcomers", f"≤ {NEWCOMER_SECONDS:g} s"
     return [
-        Row("budget: peak memory under heavy traffic", peak, target=most, is_met=watch.peak_mb <= most_mb)
+        _peak_row("budget: peak memory under heavy traffic", watch.peak_mb),
+        Row(what, f"{seconds:.1f} s", target=most, is_met=seconds <= NEWCOMER_SECONDS),
     ]
+
+
+def second_runs() -> list[Row]:
+    """Measure the peak while heavy visitors on a full server all need a second run."""
+    with _watched("--memory", str(SMALL_MB)) as watch:
+        tabs = watch.open(tokens := _visitors(watch.address, HEAVY))
+        watch.ask(tabs, "press", id="heavy", settings={}, commands=OVERLOAD)
+        watch.ask(tabs, "playback", action="speed", speed=20)
+        watch.until_stuck(tabs)
+        watch.ask_each("branch", {tab: {"at_us": tab.now_us * 9 // 10, "text": "kill A"} for tab in tabs})
+        for path in ("/history.json", "/why.json", "/export/trace.json"):
+            watch.fetch(tokens, path)
+        watch.ask(tabs, "undo")
+    return [_peak_row("budget: peak memory with branches, Why? and Undo", watch.peak_mb)]
+
+
+def _peak_row(what: str, peak_mb: float) -> Row:
+    most_mb = OVERRUN * SMALL_MB
+    return Row(what, f"{peak_mb:.0f} MB", target=f"≤ {most_mb:.0f} MB", is_met=peak_mb <= most_mb)
 
 
 def abandoned_rooms() -> list[Row]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import tracemalloc
+from contextlib import AbstractContextManager
 from pathlib import Path
 from typing import Any
 
@@ -13,7 +14,7 @@ from server.cluster.commands import CommandRefused
 from server.engine.store import PageStore
 from server.rooms import memory
 from server.rooms.broadcast import NO_MEMORY
-from server.rooms.budget import GROWTH_BYTES, GROWTH_SHARE
+from server.rooms.budget import GROWTH_BYTES, GROWTH_SHARE, LIGHT_SHARE, TOO_HEAVY
 from server.rooms.dispatcher import Dispatcher
 from server.rooms.limits import RoomLimits
 from server.rooms.room import Room
@@ -30,8 +31,8 @@ GRACE_SECONDS = RoomLimits().idle_pause_seconds
 
 
 def server_with(rooms_bytes: float, store: Any = None, **limits: Any) -> Harness:
-    """Return a server whose rooms can grow to this size together."""
-    budget_bytes = int((memory.PROGRAM_BYTES + rooms_bytes) / GROWTH_SHARE)
+    """Return a server whose light rooms can grow to this size together."""
+    budget_bytes = int((memory.PROGRAM_BYTES + rooms_bytes) / LIGHT_SHARE)
     return real_harness(store, memory_bytes_max=budget_bytes, **limits)
 
 
@@ -43,6 +44,21 @@ def visit(harness: Harness, key: str, event: str = "", **fields: Any) -> Room:
         harness.take(finish(Dispatcher(harness.rooms).carry_out(key, read_request(event, fields))).deliveries)
     harness.pass_time(0.5, tick_seconds=0.25)
     return harness.rooms.table.by_key[key]
+
+
+def fill(harness: Harness, share: float) -> None:
+    """Let the heap take a share of the budget, which no collection frees."""
+    budget = harness.rooms.table.budget
+    budget.heap_bytes = lambda: int(share * harness.rooms.limits.memory_bytes_max)
+    harness.pass_time(2, tick_seconds=0.5)
+    budget.claim_collection()
+
+
+def grow(room: Room, more_bytes: float) -> Room:
+    """Make a room this much larger, by giving it keys."""
+    keys = range(int(more_bytes / memory.KEY_BYTES))
+    room.run.state["nodes"]["A"]["replicas"][0]["store"].update(dict.fromkeys(keys))
+    return room
 
 
 def test_a_reload_is_not_noticed_and_a_longer_absence_stops_the_clock(harness: Harness) -> None:
@@ -149,7 +165,7 @@ def test_on_a_full_server_a_steady_run_plays_on_with_fewer_events(
 
 
 def test_new_visitors_get_the_last_tenth_and_are_then_refused() -> None:
-    harness = server_with(0)
+    harness = real_harness(memory_bytes_max=int(memory.PROGRAM_BYTES / GROWTH_SHARE))
     with pytest.raises(CommandRefused, match="This server is full"):  # noqa: PT012
         for number in range(20):
             visit(harness, f"visitor {number}", "command", text="write x 1")
@@ -191,9 +207,9 @@ def test_what_the_estimate_misses_stops_traffic_and_is_collected_once() -> None:
     assert not budget.claim_collection()
     budget.heap_bytes = lambda: room.limits.memory_bytes_max
     harness.pass_time(2, tick_seconds=0.5)
-    assert (room.is_waiting, budget.claim_collection()) == (True, True)
+    assert (room.is_waiting, budget.claim_collection()) == (False, True)  # It may be garbage.
     harness.pass_time(2, tick_seconds=0.5)
-    assert not budget.claim_collection()
+    assert (room.is_waiting, budget.claim_collection()) == (True, False)
     budget.heap_bytes = lambda: memory.PROGRAM_BYTES
     harness.pass_time(2, tick_seconds=0.5)
     assert not room.is_waiting
@@ -205,8 +221,7 @@ def test_a_stored_run_waits_for_space_and_comes_back_whole(monkeypatch: pytest.M
     budget, left = harness.rooms.table.budget, visit(harness, "ann", "command", text=LOAD)
     harness.rooms.close("ann")
     harness.pass_time(GRACE_SECONDS + 1, tick_seconds=0.5)
-    budget.heap_bytes = lambda: int(0.97 * left.limits.memory_bytes_max)
-    harness.pass_time(2, tick_seconds=0.5)
+    fill(harness, 0.97)
     assert not harness.rooms.count()
     back = visit(harness, "ann")
     harness.pass_time(2, tick_seconds=0.5)
@@ -220,8 +235,7 @@ def test_a_stored_run_waits_for_space_and_comes_back_whole(monkeypatch: pytest.M
 def test_a_link_that_does_not_fit_says_so_and_can_be_left(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(memory, "EVENTS_MIN", 100)
     harness = server_with(20e6, timer=FakeTimer())
-    harness.rooms.table.budget.heap_bytes = lambda: int(0.97 * harness.rooms.limits.memory_bytes_max)
-    harness.pass_time(2, tick_seconds=0.5)
+    fill(harness, 0.97)
     visit(harness, "ann", "open", link="v=1&do=0:load+writes+10/s&end=60000&look=59000")
     harness.pass_time(2, tick_seconds=0.5)
     keyframes = [each.payload for each in harness.sent["ann"] if each.event == "keyframe"]
@@ -233,8 +247,7 @@ def test_a_link_that_does_not_fit_says_so_and_can_be_left(monkeypatch: pytest.Mo
 def test_replays_that_wait_for_space_take_no_turns_from_another(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(memory, "EVENTS_MIN", 100)
     harness = server_with(20e6, timer=FakeTimer(), restored_at_once=1)
-    harness.rooms.table.budget.heap_bytes = lambda: int(0.97 * harness.rooms.limits.memory_bytes_max)
-    harness.pass_time(2, tick_seconds=0.5)
+    fill(harness, 0.97)
     link = "v=1&do=0:load+writes+10/s&end=60000&look=59000"
     waiting = [visit(harness, key, "open", link=link) for key in ("ann", "bob", "cat")]
     quiet = visit(harness, "dan", "open", link="v=1&do=0:write+x+1&end=3000000&look=2999000")
@@ -258,6 +271,97 @@ def test_a_checkpoint_is_left_out_if_copying_would_pass_the_budget(monkeypatch: 
     assert (room.checkpoints.packed_bytes, room.run.now_us >= 5_000_000) == (before, True)
     harness.pass_time(5, tick_seconds=0.5)
     assert room.checkpoints.packed_bytes > before
+
+
+# --- light and heavy visitors --------------------------------------------------------------------
+
+
+def crowded(*sizes_bytes: float) -> tuple[Harness, list[Room]]:
+    """Return a server of 400 MB, with a paused room of heavy traffic for each size."""
+    harness, rooms = real_harness(memory_bytes_max=400_000_000), []
+    for number, size_bytes in enumerate(sizes_bytes):
+        visit(harness, f"heavy {number}", "playback", action="speed", speed=0.1)
+        visit(harness, f"heavy {number}", "command", text="load writes 500/s")
+        rooms.append(grow(visit(harness, f"heavy {number}", "playback", action="pause"), size_bytes))
+    harness.pass_time(2, tick_seconds=0.5)
+    return harness, rooms
+
+
+@pytest.mark.parametrize("action", ["play", "pause"])
+def test_light_newcomers_play_at_once_and_the_largest_heavy_room_gives_way(action: str) -> None:
+    harness, heavy = crowded(36e6, 40e6, 36e6, 36e6, 36e6)
+    for room in heavy:
+        assert visit(harness, room.key, "playback", action=action).is_waiting is (action == "play")
+    commands, now_us = heavy[1].commands(), heavy[1].run.now_us
+    for number in range(8):
+        assert not visit(harness, f"light {number}", "command", text=LOAD).is_waiting
+        if number == 1:
+            assert all(room.tabs for room in heavy)  # The first ones have a share of their own.
+    assert [bool(room.tabs) for room in heavy] == [True, False, True, True, True]
+    assert harness.last("heavy 1") == {"says": TOO_HEAVY}
+    back = visit(harness, "heavy 1")
+    assert (back.commands(), back.run.now_us >= now_us) == (commands, True)
+
+
+def test_light_traffic_that_has_played_long_is_not_unloaded_for_a_newcomer() -> None:
+    harness = server_with(20e6)
+    visit(harness, "ann", "command", text=LOAD)
+    long = grow(visit(harness, "ann", "playback", action="pause"), 11e6)
+    harness.pass_time(2, tick_seconds=0.5)
+    assert [visit(harness, key, "command", text=LOAD).is_waiting for key in ("bob", "cat")] == [False, True]
+    assert long.tabs
+
+
+def test_traffic_waits_while_a_second_run_of_the_largest_room_still_fits() -> None:
+    harness, (room,) = crowded(120e6)
+    assert visit(harness, room.key, "playback", action="play").is_waiting
+
+
+def second_run(harness: Harness, visitor: str) -> AbstractContextManager[bool]:
+    """Ask for a second run without waiting for a turn. Sleeping lets the server's time pass."""
+    return harness.rooms.table.budget.second_run(visitor, 0, harness.tick)
+
+
+def test_large_second_runs_take_turns_on_a_full_server_and_small_ones_never_wait() -> None:
+    harness, _ = crowded(*[36e6] * 5)
+    visit(harness, "light", "command", text=LOAD)
+    with (
+        second_run(harness, "heavy 0") as first,
+        second_run(harness, "heavy 1") as second,
+        second_run(harness, "light") as light,
+    ):
+        assert (first, second, light) == (True, False, True)
+    with second_run(harness, "heavy 1") as second:
+        assert second
+
+
+def test_second_runs_that_fit_begin_together() -> None:
+    harness, _ = crowded(20e6, 20e6)
+    with second_run(harness, "heavy 0") as first, second_run(harness, "heavy 1") as second:
+        assert (first, second) == (True, True)
+
+
+def test_a_second_run_and_its_garbage_cost_nobody_their_place_and_are_collected_before_the_next() -> None:
+    harness, heavy = crowded(*[36e6] * 5)
+    budget, claims = harness.rooms.table.budget, []
+    with second_run(harness, "heavy 0"):
+        budget.heap_bytes = lambda: 380_000_000
+        harness.pass_time(2, tick_seconds=0.5)
+        assert not budget.claim_collection()
+    harness.pass_time(1.5, tick_seconds=0.5)
+    assert not visit(harness, "light", "command", text=LOAD).is_waiting
+    assert all(room.tabs for room in heavy)
+    with budget.second_run("heavy 1", 0, lambda _: claims.append(budget.claim_collection())):
+        assert claims == [True]
+
+
+def test_undo_on_a_full_server_keeps_no_more_events_than_its_room(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(memory, "EVENTS_MIN", 100)
+    harness = server_with(4e6)
+    visit(harness, "ann", "command", text=LOAD)
+    harness.pass_time(5, tick_seconds=0.5)
+    before = memory.kept_events(visit(harness, "ann", "command", text="kill B"))
+    assert memory.kept_events(visit(harness, "ann", "undo")) < 1.1 * before
 
 
 def test_the_default_holds_the_classes_that_the_manual_promises() -> None:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Generator
+from contextlib import nullcontext
 from queue import Queue
 from threading import Event, Thread
 from typing import Any
@@ -22,6 +23,7 @@ class Transport:
 
     def __init__(self) -> None:
         self.closed = self.upgraded = False
+        self.last_ping: float | None = None
         self.queue: Queue[str] = Queue()
 
     def close(self, wait: bool) -> None:
@@ -90,6 +92,16 @@ def test_who_never_stops_is_told_and_disconnected() -> None:
     assert wire.log.count(scheduling.TOO_MANY) == 1
 
 
+@pytest.mark.parametrize("is_pong_stuck", [False, True])
+def test_a_flood_that_is_read_slowly_is_told_before_its_ping_times_out(is_pong_stuck: bool) -> None:
+    """A client that answers its pings may go on at the same pace."""
+    wire = Wire()
+    wire.cost_seconds, wire.transport.last_ping = 0.1, 1.0 if is_pong_stuck else None
+    for number in range(300):
+        wire.receive("tab", str(number))
+    assert (wire.transport.closed, wire.log.count(scheduling.TOO_MANY)) == (is_pong_stuck, is_pong_stuck)
+
+
 # --- long work -----------------------------------------------------------------------------------
 
 
@@ -118,6 +130,13 @@ class Work:
         self.may_end.set()
         self.thread.join(10)
         return self.result
+
+
+def test_long_work_whose_turn_for_memory_does_not_come_is_refused_before_it_begins() -> None:
+    scheduler = Scheduler(lambda seconds: None, lambda: 0.0)
+    scheduler.memory_turn = lambda visitor: nullcontext(visitor != "heavy")
+    heavy, light = Work(scheduler, "heavy"), Work(scheduler, "light")
+    assert (type(heavy.end()), heavy.has_begun.is_set(), light.end()) == (Busy, False, "done")
 
 
 def waiting(scheduler: Scheduler, visitor: str, count: int) -> None:

@@ -66,7 +66,8 @@ class Collector:
         for count in itertools.count(1):
             self._sleep(YOUNG_SECONDS)
             gc.collect(1)
-            if self._is_needed() or (count % FULL_EVERY == 0 and self.is_full_due(sys.getallocatedblocks())):
+            is_needed = not self._ended and self._is_needed()  # A run that isn't dropped holds its cluster.
+            if is_needed or (count % FULL_EVERY == 0 and self.is_full_due(sys.getallocatedblocks())):
                 gc.collect()
                 self._blocks, self._freed_count = sys.getallocatedblocks(), 0
 
@@ -85,8 +86,9 @@ class Collector:
             self._sleep(FREE_SECONDS)
             while self._ended:
                 self._freed_count += 1
-                for _ in self._slices.cut(drop(self._ended.popleft())):
+                for _ in self._slices.cut(drop(self._ended[0])):
                     self._sleep(0)
+                self._ended.popleft()
 
 
 def drop(parts: dict[str, Any]) -> Work[None]:

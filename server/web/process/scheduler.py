@@ -7,7 +7,7 @@ time. Long work runs in slices, for only a few visitors at once. A visitor pays 
 from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Iterable, Iterator
-from contextlib import contextmanager, suppress
+from contextlib import AbstractContextManager, contextmanager, nullcontext, suppress
 from socket import SHUT_RDWR
 from typing import Any
 from weakref import WeakKeyDictionary
@@ -45,6 +45,10 @@ RETRY_SECONDS = 5
 """How soon a refused request should be tried again (`Retry-After`)."""
 MESSAGES = Pace(burst=1_000, per_second=100)
 """How many messages one connection can send before it's closed. A room accepts only half as many."""
+PONG_SECONDS = 20.0
+LATE_MESSAGES = Pace(burst=10, per_second=0)
+"""How many more it can send once a ping has gone unanswered that long. On a busy server a flood is read too
+slowly for `MESSAGES`, and the pong waits behind it until the library hangs up without a word."""
 UNREAD_MAX = 30
 """Answers that can wait for a connection before the server stops reading its requests."""
 UNREAD_SECONDS = 0.05
@@ -74,6 +78,8 @@ class Scheduler:
         self.shares = shares or Shares(clock)
         self.sleep = sleep
         self.clock = clock
+        self.memory_turn: Callable[[Hashable], AbstractContextManager[bool]] = lambda _: nullcontext(True)
+        """Waits until a visitor's long work fits into memory, or yields False. `Sockets` sets this."""
         self._queue_of: dict[str, Queue] = {}
         self._served_at: dict[str, float] = {}
         """When the last message of each visitor was dealt with; not for long."""
@@ -164,7 +170,10 @@ class Scheduler:
         if len(own.waiting) >= HEAVY_WAITING_MAX:
             raise Busy
         try:
-            with own.place(PATIENCE_SECONDS) as is_next:
+            with (
+                own.place(PATIENCE_SECONDS) as is_own_next,
+                self.memory_turn(key) if is_own_next else nullcontext(False) as is_next,
+            ):
                 patience: float | None = PATIENCE_SECONDS
                 while is_next:
                     with self._heavy.place(patience) as is_next:
@@ -249,7 +258,8 @@ def share_sockets(socketio: Any, scheduler: Scheduler) -> None:
         if transport is None or transport.closed:
             return
         bucket = buckets.setdefault(transport, Bucket(MESSAGES.burst, scheduler.clock()))
-        if not bucket.spend(scheduler.clock(), MESSAGES):
+        is_late = transport.last_ping and scheduler.clock() - transport.last_ping > PONG_SECONDS
+        if not bucket.spend(scheduler.clock(), LATE_MESSAGES if is_late else MESSAGES):
             hang_up(connection, transport)
             return
         visitor = server.environ.get(connection, {}).get("HTTP_COOKIE", connection)
