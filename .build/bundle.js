@@ -41,6 +41,7 @@ const ENTRIES = [
   "js/hall/framed.js",
   "js/homework/item.js",
   "js/homework/lab.js",
+  "js/homework/leaving.js",
   "js/homework/results.js",
   "js/homework/set.js",
   "js/homework/student.js",

@@ -105,6 +105,8 @@ class LabRow:
     passed: bool
     hints: Count
     at: Count
+    others: list[Annotated[str, MaxLen(CODE_CHARACTERS_MAX)]] | None = None
+    """The other versions of its code, which a merge has kept."""
 
 
 @dataclass(frozen=True, slots=True)

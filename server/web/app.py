@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable
-from typing import Any
+from typing import Any, cast
 
 import flask
 from flask.json.provider import DefaultJSONProvider
@@ -60,11 +60,12 @@ from server.web.process.logs import QuietFlask
 from server.web.process.pausing import paused
 from server.web.process.scheduler import Busy, Scheduler
 from server.web.sockets import Sockets, make_socketio
+from server.web.stores.store import Store
 from server.web.visitors import Visitors
 
 BYTES_MAX = {
     **{each.rule: each.bytes_max for each in HANDLERS.values() if each.bytes_max > MESSAGE_BYTES_MAX},
-    progress.PATH: progress.BODY_BYTES_MAX,
+    **progress.BYTES_MAX,
 }
 """Higher size limits for some paths: one byte more than the largest file, so that a larger one can be refused
 with a reason."""
@@ -115,7 +116,8 @@ def create_app(rooms: Rooms, catalogue: Catalogue, *, async_mode: str = "threadi
     app.config["MAX_CONTENT_LENGTH"] = MESSAGE_BYTES_MAX
     Compress(app)
     socketio = make_socketio(app, async_mode, MESSAGE_BYTES_MAX)
-    visitors = Visitors(rooms.store.secret(), Scheduler(socketio.sleep, rooms.wall, rooms.shares))
+    scheduler, store = Scheduler(socketio.sleep, rooms.wall, rooms.shares), cast(Store, rooms.store)
+    visitors = Visitors(store.secret(), scheduler, is_temporary=store.database.place == "memory")
     sockets = app.extensions["sockets"] = Sockets(socketio, rooms, catalogue.library, visitors)
     visitors.meter(app)
     routing.add_to(app, rooms, visitors)

@@ -19,7 +19,6 @@ from server.rooms.leases import Interrupted
 from server.web import reach, reconnecting
 from server.web.process.scheduler import Busy
 from server.web.sockets import Sockets, current_connection
-from server.web.visitors import COOKIE
 from server.work import finish
 
 log = logging.getLogger(__name__)
@@ -57,7 +56,7 @@ class HallSockets:
                         return
                     server.enter_room(connection, group(hall, "phone"), NAMESPACE)
             else:
-                speaker = self._visitors.key(request.room or flask.request.cookies.get(COOKIE))
+                speaker = self._visitors.key(request.room or self._visitors.cookie())
                 hall = finish(carry_out(self._service, self.halls.join_speaker(connection, request, speaker)))
                 if not server.manager.is_connected(connection, NAMESPACE):
                     self.disconnect()  # It left while its slide was being made.

@@ -123,7 +123,9 @@ class HomeworkViews:
         try:
             return self.service.find(code)
         except HomeworkRefused as problem:
-            raise NotFound(str(problem)) from None
+            if flask.request.endpoint == "homework_qr":
+                raise NotFound(str(problem)) from None
+            flask.abort(self.student_in_capitals(code))  # That page offers what the browser still has.
 
     # --- requests ---
 

@@ -20,7 +20,7 @@ from server.sharing.pieces import gathered
 from server.web import static_files
 from server.web.middleware import is_from_here
 from server.web.process.scheduler import RETRY_SECONDS, Busy
-from server.web.visitors import COOKIE, COOKIE_SECONDS, Visitors
+from server.web.visitors import Visitors
 
 THEMES = ("light", "dark")
 PLAIN_HOST = re.compile(r"([\w.-]+|\[[\da-fA-F:]+\])(:\d+)?")
@@ -54,11 +54,11 @@ def page(visitors: Visitors, template: str, *, is_long: bool = False, **values: 
     """Return a page, and give the visitor a room cookie if they don't have one.
 
     A long page is made in slices, which raises `Busy`."""
-    request = flask.request
     if is_cookie_held_back(visitors):
         return reload_with_cookie()
     command = paths.command(is_public=True)
     values["is_outside_link"] = is_outside_link()
+    values["mirror"] = "known" if visitors.cookie() else "new"  # A new visitor has no copy to fetch.
     if is_long:
         flask.current_app.update_template_context(values)
         pieces = flask.current_app.jinja_env.get_template(template).generate(command=command, **values)
@@ -68,14 +68,7 @@ def page(visitors: Visitors, template: str, *, is_long: bool = False, **values: 
     response = flask.make_response(html)
     response.cache_control.private = True
     response.cache_control.no_cache = True
-    response.set_cookie(
-        COOKIE,
-        visitors.page_token(),
-        max_age=COOKIE_SECONDS,
-        httponly=True,
-        samesite="Lax",  # Links from other sites bring it along, so a GET must harm nothing.
-        secure=request.is_secure,
-    )
+    visitors.set_cookie(response)
     return response
 
 
@@ -117,8 +110,7 @@ def is_outside_link() -> bool:
 
 def is_cookie_held_back(visitors: Visitors) -> bool:
     """Return whether the visitor may have a cookie that didn't come with this request."""
-    is_known = visitors.key(flask.request.cookies.get(COOKIE)) is not None
-    return not is_known and flask.request.headers.get("Sec-Fetch-Site") == "cross-site"
+    return visitors.cookie() is None and flask.request.headers.get("Sec-Fetch-Site") == "cross-site"
 
 
 def reload_with_cookie() -> flask.Response:

@@ -1,12 +1,13 @@
-"""Routes that move a learner's progress to another browser with a transfer code.
+"""Routes that keep a copy of a browser's work, and move its progress to another with a transfer code.
 
-Both require this server's cookie, so other sites can't use them.
+All require this server's cookie, so other sites can't use them.
 """
 
 from __future__ import annotations
 
 import json
 from collections.abc import Callable
+from typing import cast
 
 import flask
 
@@ -14,22 +15,27 @@ from server.cluster.commands import CommandRefused
 from server.rooms.dispatcher import refused
 from server.rooms.registry import Rooms
 from server.rooms.transfer import DOCUMENT_BYTES_MAX, KEPT_DAYS
+from server.web.stores.mirror_store import COPY_BYTES_MAX, MirrorStore, read_request
+from server.web.stores.store import Store
 from server.web.transfer import TransferStore
-from server.web.visitors import COOKIE, Visitors
+from server.web.visitors import Visitors
 
 PATH = "/progress"
+MIRROR_PATH = "/mirror"
 BODY_BYTES_MAX = DOCUMENT_BYTES_MAX + 1
 """One byte more than the largest document, so that a larger one can be refused with a reason."""
+BYTES_MAX = {PATH: BODY_BYTES_MAX, MIRROR_PATH: COPY_BYTES_MAX + 1}
 CODE_BYTES_MAX = 200
 """The most that's read of a request that carries a code."""
 
 
 def add_routes(app: flask.Flask, rooms: Rooms, visitors: Visitors) -> None:
-    """Add the two routes. The visitor's key is used only for rate limiting and is never stored."""
+    """Add the routes. A transfer code uses the visitor's key only for rate limiting, and never stores it."""
     codes = TransferStore(rooms.store)
+    mirrors = app.extensions["mirrors"] = MirrorStore(cast(Store, rooms.store).database)
 
     def known() -> str:
-        key = visitors.key(flask.request.cookies.get(COOKIE))
+        key = visitors.key(visitors.cookie())
         if key is None:
             raise CommandRefused("The server doesn't know this browser. Reload the page and try again.")
         return key
@@ -48,6 +54,13 @@ def add_routes(app: flask.Flask, rooms: Rooms, visitors: Visitors) -> None:
             document = rooms.leases.call(lambda: codes.fetch(visitor, code, wall))
         return flask.Response(f'{{"ok":true,"progress":{document}}}', mimetype="application/json")
 
+    def mirror() -> flask.Response:
+        flask.request.max_content_length = BYTES_MAX[MIRROR_PATH]
+        request, visitor = read_request(flask.request.get_data(cache=False)), known()
+        with rooms.locked() as wall:
+            answer = rooms.leases.call(lambda: mirrors.sync(visitor, request, wall))
+        return flask.jsonify({"ok": True, **answer})
+
     def answered(work: Callable[[], flask.Response]) -> flask.Response:
         try:
             response = work()
@@ -57,6 +70,7 @@ def add_routes(app: flask.Flask, rooms: Rooms, visitors: Visitors) -> None:
         return response
 
     app.add_url_rule(PATH, "progress_keep", lambda: answered(keep), methods=["POST"])
+    app.add_url_rule(MIRROR_PATH, "mirror", lambda: answered(mirror), methods=["POST"])
     # The code is sent in the body because proxies log addresses.
     app.add_url_rule(f"{PATH}/fetch", "progress_fetch", lambda: answered(fetch), methods=["POST"])
 

@@ -33,7 +33,7 @@ from server.web.encoding import encode_payload
 from server.web.middleware import is_from_here
 from server.web.process.metrics import Metrics
 from server.web.process.scheduler import PATIENCE_SECONDS, share_sockets
-from server.web.visitors import COOKIE, Visitors
+from server.web.visitors import Visitors
 
 log = logging.getLogger(__name__)
 
@@ -145,7 +145,7 @@ class Sockets:
         connection = current_connection()
         reconnecting.greet(self.socketio, "/")
         try:
-            cookie = token if isinstance(token, str) else flask.request.cookies.get(COOKIE)
+            cookie = token if isinstance(token, str) else self.visitors.cookie()
             key = self.visitors.key(cookie, page)
             if cookie is None or key is None:
                 raise CommandRefused(UNKNOWN_ROOM)

@@ -15,7 +15,9 @@ from server.web.process.scheduler import Scheduler
 from server.work import Result, Work
 
 COOKIE = "room"
-COOKIE_SECONDS = 30 * 24 * 3600
+"""The cookie's name. Cookies ignore ports, so a server adds a suffix if another one on its host has this."""
+COOKIE_SECONDS = 200 * 24 * 3600
+"""It's renewed with each page, and lasts as long as the lectures and the copy that it opens."""
 TOKEN_HEADER = "X-Room"
 """The header in which a page without a cookie sends its room's token. Other sites can't send it."""
 
@@ -23,9 +25,9 @@ TOKEN_HEADER = "X-Room"
 class Visitors:
     """Issues cookies and finds the room that a request is about."""
 
-    def __init__(self, secret: bytes, scheduler: Scheduler) -> None:
+    def __init__(self, secret: bytes, scheduler: Scheduler, is_temporary: bool) -> None:
         self.scheduler = scheduler
-        self._secret = secret
+        self._secret, self._is_temporary = secret, is_temporary
 
     def new_token(self) -> str:
         """Return a new cookie value: 256 random bits and a signature.
@@ -50,13 +52,36 @@ class Visitors:
             return None
         return room_key(hashlib.sha256(token.encode()).hexdigest(), page)
 
+    def cookie(self) -> str | None:
+        """Return the value of the current request's cookie, if it has one that this server signed."""
+        return self._own_cookie()[1]
+
+    def _own_cookie(self) -> tuple[str, str | None]:
+        cookies = flask.request.cookies
+        for name, value in cookies.items(multi=True):
+            if name.startswith(COOKIE) and self.key(value) is not None:
+                return name, value
+        if COOKIE not in cookies:
+            return COOKIE, None
+        # A server without a data folder has a new secret at each start, and its cookies would pile up.
+        suffix = flask.request.host if self._is_temporary else self._signature("cookie")
+        return f"{COOKIE}-{hashlib.sha256(suffix.encode()).hexdigest()[:8]}", None
+
     def page_token(self) -> str:
         """Return the cookie that the current request's page gets: the visitor's own, or a new one."""
-        cookie = flask.request.cookies.get(COOKIE)
-        if cookie is not None and self.key(cookie) is not None:
-            return cookie
-        token: str = flask.g.setdefault("new_token", self.new_token())
-        return token
+        return self.cookie() or str(flask.g.setdefault("new_token", self.new_token()))
+
+    def set_cookie(self, response: flask.Response) -> None:
+        """Give the visitor a cookie, or renew theirs."""
+        response.set_cookie(
+            self._own_cookie()[0],
+            self.page_token(),
+            max_age=COOKIE_SECONDS,
+            path=flask.request.script_root or "/",  # The host's other applications don't get it.
+            httponly=True,
+            samesite="Lax",  # Links from other sites bring it along, so a GET must harm nothing.
+            secure=flask.request.is_secure,
+        )
 
     def present_key(self) -> str | None:
         """Return the key of the room that the current request is about. `?page=` names the page."""
@@ -65,7 +90,7 @@ class Visitors:
     def present_token(self) -> str | None:
         """Return the current request's token. It's in a header if the page is in another site's frame, and in
         the cookie otherwise."""
-        return flask.request.headers.get(TOKEN_HEADER) or flask.request.cookies.get(COOKIE)
+        return flask.request.headers.get(TOKEN_HEADER) or self.cookie()
 
     def run_in_slices(self, work: Work[Result], *, is_prefetch: bool = False) -> Result:
         """Do long work for the current visitor while yielding to others. Raises `Busy`."""

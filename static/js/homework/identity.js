@@ -14,6 +14,7 @@ import { Kept, kept, keptInTab } from "../core/kept.js";
 
 export const IDENTITIES = "homework/student/";
 const identities = new Kept(IDENTITIES);
+const former = new Kept("homework/former/");
 /** The letters of all codes. */
 const LETTERS = "23456789ABCDEFGHJKMNPQRSTUVWXYZ";
 const KEY_LENGTH = 12;
@@ -24,18 +25,44 @@ export function identityOf(code) {
   return typeof found?.key === "string" ? found : null;
 }
 
-/** Keep an identity, and return whether the browser let us. @param {string} code @param {StudentIdentity} identity */
-export const keepIdentity = (code, identity) => identities.set(code, JSON.stringify(identity));
+/** Return all who have work here: that student, and those whose records were removed or given a new code. @param {string} code @returns {StudentIdentity[]} */
+export const studentsOf = (code) =>
+  [
+    identityOf(code),
+    ...former
+      .names()
+      .filter((scope) => scope.startsWith(`${code}.`))
+      .map((scope) => former.parsed(scope)),
+  ].filter(Boolean);
+
+/** Keep an identity, and return whether the browser let us. The one before it keeps its work. @param {string} code @param {StudentIdentity} identity */
+export function keepIdentity(code, identity) {
+  const earlier = identityOf(code);
+  if (earlier && earlier.scope !== identity.scope) former.set(earlier.scope, JSON.stringify(earlier));
+  former.set(identity.scope, null);
+  return identities.set(code, JSON.stringify(identity));
+}
 
 /** Forget what a student wrote. @param {Kept} store @param {string | undefined} scope */
 export function forgetScope(store, scope) {
   for (const name of store.names()) if (scope && name.includes(scope)) store.set(name, null);
 }
 
-/** Forget the student, and all that they wrote here. Their unsent reports stay. @param {string} code */
-export function forgetIdentity(code) {
-  for (const store of [kept, keptInTab()]) forgetScope(store, identityOf(code)?.scope);
-  identities.set(code, null);
+/** Forget a student, and all that they wrote here. Their unsent reports stay. @param {string} scope */
+export function forgetStudent(scope) {
+  const [code] = scope.split(".");
+  for (const store of [kept, keptInTab()]) forgetScope(store, scope);
+  if (identityOf(code)?.scope === scope) identities.set(code, null);
+}
+
+/** Give what a former student wrote to their new record. Whatever that has already stays, and so does the former one then. @param {string} from @param {string} to */
+export function moveScope(from, to) {
+  const names = () => kept.names().filter((name) => name.includes(from) && name !== former.prefix + from);
+  for (const name of names()) {
+    const [target, text] = [name.replace(from, to), kept.get(name)];
+    if ([null, text].includes(kept.get(target)) && kept.set(target, text)) kept.set(name, null);
+  }
+  if (names().length === 0) former.set(from, null);
 }
 
 /** Return a new personal code. The browser makes it up, so that asking to join twice makes only one record. */

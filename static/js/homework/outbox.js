@@ -5,6 +5,7 @@
 import { byId, setText } from "../core/dom.js";
 import { Kept } from "../core/kept.js";
 import { ask } from "./api.js";
+import { studentsOf } from "./identity.js";
 
 /** @typedef {{ code: string, key: string, item: string } & Record<string, unknown>} WorkReport */
 
@@ -69,7 +70,9 @@ async function sendAll() {
       if (reason === "gone" || reason === "replaced")
         document.dispatchEvent(new CustomEvent("homework:gone", { detail: report }));
       else if (reason !== "invalid") held.set(report.code, reason === "closed" ? message : WAITING);
-      if (reason === "replaced") continue; // It waits for the new code.
+      // It waits for the new code, or for its student to join again: a restored backup may lack their record.
+      const isOwned = studentsOf(report.code).some(({ key }) => key === report.key);
+      if (reason === "replaced" || (reason === "gone" && isOwned)) continue;
     }
     if (held.has(report.code)) continue;
     drop(name);

@@ -1,7 +1,5 @@
 /** A student's page of a homework: joining, what to do, and everything that the teacher sees of them. */
-import "../header/header.js";
 import { announce } from "../core/announcer.js";
-import { confirmed } from "../core/choice.js";
 import { makeCopyButton } from "../core/clipboard.js";
 import { address } from "../core/connection.js";
 import { byId, make, makeButton, setText } from "../core/dom.js";
@@ -11,7 +9,8 @@ import { assessmentForm } from "../lessons/assessment.js";
 import { ask } from "./api.js";
 import { ownResultParts } from "./check-answers.js";
 import { dueText } from "./due.js";
-import { IDENTITIES, forgetIdentity, forgetScope, identityOf, keepIdentity, newKey } from "./identity.js";
+import { IDENTITIES, forgetScope, identityOf, keepIdentity, newKey, studentsOf } from "./identity.js";
+import { drawFormerStudents, forget, mayForget } from "./leaving.js";
 import { flush, replaceKey, send, waiting } from "./outbox.js";
 import { authored, dayOf, doneWord, exactly, grouped, labelOf, momentOf, saying } from "./words.js";
 
@@ -38,8 +37,8 @@ async function enter(action, key, naming) {
   const { homework, record, room, route } = await ask(action, { code, key, ...naming });
   if (earlier && ownKey() === "") return; // They've left in the meantime.
   const scope = `${code}.${record.number}/`;
-  if (earlier?.scope !== scope) forgetIdentity(code);
-  else if (earlier.key !== key) replaceKey(earlier.key, key);
+  const known = studentsOf(code).find((each) => each.scope === scope);
+  if (known && known.key !== key) replaceKey(known.key, key);
   const isSent = waiting().some(([, each]) => each.key === key && each.item === record.due?.phase);
   const due = isSent ? null : record.due;
   const locked = due ? record.locked : [];
@@ -70,6 +69,7 @@ async function enter(action, key, naming) {
 function show(hasJoined) {
   for (const part of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll("[data-joined]")))
     part.hidden = part.dataset.joined !== String(hasJoined);
+  drawFormerStudents(code, hasJoined ? identityOf(code) : null, () => reloadSaying(""));
 }
 
 /** @param {HomeworkOutline} homework @param {HomeworkRecord} record @param {string[]} locked */
@@ -155,20 +155,12 @@ function reloadSaying(says) {
   location.reload();
 }
 
-/** Forget the student, and offer to join. @param {string} says */
-function leave(says) {
-  forgetIdentity(code);
-  reloadSaying(says);
-}
-
 const refresh = saying("news", async () => {
   if (ownKey() !== "") await flush();
   if (ownKey() === "") return show(false);
   await enter("record", ownKey()).catch((problem) => {
-    if (problem.reason === "gone") return leave("Your record has been removed from this homework.");
-    // Keep their work in this browser: they may come back with the new code.
-    if (problem.reason === "replaced") show(false);
-    throw problem;
+    if (problem.reason === "gone" || problem.reason === "replaced") show(false);
+    throw problem.reason === "gone" ? new Error("Your record has been removed from this homework.") : problem;
   });
 });
 
@@ -207,16 +199,23 @@ offerNameForm("join", (naming) => enter("join", unusedKey, naming));
 offerNameForm("naming", (naming) => enter("name", ownKey(), naming));
 offerForm("resume", () => enter("record", typed("own-key").replace(/[\s-]/g, "").toUpperCase()));
 byId("leave").onclick = saying("own-says", async () => {
-  if (!(await confirmed("Leave this computer?", "Note your personal code first.", "Leave"))) return;
-  const hasUnsent = waiting().some(([, each]) => each.key === ownKey());
-  const but = hasUnsent ? ", but it keeps your unsent work and your code until it can send them" : "";
-  leave(`This browser has forgotten you${but}. Your personal code brings your work back.`);
+  const student = identityOf(code);
+  const says = `Note your personal code first: ${grouped(ownKey())}. Your teacher keeps your record.`;
+  if (!student || !(await mayForget(student, "Leave this computer?", says, "Leave"))) return;
+  const hasUnsent = waiting().some(([, each]) => each.key === student.key);
+  const but = hasUnsent
+    ? ", but it keeps your unsent answers and your personal code until it can send them"
+    : "";
+  await forget(student);
+  reloadSaying(`This browser has forgotten you${but}. Your personal code opens your record again.`);
 });
 byId("withdraw").onclick = saying("own-says", async () => {
+  const student = identityOf(code);
   const says = "This deletes your steps, answers and mark for good, so your teacher no longer sees them.";
-  if (!(await confirmed("Remove your record?", says, "Remove"))) return;
-  await ask("withdraw", { code, key: ownKey() });
-  leave("Your record has been removed. Your teacher no longer sees it.");
+  if (!student || !(await mayForget(student, "Remove your record?", says, "Remove"))) return;
+  await ask("withdraw", { code, key: student.key });
+  await forget(student);
+  reloadSaying("Your record has been removed. Your teacher no longer sees it.");
 });
 byId("key").after(makeCopyButton("Copy", () => byId("key").textContent ?? ""));
 setText(byId("expires"), dayOf(Number(expiresAt)));

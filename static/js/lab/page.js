@@ -3,17 +3,22 @@ import { announce, announceElement } from "../core/announcer.js";
 import { confirmed } from "../core/choice.js";
 import { address } from "../core/connection.js";
 import { byId, make, makeButton, saveFile, setText, upTo } from "../core/dom.js";
+import { counted } from "../core/phrases.js";
 import { decoded } from "../learner/progress-file.js";
 import { CODE_CHARACTERS_MAX } from "../learner/progress-format.js";
+import { withOthers } from "../learner/progress-merge.js";
 import "../header/header.js";
 import { makeEditor } from "./editor.js";
 import { exchangeOf, lineLink, localsOf } from "./evidence.js";
 import { LiveCluster } from "./live.js";
 import { inWords, RunPlayer } from "./player.js";
 import { Sandbox, SandboxError } from "./sandbox.js";
+import { versionsIn } from "./work-file.js";
 import { codeFor, keep, rowOf } from "./work.js";
 
 const TOO_LONG = `The editor takes up to ${CODE_CHARACTERS_MAX.toLocaleString("en")} characters, so nothing was changed.`;
+/** Enough for the file that a student gets when they leave a computer, with every version of every stage. */
+const FILE_BYTES_MAX = 2 ** 20;
 const NOT_KEPT = "This browser isn’t keeping your code. Choose Save file before you leave.";
 const SLOW = "This run is taking long. Either this computer is busy, or your code is in a long calculation.";
 const PROBLEMS = {
@@ -53,7 +58,7 @@ const sandbox = new Sandbox(
   },
 );
 const editor = await makeEditor(byId("lab-editor"), {
-  changed: () => save({ code: editor.text() }),
+  changed: () => editor.text() === rowOf(stage).code || save({ code: editor.text() }),
   charactersMax: CODE_CHARACTERS_MAX,
   refused: () => notify(TOO_LONG),
 }).catch((problem) => {
@@ -103,18 +108,20 @@ function foldTask(isFolded) {
   setText(byId("lab-fold"), isFolded ? "Show task" : "Hide task");
 }
 
-/** Show which stages are passed, and the hints that have been asked for. */
+/** Show which stages are passed, the hints that have been asked for, and whether there's other code. */
 function showMarks() {
   tabs.forEach((tab, place) => {
     tab.ariaCurrent = place + 1 === stage ? "page" : null;
     tab.querySelector(".lab-passed")?.toggleAttribute("hidden", !rowOf(place + 1).passed);
   });
-  const { hints, passed } = rowOf(stage);
+  const { hints, passed, others = [] } = rowOf(stage);
   const items = hintItems();
   items.forEach((item, place) => item.toggleAttribute("hidden", place >= hints));
   byId("lab-hint").hidden = hints >= items.length;
   setText(byId("lab-hint"), `Hint ${hints + 1} of ${items.length}`);
   byId(`lab-solution-${stage}`).hidden = !passed && hints < items.length;
+  byId("lab-others").hidden = isWatching || others.length === 0;
+  setText(byId("lab-others-says"), `You have ${counted(others.length, "other version")} of this code.`);
 }
 
 const hintItems = () => [...byId(`lab-hints-${stage}`).querySelectorAll("details")].slice(0, -1);
@@ -320,17 +327,30 @@ function showPane(isReference) {
 
 /** @param {File} file */
 async function openFile(file) {
-  const text = file.size > 4 * CODE_CHARACTERS_MAX ? null : decoded(await file.arrayBuffer());
-  if (text === null || text.length > CODE_CHARACTERS_MAX) return notify(TOO_LONG);
+  const text = file.size > FILE_BYTES_MAX ? null : decoded(await file.arrayBuffer());
+  if (text === null) return notify(TOO_LONG);
   if (text.includes("\0") || text.trim() === "")
     return notify(`${file.name} has no Python in it, so nothing was changed.`);
-  replaceCode(text, `Opened ${file.name}.`);
+  const found = versionsIn(text).filter(([number]) => stages.includes(number));
+  /** @type {typeof found} */
+  const versions = found.length > 0 ? found : [[stage, text.replaceAll("\r\n", "\n")]];
+  if (versions.some(([, code]) => code.length > CODE_CHARACTERS_MAX)) return notify(TOO_LONG);
+  const isKept = versions.map(([number, code]) => putInFront(number, code)).every(Boolean);
+  showCode(isKept ? `Opened ${file.name}.` : NOT_KEPT);
 }
 
-/** @param {string} text @param {string} says */
-function replaceCode(text, says) {
-  editor.replace(text);
-  if (byId("lab-notice").textContent === "") notify(`${says} Undo in the editor brings your code back.`);
+/** Make a version the one that the editor shows, and keep the one that it showed. @param {number} number a stage @param {string} code */
+function putInFront(number, code) {
+  const row = rowOf(number);
+  return keep(number, withOthers({ ...row, code }, [row.code]));
+}
+
+/** Show the stage's stored code. @param {string} says */
+function showCode(says) {
+  const code = codeFor(stage);
+  if (code !== null && code !== editor.text()) editor.replace(code);
+  showMarks();
+  if (byId("lab-notice").textContent !== NOT_KEPT) notify(says);
 }
 
 const picker = /** @type {HTMLInputElement} */ (byId("lab-file"));
@@ -360,10 +380,20 @@ const PRESSES = {
   async "lab-ours"() {
     const says = `Our starting code takes the place of the code that you wrote for stage ${stage}.`;
     if (!(await confirmed("Replace your code?", says, "Replace it"))) return;
-    replaceCode(
-      given.starters[stage - 1],
-      stage === 1 ? "Started over." : `This is our solution of stage ${stage - 1}.`,
-    );
+    editor.replace(given.starters[stage - 1]);
+    showCode(stage === 1 ? "Started over." : `This is our solution of stage ${stage - 1}.`);
+  },
+  "lab-switch"() {
+    putInFront(stage, rowOf(stage).others?.[0] ?? "");
+    showCode("This is the other version. The one that was here is kept too.");
+  },
+  async "lab-drop"() {
+    const [number, { others = [] }] = [stage, rowOf(stage)];
+    const says = `This deletes ${counted(others.length, "other version")} of your code for stage ${stage}. The code in the editor stays.`;
+    if (!(await confirmed("Keep only this version?", says, "Delete"))) return;
+    keep(number, { others: rowOf(number).others?.filter((code) => !others.includes(code)) });
+    showMarks();
+    byId("lab-break").focus();
   },
   "lab-write"() {
     isWatching = false;
@@ -399,12 +429,14 @@ tabs.forEach((tab, place) =>
   }),
 );
 addEventListener("popstate", ({ state }) => state?.stage && state.stage !== stage && openStage(state.stage));
-// Without this, typing here would overwrite what was written in another tab.
-addEventListener("focus", () => {
-  const { code } = rowOf(stage);
-  if (!isWatching && code !== null && code !== editor.text())
-    replaceCode(code, "This is your code from another tab.");
-});
+// Without this, typing here would overwrite what was written in another tab, or came from the server's copy.
+for (const kind of ["focus", "storage"])
+  addEventListener(kind, () => {
+    const { code } = rowOf(stage);
+    if (!isWatching && code !== null && code !== editor.text())
+      showCode("This is your code from another tab.");
+    else showMarks();
+  });
 
 // On a site of plain files, links are relative to an address that's about to change.
 for (const link of document.querySelectorAll("a"))

@@ -4,6 +4,7 @@
  */
 import { Kept } from "../core/kept.js";
 import { requestPersistence } from "../core/persistence.js";
+import { mergedLabRow } from "../learner/progress-merge.js";
 import { load, update } from "../learner/progress.js";
 import { SCOPE } from "../learner/scope.js";
 
@@ -12,7 +13,22 @@ import { SCOPE } from "../learner/scope.js";
 /** The rows that the browser has refused to keep. They last until the page is closed. @type {Record<string, LabRecord>} */
 const unsaved = {};
 
-const students = new Kept(`homework/lab/${SCOPE}`);
+/** @param {string} scope */
+const keptFor = (scope) => new Kept(`homework/lab/${scope}`);
+const students = keptFor(SCOPE);
+
+/** Return a student's rows, each with its stage. @param {string} scope @returns {[string, LabRecord][]} */
+export function labRowsOf(scope) {
+  const kept = keptFor(scope);
+  return kept.names().flatMap((stage) => (kept.parsed(stage) ? [[stage, kept.parsed(stage)]] : []));
+}
+
+/** Add the code of a student's former record to that of their new one. @param {string} from @param {string} to */
+export function adoptLabRows(from, to) {
+  for (const [stage, row] of labRowsOf(from))
+    if (keptFor(to).set(stage, JSON.stringify(mergedLabRow(keptFor(to).parsed(stage) ?? row, row))))
+      keptFor(from).set(stage, null);
+}
 
 /** @param {number} stage @returns {LabRecord | undefined} */
 const stored = (stage) => (SCOPE ? students.parsed(String(stage)) : load().lab[stage]);

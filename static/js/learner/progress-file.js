@@ -1,7 +1,7 @@
 /** Takes progress out of this browser, and adds progress that comes from a file or a transfer code. */
 import { counted } from "../core/phrases.js";
-import { hasMastered } from "./mastery.js";
 import { checked, isNewer } from "./progress-format.js";
+import { merge } from "./progress-merge.js";
 import { fromNewerVersion, load, update } from "./progress.js";
 
 /** @import { Progress } from "./progress-format.js" */
@@ -18,7 +18,7 @@ export function decoded(bytes) {
 }
 
 /**
- * Merge a file's progress into this browser's. The better result wins; of two self-scores or plans, the later one.
+ * Merge a file's progress into this browser's.
  * @param {string} text
  * @param {string} what the source, for messages
  * @returns {string} a sentence about what was added, or why nothing was
@@ -54,52 +54,7 @@ export function imported(text, what = "This file") {
     some(incoming.practice, "practice question"),
     plan?.date && plan.date === load().plans.interview?.date && "your interview plan",
   ];
-  return `Added: ${added.filter(Boolean).join(", ")}.`;
-}
-
-/** @param {Progress} progress @param {Progress} incoming */
-function merge(progress, incoming) {
-  for (const [key, record] of Object.entries(incoming.steps)) {
-    const own = progress.steps[key];
-    progress.steps[key] =
-      own === undefined
-        ? record
-        : {
-            ...(own.at >= record.at ? own : record),
-            done: own.done || record.done,
-            seen: Math.max(own.seen, record.seen),
-          };
-  }
-  keepBetter(progress.quizzes, incoming.quizzes, (record, own) => record.stage > own.stage);
-  keepLatest(progress.drills, incoming.drills);
-  keepLatest(progress.cases, incoming.cases);
-  keepBetter(progress.plans, incoming.plans, (record, own) =>
-    record.at === own.at ? (record.day ?? "") > (own.day ?? "") : record.at > own.at,
-  );
-  for (const [key, record] of Object.entries(incoming.lab)) {
-    const own = progress.lab[key] ?? record;
-    const [passed, hints] = [own.passed || record.passed, Math.max(own.hints, record.hints)];
-    progress.lab[key] = { ...(record.at > own.at ? record : own), passed, hints };
-  }
-  for (const [key, record] of Object.entries(incoming.practice)) {
-    const own = progress.practice[key] ?? record;
-    const better = (record.streak ?? -1) > (own.streak ?? -1) ? record : own;
-    const mastered = hasMastered(own) || hasMastered(record);
-    progress.practice[key] = own === record ? record : { ...better, mastered };
-  }
-  keepBetter(progress.challenges, incoming.challenges, (record, own) => record.best < own.best);
-}
-
-/** @template T @param {Record<string, T>} known @param {Record<string, T>} incoming @param {(record: T, own: T) => boolean} isBetter */
-function keepBetter(known, incoming, isBetter) {
-  for (const [key, record] of Object.entries(incoming))
-    if (known[key] === undefined || isBetter(record, known[key])) known[key] = record;
-}
-
-/** @template {{ at: number, times: number }} T @param {Record<string, T>} known @param {Record<string, T>} incoming */
-function keepLatest(known, incoming) {
-  for (const [key, record] of Object.entries(incoming)) {
-    const own = known[key] ?? record;
-    known[key] = { ...(record.at > own.at ? record : own), times: Math.max(own.times, record.times) };
-  }
+  const twice = Object.keys(incoming.lab).filter((stage) => load().lab[stage].others?.length);
+  const both = twice.length > 0 ? " Where your lab code differs, the lab offers both versions." : "";
+  return `Added: ${added.filter(Boolean).join(", ")}.${both}`;
 }

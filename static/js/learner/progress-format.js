@@ -66,7 +66,7 @@ export const CODE_CHARACTERS_MAX = 20_000;
  * @property {string | null} [stack] the system that they'll be asked about, if any
  */
 /** @typedef {{ best: number, at: number }} ChallengeRecord the fewest commands, and the time of that attempt */
-/** @typedef {{ code: string | null, passed: boolean, hints: number, at: number }} LabRecord `at` is when the code last changed */
+/** @typedef {{ code: string | null, passed: boolean, hints: number, at: number, others?: string[] }} LabRecord `at` is when the code last changed, and `others` are the versions that it would have replaced */
 /**
  * @typedef {object} PracticeRecord
  * @property {string} answer the option's id, which is its position
@@ -174,6 +174,9 @@ export function validRows(found, complain = () => {}) {
       passed: row.passed === true,
       hints: Math.floor(count(row.hints)),
       at: count(row.at),
+      ...(Array.isArray(row.others) && {
+        others: row.others.map((code) => String(code).slice(0, CODE_CHARACTERS_MAX)),
+      }),
     })),
     practice: table("practice", ID, (row) => ({
       answer: String(row.answer).slice(0, 60),

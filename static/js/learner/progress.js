@@ -1,42 +1,28 @@
 /**
  * The learner's progress in this browser: completed steps, quiz questions to review, challenges, and
- * interview practice. It stays on this device, unless a file or a code takes it to another.
+ * interview practice. A file or a code takes it to another device, and the server keeps a copy.
  */
-import { Kept } from "../core/kept.js";
-import { RETURNS_AFTER_DAYS, TABLES, isNewer, isProgress, nothing, validRows } from "./progress-format.js";
+import { mirrorSoon } from "./mirror.js";
+import { RETURNS_AFTER_DAYS, TABLES, isNewer } from "./progress-format.js";
+import { keepWhole, load, stored, storedWhole } from "./progress-storage.js";
+import { SCOPE } from "./scope.js";
+import { noteChanges } from "./student-progress.js";
 
 /** @import { Progress } from "./progress-format.js" */
 
-const PLACE = "progress";
-/** Progress that can't be read is moved here, before anything is saved in its place. */
-const DAMAGED_PLACE = "progress-damaged";
+export { load };
 export const DAY_MS = 24 * 3600 * 1000;
 export const NEWER_VERSION =
   "The progress in this browser is from a newer version of Follow the Leader. It’s left as it is, so nothing you do here is saved.";
 
 // --- storage ----------------------------------------------------------------------------------------
 
-/** @type {Map<string, string>} */
-const texts = new Map();
-const inMemory = /** @type {any} */ ({
-  getItem: (/** @type {string} */ key) => texts.get(key) ?? null,
-  setItem: texts.set.bind(texts),
-});
-/** A course platform's learners may share a browser, and its other courses share our storage. */
-const kept = new Kept("", () => (globalThis.site?.isCourse ? inMemory : localStorage));
-
 export const NOT_SAVED = "This browser’s storage is full or turned off, so your progress can’t be saved.";
 
 /** @returns {object | null} the saved progress if a newer version wrote it */
 export function fromNewerVersion() {
-  const found = kept.parsed(PLACE);
+  const found = stored();
   return isNewer(found) ? found : null;
-}
-
-/** @returns {Progress} the saved progress, as far as this version can read it */
-export function load() {
-  const found = kept.parsed(PLACE);
-  return found?.version === 1 ? validRows(found) : nothing();
 }
 
 /**
@@ -45,19 +31,22 @@ export function load() {
  * @returns {boolean} whether it was saved
  */
 export function update(change) {
-  const found = kept.parsed(PLACE);
-  if (isNewer(found)) return false;
-  const [before, after] = [load(), load()];
+  if (fromNewerVersion()) return false;
+  const [before, after, whole] = [load(), load(), storedWhole()];
   change(after);
-  const whole = isProgress(found) ? found : load();
-  for (const name of TABLES) {
-    const rows = (whole[name] ??= {});
-    for (const key of Object.keys(before[name])) if (!(key in after[name])) delete rows[key];
-    for (const [key, row] of Object.entries(after[name]))
-      if (JSON.stringify(row) !== JSON.stringify(before[name][key])) rows[key] = { ...rows[key], ...row };
-  }
-  const damaged = whole === found ? null : kept.get(PLACE);
-  return (damaged === null || kept.set(DAMAGED_PLACE, damaged)) && kept.set(PLACE, JSON.stringify(whole));
+  const changed = TABLES.flatMap((table) =>
+    Object.keys({ ...before[table], ...after[table] }).flatMap((key) => {
+      const [row, rows] = [after[table][key], (whole[table] ??= {})];
+      if (JSON.stringify(row) === JSON.stringify(before[table][key])) return [];
+      const earlier = rows[key] ?? null;
+      if (row === undefined) delete rows[key];
+      else rows[key] = { ...earlier, ...row };
+      return [{ table, key, before: earlier, after: rows[key] ?? null }];
+    }),
+  );
+  if (SCOPE) noteChanges(SCOPE, changed);
+  mirrorSoon();
+  return keepWhole(whole);
 }
 
 /** Return whether there is no progress yet. @param {Progress} progress */

@@ -10,6 +10,7 @@ import { countOwnWords, forgetOwnWords } from "./own-words.js";
 import { addressOnPath } from "./path.js";
 import { offerPaths } from "./path-choice.js";
 import { withLanguage } from "./questions.js";
+import "../learner/mirror-switch.js";
 import { decoded, exported, imported } from "../learner/progress-file.js";
 import {
   NEWER_VERSION,
@@ -184,6 +185,7 @@ if (pathChoice) offerPaths(pathChoice, showProgress);
 showAll();
 // Back and Forward restore the page as it was, and a tab can stay open for days.
 document.addEventListener("visibilitychange", () => document.hidden || showProgress());
+addEventListener("storage", ({ key }) => key === "progress" && showProgress());
 const canSave = kept.set("storage-test", "") && kept.set("storage-test", null);
 const warning = fromNewerVersion() ? NEWER_VERSION : !canSave && NOT_SAVED;
 if (warning) document.querySelector(".reading-head")?.append(make("p.said", { role: "status" }, warning));

@@ -4,6 +4,7 @@ import { confirmed } from "../core/choice.js";
 import { address, request } from "../core/connection.js";
 import { byId, make, makeButton } from "../core/dom.js";
 import { counted } from "../core/phrases.js";
+import { mirrorStatus } from "../learner/mirror.js";
 import { DAY_MS, due, forget, load, returning, review, update } from "../learner/progress.js";
 import { told } from "./questions.js";
 import { dueWords, goneWords, sortDue, waitingWords } from "./review-words.js";
@@ -19,7 +20,9 @@ export async function offerReview(isAsking = false) {
   box.hidden = !says.some(Boolean) && gone.length === 0;
   // Safari clears a site's storage after a week without a visit.
   byId("review-backup").hidden =
-    (isAsking && ready.length > 0) || returning(load(), Date.now() + 7 * DAY_MS) === null;
+    mirrorStatus().isOn ||
+    (isAsking && ready.length > 0) ||
+    returning(load(), Date.now() + 7 * DAY_MS) === null;
   byId("review-export").onclick = () => byId("export").click();
   const start = byId("review-start");
   start.hidden = isAsking || ready.length === 0;

@@ -6,6 +6,7 @@ import { address } from "../core/connection.js";
 import { byId, isShortcut, make, makeButton, setText } from "../core/dom.js";
 import { kept } from "../core/kept.js";
 import { counted } from "../core/phrases.js";
+import "../learner/mirror-switch.js";
 import { copyOf, described, editorOf, nameOf, reasonOf, saveAsFile, textOf } from "./draft.js";
 import { drawThumbnails, pictureOf } from "./gallery.js";
 import { offerSlides, startLecture } from "./start.js";

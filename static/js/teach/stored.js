@@ -1,5 +1,6 @@
 /** The drafts that this browser keeps. Each has a key of its own, which lists its versions with the current one last. */
 import { Kept, keptInTab } from "../core/kept.js";
+import { mirrorSoon } from "../learner/mirror.js";
 import { textOf } from "./draft.js";
 
 /** @import { Draft } from "./draft.js" */
@@ -59,12 +60,16 @@ export function storeDraft(id, draft, keepsLast = false) {
     const kept = versions.filter((each, place) => !each.editedAtMs || place >= versions.length - EARLIER_MAX);
     return storage.set(nameOf(id), JSON.stringify([...kept, { ...draft, editedAtMs }]));
   };
+  mirrorSoon();
   const isWorthKeeping = keepsLast && !!last && !isEmpty(last) && textOf(last) !== textOf(draft);
   return (isWorthKeeping && write([...earlier, last])) || write(earlier);
 }
 
 /** @param {string} id */
-export const deleteDraft = (id) => storage.set(nameOf(id), null);
+export function deleteDraft(id) {
+  storage.set(nameOf(id), null);
+  mirrorSoon();
+}
 
 /** Note the draft that this tab is editing. @param {string} id */
 export const setCurrentId = (id) => tab.set("", id);

@@ -1,0 +1,54 @@
+/**
+ * Notes which progress was made under a student's identity, so that it can go when they leave a shared computer.
+ * For each row that they've changed, it keeps the row as it would be without them, and as they left it.
+ */
+import { Kept } from "../core/kept.js";
+import { keepWhole, storedWhole } from "./progress-storage.js";
+
+/** @typedef {Record<string, unknown> | null} Row */
+
+const changes = new Kept("homework/progress/");
+
+/** Return a row without a student's part in it. @param {string} table @param {Row} row @param {[Row, Row]} change */
+function without(table, row, [before, after]) {
+  if (JSON.stringify(row) === JSON.stringify(after)) return before;
+  if (table !== "steps" || row === null) return row;
+  // Just opening a step changes its row, so a step goes field by field.
+  const fields = Object.entries(row).map(([name, value]) => [
+    name,
+    value === after?.[name] ? before?.[name] : value,
+  ]);
+  return Object.fromEntries(fields);
+}
+
+/** @param {string} scope @param {{ table: string, key: string, before: Row, after: Row }[]} rows */
+export function noteChanges(scope, rows) {
+  const noted = changes.parsed(scope) ?? {};
+  for (const { table, key, before, after } of rows) {
+    const earlier = (noted[table] ??= {})[key];
+    noted[table][key] = [earlier ? without(table, before, earlier) : before, after];
+  }
+  changes.set(scope, JSON.stringify(noted));
+}
+
+/** Count the changes of a student's former record as those of their new one. @param {string} from @param {string} to */
+export function adoptChanges(from, to) {
+  const noted = changes.parsed(to) ?? {};
+  for (const [table, rows] of Object.entries(changes.parsed(from) ?? {}))
+    for (const [key, [before, after]] of Object.entries(rows))
+      (noted[table] ??= {})[key] = [before, noted[table][key]?.[1] ?? after];
+  if (changes.set(to, JSON.stringify(noted))) changes.set(from, null);
+}
+
+/** Take a student's changes out of the progress. @param {string} scope */
+export function undoChanges(scope) {
+  const [noted, whole] = [changes.parsed(scope), storedWhole()];
+  if (noted === null) return;
+  for (const [table, rows] of Object.entries(noted))
+    for (const [key, change] of Object.entries(rows)) {
+      const row = without(table, (whole[table] ??= {})[key] ?? null, change);
+      if (row === null) delete whole[table][key];
+      else whole[table][key] = row;
+    }
+  keepWhole(whole);
+}
