@@ -53,7 +53,7 @@ class MirrorRequest:
 
     revision: Revision
     parent: Revision | None = None
-    changes: dict[Annotated[str, MaxLen(300)], str | None] = field(default_factory=dict)
+    changes: dict[Annotated[str, MaxLen(300)], Annotated[str, MaxLen(COPY_BYTES_MAX)] | None] = field(default_factory=dict)
     is_on: bool | None = None
     """False removes the copy and stops the copying, and True begins it again."""
 

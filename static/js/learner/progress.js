@@ -39,7 +39,7 @@ export function update(change) {
       const [row, rows] = [after[table][key], (whole[table] ??= {})];
       if (JSON.stringify(row) === JSON.stringify(before[table][key])) return [];
       const earlier = rows[key] ?? null;
-      if (row === undefined) delete rows[key];
+      if (!Object.hasOwn(after[table], key)) delete rows[key];
       else rows[key] = { ...earlier, ...row };
       return [{ table, key, before: earlier, after: rows[key] ?? null }];
     }),

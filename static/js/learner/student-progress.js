@@ -21,34 +21,34 @@ function without(table, row, [before, after]) {
   return Object.fromEntries(fields);
 }
 
+/** Return a student's changes, by `table key`. @param {string} scope @returns {Record<string, [Row, Row]>} */
+const changesOf = (scope) => changes.parsed(scope) ?? {};
+
 /** @param {string} scope @param {{ table: string, key: string, before: Row, after: Row }[]} rows */
 export function noteChanges(scope, rows) {
-  const noted = changes.parsed(scope) ?? {};
+  const noted = changesOf(scope);
   for (const { table, key, before, after } of rows) {
-    const earlier = (noted[table] ??= {})[key];
-    noted[table][key] = [earlier ? without(table, before, earlier) : before, after];
+    const earlier = noted[`${table} ${key}`];
+    noted[`${table} ${key}`] = [earlier ? without(table, before, earlier) : before, after];
   }
   changes.set(scope, JSON.stringify(noted));
 }
 
 /** Count the changes of a student's former record as those of their new one. @param {string} from @param {string} to */
 export function adoptChanges(from, to) {
-  const noted = changes.parsed(to) ?? {};
-  for (const [table, rows] of Object.entries(changes.parsed(from) ?? {}))
-    for (const [key, [before, after]] of Object.entries(rows))
-      (noted[table] ??= {})[key] = [before, noted[table][key]?.[1] ?? after];
+  const noted = changesOf(to);
+  for (const [name, [before, after]] of Object.entries(changesOf(from))) noted[name] = [before, noted[name]?.[1] ?? after];
   if (changes.set(to, JSON.stringify(noted))) changes.set(from, null);
 }
 
 /** Take a student's changes out of the progress. @param {string} scope */
 export function undoChanges(scope) {
-  const [noted, whole] = [changes.parsed(scope), storedWhole()];
-  if (noted === null) return;
-  for (const [table, rows] of Object.entries(noted))
-    for (const [key, change] of Object.entries(rows)) {
-      const row = without(table, (whole[table] ??= {})[key] ?? null, change);
-      if (row === null) delete whole[table][key];
-      else whole[table][key] = row;
-    }
-  keepWhole(whole);
+  const [noted, whole] = [Object.entries(changesOf(scope)), storedWhole()];
+  for (const [name, change] of noted) {
+    const [table, key] = name.split(" ");
+    const row = without(table, (whole[table] ??= {})[key] ?? null, change);
+    if (row === null) delete whole[table][key];
+    else whole[table][key] = row;
+  }
+  if (noted.length > 0) keepWhole(whole);
 }
