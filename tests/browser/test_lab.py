@@ -115,6 +115,22 @@ def test_a_pass_leads_on_and_everything_is_kept(page: Page) -> None:
     assert lab.kept(1) | {"at": 0} == {"code": own, "passed": True, "hints": 3, "at": 0}
 
 
+def test_the_lab_offers_the_other_version_and_an_opened_file_replaces_nothing(page: Page) -> None:
+    row = {"code": "# one", "passed": False, "hints": 0, "at": 1, "others": ["# two"]}
+    page.goto("/lessons")
+    page.evaluate("(row) => (localStorage.progress = JSON.stringify({ version: 1, lab: { 1: row } }))", row)
+    lab = LabPage(page).open()
+    lab.press("Switch versions")
+    expect(lab.editor).to_have_text("# two")
+    page.locator("#lab-file").set_input_files({"name": "a.py", "mimeType": "text/plain", "buffer": b"# three"})
+    expect(page.locator("#lab-others")).to_contain_text("2 other versions")
+    assert (lab.kept(1)["code"], lab.kept(1)["others"]) == ("# three", ["# one", "# two"])
+    lab.press("Keep only this one")
+    agree(page)
+    expect(page.locator("#lab-others")).to_be_hidden()
+    assert (lab.kept(1)["code"], lab.kept(1)["others"]) == ("# three", [])
+
+
 def test_bad_code_gets_a_sentence_and_is_never_lost(page: Page) -> None:
     page.clock.install()
     lab = LabPage(page).open()

@@ -247,17 +247,25 @@ test("a file whose plan has no real date changes nothing", () => {
   assert.equal(storage.size, 0);
 });
 
-test("of two versions of a lab's code the later one wins, and a pass is never lost", () => {
-  const older = { code: "a = 1", passed: true, hints: 2, at: 1 };
-  const newer = { code: "a = 2", passed: false, hints: 0, at: 2 };
-  for (const [own, incoming] of [
-    [older, newer],
-    [newer, older],
+test("a merge keeps both versions of a lab's code, and the editor gets the one that passed", () => {
+  const passed = { code: "a = 1", passed: true, hints: 2, at: 1 };
+  const later = { code: "a = 2", passed: false, hints: 0, at: 2 };
+  const add = (row) => imported(JSON.stringify({ version: 1, lab: { 3: row } }));
+  for (const [own, incoming, merged] of [
+    [passed, later, { ...passed, others: ["a = 2"] }],
+    [later, passed, { ...passed, others: ["a = 2"] }],
+    [{ ...passed, passed: false }, later, { ...later, hints: 2, others: ["a = 1"] }],
+    [{ ...later, others: ["a = 3"] }, { ...passed, others: ["a = 2"] }, { ...passed, others: ["a = 2", "a = 3"] }],
   ]) {
     save({ lab: { 3: own } });
-    assert.match(imported(JSON.stringify({ version: 1, lab: { 3: incoming } })), /1 lab stage/);
-    assert.deepEqual(load().lab, { 3: { ...newer, passed: true, hints: 2 } });
+    for (const _ of ["once", "again"]) {
+      assert.match(add(incoming), /1 lab stage. .* the lab offers both versions/);
+      assert.deepEqual(load().lab, { 3: merged });
+    }
   }
+  save({ lab: { 3: later } });
+  assert.doesNotMatch(add({ code: null, passed: true, hints: 1, at: 9 }), /both/);
+  assert.deepEqual(load().lab, { 3: { ...later, passed: true, hints: 1 } });
 });
 
 const practise = (number, answer, correct, { text = `After ${number} s`, hard = true } = {}) =>

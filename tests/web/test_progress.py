@@ -50,7 +50,8 @@ WHOLE: dict[str, Any] = {
         "ok-wait-4": {"answer": "b", "streak": None, "at": 2},
     },
     "lab": {
-        "1": {"code": "class Replica(Node):\n    pass", "passed": False, "hints": 1, "at": 1_700_000_000_000}
+        "1": {"code": "class Replica(Node):\n    pass", "passed": False, "hints": 1, "at": 1_700_000_000_000},
+        "2": {"code": "a = 1", "passed": True, "hints": 0, "at": 1, "others": ["a = 2"]},
     },
 }
 
