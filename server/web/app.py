@@ -117,7 +117,7 @@ def create_app(rooms: Rooms, catalogue: Catalogue, *, async_mode: str = "threadi
     Compress(app)
     socketio = make_socketio(app, async_mode, MESSAGE_BYTES_MAX)
     scheduler, store = Scheduler(socketio.sleep, rooms.wall, rooms.shares), cast(Store, rooms.store)
-    visitors = Visitors(store.secret(), scheduler, is_temporary=store.database._place == "memory")
+    visitors = Visitors(store.secret(), scheduler, is_temporary=store.database.place == "memory")
     sockets = app.extensions["sockets"] = Sockets(socketio, rooms, catalogue.library, visitors)
     visitors.meter(app)
     routing.add_to(app, rooms, visitors)

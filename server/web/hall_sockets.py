@@ -5,7 +5,6 @@ from __future__ import annotations
 import logging
 from typing import Any
 
-import flask
 from flask_socketio import ConnectionRefusedError
 
 from server.api.halls import announce, answer_screen, carry_out, tick

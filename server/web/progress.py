@@ -32,7 +32,7 @@ CODE_BYTES_MAX = 200
 def add_routes(app: flask.Flask, rooms: Rooms, visitors: Visitors) -> None:
     """Add the routes. A transfer code uses the visitor's key only for rate limiting, and never stores it."""
     codes = TransferStore(rooms.store)
-    mirrors = app.extensions["mirrors"] = MirrorStore(cast(Store, rooms.store).database)
+    mirrors = MirrorStore(cast(Store, rooms.store).database)
 
     def known() -> str:
         key = visitors.key(visitors.cookie())
@@ -57,8 +57,7 @@ def add_routes(app: flask.Flask, rooms: Rooms, visitors: Visitors) -> None:
     def mirror() -> flask.Response:
         flask.request.max_content_length = BYTES_MAX[MIRROR_PATH]
         request, visitor = read_request(flask.request.get_data(cache=False)), known()
-        with rooms.locked() as wall:
-            answer = rooms.leases.call(lambda: mirrors.sync(visitor, request, wall))
+        answer = rooms.leases.attempt(lambda: mirrors.sync(visitor, request, rooms.wall()))
         return flask.jsonify({"ok": True, **answer})
 
     def answered(work: Callable[[], flask.Response]) -> flask.Response:

@@ -11,6 +11,7 @@ import flask
 
 from server.rooms.leases import Interrupted
 from server.rooms.transfer import DAY_SECONDS, KEPT_DAYS
+from server.web.stores.mirror_store import MirrorStore
 
 if TYPE_CHECKING:
     from server.web.stores.store import Store
@@ -28,6 +29,7 @@ def sweep(app: flask.Flask) -> None:
     deletions: list[Callable[[float], object]] = [
         HomeworkStore(store.database).forget_expired,
         lambda _: store.database.scrub("student"),
+        MirrorStore(store.database).forget_expired,
         lambda wall: store.forget_progress(wall - KEPT_DAYS * DAY_SECONDS),
     ]
     for delete in deletions:

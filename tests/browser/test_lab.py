@@ -122,7 +122,9 @@ def test_the_lab_offers_the_other_version_and_an_opened_file_replaces_nothing(pa
     lab = LabPage(page).open()
     lab.press("Switch versions")
     expect(lab.editor).to_have_text("# two")
-    page.locator("#lab-file").set_input_files({"name": "a.py", "mimeType": "text/plain", "buffer": b"# three"})
+    page.locator("#lab-file").set_input_files(
+        {"name": "a.py", "mimeType": "text/plain", "buffer": b"# three"}
+    )
     expect(page.locator("#lab-others")).to_contain_text("2 other versions")
     assert (lab.kept(1)["code"], lab.kept(1)["others"]) == ("# three", ["# one", "# two"])
     lab.press("Keep only this one")

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from tests.browser.test_homework import Campus, check, join, open_item, press
+from tests.support.browser.homework import Campus, check, join, open_item, press
 from tests.support.browser.lab import VERDICT_MS, LabPage
 from tests.support.browser.visitor import agree, until
 
@@ -111,7 +111,9 @@ def test_leaving_saves_the_code_and_removes_only_that_students_progress(campus: 
     expect(LabPage(home).editor).to_contain_text("Replica", timeout=VERDICT_MS)
     home.locator("#lab-file").set_input_files(download.value.path())
     expect(LabPage(home).editor).to_contain_text("pigeons")
-    assert [json.loads(row)["code"] for name, row in json.loads(storage(home)).items() if "/lab/" in name] == [CODE]
+    assert [
+        json.loads(row)["code"] for name, row in json.loads(storage(home)).items() if "/lab/" in name
+    ] == [CODE]
 
 
 def test_a_removed_student_keeps_their_code_and_their_unsent_answer(campus: Campus) -> None:

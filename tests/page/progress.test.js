@@ -255,7 +255,11 @@ test("a merge keeps both versions of a lab's code, and the editor gets the one t
     [passed, later, { ...passed, others: ["a = 2"] }],
     [later, passed, { ...passed, others: ["a = 2"] }],
     [{ ...passed, passed: false }, later, { ...later, hints: 2, others: ["a = 1"] }],
-    [{ ...later, others: ["a = 3"] }, { ...passed, others: ["a = 2"] }, { ...passed, others: ["a = 2", "a = 3"] }],
+    [
+      { ...later, others: ["a = 3"] },
+      { ...passed, others: ["a = 2"] },
+      { ...passed, others: ["a = 2", "a = 3"] },
+    ],
   ]) {
     save({ lab: { 3: own } });
     for (const _ of ["once", "again"]) {

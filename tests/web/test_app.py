@@ -112,12 +112,12 @@ def test_the_cookie_is_secure_behind_a_proxy_that_ends_the_encryption(browser: F
         assert ("Secure" in response.headers["Set-Cookie"]) is is_secure
 
 
-def test_a_forged_cookie_is_replaced(browser: FlaskClient) -> None:
-    """A room cookie that this server didn't sign is replaced with a new one."""
+def test_a_cookie_that_this_server_did_not_sign_is_left_alone(browser: FlaskClient) -> None:
+    """It may be another server's, so ours gets a name of its own."""
     forged = "a" * 43
     browser.set_cookie("room", f"{forged}.{'b' * 43}")
     header = browser.get("/").headers["Set-Cookie"]
-    assert header.startswith("room=")
+    assert header.startswith("room-")
     assert forged not in header
 
 

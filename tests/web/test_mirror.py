@@ -14,6 +14,7 @@ from server.web.app import create_app, open_rooms
 from server.web.stores import mirror_store
 from server.web.stores.mirror_store import MirrorRequest, MirrorStore, Revision
 from server.web.stores.store import Store
+from server.web.sweeping import sweep
 
 
 @pytest.fixture
@@ -68,12 +69,20 @@ def test_the_switch_removes_the_copy_and_stops_the_copying(mirrors, shared) -> N
     assert send(mirrors, "a1", is_on=True) == {"is_on": True, "versions": [], "records": None}
 
 
-def test_a_removed_copy_leaves_nothing_in_the_files(tmp_path: Path) -> None:
+@pytest.mark.parametrize("removal", [{"is_on": False}, {"x": None}])
+def test_what_is_removed_from_a_copy_is_gone_from_the_files(tmp_path: Path, removal) -> None:
     store = Store(tmp_path)
     send(MirrorStore(store.database), "a1", x="zebra " * 2000)
-    send(MirrorStore(store.database), "a1", "a1", is_on=False)
+    send(MirrorStore(store.database), "a2", "a1", **removal)
     assert not any(b"zebra" in each.read_bytes() for each in tmp_path.glob("rooms.*"))
     store.close()
+
+
+def test_the_hourly_sweep_deletes_an_expired_copy() -> None:
+    app = create_app(open_rooms(store := Store(None), ours()), ours())
+    send(MirrorStore(store.database), "a1", x="1")
+    sweep(app)
+    assert copy_of(MirrorStore(store.database)) is None
 
 
 def test_a_copy_expires_200_days_after_its_last_use(mirrors) -> None:

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
-from contextlib import ExitStack
+from collections.abc import Callable
 from dataclasses import replace
 from pathlib import Path
 
@@ -20,21 +19,12 @@ from server.run.branches import Branch, TimedCommand
 from server.run.start import Start
 from tests.support.halls import RIGHT, WRONG, Lecture, Screen
 from tests.support.rooms import Harness, MakeHarness
-from tests.support.stores import Shared, SharedPostgresql, SharedSqlite
+from tests.support.stores import Shared
 
 CAUSES = {"full": storage.FULL, "newer": storage.NEWER, "read-only": storage.UNUSABLE}
 AWKWARD = "it's 100% ? %s \\ $$ ; -- é 😀"
 PROGRESS = {"version": 1, "steps": {}, "quizzes": {}, "drills": {}}
 Worker = Callable[[], Harness]
-
-
-@pytest.fixture(params=["SQLite", pytest.param("PostgreSQL", marks=pytest.mark.smoke)])
-def shared(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Shared]:
-    with ExitStack() as cleanup:
-        if request.param == "SQLite":
-            yield SharedSqlite(tmp_path / "data", cleanup)
-        else:
-            yield SharedPostgresql(request.getfixturevalue("database_url"), cleanup)
 
 
 @pytest.fixture

@@ -2,8 +2,8 @@
 
 The copy is a table of named texts, which the server never looks into. `static/js/learner/mirror.js` chooses
 them and merges them. One cookie can have several *writers*: a browser has a separate storage for each port,
-and a new one after clearing it. A revision is a writer's id and its count of changes. The copy remembers each
-writer's last count, as a version vector, so a writer can tell whether the copy descends from what it last saw.
+and a new one after clearing it. A revision is a writer's id and its count of changes. The copy has each
+writer's last count, as a version vector, so a writer can tell whether it descends from what that writer saw.
 """
 
 from __future__ import annotations
@@ -53,7 +53,9 @@ class MirrorRequest:
 
     revision: Revision
     parent: Revision | None = None
-    changes: dict[Annotated[str, MaxLen(300)], Annotated[str, MaxLen(COPY_BYTES_MAX)] | None] = field(default_factory=dict)
+    changes: dict[Annotated[str, MaxLen(300)], Annotated[str, MaxLen(COPY_BYTES_MAX)] | None] = field(
+        default_factory=dict
+    )
     is_on: bool | None = None
     """False removes the copy and stops the copying, and True begins it again."""
 
@@ -65,7 +67,7 @@ class MirrorAnswer(TypedDict):
     versions: list[tuple[str, int]]
     """Each writer's last count. The one that wrote last comes last."""
     records: dict[str, str] | None
-    """The whole copy, if the writer is behind. Its changes weren't stored: it merges, and sends them again."""
+    """The whole copy, if the writer is behind. Its changes weren't stored: it merges and sends again."""
 
 
 def read_request(body: bytes) -> MirrorRequest:
@@ -104,8 +106,9 @@ class MirrorStore:
             versions.pop(request.revision.writer, None)
             versions[request.revision.writer] = request.revision.count
             newest = orjson.dumps(list(versions.items())[-WRITERS_MAX:]).decode()
-            # Another worker may have stored a change, or the switch, since the read above.
-            _, is_stored = self._database.write(
+            write = self._database.erase if None in request.changes.values() else self._database.write
+            # Another request may have stored a change, or the switch, since the read above.
+            _, is_stored = write(
                 (
                     "INSERT INTO mirror VALUES (?, ?, ?, ?, ?) ON CONFLICT (visitor) DO UPDATE SET "
                     "used_at = excluded.used_at, size = excluded.size, versions = excluded.versions, "
@@ -122,7 +125,7 @@ class MirrorStore:
         if is_on:
             self._database.write(("DELETE FROM mirror WHERE visitor = ? AND records = ''", [visitor]))
         else:
-            self._database.write(
+            self._database.erase(
                 (
                     "INSERT INTO mirror VALUES (?, ?, 0, '', '') ON CONFLICT (visitor) "
                     "DO UPDATE SET used_at = excluded.used_at, size = 0, versions = '', records = ''",
@@ -145,7 +148,7 @@ class MirrorStore:
     def forget_expired(self, wall: float) -> None:
         """Delete the copies that nobody has used for `KEPT_DAYS`."""
         # A use is noted only once a day.
-        self._database.write(("DELETE FROM mirror WHERE used_at < ?", [wall - (KEPT_DAYS + 1) * DAY_SECONDS]))
+        self._database.erase(("DELETE FROM mirror WHERE used_at < ?", [wall - (KEPT_DAYS + 1) * DAY_SECONDS]))
 
 
 def _is_behind(request: MirrorRequest, versions: dict[str, int]) -> bool:

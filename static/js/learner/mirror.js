@@ -118,7 +118,8 @@ function merged(name, ours, theirs) {
 /** Return the next request, or null if this browser can't keep track of one. @param {boolean} [isOn] the switch */
 function nextRequest(isOn) {
   const [state, records] = [readState(), ownRecords()];
-  const names = state.isOn ? Object.keys({ ...state.base, ...state.sent, ...records }) : [];
+  const names =
+    state.isOn && isOn === undefined ? Object.keys({ ...state.base, ...state.sent, ...records }) : [];
   const digests = names.map((name) => /** @type {const} */ ([name, digestOf(records[name])]));
   const changed = digests.filter(
     ([name, digest]) => name in state.sent || digest !== (state.base[name] ?? null),

@@ -34,9 +34,10 @@ export function update(change) {
   if (fromNewerVersion()) return false;
   const [before, after, whole] = [load(), load(), storedWhole()];
   change(after);
+  for (const table of TABLES) whole[table] ??= {};
   const changed = TABLES.flatMap((table) =>
     Object.keys({ ...before[table], ...after[table] }).flatMap((key) => {
-      const [row, rows] = [after[table][key], (whole[table] ??= {})];
+      const [row, rows] = [after[table][key], whole[table]];
       if (JSON.stringify(row) === JSON.stringify(before[table][key])) return [];
       const earlier = rows[key] ?? null;
       if (!Object.hasOwn(after[table], key)) delete rows[key];

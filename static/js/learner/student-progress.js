@@ -37,7 +37,8 @@ export function noteChanges(scope, rows) {
 /** Count the changes of a student's former record as those of their new one. @param {string} from @param {string} to */
 export function adoptChanges(from, to) {
   const noted = changesOf(to);
-  for (const [name, [before, after]] of Object.entries(changesOf(from))) noted[name] = [before, noted[name]?.[1] ?? after];
+  for (const [name, [before, after]] of Object.entries(changesOf(from)))
+    noted[name] = [before, noted[name]?.[1] ?? after];
   if (changes.set(to, JSON.stringify(noted))) changes.set(from, null);
 }
 
