@@ -27,6 +27,7 @@ def is_identifier(text: str) -> bool:
 
 
 Identifier = Annotated[str, MaxLen(60), Predicate(is_identifier)]
+Kept = Mapping[str, dict[str, Any]]
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,9 +84,16 @@ class Plan:
     """True if the room leaves the lesson and shows what a new visitor sees."""
     holds: bool = False
     """True if the new run opens at a result, where time stands still."""
+    left: dict[str, Any] | None = None
+    """The run to play again from `start`, if the step was left unfinished: see `rooms/resuming.py`."""
 
 
-def plan(library: Library, request: LessonRequest, run: object, kept: Mapping[str, dict[str, Any]]) -> Plan:
+def left_name(lesson: str, step: str) -> str:
+    """Return the name in `Start.kept` of the run in which a step was left unfinished."""
+    return f"{lesson}/{step}"
+
+
+def plan(library: Library, request: LessonRequest, run: object, kept: Kept) -> Plan:
     """Check a message and return the plan for it; `kept` holds the learner's progress by lesson.
 
     Raises `CommandRefused`."""
@@ -95,7 +103,7 @@ def plan(library: Library, request: LessonRequest, run: object, kept: Mapping[st
         raise CommandRefused("No lesson is open here. Open one first.")
     match request.action:
         case "next":
-            return _next(run)
+            return _next(run, kept)
         case "answer":
             return Plan(line=_answer(run, _needed(request.question, "question"), request.answer))
         case "hint":
@@ -142,9 +150,7 @@ def _fresh(run: LessonPosition, act: Act | None = None) -> Plan:
     return Plan(start, LESSON_LINE + act.command if act else None, session.plan.scene.speed)
 
 
-def _open(
-    library: Library, request: LessonRequest, run: LessonPosition | None, kept: Mapping[str, dict[str, Any]]
-) -> Plan:
+def _open(library: Library, request: LessonRequest, run: LessonPosition | None, kept: Kept) -> Plan:
     lesson = library.find(_needed(request.lesson, "lesson"), request.language)
     step = None
     if request.step is not None:
@@ -157,21 +163,27 @@ def _open(
         step = step or lesson.steps[0]
         # Don't carry a speed over from another lesson: half a second may matter here.
         speed = lesson.plan[step.id].start.speed or 1.0
-        return _arrival(library, lesson, step, kept.get(lesson.id, {}), speed)
+        return _arrival(library, lesson, step, kept.get(lesson.id, {}), speed, kept)
     present = run.session
     if step is None:
         found = library.locate(lesson, present.step.id, request.language)
         step = found[1] if found is not None and found[0].id == lesson.id else lesson.steps[0]
     if present.lesson.revision != lesson.revision:
-        return _arrival(library, lesson, step, run.memory, _first_speed(lesson, step, run))
-    return Plan() if present.step.id == step.id else _go_to(run, lesson, step)
+        return _arrival(library, lesson, step, run.memory, _first_speed(lesson, step, run), kept)
+    return Plan() if present.step.id == step.id else _go_to(run, lesson, step, kept)
 
 
 def _arrival(
-    library: Library, lesson: Lesson, step: Step, memory: dict[str, Any], speed: float | None
+    library: Library, lesson: Lesson, step: Step, memory: dict[str, Any], speed: float | None, kept: Kept
 ) -> Plan:
-    """Return the plan for a step's new run. A finished step opens at its end, which its words describe."""
+    """Return the plan for a step's new run.
+
+    A finished step opens at its end, which its words describe, and an unfinished one as it was left."""
     may_be_finished = memory and step.id in memory.get("finished", [step.id])
+    left = kept.get(left_name(lesson.id, step.id))
+    if left and left["revision"] == lesson.revision and not may_be_finished:
+        start = replace(start_of(lesson, step, memory, left["place"]), step=left["step"])
+        return Plan(start, speed=left["speed"], holds=not left["playing"], left=left)
     if may_be_finished and lesson.kind in ("lesson", "outage", "practice"):
         record = carried_over(library, lesson, memory)
         # After an edit, it may have a new prediction that its end would give away.
@@ -187,16 +199,17 @@ def _first_speed(lesson: Lesson, step: Step, run: LessonPosition) -> float | Non
     return lesson.plan[step.id].start.speed or (1.0 if run.session.plan.start.speed else None)
 
 
-def _next(run: LessonPosition) -> Plan:
+def _next(run: LessonPosition, kept: Kept) -> Plan:
     lesson = run.session.lesson
     if run.session.step.id == lesson.steps[-1].id:
         raise CommandRefused("This is the last step.")
-    return _go_to(run, lesson, lesson.steps[lesson.steps.index(run.session.step) + 1])
+    return _go_to(run, lesson, lesson.steps[lesson.steps.index(run.session.step) + 1], kept)
 
 
-def _go_to(run: LessonPosition, lesson: Lesson, step: Step) -> Plan:
-    arrival = _arrival(run.library, lesson, step, run.memory, _first_speed(lesson, step, run))
-    if not arrival.holds and run.can_go_on(step) and run.session.act is None and run.has_happened():
+def _go_to(run: LessonPosition, lesson: Lesson, step: Step, kept: Kept) -> Plan:
+    arrival = _arrival(run.library, lesson, step, run.memory, _first_speed(lesson, step, run), kept)
+    is_new = not arrival.holds and arrival.left is None
+    if is_new and run.can_go_on(step) and run.session.act is None and run.has_happened():
         return Plan(line=f"{LESSON_LINE}step {step.id}", speed=lesson.plan[step.id].scene.speed)
     return arrival
 

@@ -12,10 +12,11 @@ from server.cluster.commands import CommandRefused
 from server.lessons.cases.play import CaseRun, stored_request
 from server.lessons.cases.requests import CaseRequest
 from server.lessons.play import LessonPlay
-from server.lessons.position import LESSON_LINE, OWN_LINES
+from server.lessons.position import LESSON_LINE, OWN_LINES, LessonPosition
 from server.lessons.practice.kinds import set_of
-from server.lessons.requests import LessonRequest, Plan
+from server.lessons.requests import LessonRequest, Plan, left_name
 from server.playground.cures import find_result
+from server.rooms import resuming
 from server.rooms.broadcast import Delivery, Tab
 from server.rooms.catalogue import Catalogue
 from server.rooms.first_runs import new_playground
@@ -29,6 +30,7 @@ from server.rooms.table import SUPERSEDED, RoomTable
 from server.rooms.ticker import Ticker
 from server.rooms.undo import ANOTHER_RUN
 from server.run.frames import Preview
+from server.run.playable import Playable
 from server.run.replay import play_again
 from server.run.run import Run
 from server.run.scenario_writer import write_scenario
@@ -38,6 +40,8 @@ from server.work import Result, Work, finish
 
 LESSONS_KEPT_MAX = 30
 """Other lessons whose progress a room remembers, besides its current one."""
+LEFT_RUNS_MAX = 10
+"""Unfinished steps whose runs a room remembers."""
 
 
 class Actions:
@@ -195,16 +199,26 @@ class Actions:
                 self._ticker.work_safely(room)
             return self._ticker.flush(room)
 
-    def _begin(self, old: Room, start: Start, press: int | None = None, texts: Sequence[str] = ()) -> Room:
-        """Replace a room's run with a new one."""
+    def _begin(
+        self,
+        old: Room,
+        start: Start,
+        press: int | None = None,
+        texts: Sequence[str] = (),
+        left: dict[str, Any] | None = None,
+    ) -> Room:
+        """Replace a room's run with a new one, or with one in which a lesson's step was `left`."""
         wall = self._table.clock()
+        prepared_for, run = old.prepared or (None, old.run)
+        old.prepared, is_prepared = None, prepared_for == (start, left)
         start = replace(start, kept=_other_progress(old, start))
-        prepared_start, run = old.prepared or (None, old.run)
-        old.prepared = None
         growth_bytes = self._saver.space.check_start(old, start)
-        if prepared_start != start:
-            run = finish(self._shared.start(old.key, start))
+        if not is_prepared:
+            run = finish(self._started(old, start, left))
         room = Room(old.key, start, run, self._table.limits, wall=wall, seen_at=wall)
+        if left is not None:
+            room.branches.own[room.branches.shown] = resuming.left_commands(left)
+            room.take_run(run, room.branches, room.number)
         room.skip_opening()
         self._saver.space.check_command(room, *texts)
         growth_bytes += sum(command_bytes(each.text) for each in room.give(texts, self._longer_slice()))
@@ -221,6 +235,11 @@ class Actions:
         self._table.replace(old, room)
         self._saver.space.used_bytes += growth_bytes
         return room
+
+    def _started(self, room: Room, start: Start, left: dict[str, Any] | None) -> Work[Playable]:
+        if left is None:
+            return self._shared.start(room.key, start)
+        return resuming.play_left(self._catalogue, start, left)
 
     # --- lessons ---
 
@@ -244,8 +263,13 @@ class Actions:
                     return []
                 raise CommandRefused(SUPERSEDED)
             if plan.leaves or plan.start is not None:
-                room = self._begin(room, plan.start or self._table.loader.first_start)
+                room = self._begin(room, plan.start or self._table.loader.first_start, left=plan.left)
                 room.asked = room.asked if asked is None else asked
+            if request.action == "again":
+                own = left_name(room.start.lesson or "", "")
+                kept = {name: each for name, each in room.start.kept.items() if not name.startswith(own)}
+                room.start = replace(room.start, kept=kept)
+                self._saver.save_whole(room)
             if plan.speed is not None:
                 room.speed = plan.speed
             results, was_sampled = room.run.results, room.run.is_sampled
@@ -261,7 +285,8 @@ class Actions:
                 room.number = self._table.take_number()
                 room.resync_tabs()
             is_playing = room.run.lesson is not None and room.run.lesson["playing"] is not None
-            if plan.holds or room.run.results != results or (request.still and not is_playing):
+            is_still = request.still and not is_playing and plan.left is None
+            if plan.holds or room.run.results != results or is_still:
                 room.hold()
             elif request.is_play:
                 room.play()
@@ -276,22 +301,21 @@ class Actions:
         with self._table.lock:
             asked = self._table.take_number()
             room = self._table.by_connection.get(connection)
-            start = None if room is None else self._lesson_start(room, room.tabs[connection], request)
-        if room is not None and start is not None:
+            plan = Plan() if room is None else self._plan_ahead(room, room.tabs[connection], request)
+        if room is not None and plan.start is not None:
             with suppress(CommandRefused):  # `lesson` will raise it again, with the reason.
-                room.prepared = start, (yield from self._locked(self._shared.start(room.key, start)))
+                run = yield from self._locked(self._started(room, plan.start, plan.left))
+                room.prepared = (plan.start, plan.left), run
         elif room is not None and request.action == "run":
             yield from self._locked(self._rejoin(room))
         return asked
 
-    def _lesson_start(self, room: Room, tab: Tab, request: LessonRequest) -> Start | None:
-        """Return the start of the run that a learner's message would begin, or None."""
-        if room.replay is not None or tab.bucket.tokens < 1:
-            return None
-        with suppress(CommandRefused):
-            start = self._plan_lesson(room, request).start
-            return None if start is None else replace(start, kept=_other_progress(room, start))
-        return None
+    def _plan_ahead(self, room: Room, tab: Tab, request: LessonRequest) -> Plan:
+        """Return the plan that a learner's message would have, or an empty one if it would be refused."""
+        if room.replay is None and tab.bucket.tokens >= 1:
+            with suppress(CommandRefused):
+                return self._plan_lesson(room, request)
+        return Plan()
 
     def _plan_lesson(self, room: Room, request: LessonRequest) -> Plan:
         return self._catalogue.plan_lesson(request, room.run, room.start.kept)
@@ -360,15 +384,22 @@ class Actions:
 
 
 def _other_progress(old: Room, start: Start) -> dict[str, dict[str, Any]]:
-    """Return the progress in all lessons except the one that's starting, most recent last."""
+    """Return the progress in all lessons except the one that's starting, and the runs of unfinished steps."""
     kept = dict(old.start.kept)
     if old.start.lesson is not None:
+        if isinstance(old.run, LessonPosition) and old.run.is_ready and old.replay is None:
+            name = left_name(old.start.lesson, old.run.session.step.id)
+            kept.pop(name, None)
+            if left := resuming.left_run(old):
+                kept[name] = left
         kept.pop(old.start.lesson, None)
         if memory := old.run.memory:
             kept[old.start.lesson] = memory
     if start.lesson is not None:
         kept.pop(start.lesson, None)
     # Each practice question is a lesson, and an evening of them mustn't push out the real ones.
-    practice = [name for name in kept if set_of(name)]
-    lessons = [name for name in kept if name not in practice]
-    return {name: kept[name] for names in (practice, lessons) for name in names[-LESSONS_KEPT_MAX:]}
+    runs = [name for name in kept if "/" in name]
+    practice = [name for name in kept if set_of(name) and name not in runs]
+    lessons = [name for name in kept if name not in (*practice, *runs)]
+    names = *runs[-LEFT_RUNS_MAX:], *practice[-LESSONS_KEPT_MAX:], *lessons[-LESSONS_KEPT_MAX:]
+    return {name: kept[name] for name in names}

@@ -14,17 +14,20 @@ from typing import Any
 
 from server.cluster.commands import CommandRefused
 from server.lessons.carry_over import carried_over
-from server.lessons.position import LESSON_LINE, LessonPosition
+from server.lessons.position import LESSON_LINE, OWN_LINES, LessonPosition
 from server.lessons.session import LearnerRecord
 from server.rooms.catalogue import Catalogue
 from server.rooms.room import Room
 from server.rooms.shared_play import NotShared
 from server.rooms.shared_runs import SharedRuns
 from server.rooms.storage import StoredRoom
-from server.run.branches import Branches
-from server.run.replay import play_again
+from server.run.branches import Branches, TimedCommand
+from server.run.comparison import AnyRun
+from server.run.replay import give, play_again
 from server.run.start import Start
+from server.work import Work
 
+LEFT_COMMANDS_MAX = 200
 NOUNS = {
     "lesson": "lesson",
     "interview": "question",
@@ -48,6 +51,38 @@ def update_bookmark(room: Room) -> bool:
         return False
     room.start = replace(room.start, kept={**room.start.kept, room.start.lesson: bookmark})
     return True
+
+
+def left_run(room: Room) -> dict[str, Any] | None:
+    """Return what it takes to play a room's run again, if its learner is at work in an unfinished step.
+
+    Answers and hints are left out, because the learner's record has them."""
+    run = _position(room)
+    session = run.session
+    has_tried = (session.place or "").startswith("item:") and session.lesson.kind != "interview"
+    if not (run.is_touched or has_tried) or session.step.id in run.memory.get("finished", ()):
+        return None
+    own_lines = tuple(LESSON_LINE + each for each in OWN_LINES)
+    commands = [[each.at_us, each.text] for each in room.commands() if not each.text.startswith(own_lines)]
+    if room.is_over or len(commands) > LEFT_COMMANDS_MAX or room.run.event_count > room.limits.events_kept:
+        return None
+    return {
+        "revision": session.lesson.revision, "step": room.start.step, "place": room.start.place,
+        "commands": commands, "now_us": room.run.now_us, "speed": room.speed, "playing": room.playing,
+    }  # fmt: skip
+
+
+def left_commands(left: dict[str, Any]) -> list[TimedCommand]:
+    """Return the commands of a `left_run`."""
+    return [TimedCommand(*each) for each in left["commands"]]
+
+
+def play_left(catalogue: Catalogue, start: Start, left: dict[str, Any]) -> Work[AnyRun]:
+    """Return a `left_run` as it was. An edit of its scene mustn't keep the step from opening."""
+    run = yield from catalogue.start_slowly(start)
+    yield from give(run, left_commands(left), may_differ=True)
+    yield from play_again(run, (), left["now_us"])
+    return run
 
 
 def kept_in(stored: StoredRoom) -> dict[str, dict[str, Any]]:

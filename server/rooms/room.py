@@ -129,7 +129,7 @@ class Room:
     is_stand_in: bool = False
     """True if this run is shown in place of a stored one that couldn't be started. The stored one is kept
     until the visitor gives a command or starts another run."""
-    prepared: tuple[Start, Playable] | None = None
+    prepared: tuple[object, Playable] | None = None
     """The run that's about to replace this one."""
     commands_count: int = 0
     target_us: float = 0.0

@@ -66,7 +66,9 @@ test("a lesson opens where the learner stopped, and continues from there", () =>
   const passed = { ...done(9), seen: 0 };
   const summary = summaryAfter({ "lag/moved@3": passed, "lag/bet@3": open(2), "lag/flat@3": done(8) });
   assert.equal(progress.stepToResume(summary, LAG.steps), "flat");
-  assert.equal(progress.stepToContinue(summary, LAG.steps), "keep");
+  assert.equal(progress.stepToContinue(summary, LAG.steps), "flat");
+  const atEnd = summaryAfter({ "lag/bet@3": open(2), "lag/keep@3": done(8) });
+  assert.equal(progress.stepToContinue(atEnd, LAG.steps), "moved");
   assert.equal(progress.stepToContinue(summaryAfter(withoutFlat(3)), LAG.steps), "flat");
   assert.equal(progress.stepToResume(summaryAfter({}), LAG.steps), undefined);
 });

@@ -25,7 +25,7 @@ import { PROGRESS, keepWhole, storedWhole } from "./progress-storage.js";
 
 const STATE = "mirror";
 /** The keys that are copied, besides the progress. A student's own keys have a dot, and stay here. */
-const COPIED = /^(lecture-drafts(\/.*)?|path|(taken|question-place)\/[^.]*)$/;
+const COPIED = /^(lecture-drafts(\/.*)?|path|(sliders|taken|question-place)\/[^.]*)$/;
 const ROW = new RegExp(`^${PROGRESS}/(${TABLES.join("|")})/(.+)$`);
 const DELAY_MS = 2000;
 const RETRY_MS = 30_000;

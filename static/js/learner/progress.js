@@ -125,10 +125,14 @@ export function stepToResume({ isFinished, isUpdated, news, stoppedAt }, steps) 
   return isFinished && (isUpdated || stoppedAt === steps.at(-1)) ? news[0]?.id : stoppedAt;
 }
 
-/** Return the first step that's left to do, from the one where the learner stopped. @param {Summary} summary @param {string[]} steps */
-export function stepToContinue({ done, stoppedAt }, steps) {
-  const ahead = steps.slice(Math.max(0, steps.indexOf(stoppedAt ?? "")));
-  return [...ahead, ...steps].find((step) => !done.includes(step));
+/**
+ * Return the step at which the learner stopped, even if it's done: they may not have read all of it. If that's the
+ * end of the lesson, return the first one that's left to do.
+ * @param {Summary} summary @param {string[]} steps
+ */
+export function stepToContinue({ done, stoppedAt = "" }, steps) {
+  const isAtEnd = stoppedAt === steps.at(-1) && done.includes(stoppedAt);
+  return steps.includes(stoppedAt) && !isAtEnd ? stoppedAt : steps.find((step) => !done.includes(step));
 }
 
 /** Name a finished lesson's new steps. @param {AddedStep[]} news */

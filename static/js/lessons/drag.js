@@ -4,10 +4,23 @@ import { makeButton } from "../core/dom.js";
 import { makeTrack } from "../panels/pictures/drag-track.js";
 import { reveal } from "./reveal.js";
 import { words } from "../core/word-marks.js";
+import { Kept, keptInTab } from "../core/kept.js";
+import { SCOPE } from "../learner/scope.js";
 
-/** @param {HTMLElement} root @param {string} _lesson @param {Page} page */
-export function startDrag(root, _lesson, page) {
-  new Slider(root, page).follow();
+/** Each slider as it was left. A frame's or a course's next viewer mustn't find the answer there. */
+const kept =
+  "framed" in document.body.dataset || globalThis.site?.isCourse
+    ? keptInTab("sliders/")
+    : new Kept(`sliders/${SCOPE}`);
+
+/** @param {HTMLElement} root @param {string} lesson @param {Page} page */
+export function startDrag(root, lesson, page) {
+  new Slider(root, `${lesson}/${root.closest(".step")?.getAttribute("data-step")}`, page).follow();
+}
+
+/** Put a lesson's sliders back to their start. @param {string} lesson */
+export function forgetSliders(lesson) {
+  for (const name of kept.names()) if (name.startsWith(`${lesson}/`)) kept.set(name, null);
 }
 
 class Slider {
@@ -16,18 +29,29 @@ class Slider {
   /** @type {Promise<void> | null} */
   #loading = null;
   #isReported = false;
+  #hasSeenAnswer = false;
   /** The first and the last of the values that the learner has been through. */
   #explored = [Infinity, 0];
   /** The still that this slider has put on the stage. @type {Page["still"]} */
   #still = null;
 
-  /** @param {HTMLElement} root @param {Page} page */
-  constructor(root, page) {
+  /** @param {HTMLElement} root @param {string} name `lesson/step` @param {Page} page */
+  constructor(root, name, page) {
     this.root = root;
+    this.name = name;
     this.page = page;
     /** @type {{ id: string, label: string }[]} */
     this.values = JSON.parse(root.dataset.values ?? "");
     this.input = /** @type {HTMLInputElement} */ (root.querySelector("input"));
+    const left = kept.parsed(name);
+    if (left?.values === this.#valueIds) {
+      [this.input.valueAsNumber, this.#explored, this.#hasSeenAnswer] = [
+        left.place,
+        left.explored,
+        left.hasSeenAnswer,
+      ];
+      root.dataset.dragged = "";
+    }
     root.style.setProperty("--values", String(this.values.length));
     this.input.addEventListener("input", () => this.#draw());
     // Scrolling any sooner would move the handle away from the finger.
@@ -37,6 +61,11 @@ class Slider {
     this.#part("button").addEventListener("click", () => void this.#watch());
     root.addEventListener("lesson:conclude", () => void this.#conclude());
     document.addEventListener("lesson:changed", () => this.follow());
+  }
+
+  /** The places that were kept mean nothing once an author has changed these. */
+  get #valueIds() {
+    return this.values.map(({ id }) => id).join();
   }
 
   /** @param {string} selector */
@@ -56,9 +85,10 @@ class Slider {
     this.#stage();
   }
 
-  /** Tell the lesson that the slider has moved, which finishes its step. If that fails, the next change tries again. */
+  /** Tell the lesson that the answer has been seen, which finishes its step. If that fails, the next change tries again. */
   async #report() {
-    if (this.#isReported || this.root.dataset.dragged === undefined) return;
+    const { lesson } = this.page.store;
+    if (this.#isReported || !this.#hasSeenAnswer || `${lesson?.id}/${lesson?.step}` !== this.name) return;
     this.#isReported = true;
     const step = this.root.closest(".step")?.getAttribute("data-step");
     this.#isReported = (await this.page.connection.lesson({ action: "drag", step })).ok;
@@ -87,13 +117,20 @@ class Slider {
   #draw() {
     const place = this.input.valueAsNumber;
     const { label } = this.values[place];
-    if (this.input.value !== this.input.defaultValue && this.root.dataset.dragged === undefined) {
-      this.root.dataset.dragged = "";
-      void this.#report();
-    }
+    if (this.input.value !== this.input.defaultValue) this.root.dataset.dragged = "";
     this.#explored = [Math.min(this.#explored[0], place), Math.max(this.#explored[1], place)];
     this.#part(".drag-value").replaceChildren(...words(label));
     this.input.ariaValueText = label;
+    if (this.#runs !== null && this.#isDeciding(this.#runs.track, place)) this.#hasSeenAnswer = true;
+    if ("dragged" in this.root.dataset) {
+      const left = {
+        values: this.#valueIds,
+        place,
+        explored: this.#explored,
+        hasSeenAnswer: this.#hasSeenAnswer,
+      };
+      kept.set(this.name, JSON.stringify(left));
+    }
     if (this.#runs === null) return;
     const { track } = this.#runs;
     const { says } = track.found[place];
@@ -102,7 +139,7 @@ class Slider {
     if (!hasFigure) this.input.before(makeTrack(track, place, this.#explored[1] + 1));
     this.#part(".drag-says").replaceChildren(...words(says));
     this.input.ariaValueText = `${this.#part(".drag-value").textContent}. ${this.#part(".drag-says").textContent}`;
-    if (this.#isDeciding(track, place)) this.#showWhy();
+    if (this.#hasSeenAnswer) this.#showWhy();
     this.#stage();
   }
 
@@ -119,6 +156,7 @@ class Slider {
     if (!("asking" in this.root.dataset)) return;
     delete this.root.dataset.asking;
     this.#part(".drag-why").append(...words(this.#runs?.why ?? ""));
+    void this.#report();
   }
 
   /** Move the handle to the answer for the learner. */
@@ -128,9 +166,8 @@ class Slider {
     this.input.valueAsNumber = this.#runs.track.answer ?? 0;
     this.#explored = [0, this.values.length - 1];
     this.root.dataset.dragged = "";
-    void this.#report();
+    this.#hasSeenAnswer = true;
     this.#draw();
-    this.#showWhy();
     reveal(this.#part(".drag-why"));
   }
 

@@ -3,7 +3,7 @@
  * outlives the server's room. A homework, a frame and a course keep their own score, so they don't use it.
  * A homework sends the steps in its own record as `lesson:recorded`.
  */
-import { make, makeButton } from "../core/dom.js";
+import { byId, make, makeButton } from "../core/dom.js";
 import { load, stepToResume, summaryOf } from "../learner/progress.js";
 import { nothing } from "../learner/progress-format.js";
 
@@ -15,6 +15,7 @@ export class EarlierVisits {
   /** The steps that are done, in this visit or an earlier one. */
   #done;
   #note = make("p.whats-new");
+  #skipped = make("p.whats-new");
 
   /** @param {LessonPanel} panel */
   constructor(panel) {
@@ -44,6 +45,36 @@ export class EarlierVisits {
     return { done: [...this.#done], isFinished };
   }
 
+  /** At the end of a lesson that isn't finished, name the steps that were skipped. @param {{ done: string[], isFinished: boolean }} ticks */
+  drawSkipped({ done, isFinished }) {
+    const panel = this.#panel;
+    const { id, element } = panel.current;
+    const isAtEnd =
+      id === panel.required.at(-1)?.id && ["lesson", "outage"].includes(panel.root.dataset.kind ?? "");
+    const left =
+      isAtEnd && !isFinished
+        ? panel.required.filter((step) => step.id !== id && !done.includes(step.id))
+        : [];
+    const names = left.map((step) => step.id).join();
+    if (names === this.#skipped.dataset.steps) return;
+    this.#skipped.dataset.steps = names;
+    if (left.length === 0) return this.#skipped.remove();
+    const steps = left.map((step) => ({ id: step.id, title: byId(`title-${step.id}`).textContent ?? "" }));
+    this.#skipped.replaceChildren(
+      `This ${panel.root.dataset.kind} isn’t finished yet. Still to do: `,
+      ...this.#linksTo(steps),
+    );
+    element.querySelector("h2")?.after(this.#skipped);
+  }
+
+  /** @param {{ id: string, title: string }[]} steps */
+  #linksTo(steps) {
+    return steps.flatMap((step, count) => [
+      count > 0 ? ", " : "",
+      makeButton(step.title, () => void this.#panel.open(step.id), { className: "as-link" }),
+    ]);
+  }
+
   /** Say what's new in a finished lesson: in each new step, and at its start and its end. */
   drawNews() {
     const panel = this.#panel;
@@ -53,12 +84,8 @@ export class EarlierVisits {
     const isNew = news.some((step) => step.id === id);
     const isAtAnEnd = place === 0 || place === panel.steps.length - 1;
     if (!isNew && !(isAtAnEnd && left.length > 0)) return this.#note.remove();
-    const links = left.flatMap((step, count) => [
-      count > 0 ? ", " : "",
-      makeButton(step.title, () => void panel.open(step.id), { className: "as-link" }),
-    ]);
     if (isNew) this.#note.replaceChildren("This step is new since you finished the lesson.");
-    else this.#note.replaceChildren("New since you finished this lesson: ", ...links);
+    else this.#note.replaceChildren("New since you finished this lesson: ", ...this.#linksTo(left));
     element.querySelector("h2")?.after(this.#note);
   }
 }

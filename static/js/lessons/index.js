@@ -33,6 +33,23 @@ const START = find("continue")?.textContent ?? "";
 /** @type {(() => void)[]} */
 const listeners = [];
 
+/** Every lesson, including those that the chosen path leaves out. */
+const allEntries = /** @type {HTMLElement[]} */ ([...document.querySelectorAll("[data-entry]")]);
+
+/** @param {HTMLElement} entry */
+function lessonOf({ dataset }) {
+  const { entry: id = "", rev = "1", steps = "", formerly = "{}", added = "[]" } = dataset;
+  const optional = dataset.optional?.split(" ") ?? [];
+  return {
+    id,
+    rev,
+    steps: steps.split(" "),
+    optional,
+    formerly: JSON.parse(formerly),
+    added: JSON.parse(added),
+  };
+}
+
 function showProgress() {
   const progress = load();
   const entries = /** @type {HTMLElement[]} */ ([...document.querySelectorAll("[data-entry]")]);
@@ -40,10 +57,8 @@ function showProgress() {
   let latest = null;
   const isOnPath = new URLSearchParams(location.search).has("path");
   for (const [place, entry] of entries.entries()) {
-    const { entry: id = "", rev = "1", steps: names = "", formerly = "{}", added = "[]" } = entry.dataset;
-    const steps = names.split(" ");
-    const optional = entry.dataset.optional?.split(" ") ?? [];
-    const lesson = { id, rev, steps, optional, formerly: JSON.parse(formerly), added: JSON.parse(added) };
+    const lesson = lessonOf(entry);
+    const { id, rev, steps, optional } = lesson;
     const summary = summaryOf(progress, lesson);
     const { done, at, isUpdated, isFinished, news } = summary;
     const counting = steps.filter((step) => !optional.includes(step));
@@ -71,7 +86,7 @@ function showProgress() {
   const here = latest?.entry ?? left[0];
   const isBegun = latest !== null || left.length < entries.length;
   invite(here ?? entries[0], latest?.step, isBegun && here !== undefined);
-  if (here === undefined) inviteBeyondPath();
+  if (here === undefined) inviteBeyondPath(progress);
   if (kind === "lessons") showPlace(entries, left, isBegun ? here : undefined);
   for (const listener of listeners) listener();
 }
@@ -103,13 +118,25 @@ function invite(entry, step, isUnderWay) {
   link.replaceChildren(isUnderWay ? make("span", "Continue with ", title) : START);
 }
 
-/** Link to what follows a finished path, if anything does. */
-function inviteBeyondPath() {
-  /** @type {import("./path.js").Onward | null} */
-  const then = JSON.parse(document.querySelector("[name=path]:checked")?.getAttribute("data-then") ?? "null");
-  if (then === null) return;
-  find("continue")?.setAttribute("href", addressOnPath(then));
-  setText(find("continue"), `Continue with ${then.title}`);
+/** Link to the first unfinished lesson on the paths that follow a finished one, or else to what follows them. @param {ReturnType<typeof load>} progress */
+function inviteBeyondPath(progress) {
+  const paths = /** @type {HTMLInputElement[]} */ ([...document.querySelectorAll("[name=path]")]);
+  let path = paths.find(({ checked }) => checked);
+  // An author's paths may lead in a circle.
+  for (let left = paths.length; path && left > 0; left -= 1) {
+    /** @type {import("./path.js").Onward | null} */
+    const then = JSON.parse(path.dataset.then ?? "null");
+    if (then === null) return;
+    path = paths.find(({ value }) => value === then.path);
+    const entries = path?.dataset.lessons
+      ?.split(" ")
+      .flatMap((id) => allEntries.filter(({ dataset }) => dataset.entry === id));
+    const next = entries?.find((entry) => !summaryOf(progress, lessonOf(entry)).isFinished);
+    if (path && !next) continue;
+    const page = next ? `lessons/${next.dataset.entry}` : then.page;
+    find("continue")?.setAttribute("href", addressOnPath({ page, path: then.path }));
+    return setText(find("continue"), `Continue with ${next?.querySelector("a")?.textContent ?? then.title}`);
+  }
 }
 
 /** Mark the learner's lesson, and say how much is left. @param {HTMLElement[]} entries @param {HTMLElement[]} left @param {HTMLElement | undefined} here */
@@ -142,10 +169,10 @@ find("import")?.addEventListener("change", async (event) => {
       ? "This file is larger than 1 MB, too large to be valid progress. Nothing was changed."
       : imported(decoded(await file.arrayBuffer()));
   field.value = "";
-  showAll();
+  showAdded();
 });
 
-offerCode(showAll);
+offerCode(showAdded);
 
 // --- the learner's own words ------------------------------------------------------------------------
 
@@ -176,6 +203,16 @@ function showAll() {
   showProgress();
   void offerReview();
   if (!isEmpty(load())) requestPersistence();
+}
+
+/** Show progress that has just arrived. The chosen path may hide its lessons. */
+function showAdded() {
+  const progress = load();
+  const isHidden = (/** @type {HTMLElement} */ entry) =>
+    !entry.isConnected && summaryOf(progress, lessonOf(entry)).done.length > 0;
+  if (allEntries.some(isHidden))
+    /** @type {HTMLElement} */ (document.querySelector("[name=path][value=all]")).click();
+  showAll();
 }
 
 const overview = find("overview");

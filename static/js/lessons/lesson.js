@@ -9,7 +9,7 @@ import { keptInTab } from "../core/kept.js";
 import { Controls } from "../panels/controls/controls.js";
 import { Challenge } from "./challenge.js";
 import { Limits } from "./controls.js";
-import { startDrag } from "./drag.js";
+import { forgetSliders, startDrag } from "./drag.js";
 import { EarlierVisits } from "./earlier-visits.js";
 import { drawExperiments, drawPlayed } from "./experiments.js";
 import { drawExplains } from "./explains.js";
@@ -147,6 +147,7 @@ export class LessonPanel {
     byId("explore").addEventListener("click", () => void this.act({ action: "explore" }));
     document.getElementById("again")?.addEventListener("click", () => void this.beginAgain());
     byId("back-home").addEventListener("click", () => void this.goHome());
+    document.addEventListener("lesson:explained", () => this.redraw());
     addEventListener("popstate", () => void this.followAddress());
     // The room has moved on while the browser kept this page for its Back button.
     addEventListener("pageshow", ({ persisted }) => persisted && location.reload());
@@ -312,6 +313,7 @@ export class LessonPanel {
   /** Forget the answers that only this page knows. */
   forgetAnswers() {
     forgetOwnWords(this.id);
+    forgetSliders(this.id);
   }
 
   // --- showing ------------------------------------------------------------------------------------
@@ -354,14 +356,28 @@ export class LessonPanel {
     this.#endArrival();
     const lesson = { ...state, done: this.doneSteps(state) };
     Object.assign(locale, { language: lesson.language ?? "", english: lesson.english });
-    this.#draw(lesson, before);
-    if (this.remembersSteps) remember(this.id, this.rev, lesson, before, this.questions);
-    document.dispatchEvent(new CustomEvent("lesson:changed", { detail: lesson }));
+    const ticked = {
+      ...lesson,
+      done: lesson.done.filter((step) => !this.#holdsAnswerBack(step, lesson.step)),
+    };
+    this.#draw(lesson, before, ticked);
+    if (this.remembersSteps) remember(this.id, this.rev, ticked, before, this.questions);
+    document.dispatchEvent(new CustomEvent("lesson:changed", { detail: ticked }));
     choosePicture(this.page, this.current.element, lesson);
     if (!isOpening || isInterview) return; // In an interview, the focus changes with each sentence.
     // In a step that's already done, each block has just asked to be in view. Only its verdict may scroll it.
     requestAnimationFrame(scrollToTop);
     this.#pointAtFocus();
+  }
+
+  /**
+   * Return whether a step's run is over but our explanation hasn't been shown, so that it gets no tick yet. A course
+   * doesn't keep what was shown, so there only the open step waits.
+   * @param {string} step @param {string} open
+   */
+  #holdsAnswerBack(step, open) {
+    const isHeld = this.root.querySelector(`.step[data-step="${step}"] .reflect[data-asking]`) !== null;
+    return isHeld && (step === open || !globalThis.site?.isCourse);
   }
 
   /** @param {LessonState | null} lesson */
@@ -386,15 +402,16 @@ export class LessonPanel {
     });
   }
 
-  /** @param {LessonState} lesson @param {LessonState | null} before */
-  #draw(lesson, before) {
+  /** @param {LessonState} lesson @param {LessonState | null} before @param {LessonState} ticked with only the steps that get a tick */
+  #draw(lesson, before, ticked) {
     const isOpening = lesson.step !== this.#step;
     if (isOpening) this.#showStep(lesson.step);
     const { current } = this;
     const { element } = current;
-    const ticks = this.earlier.ticks(lesson);
+    const ticks = this.earlier.ticks(ticked);
     drawBar(this, this.#requiredAt(current.place), ticks.done);
     if (isOpening) this.earlier.drawNews();
+    this.earlier.drawSkipped(ticks);
     document.body.toggleAttribute("data-film", lesson.playing !== null || this.isReplaying);
     // A question's task needs the controls.
     const needsControls = isInterview && current.has_task && !lesson.place?.startsWith("item:");

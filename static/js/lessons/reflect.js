@@ -30,6 +30,7 @@ export function startReflect(root, lesson, page) {
   function finish(/** @type {string} */ text) {
     keepOwnWords(name, (words = { text, isOver: true }));
     draw();
+    document.dispatchEvent(new CustomEvent("lesson:explained"));
     announceUncovered(root.parentElement ?? root);
     announceElement(part(".strong-answer"));
     for (const each of [root, ...(root.parentElement?.querySelectorAll(".explain") ?? [])]) reveal(each);
