@@ -66,8 +66,8 @@ def test_back_and_forward_keep_a_half_done_task(learner: Learner) -> None:
     page = learner.open("/lessons/split-brain").page
     page.locator("[data-to=task]").click()
     expect(tally := learner.step.locator(".tally")).to_have_text("0 of 3 done")
-    page.locator("#stage [data-node=A]").first.click()
-    page.get_by_role("menuitem", name="Kill").click()
+    page.locator("[data-verb=kill]:visible").first.click()
+    page.get_by_role("menuitem", name="Kill A").click()
     expect(tally).to_have_text("1 of 3 done", timeout=LONG_MS)
     page.go_back()
     expect(learner.step).not_to_have_attribute("data-step", "task")

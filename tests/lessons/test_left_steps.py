@@ -24,8 +24,12 @@ def at_work(store: Store) -> Harness:
     return harness
 
 
+def run_of(harness: Harness):
+    return harness.rooms.table.by_key["key"].run
+
+
 def place(harness: Harness) -> object:
-    run = harness.run()
+    run = run_of(harness)
     return (
         run.now_us,
         run.event_count,
@@ -38,7 +42,7 @@ def place(harness: Harness) -> object:
 @pytest.mark.parametrize("away", ["step", "lesson"])
 def test_a_task_is_as_it_was_after_another_step_or_lesson_and_a_restart(tmp_path: Path, away) -> None:
     harness = at_work(store := Store(tmp_path))
-    left, steps = place(harness), [each.id for each in harness.run().session.lesson.steps]
+    left, steps = place(harness), [each.id for each in run_of(harness).session.lesson.steps]
     if away == "lesson":
         say(harness, "open", lesson="lag")
         say(harness, "open", lesson="split-brain", step="task")
@@ -54,7 +58,7 @@ def test_a_task_is_as_it_was_after_another_step_or_lesson_and_a_restart(tmp_path
     again.open()
     again.pass_time(5)
     assert shown(again)["goal"]["reached"]
-    assert again.run().state["nodes"]["A"]["state"] == "dead"
+    assert run_of(again).state["nodes"]["A"]["state"] == "dead"
     store.close()
 
 
@@ -64,7 +68,7 @@ def test_restoring_the_scene_or_starting_over_forgets_it(action: str) -> None:
     say(harness, action)
     say(harness, "open", lesson="lag")
     say(harness, "open", lesson="split-brain", step="task")
-    assert harness.run().state["nodes"]["A"]["state"] != "dead"
+    assert run_of(harness).state["nodes"]["A"]["state"] != "dead"
 
 
 def test_a_step_that_was_finished_since_opens_at_its_end() -> None:

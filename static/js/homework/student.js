@@ -14,7 +14,7 @@ import { drawFormerStudents, forget, mayForget } from "./leaving.js";
 import { flush, replaceKey, send, waiting } from "./outbox.js";
 import { authored, dayOf, doneWord, exactly, grouped, labelOf, momentOf, saying } from "./words.js";
 
-const { code = "", expiresAt } = byId("outbox").dataset;
+const { code = "" } = byId("outbox").dataset;
 const NO_STORAGE =
   "This browser’s storage is full or blocked. Make room or use another browser, and go on with your personal code:";
 const NO_DRAFT = "This browser’s storage is full. Keep this page open until you’ve handed in.";
@@ -55,6 +55,7 @@ async function enter(action, key, naming) {
   byId("own-check").hidden = record.check_answers.length === 0;
   byId("own-answers").replaceChildren(...ownResultParts(record.check_answers));
   setText(byId("worked-at"), momentOf(record.worked_at));
+  setText(byId("expires"), dayOf(record.expires_at));
   byId("closed").hidden = !homework.is_closed;
   byId("work").hidden = !mayWork;
   drawItems(homework, record, locked);
@@ -218,7 +219,6 @@ byId("withdraw").onclick = saying("own-says", async () => {
   reloadSaying("Your record has been removed. Your teacher no longer sees it.");
 });
 byId("key").after(makeCopyButton("Copy", () => byId("key").textContent ?? ""));
-setText(byId("expires"), dayOf(Number(expiresAt)));
 document.addEventListener(
   "homework:sent",
   () => waiting().every(([, each]) => each.key !== ownKey()) && ownKey() !== "" && refresh(),
