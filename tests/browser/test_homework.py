@@ -367,6 +367,7 @@ def give_marks(teacher: Page) -> None:
     expect(teacher.get_by_label("Their name or id")).to_be_focused()
     expect(teacher.get_by_label("Their no.")).to_have_value("2")
     press(teacher, "They’re the same student")
+    agree(teacher)
     expect(teacher.locator("#clashes-part")).to_be_hidden()
     expect(teacher.locator("#news")).to_be_empty()
     expect(teacher.locator("#sum")).to_have_text("1 student joined, and 1 finished all that’s due so far.")
@@ -486,6 +487,13 @@ def test_going_back_to_a_filled_form_ticks_no_other_item(campus: Campus) -> None
         expect(teacher.locator("#listed li")).to_have_count(2)
         expect(teacher.locator("[name=item]:checked")).to_have_count(2)
         teacher.go_back()
+
+
+def test_the_teachers_list_keeps_a_homework_whose_date_has_moved(campus: Campus) -> None:
+    teacher, _ = campus.set_homework("lab/copy")
+    teacher.clock.set_fixed_time(time.time() + 300 * 86_400)
+    teacher.goto("/teach/homework")
+    expect(teacher.locator("#own-list li")).to_have_count(1)
 
 
 def test_a_full_storage_gets_a_sentence_and_loses_nothing(campus: Campus) -> None:

@@ -44,9 +44,9 @@ class Store:
 
     def check(self) -> None:
         """Check that the database takes writes, has free space, and has shown no damage."""
-        self.database.maintain()
         if (damage := self.database.damage) is not None:
             raise damaged(self.database.place, damage)
+        self.database.maintain()
         code = secrets.token_hex()
         self.database.write(
             ("INSERT INTO progress VALUES (?, 0, ?)", [code, secrets.token_hex(_TRIAL_BYTES // 2)]),

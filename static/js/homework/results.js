@@ -69,8 +69,8 @@ function drawLinks({ url, is_local: isLocal }) {
   byId("only-here").hidden = !isLocal;
   setText(byId("expires"), dayOf(homework.expires_at));
   const first = dayOf(Math.min(homework.expires_at, ...results.students.map((each) => each.expires_at)));
-  const records = `A student’s record goes sooner if they stop working. Download the marks before ${first} to have them all.`;
-  setText(byId("records-expire"), results.students.length > 0 ? records : "");
+  const records = `The records of students who have stopped working go sooner, so download the marks before ${first}.`;
+  setText(byId("records-expire"), first === dayOf(homework.expires_at) ? "" : records);
   setText(byId("close"), homework.is_closed ? "Reopen" : "Close");
 }
 
@@ -174,8 +174,10 @@ function beginRenaming({ number, name }) {
 }
 
 /** @param {HomeworkStudent} student */
-function merge({ number }) {
+function merge({ number, name }) {
   saying("clashes-says", async () => {
+    const says = `All records named “${name}” will share one mark, the best of them.`;
+    if (!(await confirmed("Count them as one student?", says, "Count as one"))) return;
     await ask("merge", { ...own, student: number });
     await load();
     announce("They now count as one student.");
