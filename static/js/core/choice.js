@@ -52,6 +52,8 @@ function ask(title, says, answers, fields) {
     event.stopPropagation(); // A wall would take it for a press.
     if (event.key === "PageDown" || event.key === "PageUp") dialog.close(); // A clicker has no Escape.
   });
+  // The second half of a double click outside would select the title, and take the focus.
+  dialog.addEventListener("mousedown", (event) => event.target === dialog && event.preventDefault());
   showDialog(dialog);
   /** @type {Promise<string>} */
   const answer = new Promise((resolve) =>

@@ -12,19 +12,19 @@ import { saying } from "./words.js";
 
 /** @import { StudentIdentity } from "./identity.js" */
 
-const REMOVES = "This browser then forgets you, with your progress and your own words from this homework.";
-
 /** Save a student's lab code as a file, if they have any, and return a sentence that says so. @param {string} scope */
 function saveCode(scope) {
   const [text, name] = [fileOf(labRowsOf(scope)), `lab-${scope.replace(".", "-").slice(0, -1)}.py`];
   if (text === "") return "";
   saveFile(name, new Blob([text], { type: "text/x-python" }));
-  return ` Your lab code goes too, so we’ve downloaded it as follow-the-leader-${name}. Take that file with you: Open file in the lab brings it back.`;
+  return `The lab code goes too, so we’ve downloaded it as follow-the-leader-${name}. Keep that file: “Open file” in the lab brings the code back.`;
 }
 
 /** Save a student's code, and resolve to whether they agree to go. @param {StudentIdentity} student @param {string} title @param {string} says @param {string} act */
-export const mayForget = ({ scope }, title, says, act) =>
-  confirmed(title, `${says} ${REMOVES}${saveCode(scope)}`.trim(), act);
+export function mayForget({ label, scope }, title, says, act) {
+  const goes = `This browser forgets ${label}, with the progress and own words from this homework.`;
+  return confirmed(title, [says, goes, saveCode(scope)].filter(Boolean).join("\n\n"), act);
+}
 
 /** Remove what was done under a student's identity, here and in the server's copy. @param {StudentIdentity} student */
 export async function forget(student) {
@@ -50,7 +50,7 @@ export function drawFormerStudents(code, current, changed) {
       changed();
     };
     const leave = saying("former-says", async () => {
-      if (!(await mayForget(student, "Leave this computer?", "", "Leave"))) return;
+      if (!(await mayForget(student, "Remove this work?", "", "Remove"))) return;
       await forget(student);
       changed();
     });

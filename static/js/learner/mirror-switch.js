@@ -13,7 +13,10 @@ function draw() {
   box.checked = isOn;
   setText(
     byId("mirror-says"),
-    problem || (isOn ? "" : "The server has no copy, so save a file of what you want to keep."),
+    problem ||
+      (isOn
+        ? "If this browser clears them, the copy brings them back."
+        : "The server has no copy, so save a file of what you want to keep."),
   );
 }
 

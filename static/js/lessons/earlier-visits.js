@@ -9,6 +9,8 @@ import { nothing } from "../learner/progress-format.js";
 
 /** @import { LessonPanel } from "./lesson.js" */
 
+const NAMED_MAX = 3;
+
 export class EarlierVisits {
   #panel;
   #summary;
@@ -59,10 +61,14 @@ export class EarlierVisits {
     if (names === this.#skipped.dataset.steps) return;
     this.#skipped.dataset.steps = names;
     if (left.length === 0) return this.#skipped.remove();
-    const steps = left.map((step) => ({ id: step.id, title: byId(`title-${step.id}`).textContent ?? "" }));
+    const more = left.length > NAMED_MAX ? `, and ${left.length - NAMED_MAX} more` : "";
+    const steps = left
+      .slice(0, NAMED_MAX)
+      .map((step) => ({ id: step.id, title: byId(`title-${step.id}`).textContent ?? "" }));
     this.#skipped.replaceChildren(
       `This ${panel.root.dataset.kind} isn’t finished yet. Still to do: `,
       ...this.#linksTo(steps),
+      more,
     );
     element.querySelector("h2")?.after(this.#skipped);
   }
