@@ -2,22 +2,25 @@
 
 They start within 3 s, pause up to 2 s before each press, and answer at random. In a task, they give the
 solution's commands, so each has a run of their own there. The speed is the median learner's, in the
-experiment that's slowed most. JSON is counted before compression. The peer is one learner on a second server,
-for whom nothing is prepared ahead. That learner goes first, on an idle machine.
+experiment that's slowed most. JSON is counted before compression. Each browser also updates the server's
+copy of a term's progress, and those answers count too. The peer is one learner on a second server, for whom
+nothing is prepared ahead. That learner goes first, on an idle machine.
 """
 
 from __future__ import annotations
 
+import json
 import random
 import re
 import selectors
 from collections.abc import Callable, Iterator
+from concurrent.futures import Future, ThreadPoolExecutor
 from http.cookies import SimpleCookie
 from statistics import median
 from tempfile import TemporaryDirectory
 from time import perf_counter
 from typing import Any
-from urllib.request import urlopen
+from urllib.request import Request, urlopen
 
 from server.cluster.commands import Command
 from server.cluster.settings import SECOND
@@ -40,6 +43,13 @@ PAUSE_SECONDS = 2.0
 PATIENCE_SECONDS = 600.0
 ANSWER_MILLISECONDS = 250.0
 LONE_ANSWER_MILLISECONDS = 300.0
+MIRROR_SECONDS = 2.0
+"""A browser sends its changes at most this often."""
+PROGRESS_ROWS = 300
+ROW = json.dumps(
+    {"done": True, "tries": 0, "hints": 0, "prediction": None, "seen": 1, "at": 1_800_000_000_000}
+)
+_REQUESTS = ThreadPoolExecutor(20)
 
 Condition = Callable[[], object]
 
@@ -129,6 +139,7 @@ def _learn(learners: list[Learner], selector: selectors.BaseSelector) -> None:
     for learner in learners:
         selector.unregister(learner.socket)
         learner.socket.close()
+        learner.answers_ms += [each.result() for each in learner.copies]
 
 
 def _after(seconds: float) -> Condition:
@@ -160,7 +171,20 @@ class Learner(Client):
         self.played_seconds: dict[str, float] = {}
         """From the press to the result, by experiment."""
         self._lesson, self._random = lesson, random.Random(seed)
-        self._asked_at = self._ended_at = 0.0
+        self._asked_at = self._ended_at = self._copied_at = 0.0
+        self._mirror = f"{address}/mirror", {"Cookie": f"{COOKIE}={token}"}
+        self.copies: list[Future[float]] = []
+        self._copy(0, PROGRESS_ROWS)
+
+    def _copy(self, count: int, rows: int) -> float:
+        """Send rows of progress to the server's copy, and return how long that took in milliseconds."""
+        changes = {f"progress/steps/lesson/step-{count + each}@1": ROW for each in range(rows)}
+        body = json.dumps({"revision": {"writer": "bench", "count": count}, "changes": changes}).encode()
+        began = perf_counter()
+        with urlopen(Request(self._mirror[0], body, self._mirror[1])) as answer:
+            if json.load(answer).get("versions") != [["bench", count]]:
+                raise RuntimeError("The server didn't store a learner's progress.")
+        return (perf_counter() - began) * 1000
 
     def learn(self) -> Iterator[Condition]:
         """Do the lesson, yielding each condition to wait for."""
@@ -200,6 +224,9 @@ class Learner(Client):
         self._asked_at, oks = perf_counter(), self.oks
         self.emit(event, request)
         yield lambda: self.oks > oks
+        if self._asked_at - self._copied_at >= MIRROR_SECONDS and all(each.done() for each in self.copies):
+            self._copied_at = self._asked_at
+            self.copies.append(_REQUESTS.submit(self._copy, len(self.copies) + 1, 2))
 
     def _play(self, name: str, **request: Any) -> Iterator[Condition]:
         yield from self._press(self.pause_seconds, **request)
