@@ -124,7 +124,7 @@ class Palette {
   }
 
   #search() {
-    const text = this.input.value;
+    const text = this.input.value.slice(0, 200); // Searching for a long paste would freeze the page.
     const shown = this.#canSearch && loaded?.module.search(loaded.finder, text, (term) => this.#retype(term));
     const { found = null, says = "", elements = [] } = shown || {};
     this.#found = found;
