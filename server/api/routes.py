@@ -102,6 +102,7 @@ HOMEWORK = "Homework with results"
 NEEDS_SERVER = {
     "progress_keep": ("/progress", "A transfer code"),
     "progress_fetch": ("/progress/fetch", "A transfer code"),
+    "mirror": ("/mirror", "A copy of your work"),
     "real_action": ("/real/<action>", "Starting real servers"),
     "join": ("/join/<code>", PHONES),
     "join_in_capitals": ("/JOIN/<code>", PHONES),

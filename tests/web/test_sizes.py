@@ -19,6 +19,7 @@ LIMITS = {
     "/scenario": "200 KiB",
     "/configuration/read.json": "256 KiB",
     "/progress": "128 KiB",
+    "/mirror": "4 MiB",
     "/halls": "48 KiB",
     "/teach/order.json": "48 KiB",
     "/teach/slides.json": "48 KiB",
