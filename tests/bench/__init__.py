@@ -29,7 +29,7 @@ aren't tests: a missed target shows up as ✗ in the table and in the exit statu
 - `static_site.py`: how soon a lesson from plain files shows and answers, compared with bare Pyodide.
 - `dragging.py`: how soon the picture follows a lesson's slider, and a visitor's own crash.
 - `dialling.py`: how soon the columns follow a dial, and how long a class that turns them waits for answers.
-- `budget.py`: a server's memory with a class, with the heaviest traffic, and with 200 abandoned rooms.
+- `budget.py`: a server's memory with a class, the heaviest traffic, second runs and 200 abandoned rooms.
 - `inspecting.py`: how soon a tab of Inspect opens after ten minutes of traffic, and its frames.
 - `slow_phone.py`: the frames of a task and of an article on a slow phone.
 - `typing_ahead.py`: how soon the results of a search follow a key, compared with MiniSearch alone.
