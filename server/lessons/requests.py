@@ -85,11 +85,11 @@ class Plan:
     holds: bool = False
     """True if the new run opens at a result, where time stands still."""
     left: dict[str, Any] | None = None
-    """The run to play again from `start`, if the step was left unfinished: see `rooms/resuming.py`."""
+    """The run to play again from `start`, if the learner left one in the step: see `rooms/resuming.py`."""
 
 
 def left_name(lesson: str, step: str) -> str:
-    """Return the name in `Start.kept` of the run in which a step was left unfinished."""
+    """Return the name in `Start.kept` of the learner's own run in a step."""
     return f"{lesson}/{step}"
 
 
@@ -178,10 +178,11 @@ def _arrival(
 ) -> Plan:
     """Return the plan for a step's new run.
 
-    A finished step opens at its end, which its words describe, and an unfinished one as it was left."""
+    A step opens as the learner left it. Without a run of their own, a finished one opens at its end, which
+    its words describe."""
     may_be_finished = memory and step.id in memory.get("finished", [step.id])
     left = kept.get(left_name(lesson.id, step.id))
-    if left and left["revision"] == lesson.revision and not may_be_finished:
+    if left and (left["revision"], left["is_finished"]) == (lesson.revision, bool(may_be_finished)):
         start = replace(start_of(lesson, step, memory, left["place"]), step=left["step"])
         return Plan(start, speed=left["speed"], holds=not left["playing"], left=left)
     if may_be_finished and lesson.kind in ("lesson", "outage", "practice"):

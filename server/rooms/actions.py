@@ -41,7 +41,7 @@ from server.work import Result, Work, finish
 LESSONS_KEPT_MAX = 30
 """Other lessons whose progress a room remembers, besides its current one."""
 LEFT_RUNS_MAX = 10
-"""Unfinished steps whose runs a room remembers."""
+"""Steps that a learner has left, whose runs a room remembers."""
 
 
 class Actions:
@@ -384,7 +384,7 @@ class Actions:
 
 
 def _other_progress(old: Room, start: Start) -> dict[str, dict[str, Any]]:
-    """Return the progress in all lessons except the one that's starting, and the runs of unfinished steps."""
+    """Return the progress in all lessons except the one that's starting, and the runs left in steps."""
     kept = dict(old.start.kept)
     if old.start.lesson is not None:
         if isinstance(old.run, LessonPosition) and old.run.is_ready and old.replay is None:

@@ -54,13 +54,14 @@ def update_bookmark(room: Room) -> bool:
 
 
 def left_run(room: Room) -> dict[str, Any] | None:
-    """Return what it takes to play a room's run again, if its learner is at work in an unfinished step.
+    """Return what it takes to play a room's run again, if its learner has acted in its step.
 
     Answers and hints are left out, because the learner's record has them."""
     run = _position(room)
     session = run.session
     has_tried = (session.place or "").startswith("item:") and session.lesson.kind != "interview"
-    if not (run.is_touched or has_tried) or session.step.id in run.memory.get("finished", ()):
+    is_finished = session.step.id in run.memory.get("finished", ())
+    if not (run.is_touched or (has_tried and not is_finished)):
         return None
     own_lines = tuple(LESSON_LINE + each for each in OWN_LINES)
     commands = [[each.at_us, each.text] for each in room.commands() if not each.text.startswith(own_lines)]
@@ -69,6 +70,7 @@ def left_run(room: Room) -> dict[str, Any] | None:
     return {
         "revision": session.lesson.revision, "step": room.start.step, "place": room.start.place,
         "commands": commands, "now_us": room.run.now_us, "speed": room.speed, "playing": room.playing,
+        "is_finished": is_finished,
     }  # fmt: skip
 
 

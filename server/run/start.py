@@ -30,7 +30,7 @@ class Start:
     """The learner's actions in the lesson so far."""
     kept: dict[str, dict[str, Any]] = field(default_factory=dict)
     """The same for lessons the visitor has left, by lesson, the most recent last. Under `lesson/step`, it has
-    the run in which a step was left unfinished."""
+    their own run in a step that they've left."""
     lanes: list[dict[str, str | int | bool]] = field(default_factory=list)
     """The settings of each run in a comparison, on top of `settings`."""
     file: str | None = None

@@ -187,6 +187,11 @@ def test_one_switch_removes_the_copy_and_stops_the_copying(here: Page, make_cont
         sync(there)
     assert "private" not in str(asked.value.post_data)
     assert progress(here)["lab"] == {"1": lab("mine", 1)}
+    there.context.clear_cookies()  # A new cookie doesn't turn it on again.
+    there.reload()
+    sync(there, there)
+    assert copy_of(there) is None
+    expect(there.get_by_label("Keep a copy")).not_to_be_checked()
     switch.click()
     expect(switch).to_be_checked()
     until(here, lambda: "mine" in str(copy_of(here)))

@@ -116,6 +116,47 @@ def test_leaving_saves_the_code_and_removes_only_that_students_progress(campus: 
     ] == [CODE]
 
 
+@pytest.mark.parametrize("loss", ["cleared", "released"])
+def test_leaving_removes_progress_from_before_an_emptied_storage_or_an_upgrade(
+    campus: Campus, loss: str
+) -> None:
+    _, link = campus.set_homework("lessons/small", "asks_names")
+    page = campus.visit(link)
+    key = join(page, "Ada")
+    open_item(page)
+    check(page, "after", "right")
+    until(page, lambda: "small/quiz@1#" in copy_of(page) and "homework/outbox" not in storage(page))
+    page.goto("/manual")
+    if loss == "cleared":
+        page.evaluate("localStorage.clear()")
+        page.goto(link)
+        page.get_by_label("Your personal code").fill(key)
+        press(page, "Go on")
+    else:  # Up to 0.11.0, nothing said whose progress it was.
+        page.evaluate("""() => {
+          for (const name of Object.keys(localStorage))
+            if (name.startsWith("changes/")) delete localStorage[name];
+            else localStorage[name] = localStorage[name].replace(',"isNoted":true', "");
+        }""")
+        page.goto(link)
+    expect(page.locator("#label")).to_have_text("Ada")
+    assert "small/quiz@1#" in storage(page)
+    page.locator("#leave").click()
+    agree(page)
+    expect(page.locator("#join")).to_be_visible()
+    assert "small/" not in storage(page)
+    until(page, lambda: "small/" not in copy_of(page))
+
+
+def test_continue_opens_the_step_that_a_student_left(campus: Campus) -> None:
+    _, link = campus.set_homework("lessons/small", "asks_names")
+    page = campus.visit(link)
+    join(page, "Ada")
+    open_item(page).go_on()  # Without an answer.
+    page.goto(link)
+    expect(open_item(page, "Continue").step).to_have_attribute("data-step", "bet")
+
+
 def test_a_removed_student_keeps_their_code_and_their_unsent_answer(campus: Campus) -> None:
     teacher, link = campus.set_homework("lessons/small", "lab/copy", "asks_names")
     page = campus.visit(link)

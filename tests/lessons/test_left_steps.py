@@ -71,11 +71,14 @@ def test_restoring_the_scene_or_starting_over_forgets_it(action: str) -> None:
     assert run_of(harness).state["nodes"]["A"]["state"] != "dead"
 
 
-def test_a_step_that_was_finished_since_opens_at_its_end() -> None:
+@pytest.mark.parametrize("way", [{"action": "open", "lesson": "lag"}, {"action": "next"}])
+def test_a_step_that_was_finished_since_opens_at_its_end(way) -> None:
     harness = at_work(Store(None))
     say(harness, "open", lesson="lag")
     say(harness, "open", lesson="split-brain", step="task")
     harness.command("write ticket 2 by 2")
     harness.pass_time(3)
-    say(harness, "open", lesson="lag")
+    left = place(harness)
+    say(harness, **way)
     assert say(harness, "open", lesson="split-brain", step="task")["goal"]["reached"]
+    assert place(harness) == left or way["action"] == "next"

@@ -67,6 +67,7 @@ test("a lesson opens where the learner stopped, and continues from there", () =>
   const summary = summaryAfter({ "lag/moved@3": passed, "lag/bet@3": open(2), "lag/flat@3": done(8) });
   assert.equal(progress.stepToResume(summary, LAG.steps), "flat");
   assert.equal(progress.stepToContinue(summary, LAG.steps), "flat");
+  assert.equal(progress.stepToContinue(summary, ["moved", "bet", "keep"], ["flat"]), "flat");
   const atEnd = summaryAfter({ "lag/bet@3": open(2), "lag/keep@3": done(8) });
   assert.equal(progress.stepToContinue(atEnd, LAG.steps), "moved");
   assert.equal(progress.stepToContinue(summaryAfter(withoutFlat(3)), LAG.steps), "flat");

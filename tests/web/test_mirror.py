@@ -39,7 +39,7 @@ def test_a_writer_that_is_behind_gets_the_copy_and_changes_nothing(mirrors) -> N
     assert send(mirrors, "a2", "a1", x="3")["records"] == {"x": "2"}
     assert send(mirrors, "a3", "b2", x="3")["versions"] == [("b", 2), ("a", 3)]
     assert copy_of(mirrors) == {"x": "3"}
-    assert copy_of(mirrors, "bob") is None
+    assert send(mirrors, "a0", visitor="bob") == {"is_on": None, "versions": [], "records": None}
 
 
 def test_a_lost_answer_costs_no_merge_and_a_late_request_undoes_nothing(mirrors) -> None:

@@ -63,7 +63,8 @@ class MirrorRequest:
 class MirrorAnswer(TypedDict):
     """The state of a visitor's copy after a request."""
 
-    is_on: bool
+    is_on: bool | None
+    """None if there's neither a copy nor a choice, so that a browser with a new cookie keeps its own."""
     versions: list[tuple[str, int]]
     """Each writer's last count. The one that wrote last comes last."""
     records: dict[str, str] | None
@@ -97,8 +98,9 @@ class MirrorStore:
         if text == SWITCHED_OFF:
             return {"is_on": False, "versions": [], "records": None}
         versions: dict[str, int] = dict(orjson.loads(stored_versions))
+        is_on = True if rows else None
         if _is_behind(request, versions):
-            return {"is_on": True, "versions": list(versions.items()), "records": orjson.loads(text)}
+            return {"is_on": is_on, "versions": list(versions.items()), "records": orjson.loads(text)}
         if request.changes:
             changed = {**orjson.loads(text), **request.changes}
             records = orjson.dumps({name: each for name, each in changed.items() if each is not None})
@@ -119,19 +121,19 @@ class MirrorStore:
             )
             if not is_stored:
                 return self.sync(visitor, request, wall)
-        return {"is_on": True, "versions": list(versions.items()), "records": None}
+            is_on = True
+        return {"is_on": is_on, "versions": list(versions.items()), "records": None}
 
     def _switch(self, visitor: str, is_on: bool, wall: float) -> None:
-        if is_on:
-            self._database.write(("DELETE FROM mirror WHERE visitor = ? AND records = ''", [visitor]))
-        else:
-            self._database.erase(
-                (
-                    "INSERT INTO mirror VALUES (?, ?, 0, '', '') ON CONFLICT (visitor) "
-                    "DO UPDATE SET used_at = excluded.used_at, size = 0, versions = '', records = ''",
-                    [visitor, wall],
-                )
+        versions, records = ("[]", "{}") if is_on else ("", SWITCHED_OFF)
+        self._database.erase(
+            (
+                "INSERT INTO mirror VALUES (?, ?, 0, ?, ?) ON CONFLICT (visitor) DO UPDATE SET size = 0, "
+                "used_at = excluded.used_at, versions = excluded.versions, records = excluded.records "
+                "WHERE mirror.records = '' OR excluded.records = ''",
+                [visitor, wall, versions, records],
             )
+        )
 
     def _check_space(self, old_bytes: int, new_bytes: int, wall: float) -> None:
         if new_bytes <= old_bytes:

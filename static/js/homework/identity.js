@@ -10,6 +10,7 @@ import { Kept, kept, keptInTab } from "../core/kept.js";
  * @property {string} route that room's routing key
  * @property {boolean} mayWork false until they've handed in the first check
  * @property {string[]} [locked] the items that wait for a later one; 0.4.0 didn't keep them
+ * @property {boolean} [isNoted] true if `student-progress.js` knows their part in the progress; up to 0.11.0, it didn't
  */
 
 export const IDENTITIES = "homework/student/";
@@ -42,6 +43,9 @@ export function keepIdentity(code, identity) {
   former.set(identity.scope, null);
   return identities.set(code, JSON.stringify(identity));
 }
+
+/** Return how many homeworks have a student in this browser. */
+export const countIdentities = () => identities.names().length;
 
 /** Forget what a student wrote. @param {Kept} store @param {string | undefined} scope */
 export function forgetScope(store, scope) {

@@ -21,9 +21,12 @@ function saveCode(scope) {
 }
 
 /** Save a student's code, and resolve to whether they agree to go. @param {StudentIdentity} student @param {string} title @param {string} says @param {string} act */
-export function mayForget({ label, scope }, title, says, act) {
-  const goes = `This browser forgets ${label}, with the progress and own words from this homework.`;
-  return confirmed(title, [says, goes, saveCode(scope)].filter(Boolean).join("\n\n"), act);
+export async function mayForget({ label, scope }, title, says, act) {
+  const goes = `This browser forgets ${label}, and removes the progress and explanations from this homework.`;
+  const saved = fileOf(labRowsOf(scope));
+  const agrees = await confirmed(title, [says, goes, saveCode(scope)].filter(Boolean).join("\n\n"), act);
+  if (agrees && fileOf(labRowsOf(scope)) !== saved) saveCode(scope); // They've gone on in another tab.
+  return agrees;
 }
 
 /** Remove what was done under a student's identity, here and in the server's copy. @param {StudentIdentity} student */
@@ -36,7 +39,7 @@ export async function forget(student) {
 
 /**
  * Offer the work of the students whose records this browser can't open any more.
- * @param {string} code @param {StudentIdentity | null} current @param {() => unknown} changed
+ * @param {string} code @param {StudentIdentity | null} current @param {(says: string) => unknown} changed
  */
 export function drawFormerStudents(code, current, changed) {
   const former = studentsOf(code).filter(({ scope }) => scope !== current?.scope);
@@ -47,19 +50,19 @@ export function drawFormerStudents(code, current, changed) {
       adoptChanges(student.scope, scope);
       replaceKey(student.key, key);
       moveScope(student.scope, scope);
-      changed();
+      changed("Your earlier lab code and explanations are now part of this record. Its steps begin again.");
     };
     const leave = saying("former-says", async () => {
       if (!(await mayForget(student, "Remove this work?", "", "Remove"))) return;
       await forget(student);
-      changed();
+      changed("That work has been removed from this browser.");
     });
     return make(
       "section.panel-box",
       make("h2", "Earlier work of ", make("bdi", student.label)),
       make(
         "p",
-        `That record is no longer open here, but this browser still has its ${hasCode ? "lab code and " : ""}progress.`,
+        `That record is no longer open here, but this browser still has ${hasCode ? "the lab code and whatever else" : "whatever"} was written for it.`,
       ),
       make(
         "div.ways",

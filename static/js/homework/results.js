@@ -202,7 +202,7 @@ byId("one-student").onsubmit = saying("student-says", async () => {
   byId("student-news").replaceChildren(
     "Give this to ",
     make("bdi", labelOf(student)),
-    " alone. It’s shown only now: ",
+    ", and nobody else. We can’t show it again: ",
     make("code.big-code", grouped(key)),
   );
 });

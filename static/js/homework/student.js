@@ -5,11 +5,20 @@ import { address } from "../core/connection.js";
 import { byId, make, makeButton, setText } from "../core/dom.js";
 import { Kept, keptInTab } from "../core/kept.js";
 import { requestPersistence } from "../core/persistence.js";
+import { claimSteps, lastStepOf } from "../learner/student-progress.js";
 import { assessmentForm } from "../lessons/assessment.js";
 import { ask } from "./api.js";
 import { ownResultParts } from "./check-answers.js";
 import { dueText } from "./due.js";
-import { IDENTITIES, forgetScope, identityOf, keepIdentity, newKey, studentsOf } from "./identity.js";
+import {
+  IDENTITIES,
+  countIdentities,
+  forgetScope,
+  identityOf,
+  keepIdentity,
+  newKey,
+  studentsOf,
+} from "./identity.js";
 import { drawFormerStudents, forget, mayForget } from "./leaving.js";
 import { flush, replaceKey, send, waiting } from "./outbox.js";
 import { authored, dayOf, doneWord, exactly, grouped, labelOf, momentOf, saying } from "./words.js";
@@ -25,6 +34,7 @@ let shownScope = "";
 /** The check that's on the page, so that a refresh leaves it alone. */
 let shownCheck = "";
 
+const lessonOf = (/** @type {string} */ item) => item.split("/")[1];
 const ownKey = () => identityOf(code)?.key ?? "";
 const typed = (/** @type {string} */ id) => /** @type {HTMLInputElement | null} */ (byId(id))?.value ?? "";
 
@@ -39,11 +49,20 @@ async function enter(action, key, naming) {
   const scope = `${code}.${record.number}/`;
   const known = studentsOf(code).find((each) => each.scope === scope);
   if (known && known.key !== key) replaceKey(known.key, key);
+  if (known && !known.isNoted) {
+    const steps = homework.items.map(({ id }, place) =>
+      record.work[place].done_steps.map((step) => `${lessonOf(id)}/${step}`),
+    );
+    claimSteps(scope, steps.flat());
+  }
   const isSent = waiting().some(([, each]) => each.key === key && each.item === record.due?.phase);
   const due = isSent ? null : record.due;
   const locked = due ? record.locked : [];
   const [label, mayWork] = [labelOf(record), locked.length < homework.items.length];
-  if (!keepIdentity(code, { key, label, scope, room, route, mayWork, locked }) && ownKey() !== key)
+  if (
+    !keepIdentity(code, { key, label, scope, room, route, mayWork, locked, isNoted: true }) &&
+    ownKey() !== key
+  )
     throw new Error(`${NO_STORAGE} ${grouped(key)}`);
   shownScope = scope;
   requestPersistence();
@@ -70,7 +89,7 @@ async function enter(action, key, naming) {
 function show(hasJoined) {
   for (const part of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll("[data-joined]")))
     part.hidden = part.dataset.joined !== String(hasJoined);
-  drawFormerStudents(code, hasJoined ? identityOf(code) : null, () => reloadSaying(""));
+  drawFormerStudents(code, hasJoined ? identityOf(code) : null, reloadSaying);
 }
 
 /** @param {HomeworkOutline} homework @param {HomeworkRecord} record @param {string[]} locked */
@@ -80,14 +99,15 @@ function drawItems({ items }, { work }, locked) {
   const before = byId(locked.length > 0 && next >= 0 ? "naming" : "own-check");
   if (before.nextElementSibling !== byId("work")) before.after(byId("work"));
   const rows = items.map(({ id, title, minutes, steps, due_at: dueAt }, place) => {
-    const { done, is_finished: isFinished, is_late: isLate, next_step: step, answers } = work[place];
-    const href = address(`homework/${code}/${id}${done > 0 && step ? `?step=${step}` : ""}`);
+    const { done, is_finished: isFinished, is_late: isLate, next_step: nextStep, answers } = work[place];
+    const step = (!isFinished && lastStepOf(shownScope, lessonOf(id))) || (done > 0 && nextStep);
+    const href = address(`homework/${code}/${id}${step ? `?step=${step}` : ""}`);
     const state = isFinished
       ? `✓ ${doneWord({ id })}`
       : done > 0
         ? `${done} of ${steps} steps`
         : `${minutes} min`;
-    const press = isFinished ? "Open" : done > 0 ? "Continue" : "Start";
+    const press = isFinished ? "Open" : done > 0 || step ? "Continue" : "Start";
     const link = make("a.button", { href, "aria-label": `${press}: ${title}` }, press);
     link.classList.toggle("primary", place === next);
     const head = make(
@@ -208,7 +228,14 @@ byId("leave").onclick = saying("own-says", async () => {
     ? ", but it keeps your unsent answers and your personal code until it can send them"
     : "";
   await forget(student);
-  reloadSaying(`This browser has forgotten you${but}. Your personal code opens your record again.`);
+  const others = countIdentities();
+  const also =
+    others > 0
+      ? ` It’s still joined to ${exactly(others, "other homework")}, which you leave on its own page.`
+      : "";
+  reloadSaying(
+    `This browser has forgotten you in this homework${but}. Your personal code opens your record again.${also}`,
+  );
 });
 byId("withdraw").onclick = saying("own-says", async () => {
   const student = identityOf(code);

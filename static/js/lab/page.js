@@ -434,7 +434,7 @@ for (const kind of ["focus", "storage"])
   addEventListener(kind, () => {
     const { code } = rowOf(stage);
     if (!isWatching && code !== null && code !== editor.text())
-      showCode("This is your code from another tab.");
+      showCode("This is your newer code, from another tab or the server’s copy.");
     else showMarks();
   });
 

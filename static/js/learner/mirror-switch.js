@@ -5,7 +5,7 @@ import { mirrorStatus, syncMirror } from "./mirror.js";
 
 const box = /** @type {HTMLInputElement | null} */ (document.getElementById("mirror"));
 const REMOVES =
-  "This removes the server’s copy of your progress, lab code and drafts. They stay in this browser until it clears them.";
+  "This removes the server’s copy of your progress, lab code and drafts. This browser keeps its own, but can’t get them back if it clears its storage.";
 
 function draw() {
   const { isOn, problem } = mirrorStatus();

@@ -8,6 +8,7 @@
  */
 import { address, request } from "../core/connection.js";
 import { kept } from "../core/kept.js";
+import { digestOf } from "./digest.js";
 import { TABLES, isNewer, isProgress, nothing, validRows } from "./progress-format.js";
 import { merge } from "./progress-merge.js";
 import { PROGRESS, keepWhole, storedWhole } from "./progress-storage.js";
@@ -21,17 +22,17 @@ import { PROGRESS, keepWhole, storedWhole } from "./progress-storage.js";
  * @property {Record<string, string | null>} sent the digests of the changes that it hasn't confirmed yet
  * @property {boolean | null} isOn null until the server has answered once
  */
-/** @typedef {{ ok: true, is_on: boolean, versions: [string, number][], records: Record<string, string> | null } | { ok: false, error: { says: string } }} MirrorAnswer */
+/** @typedef {{ ok: true, is_on: boolean | null, versions: [string, number][], records: Record<string, string> | null } | { ok: false, error: { says: string } }} MirrorAnswer */
 
 const STATE = "mirror";
 /** The keys that are copied, besides the progress. A student's own keys have a dot, and stay here. */
-const COPIED = /^(lecture-drafts(\/.*)?|path|(sliders|taken|question-place)\/[^.]*)$/;
+const COPIED = /^(lecture-drafts(\/.*)?|path|(changes|sliders|taken|question-place)\/[^.]*)$/;
 const ROW = new RegExp(`^${PROGRESS}/(${TABLES.join("|")})/(.+)$`);
 const DELAY_MS = 2000;
 const RETRY_MS = 30_000;
 /** Browsers finish a request after its page has closed only if it's small. */
 const KEEPALIVE_BYTES_MAX = 60_000;
-const NO_ANSWER = "The server isn’t responding, so your newest changes aren’t copied yet.";
+const NO_ANSWER = "The server isn’t responding, so its copy stays as it was for now.";
 
 /** The server says whether it knew the cookie. Frames, static sites and course packages have none, and keep no copy. */
 const visitor = globalThis.document?.body?.dataset.mirror;
@@ -59,14 +60,6 @@ function readState() {
 const withoutCopy = (state) => ({ ...state, parent: null, base: {}, sent: {} });
 /** @param {MirrorState} state */
 const keepState = (state) => kept.set(STATE, JSON.stringify(state));
-
-/** Return a text's length and FNV-1a hash. Plain http has no `crypto.subtle`. @param {string | undefined} text */
-function digestOf(text) {
-  if (text === undefined) return null;
-  let hash = 0x811c9dc5;
-  for (let at = 0; at < text.length; at += 1) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
-  return `${text.length}-${(hash >>> 0).toString(36)}`;
-}
 
 /** Return the text of each record in this browser, by its name. @returns {Record<string, string>} */
 function ownRecords() {
@@ -104,6 +97,8 @@ function keepRecords(records) {
  */
 function merged(name, ours, theirs) {
   if (ours === undefined || theirs === undefined) return [[name, ours ?? theirs]];
+  if (name.startsWith("changes/"))
+    return [[name, JSON.stringify({ ...JSON.parse(theirs), ...JSON.parse(ours) })]];
   const [, table, key] = ROW.exec(name) ?? [];
   if (!table)
     return name.startsWith("lecture-drafts") ? [[`lecture-drafts/${digestOf(theirs)}`, theirs]] : [];
@@ -144,7 +139,8 @@ function receive(asked, answer) {
   problem = answer.ok ? "" : answer.error.says;
   if (!answer.ok) return false;
   const state = readState();
-  if (!answer.is_on) return (keepState({ ...withoutCopy(state), isOn: false }), false);
+  if ((answer.is_on ?? state.isOn) === false)
+    return (keepState({ ...withoutCopy(state), isOn: false }), false);
   // Another tab has sent something newer since.
   if (state.count !== asked.revision.count || JSON.stringify(state.parent) !== JSON.stringify(asked.parent))
     return true;

@@ -128,11 +128,13 @@ export function stepToResume({ isFinished, isUpdated, news, stoppedAt }, steps) 
 /**
  * Return the step at which the learner stopped, even if it's done: they may not have read all of it. If that's the
  * end of the lesson, return the first one that's left to do.
- * @param {Summary} summary @param {string[]} steps
+ * @param {Summary} summary @param {string[]} steps those that it takes to finish @param {string[]} [optional]
  */
-export function stepToContinue({ done, stoppedAt = "" }, steps) {
+export function stepToContinue({ done, stoppedAt = "" }, steps, optional = []) {
   const isAtEnd = stoppedAt === steps.at(-1) && done.includes(stoppedAt);
-  return steps.includes(stoppedAt) && !isAtEnd ? stoppedAt : steps.find((step) => !done.includes(step));
+  return [...steps, ...optional].includes(stoppedAt) && !isAtEnd
+    ? stoppedAt
+    : steps.find((step) => !done.includes(step));
 }
 
 /** Name a finished lesson's new steps. @param {AddedStep[]} news */

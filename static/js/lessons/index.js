@@ -63,7 +63,7 @@ function showProgress() {
     const { done, at, isUpdated, isFinished, news } = summary;
     const counting = steps.filter((step) => !optional.includes(step));
     const doneCount = counting.filter((step) => done.includes(step)).length;
-    const open = isFinished ? undefined : stepToContinue(summary, counting);
+    const open = isFinished ? undefined : stepToContinue(summary, counting, optional);
     entry.dataset.state = open === undefined ? "done" : done.length > 0 ? "begun" : "";
     const says = entry.querySelector(".entry-progress");
     const facts = [

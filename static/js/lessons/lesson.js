@@ -251,7 +251,7 @@ export class LessonPanel {
 
   /** Clear this lesson's answers and go back to the first step. */
   async beginAgain() {
-    const says = "This clears your answers here, and what you wrote in your own words.";
+    const says = "This clears your answers here, and what you wrote in your own words. Your ticks stay.";
     if (!(await confirmed("Start over?", says, "Clear my answers"))) return;
     if (!(await this.act({ action: "again" }))) return;
     this.forgetAnswers();
