@@ -82,7 +82,9 @@ def test_a_system_alone_opens_a_new_playground(page: Page, query: str, writes: i
 
 def test_text_is_measured_in_the_shipped_typefaces(page: Page) -> None:
     """The module that measures text waits for both fonts, even on a page that hasn't used them."""
-    page.goto("/static/js/diagram/fonts.js")
+    empty = '<!doctype html><link rel="icon" href="data:,">'  # Without an icon, the browser asks for one.
+    page.route("**/empty", lambda route: route.fulfill(content_type="text/html", body=empty))
+    page.goto("/empty")
     statuses = page.evaluate("""async () => {
       for (const [family, file] of [["Inter", "inter"], ["JetBrains Mono", "jetbrains-mono"]])
         document.fonts.add(new FontFace(family, `url(/static/vendor/${file}.woff2)`));

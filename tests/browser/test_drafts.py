@@ -92,7 +92,9 @@ def test_two_tabs_follow_each_other_and_keep_both_sides_of_a_conflict(page: Page
     title_of(other).fill("Theirs")
     expect(other.locator("#says")).to_contain_text("yours is now a copy")
     expect(listed(other)).to_have_text(["Theirs (copy)", "Mine"])
-    other.evaluate("localStorage.clear()")
+    other.evaluate(
+        "for (const name in localStorage) if (/^lecture-drafts/.test(name)) delete localStorage[name]"
+    )
     expect(page.locator("#says")).to_contain_text("deleted in another tab")
     title_of(page).fill("Still mine")
     expect(listed(page)).to_have_text(["Still mine"])

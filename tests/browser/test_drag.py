@@ -7,7 +7,7 @@ import re
 from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.conftest import MakeContext
-from tests.support.browser.learner import LONG_MS, read_on
+from tests.support.browser.learner import LONG_MS, read_on, slide_to_answer
 from tests.support.browser.looks import sideways
 from tests.support.browser.visitor import hurry
 
@@ -86,15 +86,15 @@ def test_runs_that_did_not_load_can_be_asked_for_again(page: Page) -> None:
     expect(page.locator(".step:visible .drag-says")).to_contain_text("3 are lost", timeout=LONG_MS)
 
 
-def test_a_step_only_gets_its_tick_once_the_slider_has_moved(page: Page) -> None:
+def test_a_step_only_gets_its_tick_once_the_slider_has_shown_its_answer(page: Page) -> None:
     page.goto("/lessons/elections?step=limit")
-    link, slider = page.locator("[data-to=limit]"), page.locator(".step:not([hidden])").get_by_role("slider")
+    link = page.locator("[data-to=limit]")
     expect(page.locator(".drag-cells")).to_be_visible(timeout=LONG_MS)
     page.locator("[data-to=tie]").click()
     expect(page.locator("[data-to=tie]")).to_have_attribute("aria-current", "step")
     expect(link).not_to_have_class("done")
     link.click()
-    slider.press("ArrowRight")
+    slide_to_answer(page.locator(".step:not([hidden]) .drag"))
     expect(link).to_have_class("done")
     page.reload()
     expect(link).to_have_class("done")

@@ -47,5 +47,5 @@ def test_a_lecture_stays_at_its_slide(page, follow):
     expect(wall := page.locator(".wall[data-kind]")).to_contain_text("Now lose nothing", timeout=LONG_MS)
     for button, title in (("Back to my lecture", "Now lose nothing"), ("Open the link", "Place your bet")):
         follow("lessons/sample?present&step=bet")
-        page.get_by_role("button", name=button).press("Enter", timeout=LONG_MS)
+        page.get_by_role("button", name=button).click(timeout=LONG_MS)
         expect(wall).to_contain_text(title, timeout=LONG_MS)

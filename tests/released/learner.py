@@ -14,6 +14,7 @@ from tests.released.client import Client, Tab
 from tests.released.own_work import work
 from tests.released.recipe import OWN_ORDER
 from tests.released.rooms import play, take_step
+from tests.support.browser.learner import explain, slide_to_answer
 from tests.support.browser.visitor import until
 
 WHOLE_LESSONS = 3
@@ -75,11 +76,11 @@ def take_lesson(page: Page, client: Client, address: str, *, is_whole: bool) -> 
             if address.startswith("/lessons/"):
                 shown = page.locator(".step:not([hidden])")
                 expect(shown).to_have_attribute("data-step", step["id"])
-                for slider in shown.locator(".drag input").all():  # Only the page knows that one was moved.
-                    expect(slider).to_be_enabled()
-                    for key in ("End", "Home"):
-                        slider.press(key)
+                for slider in shown.locator(".drag").all():  # Only the page knows that its answer was seen.
+                    slide_to_answer(slider)
                     done = [*done, step["id"]]
+                if step["id"] in done and shown.locator(".reflect[data-asking]").count():
+                    explain(page)
                 expect(page.locator("[data-to].done")).to_have_count(
                     len(set(done) - set(lesson.get("optional", ())))
                 )

@@ -27,6 +27,14 @@ def explain(page: Page, words: str = "") -> None:
     expect(field).to_be_hidden()
 
 
+def slide_to_answer(block: Locator) -> None:
+    """Move a slider through all its values, once their runs are there, and back to the first."""
+    expect(slider := block.locator("input")).to_be_enabled()
+    expect(slider).to_have_attribute("aria-valuetext", re.compile(r"\. "), timeout=LONG_MS)
+    for key in ("Home", *["ArrowRight"] * int(slider.get_attribute("max") or 0), "Home"):
+        slider.press(key)
+
+
 def read_on(page: Page | FrameLocator) -> None:
     """Press the main button until it has shown the step's explanations, so that its next press leaves."""
     page.locator("#go-on").evaluate("""async (button) => {
@@ -144,10 +152,8 @@ class Learner:
         expect(self.page.locator("#played")).to_be_hidden(timeout=LONG_MS)
 
     def drag(self, block: Locator) -> None:
-        """Move a slider to both of its ends."""
-        expect(block.locator("input")).to_be_enabled()
-        for key in ("End", "Home"):
-            block.locator("input").press(key)
+        """Move a slider until its answer shows."""
+        slide_to_answer(block)
 
     def try_settings(self, block: Locator) -> None:
         """Try every setting in the experiment."""
