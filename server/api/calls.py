@@ -27,7 +27,7 @@ class Call:
     suffix: str = ""
     """The ending of a page's path: `.html` on a site of plain files."""
     needs_room: bool = False
-    """What its `Route` says."""
+    """A copy of `Route.needs_room`."""
 
     @property
     def room(self) -> str | None:

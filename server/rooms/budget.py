@@ -60,7 +60,7 @@ class MemoryBudget:
         self._lasting_bytes = 0
         """The part of that which the last full collection didn't free."""
         self._second_runs_bytes = 0
-        """What requests in progress may take. It's no part of `used_bytes`, because it soon comes back."""
+        """The memory that requests in progress may take. It soon comes back, so `used_bytes` omits it."""
         self._turns = Queue(1)
         self._unsettled_reviews = 0
         """How many more reviews may still see what the last turn has let go of, which is freed in slices."""

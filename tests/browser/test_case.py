@@ -211,6 +211,7 @@ def test_after_the_debrief_comes_another_design_or_the_playground(make_context: 
     page.emulate_media(media="screen")
 
     candidate.press("Try another design")
+    agree(candidate.page)
     candidate.choose(OBVIOUS)
     candidate.skip(3)
     expect(page.get_by_role("rowheader").filter(has_text="Is it long?")).to_be_visible(timeout=PATIENCE_MS)

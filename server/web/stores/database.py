@@ -27,7 +27,7 @@ class Database(Protocol):
     """A database with the newest schema. Methods that use it raise `StoreUnusable`."""
 
     place: str
-    """What messages call it."""
+    """Its name in messages."""
     damage: str | None
     """The first sign that it's damaged. Only a restore mends that, which takes a restart."""
 

@@ -49,7 +49,7 @@ class Revision:
 
 @dataclass(frozen=True, slots=True)
 class MirrorRequest:
-    """What a writer has changed since `parent`, the last revision that it saw. None stands for a deletion."""
+    """A writer's changes since `parent`, the last revision that it saw. A deleted record's text is None."""
 
     revision: Revision
     parent: Revision | None = None

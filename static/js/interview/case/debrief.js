@@ -92,13 +92,17 @@ function ways(interview) {
     status.textContent = link ? "" : `Couldn’t open this run. ${error?.says ?? says ?? ""}`;
     if (link) location.assign(address(`play?${link}`));
   });
+  const another = async () => {
+    const says = "You go back to the choices, and what you wrote or recorded about this design is removed.";
+    if (await confirmed("Try another design?", says, "Remove it and go on")) interview.tryAnotherDesign();
+  };
   const over = quietButton("Start over", async () => {
     const says = "This deletes your design, and everything that you wrote or recorded in this case.";
     if (await confirmed("Start over?", says, "Delete and start over")) interview.startOver();
   });
   return make(
     "div.answer-buttons.debrief-ways",
-    makeButton("Try another design", () => interview.tryAnotherDesign(), { className: "button primary" }),
+    makeButton("Try another design", another, { className: "button primary" }),
     playground,
     makeButton("Print", () => print()),
     over,
