@@ -430,7 +430,7 @@ def test_three_weeks_with_a_restart_and_a_lost_code(campus: Campus, tmp_path: Pa
     library.get_by_role("textbox", name="Student number").fill("S1234567")
     press(library, "Begin")
     expect(library.locator("#join-says")).to_contain_text("Was that you?")
-    open_item(student)
+    open_item(student, "Continue")
     teacher.get_by_label("Their no.").fill("1")
     teacher.locator("#reissue").press("Enter")
     agree(teacher)

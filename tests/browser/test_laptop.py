@@ -12,7 +12,7 @@ from playwright.sync_api import Browser, BrowserContext, Page, expect
 from tests.support.browser.hall import BET, PHONE, Console, Phone
 from tests.support.browser.outside_links import keep_a_task
 from tests.support.browser.pacing import new_context
-from tests.support.browser.visitor import PATIENCE_MS, Visitor
+from tests.support.browser.visitor import PATIENCE_MS, Visitor, agree
 from tests.support.serving import Server
 
 
@@ -123,13 +123,18 @@ def test_a_distant_review_gets_the_progress_file_and_the_browser_is_asked_once(p
     page.goto("/lessons")
     assert page.evaluate("localStorage.asked") is None
     offer = page.get_by_role("button", name="Save your progress")
-    for days in (3, 8):
+    for days, is_copied in ((8, True), (3, False), (8, False)):  # With the server's copy, it needs no file.
+        if days == 3:
+            page.locator("#keep-title").click()
+            page.get_by_label("Keep a copy").click()
+            agree(page)
+            expect(page.get_by_label("Keep a copy")).not_to_be_checked()
         quiz = {"stage": 2, "due": round(time.time() + days * 86_400) * 1000, "correct": "a", "whys": {}}
         progress = {"version": 1, "steps": {}, "quizzes": {"sample/quiz@1#one": quiz}}
         page.evaluate("(text) => { localStorage.progress = text }", json.dumps(progress))
         page.reload()
         expect(page.locator("#review")).to_be_visible()
-        expect(offer).to_be_visible(visible=days > 7)
+        expect(offer).to_be_visible(visible=days > 7 and not is_copied)
     with page.expect_download() as download:
         offer.click()
     assert json.loads(download.value.path().read_text("utf-8"))["quizzes"] == progress["quizzes"]
