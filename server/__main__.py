@@ -9,7 +9,7 @@ from __future__ import annotations
 import argparse
 import errno
 import gc
-import importlib
+import importlib.util
 import os
 import sys
 from pathlib import Path
@@ -401,13 +401,23 @@ def delegate(flags: argparse.Namespace) -> int:
 
         return lab.main(flags)
     if flags.subcommand == "bench":
-        return int(importlib.import_module("server.bench").main(flags.parts))
+        return run_benchmark(flags.parts)
     if flags.topic in getattr(flags, "subcommands", ()):
         flags.subcommands[flags.topic].print_help()
         return 0
     from server import language
 
     return language.main(flags.topic)
+
+
+def run_benchmark(parts: list[str]) -> int:
+    """Run `tests/bench`, which is installed with the package. Somebody's own `tests` could hide its name."""
+    spec = importlib.util.spec_from_file_location("bench", paths.folder("tests/bench") / "__init__.py")
+    assert spec is not None
+    assert spec.loader is not None
+    bench = sys.modules[spec.name] = importlib.util.module_from_spec(spec)
+    spec.loader.exec_module(bench)
+    return int(bench.main(parts))
 
 
 if __name__ == "__main__":

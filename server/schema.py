@@ -350,8 +350,6 @@ class NodeState(TypedDict):
     """Set while it counts down, and from a reset until the machine starts again."""
     fenced: bool
     """True if nobody accepts its messages."""
-    voter: bool
-    """True if at least one of its replicas is a voter."""
     settings: dict[str, Setting]
     """Only the settings that differ from the cluster's."""
     queue: int

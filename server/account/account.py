@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from functools import partial
 from typing import Any
 
 from server.account.answers import AwaitedFollowers, Grounds, Obstacle, Takeover, UnsentWrite, Vacancy
@@ -464,16 +463,3 @@ class Account(History):
 
 _NOT_LEADER = ("not leader", "read only", "follower")
 """The reasons for a refusal that a leader wouldn't have."""
-
-
-def own_account(observer: Any) -> Account:
-    """Return an account for an observer that's used without a run. It sees each event just before it."""
-    account = Account(Judges())
-    observer.observe = partial(_observe_first, account, observer)
-    return account
-
-
-def _observe_first(account: Account, observer: Any, event: events.Event, *rest: Any, **named: Any) -> Any:
-    account.observe(event)
-    account.judges.observe(event)
-    return type(observer).observe(observer, event, *rest, **named)

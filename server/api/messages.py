@@ -1,8 +1,8 @@
 """Validates messages and files from browsers. Each becomes a checked record, or a refusal names the field.
 
 A record's annotations are its rules. No type is coerced, except that a whole number will do for a float.
-A field can be a record too. pydantic would do this, but it's a binary library, which the engine in the
-browser can't load.
+A field can be a record too. pydantic would do this, but it's a binary library, which the static site would
+have to ship.
 """
 
 from __future__ import annotations

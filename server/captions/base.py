@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from typing import Any, NamedTuple
 
-from server.account.account import Account, own_account
+from server.account.account import Account
 from server.captions.cues import FIRST, Cue, chained, end_us, make_cue, remaining
 from server.cluster.events import Event
 from server.narration.client_names import Sentence, spellings
@@ -38,11 +38,9 @@ followers that can't answer, because the summary says the same."""
 class CaptionBase:
     """Keeps the caption to show next."""
 
-    def __init__(
-        self, state: ClusterState, is_real_time: bool = False, account: Account | None = None
-    ) -> None:
+    def __init__(self, state: ClusterState, is_real_time: bool, account: Account) -> None:
         self._state = state
-        self._account = account or own_account(self)
+        self._account = account
         self._is_real_time = is_real_time
         self.cue: Cue | None = None
         """The newest cue, with those that follow it under `then`. It may already be over."""

@@ -54,9 +54,7 @@ _ONLY_FOR_OPERATION = frozenset({ClientRequest, ClientReply, AppendEntriesReply}
 class Moments(OperationMoments):
     """Adds crashes, elections and losses. It must see every event after `StateProjection` has."""
 
-    def __init__(
-        self, state: ClusterState, is_real_time: bool = False, account: Account | None = None
-    ) -> None:
+    def __init__(self, state: ClusterState, is_real_time: bool, account: Account) -> None:
         super().__init__(state, is_real_time, account)
         self._trials: dict[tuple[str, int], int] = {}
         """When a caption last said that a node asks if it could win a term."""

@@ -67,9 +67,7 @@ _ASKS_AGAIN = {
 class OperationMoments(CaptionBase):
     """Tells of the newest operation that a person or a script started."""
 
-    def __init__(
-        self, state: ClusterState, is_real_time: bool = False, account: Account | None = None
-    ) -> None:
+    def __init__(self, state: ClusterState, is_real_time: bool, account: Account) -> None:
         super().__init__(state, is_real_time, account)
         self._command = -1
         """The event of the last command."""

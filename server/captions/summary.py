@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from server.account.account import Account, own_account
+from server.account.account import Account
 from server.account.news import NEWSWORTHY, News
 from server.account.subject import orphan
 from server.captions.status import Status, of_cluster, of_losses, of_operation
 from server.cluster import commands, events
 from server.cluster.events import Event
 from server.cluster.phrases import capital
-from server.guarantees import Finding, Judges
+from server.guarantees import Finding
 from server.mechanisms.gaps import unsent_copies
 from server.narration import Telling, reasons
 from server.narration.client_names import Naming, Sentence, spellings
@@ -39,12 +39,10 @@ _PLANNED = {"shutdown": "shut down", "rebuild": "being rebuilt"}
 class Summarizer:
     """Keeps the summary of one run. It must see every event after `StateProjection` and the judges have."""
 
-    def __init__(
-        self, state: ClusterState, judges: Judges, wording: Wording, account: Account | None = None
-    ) -> None:
+    def __init__(self, state: ClusterState, wording: Wording, account: Account) -> None:
         self._state = state
         self._wording = wording
-        self._account = account or own_account(self)
+        self._account = account
         self.news = News(self._account)
         self.summary: dict[str, Any] | None = None
         """As `SummaryState` in `schema.py` describes it. It's the same object until it changes."""

@@ -155,7 +155,6 @@ class Settings:
     keep_unapplied: bool = True
     recover_as: str = "before"
     strict_order: bool = False
-    # New settings go last, because a program may give these by position.
     empty_entry: str = "always"
     placement: str = "staggered"
     slot_limit: int = 0

@@ -279,13 +279,13 @@ class Simulation(EventLog):
 
     # --- the cluster as a whole ---------------------------------------------------------------------
 
-    def replicas(self, shard: int = 0, *, partition: int = 0) -> list[Replica]:
+    def replicas(self, shard: int = 0) -> list[Replica]:
         """Return every replica of one shard, dead machines included."""
-        return self.placements[shard or partition].replicas()
+        return self.placements[shard].replicas()
 
-    def leader(self, shard: int = 0, *, partition: int = 0) -> Node | None:
+    def leader(self, shard: int = 0) -> Node | None:
         """Return the node that leads a shard, or None; what `leader` means in a command."""
-        name = self.leadership.leader(shard or partition)
+        name = self.leadership.leader(shard)
         return None if name is None else self.nodes[name]
 
     @property
@@ -321,21 +321,6 @@ class Simulation(EventLog):
                 self.nodes[name].host(placement.shard)
                 self.record(ReplicaAdded(name, placement.shard, is_voter=True))
             placement.begin()
-
-    # --- names from before there were shards, like the argument `partition` above ---------------------
-
-    @property
-    def partition_count(self) -> int:
-        """The number of shards."""
-        return len(self.placements)
-
-    def partition_of(self, key: str) -> int:
-        """Return the shard that holds a key."""
-        return self.router.shard_of(key)
-
-    def next_term(self, term: int) -> int:
-        """Return the first shard's lowest free term above `term`."""
-        return self.placements[0].next_term(term)
 
     def issue_term(self) -> int:
         """Take a term above all others in the first shard."""

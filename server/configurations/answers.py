@@ -38,9 +38,7 @@ PART_EVENTS = 10_000
 """A part of the search ends with the try that passes this many events."""
 _NOT_FROM_FILE = "These settings didn't come from a configuration file. Paste yours again."
 _WRAPPED = "These steps are for plain servers. An image, a chart or an operator may undo them at a restart."
-_ROW = re.compile(
-    rf"([0-{max(verdict.Kept):d}])([0-{max(Flow):d}])(?:-([0-9]{{1,3}})(?:of([0-9]{{1,3}}))?-)?"
-)
+_ROW = re.compile(rf"([0-{max(verdict.Kept):d}])([0-{max(Flow):d}])(?:-([0-9]{{1,3}})of([0-9]{{1,3}})-)?")
 """A row's outcome in a query: two digits, and perhaps its losses and tries, as in `-6of20-`."""
 _NO_TABLE: dict[str, Any] = {
     "next": None, "faults": [], "variants": [], "no_power_verdict": "", "spellings": {}, "procedures": [],

@@ -24,10 +24,6 @@ def start() -> Callable[[str], str]:
 
     unpack("program.zip")
     sys.path.remove("/program.zip")
-    finders = list(sys.meta_path)
-    import server  # noqa: F401
-
-    sys.meta_path[:] = finders  # No program needs the names of earlier releases here.
     from server.engine import Engine
     from server.engine.library import indexed_library
     from server.rooms.catalogue import Catalogue

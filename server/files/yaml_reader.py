@@ -20,11 +20,10 @@ from server.files.yaml_faults import (
     CURLY_QUOTES,
     EXPLAINED_CHARACTERS_MAX,
     ODD_SPACE,
-    YamlFault,
     finding_fault,
 )
 from server.files.yaml_repairs import ODD_SPACES, masking, unmask, with_plain_spaces, without_fence
-from server.work import Work, finish
+from server.work import Work
 
 NESTING_MAX = 20
 """How deeply values can be nested."""
@@ -117,11 +116,6 @@ def appears_twice(key: str, first_line: int, second_line: int) -> str:
     """Return the sentence about a key that a mapping has twice."""
     where = f"line {first_line}" if first_line == second_line else f"lines {first_line} and {second_line}"
     return f"{key[:60]} appears twice ({where}). Combine the two, or remove one."
-
-
-def fault_of(problem: Exception, text: str) -> YamlFault:
-    """Return the mistake that made PyYAML's parser give up."""
-    return finish(finding_fault(problem, text))
 
 
 def reading_yaml(

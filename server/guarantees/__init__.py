@@ -19,7 +19,7 @@ the order that an event passes through them:
 """
 
 from server.guarantees.findings import Finding, Verdict
-from server.guarantees.histories import HistoryError, check_file, run_check
+from server.guarantees.histories import HistoryError, run_check
 from server.guarantees.judges import Judges
 from server.guarantees.ledger import Life
 from server.guarantees.linearizability import HistoryOperation, KeyVerdict, check_history, check_key
@@ -36,7 +36,6 @@ __all__ = [
     "ReadJudgement",
     "Verdict",
     "as_history",
-    "check_file",
     "check_history",
     "check_key",
     "run_check",

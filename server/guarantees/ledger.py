@@ -126,11 +126,6 @@ class Life:
         return None
 
     @property
-    def partition(self) -> int:
-        """The old name of `shard`."""
-        return self.shard
-
-    @property
     def written(self) -> str | None:
         """The value that a history gives this write. For a function, that's its result."""
         return self.computed or first_result(self.records[-1].entry.value if self.records else self.value)

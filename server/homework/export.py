@@ -37,7 +37,6 @@ def students_csv(tally: ClassTally, format_time: FormatTime) -> Work[str]:
         headings += [f"{title}: {what}" for what in columns]
     for ask in _question_headings(questions, titles):
         headings += [ask, f"right: {ask}"]
-    # New columns come last, so that those of earlier releases keep their positions.
     dated = {place: titles[item] for place, item in enumerate(titles) if item in homework.stored.due}
     marks = tally.gradebook.marks
     headings += [*(f"{title}: late" for title in dated.values()), "items late"]

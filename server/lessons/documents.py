@@ -77,9 +77,7 @@ def summary(lesson: Lesson) -> dict[str, Any]:
     }
 
 
-def document(
-    library: Library, lesson: Lesson, *, with_notes: bool = False, language: str | None = None
-) -> dict[str, Any]:
+def document(library: Library, lesson: Lesson, *, language: str | None = None) -> dict[str, Any]:
     """Return a whole lesson for its page, translated as far as there are translations."""
     lesson = library.translated(lesson, language)
     scene = library.scenes.find(lesson.scene)
@@ -95,7 +93,7 @@ def document(
         "revision": lesson.revision,
         "previous": _neighbour(library, siblings, place - 1, language),
         "next": _neighbour(library, siblings, place + 1, language),
-        "steps": [step_document(step, with_notes) for step in lesson.steps],
+        "steps": [step_document(step) for step in lesson.steps],
         "language": lesson.language,
         "languages": languages(library, [lesson]),
     }
@@ -376,7 +374,7 @@ def _neighbour(
     return {"id": siblings[place].id, "title": _translated(library, siblings[place], language).title}
 
 
-def step_document(step: Step, with_notes: bool = False) -> dict[str, Any]:
+def step_document(step: Step) -> dict[str, Any]:
     """Return a step for its page."""
-    blocks = [block.page() for block in step.blocks if with_notes or not block.is_for_presenter]
+    blocks = [block.page() for block in step.blocks if not block.is_for_presenter]
     return {"id": step.id, "title": step.title, "words": step.words, "blocks": blocks}

@@ -37,13 +37,9 @@ class Narrator:
     """The narrator of one run. It reads the judges' model of the cluster.
 
     It must see every event, in order, and before the judges do: a caption needs the state before its event.
-    Without `judges`, it has its own and shows them each event.
     """
 
-    def __init__(self, judges: Judges | None = None) -> None:
-        self._own_judges = None
-        if judges is None:
-            judges = self._own_judges = Judges()
+    def __init__(self, judges: Judges) -> None:
         self.memory = Memory(judges)
         self._silent_until_us: dict[str, int] = {}
         """By promise: when heavy traffic that breaks it is worth a caption again."""
@@ -61,8 +57,6 @@ class Narrator:
         teller = _tellers(memory.family.narration, memory.is_sharded).get(type(event))
         telling = None if teller is None else self._caption(event, teller)
         memory.observe(event)
-        if self._own_judges is not None:
-            self._own_judges.observe(event)
         return telling
 
     def _caption(self, event: Event, teller: Teller) -> Telling | None:

@@ -16,31 +16,16 @@ from server.cluster import events
 from server.cluster.events import Event
 from server.cluster.messages import ClientReply, ClientRequest, LogEntry, NodeId, entries_of
 from server.cluster.phrases import counted
-from server.guarantees import Judges
 from server.narration.words import listed
 
 
 def course(
-    trace: Iterable[Event],
-    operation: int,
-    shard: int = 0,
-    end: int | None = None,
-    is_lost: bool | None = None,
-    account: Account | None = None,
+    trace: Iterable[Event], operation: int, shard: int, end: int, is_lost: bool, account: Account
 ) -> list[tuple[int, str]]:
     """Return the events that explain what happened to a write, up to the event `end`, in order.
 
-    Each comes with a sentence about what it meant for the write, or an empty string. The older form
-    without a shard, `course(trace, operation, end, is_lost)`, means shard 0. Without the run's `account`,
-    the trace is replayed into a new one.
+    Each comes with a sentence about what it meant for the write, or an empty string.
     """
-    if is_lost is None:
-        shard, end, is_lost = 0, shard, bool(end)
-    elif end is None:
-        shard, end = 0, shard
-    if account is None:
-        trace = list(trace)
-        account = _account_of(trace)
     following = _History(account, operation, shard, is_lost)
     for event in trace:
         if getattr(event, "shard", shard) != shard and getattr(event, "operation", None) != operation:
@@ -58,14 +43,6 @@ def course(
     if is_lost:
         following.links.setdefault(end, "")
     return sorted(following.told().items())
-
-
-def _account_of(trace: Iterable[Event]) -> Account:
-    account = Account(Judges())
-    for event in trace:
-        account.observe(event)
-        account.judges.observe(event)
-    return account
 
 
 @dataclass(slots=True)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import importlib
 import importlib.util
 import sys
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from server import paths
 from server.real.problems import NotInstalled, ServerProblem
@@ -46,8 +46,3 @@ def driver(name: str) -> type[RealCluster]:
     except ModuleNotFoundError as problem:
         raise NotInstalled(paths.missing_library(str(problem.name), "real")) from None
     return found
-
-
-def open_cluster(name: str, **options: Any) -> RealCluster:
-    """Return a cluster that runs inside a `with` statement. The options are those of `RealCluster`."""
-    return driver(name)(**options)

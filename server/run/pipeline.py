@@ -109,9 +109,7 @@ class Pipeline:
         self.feed = None if scenario.tape is None else RecordedSource(scenario.tape)
         """The events of real servers, if they take the simulation's place."""
         self.simulation = self.feed or Simulation(scenario.first_settings, scenario.seed)
-        self.projection = StateProjection(
-            scenario.seed, scenario.system, operations_shown, is_drawn=is_drawn, has_own_account=False
-        )
+        self.projection = StateProjection(scenario.seed, scenario.system, operations_shown, is_drawn=is_drawn)
         self.state = self.projection.state
         """The visible state."""
         self._wording = self.system.wording
@@ -127,9 +125,7 @@ class Pipeline:
         self._moment: Cue | None = None
         plain_words = self.system.plain_words if self._explains_jargon else {}
         self._caption_glossary, self._summary_glossary = Glossary(plain_words), Glossary(plain_words)
-        self.summarizer: Summarizer = load_part(family.summary)(
-            self.state, self.judges, self._wording, self.account
-        )
+        self.summarizer: Summarizer = load_part(family.summary)(self.state, self._wording, self.account)
         simulated = self.simulation if isinstance(self.simulation, Simulation) else None
         self.demand = self._demand_class(self.state, simulated, self.system, self.account)
         self.meter = self._meter_class(self.projection, self.judges, self.demand)

@@ -64,7 +64,7 @@ def read_recording(text: str, name: str) -> Scenario:
             tape.add(read_line(line))
     except CommandRefused as problem:
         raise CommandRefused(f"{name}, line {number}: {problem}") from None
-    projection = StateProjection(scenario.seed, has_own_account=False)
+    projection = StateProjection(scenario.seed)
     with suppress(LookupError, TypeError, ValueError, AttributeError):
         for event in tape.trace:
             projection.observe(event)

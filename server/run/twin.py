@@ -69,7 +69,7 @@ class Twin(Run):
     def __init__(self, real: Scenario, tape: Recording, scenario_id: str | None = None) -> None:
         self.tape = tape
         self.differences: tuple[Difference, ...] = ()
-        self._real = StateProjection(real.seed, has_own_account=False)
+        self._real = StateProjection(real.seed)
         self._read_count = self._given_count = 0
         """How many of the recording's events and commands it has taken in."""
         self._compare_at_us = COMPARE_US

@@ -64,10 +64,7 @@ def write_trace(run: Run) -> Iterator[str]:
 
 
 def _facts(event: Event) -> dict[str, Any]:
-    facts = {name: _plain(value) for name, value in event.facts().items()}
-    if "shard" in facts:
-        facts["partition"] = facts["shard"]  # Programs may still read its old name.
-    return facts
+    return {name: _plain(value) for name, value in event.facts().items()}
 
 
 def _plain(value: Any) -> Any:

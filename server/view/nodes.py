@@ -27,7 +27,6 @@ class NodeFold(Fold):
         node = {
             "state": "up", "settings": {}, "queue": 0, "busy_percent": 0, "refused": 0, "replicas": replicas,
             "write_percent": 0, "requests_waiting": 0, "strained": False, "fenced": False,
-            "voter": event.is_voter and bool(event.shards),
         }  # fmt: skip
         self.document.set(["nodes", event.node], node)
         later = NODE_LETTERS[NODE_LETTERS.index(event.node) + 1 :]
@@ -39,7 +38,6 @@ class NodeFold(Fold):
         self._make_room_for(event.shard + 1)
         replica = self._retired.pop((event.node, event.shard), None) or _empty_replica(event.is_voter)
         self.document.set(["nodes", event.node, "replicas", event.shard], replica)
-        self._note_voter(event.node)
 
     @on(events.ReplicaRemoved)
     def _on_replica_removed(self, event: events.ReplicaRemoved) -> None:
@@ -48,7 +46,6 @@ class NodeFold(Fold):
         idle = {"role": "follower", "voter": False, "leaving": False, "votes": [], "follower_number": None}
         self._retired[event.node, event.shard] = self.document.at(path) | idle
         self.document.set(path, None)
-        self._note_voter(event.node)
 
     def _make_room_for(self, shard_count: int) -> None:
         """Extend every list that has a place for each shard."""
@@ -67,18 +64,11 @@ class NodeFold(Fold):
     @on(events.NodeAdmitted)
     def _on_node_admitted(self, event: events.NodeAdmitted) -> None:
         self.document.set_replica(event.node, event.shard, "voter", True)
-        self._note_voter(event.node)
 
     @on(events.NodeDismissed)
     def _on_node_dismissed(self, event: events.NodeDismissed) -> None:
         self.document.set_replica(event.node, event.shard, "voter", False)
         self.document.set_replica(event.node, event.shard, "leaving", event.is_leaving)
-        self._note_voter(event.node)
-
-    def _note_voter(self, name: str) -> None:
-        node = self.state["nodes"][name]
-        if any(each["voter"] for each in node["replicas"] if each is not None) != node["voter"]:
-            self.document.set(["nodes", name, "voter"], not node["voter"])
 
     @on(events.NodeRemoved)
     def _on_node_removed(self, event: events.NodeRemoved) -> None:

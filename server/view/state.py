@@ -13,7 +13,6 @@ from server.account.account import Account
 from server.cluster.events import EntryApplied, Event, SettingChanged
 from server.cluster.families import family_of, load_part
 from server.cluster.settings import LIMITS, NODE_LETTERS
-from server.guarantees import Judges
 from server.schema import ClusterState, RunFacts
 from server.systems import SYSTEMS
 from server.view.actors import ActorFold
@@ -74,7 +73,7 @@ class StateProjection:
     """Passes each event to the folds that handle it: the general ones, then those of the run's family."""
 
     __slots__ = (
-        "__dict__", "__weakref__", "_document", "_folds", "_handlers", "_messages", "_own_account",
+        "__dict__", "__weakref__", "_document", "_folds", "_handlers", "_messages",
         "_recycles", "_shards", "_view", "state", "survival", "waiting",
     )  # fmt: skip
 
@@ -85,10 +84,7 @@ class StateProjection:
         operations_shown: int = 200,
         entries_shown: int = 400,
         is_drawn: bool = True,
-        has_own_account: bool = True,
     ) -> None:
-        """Without an account of its own, it leaves `waits_for` to whoever calls `amend_waits`."""
-        self._own_account = Account(Judges()) if has_own_account else None
         self.state = blank_state(seed, system)
         written = cast(Document, self.state)  # Folds change it by paths, which no type describes.
         self._document = document = StateDocument(written, operations_shown, entries_shown, is_drawn)
@@ -114,7 +110,7 @@ class StateProjection:
         self._document.makes_patches = is_wanted
 
     def observe(self, event: Event) -> list[Patch]:
-        """Fold one event in, and return what changed."""
+        """Fold one event in, and return what changed. `amend_waits` then updates `waits_for`."""
         document = self._document
         document.patches = []
         if self._messages.dropped:
@@ -131,11 +127,6 @@ class StateProjection:
                     document.set([name], value)
         elif type(event) is EntryApplied and (keys := self._shards.new_key_count(event.shard)) is not None:
             document.set(["shards", event.shard, "keys"], keys)
-        if (account := self._own_account) is not None:
-            account.observe(event)
-            account.judges.observe(event)
-            if type(event) in self.waiting.kinds:
-                self.waiting.observe(event, account)
         return document.patches
 
     def amend_waits(self, event: Event, account: Account) -> list[Patch]:

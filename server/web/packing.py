@@ -41,7 +41,6 @@ SOURCE_LIBRARIES = [name for name, package in LIBRARIES.items() if package not i
 NOT_PACKED = (
     "web",
     "homework",
-    "compat",
     "scripting.py",
     "real",
     "__main__.py",

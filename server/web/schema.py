@@ -230,35 +230,6 @@ class ModelAnswer(TypedDict):
     english: list[str]
 
 
-class FollowUp(TypedDict):
-    """A further question, with its answer."""
-
-    ask: str
-    answer: str
-
-
-class OutlinedBlock(TypedDict):
-    """A block of a step."""
-
-    kind: str
-
-
-class OutlinedStep(TypedDict):
-    """A step of an interview question."""
-
-    id: str
-    blocks: list[OutlinedBlock]
-
-
-class DrilledQuestion(ModelAnswer):
-    """An interview question."""
-
-    title: str
-    question: str | None
-    follow_ups: list[FollowUp]
-    steps: list[OutlinedStep]
-
-
 class DragRuns(TypedDict):
     """How the run of each of a slider's values ends."""
 
@@ -402,7 +373,6 @@ ANSWERS: dict[str, object] = {
     "search.json": SearchEntries,
     "quizzes.json*": Quizzes,
     "interview/sheet/pictures.json*": dict[str, AnswerPicture],
-    "interview/*.json*": DrilledQuestion,
     "drags/*": DragRuns | Refused,
     "compare/traffic.json": ModesPage | Refused,
     "compare/tables/*": TablePage | Refused,

@@ -2,12 +2,7 @@
 
 import pytest
 
-from server.captions.moments import Moments
-from server.captions.status import cluster_status, hanging_write, operation_status
-from server.captions.summary import Summarizer
 from server.cluster.events import NodeKilled
-from server.guarantees import Judges
-from server.view.state import StateProjection
 from tests.support.walks import played, said
 
 OWN_STANDBY = 'set synchronous_standby_names "FIRST 1 (b)"; kill A; promote B; rejoin C; 1; write x 2; 10'
@@ -81,27 +76,6 @@ def test_the_card(cluster, script, kind, says):
     result = played(cluster, script).state["result"]
     assert result["kind"] in kind.split("|")
     assert says in result["says"]
-
-
-def test_a_program_of_an_earlier_release_needs_no_account():
-    run = played("textbook", "kill C; write x 2; 2", replication="sync")
-    projection, judges = StateProjection(1), Judges()
-    summarizer, moments = Summarizer(projection.state, judges, run.system.wording), Moments(projection.state)
-    for event in run.simulation.trace:
-        projection.observe(event)
-        findings = judges.observe(event)
-        moments.observe(event, findings)
-        summarizer.observe(event, findings, None)
-    says = "A has x=2, but C can't answer, so the OK has to wait."
-    assert (
-        summarizer.summary["text"]
-        == operation_status(run.state, run.state["operations"]["2"]).sentence
-        == says
-    )
-    assert projection.state["operations"]["2"]["waits_for"] == run.state["operations"]["2"]["waits_for"]
-    assert moments.cue["text"] == run.moment["text"]
-    assert hanging_write(run.state, None) == 2
-    assert cluster_status(run.state, "", [None], None).sentence == "A is the new leader."
 
 
 def test_the_card_doesnt_ask_for_a_promotion_that_is_under_way():

@@ -11,9 +11,9 @@ from pydantic import ValidationError
 from server.api.halls import StartRequest
 from server.api.messages import read_message
 from server.cluster.commands import CommandRefused
-from server.compat.models import checker
 from server.lectures import requests as hall_requests
 from server.rooms.requests import REQUESTS
+from tests.support.pydantic_models import checker
 
 KINDS: dict[str, Any] = {
     **REQUESTS,

@@ -1,6 +1,6 @@
 """`python -m server bench [PART…]`: measure speed on this machine, compared with a baseline.
 
-This folder is installed with the package as `server.bench`, so it can't use anything else in `tests/`.
+This folder is installed with the package, so it can't use anything else in `tests/`.
 
 Each measurement alternates with its baseline in the same run, so that a slow moment affects both. These
 aren't tests: a missed target shows up as ✗ in the table and in the exit status.

@@ -1,4 +1,4 @@
-"""The least that a lecture's server could do: `python -m server.bench.bare_hall` listens on a free port.
+"""The least that a lecture's server could do: `python bare_hall.py` listens on a free port.
 
 It's bare Flask-SocketIO on eventlet, like ours. `act` is sent on to every connection as a `document`, and
 `answer` is acknowledged. Nothing is checked, counted or stored.

@@ -1,4 +1,4 @@
-"""The least that a homework's server could do: `python -m server.bench.bare_homework DIR` starts it.
+"""The least that a homework's server could do: `python bare_homework.py DIR` starts it.
 
 It's bare Flask on eventlet, with one SQLite table in DIR. It keeps each first answer, and its results are two
 queries. Nothing is checked or judged.

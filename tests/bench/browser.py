@@ -10,6 +10,7 @@ import os
 import re
 import shutil
 import subprocess
+import sys
 from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager
 from pathlib import Path
@@ -143,7 +144,7 @@ def page() -> list[Row]:
     """Measure clicks, frames and seeks."""
 
     def measure(browser: Browser) -> list[Row]:
-        with served(*SERVE) as ours, served("server.bench.echo") as bare:
+        with served(*SERVE) as ours, served_peer("echo.py") as bare:
             return [
                 _click_row(browser, ours, bare),
                 *_write_rows(browser, ours),
@@ -180,8 +181,18 @@ def served(*module: str) -> Iterator[str]:
     """Run `python -m module` in its own process, and yield its address once it has built its search index."""
     with started(*paths.child(*module)) as address:
         wait_for(f"{address}/healthz")
-        if module[0] == "server":
-            urlopen(f"{address}/search.json").close()
+        urlopen(f"{address}/search.json").close()
+        yield address
+
+
+@contextmanager
+def served_peer(file: str, *arguments: str) -> Iterator[str]:
+    """Run one of this folder's bare servers in its own process, and yield its address."""
+    _, environment = paths.child("server")
+    with started(
+        [sys.executable, "-P", str(Path(__file__).with_name(file)), *arguments], environment
+    ) as address:
+        wait_for(f"{address}/healthz")
         yield address
 
 

@@ -1,4 +1,4 @@
-"""Serve minimal pages to compare ours with: `python -m server.bench.echo` listens on a free port.
+"""Serve minimal pages to compare ours with: `python echo.py` listens on a free port.
 
 `/echo`: a button that sends a value to a bare Flask-SocketIO handler and shows the reply.
 `/dots`: a hundred groups that move on every frame, and nothing else.

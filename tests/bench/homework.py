@@ -26,7 +26,7 @@ from server.real.problems import NotInstalled
 from server.rooms.catalogue import ours
 from server.web.visitors import COOKIE, TOKEN_HEADER
 
-from .browser import in_chromium, served
+from .browser import in_chromium, served, served_peer
 from .measure import ROUNDS, seconds_of, take_turns
 from .report import Row
 
@@ -42,7 +42,7 @@ TRIES_AGAIN = 10
 
 def homework() -> list[Row]:
     """Measure a real server, with its store on disk, beside a bare one that only keeps the answers."""
-    with TemporaryDirectory() as data, served(f"{__package__}.bare_homework", data) as bare:
+    with TemporaryDirectory() as data, served_peer("bare_homework.py", data) as bare:
         with served("server", "serve", "--port", "0", "--data", data) as address:
             measured = MeasuredHomework(address)
             seconds, bare_seconds = measured.hand_in(address, bare)

@@ -20,7 +20,7 @@ from server.web.process.listening import raise_file_limit
 from server.web.routing import key_of
 from server.web.visitors import COOKIE, TOKEN_HEADER
 
-from .browser import served
+from .browser import served, served_peer
 from .measure import percentile
 from .report import Row
 from .websockets import Client, Clients
@@ -82,7 +82,7 @@ def _vote_row(what: str, hall: MeasuredHall) -> Row:
 def _measured(rounds: int, *store: str) -> MeasuredHall:
     with (
         served("server", "serve", "--port", "0", *store) as ours,
-        served(f"{__package__}.bare_hall") as bare,
+        served_peer("bare_hall.py") as bare,
         closing(Clients()) as clients,
     ):
         hall = MeasuredHall(clients, ours, bare)

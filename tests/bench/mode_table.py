@@ -18,6 +18,7 @@ from .browser import (
     WATCH_FRAMES,
     in_chromium,
     served,
+    served_peer,
     visited,
 )
 from .measure import percentile
@@ -51,7 +52,7 @@ def measure_table() -> list[Row]:
     """Play every row of every system, and then let a class arrive."""
 
     def measure(browser: Browser) -> list[Row]:
-        with served(*SERVE) as ours, served("server.bench.echo") as bare:
+        with served(*SERVE) as ours, served_peer("echo.py") as bare:
             first_ms = [_fetch_ms(f"{ours}/{path}") for path in PATHS[1:-1]]
             _fetch_ms(f"{ours}/{PATHS[-1]}")
             first = Row("table: a new server's first, the slowest system", f"{max(first_ms):.0f} ms")

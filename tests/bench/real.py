@@ -5,7 +5,7 @@ from __future__ import annotations
 from statistics import median
 from typing import TYPE_CHECKING
 
-from server.real.drivers import open_cluster
+from server.real.drivers import driver
 from server.real.problems import NotInstalled
 
 from .browser import EXPECT_PAINT, SERVE, WATCH_FRAMES, in_chromium, served
@@ -48,7 +48,7 @@ PICTURES = """(seconds) => new Promise((resolve) => {
 def real() -> list[Row]:
     """Measure the three speeds, or return one row that says why this machine can't."""
     try:
-        with open_cluster("postgresql"):  # The very first start also creates the empty database.
+        with driver("postgresql")():  # The very first start also creates the empty database.
             pass
     except NotInstalled as problem:
         return [Row("real", f"not measured: {problem}")]

@@ -79,7 +79,7 @@ def stored_room(path: Path) -> StoredRoom:
 def restored(catalogue: Catalogue, stored: StoredRoom) -> Room:
     """Open a stored room and tick until it's back, in slices and with checkpoints. Frames are encoded."""
     store = Store(None)
-    store.begin(stored)
+    store.database.write(*store.whole_change(stored))
     rooms = Rooms(catalogue, store, process_time)
     deliveries = rooms.open(stored.key, "tab")
     room = rooms.table.by_key[stored.key]

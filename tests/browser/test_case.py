@@ -12,6 +12,7 @@ from playwright.sync_api import Locator, Page, WebSocketRoute, expect
 from tests.browser.conftest import MakeContext
 from tests.support.browser.looks import NOT_THERE, VIOLATIONS, sideways
 from tests.support.browser.visitor import PATIENCE_MS, agree
+from tests.support.cases import case_in
 
 SHOP = "ticket-shop"
 OBVIOUS = {"place": "two", "mode": "majority"}
@@ -25,7 +26,7 @@ class Candidate:
 
     def __init__(self, page: Page, name: str = SHOP) -> None:
         self.page = page
-        self.case: dict[str, Any] = page.request.get(f"/interview/cases/{name}.json").json()
+        self.case: dict[str, Any] = case_in(page.request.get(f"/interview/cases/{name}").text())
         self.sent: list[str] = []
         self.says = page.locator("#talk h2").first
         self.ticks = page.locator(".holder:not([display])")

@@ -12,6 +12,7 @@ from urllib.parse import urlsplit
 import pytest
 from playwright.sync_api import Browser, BrowserContext, Page, expect
 
+from server.rooms.catalogue import ours
 from tests.support.browser.hall import BET, CONSOLE, PHONE, Console, Phone
 from tests.support.browser.pacing import new_context
 from tests.support.browser.visitor import PATIENCE_MS, agree
@@ -260,8 +261,7 @@ def test_the_small_slide_is_laid_out_like_the_wall_after_a_jump(server: Server, 
     page.goto("/interview/acks-all?notes")
     wall.goto("/interview/acks-all?present")
     page.locator("#tab-order").click()
-    steps = page.request.get("/interview/acks-all.json").json()["steps"]
-    title = next(step["title"] for step in steps if step["id"] == "bet")
+    title = ours().library.find("acks-all").step("bet").title
     page.get_by_role("button", name=title, exact=True).click()
     drawn = wall.locator('.wall[data-slide^="bet/"]:not([aria-busy])')
     layout = drawn.get_attribute("data-layout") or ""

@@ -26,6 +26,7 @@ from tests.support.browser.student import (
     text_over_text,
 )
 from tests.support.browser.visitor import Visitor, hurry
+from tests.support.cases import case_in
 from tests.support.serving import Server
 
 LIBRARY = ours().library
@@ -169,7 +170,7 @@ def test_a_challenge(make_context: MakeContext, window: str, name: str) -> None:
 def test_a_design_case(make_context: MakeContext, window: str) -> None:
     """From its first question to its crash, the main button stays in one place."""
     page = tab(make_context, window, reduced_motion="reduce")
-    case, corners = page.request.get("/interview/cases/ticket-shop.json").json(), set()
+    case, corners = case_in(page.request.get("/interview/cases/ticket-shop").text()), set()
     page.goto("/interview/cases/ticket-shop")
 
     def go(name: str) -> None:

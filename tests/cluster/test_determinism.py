@@ -7,7 +7,7 @@ import sys
 
 import pytest
 
-from server.cluster import Simulation
+from server.cluster import Simulation, commands
 from tests.support.driving import SECOND, after
 from tests.support.serving import ROOT
 
@@ -56,3 +56,16 @@ def test_another_seed_gives_another_trace() -> None:
     for seed in range(8):
         traces.add(after(Simulation(seed=seed), 10 * SECOND).trace_sha256())
     assert len(traces) == 8
+
+
+def test_a_snapshot_continues_to_the_same_trace() -> None:
+    """A restored simulation ends with the same events as the original, and doesn't disturb it."""
+    original = Simulation(seed=7)
+    original.execute(commands.Write("x", "1"))
+    original.run_until(SECOND // 2)
+    snapshot = original.snapshot()
+    for run in (original, copy := Simulation.restored(snapshot)):
+        run.execute(commands.Kill("leader"))
+        run.run_until(20 * SECOND)
+    assert copy.trace_sha256() == original.trace_sha256()
+    assert len(snapshot.trace) < len(copy.trace)

@@ -13,6 +13,7 @@ from server.cluster import Settings
 from server.cluster.events import Event
 from server.cluster.families import FAMILIES, Family, family_of, load_part
 from server.cluster.replica import Replica
+from server.guarantees import Judges
 from server.narration import Narrator
 from server.run.run import Run
 from server.systems import SYSTEMS
@@ -60,10 +61,11 @@ def test_a_preset_has_its_family_in_every_layer(system: str, name: str) -> None:
     run.command("write x 1")
     run.advance(2_000_000)
     assert run.simulation.settings.family is family_of(run.state["settings"]) is FAMILIES[name]
-    projection, narrator = StateProjection(seed=1), Narrator()
+    projection, narrator = StateProjection(seed=1), Narrator(judges := Judges())
     for event in run.simulation.trace:
         projection.observe(event)
         narrator.tell(event)
+        judges.observe(event)
     assert narrator.memory.family is FAMILIES[name]
     assert projection.state["run"]["dialect"] == run.blank_state()["run"]["dialect"] == FAMILIES[name].dialect
     for node in run.state["nodes"].values():

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from server.configurations.servers import patroni, postgresql
-from server.real.drivers import open_cluster
+from server.real.drivers import driver
 from server.real.problems import NotInstalled
 from server.real.programs import find_program, program_version
 from server.systems import SYSTEMS
@@ -220,7 +220,7 @@ PATRONI = [
 def test_postgresql(share: int, tmp_path: Path) -> None:
     """`postgres -C` prints the value that we read, or fails where we refuse."""
     try:
-        program = open_cluster("postgresql").programs / "postgres"
+        program = driver("postgresql")().programs / "postgres"
     except NotInstalled as problem:
         pytest.skip(str(problem))
     differences = {}

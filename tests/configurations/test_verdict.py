@@ -274,15 +274,12 @@ def test_no_procedure_is_offered_that_would_not_work_on_this_server(text: str, u
 
 
 def test_fewer_losses_count_as_a_gain() -> None:
-    """The counts are those of the two tables. The queries of 0.3.0 and 0.4.0, with less, work too."""
+    """The counts are those of the two tables."""
     change = ask(judged(SEMI_SYNC).next)["change"]
     after = judged(f"{SEMI_SYNC}\nrpl_semi_sync_source_timeout = 86400000")
     old, new = (each.rows[2][0]["detail"].removeprefix("in ") for each in (judged(SEMI_SYNC), after))
     says = f"After two nodes going down, {new} lost a write, instead of {old.removesuffix(' tries')}."
     assert says in change["gains"]
-    for counts, as_before in ((r"-\d+of\d+-", ""), (r"of\d+-", "-")):
-        older = ask(re.sub(counts, as_before, judged(SEMI_SYNC).next))["change"]
-        assert (older["edits"], "instead of" in " ".join(older["gains"])) == (change["edits"], False)
 
 
 @pytest.mark.parametrize(("losses", "tries", "place"), [(6, 20, 0), (3, 3, 1), (6, 8, None)])

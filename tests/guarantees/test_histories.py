@@ -12,8 +12,8 @@ from typing import Any
 
 import pytest
 
-from server.guarantees import HistoryError, check_file, run_check
-from server.guarantees.histories import read_history
+from server.guarantees import HistoryError, run_check
+from tests.support.histories import check_file, operations_in
 from tests.support.serving import ROOT
 
 
@@ -303,7 +303,7 @@ def test_unreadable_paths_are_refused(tmp_path: Path) -> None:
     (tmp_path / "bytes").write_bytes(b"\xff\xfe\x00")
     assert checked(tmp_path / "bytes")[1].startswith("bytes: this isn't a text file")
     with pytest.raises(HistoryError):
-        read_history(tmp_path / "none")
+        operations_in(tmp_path / "none")
 
 
 @pytest.mark.slow

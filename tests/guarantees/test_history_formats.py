@@ -10,8 +10,9 @@ from typing import Any
 import pytest
 
 from server.__main__ import delegate, parser
-from server.guarantees import check_file, run_check
-from server.guarantees.histories import formats, read_history
+from server.guarantees import run_check
+from server.guarantees.histories import formats
+from tests.support.histories import check_file, operations_in
 
 SAMPLES = Path(__file__).parent / "histories"
 RESULTS = {
@@ -109,7 +110,7 @@ Everything looks good!""",
 @pytest.mark.parametrize("name", FORMATS)
 def test_every_format_gives_the_same_operations(tmp_path: Path, name: str) -> None:
     """Comments, errors, the nemesis and other log messages are skipped, and no operation is."""
-    operations = read_history(saved(tmp_path, FORMATS[name]))
+    operations = operations_in(saved(tmp_path, FORMATS[name]))
     assert [(each.process, each.key, each.label, each.outcome == "ok") for each in operations] == [
         ("0", "7", "write 1", False),
         ("1", "7", "cas 1→2", True),

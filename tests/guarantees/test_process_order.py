@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 import pytest
 
-from server.guarantees import check_file
+from tests.support.histories import check_file
 
 
 class Timed(NamedTuple):

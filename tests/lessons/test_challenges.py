@@ -394,19 +394,17 @@ def browser() -> FlaskClient:
 
 
 def test_the_list_has_par_and_no_solution(browser: FlaskClient) -> None:
-    """The challenge list includes par, and a challenge's JSON leaves out the solution."""
-    listed = browser.get("/challenges.json").get_json()
-    assert listed["broken"] == []
-    rows = {row["id"]: row for row in listed["challenges"]}
+    """The challenge list includes par, and a challenge's page leaves out the solution."""
+    library = ours().library
+    assert documents.broken(library) == []
+    rows = {row["id"]: row for row in documents.index(library, "challenge")}
     assert len(rows) >= 8
     assert rows["two-leaders"]["par"] == 1
     assert rows["quorum-keeps"]["par"] is None
     assert rows["quorum-keeps"]["impossible"]
     assert [row["level"] for row in rows.values()] == sorted(row["level"] for row in rows.values())
     for name in rows:
-        data = browser.get(f"/challenges/{name}.json")
-        assert data.get_json()["kind"] == "challenge"
-        assert "solution" not in data.get_data(as_text=True)
+        assert "solution" not in str(documents.document(library, library.challenges[name]))
         assert browser.get(f"/challenges/{name}").status_code == 200
     page = browser.get("/challenges").get_data(as_text=True)
     assert all(row["goal"].split("'")[0] in page for row in rows.values())

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+import re
 from pathlib import Path
 
 import pytest
@@ -20,7 +21,7 @@ from server.lessons.check import command
 from server.lessons.check.cases import CaseCheck, check_case
 from server.lessons.library import Library
 from server.rooms.catalogue import ours
-from tests.support.cases import SMALL_CASE, finished, write_case
+from tests.support.cases import SMALL_CASE, case_in, finished, write_case
 from tests.support.web_client import browser_of
 from tests.support.wire_types import misfits
 
@@ -110,14 +111,14 @@ def test_a_broken_case_says_why_and_the_rest_still_serves(tmp_path: Path) -> Non
     write_case(tmp_path).rename(tmp_path / "cases/01-good.yaml")
     write_case(tmp_path, "title:", "titel:")
     browser = browser_of(Library([tmp_path]))
-    index = browser.get("/interview/cases.json").get_json()
-    assert [each["id"] for each in index["cases"]] == ["good"]
-    assert [each["file"] for each in index["broken"]] == ["09-small.yaml"]
-    assert misfits(browser.get("/interview/cases/good.json").get_json(), CaseDocument) == []
+    index = browser.get("/interview").text
+    assert re.findall(r'data-task="case/(\w+)"', index) == ["good"]
+    assert "09-small.yaml" in index
+    assert misfits(case_in(browser.get("/interview/cases/good").text), CaseDocument) == []
     assert "09-small.yaml, line" in browser.get("/interview/cases/small").text
     assert browser.get("/interview/cases/other").status_code == 404
     write_case(tmp_path)
-    assert browser.get("/interview/cases/small.json").get_json()["title"] == "Small"
+    assert case_in(browser.get("/interview/cases/small").text)["title"] == "Small"
 
 
 @pytest.mark.slow

@@ -62,7 +62,7 @@ def test_one_lesson_is_found_without_reading_the_others(lazy: Library) -> None:
     assert [each.file for each in lazy.known_broken] == ["02-other.md"]
 
 
-@pytest.mark.parametrize("path", ["/lessons/sharding", "/lessons/the-log.json", "/interview/acks-all"])
+@pytest.mark.parametrize("path", ["/lessons/sharding", "/lessons/the-log", "/interview/acks-all"])
 def test_one_page_reads_few_files_and_says_the_same(path: str) -> None:
     """Its neighbours, its place and its paths come from the front matter of the others."""
     whole = ours().library
@@ -119,8 +119,8 @@ def test_the_list_of_lessons_imports_no_rare_feature() -> None:
         "assert browser_of(ours().library).get('/lessons').status_code == 200; print(*sys.modules)"
     )
     loaded = subprocess.check_output([sys.executable, "-c", program], cwd=ROOT, text=True).split()
-    rare = ("compat", "configurations", "engine", "explore", "lessons.check", "real.cluster", "web.site")
-    assert not {"pydantic", *(f"server.{name}" for name in rare)}.intersection(loaded)
+    rare = ("configurations", "engine", "explore", "lessons.check", "real.cluster", "web.site")
+    assert not {f"server.{name}" for name in rare}.intersection(loaded)
 
 
 def test_the_rest_is_read_later_and_logged(lazy: Library, caplog: pytest.LogCaptureFixture) -> None:

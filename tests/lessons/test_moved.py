@@ -10,6 +10,7 @@ import pytest
 
 from server.lectures.order import read_order
 from server.lectures.slides import Decks
+from server.lessons import documents
 from server.lessons.carry_over import carried_over
 from server.lessons.check.rules import check_course
 from server.lessons.fields import LessonError
@@ -82,7 +83,7 @@ def test_an_added_or_optional_step_must_fit_its_lesson(front: str, says: str) ->
 
 
 def test_every_released_sentence_can_still_be_played() -> None:
-    """Programs play a sentence by its id, so every id of 2c5d221 stays."""
+    """A stored room replays a sentence by its id, so every id of 2c5d221 stays."""
     released = json.loads(Path(__file__).with_name("released_sentences.json").read_text(encoding="utf-8"))
     questions = ours().library.interview
     pairs = [(name, each) for name, ids in released.items() for each in ids.split()]
@@ -115,13 +116,12 @@ def test_a_redirect_keeps_the_rest_of_the_address() -> None:
 def test_a_step_can_move_twice_and_a_real_step_wins(tmp_path: Path) -> None:
     """Rows are followed to the end, but never away from a step that exists."""
     table = "small/old: small/newer\nsmall/newer: other/bet\nsmall/look: other/look\nsmall#gone: small/old\n"
-    browser = browser_of(with_moves(tmp_path, table))
+    browser = browser_of(library := with_moves(tmp_path, table))
     assert shown(browser.get("/embed/small/old").text) == ("other", "bet")
     assert shown(browser.get("/embed/small/look").text) == ("small", "look")
     assert browser.get("/embed/small/never").status_code == 404
     formerly = {"small/old": "bet", "small/newer": "bet", "small#gone": "bet"}
-    assert [each["formerly"] for each in browser.get("/lessons.json").get_json()["lessons"]] == [{}, formerly]
-    assert browser.get("/lessons/other.json").get_json()["formerly"] == formerly
+    assert [each["formerly"] for each in documents.index(library, "lesson")] == [{}, formerly]
 
 
 def test_the_check_finds_rows_that_lead_nowhere(tmp_path: Path) -> None:

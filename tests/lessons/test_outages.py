@@ -75,7 +75,7 @@ def test_the_wall_plays_the_rooms_choice_and_then_compares(tmp_path: Path) -> No
 def test_an_outage_has_its_pages_and_no_phone_is_wrong(tmp_path: Path) -> None:
     with_outage(tmp_path / "lessons")
     lecture = Lecture(tmp_path)
-    for address in ("/outages", "/outages.json", "/outages/crash", "/outages/crash/print"):
+    for address in ("/outages", "/outages/crash", "/outages/crash/print"):
         assert REPORT in lecture.browser.get(address).text, address
     assert lecture.browser.get("/lessons/crash").status_code == 404
     lecture.code = lecture.start(order="title: One\norder: [ { lesson: crash/decide } ]")["code"]

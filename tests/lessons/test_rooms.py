@@ -470,24 +470,16 @@ def app(small: Library, monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> flas
     return app
 
 
-def test_the_pages_and_their_data(app: flask.Flask, small: Library) -> None:
-    """The lesson and interview pages and their JSON are served, and unknown ones return 404."""
+def test_the_pages(app: flask.Flask, small: Library) -> None:
+    """The lesson and interview pages are served, and unknown ones return 404."""
     browser = app.test_client()
     assert b"small" in browser.get("/lessons").data
     assert browser.get("/lessons/small").data == b"A small lesson None"
     assert browser.get("/lessons/small?step=bet").data == b"A small lesson bet"
     assert browser.get("/lessons/small?step=<b>").data == b"A small lesson None"
     assert browser.get("/interview").status_code == 200
-    for path in ("/lessons/gone", "/interview/small", "/lessons/gone.json", "/lessons/gone/print"):
+    for path in ("/lessons/gone", "/interview/small", "/lessons/gone/print"):
         assert browser.get(path).status_code == 404, path
-    index: Any = browser.get("/lessons.json").get_json()
-    assert [each["id"] for each in index["lessons"]] == ["small"]
-    document: Any = browser.get("/lessons/small.json").get_json()
-    assert document["steps"][1]["blocks"][0]["kind"] == "prose"
-    assert browser.get("/interview.json").get_json() == {"questions": [], "broken": []}
-    assert browser.get("/glossary.json").get_json() == {"terms": []}
-    table: Any = browser.get("/misconceptions.json").get_json()
-    assert table["misconceptions"][0]["id"] == "M-REPL-INSTANT"
 
 
 def test_a_file_that_breaks_is_named_on_the_index(app: flask.Flask, small: Library) -> None:

@@ -6,7 +6,6 @@ import io
 import re
 from collections.abc import Mapping
 from pathlib import Path
-from typing import Any
 
 import flask
 import pytest
@@ -97,9 +96,12 @@ def test_no_text_of_a_page_is_forgotten(path: Path) -> None:
     told = translated(base, lambda key, text: TranslatedText(f"<{key}>", "de"))
     assert set(texts_of(told).values()) == {f"<{key}>" for key in texts_of(base)}
     found = ours().library
-    shown = documents.document(found, told, with_notes=True)
+    shown = documents.document(found, told)
+    shown["notes"] = [block.page() for block in told.blocks() if block.is_for_presenter]
     neighbours = [each["title"] for each in (shown["previous"], shown["next"]) if each]
-    own = {key: value for key, value in shown.items() if key in ("title", "goal", "question", "steps")}
+    own = {
+        key: value for key, value in shown.items() if key in ("title", "goal", "question", "steps", "notes")
+    }
     assert [each for each in plain_texts(own) if each not in neighbours] == []
 
 
@@ -388,9 +390,6 @@ def test_pages_are_in_the_language_that_is_asked_for(browser: FlaskClient) -> No
     assert 'hreflang="de" href="/lessons/one-writer?language=de">Deutsch</a>' in page
     assert "hreflang" not in browser.get("/lessons/the-log").text, "what is not translated offers nothing"
     assert page.count("?language=") == 1
-    data: Any = browser.get("/lessons/one-writer.json?language=de").get_json()
-    assert (data["language"], data["languages"][1]["name"]) == ("de", "Deutsch")
-    assert data["title"] == said
 
 
 def test_the_language_is_nothing_but_a_word(browser: FlaskClient) -> None:

@@ -7,12 +7,12 @@ import re
 from tests.released.corpus import CORPORA, CORRECTIONS
 from tests.support.serving import ROOT
 
-PAGE = ROOT / "docs/compatibility.md"
+PAGE = ROOT / "docs/releasing.md"
 CORRECTIONS_PAGE = ROOT / "docs/corrections.md"
 
 
 def test_the_releases_on_the_page_are_those_with_a_corpus() -> None:
-    named = re.findall(r"^\| `([0-9a-f]{7})` \|", PAGE.read_text("utf-8"), re.MULTILINE)
+    named = re.findall(r"`([0-9a-f]{7})`", PAGE.read_text("utf-8"))
     assert sorted(named) == [each.name for each in CORPORA]
 
 

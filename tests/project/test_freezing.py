@@ -40,7 +40,7 @@ def test_the_newest_commit_can_be_frozen_and_passes_its_own_corpus(tmp_path: Pat
     assert found == {name: [] for name in corpus.expected}
     assert len(corpus.expected["room playground with a branch"]["branches"]) == 2
     assert corpus.expected["link own file"]["lost"] == [2]
-    assert {"flags of lessons new", "route /play", "names in server"} <= set(found)
+    assert {"flags of lessons new", "route /play"} <= set(found)
     shown = corpus.expected_in_browser
     assert "one-writer/meet" in shown["stored progress"]["done"]["at least"]
     assert shown["stored progress"]["best"] == {"two-leaders": "2"}

@@ -60,7 +60,7 @@ ONLY_IN: dict[str, set[str]] = {
     "engineio": {"web"},
     "werkzeug": {"web"},
     "markupsafe": {"web"},
-    "pydantic": {"compat"},
+    "pydantic": set(),
     "orjson": {"web"},
     "segno": {"web"},
     "prometheus_client": {"web"},

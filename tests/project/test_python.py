@@ -21,17 +21,20 @@ from server import Cluster, CommandRefused, ExpectationFailed, SweepInterrupted,
 from server.run.outcome import outcome_of
 from server.run.run import Run
 from server.run.run_files import load_scenario
-from tests.released import signatures
+from tests.released.corpus import NEWEST, PYTHON_PAGE
 from tests.support.serving import ROOT
 
 PAGE = (ROOT / "docs/python.md").read_text("utf-8")
 FAILOVER = ["write x 1", "wait until last_write.acked", "kill leader", "wait 10s", "write y 2", "wait 3s"]
 
 
-def test_the_examples_print_what_the_page_shows(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.mark.parametrize("page", [PAGE, NEWEST.text(PYTHON_PAGE)], ids=["today", "last release"])
+def test_the_examples_print_what_the_page_shows(
+    page: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     """`…` stands for any text."""
     monkeypatch.chdir(tmp_path)
-    blocks = re.findall(r"```pycon\n(.*?)```", PAGE, re.DOTALL)
+    blocks = re.findall(r"```pycon\n(.*?)```", page, re.DOTALL)
     text = "\n".join(blocks)
     text = text.replace("…", doctest.ELLIPSIS_MARKER)
     examples = doctest.DocTestParser().get_doctest(text, {}, "python.md", None, 0)
@@ -39,9 +42,18 @@ def test_the_examples_print_what_the_page_shows(tmp_path: Path, monkeypatch: pyt
     assert (result.failed, result.attempted > 10) == (0, True)
 
 
-def test_the_page_lists_exactly_the_names_that_a_release_freezes() -> None:
-    listed = dict(re.findall(r"(?m)^\| `([\w.]+)(?:\((.*?)\))?` \|", PAGE))
-    assert sorted(listed) == sorted(signatures.public_names(server))
+def listed_in(page: str) -> dict[str, str]:
+    """Return the parameters of each name in a page's reference."""
+    return dict(re.findall(r"(?m)^\| `([\w.]+)(?:\((.*?)\))?` \|", page))
+
+
+def test_the_page_lists_exactly_the_public_names_and_those_of_the_last_release() -> None:
+    listed, public = listed_in(PAGE), list(server.__all__)
+    for name in server.__all__:
+        if inspect.isclass(value := getattr(server, name)):
+            public += [f"{name}.{each}" for each in vars(value) if not each.startswith("_")]
+    assert sorted(listed) == sorted(public)
+    assert listed_in(NEWEST.text(PYTHON_PAGE)).keys() <= listed.keys()
     for name, parameters in listed.items():
         if parameters:
             found = inspect.signature(reduce(getattr, name.split("."), server)).parameters.values()
@@ -55,7 +67,7 @@ def test_it_needs_no_web_server() -> None:
 import sys, server
 assert "server.cluster" not in sys.modules
 server.Cluster().do("write x 1", "wait 1s")._repr_html_()
-print(*{"eventlet", "flask", "pydantic", "socketio", "server.web", "server.compat"} & set(sys.modules))
+print(*{"eventlet", "flask", "socketio", "server.web"} & set(sys.modules))
 """
     done = subprocess.run([sys.executable, "-c", program], cwd=ROOT, capture_output=True, encoding="utf-8")
     assert (done.stderr, done.stdout.strip()) == ("", "")

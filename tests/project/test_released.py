@@ -1,4 +1,4 @@
-"""Today's code opens what each release stored, and still offers what it offered. See docs/releasing.md."""
+"""Today's code opens what each release stored, and keeps the last one's promises. See docs/releasing.md."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ import pytest
 
 from server.real.problems import NotInstalled
 from tests.released.checks import Check, checks
-from tests.released.comparing import at_least, breaks, fields, takes_calls
+from tests.released.comparing import at_least, breaks, fields
 from tests.released.corpus import CORPORA, CORRECTIONS, NEWEST, Corpus, corrected
 from tests.released.program import Programs, programs_of_today
 
@@ -29,10 +29,9 @@ OWN_FORMATS = (
     "homework",
     "progress",
     "link play",
-    "names in",
 )
-"""Checks that run by default for every release: only an older corpus needs a migration, or has old names."""
-QUICK = ("room", "hall", "postgresql", "link", "/", "ids", "language", "socket", "revisions", "fingerprints")
+"""Checks that run by default for every release: only an older corpus needs a migration."""
+QUICK = ("room", "hall", "postgresql", "link", "/", "ids", "language", "revisions", "fingerprints")
 """Checks that run by default for the newest release."""
 SELF_CONTAINED = ("link ", "/", "route ", "flags of ", "command ", "upload ", "configuration ", "advice")
 """Checks that read no store. Their input is their arguments, and the files that those name."""
@@ -103,27 +102,3 @@ def test_names_that_users_choose_are_not_fields() -> None:
     document = {"nodes": {"A": {"term": 1}}, "lines": [{"text": {"too deep": {"x": 1}}}]}
     paths = [".nodes", ".nodes.*", ".nodes.*.term", ".lines", ".lines[].text", ".lines[].text.too deep"]
     assert fields(document, 3) == at_least(paths)
-
-
-@pytest.mark.parametrize(
-    ("old", "new", "fits"),
-    [
-        ("a, b=...", "a, b=..., c=..., *, d=...", True),
-        ("a, *, b", "a=..., b=...", True),
-        ("a, /", "b, /", True),
-        ("a, *rest", "a, *others", True),
-        (None, "a", True),
-        ("a=...", "b=..., *, a=...", True),
-        ("a, b", "b, a", False),
-        ("a, b=...", "a, c=..., b=...", False),
-        ("a, b=...", "a, b", False),
-        ("a", "a, b", False),
-        ("a", "b", False),
-        ("a, b", "a, *, b", False),
-        ("a, b=...", "a", False),
-        ("a, **more", "a", False),
-        ("a", None, False),
-    ],
-)
-def test_a_signature_must_take_every_old_call(old: str | None, new: str | None, fits: bool) -> None:
-    assert takes_calls(old, new) is fits

@@ -226,7 +226,7 @@ def see_lesson_frame(program: Program, browser: Browser) -> dict[str, Any]:
         [height] = heard(page, "height")
         expect(frame.locator("[data-to=meet][aria-current]")).to_be_attached()
         with Tab(Client(program.url, frame.locator("body").get_attribute("data-room")), "lesson") as tab:
-            steps = tab.client.json("/lessons/one-writer.json")["steps"]
+            steps = program.library.lessons["one-writer"]["steps"]
             take_step(tab, next(step for step in steps if step["id"] == "meet"))
         [completed] = heard(page, "completed")
     return {

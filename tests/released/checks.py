@@ -1,4 +1,4 @@
-"""Observe what a program makes of a corpus: its rooms, links, files, routes, subcommands and Python names.
+"""Observe what a program makes of a corpus: its rooms, links, files, addresses and subcommands.
 
 Each check stands alone, so any worker can run any of them, in any order."""
 
@@ -12,18 +12,15 @@ from functools import partial
 from typing import Any
 from urllib.parse import urlencode
 
-from tests.released import signatures
 from tests.released.client import Client, Refused, Tab
 from tests.released.comparing import at_least, fields
-from tests.released.corpus import Corpus, read_json
+from tests.released.corpus import Corpus
 from tests.released.engine import launch
 from tests.released.homework import see_changed_homework, see_chosen_record, see_homework
-from tests.released.lectures import see_hall, see_hall_socket, see_order
+from tests.released.lectures import see_hall, see_order
 from tests.released.program import Program, Store
 
 Check = Callable[[Program], Any]
-FOLDERS = ("lessons", "interview", "challenges", "outages")
-NAMES_FILE = "expected-names.json"
 
 
 class PausingTab(Tab):
@@ -50,7 +47,7 @@ def checks(corpus: Corpus) -> Iterator[tuple[str, Check]]:
         yield f"upload {name}", partial(see_upload, name=name)
     for folder, names in given["lessons"].items():
         for name in names:
-            yield f"/{folder}/{name}", partial(see_lesson, folder=folder, name=name)
+            yield f"/{folder}/{name}", partial(see_lesson, name=name)
     for name in given.get("cases", ()):
         yield f"/interview/cases/{name}", partial(see_case, name=name)
     for name in given.get("running orders", ()):
@@ -59,17 +56,11 @@ def checks(corpus: Corpus) -> Iterator[tuple[str, Check]]:
         yield f"configuration {name}", partial(see_configuration, name=name, link=link)
     if name := given.get("file for advice"):
         yield "advice", partial(see_advice, name=name)
-    if "typed logs" in given:
-        yield "typed logs", see_typed_logs
     if "steps" in given:
         yield "embedded steps", see_embedded_steps
     yield "revisions", see_revisions
     yield "ids", see_ids
     yield "language", see_language
-    yield "socket", see_socket
-    if "hall messages" in given:
-        yield "socket /hall", see_hall_socket
-        yield "cure", see_cure
     for address in given["routes"]:
         yield f"route {address}", partial(see_route, address=address)
     for name in given["subcommands"]:
@@ -77,9 +68,6 @@ def checks(corpus: Corpus) -> Iterator[tuple[str, Check]]:
     for line in given["calls"]:
         yield f"command {line}", partial(see_call, line=line)
     yield "fingerprints", see_fingerprints
-    yield "Python names", see_tour
-    for name in read_json(corpus.folder / NAMES_FILE):
-        yield name, partial(see_names, check=name)
 
 
 def stored_checks(store: Store, given: dict[str, Any]) -> Iterator[tuple[str, Check]]:
@@ -164,14 +152,13 @@ def see_design(program: Program, tab: Tab) -> dict[str, Any]:
     keyframe = tab.look()
     report = keyframe["case"]
     seen = {key: report[key] for key in ("case", "design", "part", "probe", "is_playing", "problem")}
-    seen |= {"notice": keyframe.get("notice"), "fields": fields({**report, "design": None}, 2)}
+    seen["notice"] = keyframe.get("notice")
     if report["outcome"] is None:  # The debrief follows the last step, whichever that is today.
         seen["step"] = report["step"]
     if any((program.corpus.folder / "lessons").glob(f"cases/*-{report['case']}.yaml")):
         seen["estimate_us"] = report["estimate"]["value_us"]
         seen["results"] = {each["label"]: each["value"] for each in report["outcome"]["results"]}
         seen["probes"] = [each["id"] for each in report["outcome"]["probes"]]
-        seen["fields"] = fields({**report, "design": None}, 4)
     return seen
 
 
@@ -207,18 +194,17 @@ def see_upload(program: Program, name: str) -> dict[str, Any]:
 # --- lessons and progress ------------------------------------------------------------------------
 
 
-def entries(program: Program) -> dict[str, dict[str, Any]]:
-    """Return every lesson, question and challenge by its id."""
-    return {each["id"]: each for folder in FOLDERS for each in program.reader.shelf(folder)}
-
-
 def fetch_progress(client: Client, code: str) -> dict[str, Any]:
     return client.json("/progress/fetch", json.dumps({"code": code}))["progress"]
 
 
 def see_progress_file(program: Program) -> dict[str, Any]:
     """Send a progress file. It must come back whole, and everything that it names must still exist."""
-    text, client, known = program.corpus.text("files/progress.json"), Client(program.url), entries(program)
+    text, client, known = (
+        program.corpus.text("files/progress.json"),
+        Client(program.url),
+        program.library.lessons,
+    )
     progress = json.loads(text)
     named = [name for name in progress["drills"] if name in known]
     named += [key for key in progress["challenges"] if key.partition("@")[0] in known]
@@ -229,9 +215,9 @@ def see_progress_file(program: Program) -> dict[str, Any]:
     return {"comes back": back, "still named": at_least(named)}
 
 
-def see_lesson(program: Program, folder: str, name: str) -> dict[str, Any]:
+def see_lesson(program: Program, name: str) -> dict[str, Any]:
     """Return the ids that links and progress can name: the lesson's own, and those that lead into it."""
-    lesson = program.reader.json(f"/{folder}/{name}.json")
+    lesson = program.library.lessons[name]
     steps = lesson["steps"]
     quizzes = [block["id"] for step in steps for block in step["blocks"] if block["kind"] == "quiz"]
 
@@ -246,7 +232,7 @@ def see_lesson(program: Program, folder: str, name: str) -> dict[str, Any]:
 
 def see_case(program: Program, name: str) -> dict[str, Any]:
     """Return the ids that a stored design and a candidate's progress can name."""
-    case = program.reader.json(f"/interview/cases/{name}.json")
+    case = program.library.cases[name]
     seen = {part: at_least(each["id"] for each in case[part]) for part in ("stages", "facts", "skills")}
     options = (f"{each['id']}={option['id']}" for each in case["choices"] for option in each["options"])
     return {**seen, "options": at_least(options)}
@@ -275,7 +261,7 @@ def see_revisions(program: Program) -> dict[str, Any]:
     """Return each lesson's `rev`, which progress names, and the digest of each of the corpus's own files.
 
     A room remembers a learner's answers under that digest."""
-    known, digests = entries(program), {}
+    known, digests = program.library.lessons, {}
     for path in sorted((program.corpus.folder / "lessons").rglob("*.md")):
         name = path.stem.partition("-")[2]
         with PausingTab(Client(program.url), "lesson") as tab:
@@ -284,12 +270,12 @@ def see_revisions(program: Program) -> dict[str, Any]:
     return {"rev": {name: each["rev"] for name, each in known.items()}, "revision": digests}
 
 
-# --- what programs rely on -----------------------------------------------------------------------
+# --- what links and programs rely on -------------------------------------------------------------
 
 
 def see_ids(program: Program) -> dict[str, Any]:
     seen = {"scenarios": at_least(each["id"] for each in program.reader.json("/scenarios.json"))}
-    if "/systems.json" in program.corpus.given["routes"]:
+    if "/systems" in program.corpus.given["routes"]:
         systems = program.reader.json("/systems.json")
         seen["systems"] = at_least(each["name"] for each in systems)
         seen["cases"] = at_least(
@@ -316,25 +302,6 @@ def see_advice(program: Program, name: str) -> dict[str, Any]:
     return {"rows": fields(answers[1:-1], 2), "change": fields(answers[-1], 2)}
 
 
-def see_typed_logs(program: Program) -> dict[str, Any]:
-    """Read an exercise's logs, start from them, and ask who can win."""
-    with PausingTab(Client(program.url)) as tab:
-        read = tab.client.json("/logs/read.json", json.dumps(program.corpus.given["typed logs"]))
-        tab.call("restart", settings={"logs": read["logs"], "terms": read["terms"], "elections": "by-hand"})
-        tab.look()
-        chances = tab.client.json("/winners.json")["chances"]
-        return {"read": read, "wins": {each["node"]: each["wins"] for each in chances}}
-
-
-def see_cure(program: Program) -> dict[str, Any]:
-    """Lose a write, ask which setting prevents that, and try it."""
-    with PausingTab(Client(program.url)) as tab:
-        tab.call("open", link=program.corpus.given["run for cures"])
-        result = tab.look()["state"]["result"]
-        cure = tab.client.json(f"/cure.json?result={result['id']}")
-        return {"cure": fields(cure, 2), "retry": fields(tab.call("retry", result=result["id"]), 2)}
-
-
 def see_language(program: Program) -> dict[str, Any]:
     """Return commands and settings. A link leaves out defaults, so they're part of its format."""
     tables = program.reader.json("/language.json")
@@ -345,23 +312,9 @@ def see_language(program: Program) -> dict[str, Any]:
     return {"commands": at_least(row["form"].split()[0] for row in tables["commands"]), "settings": settings}
 
 
-def see_socket(program: Program) -> dict[str, Any]:
-    """Return the fields of each message's answer, of a keyframe and of a frame."""
-    with PausingTab(Client(program.url)) as tab:
-        seen = {}
-        for number, (name, payload) in enumerate(program.corpus.given["messages"]):
-            tab.look()
-            seen[f"{number} {name}"] = fields(tab.call(name, **payload), 2)
-        seen["keyframe"] = fields(tab.look(), 2)
-        tab.call("playback", action="step")
-        while not (frame := tab.take("frame"))["steps"]:
-            pass
-        return {**seen, "frame": fields(frame, 2)}
-
-
 def see_route(program: Program, address: str) -> dict[str, Any]:
     """Open an address, in a room with a run if it's about one. Return its fields if it's JSON."""
-    if address.startswith(("/export/", "/history", "/mode", "/moved", "/track", "/why", "/winners")):
+    if address.startswith("/export/"):
         with PausingTab(Client(program.url)) as tab:
             tab.call("open", link=program.corpus.given["run for routes"])
             tab.look()
@@ -370,7 +323,7 @@ def see_route(program: Program, address: str) -> dict[str, Any]:
         text = program.reader.text(address)
     if address == "/metrics":
         return at_least(re.findall(r"^# TYPE (?!process_|python_)(\w+)", text, re.MULTILINE))
-    return fields(json.loads(text), 2) if address.partition("?")[0].endswith(".json") else {"opens": True}
+    return fields(json.loads(text), 2) if address.endswith(".json") else {"opens": True}
 
 
 def see_flags(program: Program, subcommand: str) -> dict[str, Any]:
@@ -395,14 +348,3 @@ def see_fingerprints(program: Program) -> dict[str, str]:
     """Return the hash of each scenario file's trace, which changes if any event does."""
     lines = filter(is_run, program.corpus.given["calls"])
     return {line.split()[1]: json.loads(program.call(line)[1])["trace_sha256"] for line in lines}
-
-
-def see_tour(program: Program) -> dict[str, Any]:
-    """Run a script that uses the core from Python."""
-    code, text = program.python("-c", program.corpus.text("files/tour.txt"))
-    return {"exit": code, "prints": text.splitlines()}
-
-
-def see_names(program: Program, check: str) -> dict[str, Any]:
-    _, text = program.python(signatures.__file__, str(program.corpus.folder / NAMES_FILE))
-    return json.loads(text)[check]

@@ -61,10 +61,6 @@ class Client:
             raise Refused(found["error"]["says"])
         return found
 
-    def shelf(self, folder: str) -> list[dict[str, Any]]:
-        """Return the list of `lessons`, `interview` questions, `challenges` or `outages`."""
-        return self.json(f"/{folder}.json")["questions" if folder == "interview" else folder]
-
 
 class Line(Protocol):
     """The way to a socket's other end."""

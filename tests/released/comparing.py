@@ -2,13 +2,11 @@
 
 from __future__ import annotations
 
-import inspect
 import json
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
 AT_LEAST = "at least"
-SIGNATURES = "signatures"
 NAMED_BY_USERS = ("nodes", "store", "settings", "facts", "values")
 """Objects whose keys are data, not fields."""
 
@@ -48,35 +46,5 @@ def breaks(expected: Any, seen: Any, corrected: Mapping[str, Any], path: str = "
             inner = f"{path}.{key}".removeprefix(".")
             if key not in seen:
                 yield f"{inner} is gone"
-            elif path != SIGNATURES or not takes_calls(each, seen[key]):
+            else:
                 yield from breaks(each, seen[key], corrected, inner)
-
-
-def takes_calls(old: str | None, new: str | None) -> bool:
-    """Return whether every call that fits the old parameters means the same with the new ones.
-
-    None stands for a name whose parameters don't matter, such as a constant."""
-    if old is None or new is None:
-        return old is None
-    before, after = (inspect.signature(eval(f"lambda {each}: None")) for each in (old, new))
-    takes_any = {each.kind for each in after.parameters.values()}
-    positional = [name for name, each in after.parameters.items() if each.kind < each.VAR_POSITIONAL]
-    named = []
-    for each in before.parameters.values():
-        if each.kind not in (each.VAR_POSITIONAL, each.VAR_KEYWORD):
-            named.append(each)
-        elif each.kind not in takes_any:
-            return False
-    required = [each for each in named if each.default is each.empty]
-    for given in (required, named):
-        for last_positional in (inspect.Parameter.POSITIONAL_ONLY, inspect.Parameter.POSITIONAL_OR_KEYWORD):
-            by_position = [each.name for each in given if each.kind <= last_positional]
-            by_name = {each.name: each.name for each in given if each.kind > last_positional}
-            try:
-                bound = after.bind(*by_position, **by_name).arguments
-            except TypeError:
-                return False
-            # A renamed parameter may leave its old name behind as a keyword-only one.
-            if any(bound.get(name) != name for name in by_position if name in positional):
-                return False
-    return True

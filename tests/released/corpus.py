@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 import shutil
 import sqlite3
 import time
@@ -14,9 +15,13 @@ from typing import Any
 
 HERE = Path(__file__).resolve().parent
 DUMP_FILE = "postgresql.sql"
+PYTHON_PAGE = "python.txt"
+"""The release's `docs/python.md`."""
 DATED = {"room": "seen_at", "progress": "kept_at", "hall": "used_at", "owner": "opened_at"}
 """The column by which each table's rows expire."""
 KEEP_HOMEWORK = "UPDATE homework SET expires_at = 1e10"
+FOR_PROGRAMS = re.compile(r"flags of |advice|route /(export/|metrics|healthz)|command (?!.*CORPUS)")
+"""The names of the checks that read nothing that a person has stored."""
 
 
 def read_json(path: Path) -> Any:
@@ -41,9 +46,29 @@ class Corpus:
 
     @cached_property
     def expected(self) -> dict[str, Any]:
-        """The result of each check that needs no browser, by the check's name."""
-        paths = sorted(self.folder.glob("expected*.json"))
-        return {name: result for path in paths for name, result in read_json(path).items()}
+        """The result of each check that needs no browser, by the check's name.
+
+        Only the last release's promises to programs hold, so an older corpus just has to open."""
+        results = read_json(self.folder / "expected.json")
+        if self.folder.parent != HERE or self is NEWEST:
+            return results
+        return {
+            name: {
+                key: value
+                for key, value in result.items()
+                if key not in ("fields", "columns", "read", "search")
+            }
+            if name.startswith(("command ", "configuration "))
+            else result
+            for name, result in results.items()
+            if not FOR_PROGRAMS.match(name)
+        }
+
+    @property
+    def own_lessons(self) -> str:
+        """The folder of lessons that somebody wrote with the release, or an empty text."""
+        name = self.given.get("own lessons", "lessons")
+        return str(self.folder / name) if name else ""
 
     @cached_property
     def expected_in_browser(self) -> dict[str, Any]:

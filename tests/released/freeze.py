@@ -13,7 +13,7 @@ import subprocess
 import sys
 import time
 import zipfile
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from io import BytesIO
@@ -27,45 +27,25 @@ from server.real.postgresql import USUAL_FOLDERS
 from server.real.programs import find_program
 from tests.bench.postgres import Postgresql
 from tests.browser.conftest import FLAGS
-from tests.released import homework, learner, lectures, own_work, recipe, rooms, signatures, site_checks
+from tests.released import homework, learner, lectures, own_work, recipe, rooms, site_checks
+from tests.released import library as library_script
 from tests.released.browser_checks import BROWSER_CHECKS, STORAGE_FILE, new_page
-from tests.released.checks import FOLDERS, NAMES_FILE, checks
+from tests.released.checks import checks
 from tests.released.client import Client, Refused, Tab
-from tests.released.corpus import CORPORA, DUMP_FILE, HERE, Corpus
+from tests.released.corpus import CORPORA, DUMP_FILE, HERE, PYTHON_PAGE, Corpus
 from tests.released.engine import RECORDS_FILE, Engine, EngineClient, launch
+from tests.released.library import Documents
 from tests.released.program import Program
 from tests.support.installing import CHROMIUM, installed_browser
 from tests.support.serving import ROOT, Server
 
 VISITORS_AT_ONCE = 4
 """Rooms fill in real time, so several are filled side by side."""
-PLANS: dict[str, tuple[str | None, Callable[[Tab], None]]] = {
-    "playground with a branch": (None, rooms.fail_over),
-    "own file": (None, rooms.upload),
-    "given logs": (None, rooms.elect_from_logs),
-    "without its cause": (None, rooms.remove_cause),
-    "home page": ("home", rooms.lose_unsent),
-    "recipe": (None, partial(rooms.lose_unsent, scenario="try-lose-a-write-textbook")),
-    "recipe with traffic": (None, partial(rooms.lose_unsent, scenario="try-sync-or-async-textbook")),
-    "our scenario": (None, partial(rooms.watch, scenario="copies-not-sent")),
-    "comparison": ("compare", rooms.compare),
-    "mid-lesson": ("lesson", partial(rooms.learn, address="/lessons/lost-after-ok", step_count=2)),
-    "own lesson": ("lesson", partial(rooms.learn, address="/lessons/mine", step_count=2)),
-    "question": ("lesson", partial(rooms.learn, address="/interview/sync-or-async", step_count=2)),
-    "challenge": ("lesson", partial(rooms.learn, address="/challenges/exactly-one", step_count=1)),
-    "own outage": ("lesson", partial(rooms.learn, address="/outages/my-outage", step_count=2)),
-    "practice": ("lesson", rooms.practise),
-    "own case": ("case", partial(rooms.design, name="my-case")),
-    "mid-case": ("case", partial(rooms.design, name="comments", step=1)),
-    "case at a probe": ("case", partial(rooms.design, name="ticket-shop", part="probe")),
-    "case at its debrief": ("case", partial(rooms.design, name="bank-transfers")),
-    **{name: (None, partial(rooms.start_with, settings=each)) for name, each in recipe.SETTINGS.items()},
-}
-"""The page of each room, and what its visitor does."""
 IN_EVERY_STORE = ("playground with a branch", "comparison", "own lesson", "own case")
 """One room for each page, because a site of plain files has only one visitor."""
 
 Given = dict[str, Any]
+Plans = dict[str, tuple[str | None, Callable[[Tab], None]]]
 
 
 def main(arguments: list[str] | None = None) -> int:
@@ -98,7 +78,7 @@ def main(arguments: list[str] | None = None) -> int:
             print(f"A path of this machine is in {', '.join(found)}. Nothing was written.", file=sys.stderr)
             return 1
         shutil.copytree(corpus.folder, folder)  # Last, so that a failure leaves nothing behind.
-    print(f"Wrote {folder}. Add `{name}` to the table of releases in docs/compatibility.md.")
+    print(f"Wrote {folder}. Add `{name}` to the table of releases in docs/releasing.md.")
     return 0
 
 
@@ -127,6 +107,33 @@ def write_json(corpus: Corpus, name: str, table: dict[str, Any]) -> None:
 # --- using the release ---------------------------------------------------------------------------
 
 
+def plans_of(library: Documents) -> Plans:
+    """Return the page of each room, and what its visitor does."""
+    lessons, cases = library.lessons, library.cases
+    return {
+        "playground with a branch": (None, rooms.fail_over),
+        "own file": (None, rooms.upload),
+        "given logs": (None, rooms.elect_from_logs),
+        "without its cause": (None, rooms.remove_cause),
+        "home page": ("home", rooms.lose_unsent),
+        "recipe": (None, partial(rooms.lose_unsent, scenario="try-lose-a-write-textbook")),
+        "recipe with traffic": (None, partial(rooms.lose_unsent, scenario="try-sync-or-async-textbook")),
+        "our scenario": (None, partial(rooms.watch, scenario="copies-not-sent")),
+        "comparison": ("compare", rooms.compare),
+        "mid-lesson": ("lesson", partial(rooms.learn, lesson=lessons["lost-after-ok"], step_count=2)),
+        "own lesson": ("lesson", partial(rooms.learn, lesson=lessons["mine"], step_count=2)),
+        "question": ("lesson", partial(rooms.learn, lesson=lessons["sync-or-async"], step_count=2)),
+        "challenge": ("lesson", partial(rooms.learn, lesson=lessons["exactly-one"], step_count=1)),
+        "own outage": ("lesson", partial(rooms.learn, lesson=lessons["my-outage"], step_count=2)),
+        "practice": ("lesson", rooms.practise),
+        "own case": ("case", partial(rooms.design, case=cases["my-case"])),
+        "mid-case": ("case", partial(rooms.design, case=cases["comments"], step=1)),
+        "case at a probe": ("case", partial(rooms.design, case=cases["ticket-shop"], part="probe")),
+        "case at its debrief": ("case", partial(rooms.design, case=cases["bank-transfers"])),
+        **{name: (None, partial(rooms.start_with, settings=each)) for name, each in recipe.SETTINGS.items()},
+    }
+
+
 def use(corpus: Corpus, checkout: Path, browser: Browser) -> None:
     """Write everything that the release stores, and `given.json`, which says how to get at it."""
     for name, text in recipe.FILES.items():
@@ -135,28 +142,32 @@ def use(corpus: Corpus, checkout: Path, browser: Browser) -> None:
         names = (name.partition(".")[0] for name in recipe.OWN_LESSONS)
         program.call(f"lessons new --lessons CORPUS/lessons {' '.join(names)}")
         program.call(f"lessons translate de CORPUS/lessons/{recipe.OWN_LESSONS[0]}")
-        write(corpus, NAMES_FILE, program.python(signatures.__file__)[1])
+        write(corpus, PYTHON_PAGE, (checkout / "docs/python.md").read_text("utf-8"))
+        _, text = program.python(library_script.__file__, str(corpus.folder / "lessons"))
+        library = Documents(*json.loads(text))
         given: dict[str, Any] = {"release": corpus.name, "subcommands": list(subcommands(program))}
+    plans = plans_of(library)
+    in_every_store = {name: plans[name] for name in IN_EVERY_STORE}
     flags = ["--lessons", str(corpus.folder / "lessons")]
     with Server(corpus.folder / "data", cwd=checkout, flags=flags) as server:
         client = Client(server.url)
-        given |= fill_store(partial(Client, server.url), PLANS)
+        given |= fill_store(partial(Client, server.url), plans)
         given["links"], scenarios = share_runs(corpus, client, given["rooms"])
-        given["progress code"] = make_progress(corpus, client, browser)
+        given["progress code"] = make_progress(corpus, client, browser, library)
         given["homework"] = homework.set_and_do(client)
         given["changed homework"] = homework.set_and_change(client)
         given["chosen record"] = homework.set_and_choose(client)
-        given |= list_lessons(client)
+        given |= list_lessons(library)
         given["routes"] = find_routes(client)
         given["configurations"] = {
             name: client.json("/configuration/read.json", text)["link"]
             for name, text in recipe.CONFIGURATIONS.items()
         }
-        given |= use_engine(corpus, checkout, client)
+        given |= use_engine(corpus, checkout, client, in_every_store, library)
     with Program(corpus, checkout) as program:
         stored = site_checks.visit(program, browser, given["attempts"]["mine"])
         write_json(corpus, site_checks.STORAGE_FILE, stored)
-    given["postgresql"] = use_postgresql(corpus, checkout, flags)
+    given["postgresql"] = use_postgresql(corpus, checkout, flags, in_every_store)
     (corpus.folder / "data" / "lock").unlink(missing_ok=True)
     given["uploads"] = [scenarios[0], "lessons/scenes/my-scene.yaml", "files/exercise.yaml"]
     given["calls"] = [*(f"run CORPUS/{name} --json" for name in scenarios), *recipe.CALLS]
@@ -164,10 +175,7 @@ def use(corpus: Corpus, checkout: Path, browser: Browser) -> None:
         path.relative_to(corpus.folder).as_posix() for path in corpus.folder.glob("lessons/lectures/*")
     )
     given["file for advice"] = "files/postgresql.conf"
-    given["typed logs"] = recipe.TYPED_LOGS
-    given["hall routes"] = recipe.HALL_ROUTES
-    given |= {"messages": recipe.MESSAGES, "hall messages": recipe.HALL_MESSAGES}
-    write_json(corpus, "given.json", {**given, "run for routes": recipe.RUN, "run for cures": recipe.LOSS})
+    write_json(corpus, "given.json", {**given, "run for routes": recipe.RUN})
 
 
 def subcommands(program: Program, parent: str = "") -> Iterator[str]:
@@ -179,28 +187,28 @@ def subcommands(program: Program, parent: str = "") -> Iterator[str]:
         yield from list(subcommands(program, line)) or [line]
 
 
-def fill_store(visitor: Callable[[], Client], names: Iterable[str], at_once: int = VISITORS_AT_ONCE) -> Given:
+def fill_store(visitor: Callable[[], Client], plans: Plans, at_once: int = VISITORS_AT_ONCE) -> Given:
     """Fill these rooms, and give two lectures. Return how to come back to each."""
 
     def fill(name: str) -> Given:
-        page, plan = PLANS[name]
+        page, plan = plans[name]
         with Tab(visitor(), page) as tab:
             tab.call("playback", action="pause")
             plan(tab)
             return {"cookie": tab.client.cookie, "page": page}
 
     with ThreadPoolExecutor(at_once) as pool:
-        filled = dict(zip(names, pool.map(fill, names), strict=True))
+        filled = dict(zip(plans, pool.map(fill, plans), strict=True))
     halls = {"ended": lectures.give(visitor(), ends=True), "mid-vote": lectures.give(visitor(), ends=False)}
     return {"rooms": filled, "halls": halls}
 
 
-def use_postgresql(corpus: Corpus, checkout: Path, flags: list[str]) -> Given:
+def use_postgresql(corpus: Corpus, checkout: Path, flags: list[str], plans: Plans) -> Given:
     """Fill a store in PostgreSQL, and dump it."""
     with Postgresql() as postgresql:
         database = postgresql.new_database()
         with Server(cwd=checkout, flags=flags, database=database) as server:
-            given = fill_store(partial(Client, server.url), IN_EVERY_STORE)
+            given = fill_store(partial(Client, server.url), plans)
             given["homework"] = homework.set_and_do(Client(server.url))
             given["changed homework"] = homework.set_and_change(Client(server.url))
             given["chosen record"] = homework.set_and_choose(Client(server.url))
@@ -211,14 +219,14 @@ def use_postgresql(corpus: Corpus, checkout: Path, flags: list[str]) -> Given:
     return {**given, "progress code": sent["code"]}
 
 
-def use_engine(corpus: Corpus, checkout: Path, reader: Client) -> Given:
+def use_engine(corpus: Corpus, checkout: Path, reader: Client, plans: Plans, library: Documents) -> Given:
     """Fill the records of a site of plain files, and take lessons for a course platform."""
     with Engine(checkout, corpus.folder / "lessons", {}, time.time()) as engine:
-        given = fill_store(partial(EngineClient, engine, reader), IN_EVERY_STORE, at_once=1)
+        given = fill_store(partial(EngineClient, engine, reader), plans, at_once=1)
         attempts = {}
         for lesson in ("mine", "lost-after-ok"):
             with launch(engine, lesson, "", reader) as tab:
-                rooms.learn(tab, f"/lessons/{lesson}", step_count=2)
+                rooms.learn(tab, library.lessons[lesson], step_count=2)
                 report = tab.take("attempt")
             attempts[lesson] = {"lesson": lesson, "step": report["step"], "saved": report["saved"]}
         write_json(corpus, RECORDS_FILE, {"at_seconds": int(time.time()), **engine.records})
@@ -239,22 +247,17 @@ def share_runs(corpus: Corpus, client: Client, filled: dict[str, Any]) -> tuple[
     return links, scenarios
 
 
-def make_progress(corpus: Corpus, client: Client, browser: Browser) -> str:
+def make_progress(corpus: Corpus, client: Client, browser: Browser, library: Documents) -> str:
     """Learn in a browser, and keep its storage and its progress file. Return a code for that progress."""
     with new_page(browser, client.url) as page:
-        write_json(corpus, STORAGE_FILE, learner.study(page, client.url))
+        write_json(corpus, STORAGE_FILE, learner.study(page, client.url, library))
         write(corpus, "files/progress.json", learner.save_progress(page))
     return client.json("/progress", corpus.text("files/progress.json"))["code"]
 
 
-def list_lessons(client: Client) -> dict[str, Any]:
-    shelves = {folder: client.shelf(folder) for folder in FOLDERS}
-    every = [each for shelf in shelves.values() for each in shelf]
-    return {
-        "lessons": {folder: [each["id"] for each in shelf] for folder, shelf in shelves.items()},
-        "steps": {each["id"]: [step["id"] for step in each["steps"]] for each in every},
-        "cases": [each["id"] for each in client.json("/interview/cases.json")["cases"]],
-    }
+def list_lessons(library: Documents) -> dict[str, Any]:
+    steps = {name: [step["id"] for step in each["steps"]] for name, each in library.lessons.items()}
+    return {"lessons": library.folders, "steps": steps, "cases": list(library.cases)}
 
 
 def find_routes(client: Client) -> list[str]:
@@ -279,7 +282,7 @@ def find_routes(client: Client) -> list[str]:
 def observe(corpus: Corpus, checkout: Path, browser: Browser) -> None:
     """Run every check on the release itself, and keep the results as the expected ones."""
     with Program(corpus, checkout) as program:
-        seen = {name: see(program) for name, see in checks(corpus) if not name.startswith(signatures.PREFIX)}
+        seen = {name: see(program) for name, see in checks(corpus)}
         write_json(corpus, "expected.json", seen)
         every = BROWSER_CHECKS | own_work.CHECKS | site_checks.CHECKS
         in_browser = {name: see(program, browser) for name, see in every.items()}

@@ -8,7 +8,7 @@ import time
 from typing import Any
 
 from tests.released.client import Client
-from tests.released.comparing import at_least, fields
+from tests.released.comparing import at_least
 from tests.released.program import Program, Store
 
 LESSON = "lessons/mine"
@@ -98,7 +98,6 @@ def see_changed_homework(program: Program, store: Store, code: str, secret: str,
         "work": {str(place): each for place, each in enumerate(work)},
         "marks": next(csv.DictReader(marks.splitlines())),
         "old code": json.loads(client.text("/homework/record.json", old))["error"]["reason"],
-        "preview": fields(ask(client, "preview", items=["lessons/lag"], check_seed=1), 2),
     }
 
 
@@ -120,7 +119,6 @@ def see_homework(program: Program, store: Store, code: str, secret: str) -> dict
     afterwards = ask(client, "results", code=code, secret=secret)["results"]
     seen = {
         "items": [each["id"] for each in opened["homework"]["items"]],
-        "fields": fields(opened, 3),
         "records": records,
         "check": results["check"],
         "rows": {row["name"]: row for row in csv.DictReader(table.splitlines())},

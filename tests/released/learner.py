@@ -11,6 +11,7 @@ from playwright.sync_api import FilePayload, Page, expect
 
 from tests.released.browser_checks import CASE, open_cluster, open_events, open_help
 from tests.released.client import Client, Tab
+from tests.released.library import Documents
 from tests.released.own_work import work
 from tests.released.recipe import OWN_ORDER
 from tests.released.rooms import play, take_step
@@ -21,14 +22,14 @@ WHOLE_LESSONS = 3
 """The learner finishes this many lessons. One step of each other lesson is enough to store its revision."""
 
 
-def study(page: Page, url: str) -> dict[str, Any]:
+def study(page: Page, url: str, library: Documents) -> dict[str, Any]:
     """Use every page that stores something, and make every choice. Return what was stored."""
     choose(page)
     cookies = {each["name"]: each["value"] for each in page.context.cookies()}
     client = Client(url, cookies.pop("room"))
-    for place, lesson in enumerate(client.shelf("lessons")):
-        take_lesson(page, client, f"/lessons/{lesson['id']}", is_whole=place < WHOLE_LESSONS)
-    take_lesson(page, client, "/interview/sync-or-async", is_whole=True)
+    for place, name in enumerate(library.folders["lessons"]):
+        take_lesson(page, client, library, f"/lessons/{name}", is_whole=place < WHOLE_LESSONS)
+    take_lesson(page, client, library, "/interview/sync-or-async", is_whole=True)
     solve_challenge(page, client)
     drill(page)
     take_case(page)
@@ -64,10 +65,10 @@ def open_lesson(page: Page, client: Client, address: str) -> Tab:
     return tab
 
 
-def take_lesson(page: Page, client: Client, address: str, *, is_whole: bool) -> None:
+def take_lesson(page: Page, client: Client, library: Documents, address: str, *, is_whole: bool) -> None:
     """Take a lesson to its end, or until one step is done."""
     with open_lesson(page, client, address) as tab:
-        lesson = client.json(f"{address}.json")
+        lesson = library.lessons[address.rpartition("/")[2]]
         for place, step in enumerate(lesson["steps"]):
             if place:
                 tab.call("lesson", action="next")

@@ -9,7 +9,7 @@ from collections.abc import Callable
 from typing import Any
 
 from tests.released.client import PATIENCE_SECONDS, Client, Refused, Socket
-from tests.released.comparing import at_least, fields
+from tests.released.comparing import at_least
 from tests.released.program import Program, Store
 
 PHONES = [f"phone-number-{number:04}" for number in range(3)]
@@ -98,34 +98,6 @@ def see_hall(program: Program, store: Store, cookie: str, code: str) -> dict[str
                 if own is None:
                     phone.call("answer", vote=asked["id"], round=asked["round"], option=2)
         seen["counts afterwards"] = console.until(lambda newer: newer["vote"] != asked)["vote"]["counts"]
-    return seen
-
-
-def see_hall_socket(program: Program) -> dict[str, Any]:
-    """Return the fields of each screen's document and of each message's answer, and open a hall's pages."""
-    speaker = Client(program.url)
-    started = speaker.json("/halls", json.dumps({"lecture": "every-kind"}))
-    code, seen = started["code"], {"start": fields(started, 1)}
-    with (
-        Screen(speaker, code, "console") as console,
-        Screen(speaker, code, "wall") as wall,
-        Screen(speaker, code, "phone", phone=PHONES[0]) as phone,
-    ):
-        console.act(action="go", item=1)
-        console.until(lambda document: document["item"] == 1)
-        asked = console.press_until("open")["vote"]
-        seen["answer"] = fields(phone.call("answer", vote=asked["id"], round=asked["round"], option=1), 1)
-        for role, screen in (("console", console), ("wall", wall), ("phone", phone)):
-            document = screen.until(lambda document: document["phase"] == "open")
-            seen[role] = fields(document | {"upcoming": None, "following": []}, 2)  # These two come later.
-        recording = wall.document["slide"]["picture"]["recording"]
-        seen["recording"] = fields(speaker.json(f"/recordings/{recording}.json"), 1)
-        for number, request in enumerate(program.corpus.given["hall messages"]):
-            seen[f"{number} {request['action']}"] = {"ok": console.act(**request)["ok"]}
-        for address in ("/hall/{}", "/hall/{}/console", "/join/{}", "/JOIN/{}", "/join?code={}"):
-            speaker.text(address.format(code))
-        for name in program.corpus.given.get("hall routes", ()):
-            seen[name] = fields(speaker.json(f"/hall/{code}/{name}"), 2)
     return seen
 
 

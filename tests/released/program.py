@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import os
 import subprocess
 import sys
@@ -12,6 +13,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Literal
 
+from tests.released import library
 from tests.released.client import PATIENCE_SECONDS, Client, Refused
 from tests.released.corpus import CORPORA, Corpus, read_json
 from tests.released.engine import RECORDS_FILE, Engine, EngineClient
@@ -50,10 +52,14 @@ class Program(ExitStack):
         at_seconds = stored.pop("at_seconds") + 60
         return self.enter_context(Engine(self.checkout, self.corpus.folder / "lessons", stored, at_seconds))
 
+    @cached_property
+    def library(self) -> library.Documents:
+        """The checkout's lessons and design cases, with the corpus's own."""
+        return library.Documents(*json.loads(self.python(library.__file__, self.corpus.own_lessons)[1]))
+
     def serve(self, data: Path | None = None, database: str | None = None) -> Server:
         """Start a server with the corpus's own lessons."""
-        own = self.corpus.given.get("own lessons", "lessons")
-        flags = ["--lessons", str(self.corpus.folder / own)] if own else []
+        flags = ["--lessons", self.corpus.own_lessons] if self.corpus.own_lessons else []
         return Server(data, cwd=self.checkout, flags=flags, database=database)
 
     def visitor(self, store: Store, cookie: str | None) -> Client:

@@ -1,4 +1,4 @@
-"""The things that a new corpus tries. Add to these tables when the product gains a message, a call or a file.
+"""The things that a new corpus tries. Add to these tables when the product gains a page, a call or a file.
 
 A table only shapes corpora that are frozen later: each corpus keeps its own copy in `given.json`."""
 
@@ -9,11 +9,11 @@ from hashlib import sha256
 from tests.support.browser.pdfs import numbered
 
 RUN = "v=1&seed=7&do=1000:write+x+1;2500:kill+A&end=4000&look=4000"
-"""The run that exports and the history are asked about."""
+"""The run that exports are asked about."""
 LOSS = (
     "v=1&set=replication:async&do=1000:cut+A+B;1000:cut+A+C;1000:write+x+1;2000:kill+A&end=12000&look=12000"
 )
-"""The run whose cure is asked for."""
+"""A run that loses a write."""
 TYPED_LOGS = ("S1: 1 1 2\nS2: 1, 1\nS3: 1 1 1 1", "S1: 3")
 """An exercise's logs and terms, as a person types them."""
 SETTINGS = {
@@ -180,22 +180,6 @@ script: [timeout A, wait 3s, expect leader == A and log(C).kept == 2]
 {"process": 1, "type": "invoke", "f": "read", "key": "x", "value": null}
 {"process": 1, "type": "ok", "f": "read", "key": "x", "value": 0}
 """,
-    "files/tour.txt": """\
-from server.cluster import Simulation, commands
-run = Simulation(seed=7)
-run.execute(commands.Write("x", "1"))
-run.run_until(2_000_000)
-run.execute(commands.Kill("leader"))
-run.run_until(9_000_000)
-print(run.leader().name, run.leader().replicas[0].store["x"][0])
-
-from server import Cluster, sweep
-cluster = Cluster(replication="async", failover="manual")
-cluster.do("cut A followers", "write x 1", "wait 2s", "kill A", "promote B", "wait 2s")
-print(cluster.ask("leader"), cluster.verdicts()["durable"].held, cluster.outcome()["guarantees"]["lost"])
-print(sweep(["write x 1", "wait 3s"], vary={"nodes": [2]}, measure=["write_latency_ms"])[0]["nodes"])
-print(Cluster(logs={"A": [1, 2], "B": [1], "C": []}).who_can_win())
-""",
 }
 """Files that a person writes, by their paths in the corpus."""
 CALLS = (
@@ -215,75 +199,18 @@ CALLS = (
     "help run",
     "--version",
 )
-MESSAGES = (
-    ("open", {"link": "v=1&do=1000:cut+A+B;1000:cut+A+C;1000:write+x+1;2000:kill+A&end=12000&look=12000"}),
-    ("complete", {"text": "ki"}),
-    ("ledger", {}),
-    ("evidence", {"promise": "durable"}),
-    ("why", {"sequence": 3}),
-    ("why", {"operation": 1}),
-    ("without", {"omitted": [3], "until_us": 12_000_000, "operation": 1}),
-    ("undo", {}),
-    ("move", {"handle": "crash", "from_us": 500_000, "at_us": 2_000_000, "to_us": 1_100_000}),
-    ("undo", {}),
-    ("share", {"look_us": 0}),
-    ("branch", {"at_us": 0, "text": "kill B"}),
-    ("enter", {"branch": 1}),
-    ("command", {"text": "write x 2"}),
-    ("command", {"text": "kill C", "press": 1}),
-    ("undo", {}),
-    ("branch", {"at_us": 0, "text": "kill C", "press": 2, "resumes": True}),
-    *(
-        ("playback", {"action": each})
-        for each in ("play", "skip", "dwell", "steady", "follow", "hurry", "pause", "step")
-    ),
-    ("playback", {"action": "speed", "speed": 2.0}),
-    ("lesson", {"action": "open", "lesson": "one-writer", "language": "de", "still": True}),
-    ("lesson", {"action": "leave"}),
-    ("case", {"case": "my-case", "part": "design", "design": {"mode": "alone"}}),
-    ("restart", {"scenario": "election"}),
-    ("restart", {"seed": 4, "settings": {"nodes": 3}, "look_us": 1000}),
-    ("command", {"text": "write x 1"}),
-    ("press", {"id": "now", "commands": ["kill B", "write x 2"], "press": 3, "plays": True}),
-    ("press", {"id": "earlier", "commands": ["kill C"], "at_us": 0}),
-    ("press", {"id": "anew", "commands": ["write x 1"], "settings": {"nodes": 5}}),
-)
-HALL_MESSAGES = (
-    {"action": "hands", "counts": [2, 1]},
-    {"action": "pick", "option": 1},
-    {"action": "next"},
-    {"action": "again"},
-    {"action": "skip"},
-    {"action": "played", "slide": "run", "played_ms": 500},
-    *({"action": each} for each in ("ran", "back", "join", "blank", "test")),
-    {"action": "clock", "state": "pause"},
-    {"action": "leave", "at_us": 0},
-    {"action": "return"},
-    {"action": "go", "item": 2, "is_catching_up": True},
-    *({"action": each} for each in ("end", "resume", "restart")),
-)
-"""The fields of `act`, from an open vote onwards."""
-HALL_ROUTES = ("outline.json",)
-"""The documents below a hall's address."""
 ROUTES = (
     "/metrics",
     "/join",
     "/JOIN",
-    "/quizzes.json",
     "/systems/configuration",
-    "/experiments/my-sweep/given.json",
-    "/embed/slides.json?name=mine&step=bet&vote",
     "/embed/mine/bet?vote",
     "/embed/async-loss?size=wall",
     "/interview/drill",
     "/interview/sheet",
-    "/interview/cases.json",
     "/interview/cases/my-case",
-    "/interview/cases/my-case.json",
     "/outages",
-    "/outages.json",
     "/outages/my-outage",
-    "/outages/my-outage.json",
     "/outages/my-outage/print",
     "/teach",
     "/teach/homework",
@@ -294,7 +221,6 @@ ROUTES = (
     "/manual",
     "/manual/python",
     "/manual/source/server/cluster/log",
-    "/search.json",
     "/teach/new",
     "/teach/new?from=my-lecture",
     "/teach/replication-in-50-minutes",
@@ -307,14 +233,7 @@ ROUTES = (
     "/practice",
     "/practice/ok-wait?n=17",
     "/practice/who-can-win?n=17-18",
-    "/practice/ok-wait/steps.json?n=17",
     "/practice/ok-wait/print?n=17-18",
-    "/why.json?operation=1",
-    "/winners.json",
-    "/mode.json?position=0",
     "/compare/own",
-    "/compare/tables/kafka.json",
-    "/compare/traffic.json",
-    "/moved.json?handle=crash&from_us=500000&at_us=2500000&to_us=1100000",
 )
 """Addresses that no earlier corpus has and that the home page doesn't link to."""

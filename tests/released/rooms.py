@@ -9,6 +9,7 @@ from functools import partial
 from typing import Any
 
 from tests.released.client import Refused, Tab
+from tests.released.library import Document
 from tests.released.recipe import LOSS, OWN_SCENARIO, TYPED_LOGS
 
 QUICKLY = 20.0
@@ -120,20 +121,19 @@ def actions(step: dict[str, Any]) -> Iterator[dict[str, Any]]:
                 yield {"action": "answer", "question": block["id"], "answer": option["id"]}
 
 
-def learn(tab: Tab, address: str, step_count: int) -> None:
+def learn(tab: Tab, lesson: Document, step_count: int) -> None:
     """Take the first steps of a lesson, a question or a challenge."""
-    tab.call("lesson", action="open", lesson=address.rpartition("/")[2])
-    for place, step in enumerate(tab.client.json(f"{address}.json")["steps"][:step_count]):
+    tab.call("lesson", action="open", lesson=lesson["id"])
+    for place, step in enumerate(lesson["steps"][:step_count]):
         if place:
             tab.call("lesson", action="next")
         tab.look()
         take_step(tab, step)
 
 
-def design(tab: Tab, name: str, part: str = "break", step: int | None = None) -> None:
+def design(tab: Tab, case: Document, part: str = "break", step: int | None = None) -> None:
     """Take a case with the last option of each choice: to a step of its break, its debrief, or a `probe`."""
-    choices = tab.client.json(f"/interview/cases/{name}.json")["choices"]
-    wish = {"case": name, "design": {each["id"]: each["options"][-1]["id"] for each in choices}}
+    wish = {"case": case["id"], "design": {each["id"]: each["options"][-1]["id"] for each in case["choices"]}}
 
     def show(part: str, **fields: object) -> dict[str, Any]:
         tab.call("case", **wish, part=part, finish=True, **fields)

@@ -24,6 +24,7 @@ from server.work import finish
 from tests.support import tiers
 from tests.support.real_rooms import play, real_harness
 from tests.support.rooms import BEAT_US, FakeCatalogue, FakeClock, FakeTimer, Harness
+from tests.support.stores import put_room
 
 FAULTS = (
     "kill leader", "restart A", "restart B", "pause B", "resume B", "partition A | B C", "heal", "write y 3",
@@ -90,7 +91,7 @@ def waiting(beats: dict[str, int]) -> Harness:
     store, clock = Store(None), FakeClock()
     for key, count in beats.items():
         branch = Branch(1, "main", None, events=count, now_us=count * BEAT_US)
-        store.begin(StoredRoom(key, Start(), 1.0, False, clock(), [branch], 1))
+        put_room(store, StoredRoom(key, Start(), 1.0, False, clock(), [branch], 1))
     harness = Harness(Rooms(FakeCatalogue(), store, clock, RoomLimits(), timer=FakeTimer()), clock)
     for key in beats:
         harness.open(key, key)

@@ -19,6 +19,7 @@ from server.sharing import exchange, links
 from server.web.stores.store import Store
 from tests.support.random_lines import random_ordinary_line
 from tests.support.real_rooms import opened_harness
+from tests.support.stores import put_command
 from tests.support.tiers import seeds
 
 
@@ -75,7 +76,7 @@ def test_a_number_with_two_readings_keeps_its_old_one_where_nobody_can_be_asked(
     assert (shared.settings, shared.commands[0].text) == ({"capacity": 5}, "load writes 2/s")
     store = Store(None)
     opened_harness(store, Start(scenario=OWN, file=file))
-    store.add("key", 1, 1, TimedCommand(0, "load reads 3.000/s"))
+    put_command(store, "key", 1, 1, TimedCommand(0, "load reads 3.000/s"))
     run = opened_harness(store).rooms.look("key").run
     assert run.state["settings"]["capacity"] == 5
     assert [each.text for each in run.commands] == ["load writes 2/s", "load reads 3/s"]

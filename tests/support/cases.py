@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import json
+import re
 from pathlib import Path
 from typing import Any
 
@@ -75,3 +77,8 @@ def settled(harness: Harness) -> Any:
         if room.replay is None and not room.playing:
             return report(harness)
     raise AssertionError("the room never stopped")
+
+
+def case_in(html: str) -> dict[str, Any]:
+    """Return the document that a design case's page carries."""
+    return json.loads(re.search(r"data-case='([^']*)'", html)[1])

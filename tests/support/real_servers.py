@@ -10,14 +10,14 @@ from server.cluster.commands import Command
 from server.language import parse
 from server.real.clients import RealOperation
 from server.real.cluster import RealCluster
-from server.real.drivers import open_cluster
+from server.real.drivers import driver
 from server.real.problems import NotInstalled, wait_for
 
 
 def installed(name: str, **options: Any) -> RealCluster:
     """Return a cluster that hasn't started yet, or skip the test."""
     try:
-        return open_cluster(name, **options)
+        return driver(name)(**options)
     except NotInstalled as problem:
         pytest.skip(f"Not tested on real {name}. {problem}")
 

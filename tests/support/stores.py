@@ -7,6 +7,8 @@ from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from typing import Any
 
+from server.rooms.storage import StoredRoom
+from server.run.branches import TimedCommand
 from server.web.stores import migrations
 from server.web.stores.store import Store
 
@@ -94,3 +96,13 @@ class SharedPostgresql:
 
 
 Shared = SharedSqlite | SharedPostgresql
+
+
+def put_room(store: Store, room: StoredRoom) -> None:
+    """Store a whole room without holding its lease."""
+    store.database.write(*store.whole_change(room))
+
+
+def put_command(store: Store, key: str, branch: int, position: int, command: TimedCommand) -> None:
+    """Store the `position`-th command of a branch without holding the room's lease."""
+    store.database.write(*store.command_change(key, branch, position, command))

@@ -48,7 +48,6 @@ def test_every_answer_has_its_declared_type():
     steps = ((lesson, step) for lesson in ours().library.of_kind("lesson").values() for step in lesson.steps)
     lesson, step = next(each for each in steps if any(isinstance(block, Drag) for block in each[1].blocks))
     ask(f"drags/{lesson.id}/en/{step.id}.json")
-    ask("interview/explain-leader-follower.json")
     ask("interview/sheet/pictures.json")
     ask("practice/ok-wait/steps.json?n=2")
     ask("embed/slides.json?vote")

@@ -19,7 +19,6 @@ from flask.testing import FlaskClient
 from pydantic import ValidationError
 
 from server.cluster.commands import CommandRefused
-from server.compat.models import ProgressFile
 from server.rooms import transfer as progress
 from server.rooms.catalogue import ours
 from server.rooms.registry import Rooms
@@ -29,6 +28,7 @@ from server.web.app import open_rooms
 from server.web.stores.migrations import MIGRATIONS
 from server.web.stores.store import Store
 from server.web.transfer import TransferStore, read_progress
+from tests.support.pydantic_models import ProgressFile
 from tests.support.rooms import FakeClock
 
 STEP = {"done": True, "tries": 1, "hints": 0, "prediction": '"some"', "seen": 2, "at": 1_700_000_000_000}

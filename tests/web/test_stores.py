@@ -19,7 +19,7 @@ from server.run.branches import Branch, TimedCommand
 from server.run.start import Start
 from tests.support.halls import RIGHT, WRONG, Lecture, Screen
 from tests.support.rooms import Harness, MakeHarness
-from tests.support.stores import Shared
+from tests.support.stores import Shared, put_command, put_room
 
 CAUSES = {"full": storage.FULL, "newer": storage.NEWER, "read-only": storage.UNUSABLE}
 AWKWARD = "it's 100% ? %s \\ $$ ; -- é 😀"
@@ -85,7 +85,7 @@ def test_workers_share_the_secret_and_the_progress_codes(shared: Shared) -> None
 
 def test_a_forgotten_room_takes_no_write_from_its_last_owner(shared: Shared) -> None:
     store, room = shared.open(), StoredRoom("key", Start(), 1.0, True, 5.0, [Branch(1, "main", None)], 1)
-    store.begin(room)
+    put_room(store, room)
     epoch = store.claim("key", 10.0)
     assert store.forget_unseen_since(9.0, 0.0) == 0, "it has just been opened"
     assert store.forget_unseen_since(11.0, 0.0) == 1
@@ -291,7 +291,7 @@ def test_a_press_or_vote_that_isnt_stored_is_refused(shared: Shared, tmp_path: P
 def test_a_room_that_cant_be_replayed_takes_no_command_and_stays_stored(worker: Worker) -> None:
     first, second = worker(), worker()
     first.open()
-    first.rooms.store.add("key", 1, 1, TimedCommand(0, "nonsense"))
+    put_command(first.rooms.store, "key", 1, 1, TimedCommand(0, "nonsense"))
     second.open()
     assert "could only be restored" in second.last()["notice"]
     with pytest.raises(CommandRefused, match="Start a new run"):
@@ -308,8 +308,9 @@ def test_the_used_bytes_follow_what_is_stored(shared: Shared) -> None:
     store = shared.open()
     empty = store.used_bytes()
     commands = {1: [TimedCommand(at, "x" * 500) for at in range(1_000)]}
-    store.begin(
-        StoredRoom("key", Start(file="x" * 500_000), 1, True, 5, [Branch(1, "main", None)], 1, commands)
+    put_room(
+        store,
+        StoredRoom("key", Start(file="x" * 500_000), 1, True, 5, [Branch(1, "main", None)], 1, commands),
     )
     assert 1_000_000 < store.used_bytes() - empty < 1_400_000
     store.forget_unseen_since(10, 10)
@@ -340,11 +341,11 @@ def test_a_run_that_somebody_played_stays_30_days_from_its_last_use(shared: Shar
         tick_until(harness, lambda: sorted(shared.sql("SELECT key FROM room")) == found)
 
     for key in ("back", "gone", "gone-compare", "gone-lesson"):
-        store.begin(played(key, now))
-    store.begin(replace(played("untouched", now), commands={}))
+        put_room(store, played(key, now))
+    put_room(store, replace(played("untouched", now), commands={}))
     left_after(29, "back", "gone", "gone-compare")
     store.claim("back", harness.clock.now)
-    store.note(played("back", harness.clock.now))
+    store.database.write(*store.position_change(played("back", harness.clock.now)))
     left_after(29, "back")
     left_after(2)
 
@@ -354,7 +355,7 @@ def test_old_runs_are_deleted_before_anything_is_refused(shared: Shared, worker:
     harness = worker(**dict.fromkeys(limits, 2_500_000))
     store, space = harness.rooms.store, harness.rooms.saver.space
     for days in (3, 4, 2, 0):
-        store.begin(played(f"days{days}", harness.clock.now - days * DAY_SECONDS, 1_000_000))
+        put_room(store, played(f"days{days}", harness.clock.now - days * DAY_SECONDS, 1_000_000))
     tick_until(harness, lambda: 0 < space.used_bytes < 2_500_000)
     assert sorted(shared.sql("SELECT key FROM room")) == [("days0",), ("days2",)]
     harness.open()

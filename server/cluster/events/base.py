@@ -23,11 +23,6 @@ class Event:
     cause: int | None = field(init=False)
     """Sequence number of the event that made this one happen."""
 
-    @property
-    def partition(self) -> int:
-        """The old name of `shard`, for events that have one."""
-        return self.shard  # type: ignore[attr-defined, no-any-return]
-
     def facts(self) -> dict[str, Any]:
         """Return the event's own fields by name, without `sequence`, `at_us` and `cause`."""
         kind: type = type(self)

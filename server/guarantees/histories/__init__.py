@@ -9,33 +9,7 @@
 - `command.py`: prints the verdicts and returns the exit status.
 """
 
-from server.guarantees.histories.command import (
-    LINEARIZABLE,
-    NOT_JUDGED,
-    NOT_LINEARIZABLE,
-    check_file,
-    describe,
-    format_verdicts,
-    run_check,
-)
+from server.guarantees.histories.command import run_check
 from server.guarantees.histories.entries import HistoryError
-from server.guarantees.histories.formats import BYTES_MAX, LINES_MAX
-from server.guarantees.histories.operations import read_history
-from server.guarantees.linearizability import HistoryOperation, KeyVerdict, check_history
 
-__all__ = [
-    "BYTES_MAX",
-    "LINEARIZABLE",
-    "LINES_MAX",
-    "NOT_JUDGED",
-    "NOT_LINEARIZABLE",
-    "HistoryError",
-    "HistoryOperation",
-    "KeyVerdict",
-    "check_file",
-    "check_history",
-    "describe",
-    "format_verdicts",
-    "read_history",
-    "run_check",
-]
+__all__ = ["HistoryError", "run_check"]

@@ -12,17 +12,11 @@ from server.cluster.phrases import counted
 from server.guarantees.histories.entries import HistoryError, value_text
 from server.guarantees.histories.formats import read_initial
 from server.guarantees.histories.hints import failed_write, likely_initial
-from server.guarantees.histories.operations import Pairs, read_history, read_with_notes
+from server.guarantees.histories.operations import Pairs, read_history
 from server.guarantees.linearizability import HistoryOperation, KeyVerdict, check_history
 
 LINEARIZABLE, NOT_LINEARIZABLE, NOT_JUDGED = 0, 1, 2
 """Exit statuses: every key is linearizable; a key isn't; the file can't be judged."""
-
-
-def check_file(path: str | Path, initial: str = "null", pairs: Pairs | None = None) -> list[KeyVerdict]:
-    """Return a verdict for each key of the history in a file. `initial` is each register's first value, as
-    JSON or EDN; see `read_history` for `pairs`. Raises `HistoryError` if the file isn't a valid history."""
-    return check_history(read_history(path, pairs), initial=value_text(read_initial(initial)))
 
 
 def run_check(
@@ -34,7 +28,7 @@ def run_check(
     out, errors = (sys.stdout, sys.stderr) if out is None else (out, out)
     try:
         first_value = value_text(read_initial(initial))
-        operations, notes = read_with_notes(path, pairs)
+        operations, notes = read_history(path, pairs)
     except HistoryError as problem:
         print(problem, file=errors)
         return NOT_JUDGED

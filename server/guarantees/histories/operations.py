@@ -33,14 +33,10 @@ class _Call:
     follows_own: bool = False
 
 
-def read_history(path: str | Path, pairs: Pairs | None = None) -> list[HistoryOperation]:
-    """Return the operations of a history file, in order of their calls. Without `pairs`, the file's content
-    decides what a pair means. Raises `HistoryError`."""
-    return read_with_notes(path, pairs)[0]
+def read_history(path: str | Path, pairs: Pairs | None) -> tuple[list[HistoryOperation], list[str]]:
+    """Return the operations of a history file, in order of their calls, and a sentence about each guess.
 
-
-def read_with_notes(path: str | Path, pairs: Pairs | None) -> tuple[list[HistoryOperation], list[str]]:
-    """Return the same as `read_history`, and a sentence about each guess that it made."""
+    Without `pairs`, the file's content decides what a pair means. Raises `HistoryError`."""
     entries = _in_order(read_entries(path))
     notes: list[str] = []
     try:

@@ -90,9 +90,7 @@ def _lost_in(state: ClusterState, findings: Sequence[Finding]) -> Operation | No
 class PeerMoments(Moments):
     """Tells every step."""
 
-    def __init__(
-        self, state: ClusterState, is_real_time: bool = False, account: Account | None = None
-    ) -> None:
+    def __init__(self, state: ClusterState, is_real_time: bool, account: Account) -> None:
         super().__init__(state, is_real_time, account)
         self._at_us = -1
         self._told: dict[object, _Caption] = {}

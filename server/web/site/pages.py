@@ -13,7 +13,7 @@ from werkzeug.exceptions import HTTPException
 from server import paths
 from server.api import routes
 from server.lessons import images
-from server.lessons.documents import FOLDERS, NAMES
+from server.lessons.documents import FOLDERS
 from server.rooms.catalogue import Catalogue
 from server.web import manual_pages
 from server.web.app import create_app, open_rooms
@@ -134,14 +134,11 @@ class Pages:
 
     def _data(self) -> Iterator[Address]:
         """Yield the JSON that depends on the lessons alone."""
-        names = {f"{kind}_data": self._library.of_kind(kind) for kind in NAMES}
         for rule in self._app.url_map.iter_rules():
-            if rule.endpoint in routes.WRITTEN and rule.rule.endswith(".json") and "<key>" not in rule.rule:
-                for name in names.get(rule.endpoint, self._library.design_cases) if rule.arguments else [""]:
-                    address = Address(rule.rule[1:].replace("<name>", name))
-                    if not name or self._wanted(address.path.removesuffix(".json")):
-                        yield address
-                        yield from (address.having("language", each) for each in self._library.languages())
+            if rule.endpoint in routes.WRITTEN and rule.rule.endswith(".json") and not rule.arguments:
+                address = Address(rule.rule[1:])
+                yield address
+                yield from (address.having("language", each) for each in self._library.languages())
 
     def _page(self, address: Address) -> str | None:
         """Return a page as the server renders it, or None if an author's link leads nowhere."""

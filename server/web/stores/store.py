@@ -174,20 +174,6 @@ class Store:
     def used_bytes(self) -> int:
         return self.database.used_bytes()
 
-    # These three don't check an epoch. They're for programs that have a store to themselves.
-
-    def begin(self, room: StoredRoom) -> None:
-        """Store a whole room, replacing any earlier version of it."""
-        self.database.write(*self.whole_change(room))
-
-    def add(self, key: str, branch: int, position: int, command: TimedCommand) -> None:
-        """Store one accepted command, the `position`-th of its branch."""
-        self.database.write(*self.command_change(key, branch, position, command))
-
-    def note(self, room: StoredRoom) -> None:
-        """Store a room's position and playback settings. Its commands are already stored."""
-        self.database.write(*self.position_change(room))
-
     # --- progress codes ---
 
     def keep_progress(self, code: str, document: str, wall: float, since: float, most: int) -> None:

@@ -8,7 +8,6 @@ type AnswerTo<T extends string> =
   T extends `search.json` ? SearchEntries :
   T extends `quizzes.json${string}` ? Quizzes :
   T extends `interview/sheet/pictures.json${string}` ? Record<string, AnswerPicture> :
-  T extends `interview/${string}.json${string}` ? DrilledQuestion :
   T extends `drags/${string}` ? DragRuns | Refused :
   T extends `compare/traffic.json` ? ModesPage | Refused :
   T extends `compare/tables/${string}` ? TablePage | Refused :
@@ -262,39 +261,6 @@ interface ModelAnswer {
   synonyms: string[][];
   language: string | null;
   english: string[];
-}
-
-/** A further question, with its answer. */
-interface FollowUp {
-  ask: string;
-  answer: string;
-}
-
-/** A block of a step. */
-interface OutlinedBlock {
-  kind: string;
-}
-
-/** A step of an interview question. */
-interface OutlinedStep {
-  id: string;
-  blocks: OutlinedBlock[];
-}
-
-/** An interview question. */
-interface DrilledQuestion {
-  id: string;
-  checklist: Checklist;
-  sentences: ModelSentence[];
-  rubric: RubricPoint[];
-  terms: string[][];
-  synonyms: string[][];
-  language: string | null;
-  english: string[];
-  title: string;
-  question: string | null;
-  follow_ups: FollowUp[];
-  steps: OutlinedStep[];
 }
 
 /** How the run of each of a slider's values ends. */
@@ -909,8 +875,6 @@ interface NodeState {
   watchdog?: WatchdogState;
   /** True if nobody accepts its messages. */
   fenced: boolean;
-  /** True if at least one of its replicas is a voter. */
-  voter: boolean;
   /** Only the settings that differ from the cluster's. */
   settings: Record<string, string | number | boolean>;
   /** Messages that have arrived and wait because the machine is busy. */

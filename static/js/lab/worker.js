@@ -18,9 +18,6 @@ else:
     import zipfile
     zipfile.ZipFile("/program.zip").extractall("/app")
     sys.path.insert(0, "/app")
-finders = list(sys.meta_path)
-import server
-sys.meta_path[:] = finders  # No program needs the names of earlier releases here.
 from server.lab import worker
 gc.freeze()
 gc.enable()

@@ -107,19 +107,10 @@ function askToStart() {
   });
 }
 
-/** Remove the service worker and the 10 MB copy of Pyodide that release 0.2.0 left in Chromium. */
-async function removeServiceWorker() {
-  const scope = `${ROOT}static/`;
-  await caches.delete(prefixOf("engine").trim());
-  const found = await navigator.serviceWorker.getRegistration(scope);
-  if (found?.scope === scope) await found.unregister();
-}
-
 /** Start the engine unless it's running. Returns `engine.ready`. */
 export function start() {
   if (!engine.isWanted) {
     engine.isWanted = true;
-    removeServiceWorker().catch(() => {}); // A browser that refuses has neither.
     if (typeof WebAssembly !== "object") fail("support");
     else if (port === null) attach();
     else askToStart();

@@ -1,4 +1,4 @@
-"""Turns a record's annotations into a pydantic model. Nothing else loads pydantic."""
+"""Turns a record's annotations into a pydantic model, as a reference for our own validator."""
 
 from __future__ import annotations
 
@@ -10,7 +10,6 @@ from typing import Annotated, Any, Union, get_args, get_origin, get_type_hints
 from pydantic import BaseModel, ConfigDict, Field, StringConstraints, create_model
 
 from server.rooms.progress import ProgressDocument
-from server.web.transfer import read_progress
 
 
 class Checked(BaseModel):
@@ -43,8 +42,3 @@ def _translated(hint: Any) -> Any:
 
 
 ProgressFile = checker(ProgressDocument)
-
-
-def read_document(body: bytes) -> Checked:
-    """Return the progress document in a request's body. Raises `CommandRefused` if it isn't valid."""
-    return ProgressFile.model_validate_json(read_progress(body))
