@@ -49,7 +49,8 @@ class Corpus:
         """The result of each check that needs no browser, by the check's name.
 
         Only the last release's promises to programs hold, so an older corpus just has to open."""
-        results = read_json(self.folder / "expected.json")
+        paths = sorted(self.folder.glob("expected*.json"))
+        results = {name: result for path in paths for name, result in read_json(path).items()}
         if self.folder.parent != HERE or self is NEWEST:
             return results
         return {

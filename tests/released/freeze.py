@@ -34,7 +34,7 @@ from tests.released.checks import checks
 from tests.released.client import Client, Refused, Tab
 from tests.released.corpus import CORPORA, DUMP_FILE, HERE, PYTHON_PAGE, Corpus
 from tests.released.engine import RECORDS_FILE, Engine, EngineClient, launch
-from tests.released.library import Documents
+from tests.released.library import Document, Documents
 from tests.released.program import Program
 from tests.support.installing import CHROMIUM, installed_browser
 from tests.support.serving import ROOT, Server
@@ -154,8 +154,8 @@ def use(corpus: Corpus, checkout: Path, browser: Browser) -> None:
         given |= fill_store(partial(Client, server.url), plans)
         given["links"], scenarios = share_runs(corpus, client, given["rooms"])
         given["progress code"] = make_progress(corpus, client, browser, library)
-        given["homework"] = homework.set_and_do(client)
-        given["changed homework"] = homework.set_and_change(client)
+        given["homework"] = homework.set_and_do(client, library.lessons["mine"])
+        given["changed homework"] = homework.set_and_change(client, library.lessons["mine"])
         given["chosen record"] = homework.set_and_choose(client)
         given |= list_lessons(library)
         given["routes"] = find_routes(client)
@@ -167,7 +167,7 @@ def use(corpus: Corpus, checkout: Path, browser: Browser) -> None:
     with Program(corpus, checkout) as program:
         stored = site_checks.visit(program, browser, given["attempts"]["mine"])
         write_json(corpus, site_checks.STORAGE_FILE, stored)
-    given["postgresql"] = use_postgresql(corpus, checkout, flags, in_every_store)
+    given["postgresql"] = use_postgresql(corpus, checkout, flags, in_every_store, library.lessons["mine"])
     (corpus.folder / "data" / "lock").unlink(missing_ok=True)
     given["uploads"] = [scenarios[0], "lessons/scenes/my-scene.yaml", "files/exercise.yaml"]
     given["calls"] = [*(f"run CORPUS/{name} --json" for name in scenarios), *recipe.CALLS]
@@ -203,14 +203,14 @@ def fill_store(visitor: Callable[[], Client], plans: Plans, at_once: int = VISIT
     return {"rooms": filled, "halls": halls}
 
 
-def use_postgresql(corpus: Corpus, checkout: Path, flags: list[str], plans: Plans) -> Given:
+def use_postgresql(corpus: Corpus, checkout: Path, flags: list[str], plans: Plans, lesson: Document) -> Given:
     """Fill a store in PostgreSQL, and dump it."""
     with Postgresql() as postgresql:
         database = postgresql.new_database()
         with Server(cwd=checkout, flags=flags, database=database) as server:
             given = fill_store(partial(Client, server.url), plans)
-            given["homework"] = homework.set_and_do(Client(server.url))
-            given["changed homework"] = homework.set_and_change(Client(server.url))
+            given["homework"] = homework.set_and_do(Client(server.url), lesson)
+            given["changed homework"] = homework.set_and_change(Client(server.url), lesson)
             given["chosen record"] = homework.set_and_choose(Client(server.url))
             sent = Client(server.url).json("/progress", corpus.text("files/progress.json"))
         pg_dump = find_program("postgres", "", *USUAL_FOLDERS).with_name("pg_dump")

@@ -9,6 +9,7 @@ from typing import Any
 
 from tests.released.client import Client
 from tests.released.comparing import at_least
+from tests.released.library import Document
 from tests.released.program import Program, Store
 
 LESSON = "lessons/mine"
@@ -23,9 +24,9 @@ def ask(client: Client, action: str, **request: object) -> dict[str, Any]:
     return client.json(f"/homework/{action}.json", json.dumps(request))
 
 
-def answers(client: Client, place: int) -> dict[str, str]:
+def answers(lesson: Document, place: int) -> dict[str, str]:
     """Return the option at one place of each question in the lesson."""
-    blocks = (block for step in client.json(f"/{LESSON}.json")["steps"] for block in step["blocks"])
+    blocks = (block for step in lesson["steps"] for block in step["blocks"])
     return {each["id"]: each["options"][place]["id"] for each in blocks if each.get("choice") == "one"}
 
 
@@ -35,23 +36,23 @@ def hand_in_check(client: Client, **student: str) -> None:
     ask(client, "report", **student, item=due["phase"], revision=due["revision"], answers=chosen)
 
 
-def set_and_do(client: Client) -> dict[str, str]:
+def set_and_do(client: Client, lesson: Document) -> dict[str, str]:
     """Set a homework with a check, and take each student as far as their name says. Return its keys."""
     made = ask(client, "create", items=[LESSON, "lab/copy"], title="Week 1", asks_names=True, has_check=True)
     code = made["homework"]["code"]
     for name, key in STUDENTS.items():
         ask(client, "join", code=code, key=key, name=name)
     finished, begun = ({"code": code, "key": STUDENTS[name]} for name in ("Finished", "Begun"))
-    steps = [step["id"] for step in client.json(f"/{LESSON}.json")["steps"]]
+    steps = [step["id"] for step in lesson["steps"]]
     for student, done, place in ((finished, steps, 0), (begun, steps[:1], 1)):
         hand_in_check(client, **student)
-        ask(client, "report", **student, item=LESSON, done=done, answers=answers(client, place))
+        ask(client, "report", **student, item=LESSON, done=done, answers=answers(lesson, place))
     ask(client, "report", **finished, item="lab/copy", done=["passed"])
     hand_in_check(client, **finished)
     return {"code": code, "secret": made["secret"]}
 
 
-def set_and_change(client: Client) -> dict[str, str]:
+def set_and_change(client: Client, lesson: Document) -> dict[str, str]:
     """Change a running homework, hand in work after its due time, and replace a code. Return its keys."""
     choices = {"title": "All term", "asks_names": True}
     made = ask(client, "create", items=[LESSON, "lab/copy"], **choices)
@@ -62,7 +63,7 @@ def set_and_change(client: Client) -> dict[str, str]:
     changed = {"items": [LESSON, "practice/ok-wait-7-8"], "due": {LESSON: time.time() + DUE_SECONDS}}
     ask(client, "change", **teacher, edition=0, choices=choices | changed)
     time.sleep(DUE_SECONDS)
-    ask(client, "report", **student, item=LESSON, done=["bet"], answers=answers(client, 1))
+    ask(client, "report", **student, item=LESSON, done=["bet"], answers=answers(lesson, 1))
     ask(client, "report", **student, item="practice/ok-wait-7-8", answers={"q7": "a"})
     return {**teacher, "key": ask(client, "reissue", **teacher, student=number)["key"]}
 
@@ -115,7 +116,14 @@ def see_homework(program: Program, store: Store, code: str, secret: str) -> dict
     table = ask(client, "csv", code=code, secret=secret)["csv"].removeprefix("\ufeff")
     for address in ("/HOMEWORK/{}", "/homework?code={}", f"/homework/{{}}/{LESSON}", "/homework/{}/lab/copy"):
         client.text(address.format(code))
-    ask(client, "report", code=code, key=STUDENTS["Begun"], item=LESSON, answers=answers(client, 0))
+    ask(
+        client,
+        "report",
+        code=code,
+        key=STUDENTS["Begun"],
+        item=LESSON,
+        answers=answers(program.library.lessons["mine"], 0),
+    )
     afterwards = ask(client, "results", code=code, secret=secret)["results"]
     seen = {
         "items": [each["id"] for each in opened["homework"]["items"]],

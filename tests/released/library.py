@@ -25,7 +25,7 @@ def main(own: str) -> None:
     from server.lessons.cases.documents import document
     from server.rooms.catalogue import ours
 
-    library = ours(Path(own) if own else None).library
+    library = (ours(Path(own)) if own else ours()).library
     folders = {
         documents.FOLDERS[kind]: [each["id"] for each in documents.index(library, kind)]
         for kind in documents.NAMES
