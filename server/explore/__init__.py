@@ -23,5 +23,4 @@ from server.explore.shrink import shrink
 __all__ = [
     "POLICIES", "PROMISES", "ROWS", "Case", "Played", "disturb", "is_reproduced", "main", "play_seed",
     "replay", "row_of", "shrink", "write_counterexample",
-    "write_story",  # Its old name, which `moved.txt` supplies to `import *`.
 ]  # fmt: skip

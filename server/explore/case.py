@@ -116,10 +116,8 @@ def families_of(protocol: str) -> tuple[str, ...]:
     return TAKING_TURNS.get(protocol, (protocol,))
 
 
-def disturb(target: Target | None = None, seed: str = "", *, ground: Target | None = None) -> None:
-    """Run random operations and faults on an existing cluster. `ground` is the old name of `target`."""
-    if (target := target or ground) is None:
-        raise TypeError("disturb() needs a target.")
+def disturb(target: Target, seed: str = "") -> None:
+    """Run random operations and faults on an existing cluster."""
     simulation = target.simulation
     profile_of(simulation.settings).faults(target, Random(seed), len(simulation.nodes) + 1).play()
 

@@ -113,9 +113,8 @@ def main(
     shards: str = "1",
     as_json: bool = False,
 ) -> int:
-    """Explore, report, and return the exit status. Older callers pass the system in place of a protocol."""
+    """Explore, report, and return the exit status."""
     to = to or sys.stdout
-    protocol = "votes" if protocol == "textbook" else protocol
     try:
         if system != "textbook":
             raise CommandRefused(f"Only the textbook system can be explored, not {system!r}.")

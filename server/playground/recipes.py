@@ -60,7 +60,7 @@ class RecipeStep:
     aim: Mapping[str, str] = field(default_factory=dict)
     """The `client` and the `node` of a write or a read."""
     holds: bool = True
-    """Has no effect. Programs for earlier releases may pass it."""
+    """Has no effect. A recipe file that was copied from an earlier release may still set this field."""
 
 
 @dataclass(frozen=True, slots=True)

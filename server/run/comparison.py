@@ -161,7 +161,7 @@ class Lane:
 
     def figures(self) -> Figures:
         """Return this lane's figures so far."""
-        judges, slowest = self.run.judges, sorted(self.latencies_us)
+        judges = self.run.judges
         since_us, delay_us = self.leaderless_since_us, self.run.state["settings"].get("send-delay", 0)
         is_made_up = self.run.system is TEXTBOOK and delay_us <= TEXTBOOK.send_delay_us  # Like all its times.
         return {
@@ -173,8 +173,7 @@ class Lane:
             "ended": self.ended,
             "unanswered_writes": self.unanswered_writes,
             "unanswered_reads": self.unanswered_reads,
-            "write_median_us": int(median(slowest)) if slowest else None,
-            "write_p95_us": slowest[len(slowest) * 19 // 20] if slowest else None,
+            "write_median_us": int(median(self.latencies_us)) if self.latencies_us else None,
             "added_wait_us": 0 if is_made_up else delay_us,
             "leaderless_us": self.leaderless_us,
             "leaderless_since_us": since_us,

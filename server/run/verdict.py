@@ -37,7 +37,6 @@ class Figures(TypedDict):
     """Writes that were refused or timed out."""
     unanswered_reads: int
     write_median_us: int | None
-    write_p95_us: int | None
     added_wait_us: NotRequired[int]
     """Its `send-delay`, if a reader could take that for the system's own time."""
     leaderless_us: int

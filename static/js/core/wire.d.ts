@@ -1956,7 +1956,6 @@ interface Figures {
   unanswered_writes: number;
   unanswered_reads: number;
   write_median_us: number | null;
-  write_p95_us: number | null;
   /** Its `send-delay`, if a reader could take that for the system's own time. */
   added_wait_us?: number;
   /** The length of all periods without a running leader that are over. */
