@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass, replace
-from itertools import chain
 from typing import NotRequired, TypedDict
 
 from server.cluster import events
@@ -29,6 +28,7 @@ from server.run.retiming import Retiming
 from server.run.scenario import Scenario
 from server.run.scenario_reader import LINES_MAX
 from server.run.start import Start
+from server.run.trial import Budget, OverBudget, Trial
 from server.schema import OfferState
 from server.view.document import Patch
 from server.work import Work
@@ -110,14 +110,14 @@ def find_cure(run: PlaygroundRun, result: Result) -> Work[Cure]:
         with suppress(CommandRefused):  # The system can't be set up that way.
             if not (yield from _takes_writes(run, candidate)):
                 continue
-            trial = _CureTrial(run, result, candidate, commands)
-            if not (yield from trial.play()):
+            replay = _CureRerun(run, result, candidate, commands)
+            if not (yield from replay.play()):
                 return recovery or Cure(TOO_LONG)
-            if not trial.is_cured() or (recovery is not None and not trial.beats(recovery)):
+            if not replay.is_cured() or (recovery is not None and not replay.beats(recovery)):
                 continue
-            if trial.takes_writes() or candidate.settings.keys() <= {*SAFETY_SWITCHES}:
-                return trial.cure(recovery)
-            blocking = blocking or trial.price()
+            if replay.takes_writes() or candidate.settings.keys() <= {*SAFETY_SWITCHES}:
+                return replay.cure(recovery)
+            blocking = blocking or replay.price()
     return recovery or _without_cure(run, result, blocking)
 
 
@@ -135,19 +135,15 @@ def _without_cure(run: PlaygroundRun, result: Result, blocking: str) -> Cure:
 
 def _recovery(run: PlaygroundRun, result: Result, commands: list[TimedCommand]) -> Work[Cure | None]:
     """Return when a waiting write gets its OK if nothing is changed, or None if it doesn't get one soon."""
-    control, number = Rerun(run.scenario), result.operations[-1].operation
-    for command in commands:
-        yield from control.give(command, is_exact=True)
-    write, events_max = control.judges.life(number), control.event_count + EVENTS_AFTER_MAX
-    until_us = max(control.now_us, result.at_us) + SETTLED_US
-    while (
-        write
-        and write.outcome == "pending"
-        and control.now_us < until_us
-        and control.event_count < events_max
-    ):
-        yield from control.play_until(control.now_us + PAUSE_US)
-    if write is None or write.outcome != "ok" or write.returned_us is None:
+    control = Rerun(run.scenario)
+    yield from Trial(control).replay_all(commands)
+    if (write := control.judges.life(result.operations[-1].operation)) is None:
+        return None
+    trial = Trial(control, Budget(EVENTS_AFTER_MAX, is_soft=True))
+    within_us = max(0, result.at_us - control.now_us) + SETTLED_US
+    with suppress(OverBudget):
+        yield from trial.until(lambda: write.outcome != "pending", within_us, PAUSE_US)
+    if write.outcome != "ok" or write.returned_us is None:
         return None
     says = sentences.recovery(control.account, write)
     return Cure(run.system.wording.say(says), recovery_us=write.returned_us - write.called_us)
@@ -194,14 +190,14 @@ def _takes_writes(run: PlaygroundRun, candidate: CandidateCure) -> Work[bool]:
     if "nodes" not in candidate.settings:
         nodes = min(run.scenario.first_settings.nodes, len(run.state["nodes"]))
         scenario = replace(scenario, settings={**scenario.settings, "nodes": nodes})
-    healthy = Rerun(scenario)
-    healthy.command("write x 1")
-    yield from healthy.play_until(HEALTHY_US)
-    grounds = healthy.account.confirmations.get(1)
+    healthy = Trial(Rerun(scenario))
+    healthy.give("write x 1")
+    yield from healthy.play_to(HEALTHY_US)
+    grounds = healthy.run.account.confirmations.get(1)
     return grounds is not None and grounds.reason != "timeout"
 
 
-class _CureTrial(Rerun):
+class _CureRerun(Rerun):
     """A run's commands under one candidate, and then a new write that probes the cluster they leave."""
 
     def __init__(
@@ -209,15 +205,15 @@ class _CureTrial(Rerun):
     ) -> None:
         self.result, self.candidate, self.card = result, candidate, Results(self)
         self.given, self.left_out = commands, [each for each in commands if _sets(each, candidate, run)]
-        self.retiming = Retiming(run.scenario, self)
         self.end_us = result.at_us
         """When the replay is over."""
         self.had_leader = run.account.leader() is not None
-        self.events_max = min(run.event_count, EVENTS_MAX) + EVENTS_AFTER_MAX
         self.new_write: Life | None = None
         self.broken: set[str] = set()
         """The kinds of promise that have broken since the result's `from_us`."""
         super().__init__(_under(run.scenario, candidate))
+        self.retiming = Retiming(run.scenario, self, min(run.event_count, EVENTS_MAX) + EVENTS_AFTER_MAX)
+        self.trial = self.retiming.new_trial
 
     def _additions(self, event: events.Event, findings: list[Finding]) -> list[Patch]:
         if findings:
@@ -244,22 +240,25 @@ class _CureTrial(Rerun):
 
     def play(self) -> Work[bool]:
         """Play the commands and what follows. Return False if there are too many events to get that far."""
-        for _ in chain(self._give_all(), self._write_again()):
-            if self.event_count > self.events_max:
-                return False
-            yield
-        for _ in self.play_until(max(self.now_us, self.end_us + SETTLED_US)):
-            if self.event_count > self.events_max:
-                return not self._is_pending()
-            yield
+        try:
+            yield from self._give_all()
+            yield from self._write_again()
+        except OverBudget:
+            if not self.trial.budget.is_exceeded:
+                raise  # The original ran out, which only rules out this candidate.
+            return False
+        try:
+            yield from self.trial.play_to(max(self.now_us, self.end_us + SETTLED_US))
+        except OverBudget:
+            return not self._is_pending()
         return True
 
     def _write_again(self) -> Work[None]:
         """Wait for a leader, point the followers at it as an operator would, and send it a new write."""
         account, shard = self.account, self._shard()
-        yield from self.play_until(max(self.now_us, self.end_us))
-        yield from self._play_while(
-            lambda: (found := account.vacancy(shard)) is not None and not found.is_stuck
+        yield from self.trial.play_to(max(self.now_us, self.end_us))
+        yield from self.trial.until(
+            lambda: (found := account.vacancy(shard)) is None or found.is_stuck, SETTLED_US, PAUSE_US
         )
         if (leader := account.leader(shard)) is None:
             return
@@ -272,18 +271,13 @@ class _CureTrial(Rerun):
             ):
                 with suppress(CommandRefused):
                     self.command(f"rejoin {node}")
-        yield from self.play_until(self.now_us + PAUSE_US)
+        yield from self.trial.play_to(self.now_us + PAUSE_US)
         clients = (each for each in self.state["clients"] if not account.trouble(each, leader))
         target = leader if account.cluster.shard_count == 1 else None
         self.command(print_command(Write(NEW_KEY, "1", next(clients, "1"), target)))
         self.end_us = self.commands.pop().at_us  # Nobody asked for it, so the replay ends before it.
         write = self.new_write = account.operations[self.simulation.operation_count]
-        yield from self._play_while(lambda: write.outcome == "pending")
-
-    def _play_while(self, is_waiting: Callable[[], bool]) -> Work[None]:
-        until_us = self.now_us + SETTLED_US
-        while is_waiting() and self.now_us < until_us:
-            yield from self.play_until(self.now_us + PAUSE_US)
+        yield from self.trial.until(lambda: write.outcome != "pending", SETTLED_US, PAUSE_US)
 
     def _shard(self) -> int:
         return self.result.operations[-1].shard if self.result.operations else 0

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from contextlib import suppress
 from dataclasses import replace
 from typing import Any, TypedDict
 
@@ -14,6 +15,7 @@ from server.playground.cuts import Cuts
 from server.playground.mode_verdict import summary
 from server.run.rerun import Rerun
 from server.run.run import Run
+from server.run.trial import Budget, OverBudget, Trial
 from server.schema import CostBin, CostFigures, CostsState
 from server.systems import TEXTBOOK, System
 from server.systems.modes import Mode, mode_name, modes_of, settings_behind
@@ -23,6 +25,7 @@ SPAN_US_MAX = 300 * SECOND
 EVENTS_MAX = 120_000
 """A run that's longer, or has more events, is played only around its commands."""
 STRIDE_US = SECOND // 10
+TOO_BUSY = "This run is too busy to play in every mode. Try it with less traffic."
 
 
 class ModeRow(TypedDict):
@@ -164,34 +167,40 @@ class EveryMode:
 
     def _play_own(self, run: Rerun, bins: dict[str, CostBin]) -> Work[None]:
         """Play the run itself again, as far as the limits allow, for the marks that it has let go of."""
-        for given, _ in self._given:
-            if not (yield from _reach(run, given.at_us - 1, bins)):
-                return
-            yield from run.give(given, is_exact=True)
-        yield from _reach(run, self.end_us, bins)
+        trial = Trial.from_start(run, Budget(EVENTS_MAX, is_soft=True))
+        with suppress(OverBudget):
+            for given, _ in self._given:
+                yield from _reach(trial, given.at_us - 1, bins)
+                yield from trial.replay(given, is_exact=True)
+            yield from _reach(trial, self.end_us, bins)
 
     def _play_other(self, run: _RoleRerun, bins: dict[str, CostBin], name: str) -> Work[None]:
-        for given, leader in self._given:
-            at_us = self._cuts.played_us(given.at_us)
-            if at_us > self.until_us or not (yield from _reach(run, at_us, bins, self._events_max)):
-                break
-            run.follow(leader)
-            command = run.renamed(parse(given.text, run.system))
-            if self._is_switch(run.system, command):
-                continue
-            try:
-                run.execute(replace(command, replication=None) if isinstance(command, CHANGES) else command)
-            except CommandRefused:
-                self._skipped.setdefault(name, given.text)
-        if not (yield from _reach(run, self.until_us, bins, self._events_max)):
-            if self.totals.keys() - {self.own.name}:
-                raise CommandRefused("This run is too busy to play in every mode. Try it with less traffic.")
+        """Play another mode. The first stops when its budget runs out, and the rest have to get as far."""
+        is_first = self.totals.keys() <= {self.own.name}
+        events_max = 3 * EVENTS_MAX // 2 if is_first else 3 * EVENTS_MAX
+        trial = Trial[Rerun].from_start(run, Budget(events_max, TOO_BUSY, is_soft=True))
+        try:
+            for given, leader in self._given:
+                if (at_us := self._cuts.played_us(given.at_us)) > self.until_us:
+                    break
+                yield from _reach(trial, at_us, bins)
+                run.follow(leader)
+                self._give_renamed(run, given.text, name)
+            yield from _reach(trial, self.until_us, bins)
+        except OverBudget:
+            if not is_first:
+                raise
             self.until_us = run.now_us
 
-    @property
-    def _events_max(self) -> int:
-        """The first other mode stops at its limit, and the rest have to get as far."""
-        return 3 * EVENTS_MAX if self.totals.keys() - {self.own.name} else 3 * EVENTS_MAX // 2
+    def _give_renamed(self, run: _RoleRerun, text: str, name: str) -> None:
+        """Give a command in the mode `name`, without any choice of mode that the command makes."""
+        command = run.renamed(parse(text, run.system))
+        if self._is_switch(run.system, command):
+            return
+        try:
+            run.execute(replace(command, replication=None) if isinstance(command, CHANGES) else command)
+        except CommandRefused:
+            self._skipped.setdefault(name, text)
 
     @property
     def says(self) -> str:
@@ -221,18 +230,21 @@ class EveryMode:
         return " ".join(notes)
 
 
-def _reach(run: Rerun, at_us: int, bins: dict[str, CostBin], events_max: int = 0) -> Work[bool]:
-    """Play up to a moment, or return False after too many events. Keep the bins that the run would drop."""
+def _reach(trial: Trial[Rerun], at_us: int, bins: dict[str, CostBin]) -> Work[None]:
+    """Play up to a moment, and keep the bins that the run would drop. Raises `OverBudget`."""
+    run = trial.run
     yield
     if run.now_us <= at_us:
-        yield from run.play_until(run.now_us)
-    while run.now_us < at_us and run.event_count <= (events_max or EVENTS_MAX):
-        yield from run.play_until(min(at_us, (run.now_us // STRIDE_US + 1) * STRIDE_US))
-        yield
-        if run.now_us % (10 * SECOND) == 0 and (costs := run.state.get("costs")):
-            bins |= costs["bins"]
-    bins |= run.state["costs"]["bins"] if "costs" in run.state else {}
-    return run.now_us >= at_us
+        yield from trial.play_to(run.now_us)
+    try:
+        while run.now_us < at_us:
+            trial.check_budget()
+            yield from trial.play_to(min(at_us, (run.now_us // STRIDE_US + 1) * STRIDE_US))
+            yield
+            if run.now_us % (10 * SECOND) == 0 and (costs := run.state.get("costs")):
+                bins |= costs["bins"]
+    finally:
+        bins |= run.state["costs"]["bins"] if "costs" in run.state else {}
 
 
 def _extend_stop(costs: CostsState, run: Run) -> int:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import pickle
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from itertools import chain
@@ -18,6 +17,7 @@ from server.narration.operation_words import writes_of
 from server.playground.promises import OUTAGES, candidates
 from server.playground.results import Result
 from server.run.run import Run
+from server.run.trial import Budget, OverBudget, RunSnapshot, Trial
 from server.schema import OfferState
 from server.work import Work
 
@@ -59,19 +59,19 @@ def _first_that_works(
     run: Run,
     result: Result,
     repairs: Iterable[list[str]],
-    works: Callable[[Run, list[str], Result], Work[bool]],
+    works: Callable[[Trial[Run], list[str], Result], Work[bool]],
 ) -> Work[OfferState | None]:
     """Try doing nothing and then each repair, on copies of a run. Return None if doing nothing works."""
     if run.feed is not None or run.simulation.operation_count > OPERATIONS_MAX or not run.script.is_done:
         return None
-    frozen, spent = pickle.dumps(run, pickle.HIGHEST_PROTOCOL), 0
+    snapshot, budget = RunSnapshot(run), Budget(EVENTS_MAX, is_soft=True)
     erasing: OfferState | None = None
     warning = ""
     for lines in [[], *repairs]:
-        copy: Run = pickle.loads(frozen)
-        before, kept = copy.event_count, _kept_writes(copy)
+        trial = snapshot.trial(budget)
+        copy, kept = trial.run, _kept_writes(trial.run)
         with suppress(CommandRefused), copy.fast_forward():
-            if (yield from works(copy, lines, result)):
+            if (yield from works(trial, lines, result)):
                 if not lines:
                     return None
                 erased = [each.noun for each in kept if not copy.account.having(each)]
@@ -82,7 +82,9 @@ def _first_that_works(
                 erasing = erasing or offer
             elif not warning:
                 warning = _promotion_warning(run, copy, lines)
-        if (spent := spent + copy.event_count - before) > EVENTS_MAX:
+        try:
+            trial.check_budget()
+        except OverBudget:
             break
         yield
     return erasing
@@ -116,20 +118,20 @@ def _label(lines: list[str], erased: list[str], system: str) -> str:
     return f"Erase {writes_of(erased)}, which got an OK, and {deeds}" if erased else capital(deeds)
 
 
-def _works(run: Run, lines: list[str], result: Result) -> Work[bool]:
+def _works(trial: Trial[Run], lines: list[str], result: Result) -> Work[bool]:
     """Give some commands, and return whether the result's trouble is over and a new write gets its OK."""
+    run = trial.run
     account, lost = run.account, run.judges.lost_count
     shards = range(account.cluster.shard_count)
     rivals = _rival_count(run)
-    for line in lines:
-        run.command(line)
+    trial.give(*lines)
     if any(run.narrator.memory.loads.values()):
-        run.command("load stop")
+        trial.give("load stop")
     for _ in range(2):  # The first write may only teach its client who leads.
-        yield from _play(run, FAILOVER_US, lambda: not _awaits_leader(run))
+        yield from trial.until(lambda: not _awaits_leader(run), FAILOVER_US)
         run.execute(_new_write(run, result))
         write = account.operations[run.simulation.operation_count]
-        yield from _play(run, ANSWER_US, lambda: False)
+        yield from trial.until(lambda: False, ANSWER_US)
         if not write.is_acknowledged:
             continue
         if result.repair and result.operations[-1].answered_by not in account.having(write):
@@ -139,26 +141,26 @@ def _works(run: Run, lines: list[str], result: Result) -> Work[bool]:
     return False
 
 
-def _ends_wait(run: Run, lines: list[str], result: Result) -> Work[bool]:
+def _ends_wait(trial: Trial[Run], lines: list[str], result: Result) -> Work[bool]:
     """Like `_works`, but the result's own write mustn't be left hanging, as it would at a frozen node."""
-    write = run.account.operations.get(result.operations[-1].operation)
-    works = yield from _works(run, lines, result)
+    write = trial.run.account.operations.get(result.operations[-1].operation)
+    works = yield from _works(trial, lines, result)
     return works and (write is None or write.outcome != "pending")
 
 
-def _rescues(run: Run, lines: list[str], result: Result) -> Work[bool]:
+def _rescues(trial: Trial[Run], lines: list[str], result: Result) -> Work[bool]:
     """Give some commands, and return whether the result's own write gets its OK, and the trouble is over.
 
     Without any commands, it's enough that its client doesn't give up, or that the cluster recovers."""
+    run = trial.run
     write, lost = run.account.operations[result.operations[-1].operation], run.judges.lost_count
-    for line in lines:
-        run.command(line)
-    yield from _play(run, READING_US, lambda: write.outcome != "pending")
+    trial.give(*lines)
+    yield from trial.until(lambda: write.outcome != "pending", READING_US)
     if not lines and write.outcome in ("ok", "pending"):
         return True
     if lines and (not write.is_acknowledged or run.judges.lost_count > lost):
         return False
-    return (yield from _works(run, [], result))
+    return (yield from _works(trial, [], result))
 
 
 def _rival_count(run: Run) -> int:
@@ -178,14 +180,6 @@ def _new_write(run: Run, result: Result) -> Write:
     operation = result.operations[-1]
     policy = None if run.account.family.clients_choose_policy else operation.replication
     return Write(operation.key, "0", operation.client, None, policy)
-
-
-def _play(run: Run, time_us: int, is_done: Callable[[], bool]) -> Work[None]:
-    until_us = run.now_us + time_us
-    while not is_done() and (next_us := run.next_at_us()) is not None and next_us <= until_us:
-        run.stride(until_us)
-        run.take_steps()
-        yield
 
 
 def _repairs(run: Run, result: Result) -> Iterator[list[str]]:

@@ -17,6 +17,7 @@ from server.run.moves import KeptDrag, MovedRun, Selection, play_out, select, si
 from server.run.rerun import figure_steps
 from server.run.run import Run
 from server.run.script_player import ScriptPlayer
+from server.run.trial import Budget, Trial
 from server.work import Work
 
 TOO_HEAVY = "This run is too busy to play again while you drag. Try it in a shorter run without traffic."
@@ -61,13 +62,12 @@ class Drags:
             # Nothing shows that a leader who's cut off will be replaced, but the room's run may know.
             until_us = request.until_us or takeover_us(own) + (to_us or 0) - at_us
         run = yield from self._fork(room, from_us)
-        count, events_max = len(run.commands), run.event_count + self._table.limits.dragged_events_max
+        trial = Trial(run, Budget(self._table.limits.dragged_events_max, TOO_HEAVY), keeps_steps=True)
+        count = len(run.commands)
         steps: list[StepFrame] = []
 
         def play() -> Work[None]:
-            for _ in play_out(run, commands, until_us, settles=not request.until_us):
-                if run.event_count > events_max:
-                    raise CommandRefused(TOO_HEAVY)
+            for _ in play_out(trial, commands, until_us, settles=not request.until_us):
                 steps.extend(figure_steps(run))
                 yield
 

@@ -12,7 +12,7 @@ from server.rooms.actions import Actions
 from server.rooms.broadcast import Delivery
 from server.rooms.replayer import Replayer
 from server.rooms.table import RoomTable
-from server.run.rerun import as_start
+from server.run.rerun import Rerun, as_start
 from server.run.retiming import Retiming
 from server.run.scenario import overridden
 from server.work import Work
@@ -41,9 +41,8 @@ def replay_under(
             return None
         course, opening_us = run.course(), next(iter((room.start.what_if or [])[2:]), 0)
     settings = {**room.start.settings, change.setting: change.value}
-    retiming = Retiming(
-        run.scenario, replace(run.scenario, settings=overridden(run.scenario.settings, settings))
-    )
+    changed = replace(run.scenario, settings=overridden(run.scenario.settings, settings))
+    retiming = Retiming(run.scenario, Rerun(changed))
     earlier = [
         each
         for each in (*course.given, *course.coming)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from typing import Literal, TypedDict
 
@@ -13,8 +13,9 @@ from server.cluster.commands import CommandRefused
 from server.language import parse
 from server.run.branches import TimedCommand
 from server.run.frames import StepFrame
-from server.run.replay import give, play_again
 from server.run.run import Run
+from server.run.trial import Trial
+from server.work import Work
 
 Handle = Literal["crash", "split", "read"]
 
@@ -128,14 +129,19 @@ def side_effects(
     return f"“{pushed[0]}” has moved along, so that it still comes afterwards." if pushed else ""
 
 
-def play_out(run: Run, commands: Sequence[TimedCommand], until_us: int, *, settles: bool) -> Iterator[None]:
+def play_out(
+    trial: Trial[Run], commands: Sequence[TimedCommand], until_us: int, *, settles: bool
+) -> Work[None]:
     """Give commands, leaving out those that are refused. Play until a moment, and on if the run `settles`."""
-    yield from give(run, commands, may_differ=True)
-    yield from play_again(run, (), max(until_us, run.now_us))
+    run = trial.run
+    for command in commands:
+        yield from trial.replay(command)
+        yield
+    yield from trial.play_to(max(until_us, run.now_us))
     end_us, is_calm = run.now_us + SETTLING_US_MAX, False
     while settles and not is_calm and run.now_us < end_us:
         was_waiting = _is_waiting(run)
-        yield from play_again(run, (), run.now_us + CALM_US)
+        yield from trial.play_to(run.now_us + CALM_US)
         is_calm = not (was_waiting or _is_waiting(run))
 
 

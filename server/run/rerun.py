@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 
-from server.cluster.commands import CommandRefused
 from server.guarantees import Life
 from server.language import Wait, parse, print_command
 from server.run.branches import TimedCommand
@@ -14,6 +13,7 @@ from server.run.run import Run
 from server.run.scenario import Scenario, ScriptLine
 from server.run.scenario_writer import write_scenario
 from server.run.start import OWN, Start
+from server.run.trial import Budget, Trial
 from server.work import Work
 
 DRAWN = {
@@ -21,47 +21,27 @@ DRAWN = {
     "assignments",
 }  # fmt: skip
 """The parts of the state that a space-time figure reads."""
+TOO_LONG_WITHOUT = "This run is too long to play again without a command."
 
 
 class Rerun(Run):
-    """A scenario's cluster without its script. No page draws it."""
+    """A scenario's cluster without its script, for a `Trial` to play. No page draws the run."""
 
     def __init__(self, scenario: Scenario, operations_shown: int = 200) -> None:
         super().__init__(
             scenario=replace(scenario, script=()), operations_shown=operations_shown, is_drawn=False
         )
 
-    def play_until(self, until_us: int, after: int | None = None) -> Work[None]:
-        """Play up to a moment or, within that moment, up to an event. Pause after every batch."""
-        while (next_us := self.next_at_us()) is not None and next_us <= until_us:
-            if after is not None and self.now_us == until_us and self.event_count > after:
-                return
-            if not self.play_batch(until_us - 1):
-                self.step()
-            self.take_steps()
-            yield
-        self.pass_time(until_us)
-
-    def give(self, command: TimedCommand, *, is_exact: bool = False) -> Work[bool]:
-        """Give a command at its time, and return False if it makes no sense in this run.
-
-        `is_exact` says that nothing has differed so far, so events still have their numbers."""
-        yield from self.play_until(command.at_us, command.after if is_exact else None)
-        try:
-            self.command(command.text)
-        except CommandRefused:
-            return False
-        return True
+    def stride(self, until_us: int) -> None:
+        """Take a whole batch of steps whenever possible, because nobody watches a rerun."""
+        if not self.play_batch(until_us):
+            self.step()
 
     def play_without(
         self, commands: Sequence[TimedCommand], omitted: Collection[int], events_max: int
     ) -> Work[None]:
-        """Give all commands but those at some positions. Raises `CommandRefused` after too many events."""
-        for position, command in enumerate(commands):
-            for _ in () if position in omitted else self.give(command, is_exact=position < min(omitted)):
-                if self.event_count > events_max:
-                    raise CommandRefused("This run is too long to play again without a command.")
-                yield
+        """Give all commands but those at some positions. Raises `OverBudget`."""
+        return Trial.from_start(self, Budget(events_max, TOO_LONG_WITHOUT)).replay_all(commands, omitted)
 
     def counterpart(self, operation: Life) -> Life | None:
         """Return this run's version of another run's operation. Its number may differ, but not its call."""

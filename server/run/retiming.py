@@ -10,11 +10,12 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from server.cluster import events
-from server.cluster.commands import OPERATIONS, CommandRefused
+from server.cluster.commands import OPERATIONS
 from server.language import parse
 from server.run.branches import TimedCommand
 from server.run.rerun import Rerun
 from server.run.scenario import Scenario
+from server.run.trial import Budget, Trial
 from server.work import Work
 
 ANSWER_US_MAX = 60_000_000
@@ -22,6 +23,7 @@ ANSWER_US_MAX = 60_000_000
 TAKEOVER_US_MAX = 2_000_000
 """A command within this time of a takeover follows it, and waits this long for one that doesn't come."""
 EVENTS_MAX = 80_000
+TOO_LONG = "This run is too long to play again under another setting."
 UNNOTICED_US = 200_000
 """Jitter alone moves an answer by less than this."""
 
@@ -29,8 +31,10 @@ UNNOTICED_US = 200_000
 class Retiming:
     """Plays the two runs side by side. `new.commands` has the commands at their new times."""
 
-    def __init__(self, old: Scenario, new: Scenario | Rerun) -> None:
-        self.old, self.new = Rerun(old), new if isinstance(new, Rerun) else Rerun(new)
+    def __init__(self, old: Scenario, new: Rerun, new_events_max: int = EVENTS_MAX) -> None:
+        self.old_trial = Trial.from_start(Rerun(old), Budget(EVENTS_MAX, TOO_LONG))
+        self.new_trial = Trial.from_start(new, Budget(new_events_max, TOO_LONG))
+        self.old, self.new = self.old_trial.run, new
         self.numbers: dict[int, int] = {}
         """For each operation that a command started in the old run, its number in the new one."""
         self.moved: list[TimedCommand] = []
@@ -42,9 +46,9 @@ class Retiming:
         """The operations that the old run still waits for."""
 
     def reach(self, at_us: int, after: int | None = None) -> Work[int]:
-        """Play up to a moment of the old run, and return its time in the new one. Raises `CommandRefused`."""
+        """Play up to a moment of the old run, and return its time in the new one. Raises `OverBudget`."""
         old, new = self.old, self.new
-        yield from self._play(old, at_us, after)
+        yield from self.old_trial.play_to(at_us, after)
         lives = old.judges.ledger.lives
         returns_us = {each: lives[each].returned_us for each in self._unanswered if each in lives}
         answered = sorted((us, each) for each, us in returns_us.items() if us is not None)
@@ -52,11 +56,13 @@ class Retiming:
             self._unanswered.remove(operation)
             life = new.judges.ledger.lives.get(self.numbers[operation])
             while life and life.returned_us is None and new.now_us < life.called_us + ANSWER_US_MAX:
-                yield from self._play(new, max(new.now_us, new.next_at_us() or new.now_us + ANSWER_US_MAX))
+                yield from self.new_trial.play_to(
+                    max(new.now_us, new.next_at_us() or new.now_us + ANSWER_US_MAX)
+                )
             if life and life.returned_us is not None:
                 self._later_us = life.returned_us - returned_us
         self._later_us = max(self._later_us, new.now_us - at_us)
-        yield from self._play(new, at_us + self._later_us)
+        yield from self.new_trial.play_to(at_us + self._later_us)
         return new.now_us
 
     def give(self, commands: Sequence[TimedCommand], left_out: Sequence[TimedCommand]) -> Work[None]:
@@ -65,9 +71,9 @@ class Retiming:
             later_us = self._later_us
             yield from self.reach(command.at_us, command.after)
             yield from self._await_takeover()
-            was_given = yield from self.old.give(command, is_exact=True)
+            was_given = yield from self.old_trial.replay(command, is_exact=True)
             if command in left_out or not (
-                yield from self.new.give(TimedCommand(self.new.now_us, command.text))
+                yield from self.new_trial.replay(TimedCommand(self.new.now_us, command.text))
             ):
                 continue
             if abs(self._later_us - later_us) > UNNOTICED_US:
@@ -86,14 +92,8 @@ class Retiming:
             return  # An earlier command has waited for it, or has brought it about.
         until_us = new.now_us + TAKEOVER_US_MAX
         while len(_leader_starts(new)) < len(starts) and new.now_us < until_us:
-            yield from self._play(new, min(until_us, max(new.now_us, new.next_at_us() or until_us)))
+            yield from self.new_trial.play_to(min(until_us, max(new.now_us, new.next_at_us() or until_us)))
             self._later_us, self.has_awaited_takeover = new.now_us - old.now_us, True
-
-    def _play(self, run: Rerun, until_us: int, after: int | None = None) -> Work[None]:
-        for _ in run.play_until(until_us, after):
-            if run.event_count > EVENTS_MAX:
-                raise CommandRefused("This run is too long to play again under another setting.")
-            yield
 
 
 def _leader_starts(run: Rerun) -> Sequence[events.LeaderStarted]:

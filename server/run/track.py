@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from bisect import bisect_right
 from collections.abc import Callable, Iterator, Sequence
+from contextlib import suppress
 from copy import deepcopy
 from itertools import chain
 from typing import NamedTuple, TypedDict
@@ -24,6 +25,7 @@ from server.run.recorded_source import UNCHANGEABLE
 from server.run.replay import give
 from server.run.run import Run
 from server.run.stops import StopFrame, applied_us, deciding, running_holders, stops
+from server.run.trial import Budget, OverBudget, Trial
 from server.work import Work
 
 EVENTS_BEFORE_MAX = 30_000
@@ -111,7 +113,7 @@ def track(write: TrackedWrite, begin: Begin, commands: Sequence[TimedCommand]) -
 
     Raises `CommandRefused` if too much happened before it."""
     operation = write.operation
-    own = _Trial(*(yield from _begun(begin)), commands, operation)
+    own = _WriteReplay(*(yield from _begun(begin)), commands, operation)
     if write.called_sequence - own.run.event_count > EVENTS_BEFORE_MAX:
         raise CommandRefused(
             f"More than {EVENTS_BEFORE_MAX:,} events came before this write, too many to replay. Start a new "
@@ -120,20 +122,21 @@ def track(write: TrackedWrite, begin: Begin, commands: Sequence[TimedCommand]) -
     yield from own.play_until_asked()
     state = deepcopy(own.run.state)
     replication = own.life.replication or str(state["settings"]["replication"])
-    trials = {}
+    replays = {}
     for policy in ACKNOWLEDGE_POLICIES:
-        trial = own
+        replay = own
         if policy != replication:
-            trial = _Trial(*(yield from _begun(begin)), commands, operation)
-            trial.run.plain_operation = operation
-            yield from trial.play_until_asked()
-            trial.run.execute(SetSetting("replication", policy))
-            trial.run.fixed = ("replication",)
-        yield from trial.follow(write.lost_us)
-        trials[policy] = trial
-    decided = [deciding(trial.run, trial.life) for trial in trials.values()]
+            replay = _WriteReplay(*(yield from _begun(begin)), commands, operation)
+            replay.run.plain_operation = operation
+            yield from replay.play_until_asked()
+            replay.run.execute(SetSetting("replication", policy))
+            replay.run.fixed = ("replication",)
+        with suppress(OverBudget):
+            yield from replay.follow(write.lost_us)
+        replays[policy] = replay
+    decided = [deciding(replay.run, replay.life) for replay in replays.values()]
     heeded = {each.source for each in decided if each is not None}
-    frames = [trial.frame(policy, heeded) for policy, trial in trials.items()]
+    frames = [replay.frame(policy, heeded) for policy, replay in replays.items()]
     for frame in frames:
         for other in frames:
             frame["marks"][other["replication"]] = _mark(frame["stops"], other["stops"])
@@ -157,7 +160,7 @@ def _mark(here: Sequence[StopFrame], there: Sequence[StopFrame]) -> int | None:
     return same[0] if same else bisect_right(here, ok["at_us"], key=lambda stop: stop["at_us"]) - 1
 
 
-class _Trial:
+class _WriteReplay:
     """One replay of the write."""
 
     def __init__(
@@ -185,9 +188,11 @@ class _Trial:
             yield
 
     def follow(self, until_us: int) -> Work[None]:
-        """Play on until `until_us`, until the client has its outcome, and until the write has settled."""
+        """Play on until `until_us`, until the client has its outcome, and until the write has settled.
+
+        Raises `OverBudget`."""
         run, life = self.run, self.life
-        events_max = run.event_count + EVENTS_AFTER_MAX
+        trial = Trial(run, Budget(EVENTS_AFTER_MAX))
         ended_us: int | None = None
         for _ in self.moves:
             if life.confirmed_us in (None, run.now_us):
@@ -197,8 +202,7 @@ class _Trial:
             is_over = ended_us is not None and run.now_us >= until_us
             if is_over and (self._is_settled() or run.now_us > (ended_us or 0) + SETTLED_US):
                 break
-            if run.event_count > events_max:
-                break
+            trial.check_budget()
             yield
 
     def _missing(self) -> str:

@@ -22,10 +22,11 @@ from server.playground.results import Result
 from server.run.branches import TimedCommand
 from server.run.rerun import Rerun
 from server.run.run import Run
+from server.run.trial import OverBudget
 from server.schema import OfferState
 from server.why import outcomes
 from server.why.outcomes import AskedOutcome
-from server.why.search import EVENTS_MAX, OverBudget, Replays
+from server.why.search import EVENTS_MAX, Replays
 from server.why.waits import WaitBar, bars, tested_remedy
 from server.work import Work
 

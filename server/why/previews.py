@@ -20,8 +20,9 @@ from server.narration.words import listed
 from server.run.branches import TimedCommand
 from server.run.calm import FIRST_WRITE
 from server.run.frames import Preview
-from server.run.rerun import Rerun
+from server.run.rerun import TOO_LONG_WITHOUT, Rerun
 from server.run.run import Run
+from server.run.trial import Budget, OverBudget, Trial
 from server.sharing.links import SharedRun, scenario_of
 from server.why.explanation import with_names
 from server.why.outcomes import GRACE_US, is_stale
@@ -69,12 +70,15 @@ def of_link(shared: SharedRun) -> Work[Preview]:
         raise NoPreview
     run = Rerun(scenario_of(shared, ""))
     deeds = _deeds([parse(each.text, run.system) for each in given]) or list(range(first, len(given)))
-    texts = yield from _give(run, given[: deeds[0]], EVENTS_MAX)
-    first_us = given[deeds[0]].at_us
-    yield from _play(run, first_us, EVENTS_MAX, given[deeds[0]].after)
-    unsettled, leaders = [each for each in _asked(run) if _is_unsettled(run, each)], _leaders(run)
-    texts += yield from _give(run, given[deeds[0] :], EVENTS_MAX)
-    yield from _play(run, shared.end_us, EVENTS_MAX)
+    trial, first_us = Trial.from_start(run, Budget(EVENTS_MAX)), given[deeds[0]].at_us
+    try:
+        texts = yield from _give(trial, given[: deeds[0]])
+        yield from trial.play_to(first_us, given[deeds[0]].after)
+        unsettled, leaders = [each for each in _asked(run) if _is_unsettled(run, each)], _leaders(run)
+        texts += yield from _give(trial, given[deeds[0] :])
+        yield from trial.play_to(shared.end_us)
+    except OverBudget:
+        raise NoPreview from None
     outcome, about = _outcome(run, leaders, first_us, given[deeds[:DEEDS_MAX][-1]].at_us)
     named = [texts[at] for at in deeds[:DEEDS_MAX]]
     did = in_full_words(named, shared.system, inflect=third_person)
@@ -141,16 +145,21 @@ def _lost(run: Run, operations: Sequence[Life]) -> list[Life]:
 def of_omission(
     other: Rerun, given: Sequence[TimedCommand], request: Omission, events_max: int
 ) -> Work[Preview]:
-    """Return the preview of `other`, which has had the commands `given` but for some. Raises `NoPreview`."""
+    """Return the preview of `other`, which has had the commands `given` but for some.
+
+    Raises `NoPreview` or `OverBudget`."""
     omitted, until_us, operation = request
     run, omitted_us = Rerun(other.scenario), given[omitted[0]].at_us
-    texts = yield from _give(run, given[: omitted[0]], events_max)
-    yield from _play(run, omitted_us, events_max, given[omitted[0]].after)
+    trial, other_trial = (
+        Trial.from_start(each, Budget(events_max, TOO_LONG_WITHOUT)) for each in (run, other)
+    )
+    texts = yield from _give(trial, given[: omitted[0]])
+    yield from trial.play_to(omitted_us, given[omitted[0]].after)
     leaders = _leaders(run)
-    texts += yield from _give(run, given[omitted[0] :], events_max)
+    texts += yield from _give(trial, given[omitted[0] :])
     for end_us in range(until_us, until_us + GRACE_US, LEAD_US):
-        yield from _play(run, end_us, events_max)
-        yield from _play(other, end_us, events_max)
+        yield from trial.play_to(end_us)
+        yield from other_trial.play_to(end_us)
         if all(each.outcome != "pending" for each in _asked(other)):
             break
     outcome, from_us = next(_differences(run, other, operation, leaders, omitted_us))
@@ -201,23 +210,15 @@ def _change(run: Run, was: Life, other: Run, now: Life) -> str:
 # --- both ---
 
 
-def _play(run: Rerun, until_us: int, events_max: int, after: int | None = None) -> Work[None]:
-    """Play up to a moment. Raises `NoPreview`."""
-    for _ in run.play_until(until_us, after):
-        if run.event_count > events_max:
-            raise NoPreview
-        yield
-
-
-def _give(run: Rerun, commands: Sequence[TimedCommand], events_max: int) -> Work[list[str]]:
-    """Give commands, and return them with the names of their nodes. Raises `NoPreview`."""
+def _give(trial: Trial[Rerun], commands: Sequence[TimedCommand]) -> Work[list[str]]:
+    """Give commands, and return them with the names of their nodes. Raises `NoPreview` or `OverBudget`."""
     texts = []
     for command in commands:
-        yield from _play(run, command.at_us, events_max, command.after)
-        sequence = run.event_count
-        if not (yield from run.give(command, is_exact=True)):
+        yield from trial.play_to(command.at_us, command.after)
+        sequence = trial.run.event_count
+        if not (yield from trial.replay(command, is_exact=True)):
             raise NoPreview
-        texts.append(with_names(run, sequence, command.text))
+        texts.append(with_names(trial.run, sequence, command.text))
         yield
     return texts
 

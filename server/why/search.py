@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import pickle
 from collections.abc import Collection, Sequence
 from typing import NamedTuple
 
@@ -12,9 +11,10 @@ from server.language.grammar import commands_with
 from server.run.branches import TimedCommand
 from server.run.rerun import Rerun
 from server.run.scenario import Scenario
+from server.run.trial import Budget, RunSnapshot, Trial
 from server.systems import system_of
 from server.why.outcomes import AskedOutcome
-from server.work import Result, Work
+from server.work import Work
 
 EVENTS_MAX = 200_000
 """The budget of one question: the events of all its replays together."""
@@ -31,10 +31,6 @@ GRACE_CHECKS = 5
 _REPAIRS = commands_with("repair")
 """Leaving one of these out would make a new fault, so they're only suspected along with their fault."""
 _LASTING = commands_with("lasting")
-
-
-class OverBudget(Exception):
-    """The replays have used up `EVENTS_MAX`."""
 
 
 class FoundCauses(NamedTuple):
@@ -74,8 +70,7 @@ class Replays:
     def __init__(self, scenario: Scenario, given: Sequence[TimedCommand], operations_shown: int) -> None:
         self.scenario, self.given = scenario, list(given)
         self.actions = [parse(each.text, system_of(scenario.settings)) for each in given]
-        self.spent = 0
-        """The events that have been played."""
+        self.budget = Budget(EVENTS_MAX, counts_commands=False)
         self.sequences: list[int] = []
         """The event of each command in the original."""
         self._operations_shown = operations_shown
@@ -83,7 +78,7 @@ class Replays:
         """The commands that were given to a healthy cluster."""
         self._resuming: list[int] = []
         """The commands that brought a replaced leader back."""
-        self._copies: dict[tuple[int, frozenset[int]], bytes] = {}
+        self._copies: dict[tuple[int, frozenset[int]], RunSnapshot[Rerun]] = {}
         """The run just before a command, by that command and the earlier ones that were left out."""
         self._known: dict[tuple[frozenset[int], int], bool] = {}
         self._refused: dict[frozenset[int], set[int]] = {}
@@ -91,31 +86,19 @@ class Replays:
     def original(self, until_us: int, after: int | None) -> Work[Rerun]:
         """Play the run as it was, up to a moment."""
         run, copied = _SummarizedRerun(self.scenario, self._operations_shown), 0
+        trial = Trial(run, self.budget)
         for position, command in enumerate(self.given):
-            yield from self._counted(run, run.play_until(command.at_us, command.after))
+            yield from trial.play_to(command.at_us, command.after)
             copied = self._copy(run, position, frozenset(), copied)
             if run.account.is_healthy():
                 self._healthy.append(position)
             self.sequences.append(run.event_count)
             rivals = run.account.rivals()
-            yield from run.give(command, is_exact=True)
+            yield from trial.replay(command, is_exact=True)
             if len(run.account.rivals()) > len(rivals):
                 self._resuming.append(position)
-        yield from self._counted(run, run.play_until(until_us, after))
+        yield from trial.play_to(until_us, after)
         return run
-
-    def _counted(self, run: Rerun, work: Work[Result]) -> Work[Result]:
-        while True:
-            before = run.event_count
-            try:
-                next(work)
-            except StopIteration as end:
-                result: Result = end.value
-                return result
-            self.spent += run.event_count - before
-            if self.spent > EVENTS_MAX:
-                raise OverBudget
-            yield
 
     def _copy(self, run: Rerun, position: int, omitted: frozenset[int], copied: int) -> int:
         """Keep a copy if that's worth it, and return the number of events at the newest one."""
@@ -123,7 +106,7 @@ class Replays:
         is_suspect = not isinstance(self.actions[position], commands.OPERATIONS)
         if not (is_small and is_suspect) or run.event_count - copied < COPY_EVENTS_MIN:
             return copied
-        self._copies[_key(position, omitted)] = pickle.dumps(run, pickle.HIGHEST_PROTOCOL)
+        self._copies[_key(position, omitted)] = RunSnapshot(run)
         return run.event_count
 
     def happens(
@@ -132,49 +115,50 @@ class Replays:
         """Return whether an outcome happens without some commands."""
         key = frozenset(without), reseed.number if reseed else 0
         if key not in self._known:
-            run, condition = yield from self._replay(key[0], reseed, outcome.condition)
-            yield from self._counted(run, run.play_until(outcome.until_us))
-            while True:
-                found = run.holds(condition) if condition else outcome.happens(run)
-                if found or run.now_us >= outcome.until_us + outcome.grace_us:
-                    break
-                yield from self._counted(run, run.play_until(run.now_us + outcome.grace_us // GRACE_CHECKS))
-            self._known[key] = found
+            trial, condition = yield from self._replay(key[0], reseed, outcome.condition)
+            yield from trial.play_to(outcome.until_us)
+            run = trial.run
+            self._known[key] = yield from trial.until(
+                lambda: run.holds(condition) if condition else outcome.happens(run),
+                within_us=outcome.until_us + outcome.grace_us - run.now_us,
+                every_us=outcome.grace_us // GRACE_CHECKS,
+            )
         return self._known[key]
 
     def played_without(self, without: Collection[int], until_us: int) -> Work[Rerun]:
         """Return the run without some commands, at a moment."""
-        run, _ = yield from self._replay(frozenset(without), None, "")
-        yield from self._counted(run, run.play_until(until_us))
-        return run
+        trial, _ = yield from self._replay(frozenset(without), None, "")
+        yield from trial.play_to(until_us)
+        return trial.run
 
     def _replay(
         self, omitted: frozenset[int], reseed: Reseed | None, watched: str
-    ) -> Work[tuple[Rerun, Expression | None]]:
+    ) -> Work[tuple[Trial[Rerun], Expression | None]]:
         """Give every command but the omitted ones. A `watched` condition needs the run from its start."""
         reseeded_at = reseed.position if reseed else len(self.given)
-        first, run = self._newest_copy(omitted, -1 if watched else reseeded_at)
+        first, trial = self._newest_copy(omitted, -1 if watched else reseeded_at)
+        run = trial.run
         condition = run.condition(watched) if watched else None
         copied, refused = run.event_count, set()
         for position in range(first, len(self.given)):
             command = self.given[position]
             is_exact = position <= min((*omitted, reseeded_at))  # Until then, events keep their numbers.
-            yield from self._counted(run, run.play_until(command.at_us, command.after if is_exact else None))
+            yield from trial.play_to(command.at_us, command.after if is_exact else None)
             if not watched and position <= reseeded_at:
                 copied = self._copy(run, position, omitted, copied)
             if reseed and position == reseeded_at and isinstance(run.simulation, Simulation):
                 run.simulation.reseed(self.scenario.seed + reseed.number)
-            if position not in omitted and not (yield from run.give(command, is_exact=is_exact)):
+            if position not in omitted and not (yield from trial.replay(command, is_exact=is_exact)):
                 refused.add(position)
         self._refused.setdefault(omitted, refused)
-        return run, condition
+        return trial, condition
 
-    def _newest_copy(self, omitted: frozenset[int], position_max: int) -> tuple[int, Rerun]:
-        """Return the run to go on from, and the position of its next command."""
+    def _newest_copy(self, omitted: frozenset[int], position_max: int) -> tuple[int, Trial[Rerun]]:
+        """Return the position of the next command, and a trial that goes on from there."""
         for position in range(min(position_max, len(self.given) - 1), -1, -1):
             if (copy := self._copies.get(_key(position, omitted))) is not None:
-                return position, pickle.loads(copy)
-        return 0, Rerun(self.scenario, self._operations_shown)
+                return position, copy.trial(self.budget)
+        return 0, Trial(Rerun(self.scenario, self._operations_shown), self.budget)
 
     # --- the search ---
 
@@ -243,8 +227,8 @@ class Replays:
         """Drop the commands that only moved a random time, as replays with other random times show."""
         if len(kept) == 1 and not isinstance(self.actions[kept[0]], _LASTING):
             return kept  # Without it, the cluster is healthy.
-        others, spent, results = {*pool} - {*kept}, self.spent, list[bool]()
-        while kept and len(results) < SEEDS_MAX and self.spent - spent < SEED_EVENTS:
+        others, spent, results = {*pool} - {*kept}, self.budget.spent_events, list[bool]()
+        while kept and len(results) < SEEDS_MAX and self.budget.spent_events - spent < SEED_EVENTS:
             results.append((yield from self.happens(outcome, others, Reseed(kept[0], len(results) + 1))))
         needed = list(kept)
         for suspect in kept:

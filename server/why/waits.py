@@ -16,6 +16,7 @@ from server.mechanisms.context import Context
 from server.mechanisms.waits import had, replay_word, stopped_watermark, wait_of
 from server.narration.words import listed, named
 from server.run.rerun import Rerun
+from server.run.trial import Budget, Trial
 from server.schema import OfferState
 from server.view.remedies import offer, repair
 from server.why.outcomes import context
@@ -94,33 +95,29 @@ def tested_remedy(copy: Rerun, write: Life) -> Work[OfferState | None]:
     elif stopped_watermark(run):
         result = "the high watermark moved again"
     wait = wait_of(run, write)
-    took_us = yield from _trial(copy, write, remedy["commands"], wait.total_us // 2 if wait else 0)
+    took_us = yield from _probe_wait_us(copy, write, remedy["commands"], wait.total_us // 2 if wait else 0)
     if took_us is None:
         return None
     note = f"We tried that on a copy of this run, and {result.format(duration(took_us))}."
     return {**remedy, "label": copy.system.wording.say(remedy["label"]), "note": note}
 
 
-def _trial(copy: Rerun, write: Life, lines: list[str], enough_us: int) -> Work[int | None]:
+def _probe_wait_us(copy: Rerun, write: Life, lines: list[str], enough_us: int) -> Work[int | None]:
     """Return a write's wait after some commands, or None if they don't help.
 
     A lesser cause may still slow it down. Then the last test write has to be quicker than `enough_us`."""
-    events_max, probe, best_us = copy.event_count + TRIAL_EVENTS_MAX, None, None
-    with suppress(CommandRefused):
-        for line in lines:
-            copy.command(line)
+    trial, probe, best_us = Trial(copy, Budget(TRIAL_EVENTS_MAX)), None, None
+    with suppress(CommandRefused):  # This includes `OverBudget`.
+        trial.give(*lines)
         for _ in range(PROBES + 1):
-            for _ in copy.play_until(copy.now_us + copy.account.waits.scale.overdue_us):
-                if copy.event_count > events_max:
-                    return best_us
-                yield
+            yield from trial.play_to(copy.now_us + copy.account.waits.scale.overdue_us)
             run, best_us = context(copy, write.shard), None
             if probe and probe.is_acknowledged and not _has_weak_oks(run):
                 took_us = (probe.returned_us or 0) - probe.called_us
                 if wait_of(run, probe) is None:
                     return took_us
                 best_us = took_us if took_us < enough_us else None
-            copy.command(print_command(Write(write.key, "1", write.client)))
+            trial.give(print_command(Write(write.key, "1", write.client)))
             is_early = write.shard in copy.account.fallbacks  # Its wait would be that of the fallback.
             probe = None if is_early else copy.judges.life(copy.simulation.operation_count)
     return best_us

@@ -34,6 +34,7 @@ from server.run.rerun import Rerun
 from server.run.run import Run
 from server.run.scenario import Scenario
 from server.run.scenario_reader import read_settings
+from server.run.trial import Trial
 from server.systems.modes import PATRONI_MODES, modes_of
 from server.why import outcomes
 from server.why.explanation import Explanation, WhyQuestion, explain
@@ -67,9 +68,11 @@ def replayed(run: Run, omitted: set[int], until_us: int, scenario: Scenario | No
     for position, command in enumerate(run.commands):
         if position not in omitted and command.at_us <= until_us:
             finish(
-                other.give(command, is_exact=scenario is None and position < min(omitted, default=1 << 30))
+                Trial(other).replay(
+                    command, is_exact=scenario is None and position < min(omitted, default=1 << 30)
+                )
             )
-    finish(other.play_until(max(until_us, other.now_us)))
+    finish(Trial(other).play_to(max(until_us, other.now_us)))
     return other
 
 
@@ -118,7 +121,7 @@ def these_are_the_causes(run: PlaygroundRun) -> Iterator[str]:
         while not outcome.happens(other):
             if other.now_us >= outcome.until_us + outcome.grace_us:
                 return False
-            finish(other.play_until(other.now_us + outcome.grace_us // 5))
+            finish(Trial(other).play_to(other.now_us + outcome.grace_us // 5))
         return True
 
     if page_question(run).operation and happens(named):
@@ -211,9 +214,9 @@ def this_is_so_now(run: PlaygroundRun) -> Iterator[str]:
 def _needs_copy(scenario: Scenario) -> bool:
     """Return whether a healthy cluster only says OK once a follower has the write."""
     other = Rerun(scenario)
-    finish(other.play_until(25 * SECOND))  # Patroni takes a while to pick its synchronous standby.
+    finish(Trial(other).play_to(25 * SECOND))  # Patroni takes a while to pick its synchronous standby.
     other.command("write x 1")
-    finish(other.play_until(35 * SECOND))
+    finish(Trial(other).play_to(35 * SECOND))
     return bool(other.account.confirmations.get(1) and other.account.confirmations[1].followers)
 
 

@@ -4,6 +4,7 @@ import pytest
 
 from server.mechanisms.losses import prospect
 from server.playground.cures import find_cure
+from server.run.rerun import Rerun
 from server.run.retiming import Retiming
 from server.run.scenario_reader import read_scenario
 from server.why import outcomes
@@ -109,7 +110,7 @@ def test_the_card_gives_the_rule_behind_the_summary():
 def test_the_cards_replay_times_its_commands_like_a_what_if(script):
     one = play("textbook", script)
     replay = read_scenario(advice(one).start.file, "replay")
-    what_if = Retiming(one.run.scenario, replay)
+    what_if = Retiming(one.run.scenario, Rerun(replay))
     finish(what_if.give(one.run.commands, ()))
     assert [each.at_us for each in replay.script[:3]] == [each.at_us for each in what_if.new.commands]
 
