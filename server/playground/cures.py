@@ -244,8 +244,6 @@ class _CureRerun(Rerun):
             yield from self._give_all()
             yield from self._write_again()
         except OverBudget:
-            if not self.trial.budget.is_exceeded:
-                raise  # The original ran out, which only rules out this candidate.
             return False
         try:
             yield from self.trial.play_to(max(self.now_us, self.end_us + SETTLED_US))

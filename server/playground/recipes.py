@@ -59,8 +59,6 @@ class RecipeStep:
     """The condition without which pressing the button is no use any more."""
     aim: Mapping[str, str] = field(default_factory=dict)
     """The `client` and the `node` of a write or a read."""
-    holds: bool = True
-    """Has no effect. A recipe file that was copied from an earlier release may still set this field."""
 
 
 @dataclass(frozen=True, slots=True)

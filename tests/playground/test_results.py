@@ -299,6 +299,9 @@ def test_the_search_pauses_often_and_gives_up_on_a_long_run(monkeypatch: pytest.
     player = played(LOSE)
     run, result = cures.find_result(player.run, player.state["result"]["id"])
     assert sum(1 for _ in cures.find_cure(run, result)) > 10
+    with monkeypatch.context() as patch:  # If the original runs out, no setting has been ruled out.
+        patch.setattr("server.run.retiming.EVENTS_MAX", 1)
+        assert finish(cures.find_cure(run, result)) == cures.Cure(cures.TOO_LONG)
     monkeypatch.setattr(cures, "EVENTS_MAX", result.sequence - 1)
     assert finish(cures.find_cure(run, result)) == cures.Cure(cures.TOO_LONG)
 
