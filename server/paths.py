@@ -39,23 +39,16 @@ def folder(name: str) -> Path:
 
 def data_folder() -> Path:
     """Return this platform's folder for a user's application data."""
-    home = Path.home()
-    if sys.platform == "win32":
-        base = Path(os.environ.get("LOCALAPPDATA") or home / "AppData" / "Local")
-    elif sys.platform == "darwin":
-        base = home / "Library" / "Application Support"
-    else:
-        base = Path(os.environ.get("XDG_DATA_HOME") or home / ".local" / "share")
-    return base / NAME
+    import platformdirs  # The build and the browser import this module without it.
+
+    return platformdirs.user_data_path(NAME, appauthor=False)
 
 
 def cache_folder() -> Path:
     """Return this platform's folder for downloads that can be fetched again."""
-    if sys.platform == "win32":
-        return data_folder() / "cache"
-    if sys.platform == "darwin":
-        return Path.home() / "Library" / "Caches" / NAME
-    return Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / NAME
+    import platformdirs
+
+    return platformdirs.user_cache_path(NAME, appauthor=False)
 
 
 def missing() -> str | None:

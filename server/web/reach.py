@@ -5,9 +5,6 @@ from __future__ import annotations
 import io
 import ipaddress
 import re
-import socket
-import sys
-from contextlib import suppress
 
 import flask
 import segno
@@ -46,20 +43,12 @@ def addresses() -> tuple[list[str], str | None]:
 
 def own_addresses() -> list[str]:
     """Return this computer's IPv4 addresses on its networks. Nothing is sent to find them."""
-    found: list[str] = []
-    if sys.platform == "win32":
-        with suppress(OSError):
-            found = socket.gethostbyname_ex(socket.gethostname())[2]
-    else:
-        import fcntl
+    import ifaddr  # Importing it is slow, and a server on loopback never needs it.
 
-        get_address = 0x8915 if sys.platform == "linux" else 0xC0206921  # SIOCGIFADDR
-        with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as unused:
-            # Wi-Fi and Ethernet come before the bridges and tunnels of containers and VPNs.
-            for _, name in sorted(socket.if_nameindex(), key=lambda each: not each[1].startswith(("w", "e"))):
-                with suppress(OSError):  # The interface has no address.
-                    answer = fcntl.ioctl(unused.fileno(), get_address, name.encode().ljust(40, b"\0"))
-                    found.append(socket.inet_ntoa(answer[20:24]))
+    # Wi-Fi and Ethernet come before the bridges and tunnels of containers and VPNs.
+    adapters = sorted(ifaddr.get_adapters(), key=lambda each: not each.name.startswith(("w", "e")))
+    of_each = ([str(each.ip) for each in adapter.ips if each.is_IPv4] for adapter in adapters)
+    found = [own[0] for own in of_each if own]
     return [each for each in found if not is_loopback(each) and not ipaddress.ip_address(each).is_link_local]
 
 

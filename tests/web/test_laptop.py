@@ -14,6 +14,7 @@ from types import SimpleNamespace
 from typing import Any
 
 import flask
+import ifaddr
 import pytest
 import requests
 
@@ -112,6 +113,22 @@ def test_the_printed_addresses_can_be_opened(
     listener: Any = SimpleNamespace(getsockname=lambda: (host, 8000))
     printed = [word for word in listening.greeting(listener, "memory").split() if "://" in word]
     assert printed == [f"http://{each}:8000/" for each in shown]
+
+
+def test_phones_get_one_address_of_each_network_and_wi_fi_first(monkeypatch: pytest.MonkeyPatch) -> None:
+    networks: dict[str, list[Any]] = {
+        "lo": ["127.0.0.1"],
+        "docker0": ["172.17.0.1"],
+        "eth0": ["169.254.3.4"],
+        "wlan0": [("fe80::1", 0, 3), "192.0.2.7", "192.0.2.8"],
+        "tun0": [("2001:db8::1", 0, 0)],
+    }
+    adapters = [
+        ifaddr.Adapter(name, name, [ifaddr.IP(each, 24, name) for each in ips])
+        for name, ips in networks.items()
+    ]
+    monkeypatch.setattr(ifaddr, "get_adapters", lambda: adapters)
+    assert reach.own_addresses() == ["192.0.2.7", "172.17.0.1"]
 
 
 def test_an_installation_looks_at_its_static_files_once(

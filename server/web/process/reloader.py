@@ -5,14 +5,14 @@ from __future__ import annotations
 import argparse
 import signal
 import subprocess
+from contextlib import suppress
 from pathlib import Path
-from time import sleep
+
+import watchfiles
 
 import server
 from server import paths
 
-WATCH_SECONDS = 0.3
-"""How often `--dev` looks for changed files."""
 WATCHED = (".py", ".html", ".toml")
 
 
@@ -29,27 +29,15 @@ def serve_while_editing(flags: argparse.Namespace) -> int:
     if flags.database is not None:
         environment[paths.DATABASE] = flags.database
     folders = (Path(server.__file__).parent, paths.folder("templates"))
-    signals: list[int] = []
     for number in (signal.SIGINT, signal.SIGTERM):
-        signal.signal(number, lambda number, frame: signals.append(number))
-    child: subprocess.Popen[bytes] | None = None
-    seen: dict[Path, int] = {}
-    while not signals:
-        files = [path for folder in folders for path in folder.rglob("*") if path.suffix in WATCHED]
-        try:
-            found = {path: path.stat().st_mtime_ns for path in files}
-        except FileNotFoundError:  # An editor is replacing a file right now.
-            found = seen
-        if found != seen:
-            stop(child)
-            child, seen = subprocess.Popen(command, env=environment), found
-        sleep(WATCH_SECONDS)
-    return stop(child)
-
-
-def stop(child: subprocess.Popen[bytes] | None) -> int:
-    """Ask a server's process to stop, wait for it and return its exit code."""
-    if child is None:
-        return 0
-    child.terminate()
+        signal.signal(number, signal.default_int_handler)
+    child = subprocess.Popen(command, env=environment)
+    try:
+        with suppress(KeyboardInterrupt):
+            for _ in watchfiles.watch(*folders, watch_filter=lambda _, path: path.endswith(WATCHED)):
+                child.terminate()
+                child.wait()
+                child = subprocess.Popen(command, env=environment)
+    finally:
+        child.terminate()
     return child.wait()
