@@ -50,7 +50,7 @@ def main(arguments: list[str] | None = None) -> int:
     try:
         try:
             flags = parser().parse_args(with_subcommand(words))
-            console.prepare(as_json=getattr(flags, "json", False), as_csv=getattr(flags, "csv", False))
+            console.prepare(is_for_programs=getattr(flags, "json", False) or getattr(flags, "csv", False))
             status = delegate(flags)
         finally:
             sys.stdout.flush()
@@ -125,7 +125,7 @@ def parser() -> argparse.ArgumentParser:
     store.add_argument(
         "--data",
         metavar="DIR",
-        help=f"where to save rooms (default: {paths.data_folder()}). {paths.MEMORY} saves nothing",
+        help=f"where to save rooms (default: your data folder). {paths.MEMORY} saves nothing",
     )
     store.add_argument(
         "--database", metavar="URL", help=f"save them in PostgreSQL instead (default: ${paths.DATABASE})"

@@ -8,8 +8,9 @@ from typing import Any
 from server.api.calls import Call, Reply, data_reply
 from server.api.halls import described, order_refusal
 from server.api.service import Service
+from server.files.text import UnreadableFile, decode
 from server.lectures.handout import answer_picture, handout, pictured_sentence, summary_of, terms_of
-from server.lectures.order import Entry, RunningOrder, read_order
+from server.lectures.order import CALLED, Entry, RunningOrder, read_order
 from server.lectures.slides import Item
 from server.lectures.slides.schema import AnswerPicture
 from server.lessons import documents, lookup
@@ -91,7 +92,7 @@ def own_part(service: Service, call: Call) -> Work[Reply]:
     """Return `own_sheet` as HTML, without a page around it."""
     render = yield from service.host.renderer()
     try:
-        values = yield from own_sheet(service, call.body.decode(errors="replace"), "answers" in call.query)
-    except LessonError as problem:
+        values = yield from own_sheet(service, decode(call.body, CALLED), "answers" in call.query)
+    except (LessonError, UnreadableFile) as problem:
         return order_refusal(problem)
     return data_reply({"ok": True, "html": render("teach/sheet.html", **values)})

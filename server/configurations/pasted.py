@@ -7,7 +7,7 @@ import textwrap
 from dataclasses import dataclass, field
 
 from server.configurations.syntax import CALLED, SETTING_COMMAND, fault
-from server.files.text import FILE_BYTES_MAX, UnreadableFile, decode
+from server.files.text import FILE_BYTES_MAX, decode
 from server.files.yaml_repairs import ODD_SPACES
 from server.work import Work
 
@@ -93,13 +93,8 @@ def _decoded(content: bytes) -> str:
     if len(content) > FILE_BYTES_MAX:
         says = f"the file passes its limit of {FILE_BYTES_MAX // 1024} KiB here. Paste only a part of it."
         raise fault(says, content.count(b"\n", 0, FILE_BYTES_MAX) + 1)
-    try:
-        return decode(content, CALLED)
-    except UnreadableFile as problem:
-        if problem.line is None:
-            raise fault(problem.reason, content.partition(b"\0")[0].count(b"\n") + 1) from None
-        # An older encoding only affects comments and ignored values: all that we use is ASCII.
-        return decode(content.decode("utf-8", "replace").encode(), CALLED)
+    # All that we use is ASCII, so an accent in a comment doesn't matter.
+    return decode(content, CALLED, errors="replace")
 
 
 def _filled(text: str) -> Work[Pasted]:

@@ -135,9 +135,7 @@ def main(
             for promise in tally.broken:
                 print(_tell_breach(tally, promise, plan), file=to, flush=True)
     if as_json:
-        print(
-            json.dumps({"held": not is_broken, "results": documents}, ensure_ascii=False, indent=1), file=to
-        )
+        print(json.dumps({"held": not is_broken, "results": documents}, indent=1), file=to)
     return BROKEN if is_broken else ALL_HELD
 
 

@@ -79,7 +79,7 @@ def check(path: Path, stage: int, out: Path | None, *, as_json: bool, seed: int 
     story = verdict["story"]
     if as_json:
         fields = {name: value for name, value in verdict.items() if name != "story"}
-        print(json.dumps(fields, indent=2, ensure_ascii=False))
+        print(json.dumps(fields, indent=2))
     elif verdict["outcome"] in ("unloadable", "undecided"):
         print(f"{_place(path, verdict['line'])}: {verdict['says']}", file=sys.stderr)
     elif verdict["outcome"] == "passed":

@@ -182,7 +182,7 @@ def _tell(title: list[str], steps: list[StepFrame], out: TextIO | None) -> None:
 
 def _print_json(document: dict[str, Any], out: TextIO) -> None:
     """Print a document in pieces: all at once, its text would take more memory than the run."""
-    pieces = json.JSONEncoder(ensure_ascii=False, indent=1).iterencode(document)
+    pieces = json.JSONEncoder(indent=1).iterencode(document)
     while text := "".join(islice(pieces, 10_000)):
         out.write(text)
     out.write("\n")

@@ -32,6 +32,7 @@ LIBRARIES = {
     "markdown-it-py": "markdown_it",
     "mdurl": "mdurl",
     "PyYAML": "yaml",
+    "webencodings": "webencodings",
     "Jinja2": "jinja2",
     "MarkupSafe": "markupsafe",
 }

@@ -80,7 +80,7 @@ def test_every_handler_finds_its_modules_and_files(python: Python) -> None:
         f"experiments/{experiment}/results.json",
     ):
         assert response(python, type="request", path=path)["status"] == 200, path
-    for encoding in ("utf-16", "utf-32", "utf-8-sig", "cp1252"):
+    for encoding in ("utf-8", "utf-8-sig", "utf-16"):
         assert (
             python(f"from server.files.text import decode\ndecode('Größe'.encode('{encoding}'), '')")
             == "Größe"

@@ -203,7 +203,9 @@ def test_files_and_the_keyboard(page: Page, tmp_path: Path) -> None:
 
     for content, says in {
         "# größer\r\nb = 1\r\n".encode("utf-16"): "Opened mine.py",
-        b"\x89PNG\0\0": "no Python",
+        "# größer".encode("cp1252"): "mine.py isn’t a text file in UTF-8",
+        b" \n": "no Python",
+        b"\x89PNG\0\0": "Save the file as UTF-8",
         b"#" * (CODE_CHARACTERS_MAX + 1): "20,000 characters",
     }.items():
         path.write_bytes(content)

@@ -252,10 +252,29 @@ def test_progress_can_be_taken_along(learner: Learner, tmp_path: Path, make_cont
         other.locator("#import").set_input_files(bad)
         expect(says).to_contain_text(told)
         expect(says).to_contain_text("Nothing was changed.")
+
+    def load(content: bytes) -> None:
+        says.evaluate("element => (element.textContent = '')")
+        other.locator("#import").set_input_files(
+            {"name": "p.json", "mimeType": "text/plain", "buffer": content}
+        )
+
+    saved = file.read_text("utf-8")
+    for encoding in ("cp1252", "utf-16-le", "utf-16-be", "utf-32"):
+        load(f"{saved} é".encode(encoding))
+        expect(says).to_contain_text(
+            "p.json isn’t a text file in UTF-8, so nothing was changed. Save the file"
+        )
+    load("\ufffd".encode())  # A file may have this character itself.
+    expect(says).to_contain_text("it isn’t JSON")
     entry = other.locator('[data-entry="sample"]')
     expect(entry).not_to_contain_text("1 of 5 done")
-    other.locator("#import").set_input_files(file)
-    expect(says).to_contain_text("Added: 1 step done")
+    for content in (
+        saved.encode(),
+        *(f"\ufeff{saved}".encode(each) for each in ("utf-8", "utf-16-le", "utf-16-be")),
+    ):
+        load(content)
+        expect(says).to_contain_text("Added: 1 step done")
     expect(entry).to_contain_text("1 of 5 done")
     expect(other.locator("#continue")).to_have_text("Continue with A sample lesson")
 

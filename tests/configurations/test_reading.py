@@ -107,6 +107,7 @@ def test_the_way_a_file_was_saved_changes_nothing_and_no_ignored_value_comes_bac
         text.replace("\n", "\r\n").encode("utf-16"),
         text.encode("utf-8-sig"),
         f"{text}# реплика\n".encode("cp1251"),
+        f"{text}# réplica\n".encode("latin-1"),
         textwrap.indent(text, "\xa0\xa0") + "```\n",
     ):
         assert read(variant) == answer
@@ -126,7 +127,8 @@ def test_the_configuration_that_we_write_can_be_pasted(system: str) -> None:
     [
         (" \n", None, "nothing here"),
         (f"# nginx\n\nuser {SECRET};", 3, "doesn't look like"),
-        (b"\x89PNG\r\n\x1a\n\0\0", 3, "isn't a text file"),
+        (b"\x89PNG\r\n\x1a\n\0\0", None, "isn't a text file"),
+        ("fsync = on".encode("utf-16-le"), None, "Save the file as UTF-8"),
         ("fsync = on\n" * FILE_BYTES_MAX, FILE_BYTES_MAX // 11 + 1, "256 KiB"),
         (f"fsync = on\nprimary_conninfo = 'password={SECRET}", 2, "single quotes"),
         (f"fsync = on\n={SECRET}", 2, "isn't a setting"),

@@ -1,4 +1,4 @@
-"""Text files are read the same, however they were saved."""
+"""A text file is UTF-8, or UTF-16 with its byte order mark."""
 
 from __future__ import annotations
 
@@ -14,17 +14,21 @@ TEXT = "title: José’s “Größe” – 5 µs\nseed: 1\n"
 
 
 @pytest.mark.parametrize("line_end", ["\n", "\r\n", "\r"])
-@pytest.mark.parametrize("mark", ["", "\ufeff"])
-@pytest.mark.parametrize("encoding", ["utf-8", "utf-16-le", "utf-16-be", "utf-32-le", "utf-32-be"])
-def test_unicode_is_read_with_any_mark_and_line_end(encoding: str, mark: str, line_end: str) -> None:
+@pytest.mark.parametrize(
+    ("encoding", "mark"),
+    [("utf-8", ""), ("utf-8", "\ufeff"), ("utf-16-le", "\ufeff"), ("utf-16-be", "\ufeff")],
+)
+def test_unicode_is_read_with_any_line_end(encoding: str, mark: str, line_end: str) -> None:
     """Notepad and PowerShell save these."""
     text = f"{TEXT}about: 日本語 🙂\n"
     assert decode((mark + text.replace("\n", line_end)).encode(encoding), "a.yaml") == text
 
 
-def test_windows_1252_is_read_when_it_needs_no_guess() -> None:
-    """These characters have the same bytes in Western and Central Europe."""
-    assert decode(TEXT.encode("cp1252"), "a.yaml") == TEXT
+@pytest.mark.parametrize("text", [TEXT, "seed: 1\n"])
+@pytest.mark.parametrize("encoding", ["utf-16-le", "utf-16-be", "utf-32", "utf-32-le", "utf-32-be"])
+def test_utf_32_and_unmarked_utf_16_are_refused(encoding: str, text: str) -> None:
+    with pytest.raises(CommandRefused, match=r"^a\.yaml.* Save the file as UTF-8"):
+        decode(text.encode(encoding), "a.yaml")
 
 
 def test_files_joined_on_windows_are_one_text() -> None:
@@ -35,7 +39,7 @@ def test_files_joined_on_windows_are_one_text() -> None:
 @pytest.mark.parametrize(
     "title",
     [
-        "Počítač".encode("cp1250"),
+        "José’s".encode("cp1252"),
         "Łódź".encode("cp1250"),
         "звон".encode("cp1251"),
         "リーダー".encode("shift_jis"),
@@ -54,7 +58,7 @@ def test_other_code_pages_are_refused_rather_than_garbled(title: bytes) -> None:
 )
 def test_what_is_not_plain_text_is_refused(content: bytes) -> None:
     """A picture, an archive, half a character, a zero byte, and TextEdit's rich text."""
-    with pytest.raises(CommandRefused, match=r"^a\.yaml: this isn't a text file"):
+    with pytest.raises(CommandRefused, match=r"^a\.yaml.*: this isn't a text file.* Save the file as UTF-8"):
         decode(content, "a.yaml")
 
 

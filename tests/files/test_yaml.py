@@ -131,7 +131,7 @@ def test_a_pasted_scenario_is_the_same_scenario(how: str) -> None:
     assert read_scenario(SAME[how], "a.yaml") == read_scenario(PLAIN, "a.yaml")
 
 
-@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "cp1252"])
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
 def test_a_scenario_saved_on_windows_is_the_same_scenario(encoding: str, tmp_path: Path) -> None:
     """These are Notepad's choices."""
     text = PLAIN.replace("One", "José’s")

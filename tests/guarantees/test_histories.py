@@ -301,7 +301,7 @@ def test_unreadable_paths_are_refused(tmp_path: Path) -> None:
     assert "none: No such file or directory." in checked(tmp_path / "none")[1]
     assert checked(tmp_path)[1].startswith(f"{tmp_path}: ")
     (tmp_path / "bytes").write_bytes(b"\xff\xfe\x00")
-    assert checked(tmp_path / "bytes")[1].startswith("bytes: this isn't a text file")
+    assert checked(tmp_path / "bytes")[1].startswith("bytes, line 1: this isn't a text file")
     with pytest.raises(HistoryError):
         operations_in(tmp_path / "none")
 

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import test, { beforeEach } from "node:test";
 
 import { masteryOf, nextNumber, noteAnswer } from "../../static/js/learner/mastery.js";
-import { decoded, exported, imported } from "../../static/js/learner/progress-file.js";
+import { exported, imported } from "../../static/js/learner/progress-file.js";
 import * as progress from "../../static/js/learner/progress.js";
 import { dueWords, goneWords, sortDue, waitingWords } from "../../static/js/lessons/review-words.js";
 
@@ -136,15 +136,10 @@ test("damaged progress is set aside before anything replaces it", () => {
   }
 });
 
-test("a file is read in any encoding that Windows saves, and counts a step once", () => {
+test("a file counts a step once", () => {
   const steps = { "lag/bet@1": done(), "lag/bet@2": done() };
-  const text = `\ufeff${JSON.stringify({ version: 1, steps, quizzes: { "lag/bet@1#why": quiz(1) } })}`;
-  for (const bytes of [
-    Buffer.from(text),
-    Buffer.from(text, "utf16le"),
-    Buffer.from(text, "utf16le").swap16(),
-  ])
-    assert.equal(imported(decoded(new Uint8Array(bytes).buffer)), "Added: 1 step done, 1 quiz item.");
+  const text = JSON.stringify({ version: 1, steps, quizzes: { "lag/bet@1#why": quiz(1) } });
+  assert.equal(imported(text), "Added: 1 step done, 1 quiz item.");
   assert.deepEqual(load().steps, steps);
 });
 

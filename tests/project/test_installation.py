@@ -11,7 +11,11 @@ import subprocess
 import sys
 from pathlib import Path
 
+import platformdirs
 import pytest
+from platformdirs.macos import MacOS
+from platformdirs.unix import Unix
+from platformdirs.windows import Windows
 
 import server
 from server import paths
@@ -179,34 +183,45 @@ def test_the_version_is_printed() -> None:
 
 @pytest.mark.slow
 def test_a_run_is_readable_on_a_windows_console(tmp_path: Path) -> None:
-    """In cp1252, `--json` keeps every character, and the text keeps what it can."""
+    """`--json` is ASCII and keeps every character. In cp1252, the text escapes what it can't show."""
     file = tmp_path / "scenario.yaml"
     file.write_text(f"title: {TEXT}\nscript: [expect leader == A]", "utf-8")
-    assert (
-        json.loads(python("-m", "server", "run", file, "--json", encoding="cp1252").stdout)["title"] == TEXT
-    )
+    for encoding in ("cp1252", "utf-8"):
+        printed = python("-m", "server", "run", file, "--json", encoding=encoding).stdout
+        assert json.loads(printed.decode("ascii"))["title"] == TEXT
     lines = python("-m", "server", "run", file, encoding="cp1252").stdout.decode("cp1252").splitlines()
-    assert lines[0] == r"Zoë -> \u6771\u4eac \U0001f642"
-    assert "  + leader == A" in lines
+    assert lines[0] == r"Zoë \u2192 \u6771\u4eac \U0001f642"
+    assert r"  \u2713 leader == A" in lines
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "ascii", "cp1252", "cp437", "shift_jis", "utf-16"])
 def test_programs_always_get_utf8(monkeypatch: pytest.MonkeyPatch, encoding: str) -> None:
-    """JSON and CSV come back unchanged, whatever the console's encoding."""
-
-    def printed(text: str, **form: bool) -> str:
-        monkeypatch.setattr(sys, "stdout", stream := io.TextIOWrapper(io.BytesIO(), encoding))
-        console.prepare(**form)
-        print(text, flush=True)
-        return stream.buffer.getvalue().decode()
-
-    broken = f"{TEXT} \udc80"  # As in a file name that isn't valid UTF-8.
-    assert json.loads(printed(json.dumps(broken, ensure_ascii=False), as_json=True)) == broken
-    assert list(csv.reader([printed(f"1,{TEXT}", as_csv=True)])) == [["1", TEXT]]
+    """CSV comes back unchanged, whatever the console's encoding."""
+    monkeypatch.setattr(sys, "stdout", stream := io.TextIOWrapper(io.BytesIO(), encoding))
+    console.prepare(is_for_programs=True)
+    print(f"1,{TEXT},\udc80", flush=True)  # The last is as in a file name that isn't valid UTF-8.
+    assert list(csv.reader([stream.buffer.getvalue().decode()])) == [["1", TEXT, r"\udc80"]]
 
 
-@pytest.mark.parametrize("sent", ["utf-8", "utf-8-sig", "cp1252"])
-def test_typed_lines_keep_their_accents(monkeypatch: pytest.MonkeyPatch, sent: str) -> None:
-    """A cp1252 console can type a command itself, or pipe one in from a UTF-8 file."""
-    monkeypatch.setattr(sys, "stdin", io.TextIOWrapper(io.BytesIO(), "cp1252"))
-    assert console.decode("write x Zoë".encode(sent)) == "write x Zoë"
+XDG = {"XDG_DATA_HOME": "/data", "XDG_CACHE_HOME": "/cache"}
+ON_MACOS = ["/me/Library/Application Support/{}", "/me/Library/Caches/{}"]
+
+
+@pytest.mark.parametrize(
+    ("platform", "variables", "folders"),
+    [
+        (Unix, {}, ["/me/.local/share/{}", "/me/.cache/{}"]),
+        (Unix, dict.fromkeys(XDG, ""), ["/me/.local/share/{}", "/me/.cache/{}"]),
+        (Unix, XDG, ["/data/{}", "/cache/{}"]),
+        (MacOS, {}, ON_MACOS),
+        (MacOS, XDG, ON_MACOS),
+        (Windows, XDG, ["/me/AppData/Local/{}", "/me/AppData/Local/{}/Cache"]),  # Windows ignores case.
+    ],
+)
+def test_the_data_and_the_cache_stay_where_they_are(
+    monkeypatch: pytest.MonkeyPatch, platform: type, variables: dict[str, str], folders: list[str]
+) -> None:
+    """If a new version of the library moved them, a server would start without its rooms."""
+    monkeypatch.setattr(platformdirs, "PlatformDirs", platform)
+    monkeypatch.setattr(os, "environ", {"HOME": "/me", "LOCALAPPDATA": "/me/AppData/Local", **variables})
+    assert [paths.data_folder(), paths.cache_folder()] == [Path(each.format(paths.NAME)) for each in folders]

@@ -187,10 +187,12 @@ def test_a_commit_hangs_in_postgresql_and_then_its_watcher_is_killed(scratch: Pa
 @pytest.mark.slow
 def test_the_terminal_has_help_and_quit_and_speaks_of_real_settings(scratch: Path, capsys) -> None:
     with watched("postgresql") as terminal:
-        assert terminal.converse(["help kill", "set synchronous_standby_names b", "quit", "nonsense"])
+        assert terminal.converse([b"help kill", b"set synchronous_standby_names b", b"quit", b"nonsense"])
+        assert not terminal.converse(["write x Zoë".encode("cp1252")])
         play(terminal, "set primary_conninfo B on C; write x 1; until store(C).x == 1")
         play(terminal, "expect node(C).upstream == B")
-    printed = capsys.readouterr().out
+    printed, errors = capsys.readouterr()
+    assert "standard input: this isn't a text file in UTF-8" in errors
     assert "kill <node>" in printed
     assert "synchronous_standby_names is now b" in printed
     assert "semi-sync" not in printed

@@ -67,7 +67,7 @@ def test_it_prints_what_a_run_that_keeps_everything_has(tmp_path: Path) -> None:
     run.play_script()
     story = [f"{step['at_us'] / 1e6:8.2f} s  {step['text']}" for step in run.take_steps() if step["text"]]
     assert printed(path, as_json=False).splitlines()[:-4] == ["Late loss", *story]
-    assert printed(path, as_json=True) == json.dumps(outcome_of(run), ensure_ascii=False, indent=1) + "\n"
+    assert printed(path, as_json=True) == json.dumps(outcome_of(run), indent=1) + "\n"
 
 
 @pytest.mark.usefixtures("short_stretches")

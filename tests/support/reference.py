@@ -15,7 +15,6 @@ from server.language.grammar import GROUPS, ROWS, Row
 from server.language.settings import print_value
 from server.language.vocabulary import CALLS, CALLS_SAY, FACTS, FIELDS, LINK, LOG, NODE, OPERATION
 from server.lessons.library import scenes_of
-from server.paths import data_folder
 from server.rooms.catalogue import ours
 from server.systems import SYSTEMS, TEXTBOOK, System
 from tests.support.serving import ROOT
@@ -137,7 +136,7 @@ def _spelled(action: argparse.Action) -> str:
 
 def _explained(action: argparse.Action) -> str:
     return (str(action.help) % vars(action)).replace(
-        str(data_folder()), "[your data folder](hosting.md#the-data-folder)"
+        "your data folder", "[your data folder](hosting.md#the-data-folder)"
     )
 
 

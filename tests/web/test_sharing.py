@@ -376,12 +376,12 @@ def test_a_scenario_file_begins_a_new_run(
     assert keyframe(tab)["start"]["seed"] == 5
 
 
-@pytest.mark.parametrize("encoding", ["utf-16", "utf-16-le", "utf-16-be"])
+@pytest.mark.parametrize("encoding", ["utf-16-le", "utf-16-be"])
 def test_a_scenario_file_may_be_in_utf_16(
     browser: FlaskClient, tab: SocketIOTestClient, encoding: str
 ) -> None:
-    """A file as Windows saves it starts a run, with or without a byte order mark."""
-    text = "title: Grüße 日本\r\nseed: 99\r\nscript: [write x 1, wait 2s]\r\n"
+    """A file as Windows saves it starts a run, if it has its byte order mark."""
+    text = "\ufefftitle: Grüße 日本\r\nseed: 99\r\nscript: [write x 1, wait 2s]\r\n"
     assert bring(browser, text.encode(encoding)).json == {"ok": True}
     frame = keyframe(tab)
     assert (frame["start"]["seed"], frame["script"]["title"]) == (99, "Grüße 日本")
@@ -393,6 +393,7 @@ def test_a_scenario_file_may_be_in_utf_16(
         (b"script: [kil A]", "There is no command 'kil'. Did you mean kill?"),
         (b"seed: [", "this isn't valid YAML"),
         (b"\xff\xfe\x00", "isn't a text file in UTF-8"),
+        ("title: Größe".encode("cp1252"), "Save the file as UTF-8"),
         (b"\x00" * 100, "this isn't"),
         (b"[" * 100_000, "nested too deeply"),
         (b"seed: 0x" + b"f" * 5_000, "seed: a whole number"),

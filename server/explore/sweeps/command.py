@@ -49,7 +49,7 @@ def _report(sweep: Sweep, samples: list[Sample], as_json: bool, as_csv: bool) ->
     if as_json:
         points, runs = results.summarize(sweep, samples), results.list_runs(sweep, samples)
         document = {"title": sweep.title, "seeds": sweep.seeds, "points": points, "runs": runs}
-        print(json.dumps(document, ensure_ascii=False, indent=1))
+        print(json.dumps(document, indent=1))
     else:
         print((results.write_csv if as_csv else results.write_table)(sweep, samples), end="")
     failures = [

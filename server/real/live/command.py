@@ -12,7 +12,7 @@ from queue import Empty, SimpleQueue
 
 from server.cluster.commands import CommandRefused
 from server.cluster.phrases import timestamp
-from server.files import console
+from server.files.text import UnreadableFile, decode
 from server.language import Expect, ExpectRefusal, Wait, WaitUntil, parse
 from server.language.help import help_text
 from server.real.live.process import STOPPED, LiveCluster
@@ -79,19 +79,26 @@ class Terminal:
             time.sleep(TICK_SECONDS)
             self.catch_up()
 
-    def converse(self, lines: Iterable[str]) -> bool:
+    def converse(self, lines: Iterable[bytes]) -> bool:
         """Play lines as they come, and return whether all of them worked."""
-        typed: SimpleQueue[str | None] = SimpleQueue()
+        typed: SimpleQueue[bytes | None] = SimpleQueue()
         threading.Thread(target=_pass_on, args=(lines, typed), daemon=True).start()
         has_worked = True
         while self.cluster.tape.is_live:
             self.catch_up()
             try:
-                if (line := typed.get(timeout=TICK_SECONDS)) is None:
+                if (content := typed.get(timeout=TICK_SECONDS)) is None:
                     break
-                self.play(line)
+                line = decode(content, "standard input").strip()
+                if line.lower().rstrip(";") in ENDINGS:
+                    break
+                if line and not line.startswith("#"):
+                    self.play(line)
             except Empty:
                 continue
+            except UnreadableFile as problem:
+                has_worked = False
+                print(f"  ✗ {problem.name}: {problem.reason}", file=sys.stderr)
             except CommandRefused as problem:
                 has_worked = False
                 print(f"  ✗ {line}: {problem}", file=sys.stderr)
@@ -99,12 +106,9 @@ class Terminal:
         return has_worked
 
 
-def _pass_on(lines: Iterable[str], typed: SimpleQueue[str | None]) -> None:
-    for line in map(str.strip, lines):
-        if line.lower().rstrip(";") in ENDINGS:
-            break
-        if line and not line.startswith("#"):
-            typed.put(line)
+def _pass_on(lines: Iterable[bytes], typed: SimpleQueue[bytes | None]) -> None:
+    for line in lines:
+        typed.put(line)
     typed.put(None)
 
 
@@ -125,7 +129,7 @@ def main(name: str, record: Path | None, *, as_json: bool) -> int:
     terminal, has_worked = Terminal(cluster, lambda text: print(text, flush=True), as_json=as_json), True
     # Without a buffer, a thread that still waits for input can't get in the way when Python exits.
     with suppress(KeyboardInterrupt), open(sys.stdin.fileno(), "rb", 0, closefd=False) as typed:
-        has_worked = terminal.converse(map(console.decode, typed))
+        has_worked = terminal.converse(typed)
     cluster.stop()
     terminal.catch_up()
     try:

@@ -4,7 +4,7 @@ import { confirmed } from "../core/choice.js";
 import { address } from "../core/connection.js";
 import { byId, make, makeButton, saveFile, setText, upTo } from "../core/dom.js";
 import { counted } from "../core/phrases.js";
-import { decoded } from "../learner/progress-file.js";
+import { notText, textIn } from "../core/text-file.js";
 import { CODE_CHARACTERS_MAX } from "../learner/progress-format.js";
 import { withOthers } from "../learner/progress-merge.js";
 import "../header/header.js";
@@ -327,10 +327,10 @@ function showPane(isReference) {
 
 /** @param {File} file */
 async function openFile(file) {
-  const text = file.size > FILE_BYTES_MAX ? null : decoded(await file.arrayBuffer());
-  if (text === null) return notify(TOO_LONG);
-  if (text.includes("\0") || text.trim() === "")
-    return notify(`${file.name} has no Python in it, so nothing was changed.`);
+  if (file.size > FILE_BYTES_MAX) return notify(TOO_LONG);
+  const text = await textIn(file);
+  if (text === null) return notify(notText(file));
+  if (text.trim() === "") return notify(`${file.name} has no Python in it, so nothing was changed.`);
   const found = versionsIn(text).filter(([number]) => stages.includes(number));
   /** @type {typeof found} */
   const versions = found.length > 0 ? found : [[stage, text.replaceAll("\r\n", "\n")]];

@@ -11,12 +11,6 @@ const FILE_CHARACTERS_MAX = 1_000_000;
 /** Return the text of a progress file. */
 export const exported = () => JSON.stringify(fromNewerVersion() ?? load(), null, 2);
 
-/** Return a file's text. Windows may have saved it again as UTF-16, with a byte order mark. @param {ArrayBuffer} bytes */
-export function decoded(bytes) {
-  const mark = new Uint8Array(bytes).slice(0, 2).join();
-  return new TextDecoder({ "255,254": "utf-16le", "254,255": "utf-16be" }[mark] ?? "utf-8").decode(bytes);
-}
-
 /**
  * Merge a file's progress into this browser's.
  * @param {string} text

@@ -5,13 +5,14 @@ import { kept } from "../core/kept.js";
 import { requestPersistence } from "../core/persistence.js";
 import { counted } from "../core/phrases.js";
 import "../header/header.js";
+import { notText, textIn } from "../core/text-file.js";
 import { offerCode } from "./code.js";
 import { countOwnWords, forgetOwnWords } from "./own-words.js";
 import { addressOnPath } from "./path.js";
 import { offerPaths } from "./path-choice.js";
 import { withLanguage } from "./questions.js";
 import "../learner/mirror-switch.js";
-import { decoded, exported, imported } from "../learner/progress-file.js";
+import { exported, imported } from "../learner/progress-file.js";
 import {
   NEWER_VERSION,
   NOT_SAVED,
@@ -167,7 +168,7 @@ find("import")?.addEventListener("change", async (event) => {
   says.textContent =
     file.size > 1_000_000
       ? "This file is larger than 1 MB, too large to be valid progress. Nothing was changed."
-      : imported(decoded(await file.arrayBuffer()));
+      : await textIn(file).then((text) => (text === null ? notText(file) : imported(text)));
   field.value = "";
   showAdded();
 });

@@ -5,6 +5,7 @@
  */
 import { request } from "../core/connection.js";
 import { byId, make, setText } from "../core/dom.js";
+import { looseTextIn } from "../core/text-file.js";
 import { showChange, showChangeNote } from "./configuration/change.js";
 import { Player } from "./configuration/player.js";
 import { showSetup } from "./configuration/setup.js";
@@ -61,14 +62,7 @@ export class ConfigurationPanel {
   async #load(file) {
     if (file === undefined) return;
     // Two bytes a character, and one character too many, so that the server can say where the limit is passed.
-    const bytes = new Uint8Array(await file.slice(0, 2 * bytesMax + 4).arrayBuffer());
-    const encoding =
-      bytes[0] === 0xff || bytes[1] === 0
-        ? "utf-16le"
-        : bytes[0] === 0xfe || bytes[0] === 0
-          ? "utf-16be"
-          : "utf-8";
-    field.value = new TextDecoder(encoding).decode(bytes);
+    field.value = await looseTextIn(file.slice(0, 2 * bytesMax + 4));
     await this.#read();
   }
 

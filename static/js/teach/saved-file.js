@@ -1,4 +1,5 @@
 /** Opens a lecture's file. One that the editor saved always opens, even if it can't be presented as it is. */
+import { textIn } from "../core/text-file.js";
 import { BYTES_MAX, described, read, textOf } from "./draft.js";
 import { KINDS, kindOf } from "./kinds.js";
 import { ENTRIES_MAX } from "./limits.js";
@@ -14,7 +15,7 @@ const OPENED_BYTES_MAX = 3 * BYTES_MAX;
 /** Return the draft in a file or a link. Throws an error whose message is for the visitor. @param {string | Blob} content @returns {Promise<Draft>} */
 export async function draftIn(content) {
   const file = new Blob([content]);
-  const saved = file.size <= SAVED_BYTES_MAX ? savedIn(await file.text()) : null;
+  const saved = file.size <= SAVED_BYTES_MAX ? savedIn((await textIn(file)) ?? "") : null;
   try {
     return (await read(file, saved ? BYTES_MAX : OPENED_BYTES_MAX)).draft;
   } catch (problem) {
