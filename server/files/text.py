@@ -60,7 +60,7 @@ def decode(content: bytes, name: str, errors: str = "strict") -> str:
         line = problem.object.count(b"\n", 0, problem.start) + 1
         raise UnreadableFile(name, _NOT_TEXT, line) from None
     if "\0" in text or text.startswith("{\\rtf"):
-        raise UnreadableFile(name, _NOT_TEXT)
+        raise UnreadableFile(name, _NOT_TEXT, text.count("\n", 0, max(0, text.find("\0"))) + 1)
     # Windows' `copy` ends joined files with Ctrl-Z, and each of them may bring its own byte order mark.
     text = text.replace("\r\r\n", "\n").replace("\r\n", "\n").replace("\r", "\n")
     return text.lstrip("\ufeff").replace("\n\ufeff", "\n").removesuffix("\x1a")

@@ -127,8 +127,8 @@ def test_the_configuration_that_we_write_can_be_pasted(system: str) -> None:
     [
         (" \n", None, "nothing here"),
         (f"# nginx\n\nuser {SECRET};", 3, "doesn't look like"),
-        (b"\x89PNG\r\n\x1a\n\0\0", None, "isn't a text file"),
-        ("fsync = on".encode("utf-16-le"), None, "Save the file as UTF-8"),
+        (b"\x89PNG\r\n\x1a\n\0\0", 3, "isn't a text file"),
+        ("fsync = on".encode("utf-16-le"), 1, "Save the file as UTF-8"),
         ("fsync = on\n" * FILE_BYTES_MAX, FILE_BYTES_MAX // 11 + 1, "256 KiB"),
         (f"fsync = on\nprimary_conninfo = 'password={SECRET}", 2, "single quotes"),
         (f"fsync = on\n={SECRET}", 2, "isn't a setting"),
