@@ -41,6 +41,8 @@ def data_folder() -> Path:
     """Return this platform's folder for a user's application data."""
     import platformdirs  # The build and the browser import this module without it.
 
+    if sys.platform == "win32" and (chosen := os.environ.get("LOCALAPPDATA")):
+        return Path(chosen, NAME)  # platformdirs ignores this variable, and would leave the rooms behind.
     return platformdirs.user_data_path(NAME, appauthor=False)
 
 

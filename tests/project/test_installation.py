@@ -225,3 +225,9 @@ def test_the_data_and_the_cache_stay_where_they_are(
     monkeypatch.setattr(platformdirs, "PlatformDirs", platform)
     monkeypatch.setattr(os, "environ", {"HOME": "/me", "LOCALAPPDATA": "/me/AppData/Local", **variables})
     assert [paths.data_folder(), paths.cache_folder()] == [Path(each.format(paths.NAME)) for each in folders]
+
+
+def test_the_data_folder_follows_a_changed_variable_on_windows(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(sys, "platform", "win32")
+    monkeypatch.setenv("LOCALAPPDATA", "/portable")
+    assert paths.data_folder() == Path("/portable", paths.NAME)

@@ -606,9 +606,9 @@ def test_a_page_that_is_not_there_leads_on(browser: FlaskClient) -> None:
             assert f'<a href="{way}">' in main
         assert not re.search(r"https?://(?!www\.w3\.org/2000/svg)", response.text)
         assert re.findall(r"<script.*/(.*)\"", response.text) == ["header.js"]  # It opens the search.
-    assert browser.get("/drags/gone/en/when.json").json == {
+    assert browser.get("/lessons/gone.json").json == {
         "ok": False,
-        "error": {"says": "There is no lesson called gone here."},
+        "error": {"says": "There is no lesson called gone.json here."},
     }
 
 
