@@ -19,7 +19,7 @@ def excerpt(rooms: Rooms, key: str, at_us: int) -> Work[dict[str, Any] | None]:
     """Return the history around a moment of a room's run, or None if there's no such room.
 
     Raises `CommandRefused` if the room has let go of that part of the run."""
-    yield from rooms.own(rooms.table.find(key))
+    yield from rooms.actions.own(rooms.table.find(key))
     with rooms.table.lock:
         if (room := rooms.table.find(key)) is None:
             return None

@@ -27,7 +27,7 @@ class SpeakersRooms:
     def begin(self, speaker: str, start: Start, look_us: int | None) -> None:
         """Start a run, paused at a moment if one is given. Raises `CommandRefused`."""
         with self._tab(speaker) as (tab, deliveries):
-            deliveries += self._rooms.begin(tab, start, look_us)
+            deliveries += self._rooms.actions.begin(tab, start, look_us)
 
     def start_of(self, speaker: str) -> Start:
         """Return how the run began. Raises `CommandRefused`."""
@@ -37,7 +37,7 @@ class SpeakersRooms:
     def run_of(self, speaker: str) -> tuple[SharedRun, list[str]]:
         """Return the run, and in plain words what the speaker has done in it. Raises `CommandRefused`."""
         with self._tab(speaker):
-            room = self._rooms.look(_key(speaker))
+            room = self._rooms.table.look(_key(speaker))
             if not isinstance(room.run, Run):
                 raise CommandRefused("A comparison has no link.")
             changed = room.start.settings if room.start.what_if else {}
@@ -52,7 +52,7 @@ class SpeakersRooms:
         try:
             yield tab, deliveries
         finally:
-            self._rooms.close(tab)
+            self._rooms.table.disconnect(tab)
             self._deliver(each for each in deliveries if each.connection != tab)
 
 

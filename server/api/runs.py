@@ -24,35 +24,35 @@ def history(service: Service, call: Call) -> Work[Reply]:
     """Return the newest part of the run's past, or the part around `?at_us=`."""
     if (at_us := call.number("at_us", -1)) >= 0:
         return _replayed(service, call, lambda key: excerpt(service.rooms, key, at_us))
-    return _replayed(service, call, service.rooms.history)
+    return _replayed(service, call, service.rooms.past.history)
 
 
 def track(service: Service, call: Call) -> Work[Reply]:
     """Return the write `?operation=` step by step."""
-    return _replayed(service, call, lambda key: service.rooms.track(key, call.number("operation", 0)))
+    return _replayed(service, call, lambda key: service.rooms.past.track(key, call.number("operation", 0)))
 
 
 def cure(service: Service, call: Call) -> Work[Reply]:
     """Return the setting that prevents `?result=`."""
-    return _replayed(service, call, lambda key: service.rooms.cure(key, call.number("result", -1)))
+    return _replayed(service, call, lambda key: service.rooms.past.cure(key, call.number("result", -1)))
 
 
 def why(service: Service, call: Call) -> Work[Reply]:
     """Return the cause of the event `?sequence=` or of what became of `?operation=`, as of `?at_us=`."""
     numbers = (call.number(name, -1) for name in ("sequence", "operation", "at_us"))
     sequence, operation, at_us = (None if each < 0 else each for each in numbers)
-    return _replayed(service, call, lambda key: service.rooms.why(key, sequence, operation, at_us))
+    return _replayed(service, call, lambda key: service.rooms.past.why(key, sequence, operation, at_us))
 
 
 def winners(service: Service, call: Call) -> Work[Reply]:
     """Return who can win an election, now or as of `?at_us=`."""
     at_us = call.number("at_us", -1)
-    return _replayed(service, call, lambda key: service.rooms.winners(key, None if at_us < 0 else at_us))
+    return _replayed(service, call, lambda key: service.rooms.past.winners(key, None if at_us < 0 else at_us))
 
 
 def mode(service: Service, call: Call) -> Work[Reply]:
     """Return what clients would have got in the mode at `?position=`."""
-    return _replayed(service, call, lambda key: service.rooms.mode(key, call.number("position", 0)))
+    return _replayed(service, call, lambda key: service.rooms.past.mode(key, call.number("position", 0)))
 
 
 def moved(service: Service, call: Call) -> Work[Reply]:
@@ -62,7 +62,7 @@ def moved(service: Service, call: Call) -> Work[Reply]:
         # The record refuses -1, and so whatever isn't a whole number.
         fields[name] = None if call.query.get(name, "null") == "null" else call.number(name, -1)
     return _replayed(
-        service, call, lambda key: service.rooms.moved(key, read_record(MoveRequest, fields, "query"))
+        service, call, lambda key: service.rooms.drags.preview(key, read_record(MoveRequest, fields, "query"))
     )
 
 
@@ -114,7 +114,7 @@ def open_scenario(service: Service, call: Call) -> Work[Reply]:
         text = exchange.read_upload(call.body)
         _visited(service, call)
         start = yield from service.host.in_slices(rooms.slices.cut(exchange.open_file(text)))
-        service.host.deliver(rooms.begin(next(iter(_visited(service, call).tabs)), start))
+        service.host.deliver(rooms.actions.begin(next(iter(_visited(service, call).tabs)), start))
     except CommandRefused as problem:
         return _refused(service, problem, 200)  # Like a refusal on the socket: the request itself was fine.
     return data_reply({"ok": True})
@@ -123,7 +123,7 @@ def open_scenario(service: Service, call: Call) -> Work[Reply]:
 def _visited(service: Service, call: Call) -> Room:
     if call.room is None:
         raise CommandRefused("The server doesn't know this room. Open the playground first.")
-    return service.rooms.look(call.room)
+    return service.rooms.table.look(call.room)
 
 
 def _refused(service: Service, problem: CommandRefused, status: int) -> Reply:

@@ -19,8 +19,9 @@ from server.cluster.commands import CommandRefused
 from server.engine.host import PageHost
 from server.engine.requests import respond, text_of
 from server.engine.store import HALLS_KEPT_MAX, VISITOR, PageStore
+from server.rooms.answers import refused
 from server.rooms.catalogue import Catalogue
-from server.rooms.dispatcher import Dispatcher, refused
+from server.rooms.dispatcher import Dispatcher
 from server.rooms.first_runs import FIRST_SCENARIO, first_start, room_key
 from server.rooms.leases import Interrupted
 from server.rooms.limits import RoomLimits
@@ -155,7 +156,7 @@ class Engine:
     def _report_attempts(self) -> None:
         for connection, attempt in self._attempts.items():
             room = self.rooms.table.by_connection.get(connection)
-            if room is not None and room.replay is None and (report := attempt.news(room.run)) is not None:
+            if room is not None and not room.is_loading and (report := attempt.news(room.run)) is not None:
                 self.host.emit(connection, "attempt", report)
 
     # --- sockets ---
@@ -185,7 +186,7 @@ class Engine:
             attempt = Attempt(
                 self.service.library, course["lesson"], course["saved"], course.get("characters_max")
             )
-            self._attempts[connection], room = attempt, self.rooms.room_for(connection)
+            self._attempts[connection], room = attempt, self.rooms.table.room_for(connection)
             room.start = replace(room.start, kept={attempt.lesson: attempt.record})
         if is_new and at_us:
             deliveries = [each for each in deliveries if each.connection != connection]
@@ -199,19 +200,19 @@ class Engine:
 
     def _advance(self, connection: str, at_us: int) -> Work[None]:
         """Play a room to where the page's recording stands, or until it stops, and send only a keyframe."""
-        room = self.rooms.room_for(connection)
+        room = self.rooms.table.room_for(connection)
         self.host.muted.add(connection)  # Ticks go on meanwhile.
         try:
             while self.rooms.table.by_connection.get(connection) is room and (
-                room.replay is not None or (room.playing and room.run.now_us < at_us)
+                room.is_loading or (room.playback.playing and room.run.now_us < at_us)
             ):
-                room.wall, room.target_us = self.rooms.wall(), float(at_us)
+                room.wall, room.playback.target_us = self.rooms.wall(), float(at_us)
                 self.rooms.ticker.work_safely(room)
-                room.target_us = float(room.run.now_us)
+                room.playback.target_us = float(room.run.now_us)
                 yield
         finally:
             self.host.muted.discard(connection)
-        self.host.deliver(self.rooms.resync(connection))
+        self.host.deliver(self.rooms.actions.resync(connection))
 
     def _join(self, connection: str, auth: object) -> Work[None]:
         from server.api import halls
@@ -259,7 +260,7 @@ class Engine:
     def _forget(self, connection: str) -> None:
         self.host.sockets.pop(connection, None)
         self._attempts.pop(connection, None)
-        self.rooms.close(connection)
+        self.rooms.table.disconnect(connection)
         if self.host.groups.pop(connection, None) is not None:
             self.service.halls.leave(connection)
 
@@ -278,7 +279,7 @@ class Engine:
 
 def _loads_unseen(room: Room) -> bool:
     """Return whether a room is being restored without a picture. One that shows it can be started over."""
-    return room.replay is not None and not room.replay.is_shown
+    return room.playback.replay is not None and not room.playback.replay.is_shown
 
 
 def _visitor(token: object) -> str:

@@ -16,13 +16,14 @@ from server.lessons.position import LESSON_LINE, OWN_LINES, LessonPosition
 from server.lessons.practice.kinds import set_of
 from server.lessons.requests import LessonRequest, Plan, left_name
 from server.playground.cures import find_result
-from server.rooms import resuming
+from server.rooms import advancing, resuming
 from server.rooms.broadcast import Delivery, Tab
 from server.rooms.catalogue import Catalogue
 from server.rooms.first_runs import new_playground
 from server.rooms.persistence import RoomSaver
+from server.rooms.playback import Replay
 from server.rooms.requests import PlaybackRequest, RestartRequest
-from server.rooms.room import Check, Replay, Room
+from server.rooms.room import Check, Room
 from server.rooms.shared_runs import SharedRuns
 from server.rooms.slices import Slice, Slices
 from server.rooms.space import command_bytes
@@ -71,23 +72,24 @@ class Actions:
             if request.action == "speed" and request.speed is None:
                 raise CommandRefused("The field speed is missing. It takes a number such as 0.5.")
             room = self._ticker.caught_up(connection)
+            playback = room.playback
             match request.action:
                 case "play":
                     room.release()
                 case "pause":
-                    room.pause()
+                    playback.pause(room.run)
                 case "step":
-                    room.step(self._slices.begin(self._table.limits.command_seconds / 2))
+                    advancing.step(room, self._slices.begin(self._table.limits.command_seconds / 2))
                 case "ahead":
-                    room.skip_wait(self._longer_slice())
+                    advancing.skip_wait(room, self._longer_slice())
                 case "skip" | "dwell":
-                    room.skips_idle = request.action == "skip"
+                    playback.skips_idle = request.action == "skip"
                 case "follow" | "steady":
-                    room.follows = request.action == "follow"
-                    room.explained = room.explained and Explained()
-                case "hurry" if room.explained is not None:
-                    room.explained.is_skipping = True
-            room.speed = room.speed if request.speed is None else request.speed
+                    playback.follows = request.action == "follow"
+                    playback.explained = playback.explained and Explained()
+                case "hurry" if playback.explained is not None:
+                    playback.explained.is_skipping = True
+            playback.speed = playback.speed if request.speed is None else request.speed
             self._saver.save_position(room)
             return self._ticker.flush(room)
 
@@ -166,10 +168,10 @@ class Actions:
         while True:
             with self._table.lock:
                 room = self._table.by_connection.get(connection)
-                if room is None or room.replay is None or room.preview is not preview:
+                if room is None or not room.is_loading or room.preview is not preview:
                     return deliveries
                 self._ticker.work_safely(room)
-                if room.replay is None:
+                if not room.is_loading:
                     return deliveries + self._ticker.flush(room)
             yield
 
@@ -189,11 +191,11 @@ class Actions:
         with self._table.lock:
             room = self._begin(self._table.room_for(connection), start)
             room.check, room.preview = check, preview
-            if room.explained is not None:
-                room.explained.is_rerun = is_rerun
+            if room.playback.explained is not None:
+                room.playback.explained.is_rerun = is_rerun
             self._ticker.check_safely(room, self._slices.begin(self._table.limits.command_seconds / 2))
             if look_us is not None:
-                room.replay, room.playing = Replay(play_again(room.run, (), look_us), playing=plays), False
+                room.playback.begin_replay(Replay(play_again(room.run, (), look_us), playing=plays))
                 room.branches.present.now_us = look_us  # If the room is restored, it returns to this moment.
                 self._saver.save_position(room)
                 self._ticker.work_safely(room)
@@ -249,10 +251,9 @@ class Actions:
         `asked` is what `prepare` returned. Raises `CommandRefused`."""
         with self._table.lock:
             room = self._ticker.caught_up(connection)
-            if room.replay is not None:
-                if request.action == "open" and request.lesson == room.start.lesson:
-                    return []  # The room is already returning to the learner's place in this lesson.
-                room.check_ready()
+            if room.is_loading and request.action == "open" and request.lesson == room.start.lesson:
+                return []  # The room is already returning to the learner's place in this lesson.
+            room.check_loaded()
             if room.is_over and request.action in ("answer", "next", "run"):
                 # The run reached its limit in the meantime. Restart the step and keep the learner's answers.
                 restored = self._plan_lesson(room, LessonRequest(action="restore"))
@@ -271,7 +272,7 @@ class Actions:
                 room.start = replace(room.start, kept=kept)
                 self._saver.save_whole(room)
             if plan.speed is not None:
-                room.speed = plan.speed
+                room.playback.speed = plan.speed
             results, was_sampled = room.run.results, room.run.is_sampled
             survivors = []  # *Undo* reaches past a hint, and leaves it on the page.
             if request.action == "hint" and plan.line is not None:
@@ -280,14 +281,14 @@ class Actions:
             if plan.line is not None:
                 self._saver.space.check_command(room, plan.line)
                 room.undo.points.clear()  # Going back would take the learner's answer or experiment with it.
-                self._saver.save_command(room, room.command(plan.line, self._longer_slice()))
+                self._saver.save_commands(room, [room.command(plan.line, self._longer_slice())])
             if was_sampled and not room.run.is_sampled:  # Pages fetch the past of each new run.
                 room.number = self._table.take_number()
                 room.resync_tabs()
             is_playing = room.run.lesson is not None and room.run.lesson["playing"] is not None
             is_still = request.still and not is_playing and plan.left is None
             if plan.holds or room.run.results != results or is_still:
-                room.hold()
+                room.playback.pause_until_command()
             elif request.is_play:
                 room.play()
             self._saver.save_position(room)
@@ -312,7 +313,7 @@ class Actions:
 
     def _plan_ahead(self, room: Room, tab: Tab, request: LessonRequest) -> Plan:
         """Return the plan that a learner's message would have, or an empty one if it would be refused."""
-        if room.replay is None and tab.bucket.tokens >= 1:
+        if not room.is_loading and tab.bucket.tokens >= 1:
             with suppress(CommandRefused):
                 return self._plan_lesson(room, request)
         return Plan()
@@ -336,11 +337,12 @@ class Actions:
                 before = None if run is None else run.report
                 room = self._begin(room, Start(case=stored_request(case, request, before)))
             assert isinstance(room.run, CaseRun)
-            room.speed, room.wall, room.target_us = room.run.speed, self._table.clock(), room.run.now_us
-            room.playing, room.is_held, room.notice = not room.run.awaits_delivery, False, None
-            if room.replay is not None or room.run.is_behind(finish=request.finish):
-                room.replay = Replay(room.run.catch_up(finish=request.finish), playing=not request.finish)
-                room.playing = False
+            run, playback = room.run, room.playback
+            room.wall, room.notice = self._table.clock(), None
+            playback.speed, playback.target_us = run.speed, run.now_us
+            playback.playing, playback.resumes_on_command = not run.awaits_delivery, False
+            if room.is_loading or run.is_behind(finish=request.finish):
+                playback.begin_replay(Replay(run.catch_up(finish=request.finish), playing=not request.finish))
                 room.resync_tabs()
                 self._ticker.work_safely(room)
             return self._ticker.flush(room)
@@ -358,7 +360,7 @@ class Actions:
 
         def is_unmoved() -> bool:
             lines = tuple(LESSON_LINE + each for each in OWN_LINES)
-            is_idle = room.run is own and not room.playing and room.replay is None
+            is_idle = room.run is own and not room.playback.playing and not room.is_loading
             return is_idle and all(each.text.startswith(lines) for each in room.commands())
 
         if type(own) is LessonPlay and is_unmoved() and own.lesson_start.place is None:
@@ -387,7 +389,7 @@ def _other_progress(old: Room, start: Start) -> dict[str, dict[str, Any]]:
     """Return the progress in all lessons except the one that's starting, and the runs left in steps."""
     kept = dict(old.start.kept)
     if old.start.lesson is not None:
-        if isinstance(old.run, LessonPosition) and old.run.is_ready and old.replay is None:
+        if isinstance(old.run, LessonPosition) and old.run.is_ready and not old.is_loading:
             name = left_name(old.start.lesson, old.run.session.step.id)
             kept.pop(name, None)
             if left := resuming.left_run(old):

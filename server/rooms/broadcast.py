@@ -16,12 +16,13 @@ from server.lessons.cases.play import CaseRun
 from server.lessons.cases.schema import CaseReport
 from server.rooms import slow_motion
 from server.rooms.limits import RoomLimits
+from server.rooms.playback import Replay
 from server.rooms.rate_limit import Bucket, Pace
 from server.run.encoded import EncodedSteps
 from server.run.frames import Frame, Keyframe, Narrated, Preview, StepFrame, UndoFrame
 
 if TYPE_CHECKING:
-    from server.rooms.room import Replay, Room
+    from server.rooms.room import Room
 
 
 LOADING = "room.loading"
@@ -90,8 +91,8 @@ class Broadcaster:
     ) -> list[Delivery]:
         """Return what to send to each tab now. If urgent, that's a frame even if nothing has happened."""
         steps = self._take_steps(room)
-        if room.replay is not None:
-            return self._while_loading(room, room.replay, wall)
+        if (replay := room.playback.replay) is not None:
+            return self._while_loading(room, replay, wall)
         is_due = bool(steps) or is_urgent or self._has_news(room, wall)
         if not is_due and not any(tab.needs_keyframe for tab in room.tabs.values()):
             return []
@@ -112,7 +113,7 @@ class Broadcaster:
     def _has_news(self, room: Room, wall: float) -> bool:
         """Return whether the tabs need a frame although the run has no new steps."""
         return (
-            (room.is_moving and abs(wall - self.flushed_at) >= room.limits.quiet_seconds)
+            (room.playback.is_moving(room.run) and abs(wall - self.flushed_at) >= room.limits.quiet_seconds)
             or _status(room) != self.shown
             or room.run.lesson is not self.shown_lesson
             or _report(room) is not self.shown_report
@@ -190,10 +191,10 @@ class Broadcaster:
         keyframe: Keyframe = {
             "number": tab.number,
             "now_us": room.run.now_us,
-            "playing": room.is_moving,
-            "speed": room.speed,
+            "playing": room.playback.is_moving(room.run),
+            "speed": room.playback.speed,
             "rate": slow_motion.rate(room, room.run.now_us),
-            "follows": room.follows,
+            "follows": room.playback.follows,
             "sequence": sequence,
             "state": state,
             "recent": list(self.recent),
@@ -214,7 +215,7 @@ class Broadcaster:
 
 
 def _status(room: Room) -> tuple[bool, float, str | None, int]:
-    return room.is_moving, room.speed, _notice(room), room.run.script_done
+    return room.playback.is_moving(room.run), room.playback.speed, _notice(room), room.run.script_done
 
 
 def _steps_max(room: Room) -> int:
@@ -241,10 +242,10 @@ def _frame(room: Room, tab: Tab, steps: Sequence[StepFrame], changes: dict[str, 
     frame: Frame = {
         "number": tab.number,
         "now_us": room.run.now_us,
-        "playing": room.is_moving,
-        "speed": room.speed,
+        "playing": room.playback.is_moving(room.run),
+        "speed": room.playback.speed,
         "rate": slow_motion.rate(room, room.run.now_us),
-        "follows": room.follows,
+        "follows": room.playback.follows,
         "steps": cast(list[StepFrame], steps),  # Shared ones are JSON already.
     }
     frame.update(cast(Frame, changes))
@@ -268,14 +269,12 @@ def _add_notes(room: Room, frame: Frame | Keyframe) -> None:
             frame["slowed"] = round(max(0.001, room.lag.fraction), 3)
     if (until_us := slow_motion.hurried_until_us(room)) is not None:
         frame["hurried_until_us"] = until_us
-    if room.is_in_timed_hold:
-        frame["hold"] = room.timed_hold.frame(room.run)
-    if (repair := room.awaited_repair) is not None:
-        frame["repair"] = repair
+    for hold in room.playback.active_holds(room.run):
+        cast(dict[str, object], frame).update(hold.frame(room.run))
 
 
 def _progress(room: Room, replay: Replay) -> str:
-    if room.is_waiting:
+    if room.playback.awaits_memory:
         return NO_MEMORY
     if not replay.events:
         return "Restoring your run. None of it is lost."
@@ -284,8 +283,8 @@ def _progress(room: Room, replay: Replay) -> str:
 
 def _notice(room: Room) -> str | None:
     """Return the current message for the visitor, if any."""
-    if room.replay is not None:
-        return _progress(room, room.replay)
-    if room.is_waiting:
+    if (replay := room.playback.replay) is not None:
+        return _progress(room, replay)
+    if room.playback.awaits_memory:
         return NO_MEMORY
     return room.notice or room.run.notice or (room.limits.slowed_notice if room.is_slowed else None)

@@ -72,7 +72,7 @@ class MemoryBudget:
         self._make_space(0, wall, GROWTH_SHARE)
         self._is_tight = self.used_bytes - self._spare_bytes(wall) > TIGHT_SHARE * self._bytes_max
         for room in list(self._rooms.values()):
-            if room.is_waiting and room.tabs:
+            if room.playback.awaits_memory and room.tabs:
                 self._reserve(room, wall)
             if self._is_tight:
                 room.events_kept = min(room.events_kept, max(memory.EVENTS_MIN, memory.kept_events(room)))
@@ -82,8 +82,8 @@ class MemoryBudget:
     def admit(self, room: Room, wall: float) -> None:
         """Reserve memory for a room that's about to play traffic, or else make it wait."""
         if room.reserved_bytes or not _plays_traffic(room):
-            room.is_waiting = False
-        elif not room.is_waiting:  # Otherwise `review` tries again.
+            room.playback.awaits_memory = False
+        elif not room.playback.awaits_memory:  # Otherwise `review` tries again.
             self._reserve(room, wall)
 
     def admit_copy(self, room: Room) -> bool:
@@ -180,13 +180,14 @@ class MemoryBudget:
         size_bytes = memory.size_bytes(room)
         wanted_bytes = max(0, size_bytes - room.size_bytes) + GROWTH_BYTES
         if _is_unused(room, wall):
-            room.is_waiting = True
+            has_space = False
         elif size_bytes <= LIGHT_BYTES_MAX and memory.requests_per_second(room) < HEAVY_PER_SECOND:
-            room.is_waiting = not self.make_light_space(wanted_bytes, wall, LIGHT_SHARE)
+            has_space = self.make_light_space(wanted_bytes, wall, LIGHT_SHARE)
         else:
-            share = GROWTH_SHARE if room.replay is None else LIGHT_SHARE
-            room.is_waiting = not self._make_space(wanted_bytes + self._second_runs_bytes, wall, share)
-        if not room.is_waiting:
+            share = LIGHT_SHARE if room.is_loading else GROWTH_SHARE
+            has_space = self._make_space(wanted_bytes + self._second_runs_bytes, wall, share)
+        room.playback.awaits_memory = not has_space
+        if has_space:
             self.used_bytes += wanted_bytes
             room.reserved_bytes = size_bytes + GROWTH_BYTES
 
@@ -217,17 +218,17 @@ def _counted_bytes(room: Room) -> int:
 
 def _gives_way(room: Room) -> bool:
     """Return whether a room is unloaded for a light one. Light traffic that has only played long isn't."""
-    is_heavy = room.is_waiting or memory.requests_per_second(room) >= HEAVY_PER_SECOND
+    is_heavy = room.playback.awaits_memory or memory.requests_per_second(room) >= HEAVY_PER_SECOND
     return is_heavy and room.size_bytes > LIGHT_BYTES_MAX
 
 
 def _plays_traffic(room: Room) -> bool:
     """Return whether a room is playing traffic, or replaying more of it than every room can keep."""
-    is_long_replay = room.replay is not None and room.run.event_count > memory.EVENTS_MIN
-    return (room.playing or is_long_replay) and memory.has_traffic(room)
+    is_long_replay = room.is_loading and room.run.event_count > memory.EVENTS_MIN
+    return (room.playback.playing or is_long_replay) and memory.has_traffic(room)
 
 
 def _is_unused(room: Room, wall: float) -> bool:
     """Return whether a room's visitor has left, or hasn't touched its page for so long that it's paused."""
     is_untouched = wall - room.touched_at >= room.limits.untouched_pause_seconds
-    return room.is_left(wall) or (is_untouched and not room.playing)
+    return room.is_left(wall) or (is_untouched and not room.playback.playing)

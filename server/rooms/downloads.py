@@ -17,7 +17,7 @@ def make_file(rooms: Rooms, room: Room, name: str, render: Callable[..., str]) -
     """Return a file's media type and its text in pieces, pausing regularly. Raises `CommandRefused`.
 
     `render` takes the name of a template and its values."""
-    yield from rooms.own(room)
+    yield from rooms.actions.own(room)
     if name == REPLAY:
         mimetype, pieces = "text/html", (yield from _replay(rooms, room, render))
     else:
@@ -27,7 +27,7 @@ def make_file(rooms: Rooms, room: Room, name: str, render: Callable[..., str]) -
 
 def _replay(rooms: Rooms, room: Room, render: Callable[..., str]) -> Work[Iterator[str]]:
     """Make the HTML file that plays a room's run without a server."""
-    history = yield from rooms.history(room.key, has_every_event=True)
+    history = yield from rooms.past.history(room.key, has_every_event=True)
     if history is None:
         raise StillLoading
     return (yield from replay.write_page(room.simulated, history, render))

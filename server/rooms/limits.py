@@ -50,8 +50,6 @@ class RoomLimits:
     """How long into a tick the rooms that need more than one slice get further ones."""
     spare_seconds_per_tick: float = 0.025
     """How long into a tick rooms without a tab get slices, once all others are done."""
-    work_seconds_per_room_min: float = 0.005
-    """No longer used: every room gets a slice, as long as its visitor has time left."""
     command_seconds: float = 0.04
     """The longest that a command or a manual step can keep others waiting."""
     steps_per_frame_max: int = 400

@@ -15,7 +15,9 @@ from server.rooms.checkpoints import CachedRun, Checkpoint, still_to_give
 from server.rooms.leases import Lease
 from server.rooms.limits import RoomLimits
 from server.rooms.persistence import RoomSaver
-from server.rooms.room import Replay, Room
+from server.rooms.playback import Playback, Replay
+from server.rooms.restoring import replay_branch
+from server.rooms.room import Room
 from server.rooms.shared_runs import SharedRuns
 from server.rooms.slices import Slices
 from server.rooms.space import start_bytes
@@ -81,10 +83,10 @@ class RoomLoader:
             run, opening = self._catalogue.open_run(stored.start)
         except CommandRefused as problem:  # Its scenario no longer exists, for example.
             return self._replacement(lease, stored, wall, str(problem))
-        room = Room(stored.key, stored.start, run, self.limits, wall=wall, seen_at=wall, speed=stored.speed)
+        room = Room(stored.key, stored.start, run, self.limits, wall, wall, Playback(stored.speed))
         room.number, room.lease = self.take_number(), lease
         if isinstance(run, CaseRun):  # Its file may have changed, so the stored position means nothing.
-            room.replay, room.playing = Replay(run.catch_up(finish=True), playing=False, told_at=wall), False
+            room.playback.begin_replay(Replay(run.catch_up(finish=True), playing=False, told_at=wall))
             return room
         branches = Branches(stored.branches, stored.branch)
         for number, commands in stored.commands.items():
@@ -92,15 +94,14 @@ class RoomLoader:
         if stored.start.lesson is None:
             room.undo.rebuild(branches)
         room.branches = branches
-        room.replay_branch(room.commands(), playing=stored.playing)
-        assert room.replay is not None
+        replay = replay_branch(room, room.commands(), playing=stored.playing)
         cached, epoch = self._cached.pop(stored.key, (None, 0))
         if cached is not None and lease.epoch == epoch + 1:  # Nobody else has had the room since.
             room.start, room.checkpoints = cached.start, cached.checkpoints
-            room.replay.steps = self._from_checkpoint(room)
+            replay.steps = self._from_checkpoint(room)
         elif stored.start.lesson is not None:
-            replay = resuming.replay_shared(self.shared, room, chain(opening, room.replay.steps))
-            room.replay.steps = resuming.resume(self._catalogue, room, stored, replay)
+            steps = resuming.replay_shared(self.shared, room, chain(opening, replay.steps))
+            replay.steps = resuming.resume(self._catalogue, room, stored, steps)
         return room
 
     def _from_checkpoint(self, room: Room) -> Iterator[None]:
@@ -121,7 +122,7 @@ class RoomLoader:
                 start, notice = resuming.start_again(self._catalogue, stored)
                 room = self._new_room(lease, wall, start, None)
                 room.notice = notice
-                room.hold()
+                room.playback.pause_until_command()
                 return room
         start = replace(self.first_start, kept=resuming.kept_in(stored))
         return self._new_room(lease, wall, start, problem)
@@ -129,7 +130,7 @@ class RoomLoader:
     def cache_run(self, room: Room) -> None:
         """Keep the checkpoints of an unloaded room if its run would be slow to replay."""
         is_long = room.run.event_count > self.limits.replayed_events_max
-        if is_long and room.replay is None and not room.is_stand_in and room.lease.is_saved:
+        if is_long and not room.is_loading and not room.is_stand_in and room.lease.is_saved:
             newest = _newest_checkpoint(room)
             if newest is None or newest.copy is None:
                 return

@@ -56,7 +56,7 @@ def kept_events(room: Room) -> int:
 
 def size_bytes(room: Room) -> int:
     """Return roughly what a room takes. While it plays, that includes the `EVENTS_MIN` it will soon have."""
-    events = max(kept_events(room), EVENTS_MIN if room.playing and _runs(room) else 0)
+    events = max(kept_events(room), EVENTS_MIN if room.playback.playing and _runs(room) else 0)
     return ROOM_BYTES + EVENT_BYTES * events + state_bytes(room) + buffer_bytes(room)
 
 

@@ -143,8 +143,6 @@ class Past:
         with self._table.lock:
             if (room := self._table.find(key)) is None:
                 return None
-            if room.replay is not None:
-                room.check_ready()
             if not isinstance(run := room.run, PlaygroundRun):
                 raise CommandRefused("Only a run of the playground can be played in every mode.")
             if position == 0:

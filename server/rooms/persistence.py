@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
-from contextlib import suppress
+from collections.abc import Callable, Sequence
 
 from server.cluster.commands import CommandRefused
 from server.rooms import resuming
-from server.rooms.leases import Interrupted, Lease, Leases
+from server.rooms.leases import Lease, Leases
 from server.rooms.limits import RoomLimits
 from server.rooms.room import Room
 from server.rooms.space import NO_NEW, StoreSpace, command_bytes
@@ -44,17 +43,13 @@ class RoomSaver:
         for position, each in enumerate(accepted, len(room.branches.own[number]) - len(accepted) + 1):
             room.lease.add(self.store.command_change(room.key, number, position, each))
 
-    def save_command(self, room: Room, accepted: TimedCommand) -> None:
-        """Save a room's newest command."""
-        self.save_commands(room, [accepted])
-
     def save_position(self, room: Room, *, is_needed: bool = True) -> None:
         """Save how far a room has played, and its learner's progress if that has changed."""
         room.noted_at = self._clock()
         if room.is_stand_in:
             return
         # During a replay, the room's branch still has the place that it's going to.
-        if room.replay is None and resuming.update_bookmark(room):
+        if not room.is_loading and resuming.update_bookmark(room):
             self.save_whole(room)
             room.undo.points.clear()  # Undo never takes back progress in a lesson.
         else:
@@ -81,23 +76,3 @@ class RoomSaver:
             self.space.make_space(limits)
 
         self.leases.call_in_background(tidy)
-
-    # These three check no epoch. They're for programs that have a store to themselves.
-
-    def load(self, key: str) -> tuple[StoredRoom | None, str | None]:
-        """Return the saved room, if there is one, and a message for its visitor if it can't be read."""
-        try:
-            return self.leases.attempt(lambda: self.store.load(key)), None
-        except Interrupted as problem:
-            return None, problem.cause
-
-    def keep(self, room: Room, action: Callable[[], None]) -> None:
-        """Use the store for a room. A failure shows in `fault`."""
-        with suppress(Interrupted):
-            self.leases.attempt(action)
-
-    def catch_up(self, rooms: Iterable[Room], *, is_last_chance: bool = False) -> None:
-        """Commit what these rooms have queued, and find out whether the store works again."""
-        for room in rooms:
-            room.lease.send()
-        self.leases.watch()

@@ -16,13 +16,15 @@ from server.rooms.checkpoints import still_to_give
 from server.rooms.persistence import RoomSaver
 from server.rooms.repair_hold import RepairHold
 from server.rooms.replayer import Replayer
-from server.rooms.requests import BranchRequest, PressRequest, RestartRequest
+from server.rooms.requests import BranchRequest, CommandRequest, PressRequest, RestartRequest
+from server.rooms.restoring import replay_branch
 from server.rooms.room import Room
 from server.rooms.slices import Slices
 from server.rooms.table import RoomTable
 from server.rooms.ticker import Ticker
 from server.rooms.timelines import Timelines
 from server.rooms.undo import UndoPoint, first_command
+from server.rooms.what_ifs import replay_under
 from server.work import Result, Work, finish
 
 ANSWERS_KEPT = 50
@@ -64,23 +66,53 @@ class Presses:
     def press(self, connection: str, request: PressRequest) -> Work[list[Delivery]]:
         """Give commands in a new run, in the past or now. Raises `CommandRefused`, and changes nothing."""
         texts, press = request.commands, request.press
+        if (
+            request.settings is None
+            and (replayed := (yield from self._what_if(connection, texts))) is not None
+        ):
+            return replayed
         with self._table.lock:
             if request.awaits_repairs and (room := self._table.by_connection.get(connection)):
-                room.repair_hold = room.repair_hold or RepairHold()
+                room.playback.add_hold(RepairHold)
         if request.settings is not None:
             restart = RestartRequest(settings=request.settings, press=press)
             return self._actions.restart(connection, restart, texts)
         if request.at_us is None:
-            return self._give(connection, texts, press, plays=request.plays)
-        deliveries = yield from self._actions.drop_future(connection, request.at_us)
+            return self.give(connection, texts, press, plays=request.plays)
         branch = BranchRequest(request.at_us, press=press, resumes=True)
-        return deliveries + (yield from self._timelines.branch(connection, branch, texts))
+        return (yield from self._give_in_past(connection, branch, texts))
 
-    def command(self, connection: str, text: str, press: int | None = None) -> list[Delivery]:
-        """Carry out a command in the connection's room now. Raises `CommandRefused`."""
-        return self._give(connection, [text], press, plays=False)
+    def command(self, connection: str, request: CommandRequest) -> Work[list[Delivery]]:
+        """Carry out a command as a press that has no id. Raises `CommandRefused`."""
+        return self.press(connection, PressRequest("", [request.text], request.press))
 
-    def _give(self, connection: str, texts: Sequence[str], press: int | None, plays: bool) -> list[Delivery]:
+    def branch(self, connection: str, request: BranchRequest) -> Work[list[Delivery]]:
+        """Start a branch, with the request's command if it has one. Raises `CommandRefused`."""
+        texts = [] if request.text is None else [request.text]
+        if (replayed := (yield from self._what_if(connection, texts))) is not None:
+            return replayed
+        return (yield from self._give_in_past(connection, request, texts))
+
+    def _what_if(self, connection: str, texts: Sequence[str]) -> Work[list[Delivery] | None]:
+        """Replay a "what if" if `texts` is one command that changes a setting. Otherwise, return None."""
+        room = self._table.by_connection.get(connection)
+        if room is None or not room.start.what_if or len(texts) != 1 or not texts[0]:
+            return None
+        table, replayer, actions = self._table, self._replayer, self._actions
+        return (
+            yield from replay_under(connection, texts[0], table=table, replayer=replayer, actions=actions)
+        )
+
+    def _give_in_past(
+        self, connection: str, request: BranchRequest, texts: Sequence[str]
+    ) -> Work[list[Delivery]]:
+        deliveries = yield from self._actions.drop_future(connection, request.at_us)
+        return deliveries + (yield from self._timelines.branch(connection, request, texts))
+
+    def give(
+        self, connection: str, texts: Sequence[str], press: int | None = None, *, plays: bool = False
+    ) -> list[Delivery]:
+        """Carry out commands in the connection's room now. Raises `CommandRefused`, and changes nothing."""
         with self._table.lock:
             room = self._ticker.caught_up(connection)
             room.check_ready()
@@ -95,7 +127,7 @@ class Presses:
             if accepted:
                 room.undo.push(point)
                 self._saver.save_commands(room, accepted)
-            if plays or room.is_held:
+            if plays or room.playback.resumes_on_command:
                 room.play()
             if plays:
                 self._saver.save_position(room)
@@ -107,6 +139,6 @@ class Presses:
         checkpoint = room.checkpoints.find(branches, branches.shown, present.now_us, present.events)
         run = finish(self._replayer.resumed(room, checkpoint))
         room.take_run(run, branches, self._table.take_number())
-        room.replay_branch(still_to_give(room.commands(), checkpoint), playing=point.was_playing)
-        room.is_held = point.was_held
+        replay_branch(room, still_to_give(room.commands(), checkpoint), playing=point.was_playing)
+        room.playback.resumes_on_command = point.was_held
         self._ticker.work_safely(room)

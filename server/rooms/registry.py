@@ -1,4 +1,4 @@
-"""All rooms of a server, behind the one object that the web layer calls.
+"""All rooms of a server, and the parts that work on them.
 
 The web layer passes in connections and their requests, and sends each returned `Delivery` to its connection.
 The wall clock is passed in too, so that tests can play days in milliseconds.
@@ -13,7 +13,7 @@ Each part uses only those before it:
     budget        keeps them within the process's memory
     table         holds the rooms in memory, and their connections
     ticker        advances them with the clock
-    actions, drags, timelines, presses and past carry out requests
+    actions, drags, timelines, presses and past carry out requests, which `dispatcher.py` routes to them
 """
 
 from __future__ import annotations
@@ -21,7 +21,6 @@ from __future__ import annotations
 import math
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
-from functools import partial
 from typing import Any
 
 from server.captions.explained import Explained
@@ -43,7 +42,6 @@ from server.rooms.storage import Storage
 from server.rooms.table import RoomTable
 from server.rooms.ticker import Ticker
 from server.rooms.timelines import Timelines
-from server.rooms.what_ifs import replay_under
 from server.run.start import Start
 
 
@@ -73,29 +71,15 @@ class Rooms:
         self.table = RoomTable(self.loader, self.saver, clock)
         self.ticker = Ticker(self.table, self.saver, self.slices, self.shares)
         self.shared = self.loader.shared
-        self._clock, self._lock, self._rooms = clock, self.table.lock, self.table.by_key
+        self._clock = clock
 
-        replayer = Replayer(catalogue, self.slices)
-        actions = Actions(self.table, self.ticker, self.saver, catalogue, self.slices, self.shared)
-        drags = Drags(self.table, replayer, self.slices)
-        timelines = Timelines(self.table, self.ticker, self.saver, replayer)
-        presses = Presses(self.table, self.ticker, self.saver, self.slices, replayer, actions, timelines)
-        past = Past(self.table, replayer, self.slices, actions.own)
-
-        # These are the parts' own methods, and they're documented there.
-        self.close, self.room_for, self.look = self.table.disconnect, self.table.room_for, self.table.look
-        self.command, self.press, self.once = presses.command, presses.press, presses.once
-        self.playback, self.resync = actions.playback, actions.resync
-        self.restart, self.retry, self.begin = actions.restart, actions.retry, actions.begin
-        self.lesson, self.prepare, self.case = actions.lesson, actions.prepare, actions.case
-        self.own, self.open_link, self.drop_future = actions.own, actions.open_link, actions.drop_future
-        self.branch, self.enter, self.undo = timelines.branch, timelines.enter, timelines.undo
-        self.history, self.track, self.cure = past.history, past.track, past.cure
-        self.mode = past.mode
-        self.winners, self.moved, self.adopt = past.winners, drags.preview, timelines.adopt
-        self.move = partial(timelines.move, actions=actions, drags=drags)
-        self.replay_under = partial(replay_under, table=self.table, replayer=replayer, actions=actions)
-        self.why, self.without = past.why, partial(timelines.without, actions=actions)
+        table, ticker, saver, slices = self.table, self.ticker, self.saver, self.slices
+        replayer = Replayer(catalogue, slices)
+        self.actions = Actions(table, ticker, saver, catalogue, slices, self.shared)
+        self.drags = Drags(table, replayer, slices)
+        self.timelines = Timelines(table, ticker, saver, replayer, self.actions, self.drags)
+        self.presses = Presses(table, ticker, saver, slices, replayer, self.actions, self.timelines)
+        self.past = Past(table, replayer, slices, self.actions.own)
 
     @property
     def limits(self) -> RoomLimits:
@@ -110,24 +94,24 @@ class Rooms:
         """Connect a tab to its visitor's room, creating or restoring the room if needed.
 
         Raises `CommandRefused` if the server or the room is full, or the store fails."""
-        with self._lock:
+        with self.table.lock:
             room = self.table.connect(key, connection, first_start)
             if first_start is None:  # Pages with a run of their own tell a story, so they're always slow.
-                room.explained = room.explained or Explained()
-            if room.replay is not None:
+                room.playback.explained = room.playback.explained or Explained()
+            if room.is_loading:
                 self.ticker.work_safely(room)  # This is enough to restore a short run.
             return self.table.take_closed() + self.ticker.flush(room, is_urgent=False)
 
     def tick(self) -> Iterator[list[Delivery]]:
         """Close the rooms that are lost, and advance the others. Yields after each slice of work."""
-        with self._lock:
+        with self.table.lock:
             self.leases.watch()
             closed = self.table.take_closed()
         if closed:
             yield closed
         self.shares.end()  # No visitor pays for what all of them share.
         for _ in range(math.ceil(self.limits.shared_seconds_per_tick / self.limits.slice_seconds)):
-            with self._lock:
+            with self.table.lock:
                 if not self.shared.work():
                     break
             yield []
@@ -136,7 +120,7 @@ class Rooms:
     @contextmanager
     def locked(self) -> Iterator[float]:
         """Hold exclusive access to the rooms, except while waiting for the store. Yields the wall time."""
-        with self._lock:
+        with self.table.lock:
             yield self._clock()
 
     def wall(self) -> float:
@@ -145,9 +129,9 @@ class Rooms:
 
     def save(self) -> bool:
         """Save where every room is, and return whether that worked. Call this before the server stops."""
-        with self._lock:
-            leases = [room.lease for room in self._rooms.values()]
-            for room in self._rooms.values():
+        with self.table.lock:
+            leases = [room.lease for room in self.table.by_key.values()]
+            for room in self.table.by_key.values():
                 self.saver.save_position(room)
                 room.lease.send()
             for lease in leases:
@@ -157,7 +141,7 @@ class Rooms:
 
     def count(self) -> int:
         """Return the number of rooms in memory."""
-        return len(self._rooms)
+        return len(self.table.by_key)
 
     def health(self) -> dict[str, Any]:
         """Return the server's health for its administrator. `ok` is false while rooms can't be saved."""

@@ -1,8 +1,9 @@
 """Holds playback while a person's write hangs, so that its repair doesn't race the client's timeout.
 
 With Sync and a dead follower, the client gives up after 5 s, which is less than it takes to read the card.
-So virtual time stands still until the person gives a command or presses *Play*. As with the timed hold, the
-run itself never knows.
+So virtual time stands still until the person gives a command or presses *Play*.
+
+A page has to ask for this hold: a program or the projector has no card to say why time stands still.
 """
 
 from __future__ import annotations
@@ -11,6 +12,7 @@ from dataclasses import dataclass
 
 from server.playground.play import PlaygroundRun
 from server.playground.repairs import find_rescue
+from server.rooms.hold import Hold
 from server.rooms.slices import Slice
 from server.run.playable import Playable
 from server.schema import OfferState
@@ -18,7 +20,7 @@ from server.work import Work
 
 
 @dataclass(slots=True)
-class RepairHold:
+class RepairHold(Hold):
     """The search for a repair that gets a hanging write its OK. Time also stands still during the search."""
 
     repair: OfferState | None = None
@@ -39,10 +41,14 @@ class RepairHold:
             return True
         return self._at_us == run.now_us and (self._search is not None or self.repair is not None)
 
-    def offer(self, run: Playable) -> OfferState | None:
-        """Return the repair for which time stands still, if there is one."""
-        is_current = isinstance(run, PlaygroundRun) and self._commands_count == len(run.commands)
-        return self.repair if is_current and self.stops(run) else None
+    def awaits_visitor(self, run: Playable) -> bool:
+        """Return whether the search has found a repair since the last command."""
+        assert isinstance(run, PlaygroundRun)
+        return self.repair is not None and self._commands_count == len(run.commands)
+
+    def has_work(self, run: Playable) -> bool:
+        """Return whether the search has yet to begin or end."""
+        return not self.awaits_visitor(run)
 
     def work(self, run: Playable, time_slice: Slice) -> None:
         """Begin or continue the search, until it's done or the slice is over."""
@@ -58,6 +64,11 @@ class RepairHold:
             self.repair, self._search = end.value, None
 
     def release(self, run: Playable) -> None:
-        """Let the write time out."""
+        """Let the write time out, unless the person hasn't been offered a repair yet."""
         assert isinstance(run, PlaygroundRun)
-        self._released = run.own_write
+        if self.awaits_visitor(run):
+            self._released = run.own_write
+
+    def frame(self, run: Playable) -> dict[str, object]:
+        """Return the repair to offer, once the search has found one."""
+        return {"repair": self.repair} if self.awaits_visitor(run) else {}

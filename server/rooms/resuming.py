@@ -69,8 +69,8 @@ def left_run(room: Room) -> dict[str, Any] | None:
         return None
     return {
         "revision": session.lesson.revision, "step": room.start.step, "place": room.start.place,
-        "commands": commands, "now_us": room.run.now_us, "speed": room.speed, "playing": room.playing,
-        "is_finished": is_finished,
+        "commands": commands, "now_us": room.run.now_us, "speed": room.playback.speed,
+        "playing": room.playback.playing, "is_finished": is_finished,
     }  # fmt: skip
 
 
@@ -162,7 +162,7 @@ def resume(catalogue: Catalogue, room: Room, stored: StoredRoom, replay: Iterato
         # This start has no bookmark yet, so the whole room is stored anew as soon as it gets one.
         room.start, room.branches, room.notice = start, Branches(), notice
     if not (can_go_on and stored.playing):
-        room.hold()
+        room.playback.pause_until_command()
 
 
 def _finish_instant(room: Room) -> Iterator[None]:

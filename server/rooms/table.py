@@ -13,8 +13,7 @@ from server.rooms.limits import RoomLimits
 from server.rooms.loader import RoomLoader
 from server.rooms.persistence import RoomSaver
 from server.rooms.rate_limit import Bucket
-from server.rooms.repair_hold import RepairHold
-from server.rooms.room import Room, StillLoading
+from server.rooms.room import Room
 from server.run.start import Start
 
 SWEEP_SECONDS = 60.0
@@ -80,7 +79,7 @@ class RoomTable:
                 "one and reload this page."
             )
         if room.is_left(wall):
-            room.wall, room.is_waiting = wall, False  # It goes on from where its clock stopped.
+            room.wall, room.playback.awaits_memory = wall, False  # It goes on from where its clock stopped.
         room.tabs[connection] = Tab(connection, Bucket(self.limits.requests_burst, wall))
         room.seen_at = room.touched_at = wall
         self.by_connection[connection] = room
@@ -137,8 +136,7 @@ class RoomTable:
             if room is None or not room.tabs:
                 raise CommandRefused("This run isn't open in any tab. Open the playground first.")
             room.lease.check()
-            if room.replay is not None:
-                raise StillLoading
+            room.check_loaded()
             return room
 
     def find(self, key: str) -> Room | None:
@@ -146,8 +144,7 @@ class RoomTable:
         room = self.by_key.get(key)
         if room is None or room.lease.problem is not None:
             return None
-        if room.replay is not None:
-            raise StillLoading
+        room.check_loaded()
         return room
 
     def check_unchanged(self, room: Room, number: int) -> None:
@@ -162,10 +159,8 @@ class RoomTable:
     def replace(self, old: Room, room: Room) -> None:
         """Put a room in the place of another one, with the same tabs and speed."""
         room.number = room.asked = self.take_number()
-        room.speed, room.skips_idle, room.follows = old.speed, old.skips_idle, old.follows
+        room.playback.carry_over(old.playback)
         room.size_bytes, room.reserved_bytes = old.size_bytes, old.reserved_bytes
-        room.explained = old.explained and old.explained.for_another_run()
-        room.repair_hold = old.repair_hold and RepairHold()
         room.tabs, room.refusals, room.lease, old.lease = old.tabs, old.refusals, old.lease, Lease()
         for tab in room.tabs.values():
             tab.start_anew()
@@ -203,8 +198,8 @@ class RoomTable:
         for room in list(self.by_key.values()):
             if room.tabs:
                 room.seen_at = wall
-                if room.playing and wall - room.touched_at >= self.limits.untouched_pause_seconds:
-                    room.pause()
+                if room.playback.playing and wall - room.touched_at >= self.limits.untouched_pause_seconds:
+                    room.playback.pause(room.run)
                     room.notice = UNTOUCHED
                 if wall - room.noted_at >= SWEEP_SECONDS or room.notice == UNTOUCHED:
                     self._saver.note_position(room)  # It's in use, so it mustn't expire.

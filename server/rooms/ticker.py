@@ -12,6 +12,7 @@ from heapq import nsmallest
 from itertools import takewhile
 
 from server.playground.play import PlaygroundRun
+from server.rooms import advancing
 from server.rooms.broadcast import Delivery
 from server.rooms.copies import RunCopy
 from server.rooms.persistence import RoomSaver
@@ -68,14 +69,15 @@ class Ticker:
             self._table.sweep(wall)
             rooms = list(self._table.by_key.values())
             due = sorted((room for room in rooms if _is_due(room, wall)), key=lambda room: room.lag.worked_at)
-            restored, queued = self._choose_replays([room for room in due if room.replay is not None])
-            live = [room for room in due if room.tabs and room.replay is None]
+            restored, queued = self._choose_replays([room for room in due if room.is_loading])
+            live = [room for room in due if room.tabs and not room.is_loading]
             unwatched = [room for room in due if not room.tabs]
         whole = self._slices.begin(limits.work_seconds_per_tick)
         yield from self._take_turns(restored + live, whole)
         for room in queued:
             with self._table.lock:
-                is_due = room.replay is not None and room.replay.is_news_due(wall, limits)
+                replay = room.playback.replay
+                is_due = replay is not None and replay.is_news_due(wall, limits)
                 deliveries = self.flush(room, is_urgent=False) if is_due and self._is_current(room) else []
             if deliveries:
                 yield deliveries
@@ -86,7 +88,7 @@ class Ticker:
         """Return the loading rooms that work in this tick, and those that wait.
 
         If all took turns, all would be back last. The one that has waited longest works too."""
-        able = [room for room in rooms if self._left_seconds(room) > 0 and not room.is_waiting]
+        able = [room for room in rooms if self._left_seconds(room) > 0 and not room.playback.awaits_memory]
         chosen = nsmallest(self._table.limits.restored_at_once, able[1:], key=_events_to_replay) + able[:1]
         keys = {room.key for room in chosen}
         return chosen, [room for room in rooms if room.key not in keys]
@@ -118,7 +120,7 @@ class Ticker:
         """Set how far a room should get in this tick, and go on with the check of its link."""
         wall, before, room.rest_seconds = self._table.clock(), room.wall, 0.0
         if room.checkpoints.taking is None:  # Otherwise, the run makes up for the time afterwards.
-            room.set_target(wall)
+            advancing.set_target(room, wall)
         if room.check is not None and room.tabs and self._shares.left_seconds(visitor_of(room.key)) > 0:
             self.check_safely(room, self._slices.begin())
         return Turn(room, room.wall - before, room.run.now_us)
@@ -132,23 +134,24 @@ class Ticker:
             self.work_safely(room)
         else:
             self._keep_checkpoint(room)
-        return room.checkpoints.taking is not None or room.is_behind()
+        return room.checkpoints.taking is not None or advancing.is_behind(room)
 
     def _end_turn(self, turn: Turn) -> list[Delivery]:
         """Give up the time that a room's run couldn't cover, and return what to send to its tabs."""
-        room = turn.room
+        room, limits = turn.room, self._table.limits
         if not self._is_current(room):
             return []
-        is_behind = room.is_behind()
+        is_behind = advancing.is_behind(room)
         if room.tabs and (is_behind or room.checkpoints.taking is not None):
             self._shares.note_demand(visitor_of(room.key), TICK_SECONDS)
         if room.checkpoints.taking is None:
-            wanted_us, played_us = room.target_us - turn.from_us, room.run.now_us - turn.from_us
-            is_short = bool(room.tabs) and room.playing and wanted_us > 0 and is_behind
+            wanted_us, played_us = room.playback.target_us - turn.from_us, room.run.now_us - turn.from_us
+            is_short = bool(room.tabs) and room.playback.playing and wanted_us > 0 and is_behind
             room.lag.note(turn.seconds, played_us / wanted_us if is_short else 1.0)
-            room.drop_lag()
+            if is_behind:
+                room.reset_target()
             self._keep_checkpoint(room)
-        if room.playing and abs(self._table.clock() - room.noted_at) >= self._table.limits.note_seconds:
+        if room.playback.playing and abs(self._table.clock() - room.noted_at) >= limits.note_seconds:
             self._saver.note_position(room)
         if self._left_seconds(room) < -FRAME_DEBT_SECONDS:
             return []  # A large run's keyframes cost time, too.
@@ -171,7 +174,7 @@ class Ticker:
     def caught_up(self, connection: str, *, is_touch: bool = True) -> Room:
         """Return the connection's room, advanced to now, so that a click takes effect when it was made."""
         room = self._table.room_for(connection, is_touch=is_touch)
-        room.set_target(self._table.clock())
+        advancing.set_target(room, self._table.clock())
         room.rest_seconds = 0.0  # Also if the request is refused.
         self.work_safely(room)
         return room
@@ -188,18 +191,18 @@ class Ticker:
             room.lease.wait()
         if not room.lease.is_saved:
             return []
-        room.rest_seconds = room.idle_seconds()
-        return room.flush(self._table.clock(), self.backlog, is_urgent=is_urgent)
+        room.rest_seconds = advancing.idle_seconds(room)
+        return room.broadcaster.flush(room, self._table.clock(), self.backlog, is_urgent=is_urgent)
 
     def work_safely(self, room: Room, time_slice: Slice | None = None) -> None:
         """Let a room work, unless its run is being copied. An error in its run stops only that run."""
         if room.checkpoints.taking is not None:
             return
-        replay = room.replay
+        replay = room.playback.replay
         self._table.budget.admit(room, room.wall)
         try:
-            room.work(time_slice or self._slices.begin())
-            if replay is not None and room.replay is None:
+            advancing.work(room, time_slice or self._slices.begin())
+            if replay is not None and not room.is_loading:
                 self._saver.save_position(room, is_needed=False)
                 if replay.is_shown:  # Pages fetch the past of each new run, and now there is one.
                     room.number = self._table.take_number()
@@ -228,7 +231,7 @@ class Ticker:
             return (yield from self._slices.cut(self._slices.paused(copy)))
 
         checkpoints = room.checkpoints
-        if checkpoints.taking is None and room.replay is not None and room.start.lesson is not None:
+        if checkpoints.taking is None and room.is_loading and room.start.lesson is not None:
             return  # It may still be playing the earlier steps, which a copy would skip.
         try:
             if checkpoints.taking is not None:
@@ -236,7 +239,8 @@ class Ticker:
             elif is_for_undo:
                 checkpoints.prepare_undo(room.run, room.branches, copying)
             else:
-                events_ahead = 0 if room.replay is None else room.replay.events - room.run.event_count
+                replay = room.playback.replay
+                events_ahead = 0 if replay is None else replay.events - room.run.event_count
                 checkpoints.keep_up(room.run, room.branches, copying, events_ahead)
         except Exception:
             log.exception("A run couldn't be copied.")
@@ -246,7 +250,7 @@ class Ticker:
         while True:
             with self._table.lock:
                 is_own = isinstance(room.run, PlaygroundRun) and room.run.feed is None
-                if not is_own or room.replay is not None or room.is_over or not self._is_current(room):
+                if not is_own or room.is_loading or room.is_over or not self._is_current(room):
                     return
                 self._keep_checkpoint(room, is_for_undo=True)
                 if room.checkpoints.taking is None:
@@ -256,7 +260,7 @@ class Ticker:
 
 def _is_due(room: Room, wall: float) -> bool:
     """Return whether a room needs a turn. An idle one only changes by a request, which sends the change."""
-    if room.replay is not None:
+    if room.is_loading:
         return bool(room.tabs)  # It continues when a tab is open again.
     if room.is_left(wall):
         return room.checkpoints.taking is not None
@@ -270,5 +274,5 @@ def _is_due(room: Room, wall: float) -> bool:
 
 def _events_to_replay(room: Room) -> int:
     """Return how many events a replay has left. If that's unknown, guess as many as it has had."""
-    assert room.replay is not None
-    return abs(room.replay.events - room.run.event_count)
+    assert room.playback.replay is not None
+    return abs(room.playback.replay.events - room.run.event_count)

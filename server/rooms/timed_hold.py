@@ -2,8 +2,7 @@
 
 A crash in that gap loses an acknowledged write, but the gap lasts about a millisecond in a real system, and
 no hand can hit it. A longer gap would falsify every latency and timeout. So virtual time stands still at the
-instant of the OK instead, and a command given meanwhile happens at that instant. The run itself never knows:
-its commands have ordinary times, and replay without a hold.
+instant of the OK instead, and a command given meanwhile happens at that instant.
 """
 
 from __future__ import annotations
@@ -12,6 +11,7 @@ from dataclasses import dataclass
 
 from server.narration.words import opening
 from server.playground.play import PlaygroundRun, UnsentOk
+from server.rooms.hold import Hold
 from server.run.comparison import Lanes
 from server.run.frames import HoldFrame
 from server.run.playable import Playable
@@ -30,33 +30,42 @@ def unsent_oks(run: Playable) -> dict[str, UnsentOk]:
 
 
 @dataclass(slots=True)
-class TimedHold:
+class TimedHold(Hold):
     """The wall time that a room has spent in its newest hold."""
 
     at_us: int | None = None
     """The virtual time of that hold."""
     spent_seconds: float = 0.0
 
-    def left_seconds(self, run: Playable) -> float:
+    def stops(self, run: Playable) -> bool:
+        """Return whether a person's write is in the gap, and the hold has time left."""
+        return self._left_seconds(run) > 0
+
+    def release(self, run: Playable) -> None:
+        """Skip the rest of the hold."""
+        self.spend(run, HOLD_SECONDS)
+
+    def spend(self, run: Playable, seconds: float) -> None:
+        """Count wall time towards the hold that the run is in."""
+        self.spent_seconds = HOLD_SECONDS - self._left_seconds(run) + seconds
+        self.at_us = run.now_us
+
+    def frame(self, run: Playable) -> dict[str, object]:
+        """Return what a page shows of the hold that the run is in."""
+        oks = unsent_oks(run)
+        ok = next(iter(oks.values()))
+        hold: HoldFrame = {
+            "says": opening(f"{ok.noun} has its OK, but only {ok.node} has it."),
+            "lanes": list(oks),
+            "left_ms": round(1000 * self._left_seconds(run)),
+            "length_ms": round(1000 * HOLD_SECONDS),
+        }
+        return {"hold": hold}
+
+    def _left_seconds(self, run: Playable) -> float:
         """Return how much longer the run stands still, or 0 if it isn't in a hold."""
         if not unsent_oks(run):
             return 0.0
         if self.at_us != run.now_us:
             return HOLD_SECONDS
         return max(0.0, HOLD_SECONDS - self.spent_seconds)
-
-    def spend(self, run: Playable, seconds: float) -> None:
-        """Count wall time towards the hold that the run is in."""
-        self.spent_seconds = HOLD_SECONDS - self.left_seconds(run) + seconds
-        self.at_us = run.now_us
-
-    def frame(self, run: Playable) -> HoldFrame:
-        """Return what a page shows of the hold that the run is in."""
-        oks = unsent_oks(run)
-        ok = next(iter(oks.values()))
-        return {
-            "says": opening(f"{ok.noun} has its OK, but only {ok.node} has it."),
-            "lanes": list(oks),
-            "left_ms": round(1000 * self.left_seconds(run)),
-            "length_ms": round(1000 * HOLD_SECONDS),
-        }

@@ -16,7 +16,8 @@ from server.rooms.drags import Drags, shown_drag
 from server.rooms.persistence import RoomSaver
 from server.rooms.replayer import Replayer
 from server.rooms.requests import BranchRequest, EnterRequest, MoveRequest, WithoutRequest
-from server.rooms.room import Room, StillLoading
+from server.rooms.restoring import replay_branch
+from server.rooms.room import Room
 from server.rooms.table import RoomTable
 from server.rooms.ticker import Ticker
 from server.rooms.undo import first_command
@@ -41,20 +42,17 @@ LOSES_BRANCHES = (
 class Timelines:
     """The requests that replace a room's run with a replay. The lock is free while the replay is played."""
 
-    def __init__(self, table: RoomTable, ticker: Ticker, saver: RoomSaver, replayer: Replayer) -> None:
-        self._table = table
-        self._ticker = ticker
-        self._saver = saver
-        self._replayer = replayer
+    def __init__(
+        self, table: RoomTable, ticker: Ticker, saver: RoomSaver, replayer: Replayer, actions: Actions,
+        drags: Drags,
+    ) -> None:  # fmt: skip
+        self._table, self._ticker, self._saver = table, ticker, saver
+        self._replayer, self._actions, self._drags = replayer, actions, drags
 
-    def branch(
-        self, connection: str, request: BranchRequest, texts: Sequence[str] = ()
-    ) -> Work[list[Delivery]]:
+    def branch(self, connection: str, request: BranchRequest, texts: Sequence[str]) -> Work[list[Delivery]]:
         """Start a new branch from an earlier moment of the run. The current branch is kept.
 
-        `texts` are its first commands, unless the request has one. Raises `CommandRefused`, in which case
-        nothing has changed."""
-        texts = texts if request.text is None else [request.text]
+        `texts` are the branch's first commands. Raises `CommandRefused`, and changes nothing."""
         with self._table.lock:
             room = self._ticker.caught_up(connection)
             room.check_ready()
@@ -75,7 +73,7 @@ class Timelines:
             own = [TimedCommand(request.at_us, canonical_line(text)) for text in texts]
             name = first_command([each.text for each in own])
             point = room.undo_point(f"“{name}”" if name else "the new timeline", request.press)
-            room.undo.push(replace(point, was_playing=room.playing or request.resumes))
+            room.undo.push(replace(point, was_playing=room.playback.playing or request.resumes))
             return self._add_branch(room, run, name, request.at_us, own, plays=request.resumes)
 
     def _add_branch(
@@ -101,7 +99,7 @@ class Timelines:
         if replaces:
             room.branches = room.branches.without(present)
         room.take_run(run, room.branches, self._table.take_number())
-        room.playing, room.preview = plays and not room.is_over, preview
+        room.playback.playing, room.preview = plays and not room.is_over, preview
         if is_full or replaces:
             room.checkpoints = room.checkpoints.before(room.branches)
             self._saver.save_whole(room)
@@ -111,7 +109,7 @@ class Timelines:
         self._saver.save_commands(room, own)
         return self._ticker.flush(room)
 
-    def without(self, connection: str, request: WithoutRequest, actions: Actions) -> Work[list[Delivery]]:
+    def without(self, connection: str, request: WithoutRequest) -> Work[list[Delivery]]:
         """Show the run up to a moment without some of its commands. Raises `CommandRefused`.
 
         It's a branch, unless a script gave commands from there on: every branch has those."""
@@ -147,7 +145,7 @@ class Timelines:
             with self._table.lock:
                 self._table.check_unchanged(room, number)
                 start = as_start(other, "Without that", f"{name}.", until_us)
-                return actions.begin(
+                return self._actions.begin(
                     connection, start, preview["from_us"], plays=True, preview=preview, is_rerun=True
                 )
         later = [each for each in other.commands if each.at_us > at_us]
@@ -157,9 +155,7 @@ class Timelines:
             room.undo.push(room.undo_point("the new timeline"))
             return self._add_branch(room, played, name, at_us, later, plays=False, preview=preview)
 
-    def move(
-        self, connection: str, request: MoveRequest, actions: Actions, drags: Drags
-    ) -> Work[list[Delivery]]:
+    def move(self, connection: str, request: MoveRequest) -> Work[list[Delivery]]:
         """Show the run with a command at another time, held at its end. Raises `CommandRefused`.
 
         As in `without`, it's a branch unless a script gave commands from there on. Moving the same command
@@ -174,7 +170,7 @@ class Timelines:
                 is_branch = _count_after(own, from_us) == _count_after(run.commands, from_us)
             self._saver.space.check_command(room, name)
             checkpoint = room.checkpoints.find(room.branches, room.branches.shown, from_us)
-        other, _, selection = yield from drags.tried(room, request)
+        other, _, selection = yield from self._drags.tried(room, request)
         later = [each for each in other.commands if each.at_us > from_us]
         if is_branch:
             played = yield from self._replayer.played(room, checkpoint, earlier + later, other.now_us)
@@ -203,13 +199,13 @@ class Timelines:
                 start = replace(
                     start, client_names=room.start.client_names, presented_by=room.start.presented_by
                 )
-                deliveries = actions.begin(connection, start, other.now_us)
+                deliveries = self._actions.begin(connection, start, other.now_us)
                 if has_undo_point and room.undo.points and len(room.branches.records) == 1:
                     room.undo.points.pop()
             room, ring = self._table.by_key[room.key], (request.handle, request.lane, request.to_us)
             room.kept_drag = KeptDrag(selection, ring, room.branches.shown, room.commands(), room.number)
-            room.hold()
-        return (yield from actions.when_ready(connection, deliveries, None))
+            room.playback.pause_until_command()
+        return (yield from self._actions.when_ready(connection, deliveries, None))
 
     def adopt(self, connection: str, link: str) -> Work[list[Delivery]]:
         """Take back a run that went to the projector, and pause at its link's end. No branch is lost.
@@ -222,7 +218,7 @@ class Timelines:
             run, number, end_us = room.run, room.number, theirs.end_us
             if not isinstance(run, Run) or not links.begins_alike(links.shared_run(run), theirs):
                 raise CommandRefused(NO_BRANCH)
-            room.pause()
+            room.playback.pause(room.run)
             at_us = _fork_us([each for each in run.commands if each.at_us <= end_us], theirs.commands)
             if at_us is None and end_us <= run.now_us:
                 self._saver.save_position(room)
@@ -249,8 +245,7 @@ class Timelines:
         """Switch to another branch, at the point where it was left. Raises `CommandRefused`."""
         with self._table.lock:
             room = self._ticker.caught_up(connection)
-            if room.replay is not None:
-                room.check_ready()
+            room.check_loaded()
             branch = room.branches.find(request.branch)
             number = room.number
             self._saver.save_position(room)
@@ -261,7 +256,7 @@ class Timelines:
             room.branches.shown = branch.number
             room.take_run(run, room.branches, self._table.take_number())
             if rest is not None:
-                room.replay_branch(rest, playing=False)
+                replay_branch(room, rest, playing=False)
             self._saver.save_position(room)
             return self._ticker.flush(room)
 
@@ -269,8 +264,7 @@ class Timelines:
         """Return to the moment before the visitor last did something. Raises `CommandRefused`."""
         with self._table.lock:
             old = self._ticker.caught_up(connection)
-            if old.replay is not None:
-                raise StillLoading
+            old.check_loaded()
             self._saver.save_position(old)  # A goal may have been reached just now.
             point, number = old.undo.newest, old.number
             if point is None:
@@ -290,10 +284,10 @@ class Timelines:
                 raise CommandRefused("Something else has happened in the meantime. Try again.")
             old.undo.points.pop()
             room.take_run(run, room.branches, number)
-            room.wall, room.is_held = self._table.clock(), point.was_held
-            room.playing = not point.was_held and (old.playing or point.was_playing)
+            room.wall, room.playback.resumes_on_command = self._table.clock(), point.was_held
+            room.playback.playing = not point.was_held and (old.playback.playing or point.was_playing)
             if rest is not None:
-                room.replay_branch(rest, playing=room.playing)
+                replay_branch(room, rest, playing=room.playback.playing)
             self._table.replace(old, room)
             return self._ticker.flush(room)
 

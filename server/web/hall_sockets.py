@@ -13,7 +13,7 @@ from server.api.service import Service
 from server.cluster.commands import CommandRefused
 from server.lectures.halls import NO_ROOM, group
 from server.lectures.requests import REQUESTS, JoinRequest
-from server.rooms.dispatcher import refused
+from server.rooms.answers import refused
 from server.rooms.leases import Interrupted
 from server.web import reach, reconnecting
 from server.web.process.scheduler import Busy

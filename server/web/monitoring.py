@@ -79,11 +79,13 @@ def _add_values(sockets: Sockets, halls: Halls) -> None:
 
 def _playing(sockets: Sockets) -> int:
     rooms, wall = list(sockets.rooms.table.by_key.values()), sockets.rooms.wall()
-    return sum(room.playing and not room.is_waiting and not room.is_left(wall) for room in rooms)
+    return sum(
+        room.playback.playing and not room.playback.awaits_memory and not room.is_left(wall) for room in rooms
+    )
 
 
 def _waiting(sockets: Sockets) -> int:
-    return sum(room.is_waiting for room in list(sockets.rooms.table.by_key.values()) if room.tabs)
+    return sum(room.playback.awaits_memory for room in list(sockets.rooms.table.by_key.values()) if room.tabs)
 
 
 def _uncached(response: flask.Response, status: int = 200) -> flask.Response:

@@ -12,7 +12,7 @@ from typing import cast
 import flask
 
 from server.cluster.commands import CommandRefused
-from server.rooms.dispatcher import refused
+from server.rooms.answers import refused
 from server.rooms.registry import Rooms
 from server.rooms.transfer import DOCUMENT_BYTES_MAX, KEPT_DAYS
 from server.web.stores.mirror_store import COPY_BYTES_MAX, MirrorStore, read_request

@@ -13,7 +13,7 @@ import flask
 from server.api.calls import UNKNOWN_ROOM
 from server.cluster.commands import CommandRefused
 from server.real.live.hosting import TITLES, Hosting
-from server.rooms.dispatcher import Answer, refused
+from server.rooms.answers import Answer, refused
 from server.rooms.first_runs import RECORDING
 from server.web import pages
 from server.web.middleware import only_local

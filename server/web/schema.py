@@ -24,7 +24,7 @@ from server.lessons.stories.film import Film
 from server.playground.cures import CureFrame
 from server.playground.elections import Winners
 from server.playground.every_mode import ModeFrame
-from server.rooms.dispatcher import Answer, Refusal
+from server.rooms.answers import Answer, Refusal
 from server.run.frames import RunHistory
 from server.run.moves import MovedRun
 from server.run.track import TrackFrame

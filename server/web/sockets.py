@@ -19,8 +19,9 @@ from server.api.messages import read_request
 from server.cluster.commands import CommandRefused
 from server.lectures.documents import LIVE_PAGE
 from server.lessons.library import Library, watch
+from server.rooms.answers import Answer, refused
 from server.rooms.broadcast import Delivery
-from server.rooms.dispatcher import Answer, Dispatcher, Done, refused
+from server.rooms.dispatcher import Dispatcher, Done
 from server.rooms.first_runs import first_start
 from server.rooms.leases import Interrupted
 from server.rooms.registry import Rooms
@@ -109,7 +110,7 @@ def make_socketio(app: flask.Flask, async_mode: str, message_bytes_max: int) -> 
         async_handlers=False,  # Each connection's requests are carried out in order.
         always_connect=True,  # Lets a refused connection receive a message that its page can show.
         ping_interval=PING_SECONDS,
-        ping_timeout=30,  # Programs have always had 40 s in all before they must read their socket.
+        ping_timeout=30,
     )
 
 
@@ -168,7 +169,7 @@ class Sockets:
 
     def disconnect(self, reason: object = None) -> None:
         """Take a closed tab out of its room."""
-        self.rooms.close(current_connection())
+        self.rooms.table.disconnect(current_connection())
 
     def request(self, name: object, *payloads: object) -> Answer:
         """Carry out a message and return its acknowledgement, or a refusal that says why."""

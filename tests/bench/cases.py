@@ -69,14 +69,16 @@ def _tick(rooms: Rooms) -> list[str]:
     """Tick once and rest, as the server does."""
     began_at = monotonic()
     frames = _encoded(chain.from_iterable(rooms.tick()))
-    if not frames or rooms.table.by_key["key"].playing:
+    if not frames or rooms.table.by_key["key"].playback.playing:
         sleep(rest_seconds(began_at, monotonic()))
     return frames
 
 
 def _first_frame_ms(request: CaseRequest | None) -> float:
     rooms, began_at = _rooms(), monotonic()
-    frames = _encoded(rooms.case("tab", request) if request else rooms.restart("tab", RestartRequest()))
+    frames = _encoded(
+        rooms.actions.case("tab", request) if request else rooms.actions.restart("tab", RestartRequest())
+    )
     while not frames:
         frames = _tick(rooms)
     return (monotonic() - began_at) * 1000
@@ -101,12 +103,13 @@ def _bare_cluster_ms() -> Callable[[], float]:
 def _playing() -> tuple[float, float]:
     """Play the load. Return the share of a core, and its time over the time that its speed promises."""
     rooms = _rooms()
-    rooms.case("tab", START)
+    rooms.actions.case("tab", START)
     room = rooms.table.by_key["key"]
-    while room.replay is not None:
+    while room.is_loading:
         _tick(rooms)
     began_at, began_cpu, began_us = monotonic(), process_time(), room.run.now_us
-    while room.playing:
+    while room.playback.playing:
         _tick(rooms)
     seconds = monotonic() - began_at
-    return (process_time() - began_cpu) / seconds, seconds * room.speed * 1e6 / (room.run.now_us - began_us)
+    wanted_us = seconds * room.playback.speed * 1e6
+    return (process_time() - began_cpu) / seconds, wanted_us / (room.run.now_us - began_us)

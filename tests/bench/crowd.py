@@ -67,7 +67,7 @@ def _busy_room_share() -> float:
     busy = Rooms(ours(), Store(None), lambda: wall, limits=patient)
     busy.open("busy", "tab", Start(settings=BUSY))
     for line in BUSY_LOAD:
-        busy.command("tab", line)
+        busy.presses.give("tab", [line])
     began = process_time()
     while reached_us < BUSY_US:
         wall += TICK_SECONDS
@@ -98,7 +98,7 @@ class Crowd:
             # Visitors arrive one after another, each with their own seed, so heartbeats don't coincide.
             connection = str(number)
             self.rooms.open(f"room {number}", connection, Start(number))
-            self.rooms.command(connection, LOAD)
+            self.rooms.presses.give(connection, [LOAD])
             if number % ARRIVE_TOGETHER == 0:
                 play_for(TICK_SECONDS, self._tick)
 

@@ -83,7 +83,7 @@ def restored(catalogue: Catalogue, stored: StoredRoom) -> Room:
     rooms = Rooms(catalogue, store, process_time)
     deliveries = rooms.open(stored.key, "tab")
     room = rooms.table.by_key[stored.key]
-    while room.replay is not None:
+    while room.is_loading:
         for delivery in chain(deliveries, chain.from_iterable(rooms.tick())):
             encode_payload(delivery.payload)
         deliveries = []

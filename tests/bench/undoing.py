@@ -53,7 +53,7 @@ def undo() -> list[Row]:
             tab.play(tab.room.run.event_count + 1_000)
             undos.append(_seconds_of(lambda: tab.ask(UndoRequest())))
             steps += [_seconds_of(lambda: tab.ask(PlaybackRequest("step"))) for _ in range(STEPS)]
-            pasts.append(_seconds_of(lambda: finish(tab.rooms.history(tab.room.key))))
+            pasts.append(_seconds_of(lambda: finish(tab.rooms.past.history(tab.room.key))))
             tab.ask(PlaybackRequest("play"))
     finally:
         gc.enable()
@@ -125,7 +125,7 @@ class _Tab:
 
     def play(self, events: int) -> None:
         """Tick until the run has this many events, and isn't being restored."""
-        while self.room.run.event_count < events or self.room.replay is not None:
+        while self.room.run.event_count < events or self.room.is_loading:
             for deliveries in self.rooms.tick():
                 _encode(deliveries)
 

@@ -99,8 +99,10 @@ class Walk:
         ticks = []
         while len(ticks) < TICKS_MAX:
             (room,) = self._engine.rooms.table.by_key.values()
-            is_loading, shown = room.replay is not None, room.run.lesson
-            if not is_loading and not (room.playing and (shown is None or shown["playing"] is not None)):
+            is_loading, shown = room.is_loading, room.run.lesson
+            if not is_loading and not (
+                room.playback.playing and (shown is None or shown["playing"] is not None)
+            ):
                 break
             self._now += TICK_SECONDS
             spent, _ = self._tell(type="tick")

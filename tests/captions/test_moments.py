@@ -236,13 +236,13 @@ def slow(make_harness: MakeHarness) -> Harness:
     """Return a room whose first 0.3 s of virtual time pass at a tenth of the speed."""
     harness = make_harness()
     harness.open()
-    harness.rooms._rooms["key"].follows = True
+    harness.rooms.table.by_key["key"].playback.follows = True
     harness.run().moment = {"from_us": 0, "until_us": 300_000, "rate": 0.1, "then": None}
     return harness
 
 
 def say(harness: Harness, action: str, speed: float | None = None) -> None:
-    harness.take(harness.rooms.playback("tab", PlaybackRequest(action=action, speed=speed)))  # type: ignore[arg-type]
+    harness.take(harness.rooms.actions.playback("tab", PlaybackRequest(action=action, speed=speed)))  # type: ignore[arg-type]
 
 
 def test_a_room_passes_a_cue_at_its_pace(slow: Harness) -> None:

@@ -6,7 +6,9 @@ from collections import Counter
 
 import pytest
 
+from server.rooms import advancing
 from server.rooms.limits import RoomLimits
+from server.rooms.playback import Playback
 from server.rooms.room import Room
 from server.rooms.slices import Slice
 from server.run.comparison import AnyRun, Lanes
@@ -26,15 +28,15 @@ def two_runs() -> Lanes:
 
 def watch(run: AnyRun, seconds: int, *commands: str, speed: float = 1) -> Counter[str]:
     """Play a run in a room. Return for how many ticks each kind of message was in its first diagram."""
-    room = Room("key", Start(1, {}, None), run, RoomLimits(), wall=0, seen_at=0, speed=speed)
+    room = Room("key", Start(1, {}, None), run, RoomLimits(), wall=0, seen_at=0, playback=Playback(speed))
     endless = Slice(lambda: 0.0, 0.0, 1.0)
     for text in commands:
         room.command(text, endless)
     state = run.state["lanes"]["1"] if isinstance(run, Lanes) else run.state
     seen: Counter[str] = Counter()
     for tick in range(seconds * TICKS_PER_SECOND):
-        room.set_target((tick + 1) / TICKS_PER_SECOND)
-        room.work(endless)
+        advancing.set_target(room, (tick + 1) / TICKS_PER_SECOND)
+        advancing.work(room, endless)
         seen.update({message["kind"] for message in state["messages"].values()})
     return seen
 

@@ -23,7 +23,7 @@ def opened(first_start: Start | None = None) -> Harness:
 
 
 def begin(harness: Harness, settings: Settings | None = None) -> None:
-    harness.take(harness.rooms.restart("tab", RestartRequest(scenario=CALM, settings=settings)))
+    harness.take(harness.rooms.actions.restart("tab", RestartRequest(scenario=CALM, settings=settings)))
 
 
 @pytest.fixture
@@ -38,7 +38,7 @@ def seconds_to_answer(harness: Harness, command: str | None = None) -> float:
     if command is not None:
         harness.command(command)
     began = harness.clock.now
-    while [*harness.rooms.look("key").run.state["operations"].values()][-1]["outcome"] == "pending":
+    while [*harness.rooms.table.look("key").run.state["operations"].values()][-1]["outcome"] == "pending":
         harness.tick(TICK_SECONDS)
     waited = harness.clock.now - began
     harness.pass_time(5)
@@ -60,13 +60,13 @@ def test_the_first_write_of_each_replication_mode_is_slow(playground: Harness) -
     playground.command("set replication sync")
     assert 6 < seconds_to_answer(playground, "write x 4") < 8
     assert seconds_to_answer(playground, "write x 5") < 2.5
-    playground.take(playground.rooms.playback("tab", PlaybackRequest("follow")))
+    playground.take(playground.rooms.actions.playback("tab", PlaybackRequest("follow")))
     assert seconds_to_answer(playground, "write x 6") > 6
 
 
 def test_skipping_lasts_until_the_next_command(playground: Harness) -> None:
     playground.command("write x 2")
-    playground.take(playground.rooms.playback("tab", PlaybackRequest("hurry")))
+    playground.take(playground.rooms.actions.playback("tab", PlaybackRequest("hurry")))
     assert playground.last()["rate"] == 1
     assert playground.last()["hurried_until_us"] > playground.last()["now_us"]
     assert seconds_to_answer(playground) < 1.2

@@ -67,7 +67,7 @@ def test_by_hand_a_rooms_time_passes_only_while_nodes_work() -> None:
     harness.command("set delivery by-hand")
     harness.command("write x 1")
     harness.pass_time(10)
-    run = harness.rooms._rooms["key"].run
+    run = harness.rooms.table.by_key["key"].run
     assert run.now_us == 0
     harness.command(f"deliver message {list(run.state['messages'])[-1]}")
     harness.pass_time(10)

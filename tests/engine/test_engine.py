@@ -47,7 +47,7 @@ def test_a_built_site_knows_our_own_lessons_without_an_installation(monkeypatch:
 
 
 def commands(page: EnginePage, key: str = "own") -> list[str]:
-    return [each.text for each in page.engine.rooms.look(key).commands()]
+    return [each.text for each in page.engine.rooms.table.look(key).commands()]
 
 
 def answer(page: EnginePage, lesson: str) -> None:
@@ -57,7 +57,7 @@ def answer(page: EnginePage, lesson: str) -> None:
 
 def answers(page: EnginePage, lesson: str) -> Any:
     assert page.send("lesson", action="open", lesson=lesson, step="bet")["ok"]
-    return page.engine.rooms.look("own-lesson").run.memory.get("answers")
+    return page.engine.rooms.table.look("own-lesson").run.memory.get("answers")
 
 
 def test_a_command_is_kept_with_its_answer_and_a_reload_shows_the_same_run(catalogue: Catalogue) -> None:
@@ -98,7 +98,7 @@ def test_tabs_keep_each_others_progress_and_the_run_of_the_last_to_act(catalogue
     first.send("playback", action="play")
     first.pass_time(6)  # It notes its position.
     again = first.reloaded(page="lesson")
-    assert again.engine.rooms.look("own-lesson").start.lesson == "other"
+    assert again.engine.rooms.table.look("own-lesson").start.lesson == "other"
     assert answers(again, "small") == answers(again, "other") == {"later": "after"}
     again.send("lesson", action="again")
     assert not answers(again.reloaded(page="lesson"), "other")

@@ -185,16 +185,16 @@ def test_a_move_is_refused_out_of_turn() -> None:
 def in_a_room(item: Item, slide: str) -> Harness:
     harness = opened_harness(Store(None))
     start, at_us = finish(finish(decks().deck(item)).live(slide)) or pytest.fail("It has a run.")
-    harness.take(harness.rooms.begin("tab", start, at_us))
+    harness.take(harness.rooms.actions.begin("tab", start, at_us))
     return harness
 
 
 def ask(harness: Harness, line: str) -> WhatIfRun:
     """Send a line as the wall does, and play until the room waits."""
     harness.take(finish(Dispatcher(harness.rooms).carry_out("tab", CommandRequest(line))).deliveries)
-    room = harness.rooms.look("key")
+    room = harness.rooms.table.look("key")
     room.play()
-    while room.playing:
+    while room.playback.playing:
         harness.pass_time(1)
     assert isinstance(room.run, WhatIfRun)
     return room.run
@@ -323,7 +323,7 @@ def test_a_write_keeps_the_mode_of_its_ok() -> None:
     for line in ("write x 1", "set replication sync", "write x 2", "set replication quorum", "write x 3"):
         harness.command(line)
         harness.pass_time(30)
-    operations = harness.rooms.look("key").run.state["operations"].values()
+    operations = harness.rooms.table.look("key").run.state["operations"].values()
     assert [each.get("ok_under") for each in operations] == ["async", "sync", None]
 
 

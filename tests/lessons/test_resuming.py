@@ -49,7 +49,7 @@ def killed(harness: Harness) -> Harness:
 
 def watch(harness: Harness) -> None:
     """Let whatever is playing finish."""
-    harness.take(harness.rooms.playback("tab", PlaybackRequest("speed", 20)))
+    harness.take(harness.rooms.actions.playback("tab", PlaybackRequest("speed", 20)))
     while shown(harness)["playing"] is not None:
         assert harness.last()["playing"]
         harness.tick(0.37)
@@ -348,7 +348,7 @@ def test_a_finished_step_opens_where_it_ended(name: str, is_shared: bool) -> Non
     }
     before = shown(harness)
     for step in reversed(lesson.steps[:-1]):
-        finish(harness.rooms.prepare("tab", LessonRequest("open", name, step.id)))
+        finish(harness.rooms.actions.prepare("tab", LessonRequest("open", name, step.id)))
         say(harness, "open", lesson=name, step=step.id)
         page, act = shown(harness), lesson.plan[step.id].ending(before["items"])
         if act is None or step.id not in before["done"]:

@@ -130,7 +130,7 @@ def test_time_stops_at_a_result_until_the_learner_acts(harness: Harness) -> None
     it."""
     say(harness, "open", lesson="small", step="bet")
     say(harness, "answer", question="bet", answer="none")
-    harness.rooms.playback("tab", PlaybackRequest("speed", 20))
+    harness.rooms.actions.playback("tab", PlaybackRequest("speed", 20))
     say(harness, "run", run="bet")
     assert harness.last()["playing"]
     harness.pass_time(5, tick_seconds=0.5)
@@ -149,13 +149,13 @@ def test_the_newest_request_wins_even_if_an_older_one_takes_longer(harness: Harn
     rooms = harness.rooms
     older = LessonRequest("open", "small", "bet")
     newer = LessonRequest("open", "small", "again")
-    asked = [exhausted(rooms.prepare("tab", request)) for request in (older, newer)]
-    harness.take(rooms.lesson("tab", newer, asked[1]))
+    asked = [exhausted(rooms.actions.prepare("tab", request)) for request in (older, newer)]
+    harness.take(rooms.actions.lesson("tab", newer, asked[1]))
     with pytest.raises(CommandRefused, match="Another run has started"):
-        rooms.lesson("tab", older, asked[0])
+        rooms.actions.lesson("tab", older, asked[0])
     assert shown(harness)["step"] == "again"
-    harness.take(rooms.lesson("tab", newer, asked[0]))  # It's there already.
-    harness.take(rooms.lesson("tab", older, exhausted(rooms.prepare("tab", older))))
+    harness.take(rooms.actions.lesson("tab", newer, asked[0]))  # It's there already.
+    harness.take(rooms.actions.lesson("tab", older, exhausted(rooms.actions.prepare("tab", older))))
     assert shown(harness)["step"] == "bet"
 
 
@@ -175,7 +175,7 @@ def test_time_goes_on_until_the_goal_is_reached(harness: Harness) -> None:
     assert not harness.last()["playing"]
     harness.command("write y 1")
     assert harness.last()["playing"]
-    harness.rooms.playback("tab", PlaybackRequest("pause"))
+    harness.rooms.actions.playback("tab", PlaybackRequest("pause"))
     harness.command("write y 1")
     assert not harness.last()["playing"]
     say(harness, "show")

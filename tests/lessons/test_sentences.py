@@ -148,8 +148,8 @@ def test_a_sentence_takes_about_ten_seconds(
     harness = real_harness()
     harness.open()
     say(harness, "open", lesson="ask")
-    room = harness.rooms._rooms["key"]
-    room.speed, room.skips_idle = 0.25, True
+    room = harness.rooms.table.by_key["key"]
+    room.playback.speed, room.playback.skips_idle = 0.25, True
     began = harness.clock.now
     say(harness, "sentence", item="one")
     while shown(harness)["playing"] is not None and harness.clock.now < began + 30:

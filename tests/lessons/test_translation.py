@@ -343,9 +343,9 @@ def test_another_language_keeps_what_was_done(harness: Harness) -> None:
     state = say(harness, "open", lesson="small")
     assert (state["language"], state["step"], state["english"]) == (None, "bet", [])
     assert state["questions"]["bet"]["answer"] == "none"
-    run = harness.rooms._rooms["key"].run
+    run = harness.rooms.table.by_key["key"].run
     say(harness, "open", lesson="small")
-    assert harness.rooms._rooms["key"].run is run
+    assert harness.rooms.table.by_key["key"].run is run
     assert say(harness, "open", lesson="small", language="xx")["language"] is None
 
 

@@ -24,7 +24,7 @@ from server.lessons.requests import LessonRequest
 from server.lessons.schema import LessonState
 from server.lessons.stories import film
 from server.playground import cures, elections, every_mode, mode_table
-from server.rooms import dispatcher
+from server.rooms import answers as room_answers
 from server.rooms.catalogue import ours
 from server.rooms.requests import RestartRequest
 from server.run import frames, moves, stops, track, verdict
@@ -61,7 +61,7 @@ CALLED = {
 """Types with a different name in the page, because the browser already uses some of the names."""
 MODULES = (
     answers, configurations, results, search_index,
-    document, frames, moves, stops, track, verdict, shown, assessments, film, dispatcher, cures, cases,
+    document, frames, moves, stops, track, verdict, shown, assessments, film, room_answers, cures, cases,
     waits, slides, halls, homework, explanation, typed_logs, elections, ledger, lab, every_mode, mode_table,
 )  # fmt: skip
 KINDS = {

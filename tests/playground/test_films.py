@@ -315,7 +315,7 @@ def test_a_replay_explains_whats_new_in_it() -> None:
 
 def test_a_node_that_is_removed_doesnt_lose_power() -> None:
     film = Film("async", "slow")
-    film.rooms.command("tab", "remove C")
+    film.rooms.presses.give("tab", ["remove C"])
     film.wait(10_000)
     assert not any(each.topic.startswith("node.killed") for each in film.stills)
 

@@ -129,7 +129,7 @@ def test_undo_returns_to_the_earlier_step_and_waits_there() -> None:
     player.press("kill")
     player.wait_until(lambda: player.state["recipe"] is None)
     for verb in ("kill", "write"):
-        finish(player.rooms.undo("tab"))
+        finish(player.rooms.timelines.undo("tab"))
         player.wait(20)
         assert player.state["recipe"]["press"] == verb
         assert player.state.get("result") is None
@@ -176,10 +176,10 @@ def test_stopping_the_traffic_ends_its_recipe_and_undo_and_a_restart_keep_it() -
     player = Player()
     player.give(*sharing_commands(), "wait 1")
     stop = [*player.state["traffic"]["restore"], "load stop", "load reads 9/s"]
-    finish(player.rooms.press("tab", PressRequest("stop", stop)))
+    finish(player.rooms.presses.press("tab", PressRequest("stop", stop)))
     assert "story" not in player.state["traffic"]["demand"]
     assert "recipe" not in link_of(player)
-    finish(player.rooms.undo("tab"))
+    finish(player.rooms.timelines.undo("tab"))
     player.rooms = Rooms(ours(), player.store, lambda: player.wall)
     player.rooms.open("visitor", "tab")
     player.wait(1)

@@ -108,7 +108,7 @@ def test_trying_it_again_shows_the_cure(
     assert (result["kind"], result["is_broken"]) == (kind, True)
     assert player.cure()["label"] == label
     given = [each.text for each in player.run.commands if not each.text.startswith("set ")]
-    player.rooms.retry("tab", result["id"])
+    player.rooms.actions.retry("tab", result["id"])
     player.wait(1)
     player.wait_until(lambda: player.run.script.is_done)
     assert [each.text for each in player.run.commands if each.text != "rejoin C"] == given
@@ -148,7 +148,7 @@ def test_a_setting_that_doesnt_help_isnt_offered() -> None:
     assert cure["label"] is None
     assert (cure["says"], cure["repair"]["label"]) == ("", "Restart A, B and C")
     with pytest.raises(CommandRefused, match="No setting"):
-        player.rooms.retry("tab", player.state["result"]["id"])
+        player.rooms.actions.retry("tab", player.state["result"]["id"])
 
 
 @pytest.mark.parametrize(
@@ -265,7 +265,7 @@ def test_a_result_that_stays_speaks_of_the_past(lines: list[str], words: str) ->
 def test_the_cure_isnt_followed_by_a_complaint_about_the_same_write() -> None:
     player = played(LOSE, "kafka", acks="1")
     player.cure()
-    player.rooms.retry("tab", player.state["result"]["id"])
+    player.rooms.actions.retry("tab", player.state["result"]["id"])
     player.wait(1)
     player.give("until not op(2).pending")
     assert player.state.get("result") is None
@@ -310,7 +310,7 @@ def test_only_a_broken_promise_of_this_run_can_be_replayed() -> None:
     player = played([*WRITE, "wait 5", *FAIL_OVER])
     for result in (player.state["result"]["id"], 10**9):
         with pytest.raises(CommandRefused, match="can't be replayed"):
-            player.rooms.retry("tab", result)
+            player.rooms.actions.retry("tab", result)
 
 
 def test_the_table_covers_every_judge_and_system() -> None:

@@ -30,11 +30,11 @@ def presented(store: Store) -> tuple[Harness, SharedRun]:
 
 
 def adopt(harness: Harness, run: SharedRun) -> None:
-    harness.take(finish(harness.rooms.adopt("tab", write_link(run))))
+    harness.take(finish(harness.rooms.timelines.adopt("tab", write_link(run))))
 
 
 def branches(harness: Harness) -> dict[str, list[str]]:
-    tree = harness.rooms.look("key").branches
+    tree = harness.rooms.table.look("key").branches
     return {each.name: [line.text for line in tree.commands(each.number)] for each in tree.records.values()}
 
 

@@ -35,7 +35,7 @@ def test_history_folds_to_what_the_server_had_at_any_moment(seed: int) -> None:
         except CommandRefused:
             continue
         states[run.event_count - 1] = copy.deepcopy(run.state)
-    history = finish(harness.rooms.history("key"))
+    history = finish(harness.rooms.past.history("key"))
     assert history is not None
     assert [step["sequence"] for step in history["steps"]] == list(range(run.event_count))
     assert states
@@ -49,7 +49,7 @@ def test_a_long_history_begins_later_and_folds_the_same() -> None:
     harness.open()
     harness.command("load writes 2/s")
     harness.pass_time(20)
-    history = finish(harness.rooms.history("key"))
+    history = finish(harness.rooms.past.history("key"))
     assert history is not None
     assert 100 <= len(history["steps"]) < 300
     assert history["steps"][0]["sequence"] > 0
@@ -68,7 +68,7 @@ def test_a_branch_leaves_what_came_after_as_it_was() -> None:
     harness.pass_time(0.1)
     harness.command("kill leader")
     harness.pass_time(10)
-    harness.take(harness.rooms.playback("tab", PlaybackRequest(action="pause")))
+    harness.take(harness.rooms.actions.playback("tab", PlaybackRequest(action="pause")))
     main = play(harness)
     digest, main_us = main.simulation.trace_sha256(), main.now_us
     branch(harness, before_us, "write x 2")
@@ -77,7 +77,7 @@ def test_a_branch_leaves_what_came_after_as_it_was() -> None:
     keyframe = harness.last()
     assert [each["name"] for each in keyframe["branches"]] == ["main", "write x 2"]
     assert (keyframe["branch"], keyframe["branches"][1]["parent"]) == (2, 1)
-    harness.take(harness.rooms.playback("tab", PlaybackRequest(action="play")))
+    harness.take(harness.rooms.actions.playback("tab", PlaybackRequest(action="play")))
     harness.pass_time(5)
     second = play(harness).simulation.trace_sha256()
     enter(harness, 1)
@@ -96,7 +96,7 @@ def test_a_branch_of_a_branch_inherits_from_both() -> None:
     harness.command("write x 2")
     harness.pass_time(2)
     branch(harness, 1_500_000, "write y 1")
-    harness.take(harness.rooms.playback("tab", PlaybackRequest(action="play")))
+    harness.take(harness.rooms.actions.playback("tab", PlaybackRequest(action="play")))
     harness.pass_time(1)
     branch(harness, 2_000_000, "write z 1")
     texts = [command.text for command in play(harness).commands]
@@ -120,7 +120,7 @@ def test_a_branch_that_cannot_be_begun_changes_nothing(at_us: int, text: str | N
     with pytest.raises(CommandRefused, match=says):
         branch(harness, at_us, text)
     assert play(harness) is run
-    assert len(harness.rooms._rooms["key"].branches.records) == 1
+    assert len(harness.rooms.table.by_key["key"].branches.records) == 1
     assert len(harness.sent["tab"]) == count
 
 
@@ -143,7 +143,7 @@ def test_branches_survive_a_restart_of_the_server(tmp_path: Path) -> None:
     harness.pass_time(3)
     main = play(harness).simulation.trace_sha256()
     branch(harness, 1_000_000, "kill leader")
-    harness.take(harness.rooms.playback("tab", PlaybackRequest(action="play")))
+    harness.take(harness.rooms.actions.playback("tab", PlaybackRequest(action="play")))
     harness.pass_time(8)
     harness.rooms.save()
     harness.rooms.store.close()
@@ -151,9 +151,9 @@ def test_branches_survive_a_restart_of_the_server(tmp_path: Path) -> None:
     second = real_harness(Store(tmp_path))
     second.open()
     second.pass_time(0.5)
-    room = second.rooms._rooms["key"]
+    room = second.rooms.table.by_key["key"]
     assert (room.branches.shown, room.branches.records[2].name) == (2, "kill leader")
-    second.take(second.rooms.playback("tab", PlaybackRequest(action="pause")))
+    second.take(second.rooms.actions.playback("tab", PlaybackRequest(action="pause")))
     assert play(second).now_us >= now_us
     fresh = ours().start_run(room.start)
     for command in room.commands():
@@ -173,7 +173,7 @@ def test_step_goes_to_the_next_thing_told() -> None:
     told = []
     for _ in range(6):
         count = play(harness).told_count
-        harness.take(harness.rooms.playback("tab", PlaybackRequest(action="step")))
+        harness.take(harness.rooms.actions.playback("tab", PlaybackRequest(action="step")))
         assert play(harness).told_count == count + 1
         told.append(play(harness).now_us)
     assert told == sorted(told)
@@ -186,7 +186,7 @@ def test_idle_stretches_are_passed_over_when_asked_for() -> None:
         harness = real_harness()
         harness.open()
         harness.command("load stop")
-        harness.take(harness.rooms.playback("tab", PlaybackRequest(action=action)))
+        harness.take(harness.rooms.actions.playback("tab", PlaybackRequest(action=action)))
         harness.pass_time(6)
         harness.command("kill leader")
         harness.pass_time(6)
@@ -200,7 +200,7 @@ def test_a_cluster_at_rest_is_not_skipped_through_for_ever() -> None:
     harness.open()
     harness.command("load stop")
     harness.pass_time(5)
-    harness.take(harness.rooms.playback("tab", PlaybackRequest(action="skip")))
+    harness.take(harness.rooms.actions.playback("tab", PlaybackRequest(action="skip")))
     harness.pass_time(40)
     assert 60_000_000 < play(harness).now_us < 125_000_000
     before_us = play(harness).now_us

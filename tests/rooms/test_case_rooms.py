@@ -57,7 +57,7 @@ def test_each_step_is_played_and_then_time_stands_still(serve: Serve) -> None:
     number, now_us = room.number, room.run.now_us
     room.play()
     harness.pass_time(1)
-    assert (room.run.now_us, room.playing) == (now_us, False)
+    assert (room.run.now_us, room.playback.playing) == (now_us, False)
 
     first = played(harness, "break", design=ALONE)
     assert (len(first["steps"]), first["steps_count"], first["outcome"]) == (1, 2, None)
@@ -155,7 +155,7 @@ def test_three_hours_are_skipped_in_slices(tmp_path: Path) -> None:
     ask(harness, "break", case="ticket-shop", design={"place": "one"}, step=1)
     assert timer.now < 0.1, "the request itself leaves the work to the ticks"
     room = harness.rooms.table.by_key["key"]
-    while room.replay is not None:
+    while room.is_loading:
         harness.tick()
     began_at = clock.now
     assert settled(harness)["steps"][1]["since_us"] == 3 * 3600 * 1_000_000

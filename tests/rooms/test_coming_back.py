@@ -73,7 +73,7 @@ def test_a_replay_makes_only_the_copies_that_it_keeps(monkeypatch: pytest.Monkey
     monkeypatch.setattr(second.rooms.slices, "paused", counting(second.rooms.slices.paused, copies))
     second.open()
     room = second.rooms.table.by_key["key"]
-    while room.replay is not None:
+    while room.is_loading:
         second.tick(0)
     assert room.run.state == state
     taken = room.checkpoints.taken[1]

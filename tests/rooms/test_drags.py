@@ -33,8 +33,8 @@ def request_for(player, handle, after_us):
 
 def drag(player, request):
     """Try a place and let go there, as a page does. Return the try."""
-    tried = finish(player.rooms.moved("visitor", request))
-    finish(player.rooms.move("tab", replace(request, until_us=tried["until_us"])))
+    tried = finish(player.rooms.drags.preview("visitor", request))
+    finish(player.rooms.timelines.move("tab", replace(request, until_us=tried["until_us"])))
     player.wait(0.25)
     return tried
 
@@ -72,13 +72,14 @@ def test_letting_go_makes_a_held_branch_that_undo_takes_back():
     player.give("until lost > 0")
     assert player.state["result"]["handle"] == "crash"
     events = player.run.event_count
-    finish(player.rooms.moved("visitor", request_for(player, "crash", 2_000_000)))
+    finish(player.rooms.drags.preview("visitor", request_for(player, "crash", 2_000_000)))
     assert player.run.event_count == events
     drag(player, request_for(player, "crash", 2_000_000))
-    room = player.rooms.room_for("tab")
-    assert (len(room.branches.records), room.is_held, player.state["result"]["kind"]) == (2, True, "survived")
-    finish(player.rooms.undo("tab"))
-    assert player.rooms.room_for("tab").run.evaluate("lost") == 1
+    room = player.rooms.table.room_for("tab")
+    assert (len(room.branches.records), player.state["result"]["kind"]) == (2, "survived")
+    assert room.playback.resumes_on_command
+    finish(player.rooms.timelines.undo("tab"))
+    assert player.rooms.table.room_for("tab").run.evaluate("lost") == 1
 
 
 def test_a_crash_pushes_the_promotion_that_answers_it():
@@ -95,7 +96,7 @@ def times(player):
 
 def opened(commands, settings="send-delay:500ms,discovery:connections"):
     player = Player()
-    finish(player.rooms.open_link("tab", f"v=1&set={settings}&do={commands}&end=18000&look=18000"))
+    finish(player.rooms.actions.open_link("tab", f"v=1&set={settings}&do={commands}&end=18000&look=18000"))
     player.wait(1)
     return player
 
@@ -107,7 +108,7 @@ def test_a_write_keeps_the_settings_that_it_was_made_under():
         drag(player, MoveRequest("crash", times(player)["kill A"], to_us, 999_999))
         assert times(player) == before | {"kill A": to_us}
         assert player.run.evaluate("lost") == 0
-    finish(player.rooms.undo("tab"))
+    finish(player.rooms.timelines.undo("tab"))
     player.wait(0.25)
     assert times(player) == before
 
@@ -141,14 +142,16 @@ def test_there_and_back_gives_the_first_run():
     first, there = player.run, request_for(player, "crash", 5_000_000)
     assert "restart B" in drag(player, there)["says"]
     finish(
-        player.rooms.move("tab", replace(there, at_us=there.to_us, to_us=there.at_us, until_us=first.now_us))
+        player.rooms.timelines.move(
+            "tab", replace(there, at_us=there.to_us, to_us=there.at_us, until_us=first.now_us)
+        )
     )
-    assert player.rooms.room_for("tab").run.simulation.trace == first.simulation.trace
+    assert player.rooms.table.room_for("tab").run.simulation.trace == first.simulation.trace
 
 
 def test_moving_a_command_again_replaces_its_branch_unless_something_was_done_there():
     player = lost_write()
-    room = player.rooms.room_for("tab")
+    room = player.rooms.table.room_for("tab")
     for after_us in (1, 2_000_000, 3):
         drag(player, request_for(player, "crash", after_us))
     assert [each.parent for each in room.branches.records.values()] == [None, 1]
@@ -161,19 +164,19 @@ def test_moving_a_command_again_replaces_its_branch_unless_something_was_done_th
 
 def test_a_drag_never_pushes_out_a_branch():
     player = lost_write()
-    room = player.rooms.room_for("tab")
+    room = player.rooms.table.room_for("tab")
     for _ in range(BRANCHES_MAX - 2):
-        finish(player.rooms.branch("tab", BranchRequest(room.run.now_us)))
+        finish(player.rooms.presses.branch("tab", BranchRequest(room.run.now_us)))
     for after_us in (1, 2):
         drag(player, request_for(player, "crash", after_us))
-    finish(player.rooms.enter("tab", EnterRequest(1)))
+    finish(player.rooms.timelines.enter("tab", EnterRequest(1)))
     player.wait(0.25)
     with pytest.raises(CommandRefused, match="30 branches"):
         drag(player, request_for(player, "crash", 3))
     assert room.branches.records.keys() >= {*range(1, BRANCHES_MAX)}
 
     player = opened("1000:write+x+2;1700:kill+A")
-    finish(player.rooms.branch("tab", BranchRequest(9_000_000, "kill C")))
+    finish(player.rooms.presses.branch("tab", BranchRequest(9_000_000, "kill C")))
     with pytest.raises(CommandRefused, match="without your branches"):
         drag(player, request_for(player, "crash", 1))
 
@@ -188,32 +191,32 @@ def test_a_command_that_no_longer_works_is_left_out_and_named():
 def test_a_links_crash_moves_in_a_new_run_that_can_be_undone():
     player = Player()
     link = "v=1&set=send-delay:500ms&do=1000:write+x+2;1700:kill+A&end=15000&look=15000"
-    finish(player.rooms.open_link("tab", link))
+    finish(player.rooms.actions.open_link("tab", link))
     player.wait(1)
     assert player.run.evaluate("lost") == 1
     drag(player, request_for(player, "crash", 2_000_000))
     assert player.run.evaluate("lost == 0 and leader != A")
-    assert player.rooms.room_for("tab").is_held
-    finish(player.rooms.undo("tab"))
-    assert player.rooms.room_for("tab").run.evaluate("lost") == 1
+    assert player.rooms.table.room_for("tab").playback.resumes_on_command
+    finish(player.rooms.timelines.undo("tab"))
+    assert player.rooms.table.room_for("tab").run.evaluate("lost") == 1
 
 
 def test_later_tries_do_not_replay_what_came_before(monkeypatch):
     player = Player()
     player.give("wait 60", "write x 2", "until last_write.ok", "kill A")
-    finish(player.rooms.moved("visitor", request_for(player, "crash", 1)))
+    finish(player.rooms.drags.preview("visitor", request_for(player, "crash", 1)))
     seen, watch = [], Run._watch_event
     monkeypatch.setattr(Run, "_watch_event", lambda run, event: seen.append(event.at_us) or watch(run, event))
-    finish(player.rooms.moved("visitor", request_for(player, "crash", 2)))
+    finish(player.rooms.drags.preview("visitor", request_for(player, "crash", 2)))
     assert min(seen) >= 60_000_000
 
 
 def test_what_cannot_be_dragged_is_refused_and_changes_nothing():
     player = lost_write()
-    request, room = request_for(player, "crash", 1), player.rooms.room_for("tab")
+    request, room = request_for(player, "crash", 1), player.rooms.table.room_for("tab")
     for wrong, says in (({"handle": "read"}, "no read of yours"), ({"to_us": 0}, "before the start")):
         with pytest.raises(CommandRefused, match=says):
-            finish(player.rooms.move("tab", replace(request, **wrong)))
+            finish(player.rooms.timelines.move("tab", replace(request, **wrong)))
     assert room.run is player.run
 
 
@@ -221,4 +224,4 @@ def test_a_run_with_heavy_traffic_says_so():
     player = Player(outstanding="none")
     player.give("write x 2", "until last_write.ok", "read x from B", "load reads 1000/s")
     with pytest.raises(CommandRefused, match="too busy to play again"):
-        finish(player.rooms.moved("visitor", request_for(player, "read", 1)))
+        finish(player.rooms.drags.preview("visitor", request_for(player, "read", 1)))

@@ -148,7 +148,7 @@ def test_a_command_does_not_wait_for_a_run_that_is_too_busy(make_harness: MakeHa
 
 def look_at(harness: Harness, look_us: int) -> None:
     """Open a link to a moment in a run."""
-    harness.take(harness.rooms.begin("tab", Start(), look_us))
+    harness.take(harness.rooms.actions.begin("tab", Start(), look_us))
 
 
 def test_a_replay_goes_only_so_far(make_harness: MakeHarness) -> None:
@@ -168,7 +168,7 @@ def test_no_replay_goes_on_when_nobody_watches(make_harness: MakeHarness, tmp_pa
     harness.open()
     look_at(harness, 600_000_000)
     harness.tick()
-    harness.rooms.close("tab")
+    harness.rooms.table.disconnect("tab")
     event_count = harness.run().event_count
     assert 0 < event_count < 1_000
     harness.pass_time(5.0)
@@ -186,9 +186,12 @@ def test_a_branch_is_not_played_for_a_page_that_was_closed(make_harness: MakeHar
     harness = make_harness(timer=FakeTimer())
     harness.open()
     harness.pass_time(100.0)
-    for work in (harness.rooms.branch("tab", BranchRequest(at_us=90_000_000)), harness.rooms.history("key")):
+    for work in (
+        harness.rooms.presses.branch("tab", BranchRequest(at_us=90_000_000)),
+        harness.rooms.past.history("key"),
+    ):
         next(work)
-        harness.rooms.close("tab")
+        harness.rooms.table.disconnect("tab")
         with pytest.raises(CommandRefused, match="The connection dropped"):
             next(work)
         harness.open()
@@ -247,7 +250,7 @@ def test_a_room_that_made_place_comes_back_with_its_run(make_harness: MakeHarnes
         harness.open("new", "new tab")
     harness.clock.now += 61.0
     harness.open("new", "new tab")
-    harness.rooms.close("new tab")
+    harness.rooms.table.disconnect("new tab")
     harness.open("slow", "slow tab")
     assert [text for _, _, text in harness.run("slow").state["commands"]] == ["write x 1"]
 
@@ -326,7 +329,7 @@ def test_a_lesson_begins_with_the_run_that_was_prepared() -> None:
     harness.open()
     started.clear()
     request = LessonRequest(action="open", lesson="my-own-write")
-    assert list(rooms.prepare("tab", request)) == []
-    harness.take(rooms.lesson("tab", request))
+    assert list(rooms.actions.prepare("tab", request)) == []
+    harness.take(rooms.actions.lesson("tab", request))
     assert harness.last()["lesson"]["id"] == "my-own-write"
     assert started == ["slowly"]

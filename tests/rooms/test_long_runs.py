@@ -179,7 +179,7 @@ def test_a_long_run_comes_back_whole_after_a_restart(tmp_path: Path) -> None:
     for line in (*BUSY, "kill B"):
         harness.command(line)
         harness.pass_time(2)
-    harness.take(harness.rooms.playback("tab", PlaybackRequest(action="pause")))
+    harness.take(harness.rooms.actions.playback("tab", PlaybackRequest(action="pause")))
     before = play(harness)
     assert before.event_count > 1_000
     for ticks in (2, 100):
@@ -208,12 +208,12 @@ def long_harness(seconds: int = 60, **limits: Any) -> Harness:
     for line in BUSY:
         harness.command(line)
     harness.pass_time(seconds)
-    harness.take(harness.rooms.playback("tab", PlaybackRequest(action="pause")))
+    harness.take(harness.rooms.actions.playback("tab", PlaybackRequest(action="pause")))
     return harness
 
 
 def room_of(harness: Harness) -> Room:
-    return harness.rooms._rooms["key"]
+    return harness.rooms.table.by_key["key"]
 
 
 @pytest.mark.slow
@@ -257,7 +257,7 @@ def test_a_long_run_can_be_gone_back_in() -> None:
 def test_a_long_run_has_a_history() -> None:
     """The steps of a long run's history lead from the state before them to the state that pages show."""
     harness = long_harness()
-    history = finish(harness.rooms.history("key"))
+    history = finish(harness.rooms.past.history("key"))
     assert history is not None
     first, last = history["steps"][0]["sequence"], history["steps"][-1]["sequence"]
     assert (last, last - first >= 300) == (play(harness).event_count - 1, True)
@@ -308,13 +308,13 @@ def test_a_lesson_can_be_copied_at_any_time(name: str) -> None:
 def test_a_write_in_a_long_run_can_be_followed_step_by_step() -> None:
     """A write of a long run is replayed under each policy from the last checkpoint before it."""
     harness = long_harness(events_kept=2_000)
-    harness.take(harness.rooms.playback("tab", PlaybackRequest(action="play")))
+    harness.take(harness.rooms.actions.playback("tab", PlaybackRequest(action="play")))
     harness.command("write x new")
     harness.pass_time(5)
     operation = next(
         life.operation for life in play(harness).judges.ledger.lives.values() if life.value == "new"
     )
-    found = finish(harness.rooms.track("key", operation))
+    found = finish(harness.rooms.past.track("key", operation))
     assert found is not None
     assert found["write"] == "x=new"
     assert [policy["replication"] for policy in found["policies"]] == ["async", "semi-sync", "quorum", "sync"]
@@ -333,7 +333,7 @@ def test_a_long_run_outlives_its_unloaded_room() -> None:
     """A run that's slow to replay is still there when its visitor returns to an unloaded room."""
     harness = long_harness(replayed_events_max=2_000, idle_unload_seconds=60.0)
     state, now_us = copy.deepcopy(play(harness).state), play(harness).now_us
-    harness.rooms.close("tab")
+    harness.rooms.table.disconnect("tab")
     harness.pass_time(200, tick_seconds=10)
     assert harness.rooms.count() == 0
     harness.open()
@@ -370,7 +370,7 @@ def test_undo_in_a_busy_run_starts_from_the_press(press: Request) -> None:
     state, events = copy.deepcopy(main.state), main.event_count
     assert (events > 1_000, room_of(harness).checkpoints.taken) == (True, {})
     finish(Dispatcher(harness.rooms).carry_out("tab", press))
-    finish(harness.rooms.undo("tab"))
+    finish(harness.rooms.timelines.undo("tab"))
     assert (play(harness).state, play(harness).event_count) == (state, events)
     assert play(harness).simulation.first_sequence == events
 
@@ -382,6 +382,6 @@ def test_a_step_in_a_busy_run_fits_into_a_frame() -> None:
     for line in ("set outstanding none", "load writes 5000/s"):
         harness.command(line)
     for _ in range(12):
-        [delivery] = harness.rooms.playback("tab", PlaybackRequest(action="step"))
+        [delivery] = harness.rooms.actions.playback("tab", PlaybackRequest(action="step"))
         assert delivery.event == "frame"
     assert play(harness).event_count > 1_000

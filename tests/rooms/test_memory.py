@@ -63,7 +63,7 @@ def grow(room: Room, more_bytes: float) -> Room:
 
 def test_a_reload_is_not_noticed_and_a_longer_absence_stops_the_clock(harness: Harness) -> None:
     room = visit(harness, "ann")
-    harness.rooms.close("ann")
+    harness.rooms.table.disconnect("ann")
     harness.pass_time(3)
     assert room.run.now_us == pytest.approx(3_500_000, abs=2)
     harness.pass_time(60, tick_seconds=0.5)
@@ -83,11 +83,11 @@ def test_a_room_that_is_left_makes_space_and_comes_back_whole(
     left = visit(harness, "own", "command", text=LOAD)
     harness.pass_time(10, tick_seconds=0.5)
     visit(harness, "own", "playback", action="pause" if is_paused else "play")
-    harness.rooms.close("own")
+    harness.rooms.table.disconnect("own")
     harness.pass_time(GRACE_SECONDS + 1, tick_seconds=0.5)
-    assert not visit(harness, "bob", "command", text=LOAD).is_waiting
+    assert not visit(harness, "bob", "command", text=LOAD).playback.awaits_memory
     assert list(harness.rooms.table.by_key) == ["bob"]
-    harness.rooms.close("bob")
+    harness.rooms.table.disconnect("bob")
     harness.pass_time(GRACE_SECONDS + 1, tick_seconds=0.5)
     harness.open("own", "own")
     back = harness.rooms.table.by_key["own"]
@@ -120,7 +120,7 @@ def test_traffic_waits_for_space_and_then_goes_on_by_itself(requests: list[tuple
     at_us, commands = room.run.now_us, room.commands()
     harness.pass_time(2, tick_seconds=0.5)
     assert (harness.last("bob")["notice"], harness.last("bob")["playing"]) == (NO_MEMORY, False)
-    assert (room.run.now_us, first.is_waiting) == (at_us, False)
+    assert (room.run.now_us, first.playback.awaits_memory) == (at_us, False)
     harness.command("load stop", "ann")
     harness.pass_time(2, tick_seconds=0.5)
     assert room.run.now_us > at_us
@@ -130,23 +130,26 @@ def test_traffic_waits_for_space_and_then_goes_on_by_itself(requests: list[tuple
 def test_a_reload_keeps_its_space_but_a_late_return_waits_until_it_stops_its_traffic() -> None:
     harness = server_with(ONE_RUN_BYTES)
     visit(harness, "ann", "command", text=LOAD)
-    harness.rooms.close("ann")
-    assert visit(harness, "bob", "command", text=LOAD).is_waiting
+    harness.rooms.table.disconnect("ann")
+    assert visit(harness, "bob", "command", text=LOAD).playback.awaits_memory
     harness.pass_time(3, tick_seconds=0.5)
-    assert not visit(harness, "ann").is_waiting
-    harness.rooms.close("ann")
+    assert not visit(harness, "ann").playback.awaits_memory
+    harness.rooms.table.disconnect("ann")
     harness.pass_time(GRACE_SECONDS + 2, tick_seconds=0.5)
-    assert (visit(harness, "ann").is_waiting, visit(harness, "bob").is_waiting) == (True, False)
-    assert not visit(harness, "ann", "command", text="load stop").is_waiting
+    assert (visit(harness, "ann").playback.awaits_memory, visit(harness, "bob").playback.awaits_memory) == (
+        True,
+        False,
+    )
+    assert not visit(harness, "ann", "command", text="load stop").playback.awaits_memory
 
 
 def test_a_paused_room_gives_its_space_to_one_that_waits() -> None:
     harness = server_with(ONE_RUN_BYTES)
     paused = visit(harness, "ann", "command", text=LOAD)
-    assert visit(harness, "bob", "command", text=LOAD).is_waiting
+    assert visit(harness, "bob", "command", text=LOAD).playback.awaits_memory
     visit(harness, "ann", "playback", action="pause")
     harness.pass_time(2, tick_seconds=0.5)
-    assert (paused.reserved_bytes, visit(harness, "bob").is_waiting) == (0, False)
+    assert (paused.reserved_bytes, visit(harness, "bob").playback.awaits_memory) == (0, False)
     assert paused.size_bytes < 1e6
 
 
@@ -176,7 +179,7 @@ def test_a_run_that_outgrows_its_reservation_asks_again() -> None:
     assert room.reserved_bytes
     room.run.state["nodes"]["A"]["replicas"][0]["store"].update(dict.fromkeys(range(1_000)))
     harness.pass_time(3, tick_seconds=0.5)
-    assert room.is_waiting
+    assert room.playback.awaits_memory
 
 
 @pytest.mark.parametrize(
@@ -186,7 +189,7 @@ def test_a_run_that_outgrows_its_reservation_asks_again() -> None:
 def test_the_estimate_is_close_to_what_a_run_allocates(commands: list[str]) -> None:
     """The operations of an overloaded cluster take more than its events."""
     room = visit(real_harness(), "ann", "press", id="1", commands=commands)
-    room.pause()
+    room.playback.pause(room.run)
     estimated_bytes = memory.size_bytes(room)
     tracemalloc.start()
     try:
@@ -205,28 +208,28 @@ def test_what_the_estimate_misses_stops_traffic_and_is_collected_once() -> None:
     assert not budget.claim_collection()
     budget.heap_bytes = lambda: room.limits.memory_bytes_max
     harness.pass_time(2, tick_seconds=0.5)
-    assert (room.is_waiting, budget.claim_collection()) == (False, True)  # It may be garbage.
+    assert (room.playback.awaits_memory, budget.claim_collection()) == (False, True)  # It may be garbage.
     harness.pass_time(2, tick_seconds=0.5)
-    assert (room.is_waiting, budget.claim_collection()) == (True, False)
+    assert (room.playback.awaits_memory, budget.claim_collection()) == (True, False)
     budget.heap_bytes = lambda: memory.PROGRAM_BYTES
     harness.pass_time(2, tick_seconds=0.5)
-    assert not room.is_waiting
+    assert not room.playback.awaits_memory
 
 
 def test_a_stored_run_waits_for_space_and_comes_back_whole(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(memory, "EVENTS_MIN", 100)
     harness = server_with(20e6, timer=FakeTimer())
     budget, left = harness.rooms.table.budget, visit(harness, "ann", "command", text=LOAD)
-    harness.rooms.close("ann")
+    harness.rooms.table.disconnect("ann")
     harness.pass_time(GRACE_SECONDS + 1, tick_seconds=0.5)
     fill(harness, 0.97)
     assert not harness.rooms.count()
     back = visit(harness, "ann")
     harness.pass_time(2, tick_seconds=0.5)
-    assert (back.replay is not None, harness.last("ann")) == (True, {"says": NO_MEMORY})
+    assert (back.is_loading, harness.last("ann")) == (True, {"says": NO_MEMORY})
     budget.heap_bytes = lambda: 0
     harness.pass_time(5, tick_seconds=0.25)
-    assert (back.replay, back.commands()) == (None, left.commands())
+    assert (back.playback.replay, back.commands()) == (None, left.commands())
     assert back.run.now_us > left.run.now_us
 
 
@@ -239,7 +242,7 @@ def test_a_link_that_does_not_fit_says_so_and_can_be_left(monkeypatch: pytest.Mo
     keyframes = [each.payload for each in harness.sent["ann"] if each.event == "keyframe"]
     assert (keyframes[-1].get("notice"), harness.last("ann")) == (NO_MEMORY, {"says": NO_MEMORY})
     room = visit(harness, "ann", "restart", seed=2)
-    assert (room.replay, room.is_waiting) == (None, False)
+    assert (room.playback.replay, room.playback.awaits_memory) == (None, False)
 
 
 def test_replays_that_wait_for_space_take_no_turns_from_another(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -249,12 +252,12 @@ def test_replays_that_wait_for_space_take_no_turns_from_another(monkeypatch: pyt
     link = "v=1&do=0:load+writes+10/s&end=60000&look=59000"
     waiting = [visit(harness, key, "open", link=link) for key in ("ann", "bob", "cat")]
     quiet = visit(harness, "dan", "open", link="v=1&do=0:write+x+1&end=3000000&look=2999000")
-    assert quiet.replay is not None
-    while quiet.replay is not None:
+    assert quiet.is_loading
+    while quiet.is_loading:
         before = quiet.run.event_count
         harness.tick(0.25)
         assert quiet.run.event_count > before
-    assert all(room.is_waiting for room in waiting)
+    assert all(room.playback.awaits_memory for room in waiting)
 
 
 def test_a_checkpoint_is_left_out_if_copying_would_pass_the_budget(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -289,10 +292,12 @@ def crowded(*sizes_bytes: float) -> tuple[Harness, list[Room]]:
 def test_light_newcomers_play_at_once_and_the_largest_heavy_room_gives_way(action: str) -> None:
     harness, heavy = crowded(36e6, 40e6, 36e6, 36e6, 36e6)
     for room in heavy:
-        assert visit(harness, room.key, "playback", action=action).is_waiting is (action == "play")
+        assert visit(harness, room.key, "playback", action=action).playback.awaits_memory is (
+            action == "play"
+        )
     commands, now_us = heavy[1].commands(), heavy[1].run.now_us
     for number in range(8):
-        assert not visit(harness, f"light {number}", "command", text=LOAD).is_waiting
+        assert not visit(harness, f"light {number}", "command", text=LOAD).playback.awaits_memory
         if number == 1:
             assert all(room.tabs for room in heavy)  # The first ones have a share of their own.
     assert [bool(room.tabs) for room in heavy] == [True, False, True, True, True]
@@ -306,13 +311,16 @@ def test_light_traffic_that_has_played_long_is_not_unloaded_for_a_newcomer() -> 
     visit(harness, "ann", "command", text=LOAD)
     long = grow(visit(harness, "ann", "playback", action="pause"), 11e6)
     harness.pass_time(2, tick_seconds=0.5)
-    assert [visit(harness, key, "command", text=LOAD).is_waiting for key in ("bob", "cat")] == [False, True]
+    assert [visit(harness, key, "command", text=LOAD).playback.awaits_memory for key in ("bob", "cat")] == [
+        False,
+        True,
+    ]
     assert long.tabs
 
 
 def test_traffic_waits_while_a_second_run_of_the_largest_room_still_fits() -> None:
     harness, (room,) = crowded(120e6)
-    assert visit(harness, room.key, "playback", action="play").is_waiting
+    assert visit(harness, room.key, "playback", action="play").playback.awaits_memory
 
 
 def second_run(harness: Harness, visitor: str) -> AbstractContextManager[bool]:
@@ -347,7 +355,7 @@ def test_a_second_run_and_its_garbage_cost_nobody_their_place_and_are_collected_
         harness.pass_time(2, tick_seconds=0.5)
         assert not budget.claim_collection()
     harness.pass_time(1.5, tick_seconds=0.5)
-    assert not visit(harness, "light", "command", text=LOAD).is_waiting
+    assert not visit(harness, "light", "command", text=LOAD).playback.awaits_memory
     assert all(room.tabs for room in heavy)
     with budget.second_run("heavy 1", 0, lambda _: claims.append(budget.claim_collection())):
         assert claims == [True]

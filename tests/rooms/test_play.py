@@ -133,7 +133,7 @@ def test_a_real_room_comes_back_exactly(tmp_path: Path, scenario: str | None) ->
     store = Store(tmp_path)
     first = real_harness(store)
     first.open()
-    first.take(first.rooms.restart("tab", RestartRequest(seed=3, scenario=scenario)))
+    first.take(first.rooms.actions.restart("tab", RestartRequest(seed=3, scenario=scenario)))
     chance = Random(1)
     for command in (
         "write x 1",
@@ -152,12 +152,12 @@ def test_a_real_room_comes_back_exactly(tmp_path: Path, scenario: str | None) ->
     first.pass_time(2.0)
     first.rooms.save()
     store.close()
-    before = first.rooms._rooms["key"].run
+    before = first.rooms.table.by_key["key"].run
     second = real_harness(Store(tmp_path), timer=FakeTimer())
     second.open()
-    while second.rooms._rooms["key"].replay is not None:
+    while second.rooms.table.by_key["key"].is_loading:
         second.tick()
-    after = second.rooms._rooms["key"].run
+    after = second.rooms.table.by_key["key"].run
     assert isinstance(before, Run)
     assert isinstance(after, Run)
     after.advance(max(before.now_us, after.now_us))

@@ -57,7 +57,7 @@ def test_a_refused_command_takes_the_earlier_ones_with_it(place, limits):
         each.pass_time(5)
     one, other = room(harness), room(untouched)
     assert (digest_of(one.run), one.run.event_count) == (digest_of(other.run), other.run.event_count)
-    assert (one.undo_frame(), one.playing) == (other.undo_frame(), True)
+    assert (one.undo_frame(), one.playback.playing) == (other.undo_frame(), True)
     assert given(opened(store)) == ["write x 1"]
 
 
@@ -67,9 +67,9 @@ def test_a_paused_run_stays_paused_unless_the_press_plays_on():
     with pytest.raises(CommandRefused):
         send(harness, "press", id="a", commands=["kill A", "kill Q"], plays=True)
     send(harness, "press", id="b", commands=CUTS)
-    assert not room(harness).playing
+    assert not room(harness).playback.playing
     send(harness, "press", id="c", commands=["heal"], plays=True)
-    assert room(harness).playing
+    assert room(harness).playback.playing
 
 
 @pytest.mark.parametrize("place", PLACES, ids=str)

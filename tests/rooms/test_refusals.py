@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from server.language import LanguageError, parse
-from server.rooms.dispatcher import refused
+from server.rooms.answers import refused
 
 
 @pytest.mark.parametrize(

@@ -27,7 +27,7 @@ def test_the_run_replays_without_it() -> None:
     film = held()
     film.press("repair")
     assert outcome(film) == "ok"
-    room = film.rooms.look("visitor")
+    room = film.rooms.table.look("visitor")
     again = ours().start_run(room.start)
     finish(play_again(again, room.commands(), room.run.now_us))
     assert again.state == room.run.state
@@ -35,28 +35,32 @@ def test_the_run_replays_without_it() -> None:
 
 def test_a_program_that_doesnt_ask_for_it_gets_none() -> None:
     film = Film("sync", "quick")
-    finish(film.rooms.press("tab", PressRequest("1", ["kill C", "write x 2"])))
+    finish(film.rooms.presses.press("tab", PressRequest("1", ["kill C", "write x 2"])))
     assert outcome(film) == "unknown"
 
 
 @pytest.mark.parametrize("first", ["load reads 1/s by 2", "load writes 1/s by 2"])
 def test_traffic_goes_on(first: str) -> None:
     film = Film("sync", "quick")
-    finish(film.rooms.press("tab", PressRequest("1", ["write x 2", "kill C", first], awaits_repairs=True)))
+    finish(
+        film.rooms.presses.press(
+            "tab", PressRequest("1", ["write x 2", "kill C", first], awaits_repairs=True)
+        )
+    )
     assert outcome(film) == "unknown"
 
 
 def test_steady_playback_has_none() -> None:
     film = Film("sync", "quick")
-    film.rooms.playback("tab", PlaybackRequest("steady"))
-    finish(film.rooms.press("tab", PressRequest("1", ["kill C", "write x 2"], awaits_repairs=True)))
+    film.rooms.actions.playback("tab", PlaybackRequest("steady"))
+    finish(film.rooms.presses.press("tab", PressRequest("1", ["kill C", "write x 2"], awaits_repairs=True)))
     assert outcome(film) == "unknown"
 
 
 def test_the_repair_plays_even_after_a_pause() -> None:
     film = held()
-    film.rooms.playback("tab", PlaybackRequest("pause"))
-    film.rooms.command("tab", "restart C")
+    film.rooms.actions.playback("tab", PlaybackRequest("pause"))
+    film.rooms.presses.give("tab", ["restart C"])
     assert outcome(film) == "ok"
 
 
@@ -70,8 +74,8 @@ def test_another_fault_gets_another_repair() -> None:
 
 def test_a_write_that_was_let_go_isnt_held_again() -> None:
     film = held()
-    film.rooms.playback("tab", PlaybackRequest("play"))
-    film.rooms.command("tab", "set reads any")
+    film.rooms.actions.playback("tab", PlaybackRequest("play"))
+    film.rooms.presses.give("tab", ["set reads any"])
     assert outcome(film) == "unknown"
 
 
@@ -79,7 +83,7 @@ def test_undo_returns_to_it() -> None:
     film = held()
     film.press("repair")
     assert outcome(film) == "ok"
-    finish(film.rooms.undo("tab"))
+    finish(film.rooms.timelines.undo("tab"))
     assert outcome(film) == "pending"
     assert film.stills[-1].repair["label"] == "Restart C"
 
@@ -90,7 +94,7 @@ def test_the_write_still_waits_after_the_server_has_restarted() -> None:
     film.rooms = Rooms(ours(), film.rooms.store, lambda: film.at_ms / 1000)
     film.rooms.open("visitor", "tab")
     assert outcome(film) == "pending"
-    finish(film.rooms.press("tab", PressRequest("again", ["restart C"], plays=True)))
+    finish(film.rooms.presses.press("tab", PressRequest("again", ["restart C"], plays=True)))
     assert outcome(film) == "ok"
 
 

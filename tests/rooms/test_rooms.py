@@ -21,7 +21,7 @@ from tests.support.rooms import BEAT_US, FakeClock, FakeTimer, Harness, MakeHarn
 def say(harness: Harness, action: str, speed: float | None = None, connection: str = "tab") -> None:
     request = read_request("playback", {"action": action, "speed": speed})
     assert isinstance(request, PlaybackRequest)
-    harness.take(harness.rooms.playback(connection, request))
+    harness.take(harness.rooms.actions.playback(connection, request))
 
 
 # --- pacing --------------------------------------------------------------------------------------
@@ -197,7 +197,7 @@ def test_a_keyframe_tells_what_happened_last(make_harness: MakeHarness) -> None:
     harness.open()
     for number in range(5):
         harness.command(f"write x {number}")
-    harness.take(harness.rooms.resync("tab"))
+    harness.take(harness.rooms.actions.resync("tab"))
     assert [line["text"] for line in harness.last()["recent"]] == [
         "You said write x 2.",
         "You said write x 3.",
@@ -213,7 +213,7 @@ def test_a_keyframe_keeps_what_was_told_once(make_harness: MakeHarness) -> None:
     harness.command("kill A")
     for number in range(20):
         harness.command(f"write x {number}")
-    harness.take(harness.rooms.resync("tab"))
+    harness.take(harness.rooms.actions.resync("tab"))
     texts = [line["text"] for line in harness.last()["recent"]]
     assert (texts[0], texts[-1], len(texts)) == ("You said kill A.", "You said write x 19.", 5)
 
@@ -302,13 +302,13 @@ def test_restart_begins_anew_for_all_tabs(harness: Harness) -> None:
     say(harness, "speed", 2.0, "one")
     harness.pass_time(1.0)
     request = RestartRequest(seed=7, settings={"replication": "sync"})
-    harness.take(harness.rooms.restart("one", request))
+    harness.take(harness.rooms.actions.restart("one", request))
     for connection in ("one", "two"):
         keyframe = harness.last(connection)
         assert (keyframe["now_us"], keyframe["sequence"], keyframe["speed"]) == (0, -1, 2.0)
         assert keyframe["start"]["seed"] == 7
     with pytest.raises(CommandRefused, match="no scenario called missing"):
-        harness.rooms.restart("one", RestartRequest(scenario="missing"))
+        harness.rooms.actions.restart("one", RestartRequest(scenario="missing"))
     harness.pass_time(1.0)
     assert harness.run().now_us == pytest.approx(2_000_000, abs=2)
 
@@ -336,7 +336,7 @@ def test_a_run_that_has_lasted_a_day_pauses_and_says_so(
     ):
         with pytest.raises(CommandRefused, match="0 hours"):
             refused()
-    harness.take(harness.rooms.restart("tab", RestartRequest()))
+    harness.take(harness.rooms.actions.restart("tab", RestartRequest()))
     harness.command("write x 1")
     assert "notice" not in harness.last()
 
@@ -356,9 +356,9 @@ def test_tabs_and_commands_and_rooms_have_a_maximum(make_harness: MakeHarness) -
     harness.command("write x 1", "2a")
     with pytest.raises(CommandRefused, match="all 2 rooms"):
         harness.open("three", "3a")
-    harness.rooms.close("2a")
+    harness.rooms.table.disconnect("2a")
     harness.open("three", "3a")  # Evicts the unwatched room, which is reloaded on demand below.
-    harness.rooms.close("3a")
+    harness.rooms.table.disconnect("3a")
     harness.open("two", "2a")
     assert harness.rooms.count() == 2
 
@@ -367,7 +367,7 @@ def test_an_unwatched_room_stands_still_then_leaves_memory_then_is_forgotten(har
     """An unwatched room stops after 10 s, leaves memory after 30 minutes, and is deleted after 30 days."""
     harness.open()
     harness.command("write x 1")
-    harness.rooms.close("tab")
+    harness.rooms.table.disconnect("tab")
     harness.pass_time(200.0, tick_seconds=0.5)
     stopped_us = harness.run().now_us
     assert 9_000_000 <= stopped_us <= 10_000_000
@@ -375,7 +375,7 @@ def test_an_unwatched_room_stands_still_then_leaves_memory_then_is_forgotten(har
     assert harness.rooms.count() == 0
     harness.open("key", "again")
     assert (harness.last("again")["now_us"], harness.last("again")["playing"]) == (stopped_us, True)
-    harness.rooms.close("again")
+    harness.rooms.table.disconnect("again")
     harness.pass_time(31 * 24 * 3600.0, tick_seconds=3600.0)
     harness.open("key", "later")
     assert harness.last("later")["sequence"] == -1
@@ -387,7 +387,7 @@ def test_a_room_that_nobody_touches_pauses_and_says_so(harness: Harness) -> None
     harness.pass_time(600.0, tick_seconds=0.5)
     harness.command("write x 1")
     harness.pass_time(800.0, tick_seconds=0.5)
-    harness.rooms.resync("tab")
+    harness.rooms.actions.resync("tab")
     assert harness.last()["playing"] is True
     harness.pass_time(200.0, tick_seconds=0.5)
     assert harness.last()["playing"] is False
@@ -482,7 +482,7 @@ def test_a_new_run_replaces_the_stored_one(make_harness: MakeHarness, tmp_path: 
     store = Store(tmp_path)
     first = make_harness(store)
     play_something(first)
-    first.take(first.rooms.restart("tab", RestartRequest(seed=9, scenario="known")))
+    first.take(first.rooms.actions.restart("tab", RestartRequest(seed=9, scenario="known")))
     first.command("write only 1")
     store.close()
     second = make_harness(Store(tmp_path))

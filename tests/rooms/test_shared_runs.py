@@ -106,7 +106,7 @@ def compare(lesson: str, seed: int, turns: int) -> int:
             elif kind > 0.98:
                 school.export(name, file)
             elif kind > 0.97:
-                school.fetch(school.rooms.track(name, 1))
+                school.fetch(school.rooms.past.track(name, 1))
             elif kind > 0.93:
                 school.recall(name)
             elif kind > 0.75 or (is_watching and kind > 0.2):
@@ -224,11 +224,11 @@ def test_a_lesson_is_restored_although_its_scene_takes_many_slices(asks: bool) -
     school.tick(0.5, times=200)
     before, school.timer = school.run("bob").lesson, FakeTimer()
     school.restart()
-    assert all(room.replay is not None for room in school.rooms.table.by_key.values())
+    assert all(room.is_loading for room in school.rooms.table.by_key.values())
     for _ in range(1_000):
         if asks:
             school.send("bob", "lesson", action="open", lesson="lost-after-ok", step="bet", still=True)
-        if school.rooms.table.by_key["bob"].replay is None:
+        if not school.rooms.table.by_key["bob"].is_loading:
             break
         school.tick()
     assert school.run("bob").lesson == before

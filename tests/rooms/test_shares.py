@@ -47,7 +47,7 @@ def server(make_harness: MakeHarness, monkeypatch: pytest.MonkeyPatch) -> Harnes
 def open_room(server: Harness, key: str, speed: float) -> None:
     """Open a room that needs a fiftieth of the server at normal speed."""
     server.open(key, key)
-    server.rooms.table.by_key[key].speed = speed
+    server.rooms.table.by_key[key].playback.speed = speed
 
 
 def speeds(server: Harness, seconds: float) -> dict[str, float]:
@@ -91,9 +91,9 @@ def test_the_notice_comes_after_a_while_and_goes_when_the_run_keeps_up(server: H
     speeds(server, 2)
     assert server.last("a")["notice"] == SLOWED
     assert server.last("a")["slowed"] == pytest.approx(0.09, abs=0.02)
-    server.take(server.rooms.playback("a", PlaybackRequest(action="pause")))
+    server.take(server.rooms.actions.playback("a", PlaybackRequest(action="pause")))
     assert "notice" not in server.last("a")
-    server.take(server.rooms.playback("a", PlaybackRequest(action="play", speed=1)))
+    server.take(server.rooms.actions.playback("a", PlaybackRequest(action="play", speed=1)))
     speeds(server, 3)
     assert "notice" not in server.last("a")
 
@@ -101,7 +101,7 @@ def test_the_notice_comes_after_a_while_and_goes_when_the_run_keeps_up(server: H
 def test_a_paused_room_is_left_alone(harness: Harness, monkeypatch: pytest.MonkeyPatch) -> None:
     """A paused room gets a turn once a second, or at once if a tab needs a keyframe."""
     harness.open()
-    harness.take(harness.rooms.playback("tab", PlaybackRequest(action="pause")))
+    harness.take(harness.rooms.actions.playback("tab", PlaybackRequest(action="pause")))
     looks: list[None] = []
     monkeypatch.setattr(harness.run(), "take_steps", lambda: looks.append(None) or [])  # type: ignore[func-returns-value]
     harness.pass_time(2.5)

@@ -30,11 +30,11 @@ def flood(rooms: Rooms, start: Start, name: str) -> tuple[list[str], str]:
     for key in (f"{name}{number}" for number in range(200)):
         try:
             rooms.open(key, key)
-            rooms.begin(key, start)
+            rooms.actions.begin(key, start)
         except CommandRefused as problem:
             return keys, str(problem)
         finally:
-            rooms.close(key)
+            rooms.table.disconnect(key)
         keys.append(key)
     raise AssertionError("nothing was refused")
 
@@ -62,7 +62,7 @@ def test_new_visitors_are_refused_before_those_who_have_a_room(make_harness: Mak
     second.open()
     second.command("write x 1")
     assert all(store.load(key) is not None for key in keys)
-    second.rooms.close("tab")
+    second.rooms.table.disconnect("tab")
     second.tick(25 * 3600)
     second.open("new", "new")
 
@@ -78,13 +78,13 @@ def test_a_full_store_refuses_only_what_would_add_to_it(make_harness: MakeHarnes
     harness.rooms.saver.space.used_bytes = 3 * MEGABYTE
     for attempt in (
         lambda: harness.command("write x 2"),
-        lambda: harness.rooms.begin("tab", LARGE),
-        lambda: finish(harness.rooms.branch("tab", BranchRequest(at_us=0, text="write x 3"))),
+        lambda: harness.rooms.actions.begin("tab", LARGE),
+        lambda: finish(harness.rooms.presses.branch("tab", BranchRequest(at_us=0, text="write x 3"))),
     ):
         with pytest.raises(CommandRefused, match="no space to save more"):
             attempt()
     assert given(harness) == [text for *_, text in harness.run().state["commands"]] == ["write x 1"]
-    harness.rooms.restart("tab", RestartRequest())
+    harness.rooms.actions.restart("tab", RestartRequest())
 
 
 def test_one_room_has_a_limit_over_all_its_branches(make_harness: MakeHarness) -> None:
@@ -93,12 +93,12 @@ def test_one_room_has_a_limit_over_all_its_branches(make_harness: MakeHarness) -
     harness.pass_time(1)
     for number in range(5):
         harness.command(f"write x {number}")
-    finish(harness.rooms.branch("tab", BranchRequest(at_us=0)))
+    finish(harness.rooms.presses.branch("tab", BranchRequest(at_us=0)))
     for number in range(4):
         harness.command(f"write x {number}")
     with pytest.raises(CommandRefused, match="Start a new run"):
         harness.command("write x " + "9" * 32)
-    harness.rooms.restart("tab", RestartRequest())
+    harness.rooms.actions.restart("tab", RestartRequest())
     harness.command("write x 1")
 
 
@@ -108,6 +108,6 @@ def test_what_is_refused_or_replaced_takes_no_space(make_harness: MakeHarness) -
     before = harness.rooms.saver.space.used_bytes
     with pytest.raises(CommandRefused, match="nonsense"):
         harness.command("nonsense")
-    harness.rooms.begin("tab", LARGE)
-    harness.rooms.begin("tab", Start())
+    harness.rooms.actions.begin("tab", LARGE)
+    harness.rooms.actions.begin("tab", Start())
     assert harness.rooms.saver.space.used_bytes == before

@@ -22,9 +22,9 @@ def crowd(left: int, watched: int) -> Harness:
         f"watched{number}" for number in range(watched)
     ]:
         harness.open(key, key)
-        harness.take(harness.rooms.playback(key, PlaybackRequest(action="speed", speed=20)))
+        harness.take(harness.rooms.actions.playback(key, PlaybackRequest(action="speed", speed=20)))
         if key.startswith("left"):
-            harness.rooms.close(key)
+            harness.rooms.table.disconnect(key)
     return harness
 
 
@@ -75,7 +75,7 @@ def test_a_room_that_ends_while_it_is_copied_is_freed() -> None:
     while harness.rooms.table.by_key["key"].checkpoints.taking is None:
         harness.tick()
     run = weakref.ref(harness.rooms.table.by_key["key"].run)
-    harness.rooms.restart("tab", RestartRequest())
+    harness.rooms.actions.restart("tab", RestartRequest())
     harness.sent.clear()
     gc.collect()
     assert run() is None

@@ -20,12 +20,12 @@ def started(scenario: str = CALM, **request) -> Harness:
     clock = FakeClock()
     harness = Harness(Rooms(ours(), Store(None), clock), clock)
     harness.take(harness.rooms.open("key", "tab"))
-    harness.take(harness.rooms.restart("tab", RestartRequest(scenario=scenario, **request)))
+    harness.take(harness.rooms.actions.restart("tab", RestartRequest(scenario=scenario, **request)))
     return harness
 
 
 def ask(harness: Harness, action: str, speed: float | None = None) -> None:
-    harness.take(harness.rooms.playback("tab", PlaybackRequest(action, speed)))
+    harness.take(harness.rooms.actions.playback("tab", PlaybackRequest(action, speed)))
 
 
 def next_hold(harness: Harness) -> dict | None:
@@ -50,12 +50,12 @@ def test_every_ok_is_held_for_three_seconds_at_any_speed(system: str) -> None:
     for value, (action, speed) in enumerate([("speed", 1), ("speed", 20), ("skip", 1)], 2):
         ask(harness, action, speed)
         held_us = write_until_held(harness, value)
-        assert held_us == harness.rooms.look("key").run.state["operations"][str(value)]["returned_us"]
+        assert held_us == harness.rooms.table.look("key").run.state["operations"][str(value)]["returned_us"]
         harness.pass_time(2.8)
         assert (harness.last()["now_us"], harness.last()["playing"]) == (held_us, True)
         assert 0 < harness.last()["hold"]["left_ms"] < 400
         harness.pass_time(1)
-        assert "unsent" not in harness.rooms.look("key").run.state["nodes"]["A"]["replicas"][0]
+        assert "unsent" not in harness.rooms.table.look("key").run.state["nodes"]["A"]["replicas"][0]
         harness.pass_time(3)
 
 
@@ -77,7 +77,7 @@ def test_a_command_ends_it_at_that_instant_and_replays_without_it(line: str) -> 
     ask(harness, "hurry")  # A page sends this with every press.
     harness.pass_time(0.2)
     harness.command(line)
-    room = harness.rooms.look("key")
+    room = harness.rooms.table.look("key")
     assert (room.commands()[-1].at_us, harness.last().get("hold")) == (held_us, None)
     harness.pass_time(20)
     again = ours().start_run(room.start)
@@ -101,7 +101,7 @@ def test_undo_returns_to_it() -> None:
     held_us = write_until_held(harness)
     harness.command("kill leader")
     harness.pass_time(5)
-    harness.take(finish(harness.rooms.undo("tab")))
+    harness.take(finish(harness.rooms.timelines.undo("tab")))
     harness.pass_time(2)
     assert harness.last()["now_us"] == held_us
 
@@ -151,6 +151,6 @@ def test_a_comparison_is_held_for_the_run_that_said_ok(lanes: list[dict]) -> Non
     harness.pass_time(2)
     assert harness.last()["hold"]["lanes"] == ["2"]
     harness.command("kill leader")
-    run = harness.rooms.look("key").run
+    run = harness.rooms.table.look("key").run
     run.advance(run.now_us + 15_000_000)
     assert [each["lost"] for each in run.state["figures"].values()] == [0, 1]

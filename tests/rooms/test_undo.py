@@ -100,7 +100,7 @@ def test_a_restart_is_undone_with_all_its_branches() -> None:
 
 def test_given_logs_survive_a_restore_the_past_and_undo() -> None:
     def winners(at_us: int | None = None) -> str:
-        return finish(harness.rooms.winners("key", at_us))["says"].partition(" can")[0]
+        return finish(harness.rooms.past.winners("key", at_us))["says"].partition(" can")[0]
 
     store = Store(None)
     harness = opened(store)
@@ -112,7 +112,7 @@ def test_given_logs_survive_a_restore_the_past_and_undo() -> None:
     harness.rooms.save()
     harness = opened(store)
     assert (winners(0), winners()) == ("A, C, D and G", "A, B, C, D, E, F and G")
-    assert finish(harness.rooms.why("key", None, None, None))["says"].startswith("You timed out G.")
+    assert finish(harness.rooms.past.why("key", None, None, None))["says"].startswith("You timed out G.")
     send(harness, "branch", at_us=500_000, text="kill B,E", resumes=True)
     assert winners() == "C and D"
     send(harness, "undo")

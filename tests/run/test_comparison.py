@@ -198,8 +198,8 @@ def test_a_comparison_is_branched_and_comes_back_after_a_restart(tmp_path: Any) 
     harness.take(harness.rooms.open("key", "tab", Start(7, lanes=THREE)))
     harness.command("write x 1")
     harness.pass_time(3)
-    harness.take(finish(harness.rooms.branch("tab", BranchRequest(at_us=1_000_000, text="kill A"))))
-    state = harness.rooms._rooms["key"].run.state
+    harness.take(finish(harness.rooms.presses.branch("tab", BranchRequest(at_us=1_000_000, text="kill A"))))
+    state = harness.rooms.table.by_key["key"].run.state
     assert [state["lanes"][lane]["nodes"]["A"]["state"] for lane in "123"] == ["dead"] * 3
     harness.rooms.save()
     harness.rooms.store.close()
@@ -207,4 +207,4 @@ def test_a_comparison_is_branched_and_comes_back_after_a_restart(tmp_path: Any) 
     again.clock = again.rooms._clock  # type: ignore[assignment]
     again.open()
     again.pass_time(0.5)
-    assert json.dumps(again.rooms._rooms["key"].run.state) == json.dumps(state)
+    assert json.dumps(again.rooms.table.by_key["key"].run.state) == json.dumps(state)

@@ -163,17 +163,17 @@ def test_a_history_fits_the_samples_until_the_learner_explores(name: str) -> Non
     school.tick(0.5, times=20)
     frames = [each[2] for each in school.got if isinstance(each, tuple) and each[0] == name]
     sent = [step for frame in frames for step in frame["steps"]]
-    before = json.loads(dumps(finish(school.rooms.history(name)) or {}))
+    before = json.loads(dumps(finish(school.rooms.past.history(name)) or {}))
     assert before["steps"][-len(sent) :] == sent
     assert len(sent) < school.run(name).event_count / 10
     if name == LEARNERS[0]:  # An exported page has a timeline, so it asks for this.
-        whole = finish(school.rooms.history(name, has_every_event=True)) or {}
+        whole = finish(school.rooms.past.history(name, has_every_event=True)) or {}
         assert len(whole["steps"]) == school.run(name).event_count
 
     school.got.clear()
     school.send(name, "lesson", action="explore")
     _, event, keyframe = school.got[0]
-    after = json.loads(dumps(finish(school.rooms.history(name)) or {}))
+    after = json.loads(dumps(finish(school.rooms.past.history(name)) or {}))
     assert (event, keyframe["run"]) == ("keyframe", after["run"]) != ("keyframe", before["run"])
     assert [step["sequence"] for step in after["steps"]] == list(range(keyframe["sequence"] + 1))
     assert keyframe["state"] == as_json(school.run(name).state)
@@ -190,7 +190,7 @@ def test_a_history_ends_with_the_sample_that_ended_the_experiment(tmp_path: Path
     school.send("ann", "lesson", action="open", lesson="small", still=True)
     school.send("ann", "lesson", action="run", run="go")
     school.tick(0.5, times=60)
-    history = finish(school.rooms.history("ann")) or {}
+    history = finish(school.rooms.past.history("ann")) or {}
     assert school.run("ann").is_sampled
     assert history["steps"][-1]["sequence"] == school.run("ann").page_state()[0]
 

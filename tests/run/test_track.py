@@ -239,14 +239,14 @@ def test_a_room_tracks_its_writes_and_says_why_it_cant() -> None:
     harness.command("read x")
     harness.pass_time(3)
     digest = play(harness).simulation.trace_sha256()
-    found = finish(harness.rooms.track("key", 1))
+    found = finish(harness.rooms.past.track("key", 1))
     assert found is not None
     assert found["write"] == "x=1"
     assert play(harness).simulation.trace_sha256() == digest
     for operation in (2, 3):
         with pytest.raises(CommandRefused, match=f"Operation {operation} isn't a write of this run"):
-            finish(harness.rooms.track("key", operation))
-    assert finish(harness.rooms.track("stranger", 1)) is None
+            finish(harness.rooms.past.track("key", operation))
+    assert finish(harness.rooms.past.track("stranger", 1)) is None
 
 
 def test_a_write_too_late_to_replay_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -55,7 +55,7 @@ def test_another_outcome_is_said_on_the_page(change: str) -> None:
     assert "notice" not in opened(link).last()
     harness = opened(f"{link}{change}&look=500")
     assert harness.last()["notice"] == exchange.DIFFERS
-    harness.take(harness.rooms.playback("tab", PlaybackRequest(action="play")))
+    harness.take(harness.rooms.actions.playback("tab", PlaybackRequest(action="play")))
     assert harness.last()["notice"] == exchange.DIFFERS
 
 

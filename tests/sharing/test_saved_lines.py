@@ -39,9 +39,9 @@ def test_any_accepted_line_survives(seeds: range) -> None:
             with suppress(CommandRefused):
                 harness.command(random_ordinary_line(random, "ABC"))
         harness.rooms.save()
-        run = harness.rooms.look("key").run
+        run = harness.rooms.table.look("key").run
         assert [print_command(parse(line)) for line in stored_lines(store)] == stored_lines(store)
-        assert opened_harness(store).rooms.look("key").run.simulation.trace == run.simulation.trace
+        assert opened_harness(store).rooms.table.look("key").run.simulation.trace == run.simulation.trace
         link = exchange.share(run)[0]
         # Some programs escape a link's punctuation, and some unescape its letters.
         for passed_on in (
@@ -63,7 +63,7 @@ def test_one_spelling_is_stored() -> None:
     harness.command("PUT name = “José 100%; a -> b”;")
     harness.command("crash primary")
     assert stored_lines(store) == ['write name "José 100%; a -> b"', "kill leader"]
-    harness.rooms.restart("tab", RestartRequest(lanes=[{}, {}]))
+    harness.rooms.actions.restart("tab", RestartRequest(lanes=[{}, {}]))
     harness.command("2 : get x")
     assert stored_lines(store) == ["2: read x"]
 
@@ -77,7 +77,7 @@ def test_a_number_with_two_readings_keeps_its_old_one_where_nobody_can_be_asked(
     store = Store(None)
     opened_harness(store, Start(scenario=OWN, file=file))
     put_command(store, "key", 1, 1, TimedCommand(0, "load reads 3.000/s"))
-    run = opened_harness(store).rooms.look("key").run
+    run = opened_harness(store).rooms.table.look("key").run
     assert run.state["settings"]["capacity"] == 5
     assert [each.text for each in run.commands] == ["load writes 2/s", "load reads 3/s"]
 

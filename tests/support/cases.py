@@ -52,7 +52,7 @@ def ask(harness: Harness, part: str, **fields: Any) -> None:
     """Send the message `case`, about the small case unless it names another."""
     request = read_request("case", {"case": "small", "part": part, **fields})
     assert isinstance(request, CaseRequest)
-    harness.take(harness.rooms.case("tab", request))
+    harness.take(harness.rooms.actions.case("tab", request))
 
 
 def report(harness: Harness) -> Any:
@@ -74,7 +74,7 @@ def settled(harness: Harness) -> Any:
     for _ in range(5_000):
         harness.tick()
         room = harness.rooms.table.by_connection["tab"]
-        if room.replay is None and not room.playing:
+        if not room.is_loading and not room.playback.playing:
             return report(harness)
     raise AssertionError("the room never stopped")
 

@@ -8,9 +8,10 @@ from typing import Any
 
 from server.api.messages import read_request
 from server.cluster.commands import CommandRefused
+from server.rooms.answers import refused
 from server.rooms.broadcast import Delivery
 from server.rooms.catalogue import Catalogue, ours
-from server.rooms.dispatcher import Dispatcher, refused
+from server.rooms.dispatcher import Dispatcher
 from server.rooms.downloads import make_file
 from server.rooms.limits import RoomLimits
 from server.rooms.registry import Rooms
@@ -77,8 +78,8 @@ class Classroom:
 
     def recall(self, name: str) -> None:
         """Collect the history's newest steps, and the state that all of its steps lead to."""
-        if self.rooms.table.by_key[name].replay is None:
-            history = json.loads(dumps(finish(self.rooms.history(name)) or {}))
+        if not self.rooms.table.by_key[name].is_loading:
+            history = json.loads(dumps(finish(self.rooms.past.history(name)) or {}))
             state, steps = history["state"], history["steps"]
             newest = json.dumps(steps[-self.limits.history_steps :])
             for step in steps:

@@ -109,7 +109,7 @@ class Film:
             cluster, own = SETUPS[self.setup]
             system, settings, _ = CLUSTERS[cluster]
             request = RestartRequest(scenario=CALM, seed=1, settings=read_settings(settings | own, system))
-        self._take(self.rooms.restart("tab", request))
+        self._take(self.rooms.actions.restart("tab", request))
         self.wait(1500)
 
     @property
@@ -118,7 +118,7 @@ class Film:
 
     @property
     def run(self) -> PlaygroundRun:
-        return self.rooms.look("visitor").run
+        return self.rooms.table.look("visitor").run
 
     @property
     def is_stopped(self) -> bool:
@@ -190,11 +190,11 @@ class Film:
         if not (commands := self.commands(press)):
             return False
         if press == "time out":
-            self._take(self.rooms.playback("tab", PlaybackRequest("play")))
+            self._take(self.rooms.actions.playback("tab", PlaybackRequest("play")))
         else:
             request = PressRequest(str(self.at_ms), commands, awaits_repairs=True)
             try:
-                self._take(finish(self.rooms.press("tab", request)), is_response=True)
+                self._take(finish(self.rooms.presses.press("tab", request)), is_response=True)
             except CommandRefused:
                 return False
         self.presses.append(press)
@@ -206,8 +206,8 @@ class Film:
     def try_again(self) -> int:
         """Press *Try it again with …*, and watch. Return when that began."""
         began_ms, result = self.at_ms, self.run.state["result"]["id"]
-        finish(self.rooms.cure("visitor", result))
-        self._take(self.rooms.retry("tab", result), is_response=True)
+        finish(self.rooms.past.cure("visitor", result))
+        self._take(self.rooms.actions.retry("tab", result), is_response=True)
         self.wait(READERS[self.reader].after_ms)
         return began_ms
 

@@ -13,7 +13,7 @@ def say(harness: Harness, action: str, **fields: Any) -> Any:
     """Send a learner's message, and return their progress after it."""
     request = read_request("lesson", {"action": action, **fields})
     assert isinstance(request, LessonRequest)
-    harness.take(harness.rooms.lesson("tab", request))
+    harness.take(harness.rooms.actions.lesson("tab", request))
     return shown(harness)
 
 

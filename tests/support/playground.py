@@ -32,12 +32,14 @@ class Player:
         self.store = Store(None)
         self.rooms = Rooms(ours(), self.store, lambda: self.wall)
         self.rooms.open("visitor", "tab")
-        self.rooms.restart("tab", RestartRequest(scenario=scenario, settings=read_settings(settings, system)))
+        self.rooms.actions.restart(
+            "tab", RestartRequest(scenario=scenario, settings=read_settings(settings, system))
+        )
         self.run = self._present()
         self._value = 1
 
     def _present(self) -> PlaygroundRun:
-        run = self.rooms.room_for("tab").run
+        run = self.rooms.table.room_for("tab").run
         assert isinstance(run, PlaygroundRun)
         return run
 
@@ -58,7 +60,7 @@ class Player:
             self.wait(TICK_SECONDS)
 
     def play(self) -> None:
-        self.rooms.playback("tab", PlaybackRequest("play"))
+        self.rooms.actions.playback("tab", PlaybackRequest("play"))
 
     def give(self, *lines: str) -> None:
         """Give commands. `until …` waits for a condition, and `wait 2` for seconds of the run."""
@@ -69,7 +71,7 @@ class Player:
                 condition = rest if word == "until" else f"time >= {int(end_us)}us"
                 self.wait_until(lambda condition=condition: self.run.evaluate(condition))  # type: ignore[misc]
             else:
-                self.rooms.command("tab", line)
+                self.rooms.presses.give("tab", [line])
 
     def press(self, verb: str) -> None:
         """Give the commands of a button under the diagram, with the options that the recipe has chosen."""
@@ -93,12 +95,12 @@ class Player:
         self.wait_until(lambda: (self.run.next_step() or {}).get("action"))
         action = self.run.next_step()["action"]
         request = PressRequest(str(self.wall), action["commands"], settings=action["settings"])
-        finish(self.rooms.press("tab", request))
+        finish(self.rooms.presses.press("tab", request))
         self.run = self._present()
 
     def cure(self) -> CureFrame:
         """Return what the card offers for the result that it shows."""
-        found = finish(self.rooms.cure("visitor", self.state["result"]["id"]))
+        found = finish(self.rooms.past.cure("visitor", self.state["result"]["id"]))
         assert found is not None
         return found
 
@@ -111,7 +113,7 @@ def link_of(player: Player) -> str:
 def opened(link: str) -> Player:
     """Return somebody who has opened a link, and pressed *Play*."""
     player = Player()
-    finish(player.rooms.open_link("tab", link))
+    finish(player.rooms.actions.open_link("tab", link))
     player.wait(0.5)
     player.play()
     return player

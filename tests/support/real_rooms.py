@@ -31,15 +31,15 @@ def opened_harness(store: Store, first: Start | None = None) -> Harness:
 
 
 def branch(harness: Harness, at_us: int, text: str | None = None) -> None:
-    harness.take(finish(harness.rooms.branch("tab", BranchRequest(at_us=at_us, text=text))))
+    harness.take(finish(harness.rooms.presses.branch("tab", BranchRequest(at_us=at_us, text=text))))
 
 
 def enter(harness: Harness, number: int) -> None:
-    harness.take(finish(harness.rooms.enter("tab", EnterRequest(branch=number))))
+    harness.take(finish(harness.rooms.timelines.enter("tab", EnterRequest(branch=number))))
 
 
 def play(harness: Harness) -> Any:
-    return harness.rooms._rooms["key"].run
+    return harness.rooms.table.by_key["key"].run
 
 
 def fold(state: Any, steps: list[Any], until: int) -> Any:

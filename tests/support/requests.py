@@ -34,4 +34,4 @@ def send(harness: Harness, name: str, **payload: Any) -> None:
 
 
 def room(harness: Harness) -> Room:
-    return harness.rooms._rooms["key"]
+    return harness.rooms.table.by_key["key"]

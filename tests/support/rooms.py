@@ -171,10 +171,10 @@ class Harness:
     def open(self, key: str = "key", connection: str = "tab") -> None:
         """Open a tab. Time passes evenly in its room, so that tests can count seconds."""
         self.take(self.rooms.open(key, connection))
-        self.rooms._rooms[key].follows = False
+        self.rooms.table.by_key[key].playback.follows = False
 
     def command(self, text: str, connection: str = "tab") -> None:
-        self.take(self.rooms.command(connection, text))
+        self.take(self.rooms.presses.give(connection, [text]))
 
     def tick(self, seconds: float = 0.05) -> None:
         self.clock.now += seconds
@@ -190,7 +190,7 @@ class Harness:
         return self.sent[connection][-1].payload
 
     def run(self, key: str = "key") -> FakeRun:
-        run = self.rooms._rooms[key].run
+        run = self.rooms.table.by_key[key].run
         assert isinstance(run, FakeRun)
         return run
 

@@ -359,7 +359,7 @@ def test_garbage_is_refused_and_changes_nothing(
     assert answer["error"]["says"].endswith(".")
     assert socket.get_received() == []
     assert caplog.records == []
-    assert all(room.run.event_count == 0 for room in harness.rooms._rooms.values())
+    assert all(room.run.event_count == 0 for room in harness.rooms.table.by_key.values())
     assert ask(socket, "command", VALID) == {"ok": True}
 
 
@@ -405,7 +405,7 @@ def test_a_fault_of_ours_is_answered_and_logged(
     def broken(connection: str) -> None:
         raise ZeroDivisionError
 
-    monkeypatch.setattr(harness.rooms, "resync", broken)
+    monkeypatch.setattr(harness.rooms.actions, "resync", broken)
     answer = ask(socket, "resync", {})
     assert answer["ok"] is False
     assert "Something went wrong" in answer["error"]["says"]
@@ -425,7 +425,7 @@ def test_ticking_goes_on_after_a_fault(
     socket = connect(browser)
     socket.get_received()
     sockets: Sockets = site.extensions["sockets"]
-    (room,) = harness.rooms._rooms.values()
+    (room,) = harness.rooms.table.by_key.values()
     assert ask(socket, "command", VALID) == {"ok": True}
     room.run.state["unsendable"] = object()  # type: ignore[index]
     room.tabs[next(iter(room.tabs))].needs_keyframe = True
@@ -444,7 +444,7 @@ def test_a_closed_tab_leaves_its_room(browser: FlaskClient, connect: Connect, ha
     for _ in range(3 * harness.rooms.limits.connections_max):
         connect(browser).disconnect()
     assert connect(browser).is_connected()
-    assert all(len(room.tabs) == 1 for room in harness.rooms._rooms.values())
+    assert all(len(room.tabs) == 1 for room in harness.rooms.table.by_key.values())
 
 
 @pytest.mark.parametrize(

@@ -49,6 +49,6 @@ def test_a_scenario_begins_standing_still() -> None:
     """A scenario can open paused at a given moment."""
     rooms = Rooms(ours(), Store(None), FakeClock())  # Work takes no time, so it isn't spread over ticks.
     rooms.open("frame", "tab")
-    rooms.restart("tab", RestartRequest(scenario="async-loss", look_us=1_500_000))
-    room = rooms.look("frame")
-    assert (room.run.now_us, room.playing) == (1_500_000, False)
+    rooms.actions.restart("tab", RestartRequest(scenario="async-loss", look_us=1_500_000))
+    room = rooms.table.look("frame")
+    assert (room.run.now_us, room.playback.playing) == (1_500_000, False)

@@ -122,7 +122,7 @@ def test_a_room_whose_scenario_is_missing_is_kept_until_its_visitor_acts(
     """A server that was started once without `--lessons` doesn't cost anybody their run."""
     first = make_harness()
     first.open()
-    first.rooms.restart("tab", RestartRequest(scenario="mine"))
+    first.rooms.actions.restart("tab", RestartRequest(scenario="mine"))
     first.command("write x 1")
     start_run = FakeCatalogue.start_run
     with monkeypatch.context() as patch:

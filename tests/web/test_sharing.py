@@ -98,7 +98,7 @@ def keyframe(socket: SocketIOTestClient) -> Any:
 
 def run_of(rooms: Rooms) -> Run:
     """Return the run of the only room."""
-    (room,) = rooms._rooms.values()
+    (room,) = rooms.table.by_key.values()
     assert isinstance(room.run, Run)
     return room.run
 
@@ -151,9 +151,9 @@ def test_the_past_of_a_run_that_is_not_ready_can_be_asked_for_again(
 ) -> None:
     """The answer says when to ask again. Its status is no error, which browsers would log."""
     let_pass(rooms, 2)
-    (room,) = rooms._rooms.values()
+    (room,) = rooms.table.by_key.values()
     with monkeypatch.context() as patch:
-        patch.setattr(room, "replay", object())
+        patch.setattr(room.playback, "replay", object())
         early = browser.get("/history.json")
     with monkeypatch.context() as patch:
         patch.setattr(scheduler, "HEAVY_WAITING_MAX", 0)
@@ -211,10 +211,10 @@ def test_a_moment_that_is_looked_at_survives_the_server(tmp_path: Path) -> None:
         harness = open_rooms(Store(tmp_path), ours(), clock)
         harness.open("key", "tab")
         if clock.now == FakeClock().now:
-            harness.begin("tab", *exchange.open_link(f"{LINK}&look=2s"))
+            harness.actions.begin("tab", *exchange.open_link(f"{LINK}&look=2s"))
         let_pass(harness, 1)
-        (room,) = harness._rooms.values()
-        assert (room.run.now_us, room.playing) == (2_000_000, False)
+        (room,) = harness.table.by_key.values()
+        assert (room.run.now_us, room.playback.playing) == (2_000_000, False)
         harness.store.close()
 
 
@@ -297,8 +297,8 @@ def test_a_run_from_a_link_survives_the_server(tmp_path: Path) -> None:
 
     first = reopened()
     first.open("key", "tab")
-    first.begin("tab", *exchange.open_link(LINK))
-    first.playback("tab", PlaybackRequest(action="steady"))
+    first.actions.begin("tab", *exchange.open_link(LINK))
+    first.actions.playback("tab", PlaybackRequest(action="steady"))
     let_pass(first, 3)
     trace = run_of(first).simulation.trace_sha256()
     first.save()
@@ -502,7 +502,7 @@ def test_a_recording_is_one_file_that_asks_for_nothing(replay: str) -> None:
 
 def test_a_recording_holds_the_run(replay: str, rooms: Rooms) -> None:
     """A recording contains every step of the run, along with its title, time and link."""
-    (room,) = rooms._rooms.values()
+    (room,) = rooms.table.by_key.values()
     recording = json.loads(Parts(replay).scripts[0][1])
     assert [step["sequence"] for step in recording["steps"]] == list(range(room.run.event_count))
     assert recording["state"]["nodes"] == {}

@@ -98,7 +98,7 @@ def test_a_forgotten_room_takes_no_write_from_its_last_owner(shared: Shared) -> 
 def test_a_paused_room_with_an_open_tab_isnt_forgotten(shared: Shared, worker: Worker) -> None:
     harness = worker()
     harness.open()
-    harness.take(harness.rooms.playback("tab", PlaybackRequest("pause")))
+    harness.take(harness.rooms.actions.playback("tab", PlaybackRequest("pause")))
     harness.tick(20 * 3600)
     harness.command("write x 1")  # It's stored after the tick's note.
     assert harness.rooms.store.forget_unseen_since(harness.clock.now - 3600, 0.0) == 0
@@ -110,9 +110,9 @@ def test_a_paused_room_with_an_open_tab_isnt_forgotten(shared: Shared, worker: W
 @pytest.mark.parametrize(
     "request_",
     [
-        lambda rooms: rooms.command("tab", "write late 1"),
-        lambda rooms: rooms.playback("tab", PlaybackRequest("speed", 4.0)),
-        lambda rooms: rooms.restart("tab", RestartRequest(seed=9)),
+        lambda rooms: rooms.presses.give("tab", ["write late 1"]),
+        lambda rooms: rooms.actions.playback("tab", PlaybackRequest("speed", 4.0)),
+        lambda rooms: rooms.actions.restart("tab", RestartRequest(seed=9)),
     ],
     ids=["command", "playback", "restart"],
 )
@@ -133,7 +133,7 @@ def test_a_displaced_owner_changes_nothing(worker: Worker, request_: Callable[..
 def test_an_idle_owner_notices_that_it_was_displaced(worker: Worker) -> None:
     first, second = worker(), worker()
     first.open()
-    first.take(first.rooms.playback("tab", PlaybackRequest("pause")))
+    first.take(first.rooms.actions.playback("tab", PlaybackRequest("pause")))
     second.open()
     tick_until(first, lambda: last_event(first) == "room.interrupted")
     assert first.rooms.health()["ok"]
@@ -157,12 +157,12 @@ def test_a_cached_run_isnt_used_after_another_worker_has_had_the_room(worker: Wo
     first.open()
     first.command("write x 1")
     first.pass_time(2, 0.5)
-    first.rooms.close("tab")
+    first.rooms.table.disconnect("tab")
     first.open("other", "other tab")  # This unloads the first room, and caches its run.
     assert "key" in first.rooms.loader._cached
-    first.rooms.close("other tab")
+    first.rooms.table.disconnect("other tab")
     second.open()
-    second.rooms.restart("tab", RestartRequest(seed=9))
+    second.rooms.actions.restart("tab", RestartRequest(seed=9))
     second.command("write y 2")
     second.pass_time(3, 0.5)
     second.rooms.save()
@@ -236,7 +236,7 @@ def test_a_command_that_isnt_stored_is_refused_and_leaves_no_trace(
         with pytest.raises(Interrupted, match=f"{CAUSES[how]} Nothing was changed"):
             harness.command(f"write {'y' * 9000} 2")  # It's too large for the space left in a page.
         with pytest.raises(Interrupted):
-            harness.rooms.room_for("tab")
+            harness.rooms.table.room_for("tab")
         harness.tick()
         assert [each.event for each in harness.sent["tab"]] == ["room.interrupted"]
         assert CAUSES[how] in harness.last()["says"]
@@ -297,7 +297,7 @@ def test_a_room_that_cant_be_replayed_takes_no_command_and_stays_stored(worker: 
     with pytest.raises(CommandRefused, match="Start a new run"):
         second.command("write x 1")
     assert second.rooms.store.load("key").commands == {1: [TimedCommand(0, "nonsense")]}
-    second.rooms.restart("tab", RestartRequest())
+    second.rooms.actions.restart("tab", RestartRequest())
     second.command("write x 1")
 
 
@@ -359,7 +359,8 @@ def test_old_runs_are_deleted_before_anything_is_refused(shared: Shared, worker:
     tick_until(harness, lambda: 0 < space.used_bytes < 2_500_000)
     assert sorted(shared.sql("SELECT key FROM room")) == [("days0",), ("days2",)]
     harness.open()
-    harness.rooms.begin("tab", Start(file="x" * 1_000_000))  # This passes every limit until the next sweep.
+    # This passes every limit until the next sweep.
+    harness.rooms.actions.begin("tab", Start(file="x" * 1_000_000))
     harness.command("write x 1")
     harness.tick(60)
     tick_until(harness, lambda: store.load("days2") is None)

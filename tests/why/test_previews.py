@@ -16,10 +16,10 @@ MYSQL = "v=1&system=mysql&end=9s&do=5s"
 
 def opened(link):
     player = Player()
-    finish(player.rooms.open_link("tab", link))
-    player.rooms.playback("tab", PlaybackRequest("steady"))
+    finish(player.rooms.actions.open_link("tab", link))
+    player.rooms.actions.playback("tab", PlaybackRequest("steady"))
     player.wait(0.25)
-    return player, player.rooms.room_for("tab")
+    return player, player.rooms.table.room_for("tab")
 
 
 @pytest.mark.parametrize(
@@ -44,7 +44,7 @@ def opened(link):
 )  # fmt: skip
 def test_a_link_says_what_happens_and_starts_just_before(link, says, from_seconds):
     player, room = opened(link)
-    assert room.playing
+    assert room.playback.playing
     assert 0 <= player.run.now_us - from_seconds * 10**6 <= 250_000
     player.wait_until(lambda: player.run.script.is_done)
     assert room.preview["says"] == says.format(leader=player.state["leaders"][0])
@@ -63,14 +63,14 @@ def test_a_link_skips_idle_time_and_shows_the_same_run():
 
 def test_a_link_to_a_moment_pauses_there_and_skips_nothing():
     player, room = opened(f"{LOSS}&look=3s")
-    assert (room.playing, player.run.now_us, room.preview["idle"]) == (False, 3 * 10**6, [])
+    assert (room.playback.playing, player.run.now_us, room.preview["idle"]) == (False, 3 * 10**6, [])
 
 
 def test_a_command_ends_the_preview_in_every_tab():
     player, _ = opened(LOSS)
     [keyframe] = player.rooms.open("visitor", "other")
     assert keyframe.payload["preview"]["title"] == "A shared run"
-    assert [each.payload["preview"] for each in player.rooms.command("tab", "kill B")] == [None, None]
+    assert [each.payload["preview"] for each in player.rooms.presses.give("tab", ["kill B"])] == [None, None]
 
 
 def test_a_link_without_a_story_starts_at_its_beginning(monkeypatch):
@@ -83,7 +83,7 @@ def test_a_link_without_a_story_starts_at_its_beginning(monkeypatch):
         LOSS,
     ):
         player, room = opened(link)
-        assert (room.preview, room.playing, player.run.now_us <= 250_000) == (None, True, True), link
+        assert (room.preview, room.playback.playing, player.run.now_us <= 250_000) == (None, True, True), link
     with pytest.raises(CommandRefused, match="cut off"):
         opened("v=1&do=5s:kill+A")
 
@@ -111,11 +111,11 @@ def test_without_that_says_what_it_removed_and_what_changed(lines, says, first):
     player = Player(**{"send-delay": "3s"})
     player.give("wait 2", *lines)
     began_us = next(each.at_us for each in player.run.commands if each.text == first)
-    answer = finish(player.rooms.why("visitor", player.state["summary"]["sequence"], None, None))
+    answer = finish(player.rooms.past.why("visitor", player.state["summary"]["sequence"], None, None))
     request = WithoutRequest(answer["omitted"], answer["until_us"], answer["operation"])
-    [keyframe] = finish(player.rooms.without("tab", request))
+    [keyframe] = finish(player.rooms.timelines.without("tab", request))
     preview = keyframe.payload["preview"]
     assert (preview["says"], preview["from_us"]) == (says, began_us - previews.LEAD_US)
     assert says.startswith(f"{preview['label']}, ")
-    [keyframe] = finish(player.rooms.undo("tab"))
+    [keyframe] = finish(player.rooms.timelines.undo("tab"))
     assert "preview" not in keyframe.payload

@@ -10,12 +10,14 @@ from tests.support.playground import Player
 
 
 def ask(player, sequence=None, at_us=None):
-    return finish(player.rooms.why("visitor", sequence or player.state["summary"]["sequence"], None, at_us))
+    return finish(
+        player.rooms.past.why("visitor", sequence or player.state["summary"]["sequence"], None, at_us)
+    )
 
 
 def without(player, answer):
     finish(
-        player.rooms.without(
+        player.rooms.timelines.without(
             "tab", WithoutRequest(answer["omitted"], answer["until_us"], answer["operation"])
         )
     )
@@ -26,17 +28,17 @@ def test_without_that_is_a_branch_that_keeps_the_other_commands():
     player = Player()
     player.give("cut A B", "write x 2", "wait 5", "read x from B", "until last_read.ok")
     without(player, ask(player))
-    room = player.rooms.room_for("tab")
+    room = player.rooms.table.room_for("tab")
     assert [each.text for each in room.commands()] == ["write x 2", "read x from B"]
     assert (room.branches.present.name, player.run.evaluate("last_read.value")) == ("Without cut A B", "2")
     for number, value in ((1, "1"), (2, "2")):
-        finish(player.rooms.enter("tab", EnterRequest(number)))
+        finish(player.rooms.timelines.enter("tab", EnterRequest(number)))
         assert room.run.evaluate("last_read.value") == value
 
 
 def test_a_scripts_cause_is_left_out_in_a_new_run_that_can_be_undone():
     player = Player()
-    finish(player.rooms.open_link("tab", "v=1&system=postgresql&do=2s:cut+A+B&end=2s"))
+    finish(player.rooms.actions.open_link("tab", "v=1&system=postgresql&do=2s:cut+A+B&end=2s"))
     player.wait(2)
     player.give("write x 2", "wait 1", "kill A", "promote B", "until lost > 0")
     answer = ask(player)
@@ -44,8 +46,8 @@ def test_a_scripts_cause_is_left_out_in_a_new_run_that_can_be_undone():
     without(player, answer)
     player.wait_until(lambda: player.run.script.is_done)
     assert player.run.evaluate("lost == 0 and last_write.ok")
-    finish(player.rooms.undo("tab"))
-    assert player.rooms.room_for("tab").run.evaluate("lost") == 1
+    finish(player.rooms.timelines.undo("tab"))
+    assert player.rooms.table.room_for("tab").run.evaluate("lost") == 1
 
 
 def test_a_moment_in_the_past_has_its_own_answer():
@@ -59,12 +61,12 @@ def test_a_moment_in_the_past_has_its_own_answer():
 
 def test_a_comparison_is_explained_but_not_branched():
     player = Player()
-    player.rooms.restart("tab", RestartRequest(scenario=CALM, lanes=[{}, {"replication": "sync"}]))
-    player.rooms.command("tab", "kill C")
-    answer = ask(player, player.rooms.room_for("tab").run.event_count - 1)
+    player.rooms.actions.restart("tab", RestartRequest(scenario=CALM, lanes=[{}, {"replication": "sync"}]))
+    player.rooms.presses.give("tab", ["kill C"])
+    answer = ask(player, player.rooms.table.room_for("tab").run.event_count - 1)
     assert (answer["causes"], answer["omitted"]) == (["kill C"], [])
     with pytest.raises(CommandRefused, match="Only a run of the playground"):
-        finish(player.rooms.without("tab", WithoutRequest([1], 0)))
+        finish(player.rooms.timelines.without("tab", WithoutRequest([1], 0)))
 
 
 def test_what_the_run_lacks_is_refused():
@@ -72,4 +74,4 @@ def test_what_the_run_lacks_is_refused():
     with pytest.raises(CommandRefused, match="no event"):
         ask(player, 10**6)
     with pytest.raises(CommandRefused, match="doesn't fit"):
-        finish(player.rooms.without("tab", WithoutRequest([7], 10**6)))
+        finish(player.rooms.timelines.without("tab", WithoutRequest([7], 10**6)))

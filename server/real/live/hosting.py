@@ -79,7 +79,7 @@ class Hosting:
 
     def _shown(self, key: str) -> str | None:
         try:
-            return self.rooms.look(key).start.scenario
+            return self.rooms.table.look(key).start.scenario
         except CommandRefused:
             return None
 

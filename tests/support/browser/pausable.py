@@ -22,25 +22,25 @@ if __name__ == "__main__":
     import flask
 
     from server.__main__ import main
+    from server.rooms import advancing
     from server.rooms.limits import HallLimits
-    from server.rooms.room import Room
     from server.web import app as web
     from server.web import sockets
     from server.web.static_files import StaticFiles
 
-    set_target, step = Room.set_target, Room.step
+    set_target, step = advancing.set_target, advancing.step
 
     def stop_clock() -> str:
-        Room.set_target = lambda room, wall: setattr(room, "wall", wall)
-        Room.step = lambda room, time_slice: step(room, replace(time_slice, seconds=inf))
+        advancing.set_target = lambda room, wall: setattr(room, "wall", wall)
+        advancing.step = lambda room, time_slice: step(room, replace(time_slice, seconds=inf))
         return ""
 
     def pause_all() -> str:
-        Room.set_target, Room.step = set_target, step
+        advancing.set_target, advancing.step = set_target, step
         rooms = flask.current_app.extensions["sockets"].rooms
-        with rooms._lock:
-            for room in rooms._rooms.values():
-                room.pause()
+        with rooms.table.lock:
+            for room in rooms.table.by_key.values():
+                room.playback.pause(room.run)
         return ""
 
     def start_with_address(app: flask.Flask) -> None:
