@@ -1,4 +1,4 @@
-"""Rooms: which visitor watches which run, within which limits. Start at `room.py`.
+"""Rooms: which visitor watches which run, within which limits. Start at `room.py` and `dispatcher.py`.
 
 Once two rooms have opened a lesson, they share its runs. In a `still` step, time is paused while the run
 waits for the learner, so everybody gives the next line at the same virtual time. Each section from one stop

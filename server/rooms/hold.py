@@ -15,7 +15,7 @@ from server.run.playable import Playable
 class Hold(ABC):
     """One reason to stop virtual time. Each run gets a new instance, created without arguments.
 
-    Playback calls the other methods only while `stops` returns True."""
+    The other methods count only while `stops` returns True. `awaits_visitor` may be called anytime."""
 
     @abstractmethod
     def stops(self, run: Playable) -> bool:

@@ -40,9 +40,9 @@ class RoomLoader:
         limits: RoomLimits,
         first_start: Start,
         wall: float,
-        slices: Slices | None = None,
+        slices: Slices,
     ) -> None:
-        self._slices = slices or Slices(lambda: 0.0, limits.slice_seconds)
+        self._slices = slices
         self.limits = limits
         self.first_start = first_start
         """The run that new visitors see."""

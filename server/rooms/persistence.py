@@ -23,11 +23,6 @@ class RoomSaver:
         self.space = StoreSpace(store)
         self._clock = clock
 
-    @property
-    def fault(self) -> str | None:
-        """The reason why rooms can't be saved at the moment, for the server's administrator."""
-        return self.leases.fault
-
     def save_whole(self, room: Room) -> None:
         """Save a room with all of its commands, in place of what was stored under its key."""
         room.is_stand_in = False
@@ -60,9 +55,9 @@ class RoomSaver:
         self.save_position(room, is_needed=False)
         room.lease.send()
 
-    def claim(self, key: str, limits: RoomLimits | None = None) -> tuple[Lease, StoredRoom | None]:
+    def claim(self, key: str, limits: RoomLimits) -> tuple[Lease, StoredRoom | None]:
         """Take a room over, and return it if it's stored. Releases the lock. Raises `CommandRefused`."""
-        is_full = limits is not None and not self.space.takes_new_rooms(limits)
+        is_full = not self.space.takes_new_rooms(limits)
         if is_full and self.leases.call(lambda: self.store.load(key)) is None:  # A claim takes space, too.
             raise CommandRefused(NO_NEW)
         return self.leases.claim(key), self.leases.call(lambda: self.store.load(key))

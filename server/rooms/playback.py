@@ -70,7 +70,8 @@ class Playback:
 
     def awaits_visitor(self, run: Playable) -> bool:
         """Return whether a hold waits for the visitor to give a command or press *Play*."""
-        return any(hold.awaits_visitor(run) for hold in self.active_holds(run))
+        # Each frame asks several times, and `stops` costs more than `awaits_visitor`.
+        return any(hold.awaits_visitor(run) and hold in self.active_holds(run) for hold in self.holds)
 
     def is_moving(self, run: Playable) -> bool:
         """Return whether pages should let their clocks run."""

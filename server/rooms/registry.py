@@ -145,7 +145,7 @@ class Rooms:
 
     def health(self) -> dict[str, Any]:
         """Return the server's health for its administrator. `ok` is false while rooms can't be saved."""
-        fault = self.saver.fault
+        fault = self.leases.fault
         if fault is None:
             return {"ok": True, "rooms": self.count()}
         says = f"Rooms can't be saved: {fault.rstrip('.')}."

@@ -43,8 +43,8 @@ class RepairHold(Hold):
 
     def awaits_visitor(self, run: Playable) -> bool:
         """Return whether the search has found a repair since the last command."""
-        assert isinstance(run, PlaygroundRun)
-        return self.repair is not None and self._commands_count == len(run.commands)
+        is_current = isinstance(run, PlaygroundRun) and self._commands_count == len(run.commands)
+        return is_current and self.repair is not None
 
     def has_work(self, run: Playable) -> bool:
         """Return whether the search has yet to begin or end."""

@@ -266,10 +266,10 @@ def test_a_full_disk_shows_when_nobody_is_there(harness: Harness, monkeypatch: p
 
     monkeypatch.setattr(harness.rooms.store, "check", full)
     harness.tick()
-    assert harness.rooms.saver.fault == "No space left on device"
+    assert harness.rooms.leases.fault == "No space left on device"
     monkeypatch.undo()
     harness.pass_time(2.0)
-    assert harness.rooms.saver.fault is None
+    assert harness.rooms.leases.fault is None
 
 
 @pytest.mark.slow
