@@ -58,7 +58,7 @@ def is_current(stamp: Path) -> bool:
 
 def fetch_packages(*, with_tools: bool) -> None:
     """Install what the build needs, and the tests' tools if asked, once per lock file."""
-    from server.web.site import npm_packages
+    from server.hosts.web.site import npm_packages
 
     stamp = MODULES / (".tools" if with_tools else ".parts")
     if not is_current(stamp) and not is_current(MODULES / ".tools"):
@@ -69,7 +69,7 @@ def fetch_packages(*, with_tools: bool) -> None:
 
 def fill_vendor() -> None:
     """Put the browser's libraries and typefaces into static/vendor/, once per lock file."""
-    from server.web.site import interpreter
+    from server.hosts.web.site import interpreter
 
     stamp = VENDOR / ".lock"
     names = (*COPIES.values(), "pdf", "lab", "slides")

@@ -10,7 +10,7 @@ from importlib import import_module
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from server.scripting import Cluster, CommandRefused, ExpectationFailed, SweepInterrupted, sweep
+    from server.hosts.scripting import Cluster, CommandRefused, ExpectationFailed, SweepInterrupted, sweep
 
 __all__ = ["Cluster", "CommandRefused", "ExpectationFailed", "SweepInterrupted", "sweep"]
 
@@ -22,7 +22,7 @@ def __getattr__(name: str) -> object:
     """Import the Python API only when it's used, because every other module imports this one."""
     if name not in __all__:
         raise AttributeError(f"module 'server' has no attribute {name!r}")
-    return getattr(import_module("server.scripting"), name)
+    return getattr(import_module("server.hosts.scripting"), name)
 
 
 def __dir__() -> list[str]:

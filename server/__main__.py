@@ -16,9 +16,9 @@ from pathlib import Path
 
 import server
 from server import paths
-from server.files import console
-from server.files.saving import UnwritableFile
-from server.real.drivers import DRIVERS, WATCHED
+from server.hosts.real_servers.drivers import DRIVERS, WATCHED
+from server.simulator.files import console
+from server.simulator.files.saving import UnwritableFile
 
 CUT_SHORT = 141
 """Exit code if the reader of the output has quit: 128 + SIGPIPE, as in a shell."""
@@ -331,10 +331,10 @@ def memory_size(text: str) -> int:
 
 def _serve(flags: argparse.Namespace) -> int:
     if flags.dev:
-        from server.web.process import reloader
+        from server.hosts.web.process import reloader
 
         return reloader.serve_while_editing(flags)
-    from server.web import serve
+    from server.hosts.web import serve
 
     given = flags.host, flags.port, flags.data, flags.lessons
     return serve.serve(
@@ -351,53 +351,53 @@ def delegate(flags: argparse.Namespace) -> int:
     if flags.subcommand == "serve":
         return _serve(flags)
     if flags.subcommand == "build":
-        from server.web.site import command as building
+        from server.hosts.web.site import command as building
 
         has_one_grade = flags.one_grade if flags.one_grade or flags.separate_grades else None
         return building.main(flags.folder, flags.lessons, flags.scorm, flags.language, has_one_grade)
     if flags.subcommand == "copy-data":
-        from server.web.stores import copying
+        from server.hosts.web.stores import copying
 
         return copying.main(flags.folder, flags.database)
     if flags.subcommand == "reissue-link":
-        from server.web.stores import reissuing
+        from server.hosts.web.stores import reissuing
 
         return reissuing.main(flags.code, flags.data, flags.database)
     if flags.subcommand == "run":
-        from server.run import outcome
+        from server.runs.run import outcome
 
         return outcome.run_file(flags.file, as_json=flags.json)
     if flags.subcommand == "sweep":
-        from server.explore.sweeps import command as sweeping
+        from server.runs.explore.sweeps import command as sweeping
 
         return sweeping.main(flags.file, as_json=flags.json, as_csv=flags.csv)
     if flags.subcommand == "check":
-        from server import guarantees
+        from server.observers import guarantees
 
         return guarantees.run_check(flags.file, initial=flags.initial, pairs=flags.pairs)
     if flags.subcommand == "explore":
-        from server import explore
+        from server.runs import explore
 
         given = flags.seeds, flags.first, flags.protocol, flags.policy, flags.off, flags.out
         return explore.main(*given, family=flags.family, shards=flags.shards, as_json=flags.json)
     if flags.subcommand == "fidelity":
-        from server.real.fidelity import command as comparing
+        from server.hosts.real_servers.fidelity import command as comparing
 
         return comparing.main(flags.system, flags.cases, record=flags.record, jobs=flags.jobs)
     if flags.subcommand == "real":
-        from server.real.live import command as watching
+        from server.hosts.real_servers.live import command as watching
 
         return watching.main(flags.system, flags.record, as_json=flags.json)
     if flags.subcommand == "lessons":
-        from server.lectures.check import check_lecture
-        from server.lessons.check import command as checking
+        from server.teaching.lectures.check import check_lecture
+        from server.teaching.lessons.check import command as checking
 
         into = getattr(flags, "language", None)
         return checking.main(
             flags.action, flags.files, flags.lessons, language=into, check_lecture=check_lecture
         )
     if flags.subcommand == "lab":
-        from server.lab import command as lab
+        from server.teaching.lab import command as lab
 
         return lab.main(flags)
     if flags.subcommand == "bench":
@@ -405,7 +405,7 @@ def delegate(flags: argparse.Namespace) -> int:
     if flags.topic in getattr(flags, "subcommands", ()):
         flags.subcommands[flags.topic].print_help()
         return 0
-    from server import language
+    from server.observers import language
 
     return language.main(flags.topic)
 

@@ -14,12 +14,12 @@ import jinja2
 import pytest
 
 from server import paths
-from server.lessons.library import Library
-from server.real.problems import NotInstalled
-from server.rooms.limits import RoomLimits
-from server.rooms.registry import Rooms
-from server.web import static_files
-from server.web.stores.store import Store
+from server.hosts.real_servers.problems import NotInstalled
+from server.hosts.web import static_files
+from server.hosts.web.stores.store import Store
+from server.teaching.lessons.library import Library
+from server.teaching.rooms.limits import RoomLimits
+from server.teaching.rooms.registry import Rooms
 from tests.support.rooms import FakeCatalogue, FakeClock, FakeTimer, Harness, MakeHarness
 
 pytest.register_assert_rewrite("tests.support.browser.journeys")

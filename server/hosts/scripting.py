@@ -14,31 +14,31 @@ from os import PathLike
 from pathlib import Path
 from typing import Any, ParamSpec, Self
 
-from server.cluster import Simulation
-from server.cluster.candidacies import who_can_win
-from server.cluster.commands import CommandRefused as CommandRefused
-from server.cluster.phrases import counted, timestamp
-from server.cluster.settings import SETTINGS
-from server.explore.sweeps.command import collect, play_one
-from server.explore.sweeps.metrics import Sample
-from server.explore.sweeps.results import list_runs
-from server.explore.sweeps.sweep import Sweep, read_sweep
-from server.files.text import UnreadableFile
-from server.guarantees import Verdict
-from server.language import Expect, WaitUntil, compile_condition, compile_expression
-from server.language.vocabulary import TIME
-from server.run.outcome import outcome_of
-from server.run.run import END_US, Run
-from server.run.scenario import Scenario, ScriptLine
-from server.run.scenario_reader import building_scenario
-from server.run.scenario_writer import write_scenario
-from server.run.script_player import ScriptPlayer
-from server.run.streamed_run import OPERATIONS_KEPT, StreamedRun
-from server.sharing import replay
-from server.systems import PARAMETERS
-from server.systems.versions import VERSION
-from server.view.abridged import abridged
-from server.why.explanation import Explanation, WhyQuestion, explain
+from server.observers.guarantees import Verdict
+from server.observers.language import Expect, WaitUntil, compile_condition, compile_expression
+from server.observers.language.vocabulary import TIME
+from server.observers.view.abridged import abridged
+from server.runs.explore.sweeps.command import collect, play_one
+from server.runs.explore.sweeps.metrics import Sample
+from server.runs.explore.sweeps.results import list_runs
+from server.runs.explore.sweeps.sweep import Sweep, read_sweep
+from server.runs.run.outcome import outcome_of
+from server.runs.run.run import END_US, Run
+from server.runs.run.scenario import Scenario, ScriptLine
+from server.runs.run.scenario_reader import building_scenario
+from server.runs.run.scenario_writer import write_scenario
+from server.runs.run.script_player import ScriptPlayer
+from server.runs.run.streamed_run import OPERATIONS_KEPT, StreamedRun
+from server.runs.sharing import replay
+from server.runs.why.explanation import Explanation, WhyQuestion, explain
+from server.simulator.cluster import Simulation
+from server.simulator.cluster.candidacies import who_can_win
+from server.simulator.cluster.commands import CommandRefused as CommandRefused
+from server.simulator.cluster.phrases import counted, timestamp
+from server.simulator.cluster.settings import SETTINGS
+from server.simulator.files.text import UnreadableFile
+from server.simulator.systems import PARAMETERS
+from server.simulator.systems.versions import VERSION
 from server.work import Result, finish
 
 PAGE_EVENTS = 10_000

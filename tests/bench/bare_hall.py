@@ -6,7 +6,7 @@ It's bare Flask-SocketIO on eventlet, like ours. `act` is sent on to every conne
 
 from __future__ import annotations
 
-from server.web.serve import silence_eventlet
+from server.hosts.web.serve import silence_eventlet
 
 
 def serve() -> None:
@@ -19,7 +19,7 @@ def serve() -> None:
     import flask
     from flask_socketio import SocketIO
 
-    from server.web.process import listening
+    from server.hosts.web.process import listening
 
     app = flask.Flask(__name__)
     app.add_url_rule("/healthz", "healthz", lambda: "ok")

@@ -10,7 +10,7 @@ import sqlite3
 import sys
 from typing import Any
 
-from server.web.serve import silence_eventlet
+from server.hosts.web.serve import silence_eventlet
 
 
 def serve(folder: str) -> None:
@@ -22,7 +22,7 @@ def serve(folder: str) -> None:
     import eventlet.wsgi
     import flask
 
-    from server.web.process import listening
+    from server.hosts.web.process import listening
 
     sql = sqlite3.connect(f"{folder}/bare.sqlite", isolation_level=None, check_same_thread=False).execute
     sql("PRAGMA journal_mode = WAL")

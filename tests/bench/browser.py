@@ -21,7 +21,7 @@ from urllib.error import URLError
 from urllib.request import urlopen
 
 from server import paths
-from server.language import print_value
+from server.observers.language import print_value
 
 from .crowd import BUSY, BUSY_LOAD
 from .measure import percentile

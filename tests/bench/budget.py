@@ -25,9 +25,9 @@ from urllib.error import HTTPError
 from urllib.parse import parse_qs
 from urllib.request import Request, urlopen
 
-from server.rooms.broadcast import NO_MEMORY
-from server.web.process.scheduler import Busy
-from server.web.visitors import TOKEN_HEADER
+from server.hosts.web.process.scheduler import Busy
+from server.hosts.web.visitors import TOKEN_HEADER
+from server.teaching.rooms.broadcast import NO_MEMORY
 
 from .browser import served
 from .classroom import Learner, resident_megabytes

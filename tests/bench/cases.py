@@ -7,17 +7,17 @@ from functools import partial
 from itertools import chain
 from time import monotonic, process_time, sleep
 
-from server.cluster import Simulation
-from server.language import parse
-from server.lessons.cases.play import CaseRun, search_of
-from server.lessons.cases.requests import CaseRequest
-from server.rooms.broadcast import Delivery
-from server.rooms.catalogue import ours
-from server.rooms.registry import Rooms
-from server.rooms.requests import RestartRequest
-from server.rooms.ticker import rest_seconds
-from server.web.encoding import encode_payload
-from server.web.stores.store import Store
+from server.hosts.web.encoding import encode_payload
+from server.hosts.web.stores.store import Store
+from server.observers.language import parse
+from server.simulator.cluster import Simulation
+from server.teaching.lessons.cases.play import CaseRun, search_of
+from server.teaching.lessons.cases.requests import CaseRequest
+from server.teaching.rooms.broadcast import Delivery
+from server.teaching.rooms.catalogue import ours
+from server.teaching.rooms.registry import Rooms
+from server.teaching.rooms.requests import RestartRequest
+from server.teaching.rooms.ticker import rest_seconds
 
 from .measure import seconds_of, take_turns
 from .report import Row

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from random import Random
 
-from server.guarantees import HistoryOperation, check_history
+from server.observers.guarantees import HistoryOperation, check_history
 
 from .measure import seconds_of, take_turns
 from .report import Row

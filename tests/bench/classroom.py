@@ -22,13 +22,13 @@ from time import perf_counter
 from typing import Any
 from urllib.request import Request, urlopen
 
-from server.cluster.commands import Command
-from server.cluster.settings import SECOND
-from server.language import Wait
-from server.lessons.blocks.task import Task
-from server.lessons.records import Lesson
-from server.rooms.catalogue import ours
-from server.web.visitors import COOKIE
+from server.hosts.web.visitors import COOKIE
+from server.observers.language import Wait
+from server.simulator.cluster.commands import Command
+from server.simulator.cluster.settings import SECOND
+from server.teaching.lessons.blocks.task import Task
+from server.teaching.lessons.records import Lesson
+from server.teaching.rooms.catalogue import ours
 
 from .browser import served
 from .measure import percentile

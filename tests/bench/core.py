@@ -12,10 +12,10 @@ from statistics import mean
 from typing import TYPE_CHECKING
 
 from server import paths
-from server.cluster import Settings, Simulation, commands
-from server.cluster.settings import SECOND
-from server.run.run import Run
-from server.systems import SYSTEMS
+from server.runs.run.run import Run
+from server.simulator.cluster import Settings, Simulation, commands
+from server.simulator.cluster.settings import SECOND
+from server.simulator.systems import SYSTEMS
 
 from .measure import CLOSE_ROUNDS, megabytes_kept, seconds_of, take_turns
 from .report import Row

@@ -12,16 +12,16 @@ from itertools import chain
 from time import monotonic, process_time, sleep
 from typing import Any
 
-from server.cluster import Settings, Simulation, commands
-from server.language import parse
-from server.rooms.catalogue import ours
-from server.rooms.limits import RoomLimits
-from server.rooms.registry import Rooms
-from server.rooms.ticker import TICK_SECONDS, rest_seconds
-from server.run.start import Start
-from server.web.encoding import encode_payload
-from server.web.process.collector import NEVER
-from server.web.stores.store import Store
+from server.hosts.web.encoding import encode_payload
+from server.hosts.web.process.collector import NEVER
+from server.hosts.web.stores.store import Store
+from server.observers.language import parse
+from server.runs.run.start import Start
+from server.simulator.cluster import Settings, Simulation, commands
+from server.teaching.rooms.catalogue import ours
+from server.teaching.rooms.limits import RoomLimits
+from server.teaching.rooms.registry import Rooms
+from server.teaching.rooms.ticker import TICK_SECONDS, rest_seconds
 
 from .measure import percentile, take_turns
 from .report import Row

@@ -9,7 +9,7 @@ import re
 from contextlib import closing
 from typing import TYPE_CHECKING
 
-from server.web.site.command import site_files
+from server.hosts.web.site.command import site_files
 
 from .browser import SERVE, in_chromium, served
 from .measure import percentile

@@ -10,10 +10,10 @@ from __future__ import annotations
 import socket
 import time
 
-from server.rooms.catalogue import ours
-from server.rooms.registry import Rooms
-from server.web import app as web
-from server.web.stores.store import Store
+from server.hosts.web import app as web
+from server.hosts.web.stores.store import Store
+from server.teaching.rooms.catalogue import ours
+from server.teaching.rooms.registry import Rooms
 
 ECHO = """<!doctype html><title>Echo</title>
 <input aria-label="Value"><button>Write</button><output></output>

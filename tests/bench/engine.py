@@ -14,9 +14,9 @@ from tempfile import TemporaryDirectory
 from time import perf_counter
 from typing import TYPE_CHECKING, Any
 
-from server.rooms.catalogue import ours
-from server.web import packing
-from server.web.site import engine_files
+from server.hosts.web import packing
+from server.hosts.web.site import engine_files
+from server.teaching.rooms.catalogue import ours
 
 from . import walk
 from .browser import in_chromium

@@ -19,12 +19,12 @@ from tempfile import TemporaryDirectory
 from time import perf_counter, time
 from typing import TYPE_CHECKING, Any
 
-from server.lectures.hall import LETTERS
-from server.lessons.documents import FOLDERS
-from server.lessons.records import Lesson
-from server.real.problems import NotInstalled
-from server.rooms.catalogue import ours
-from server.web.visitors import COOKIE, TOKEN_HEADER
+from server.hosts.real_servers.problems import NotInstalled
+from server.hosts.web.visitors import COOKIE, TOKEN_HEADER
+from server.teaching.lectures.hall import LETTERS
+from server.teaching.lessons.documents import FOLDERS
+from server.teaching.lessons.records import Lesson
+from server.teaching.rooms.catalogue import ours
 
 from .browser import in_chromium, served, served_peer
 from .measure import ROUNDS, seconds_of, take_turns

@@ -10,9 +10,9 @@ import sys
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from server.lab.checking import play, play_random
-from server.lab.program import LearnerProgram
-from server.lab.stages import STAGES
+from server.teaching.lab.checking import play, play_random
+from server.teaching.lab.program import LearnerProgram
+from server.teaching.lab.stages import STAGES
 
 from .measure import seconds_of, take_turns
 from .report import Row

@@ -9,8 +9,8 @@ import time
 from contextlib import closing
 from typing import TYPE_CHECKING
 
-from server.lab import worker
-from server.lab.stages import STAGES
+from server.teaching.lab import worker
+from server.teaching.lab.stages import STAGES
 
 from .browser import SERVE, in_chromium, served
 from .report import Row

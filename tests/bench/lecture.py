@@ -15,10 +15,10 @@ from time import perf_counter
 from typing import Any
 from urllib.request import Request, urlopen
 
-from server.real.problems import NotInstalled
-from server.web.process.listening import raise_file_limit
-from server.web.routing import key_of
-from server.web.visitors import COOKIE, TOKEN_HEADER
+from server.hosts.real_servers.problems import NotInstalled
+from server.hosts.web.process.listening import raise_file_limit
+from server.hosts.web.routing import key_of
+from server.hosts.web.visitors import COOKIE, TOKEN_HEADER
 
 from .browser import served, served_peer
 from .measure import percentile

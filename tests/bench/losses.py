@@ -12,9 +12,9 @@ from time import process_time
 from typing import Any
 from urllib.parse import parse_qsl
 
-from server.configurations import answers, verdict
-from server.configurations.setup import read_setup
-from server.explore.ordinary_faults import FAULTS
+from server.runs.configurations import answers, verdict
+from server.runs.configurations.setup import read_setup
+from server.runs.explore.ordinary_faults import FAULTS
 from server.work import finish
 
 from .measure import take_turns

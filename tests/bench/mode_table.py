@@ -8,7 +8,7 @@ from time import perf_counter, sleep
 from typing import TYPE_CHECKING
 from urllib.request import Request, urlopen
 
-from server.playground.mode_table import tables
+from server.runs.playground.mode_table import tables
 
 from .browser import (
     CLICK_MS_MAX,

@@ -6,10 +6,10 @@ from contextlib import closing
 from itertools import cycle
 from threading import Event
 
-from server.playground.every_mode import EveryMode
-from server.rooms.catalogue import ours
-from server.run.run import Run
-from server.sharing import links
+from server.runs.playground.every_mode import EveryMode
+from server.runs.run.run import Run
+from server.runs.sharing import links
+from server.teaching.rooms.catalogue import ours
 from server.work import finish
 
 from .browser import served

@@ -22,8 +22,8 @@ from urllib.error import HTTPError
 from urllib.parse import urlencode
 from urllib.request import Request, urlopen
 
-from server.rooms.limits import RoomLimits
-from server.web.visitors import COOKIE, TOKEN_HEADER
+from server.hosts.web.visitors import COOKIE, TOKEN_HEADER
+from server.teaching.rooms.limits import RoomLimits
 
 from .browser import served
 from .measure import percentile

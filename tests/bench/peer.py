@@ -14,7 +14,7 @@ from typing import Any, cast
 import simpy
 from simpy.events import Event, ProcessGenerator
 
-from server.cluster.messages import (
+from server.simulator.cluster.messages import (
     AppendEntries,
     AppendEntriesReply,
     ClientReply,
@@ -22,7 +22,7 @@ from server.cluster.messages import (
     LogEntry,
     Message,
 )
-from server.cluster.settings import NODE_LETTERS, Settings
+from server.simulator.cluster.settings import NODE_LETTERS, Settings
 
 LOAD_KEYS = ("x", "y", "z")
 

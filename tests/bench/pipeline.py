@@ -9,11 +9,11 @@ from __future__ import annotations
 
 from functools import partial
 
-from server.cluster import Settings, Simulation
-from server.cluster.commands import Command
-from server.cluster.settings import SECOND
-from server.language import parse
-from server.run.run import Run
+from server.observers.language import parse
+from server.runs.run.run import Run
+from server.simulator.cluster import Settings, Simulation
+from server.simulator.cluster.commands import Command
+from server.simulator.cluster.settings import SECOND
 
 from .measure import CLOSE_ROUNDS, megabytes_kept, seconds_of, take_turns
 from .report import Row

@@ -10,10 +10,10 @@ from typing import Any
 
 import psycopg
 
-from server.real.postgresql import find_postgres
-from server.real.problems import wait_for
-from server.real.programs import program_version
-from server.real.scratch import Scratch
+from server.hosts.real_servers.postgresql import find_postgres
+from server.hosts.real_servers.problems import wait_for
+from server.hosts.real_servers.programs import program_version
+from server.hosts.real_servers.scratch import Scratch
 
 PASSWORD = "correct-horse"
 INITDB = ("-U", "postgres", "-A", "trust", "-E", "UTF8", "--no-sync", "--wal-segsize=1")

@@ -12,9 +12,9 @@ from functools import partial
 from statistics import median
 from time import process_time
 
-from server.lessons.practice.answers import measured_question
-from server.lessons.practice.kinds import PRACTICE_KINDS
-from server.rooms.catalogue import ours
+from server.teaching.lessons.practice.answers import measured_question
+from server.teaching.lessons.practice.kinds import PRACTICE_KINDS
+from server.teaching.rooms.catalogue import ours
 from server.work import finish
 from tests.support.web_client import browser_of
 

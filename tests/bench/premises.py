@@ -8,7 +8,7 @@ from __future__ import annotations
 from contextlib import closing
 from typing import TYPE_CHECKING
 
-from server.rooms.catalogue import ours
+from server.teaching.rooms.catalogue import ours
 
 from .browser import SERVE, in_chromium, served
 from .measure import percentile

@@ -5,8 +5,8 @@ from __future__ import annotations
 from statistics import median
 from typing import TYPE_CHECKING
 
-from server.real.drivers import driver
-from server.real.problems import NotInstalled
+from server.hosts.real_servers.drivers import driver
+from server.hosts.real_servers.problems import NotInstalled
 
 from .browser import EXPECT_PAINT, SERVE, WATCH_FRAMES, in_chromium, served
 from .measure import percentile

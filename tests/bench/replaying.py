@@ -14,18 +14,18 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from time import process_time
 
-from server.rooms.catalogue import Catalogue, ours
-from server.rooms.registry import Rooms
-from server.rooms.room import Room
-from server.rooms.storage import StoredRoom
-from server.run.branches import Branch
-from server.run.outcome import run_file
-from server.run.run import Run
-from server.run.run_files import load_scenario
-from server.run.start import Start
-from server.systems.versions import VERSION
-from server.web.encoding import encode_payload
-from server.web.stores.store import Store
+from server.hosts.web.encoding import encode_payload
+from server.hosts.web.stores.store import Store
+from server.runs.run.branches import Branch
+from server.runs.run.outcome import run_file
+from server.runs.run.run import Run
+from server.runs.run.run_files import load_scenario
+from server.runs.run.start import Start
+from server.simulator.systems.versions import VERSION
+from server.teaching.rooms.catalogue import Catalogue, ours
+from server.teaching.rooms.registry import Rooms
+from server.teaching.rooms.room import Room
+from server.teaching.rooms.storage import StoredRoom
 
 from .measure import take_turns
 from .report import Row

@@ -17,10 +17,10 @@ from typing import Any, NamedTuple
 from urllib.request import HTTPSHandler, ProxyHandler, Request, build_opener
 
 from server import paths
-from server.real.problems import ServerProblem, wait_for
-from server.real.programs import find_program
-from server.real.scratch import Scratch, ServerProcess
-from server.web.visitors import COOKIE
+from server.hosts.real_servers.problems import ServerProblem, wait_for
+from server.hosts.real_servers.programs import find_program
+from server.hosts.real_servers.scratch import Scratch, ServerProcess
+from server.hosts.web.visitors import COOKIE
 
 SITE = "/etc/nginx/conf.d/follow-the-leader.conf"
 LIMITS = "/etc/nginx/nginx.conf"

@@ -22,9 +22,9 @@ from time import perf_counter, sleep
 from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
-from server.web.site import engine_files
-from server.web.site.command import site_files
-from server.web.site.folder import Files
+from server.hosts.web.site import engine_files
+from server.hosts.web.site.command import site_files
+from server.hosts.web.site.folder import Files
 
 from .browser import FLAGS, SERVE, chromium_path, in_chromium, served
 from .report import Row

@@ -9,7 +9,7 @@ from contextlib import closing
 from itertools import pairwise
 from typing import TYPE_CHECKING
 
-from server.rooms.catalogue import ours
+from server.teaching.rooms.catalogue import ours
 
 from .browser import SERVE, in_chromium, served
 from .report import Row

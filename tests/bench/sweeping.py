@@ -5,9 +5,9 @@ The peer's time is projected from the first seed.
 
 from __future__ import annotations
 
-from server.explore.sweeps.command import play_all
-from server.explore.sweeps.sweep import read_sweep
-from server.run.run import Run
+from server.runs.explore.sweeps.command import play_all
+from server.runs.explore.sweeps.sweep import read_sweep
+from server.runs.run.run import Run
 
 from .measure import seconds_of
 from .report import Row

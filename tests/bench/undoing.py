@@ -13,15 +13,15 @@ from collections.abc import Callable, Iterable
 from statistics import median
 from time import process_time
 
-from server.rooms.broadcast import Delivery
-from server.rooms.catalogue import ours
-from server.rooms.dispatcher import Dispatcher
-from server.rooms.registry import Rooms
-from server.rooms.requests import CommandRequest, PlaybackRequest, Request, UndoRequest
-from server.rooms.room import Room
-from server.run.start import CALM, Start
-from server.web.encoding import encode_payload
-from server.web.stores.store import Store
+from server.hosts.web.encoding import encode_payload
+from server.hosts.web.stores.store import Store
+from server.runs.run.start import CALM, Start
+from server.teaching.rooms.broadcast import Delivery
+from server.teaching.rooms.catalogue import ours
+from server.teaching.rooms.dispatcher import Dispatcher
+from server.teaching.rooms.registry import Rooms
+from server.teaching.rooms.requests import CommandRequest, PlaybackRequest, Request, UndoRequest
+from server.teaching.rooms.room import Room
 from server.work import finish
 
 from .measure import ROUNDS

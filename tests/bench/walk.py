@@ -12,12 +12,12 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import Any
 
-from server.engine import Engine
-from server.lessons.blocks.questions import Question
-from server.rooms.catalogue import Catalogue
-from server.rooms.ticker import TICK_SECONDS
-from server.run.outcome import outcome_of
-from server.run.run import Run
+from server.hosts.in_browser import Engine
+from server.runs.run.outcome import outcome_of
+from server.runs.run.run import Run
+from server.teaching.lessons.blocks.questions import Question
+from server.teaching.rooms.catalogue import Catalogue
+from server.teaching.rooms.ticker import TICK_SECONDS
 
 TICKS_MAX = 20_000
 

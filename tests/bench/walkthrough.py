@@ -10,7 +10,7 @@ from contextlib import closing
 from time import perf_counter
 from typing import TYPE_CHECKING
 
-from server.rooms.catalogue import ours
+from server.teaching.rooms.catalogue import ours
 
 from .browser import SERVE, in_chromium, served
 from .measure import percentile

@@ -14,7 +14,7 @@ from statistics import median
 from time import perf_counter
 from typing import TYPE_CHECKING
 
-from server.real.problems import NotInstalled
+from server.hosts.real_servers.problems import NotInstalled
 
 from .report import Row
 from .websockets import Client, Clients

@@ -12,7 +12,7 @@ from urllib.request import urlopen
 import pytest
 from playwright.sync_api import Browser, BrowserContext, Page, Playwright, Request, sync_playwright
 
-from server.web.site import engine_files
+from server.hosts.web.site import engine_files
 from tests.support.browser.hosting import other_site
 from tests.support.browser.learner import Learner
 from tests.support.browser.pacing import SEEN, new_context

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import Page, expect
 
-from server.rooms.catalogue import ours
+from server.teaching.rooms.catalogue import ours
 from tests.bench.slow_phone import COUNT_DRAWING
 from tests.support.browser.learner import LONG_MS, Learner
 from tests.support.browser.visitor import hurry, until

@@ -7,8 +7,8 @@ import re
 import pytest
 from playwright.sync_api import Page, expect
 
-from server.lessons.assessments import describe_form
-from server.rooms.catalogue import ours
+from server.teaching.lessons.assessments import describe_form
+from server.teaching.rooms.catalogue import ours
 from tests.support.browser.looks import sideways
 
 MOUNT = """async ([form, draft]) => {

@@ -8,7 +8,7 @@ from collections.abc import Callable
 import pytest
 from playwright.sync_api import Page, expect
 
-from server.rooms.catalogue import ours
+from server.teaching.rooms.catalogue import ours
 from tests.browser.conftest import MakeContext
 from tests.support.browser.learner import LONG_MS, lesson_tool
 from tests.support.browser.visitor import WHOLE, Visitor, hurry, until

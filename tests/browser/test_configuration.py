@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.browser.conftest import MakeContext
-from tests.configurations.files import ALL, PATRONI, POSTGRESQL, SECRET
+from tests.runs.configurations.files import ALL, PATRONI, POSTGRESQL, SECRET
 from tests.support.browser.looks import VIOLATIONS, sideways
 from tests.support.serving import Server
 

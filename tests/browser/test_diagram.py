@@ -9,8 +9,8 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from server import paths
-from server.run.run import Run
-from server.run.scenario_reader import read_scenario
+from server.runs.run.run import Run
+from server.runs.run.scenario_reader import read_scenario
 from tests.browser.conftest import MakeContext
 from tests.support import tiers
 from tests.support.browser.looks import OVERLAPS

@@ -16,7 +16,7 @@ from playwright.sync_api import Browser, Page, expect
 from pptx.enum.text import PP_ALIGN
 from pypdf import PdfReader
 
-from server.web.site.command import site_files
+from server.hosts.web.site.command import site_files
 from tests.browser.conftest import MakeContext, slow_down
 from tests.support.browser.downloads import (
     alt_of,

@@ -8,7 +8,7 @@ import re
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from server.lectures.order import parse_order
+from server.teaching.lectures.order import parse_order
 from tests.support.browser.editor import add, open_file, press, titles
 from tests.support.browser.pdfs import LONG_MS, click_on, numbered, open_pdf
 from tests.support.browser.visitor import agree

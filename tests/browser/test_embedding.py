@@ -10,9 +10,9 @@ from typing import Any
 import pytest
 from playwright.sync_api import Browser, FrameLocator, Locator, Page, expect
 
-from server.lessons.blocks.block import TranslatedText
-from server.lessons.records import Lesson
-from server.rooms.catalogue import ours
+from server.teaching.lessons.blocks.block import TranslatedText
+from server.teaching.lessons.records import Lesson
+from server.teaching.rooms.catalogue import ours
 from tests.browser.conftest import MakeContext
 from tests.support.browser.learner import LONG_MS, explain
 from tests.support.browser.looks import VIOLATIONS, sideways

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 from playwright.sync_api import Browser
 
-from server.rooms.catalogue import ours
+from server.teaching.rooms.catalogue import ours
 from tests.bench.engine import packed_python
 from tests.bench.walk import Walk, scene_outcome
 from tests.support.tiers import cases
@@ -68,7 +68,7 @@ def test_every_file_can_be_read_without_libyaml(python: Python) -> None:
 
 def test_every_handler_finds_its_modules_and_files(python: Python) -> None:
     """The packed standard library has only what's used, and a recording needs a further archive."""
-    python("from server.api.routes import HANDLERS\nfor each in HANDLERS.values(): each.load()")
+    python("from server.hosts.api.routes import HANDLERS\nfor each in HANDLERS.values(): each.load()")
     tell(python, type="connect", socket=1, auth={})
     assert {"type": "need", "file": "exports.zip"} in tell(python, type="request", path="export/replay.html")
     assert 'id="replay"' in response(python, type="loaded")["body"]
@@ -82,7 +82,9 @@ def test_every_handler_finds_its_modules_and_files(python: Python) -> None:
         assert response(python, type="request", path=path)["status"] == 200, path
     for encoding in ("utf-8", "utf-8-sig", "utf-16"):
         assert (
-            python(f"from server.files.text import decode\ndecode('Größe'.encode('{encoding}'), '')")
+            python(
+                f"from server.simulator.files.text import decode\ndecode('Größe'.encode('{encoding}'), '')"
+            )
             == "Größe"
         )
     for lecture in LIBRARY.lecture_files:

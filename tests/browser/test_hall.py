@@ -12,7 +12,7 @@ from urllib.parse import urlsplit
 import pytest
 from playwright.sync_api import Browser, BrowserContext, Page, expect
 
-from server.rooms.catalogue import ours
+from server.teaching.rooms.catalogue import ours
 from tests.support.browser.hall import BET, CONSOLE, PHONE, Console, Phone
 from tests.support.browser.pacing import new_context
 from tests.support.browser.visitor import PATIENCE_MS, agree

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from server.web.site.command import site_files
+from server.hosts.web.site.command import site_files
 from tests.browser.conftest import MakeContext
 from tests.support.browser.learner import LONG_MS
 from tests.support.browser.pacing import new_context

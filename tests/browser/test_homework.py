@@ -17,7 +17,7 @@ from zoneinfo import ZoneInfo
 import pytest
 from playwright.sync_api import Browser, Locator, Page, WebSocketRoute, expect
 
-from server.lab.stages import STAGES
+from server.teaching.lab.stages import STAGES
 from tests.support.browser import sight
 from tests.support.browser.editor import open_file, titles
 from tests.support.browser.homework import Campus, check, choose, join, open_item, press, tick

@@ -8,8 +8,8 @@ from itertools import product
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from server.lessons.practice.kinds import PRACTICE_KINDS
-from server.rooms.catalogue import ours
+from server.teaching.lessons.practice.kinds import PRACTICE_KINDS
+from server.teaching.rooms.catalogue import ours
 from tests.browser.conftest import MakeContext
 from tests.released.own_work import set_and_join
 from tests.support import tiers

@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Page, WebSocketRoute, expect
 
-from server.rooms.catalogue import ours
+from server.teaching.rooms.catalogue import ours
 from tests.browser.conftest import MakeContext
 from tests.support.browser import journeys
 from tests.support.browser.journeys import TYPED, button, result_of

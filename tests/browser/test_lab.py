@@ -9,9 +9,9 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from server.__main__ import main
-from server.lab import worker
-from server.lab.stages import STAGES, STARTER
-from server.rooms.progress import CODE_CHARACTERS_MAX
+from server.teaching.lab import worker
+from server.teaching.lab.stages import STAGES, STARTER
+from server.teaching.rooms.progress import CODE_CHARACTERS_MAX
 from tests.browser.conftest import MakeContext
 from tests.support.browser.hearing import Hearing
 from tests.support.browser.lab import VERDICT_MS, LabPage

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from server.web.site.command import site_files
+from server.hosts.web.site.command import site_files
 from tests.support.browser.lab import PROBE, LabPage, probe_results
 from tests.support.browser.pacing import new_context
 from tests.support.browser.site import FileHost, hosted

@@ -7,7 +7,7 @@ import re
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from server.systems import SYSTEMS
+from server.simulator.systems import SYSTEMS
 from tests.gallery.states import TRAFFIC
 from tests.support.browser.looks import VIOLATIONS
 from tests.support.browser.pacing import new_context

@@ -47,7 +47,9 @@ def test_former_addresses_lead_to_their_headings(make_context: MakeContext) -> N
 @pytest.mark.parametrize(
     "names",
     [
-        pytest.param(["source/server/cluster/protocols/follower", "first-lesson", "corrections"], id="three"),
+        pytest.param(
+            ["source/server/simulator/cluster/protocols/follower", "first-lesson", "corrections"], id="three"
+        ),
         pytest.param(
             [each.stem for each in ROOT.glob("docs/*.md") if each.stem != "README"],
             id="all",

@@ -7,7 +7,7 @@ import re
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from server.rooms.catalogue import ours
+from server.teaching.rooms.catalogue import ours
 from tests.support.browser import journeys
 from tests.support.browser.learner import Learner, read_on
 from tests.support.serving import Server

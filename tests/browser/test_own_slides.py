@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from server.web.site.command import site_files
+from server.hosts.web.site.command import site_files
 from tests.browser.conftest import MakeContext
 from tests.support import small_lesson
 from tests.support.browser.editor import add, open_file, press, titles

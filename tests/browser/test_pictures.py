@@ -7,7 +7,7 @@ import re
 import pytest
 from playwright.sync_api import Page, expect
 
-from server.rooms.catalogue import ours
+from server.teaching.rooms.catalogue import ours
 from tests.support.browser.visitor import Visitor
 from tests.support.browser.wall import Projector
 

@@ -8,8 +8,8 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from playwright.sync_api import Page, expect
 
-from server.lessons.records import Lesson
-from server.rooms.catalogue import ours
+from server.teaching.lessons.records import Lesson
+from server.teaching.rooms.catalogue import ours
 from tests.browser.conftest import MakeContext
 from tests.support.browser.course import as_shown
 from tests.support.browser.looks import VIOLATIONS, sideways

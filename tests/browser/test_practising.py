@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import Page, expect
 
-from server.lessons.practice.kinds import PRACTICE_KINDS
+from server.teaching.lessons.practice.kinds import PRACTICE_KINDS
 from tests.support.browser import editor, practice
 from tests.support.browser.learner import Learner
 

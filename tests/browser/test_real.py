@@ -7,7 +7,7 @@ from collections.abc import Iterator
 import pytest
 from playwright.sync_api import Page, expect
 
-from server.run.twin import COMPARE_US, SETTLE_US
+from server.runs.run.twin import COMPARE_US, SETTLE_US
 from tests.support.browser.visitor import Visitor, until
 from tests.support.real_servers import installed
 from tests.support.serving import Server

@@ -7,7 +7,7 @@ import json
 import pytest
 from playwright.sync_api import Page, expect
 
-from server.rooms.catalogue import ours
+from server.teaching.rooms.catalogue import ours
 from tests.support.browser.learner import LONG_MS, Learner, explain, lesson_tool
 from tests.support.browser.visitor import agree, until
 

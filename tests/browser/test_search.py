@@ -1,4 +1,4 @@
-"""The search box. `tests/web/test_search.py` tests what it finds."""
+"""The search box. `tests/hosts/web/test_search.py` tests what it finds."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Locator, Page, Route, expect
 
-from server.web.site.command import site_files
+from server.hosts.web.site.command import site_files
 from tests.browser.conftest import MakeContext
 from tests.support.browser.learner import LONG_MS
 from tests.support.browser.looks import sideways

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from playwright.sync_api import expect
 
-from server.playground.recipes import VARIANTS
-from server.systems import SYSTEMS
+from server.runs.playground.recipes import VARIANTS
+from server.simulator.systems import SYSTEMS
 from tests.support.browser.visitor import Visitor
 
 

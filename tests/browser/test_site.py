@@ -13,8 +13,8 @@ from urllib.parse import unquote, urljoin, urlsplit
 import pytest
 from playwright.sync_api import BrowserContext, Page, expect
 
-from server.web.site.command import site_files
-from server.web.site.folder import Files
+from server.hosts.web.site.command import site_files
+from server.hosts.web.site.folder import Files
 from tests.browser.conftest import MakeContext
 from tests.support.browser import dragging, journeys, practice
 from tests.support.browser.exercise import solve_figure_7

@@ -9,7 +9,7 @@ from urllib.parse import urlsplit
 import pytest
 from playwright.sync_api import Page, expect
 
-from server.web.site.command import site_files
+from server.hosts.web.site.command import site_files
 from tests.support.browser.site import FileHost, Handler, hosted
 from tests.support.serving import ROOT
 

@@ -7,8 +7,8 @@ from collections.abc import Iterator
 import pytest
 from playwright.sync_api import Page, expect
 
-from server.web.site.command import site_files
-from server.web.site.folder import Files
+from server.hosts.web.site.command import site_files
+from server.hosts.web.site.folder import Files
 from tests.support.browser.learner import LONG_MS
 from tests.support.browser.site import FileHost, change_worker, hosted
 

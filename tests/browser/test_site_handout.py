@@ -9,7 +9,7 @@ from collections.abc import Iterator
 import pytest
 from playwright.sync_api import Page, expect
 
-from server.web.site.command import site_files
+from server.hosts.web.site.command import site_files
 from tests.support.browser.learner import LONG_MS
 from tests.support.browser.pdfs import click_on, expect_page, numbered, open_pdf
 from tests.support.browser.site import FileHost, hosted

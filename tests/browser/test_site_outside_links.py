@@ -5,7 +5,7 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from server.web.site.command import site_files
+from server.hosts.web.site.command import site_files
 from tests.support.browser.outside_links import LONG_MS, keep_a_task
 from tests.support.browser.site import hosted
 from tests.support.browser.visitor import Visitor

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import Page, expect
 
-from server.lectures.order import parse_order
+from server.teaching.lectures.order import parse_order
 from tests.support.browser.editor import add, open_file, press, titles
 
 FILE = b"title: Mine\nminutes: 10\norder:\n- show: join\n- {lesson: gone, minutes: 3, notes: Keep me.}\n- end: Bye\n"

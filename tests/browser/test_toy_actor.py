@@ -6,10 +6,10 @@ import pytest
 from playwright.sync_api import expect
 
 from server import Cluster, CommandRefused
-from server.cluster.actor_profiles import ACTORS, ActorProfile
-from server.cluster.actors import Actor
-from server.cluster.protocols.votes.replica import RaftReplica
-from server.view import actors
+from server.observers.view import actors
+from server.simulator.cluster.actor_profiles import ACTORS, ActorProfile
+from server.simulator.cluster.actors import Actor
+from server.simulator.cluster.protocols.votes.replica import RaftReplica
 
 
 class Witness(Actor):

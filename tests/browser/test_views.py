@@ -11,10 +11,10 @@ from random import Random
 import pytest
 from playwright.sync_api import Locator, expect
 
-from server.cluster.commands import CommandRefused
-from server.cluster.settings import SECOND
-from server.playground.play import PlaygroundRun
-from server.sharing.links import shared_run, write_link
+from server.runs.playground.play import PlaygroundRun
+from server.runs.sharing.links import shared_run, write_link
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.settings import SECOND
 from tests.support.browser.visitor import Visitor
 from tests.support.presses import PRESSES, SOON_US, commands_of
 from tests.support.walks import new_run

@@ -7,8 +7,8 @@ from typing import Any
 import pytest
 from playwright.sync_api import expect
 
-from server.run.start import CALM
-from server.systems import SYSTEMS
+from server.runs.run.start import CALM
+from server.simulator.systems import SYSTEMS
 from tests.browser.conftest import MakeContext
 from tests.support.browser.walker import Walker
 

@@ -7,8 +7,8 @@ import re
 import pytest
 from playwright.sync_api import Page, expect
 
-from server.cluster import LIMITS
-from server.rooms.catalogue import ours
+from server.simulator.cluster import LIMITS
+from server.teaching.rooms.catalogue import ours
 from tests.support.browser.wall import CIRCLES, Projector
 from tests.support.serving import ROOT
 from tests.support.tiers import cases

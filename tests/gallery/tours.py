@@ -8,7 +8,7 @@ from functools import partial
 
 from playwright.sync_api import Page, expect
 
-from server.rooms.catalogue import ours
+from server.teaching.rooms.catalogue import ours
 from tests.support.browser import tours
 from tests.support.browser.learner import LONG_MS, Learner
 from tests.support.browser.visitor import Visitor

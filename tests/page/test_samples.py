@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from server.run.run import Run
-from server.run.scenario_reader import read_scenario
+from server.runs.run.run import Run
+from server.runs.run.scenario_reader import read_scenario
 from tests.support.serving import ROOT
 
 WRITTEN = "write x 1, wait 3s"

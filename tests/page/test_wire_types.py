@@ -7,33 +7,33 @@ from typing import is_typeddict
 
 import pytest
 
-from server import schema as document
-from server.configurations import schema as configurations
-from server.explore.sweeps import results
-from server.guarantees import schema as ledger
-from server.homework import schema as homework
-from server.lab import schema as lab
-from server.language import typed_logs
-from server.lectures import schema as halls
-from server.lectures.slides import schema as slides
-from server.lessons import assessments
-from server.lessons import schema as shown
-from server.lessons.cases import schema as cases
-from server.lessons.cases.requests import CaseRequest
-from server.lessons.requests import LessonRequest
-from server.lessons.schema import LessonState
-from server.lessons.stories import film
-from server.playground import cures, elections, every_mode, mode_table
-from server.rooms import answers as room_answers
-from server.rooms.catalogue import ours
-from server.rooms.requests import RestartRequest
-from server.run import frames, moves, stops, track, verdict
-from server.run.start import Start
-from server.schema import ClusterState
-from server.web import schema as answers
-from server.web import search_index
-from server.web.homework_views import ACTIONS
-from server.why import explanation, waits
+from server.hosts.web import schema as answers
+from server.hosts.web import search_index
+from server.hosts.web.homework_views import ACTIONS
+from server.observers import schema as document
+from server.observers.guarantees import schema as ledger
+from server.observers.language import typed_logs
+from server.observers.schema import ClusterState
+from server.runs.configurations import schema as configurations
+from server.runs.explore.sweeps import results
+from server.runs.playground import cures, elections, every_mode, mode_table
+from server.runs.run import frames, moves, stops, track, verdict
+from server.runs.run.start import Start
+from server.runs.why import explanation, waits
+from server.teaching.homework import schema as homework
+from server.teaching.lab import schema as lab
+from server.teaching.lectures import schema as halls
+from server.teaching.lectures.slides import schema as slides
+from server.teaching.lessons import assessments
+from server.teaching.lessons import schema as shown
+from server.teaching.lessons.cases import schema as cases
+from server.teaching.lessons.cases.requests import CaseRequest
+from server.teaching.lessons.requests import LessonRequest
+from server.teaching.lessons.schema import LessonState
+from server.teaching.lessons.stories import film
+from server.teaching.rooms import answers as room_answers
+from server.teaching.rooms.catalogue import ours
+from server.teaching.rooms.requests import RestartRequest
 from tests.support.serving import ROOT
 from tests.support.wire_types import declarations, lookup, misfits
 

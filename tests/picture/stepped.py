@@ -13,12 +13,12 @@ from threading import Thread
 from playwright.sync_api import Locator, Page, ViewportSize, sync_playwright
 from werkzeug.serving import make_server
 
-from server.rooms.catalogue import Catalogue, ours
-from server.rooms.first_runs import FIRST_SCENARIO
-from server.rooms.registry import Rooms
-from server.run.start import Start
-from server.web.app import create_app
-from server.web.stores.store import Store
+from server.hosts.web.app import create_app
+from server.hosts.web.stores.store import Store
+from server.runs.run.start import Start
+from server.teaching.rooms.catalogue import Catalogue, ours
+from server.teaching.rooms.first_runs import FIRST_SCENARIO
+from server.teaching.rooms.registry import Rooms
 from tests.support.installing import CHROMIUM, installed_browser
 
 STEP_MS_MAX = 120

@@ -15,7 +15,7 @@ from PIL import Image
 from playwright.sync_api import FloatRect
 
 from server import paths
-from server.rooms.catalogue import ours
+from server.teaching.rooms.catalogue import ours
 from tests.picture import STILLS
 from tests.picture.stepped import SteppedApp, stepped_app
 

@@ -12,13 +12,13 @@ from typing import Any
 
 import pytest
 
-from server.cluster import Settings
-from server.cluster.events import MessageSent
-from server.cluster.settings import SECOND
-from server.guarantees import check_history
-from server.rooms.catalogue import ours as our_catalogue
-from server.run.run import Run
-from server.run.run_files import load_scenario
+from server.observers.guarantees import check_history
+from server.runs.run.run import Run
+from server.runs.run.run_files import load_scenario
+from server.simulator.cluster import Settings
+from server.simulator.cluster.events import MessageSent
+from server.simulator.cluster.settings import SECOND
+from server.teaching.rooms.catalogue import ours as our_catalogue
 from tests import bench
 from tests.bench import browser, checking, classroom, core, homework, lecture, pipeline, replaying, starting
 from tests.bench.measure import percentile, take_turns

@@ -12,11 +12,11 @@ from typing import Any
 
 import pytest
 
-from server import language
 from server.__main__ import main, parser, with_subcommand
-from server.explore import report
-from server.explore.sweeps import command as sweeping
-from server.run.run_files import load_scenario
+from server.observers import language
+from server.runs.explore import report
+from server.runs.explore.sweeps import command as sweeping
+from server.runs.run.run_files import load_scenario
 from tests.support.serving import ROOT
 
 Output = pytest.CaptureFixture[str]

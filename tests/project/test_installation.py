@@ -20,7 +20,7 @@ from platformdirs.windows import Windows
 import server
 from server import paths
 from server.__main__ import main
-from server.files import console
+from server.simulator.files import console
 from tests.support.serving import ROOT
 
 MODULE = str(ROOT / "server" / "__main__.py")

@@ -22,8 +22,8 @@ from markdown_it.token import Token
 from PIL import Image, ImageSequence
 
 from server.__main__ import main, parser
-from server.language import parse
-from server.web import manual_pages
+from server.hosts.web import manual_pages
+from server.observers.language import parse
 from tests import bench
 from tests.picture import PICTURE, PICTURE_BYTES_MAX, STILL_BYTES_MAX, STILLS
 from tests.support import reference

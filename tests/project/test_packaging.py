@@ -17,8 +17,8 @@ import requests
 import server as package
 from server import paths
 from server.__main__ import main
-from server.web import serve
-from server.web.serve import INSTALL
+from server.hosts.web import serve
+from server.hosts.web.serve import INSTALL
 from tests.support.serving import ROOT, Server, build_wheel
 from tests.support.tabs import Tab, visit
 
@@ -116,7 +116,7 @@ def test_an_installed_wheel_serves_from_any_folder(site: Path, elsewhere: Path) 
         assert requests.get(server.url + script[1], timeout=10).status_code == 200
         assert "<pre>follow-the-leader serve --real" in requests.get(f"{server.url}real", timeout=10).text
         assert 'id="ways-to-install"' in requests.get(f"{server.url}manual/install", timeout=10).text
-        for source in ("server/cluster/replica", "static/js/core/store"):
+        for source in ("server/simulator/cluster/replica", "static/js/core/store"):
             assert requests.get(f"{server.url}manual/source/{source}", timeout=10).status_code == 200
         cookie = visit(server)
         with Tab(server, cookie) as tab:

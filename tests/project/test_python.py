@@ -17,10 +17,11 @@ from typing import Any
 import pytest
 
 import server
-from server import Cluster, CommandRefused, ExpectationFailed, SweepInterrupted, scripting, sweep
-from server.run.outcome import outcome_of
-from server.run.run import Run
-from server.run.run_files import load_scenario
+from server import Cluster, CommandRefused, ExpectationFailed, SweepInterrupted, sweep
+from server.hosts import scripting
+from server.runs.run.outcome import outcome_of
+from server.runs.run.run import Run
+from server.runs.run.run_files import load_scenario
 from tests.released.corpus import NEWEST, PYTHON_PAGE
 from tests.support.serving import ROOT
 
@@ -65,9 +66,9 @@ def test_the_page_lists_exactly_the_public_names_and_those_of_the_last_release()
 def test_it_needs_no_web_server() -> None:
     program = """
 import sys, server
-assert "server.cluster" not in sys.modules
+assert "server.simulator.cluster" not in sys.modules
 server.Cluster().do("write x 1", "wait 1s")._repr_html_()
-print(*{"eventlet", "flask", "socketio", "server.web"} & set(sys.modules))
+print(*{"eventlet", "flask", "socketio", "server.hosts.web"} & set(sys.modules))
 """
     done = subprocess.run([sys.executable, "-c", program], cwd=ROOT, capture_output=True, encoding="utf-8")
     assert (done.stderr, done.stdout.strip()) == ("", "")

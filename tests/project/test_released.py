@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from server.real.problems import NotInstalled
+from server.hosts.real_servers.problems import NotInstalled
 from tests.released.checks import Check, checks
 from tests.released.comparing import at_least, breaks, fields
 from tests.released.corpus import CORPORA, CORRECTIONS, NEWEST, Corpus, corrected

@@ -57,7 +57,11 @@ def test_tiers_and_reruns_select_their_tests_and_every_phase_is_reported(tmp_pat
 @pytest.mark.smoke
 def test_quick_and_rest_divide_the_tests_of_ci_between_them():
     def selected(tier):
-        paths = "tests/view/test_offers.py", "tests/files", "tests/browser/test_main_job.py"
+        paths = (
+            "tests/observers/view/test_offers.py",
+            "tests/simulator/files",
+            "tests/browser/test_main_job.py",
+        )
         command = [sys.executable, "-m", "pytest", "--collect-only", "-q", f"--tier={tier}", *paths]
         printed = subprocess.run(command, cwd=runner.ROOT, capture_output=True, text=True, check=True).stdout
         return [line for line in printed.splitlines() if "::" in line]
@@ -78,7 +82,7 @@ def test_quick_and_rest_divide_the_tests_of_ci_between_them():
         ("full -v tests/nowhere.py", 2, ""),
         ("--mistyped", 2, ".[quick-test]"),
         ("fast", 0, ".[test]"),
-        ("-x tests/cluster/test_roles.py::a", 0, ".[test]"),
+        ("-x tests/simulator/cluster/test_roles.py::a", 0, ".[test]"),
         ("-k roles", 0, ".[test] chromium"),
         ("", 0, ".[quick-test] chromium"),
         ("rest", 0, ".[test] postgresql chromium"),

@@ -7,7 +7,8 @@ from types import ModuleType
 
 import pytest
 
-from server import cluster, language
+from server.observers import language
+from server.simulator import cluster
 
 
 @pytest.mark.parametrize("package", [cluster, language], ids=lambda package: package.__name__)

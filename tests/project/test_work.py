@@ -12,8 +12,8 @@ from pathlib import Path
 
 import pytest
 
-from server.rooms.catalogue import ours
-from server.run.start import Start
+from server.runs.run.start import Start
+from server.teaching.rooms.catalogue import ours
 from tests.support.serving import ROOT
 from tests.support.workloads import School
 

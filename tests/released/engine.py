@@ -16,8 +16,8 @@ from tests.released.client import Body, Client, Heard, Refused, Tab
 RECORDS_FILE = "site-records.json"
 WORKER = """\
 import pathlib, sys, time
-from server.engine import Engine
-from server.rooms.catalogue import ours
+from server.hosts.in_browser import Engine
+from server.teaching.rooms.catalogue import ours
 shift = float(sys.argv[2]) - time.time()
 engine = Engine(ours(pathlib.Path(sys.argv[1])), lambda: time.time() + shift)
 for line in sys.stdin:

@@ -23,8 +23,8 @@ from typing import Any
 
 from playwright.sync_api import Browser, sync_playwright
 
-from server.real.postgresql import USUAL_FOLDERS
-from server.real.programs import find_program
+from server.hosts.real_servers.postgresql import USUAL_FOLDERS
+from server.hosts.real_servers.programs import find_program
 from tests.bench.postgres import Postgresql
 from tests.browser.conftest import FLAGS
 from tests.released import homework, learner, lectures, own_work, recipe, rooms, site_checks

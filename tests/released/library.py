@@ -21,9 +21,9 @@ class Documents(NamedTuple):
 
 def main(own: str) -> None:
     sys.path[0] = ""
-    from server.lessons import documents
-    from server.lessons.cases.documents import document
-    from server.rooms.catalogue import ours
+    from server.teaching.lessons import documents
+    from server.teaching.lessons.cases.documents import document
+    from server.teaching.rooms.catalogue import ours
 
     library = (ours(Path(own)) if own else ours()).library
     folders = {

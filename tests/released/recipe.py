@@ -220,7 +220,7 @@ ROUTES = (
     "/lab/copy",
     "/manual",
     "/manual/python",
-    "/manual/source/server/cluster/log",
+    "/manual/source/server/simulator/cluster/log",
     "/teach/new",
     "/teach/new?from=my-lecture",
     "/teach/replication-in-50-minutes",

@@ -24,7 +24,7 @@ from tests.support.browser.visitor import Visitor, until
 STORAGE_FILE = "browser/site.json"
 BUILD_HOME = """\
 import sys, zipfile
-from server.web.site.command import site_files
+from server.hosts.web.site.command import site_files
 with zipfile.ZipFile(sys.argv[1], "w") as archive:
     for name, content in site_files([], wanted={""}.__contains__, report=print).items():
         archive.writestr(name, content)

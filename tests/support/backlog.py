@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import json
 
-from server.run.run import Run
-from server.run.scenario_reader import read_scenario
+from server.runs.run.run import Run
+from server.runs.run.scenario_reader import read_scenario
 from tests.support.runs import come_true
 
 

@@ -12,12 +12,12 @@ from random import Random
 from typing import Any
 from unittest.mock import patch
 
-from server.cluster.commands import CommandRefused
-from server.cluster.families import FAMILIES, Family
-from server.cluster.settings import SETTINGS
-from server.playground.play import PlaygroundRun
-from server.run.scenario_reader import read_scenario
-from server.systems import SYSTEMS, TEXTBOOK, loader
+from server.runs.playground.play import PlaygroundRun
+from server.runs.run.scenario_reader import read_scenario
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.families import FAMILIES, Family
+from server.simulator.cluster.settings import SETTINGS
+from server.simulator.systems import SYSTEMS, TEXTBOOK, loader
 from tests.support.random_lines import random_line
 
 _SHIPPED = [each for each in SYSTEMS.values() if each is not TEXTBOOK]

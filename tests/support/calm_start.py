@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from server.rooms.catalogue import ours
-from server.run.calm import settle
-from server.run.run import Run
-from server.run.start import CALM, Start
-from server.systems import SYSTEMS
+from server.runs.run.calm import settle
+from server.runs.run.run import Run
+from server.runs.run.start import CALM, Start
+from server.simulator.systems import SYSTEMS
+from server.teaching.rooms.catalogue import ours
 
 Settings = dict[str, str | int | bool]
 

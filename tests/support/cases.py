@@ -7,12 +7,12 @@ import re
 from pathlib import Path
 from typing import Any
 
-from server.api.messages import read_request
-from server.lessons.cases.play import CaseRun
-from server.lessons.cases.records import DesignCase
-from server.lessons.cases.requests import CaseRequest
-from server.lessons.cases.schema import CasePart
-from server.lessons.check.templates import CASE
+from server.hosts.api.messages import read_request
+from server.teaching.lessons.cases.play import CaseRun
+from server.teaching.lessons.cases.records import DesignCase
+from server.teaching.lessons.cases.requests import CaseRequest
+from server.teaching.lessons.cases.schema import CasePart
+from server.teaching.lessons.check.templates import CASE
 from tests.support.rooms import Harness
 
 SMALL_CASE = CASE.replace("@VERSION@", "1").replace("@TITLE@", "Small")

@@ -16,28 +16,28 @@ from math import ceil
 from random import Random
 from statistics import mean
 
-from server.captions.cues import cue_at
-from server.cluster import commands
-from server.cluster.commands import CommandRefused
-from server.cluster.settings import SECOND
-from server.guarantees import Life
-from server.language import parse
-from server.language.grammar import commands_with
-from server.mechanisms.waits import wait_of
-from server.playground import mode_verdict
-from server.playground.cures import Cure, find_cure
-from server.playground.every_mode import EveryMode
-from server.playground.play import PlaygroundRun
-from server.playground.promises import OUTAGES
-from server.rooms.catalogue import ours
-from server.run.rerun import Rerun
-from server.run.run import Run
-from server.run.scenario import Scenario
-from server.run.scenario_reader import read_settings
-from server.run.trial import Trial
-from server.systems.modes import PATRONI_MODES, modes_of
-from server.why import outcomes
-from server.why.explanation import Explanation, WhyQuestion, explain
+from server.observers.captions.cues import cue_at
+from server.observers.guarantees import Life
+from server.observers.language import parse
+from server.observers.language.grammar import commands_with
+from server.observers.mechanisms.waits import wait_of
+from server.runs.playground import mode_verdict
+from server.runs.playground.cures import Cure, find_cure
+from server.runs.playground.every_mode import EveryMode
+from server.runs.playground.play import PlaygroundRun
+from server.runs.playground.promises import OUTAGES
+from server.runs.run.rerun import Rerun
+from server.runs.run.run import Run
+from server.runs.run.scenario import Scenario
+from server.runs.run.scenario_reader import read_settings
+from server.runs.run.trial import Trial
+from server.runs.why import outcomes
+from server.runs.why.explanation import Explanation, WhyQuestion, explain
+from server.simulator.cluster import commands
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.settings import SECOND
+from server.simulator.systems.modes import PATRONI_MODES, modes_of
+from server.teaching.rooms.catalogue import ours
 from server.work import finish
 from tests.support.clauses import false_explanations
 from tests.support.walks import CLUSTERS, new_run

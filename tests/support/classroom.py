@@ -6,18 +6,18 @@ import json
 from collections.abc import Generator
 from typing import Any
 
-from server.api.messages import read_request
-from server.cluster.commands import CommandRefused
-from server.rooms.answers import refused
-from server.rooms.broadcast import Delivery
-from server.rooms.catalogue import Catalogue, ours
-from server.rooms.dispatcher import Dispatcher
-from server.rooms.downloads import make_file
-from server.rooms.limits import RoomLimits
-from server.rooms.registry import Rooms
-from server.run.encoded import dumps
-from server.view.document import apply_patches
-from server.web.stores.store import Store
+from server.hosts.api.messages import read_request
+from server.hosts.web.stores.store import Store
+from server.observers.view.document import apply_patches
+from server.runs.run.encoded import dumps
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms.answers import refused
+from server.teaching.rooms.broadcast import Delivery
+from server.teaching.rooms.catalogue import Catalogue, ours
+from server.teaching.rooms.dispatcher import Dispatcher
+from server.teaching.rooms.downloads import make_file
+from server.teaching.rooms.limits import RoomLimits
+from server.teaching.rooms.registry import Rooms
 from server.work import finish
 from tests.support.rooms import FakeClock, FakeTimer
 

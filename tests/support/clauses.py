@@ -9,13 +9,13 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable, Iterable
 
-from server.account.timeline import NOW
-from server.cluster import commands
-from server.cluster import events as e
-from server.mechanisms import diagnoses
-from server.mechanisms.clauses import Clause
-from server.playground.play import PlaygroundRun
-from server.why import outcomes
+from server.observers.analysis.timeline import NOW
+from server.observers.mechanisms import diagnoses
+from server.observers.mechanisms.clauses import Clause
+from server.runs.playground.play import PlaygroundRun
+from server.runs.why import outcomes
+from server.simulator.cluster import commands
+from server.simulator.cluster import events as e
 from tests.support.truth import SECOND, Truth
 
 CHECKS: dict[str, Callable[[Truth], object]] = {}

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import Any
 
-from server.rooms.catalogue import ours
-from server.run.comparison import Lanes
-from server.run.start import Start
+from server.runs.run.comparison import Lanes
+from server.runs.run.start import Start
+from server.teaching.rooms.catalogue import ours
 
 THREE: list[dict[str, str | int | bool]] = [
     {"replication": "async"},

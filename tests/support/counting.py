@@ -4,9 +4,9 @@ import pickle
 import re
 from collections import Counter
 
-from server.cluster import events
-from server.cluster.commands import CommandRefused
-from server.run.run import Run
+from server.runs.run.run import Run
+from server.simulator.cluster import events
+from server.simulator.cluster.commands import CommandRefused
 from tests.support.presses import SETUPS, commands_of
 from tests.support.traffic import SECOND, play
 from tests.support.walks import new_run

@@ -8,7 +8,7 @@ from urllib.parse import urlsplit
 
 import requests
 
-from server.web.process.listening import raise_file_limit
+from server.hosts.web.process.listening import raise_file_limit
 from tests.bench.websockets import Client, Clients
 from tests.support.serving import Server
 from tests.support.tabs import visit

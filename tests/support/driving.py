@@ -6,10 +6,10 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Any, TypeVar
 
-from server.cluster import Settings, Simulation, commands
-from server.cluster.disk import Disk
-from server.cluster.events import Event
-from server.cluster.messages import (
+from server.simulator.cluster import Settings, Simulation, commands
+from server.simulator.cluster.disk import Disk
+from server.simulator.cluster.events import Event
+from server.simulator.cluster.messages import (
     Address,
     AppendEntries,
     AppendEntriesReply,
@@ -21,7 +21,7 @@ from server.cluster.messages import (
     NodeId,
     Seen,
 )
-from server.cluster.protocols.votes.replica import RaftReplica
+from server.simulator.cluster.protocols.votes.replica import RaftReplica
 
 THREE = Members(("A", "B", "C"))
 MS = 1_000

@@ -5,8 +5,8 @@ from __future__ import annotations
 import json
 from typing import Any
 
-from server.engine import Engine
-from server.rooms.catalogue import Catalogue
+from server.hosts.in_browser import Engine
+from server.teaching.rooms.catalogue import Catalogue
 from tests.support.rooms import FakeClock
 
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 import json
 import re
 
-from server.run.run import Run
-from server.sharing import exports
+from server.runs.run.run import Run
+from server.runs.sharing import exports
 
 
 def written(run: Run, name: str) -> str:

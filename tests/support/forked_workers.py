@@ -55,7 +55,7 @@ class Forker:
 
 
 def _keep_forking() -> None:
-    from server.web.serve import silence_eventlet
+    from server.hosts.web.serve import silence_eventlet
 
     silence_eventlet()
     import eventlet
@@ -65,12 +65,12 @@ def _keep_forking() -> None:
     import eventlet.wsgi
 
     from server.__main__ import main
-    from server.rooms import catalogue
-    from server.web import app  # noqa: F401
-    from server.web.stores import (
+    from server.hosts.web import app  # noqa: F401
+    from server.hosts.web.stores import (
         postgresql,  # noqa: F401
         store,
     )
+    from server.teaching.rooms import catalogue
 
     catalogue.ours = cache(catalogue.ours)
     catalogue.ours()

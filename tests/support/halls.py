@@ -7,9 +7,9 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-from server.rooms.catalogue import Catalogue
-from server.web.app import create_app, open_rooms
-from server.web.stores.store import Store
+from server.hosts.web.app import create_app, open_rooms
+from server.hosts.web.stores.store import Store
+from server.teaching.rooms.catalogue import Catalogue
 from tests.support import small_lesson
 from tests.support.rooms import FakeClock
 

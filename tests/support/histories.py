@@ -1,8 +1,8 @@
 """Read and judge a history file, without printing anything."""
 
-from server.guarantees.histories.entries import value_text
-from server.guarantees.histories.operations import read_history
-from server.guarantees.linearizability import check_history
+from server.observers.guarantees.histories.entries import value_text
+from server.observers.guarantees.histories.operations import read_history
+from server.observers.guarantees.linearizability import check_history
 
 
 def operations_in(path, pairs=None):

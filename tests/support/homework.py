@@ -11,10 +11,10 @@ from typing import Any
 
 import flask
 
-from server.lectures.hall import LETTERS
-from server.lessons.library import Library
-from server.rooms.catalogue import Catalogue
-from server.web.app import create_app, open_rooms
+from server.hosts.web.app import create_app, open_rooms
+from server.teaching.lectures.hall import LETTERS
+from server.teaching.lessons.library import Library
+from server.teaching.rooms.catalogue import Catalogue
 from tests.support import small_lesson
 from tests.support.rooms import FakeClock
 from tests.support.serving import ROOT

@@ -30,7 +30,7 @@ with sync_playwright() as playwright:
     playwright.chromium.launch(args=["--no-sandbox"]).close()
 """
 """A program that succeeds if Playwright has a Chromium of its own."""
-FIND_POSTGRESQL = "from server.real.drivers import driver; driver('postgresql')()"
+FIND_POSTGRESQL = "from server.hosts.real_servers.drivers import driver; driver('postgresql')()"
 
 SERVERS = {"nginx": "/usr/sbin/nginx", "mariadb-server": "/usr/sbin/mariadbd", "redis-server": "redis-server"}
 DESKTOP = {

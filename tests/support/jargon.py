@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from server.run.run import Run
+from server.runs.run.run import Run
 from tests.support.statements import Statement
 
 JARGON = re.compile(

@@ -1,7 +1,7 @@
 """Measures the lab's judge: it must fail each mutant of a right solution, unless that mutant is right too.
 
 `python -m tests.support.lab_mutants` prints the counts. It exits with 1 if the survivors differ from those
-that `tests/lab/survivors.toml` gives a reason for.
+that `tests/teaching/lab/survivors.toml` gives a reason for.
 """
 
 from __future__ import annotations
@@ -13,9 +13,9 @@ import tomllib
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 
-from server.lab.checking import play, play_random
-from server.lab.program import LearnerProgram
-from server.lab.stages import STAGES, LabStage
+from server.teaching.lab.checking import play, play_random
+from server.teaching.lab.program import LearnerProgram
+from server.teaching.lab.stages import STAGES, LabStage
 from tests.support.lab_solutions import RIGHT
 from tests.support.mutation import mutants
 

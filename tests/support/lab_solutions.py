@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 from typing import NamedTuple
 
-from server.lab.stages import STAGES
+from server.teaching.lab.stages import STAGES
 
 FETCHING = '''
 class Replica(Node):

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from server.lessons.check.player import Player
-from server.lessons.play import LessonPlay
-from server.lessons.requests import LessonRequest, start_of
-from server.rooms.catalogue import ours
+from server.teaching.lessons.check.player import Player
+from server.teaching.lessons.play import LessonPlay
+from server.teaching.lessons.requests import LessonRequest, start_of
+from server.teaching.rooms.catalogue import ours
 
 
 def after_act(lesson_id: str, stage: str) -> LessonPlay:

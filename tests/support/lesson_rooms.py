@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from server.api.messages import read_request
-from server.lessons.requests import LessonRequest
+from server.hosts.api.messages import read_request
+from server.teaching.lessons.requests import LessonRequest
 from tests.support.rooms import Harness
 
 

@@ -5,11 +5,11 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Any
 
-from server.lessons.check.player import Player
-from server.lessons.library import Library
-from server.lessons.play import LessonPlay
-from server.lessons.requests import start_of
-from server.run.start import Start
+from server.runs.run.start import Start
+from server.teaching.lessons.check.player import Player
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.play import LessonPlay
+from server.teaching.lessons.requests import start_of
 from tests.support.small_lesson import SMALL, library
 
 

@@ -9,8 +9,8 @@ from select import POLLIN, POLLOUT, poll
 from types import SimpleNamespace
 
 from server.__main__ import main
-from server.web.process.selecting import Ready
-from server.web.serve import silence_eventlet
+from server.hosts.web.process.selecting import Ready
+from server.hosts.web.serve import silence_eventlet
 
 
 def select(readers: list[int], writers: list[int], errors: list[int], timeout: float) -> Ready:

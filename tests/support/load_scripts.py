@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from server.run.run import Run
+from server.runs.run.run import Run
 from tests.support.runs import play
 
 NEAR = {"client-latency": 0, "latency": 1_000, "flush": 0, "apply": 0, "outstanding": 0}

@@ -3,8 +3,8 @@
 import json
 from typing import NamedTuple
 
-from server.playground.play import PlaygroundRun
-from server.run.scenario_reader import read_scenario
+from server.runs.playground.play import PlaygroundRun
+from server.runs.run.scenario_reader import read_scenario
 
 
 def scripted(system: str, script: str, settings: dict) -> PlaygroundRun:

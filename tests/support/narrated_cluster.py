@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from server.cluster import Settings, Simulation, events
-from server.guarantees import Judges
-from server.language import parse
-from server.narration import Narrator, Telling
+from server.observers.guarantees import Judges
+from server.observers.language import parse
+from server.observers.narration import Narrator, Telling
+from server.simulator.cluster import Settings, Simulation, events
 
 SECOND = 1_000_000
 

@@ -6,17 +6,17 @@ import re
 from collections.abc import Callable
 from typing import Any
 
-from server.playground.cures import CureFrame
-from server.playground.play import PlaygroundRun
-from server.playground.recipes import VARIANTS, recipe_named
-from server.playground.rules import OFFERS, SITUATIONS
-from server.rooms.catalogue import ours
-from server.rooms.registry import Rooms
-from server.rooms.requests import PlaybackRequest, PressRequest, RestartRequest
-from server.run.scenario_reader import read_settings
-from server.run.start import CALM
-from server.sharing import exchange
-from server.web.stores.store import Store
+from server.hosts.web.stores.store import Store
+from server.runs.playground.cures import CureFrame
+from server.runs.playground.play import PlaygroundRun
+from server.runs.playground.recipes import VARIANTS, recipe_named
+from server.runs.playground.rules import OFFERS, SITUATIONS
+from server.runs.run.scenario_reader import read_settings
+from server.runs.run.start import CALM
+from server.runs.sharing import exchange
+from server.teaching.rooms.catalogue import ours
+from server.teaching.rooms.registry import Rooms
+from server.teaching.rooms.requests import PlaybackRequest, PressRequest, RestartRequest
 from server.work import finish
 
 TICK_SECONDS = 0.25

@@ -18,15 +18,15 @@ from dataclasses import dataclass, field, replace
 from functools import cache
 from random import Random
 
-from server.captions.cues import cue_at
-from server.cluster import events
-from server.cluster.commands import CommandRefused
-from server.cluster.messages import entries_of
-from server.cluster.settings import SECOND
-from server.mechanisms.leaders import is_backed
-from server.playground.play import PlaygroundRun
-from server.why import outcomes
-from server.why.explanation import WhyQuestion, explain
+from server.observers.captions.cues import cue_at
+from server.observers.mechanisms.leaders import is_backed
+from server.runs.playground.play import PlaygroundRun
+from server.runs.why import outcomes
+from server.runs.why.explanation import WhyQuestion, explain
+from server.simulator.cluster import events
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.messages import entries_of
+from server.simulator.cluster.settings import SECOND
 from server.work import finish
 from tests.support.clauses import false_explanations
 from tests.support.statements import NODES, Statement, falsehoods

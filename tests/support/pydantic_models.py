@@ -9,7 +9,7 @@ from typing import Annotated, Any, Union, get_args, get_origin, get_type_hints
 
 from pydantic import BaseModel, ConfigDict, Field, StringConstraints, create_model
 
-from server.rooms.progress import ProgressDocument
+from server.teaching.rooms.progress import ProgressDocument
 
 
 class Checked(BaseModel):

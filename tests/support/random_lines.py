@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from random import Random
 
-from server.cluster.quoting import in_quotes
+from server.simulator.cluster.quoting import in_quotes
 
 RANDOM_LINES = [
     "write {key} {value} by {client}",

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from hypothesis import strategies as st
 
-from server.cluster import Settings, commands
+from server.simulator.cluster import Settings, commands
 
 NODES = st.sampled_from("ABCDE")
 """More letters than most clusters have nodes, so that runs include refused commands."""

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pickle
 
-from server.cluster import events
-from server.cluster.messages import ClientReply, ClientRequest
-from server.run.run import Run
+from server.runs.run.run import Run
+from server.simulator.cluster import events
+from server.simulator.cluster.messages import ClientReply, ClientRequest
 
 KEY = "x"
 PATIENCE_US = 30_000_000

@@ -5,12 +5,12 @@ from __future__ import annotations
 import copy
 from typing import Any
 
-from server.rooms.catalogue import ours
-from server.rooms.limits import RoomLimits
-from server.rooms.registry import Rooms
-from server.rooms.requests import BranchRequest, EnterRequest
-from server.run.start import Start
-from server.web.stores.store import Store
+from server.hosts.web.stores.store import Store
+from server.runs.run.start import Start
+from server.teaching.rooms.catalogue import ours
+from server.teaching.rooms.limits import RoomLimits
+from server.teaching.rooms.registry import Rooms
+from server.teaching.rooms.requests import BranchRequest, EnterRequest
 from server.work import finish
 from tests.support.rooms import FakeClock, FakeTimer, Harness
 

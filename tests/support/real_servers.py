@@ -6,12 +6,12 @@ from typing import Any
 
 import pytest
 
-from server.cluster.commands import Command
-from server.language import parse
-from server.real.clients import RealOperation
-from server.real.cluster import RealCluster
-from server.real.drivers import driver
-from server.real.problems import NotInstalled, wait_for
+from server.hosts.real_servers.clients import RealOperation
+from server.hosts.real_servers.cluster import RealCluster
+from server.hosts.real_servers.drivers import driver
+from server.hosts.real_servers.problems import NotInstalled, wait_for
+from server.observers.language import parse
+from server.simulator.cluster.commands import Command
 
 
 def installed(name: str, **options: Any) -> RealCluster:

@@ -9,14 +9,14 @@ import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 
 from server.__main__ import parser
-from server.cluster.phrases import capital
-from server.cluster.settings import EXAMPLES, SETTINGS, Setting, Settings
-from server.language.grammar import GROUPS, ROWS, Row
-from server.language.settings import print_value
-from server.language.vocabulary import CALLS, CALLS_SAY, FACTS, FIELDS, LINK, LOG, NODE, OPERATION
-from server.lessons.library import scenes_of
-from server.rooms.catalogue import ours
-from server.systems import SYSTEMS, TEXTBOOK, System
+from server.observers.language.grammar import GROUPS, ROWS, Row
+from server.observers.language.settings import print_value
+from server.observers.language.vocabulary import CALLS, CALLS_SAY, FACTS, FIELDS, LINK, LOG, NODE, OPERATION
+from server.simulator.cluster.phrases import capital
+from server.simulator.cluster.settings import EXAMPLES, SETTINGS, Setting, Settings
+from server.simulator.systems import SYSTEMS, TEXTBOOK, System
+from server.teaching.lessons.library import scenes_of
+from server.teaching.rooms.catalogue import ours
 from tests.support.serving import ROOT
 
 PRESETS = [system for system in SYSTEMS.values() if system is not TEXTBOOK]

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from typing import Any
 
-from server.api.messages import read_request
-from server.rooms.catalogue import ours
-from server.rooms.dispatcher import Dispatcher
-from server.rooms.limits import RoomLimits
-from server.rooms.registry import Rooms
-from server.rooms.room import Room
-from server.web.stores.store import Store
+from server.hosts.api.messages import read_request
+from server.hosts.web.stores.store import Store
+from server.teaching.rooms.catalogue import ours
+from server.teaching.rooms.dispatcher import Dispatcher
+from server.teaching.rooms.limits import RoomLimits
+from server.teaching.rooms.registry import Rooms
+from server.teaching.rooms.room import Room
 from tests.support.rooms import FakeClock, Harness
 
 

@@ -6,11 +6,11 @@ from collections.abc import Callable, Generator, Iterator
 from dataclasses import dataclass, field
 from typing import Any
 
-from server.cluster.commands import CommandRefused
-from server.rooms.broadcast import Delivery
-from server.rooms.registry import Rooms
-from server.run.frames import StepFrame
-from server.run.start import Start
+from server.runs.run.frames import StepFrame
+from server.runs.run.start import Start
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms.broadcast import Delivery
+from server.teaching.rooms.registry import Rooms
 
 BEAT_US = 100_000
 

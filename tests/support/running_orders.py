@@ -8,7 +8,7 @@ from pathlib import Path
 
 from hypothesis import strategies as st
 
-from server.lessons.library import Library
+from server.teaching.lessons.library import Library
 from tests.support.small_lesson import library
 
 AWKWARD = st.lists(

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from server.run.run import Run
-from server.run.scenario import Scenario
+from server.runs.run.run import Run
+from server.runs.run.scenario import Scenario
 
 SECOND = 1_000_000
 

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from server.real.problems import NotInstalled, wait_for
+from server.hosts.real_servers.problems import NotInstalled, wait_for
 from tests.bench.school import School
 
 

@@ -19,7 +19,7 @@ PATIENCE_SECONDS = 30.0
 PATCHED = """
 from dataclasses import replace
 from server import __main__ as program
-from server.web import serve
+from server.hosts.web import serve
 
 def patch_and_answer(listener, app, is_stored, answer=serve._answer_until_stopped):
     exec({code!r}, dict(app=app, rooms=app.extensions["sockets"].rooms, replace=replace))

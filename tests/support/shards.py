@@ -6,9 +6,9 @@ from collections.abc import Sequence
 from contextlib import suppress
 from random import Random
 
-from server.cluster import CommandRefused
-from server.run.run import Run
-from server.run.scenario_reader import read_scenario
+from server.runs.run.run import Run
+from server.runs.run.scenario_reader import read_scenario
+from server.simulator.cluster import CommandRefused
 from tests.support.runs import come_true
 
 QUICK = "latency: 1ms, client-latency: 1ms, flush: 1ms, apply: 0ms, outstanding: none"

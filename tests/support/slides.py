@@ -6,8 +6,8 @@ import json
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from server.lectures.slides import Deck, Decks, Slide, following
-from server.lectures.slides.stepping import stepped_slide
+from server.teaching.lectures.slides import Deck, Decks, Slide, following
+from server.teaching.lectures.slides.stepping import stepped_slide
 from server.work import finish
 
 

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import Any
 
-from server.cluster.settings import SETTINGS, Settings
-from server.guarantees.observed import ObservedCluster
-from server.language.facts import Facts
-from server.language.vocabulary import FACTS
+from server.observers.guarantees.observed import ObservedCluster
+from server.observers.language.facts import Facts
+from server.observers.language.vocabulary import FACTS
+from server.simulator.cluster.settings import SETTINGS, Settings
 
 SECOND = 1_000_000
 

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from server.lessons.library import Library
-from server.lessons.loader import read_lesson
-from server.lessons.records import Lesson
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.loader import read_lesson
+from server.teaching.lessons.records import Lesson
 
 FRONT = """\
 ---

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from server.run.run import Run
+from server.runs.run.run import Run
 
 
 class Staged:

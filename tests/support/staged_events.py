@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from server.cluster import events
-from server.cluster.messages import LogEntry
-from server.guarantees import Finding, Judges
+from server.observers.guarantees import Finding, Judges
+from server.simulator.cluster import events
+from server.simulator.cluster.messages import LogEntry
 
 SECOND = 1_000_000
 

@@ -10,11 +10,11 @@ from collections import Counter
 from collections.abc import Callable
 from typing import NamedTuple
 
-from server.cluster import Simulation, events
-from server.cluster.candidacies import who_can_win
-from server.cluster.commands import SetSetting, Write
-from server.language import parse
-from server.run.run import Run
+from server.observers.language import parse
+from server.runs.run.run import Run
+from server.simulator.cluster import Simulation, events
+from server.simulator.cluster.candidacies import who_can_win
+from server.simulator.cluster.commands import SetSetting, Write
 from server.work import finish
 from tests.support.truth import holders
 

@@ -7,10 +7,10 @@ from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from typing import Any
 
-from server.rooms.storage import StoredRoom
-from server.run.branches import TimedCommand
-from server.web.stores import migrations
-from server.web.stores.store import Store
+from server.hosts.web.stores import migrations
+from server.hosts.web.stores.store import Store
+from server.runs.run.branches import TimedCommand
+from server.teaching.rooms.storage import StoredRoom
 
 TABLES = ("secret", "room", "branch", "command", "progress", "hall", "answer", "owner", "homework", "student")
 
@@ -54,7 +54,7 @@ class SharedPostgresql:
         self.sql("DROP SCHEMA IF EXISTS school CASCADE; CREATE SCHEMA school")
 
     def open(self) -> Store:
-        from server.web.stores.postgresql import Postgresql
+        from server.hosts.web.stores.postgresql import Postgresql
 
         store = Store(None, Postgresql(self.url))
         self._cleanup.callback(store.close)

@@ -2,8 +2,8 @@
 
 import yaml
 
-from server.run.run import Run
-from server.run.scenario_reader import read_scenario
+from server.runs.run.run import Run
+from server.runs.run.scenario_reader import read_scenario
 from tests.support.runs import come_true
 
 

@@ -8,9 +8,9 @@ from itertools import cycle
 import hypothesis
 import pytest
 
-from server.cluster.commands import StartLoad
-from server.rooms.catalogue import ours
-from server.run.scenario import Scenario
+from server.runs.run.scenario import Scenario
+from server.simulator.cluster.commands import StartLoad
+from server.teaching.rooms.catalogue import ours
 
 BUSY_BELOW_US = 50_000
 """A scene is busy if a client's requests are closer together than this."""

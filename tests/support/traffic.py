@@ -1,10 +1,10 @@
 """Plays *Share the reads* with the commands that the page sends."""
 
-from server.playground.recipes import VARIANTS
-from server.rooms.catalogue import ours
-from server.rooms.first_runs import new_playground
-from server.run.calm import settle
-from server.run.start import CALM, Start
+from server.runs.playground.recipes import VARIANTS
+from server.runs.run.calm import settle
+from server.runs.run.start import CALM, Start
+from server.teaching.rooms.catalogue import ours
+from server.teaching.rooms.first_runs import new_playground
 
 SECOND = 1_000_000
 

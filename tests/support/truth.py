@@ -5,12 +5,12 @@ from __future__ import annotations
 import pickle
 from collections import defaultdict
 
-from server.account.timeline import NOW
-from server.cluster import Settings, Simulation, events
-from server.cluster.acknowledge import policy_and_level
-from server.cluster.commands import Write
-from server.cluster.messages import entries_of
-from server.mechanisms.clauses import Clause
+from server.observers.analysis.timeline import NOW
+from server.observers.mechanisms.clauses import Clause
+from server.simulator.cluster import Settings, Simulation, events
+from server.simulator.cluster.acknowledge import policy_and_level
+from server.simulator.cluster.commands import Write
+from server.simulator.cluster.messages import entries_of
 
 SECOND = 1_000_000
 _STATES = {

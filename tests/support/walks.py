@@ -13,19 +13,19 @@ from contextlib import suppress
 from dataclasses import replace
 from random import Random
 
-from server.captions.cues import cue_at
-from server.cluster.commands import CommandRefused
-from server.cluster.settings import SETTINGS
-from server.playground.cures import find_cure
-from server.playground.play import PlaygroundRun
-from server.playground.repairs import find_repair
-from server.rooms.catalogue import ours
-from server.rooms.first_runs import new_playground
-from server.run.calm import settle
-from server.run.scenario_reader import read_settings
-from server.run.start import CALM, Start
-from server.systems import SYSTEMS
-from server.why.explanation import WhyQuestion, explain
+from server.observers.captions.cues import cue_at
+from server.runs.playground.cures import find_cure
+from server.runs.playground.play import PlaygroundRun
+from server.runs.playground.repairs import find_repair
+from server.runs.run.calm import settle
+from server.runs.run.scenario_reader import read_settings
+from server.runs.run.start import CALM, Start
+from server.runs.why.explanation import WhyQuestion, explain
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.settings import SETTINGS
+from server.simulator.systems import SYSTEMS
+from server.teaching.rooms.catalogue import ours
+from server.teaching.rooms.first_runs import new_playground
 from server.work import finish
 from tests.support.clauses import false_explanations
 from tests.support.given_logs import random_logs

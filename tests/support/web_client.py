@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from flask.testing import FlaskClient
 
-from server.lessons.library import Library
-from server.rooms.catalogue import Catalogue, ours
-from server.web import app as web
-from server.web.app import open_rooms
-from server.web.stores.store import Store
+from server.hosts.web import app as web
+from server.hosts.web.app import open_rooms
+from server.hosts.web.stores.store import Store
+from server.teaching.lessons.library import Library
+from server.teaching.rooms.catalogue import Catalogue, ours
 
 
 def browser_of(found: Library) -> FlaskClient:

@@ -8,11 +8,11 @@ import json
 from contextlib import contextmanager
 
 from server import Cluster
-from server.rooms.catalogue import ours
-from server.rooms.limits import RoomLimits
-from server.run.start import Start
-from server.web.app import create_app, open_rooms
-from server.web.stores.store import Store
+from server.hosts.web.app import create_app, open_rooms
+from server.hosts.web.stores.store import Store
+from server.runs.run.start import Start
+from server.teaching.rooms.catalogue import ours
+from server.teaching.rooms.limits import RoomLimits
 from tests.support.classroom import Classroom
 from tests.support.rooms import FakeTimer
 from tests.support.serving import ROOT

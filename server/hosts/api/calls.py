@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from dataclasses import asdict, dataclass, field
 from typing import Literal
 
-from server.rooms.first_runs import room_key
+from server.teaching.rooms.first_runs import room_key
 
 UNKNOWN_ROOM = "The server doesn't know this room. Reload the page to get a new one."
 

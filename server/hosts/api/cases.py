@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from server.api.calls import Call, Reply, data_reply, refusal
-from server.api.service import Service
-from server.cluster.commands import CommandRefused
-from server.lessons.cases.play import search_of
-from server.lessons.lookup import find_case
+from server.hosts.api.calls import Call, Reply, data_reply, refusal
+from server.hosts.api.service import Service
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lessons.cases.play import search_of
+from server.teaching.lessons.lookup import find_case
 from server.work import Work
 
 

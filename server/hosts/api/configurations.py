@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from server.api.calls import Call, Reply, data_reply, refusal
-from server.api.service import Service
-from server.cluster.commands import CommandRefused
-from server.configurations import answers
+from server.hosts.api.calls import Call, Reply, data_reply, refusal
+from server.hosts.api.service import Service
+from server.runs.configurations import answers
+from server.simulator.cluster.commands import CommandRefused
 from server.work import Work
 
 

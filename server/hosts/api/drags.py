@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from server.api.calls import Call, Reply, refusal
-from server.api.service import Service
-from server.cluster.commands import CommandRefused
-from server.lectures.slides.drags import drag_recipe
-from server.lectures.slides.lesson_runs import LessonRuns
-from server.lessons.blocks.drag import Drag
+from server.hosts.api.calls import Call, Reply, refusal
+from server.hosts.api.service import Service
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures.slides.drags import drag_recipe
+from server.teaching.lectures.slides.lesson_runs import LessonRuns
+from server.teaching.lessons.blocks.drag import Drag
 from server.work import Work
 
 

@@ -5,10 +5,10 @@ from __future__ import annotations
 import pickle
 from typing import Any
 
-from server.cluster.settings import SECOND
-from server.rooms.registry import Rooms
-from server.rooms.replayer import Replayer
-from server.run.replay import play_again
+from server.runs.run.replay import play_again
+from server.simulator.cluster.settings import SECOND
+from server.teaching.rooms.registry import Rooms
+from server.teaching.rooms.replayer import Replayer
 from server.work import Work
 
 EXCERPT_EVENTS, EXCERPT_US_MAX = 6_000, 20 * SECOND

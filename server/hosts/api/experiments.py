@@ -7,10 +7,10 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from server.api.calls import Call, Reply, data_reply, refusal
-from server.api.service import Service
-from server.cluster.commands import CommandRefused
-from server.lessons.experiments import SharedSweep
+from server.hosts.api.calls import Call, Reply, data_reply, refusal
+from server.hosts.api.service import Service
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lessons.experiments import SharedSweep
 from server.work import Work
 
 

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from typing import Any
 
-from server.api.calls import Call, Reply, data_reply, refusal
-from server.api.service import Service
-from server.cluster.commands import CommandRefused
-from server.lectures.addresses import presented
-from server.lectures.figures import standard_figures
-from server.lectures.slides import Decks, Item
-from server.lessons import lookup
-from server.lessons.documents import FOLDERS
+from server.hosts.api.calls import Call, Reply, data_reply, refusal
+from server.hosts.api.service import Service
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures.addresses import presented
+from server.teaching.lectures.figures import standard_figures
+from server.teaching.lectures.slides import Decks, Item
+from server.teaching.lessons import lookup
+from server.teaching.lessons.documents import FOLDERS
 from server.work import Work
 
 NO_VOTE = (

@@ -7,31 +7,31 @@ from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any, Literal, cast
 
-from server.api.calls import UNKNOWN_ROOM, Call, Reply, data_reply, download, refusal
-from server.api.live_rooms import SpeakersRooms
-from server.api.messages import read_message
-from server.api.routes import SENT_ORDER_BYTES_MAX
-from server.api.service import Service
-from server.cluster.commands import CommandRefused
-from server.files.text import UnreadableFile, decode
-from server.lectures import editing, order
-from server.lectures.addresses import Presented, presented
-from server.lectures.download import parts_of
-from server.lectures.export import votes_csv
-from server.lectures.hall import Hall, read_code
-from server.lectures.halls import Halls
-from server.lectures.order_files import find_order
-from server.lectures.outline import outline_of
-from server.lectures.presses import Presses
-from server.lectures.requests import REQUESTS, ActRequest
-from server.lectures.slides import Item, Summary
-from server.lectures.storage import LectureStorage
-from server.lectures.table import HallTable
-from server.lectures.votes import TooLate
-from server.lessons.fields import LessonError
-from server.lessons.lookup import BrokenFile, NoSuchPage
-from server.rooms.leases import Interrupted
-from server.rooms.slices import Pause
+from server.hosts.api.calls import UNKNOWN_ROOM, Call, Reply, data_reply, download, refusal
+from server.hosts.api.live_rooms import SpeakersRooms
+from server.hosts.api.messages import read_message
+from server.hosts.api.routes import SENT_ORDER_BYTES_MAX
+from server.hosts.api.service import Service
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.files.text import UnreadableFile, decode
+from server.teaching.lectures import editing, order
+from server.teaching.lectures.addresses import Presented, presented
+from server.teaching.lectures.download import parts_of
+from server.teaching.lectures.export import votes_csv
+from server.teaching.lectures.hall import Hall, read_code
+from server.teaching.lectures.halls import Halls
+from server.teaching.lectures.order_files import find_order
+from server.teaching.lectures.outline import outline_of
+from server.teaching.lectures.presses import Presses
+from server.teaching.lectures.requests import REQUESTS, ActRequest
+from server.teaching.lectures.slides import Item, Summary
+from server.teaching.lectures.storage import LectureStorage
+from server.teaching.lectures.table import HallTable
+from server.teaching.lectures.votes import TooLate
+from server.teaching.lessons.fields import LessonError
+from server.teaching.lessons.lookup import BrokenFile, NoSuchPage
+from server.teaching.rooms.leases import Interrupted
+from server.teaching.rooms.slices import Pause
 from server.work import Result, Work
 
 ONE_SOURCE = "Say what to present with one of the fields lecture, order and address."

@@ -5,19 +5,19 @@ from __future__ import annotations
 from functools import partial
 from typing import Any
 
-from server.api.calls import Call, Reply, data_reply
-from server.api.halls import described, order_refusal
-from server.api.service import Service
-from server.files.text import UnreadableFile, decode
-from server.lectures.handout import answer_picture, handout, pictured_sentence, summary_of, terms_of
-from server.lectures.order import CALLED, Entry, RunningOrder, read_order
-from server.lectures.slides import Item
-from server.lectures.slides.schema import AnswerPicture
-from server.lessons import documents, lookup
-from server.lessons.answers import details_of
-from server.lessons.fields import LessonError
-from server.lessons.library import Library
-from server.lessons.records import Lesson
+from server.hosts.api.calls import Call, Reply, data_reply
+from server.hosts.api.halls import described, order_refusal
+from server.hosts.api.service import Service
+from server.simulator.files.text import UnreadableFile, decode
+from server.teaching.lectures.handout import answer_picture, handout, pictured_sentence, summary_of, terms_of
+from server.teaching.lectures.order import CALLED, Entry, RunningOrder, read_order
+from server.teaching.lectures.slides import Item
+from server.teaching.lectures.slides.schema import AnswerPicture
+from server.teaching.lessons import documents, lookup
+from server.teaching.lessons.answers import details_of
+from server.teaching.lessons.fields import LessonError
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.records import Lesson
 from server.work import Work
 
 

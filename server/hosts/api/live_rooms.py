@@ -5,17 +5,17 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 
-from server.cluster.commands import CommandRefused
-from server.language.imperatives import in_words
-from server.language.settings import print_value
-from server.lectures.documents import LIVE_PAGE
-from server.playground.recipes import TRY_LINE
-from server.playground.what_if import MOVE_LINE, SKIP, WhatIfRun
-from server.rooms.broadcast import Delivery
-from server.rooms.registry import Rooms
-from server.run.run import Run
-from server.run.start import Start
-from server.sharing.links import SharedRun, shared_run
+from server.observers.language.imperatives import in_words
+from server.observers.language.settings import print_value
+from server.runs.playground.recipes import TRY_LINE
+from server.runs.playground.what_if import MOVE_LINE, SKIP, WhatIfRun
+from server.runs.run.run import Run
+from server.runs.run.start import Start
+from server.runs.sharing.links import SharedRun, shared_run
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures.documents import LIVE_PAGE
+from server.teaching.rooms.broadcast import Delivery
+from server.teaching.rooms.registry import Rooms
 
 
 class SpeakersRooms:

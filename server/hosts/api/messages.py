@@ -17,10 +17,10 @@ from typing import Annotated, Any, Literal, TypeVar, Union, get_args, get_origin
 
 from annotated_types import Ge, GroupedMetadata, Le, MaxLen, MinLen, Predicate
 
-from server.cluster.commands import CommandRefused
-from server.cluster.phrases import counted
-from server.rooms.requests import REQUESTS, Request
-from server.run.frames import SPEED_MAX, SPEED_MIN
+from server.runs.run.frames import SPEED_MAX, SPEED_MIN
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.phrases import counted
+from server.teaching.rooms.requests import REQUESTS, Request
 
 Record = TypeVar("Record")
 Place = tuple[object, ...]

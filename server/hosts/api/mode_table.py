@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from server.api.calls import Call, Reply, data_reply, refusal
-from server.api.service import Service
-from server.cluster.commands import CommandRefused
-from server.lectures.slides.mode_table import page_recipe
-from server.lectures.slides.modes import modes_page
-from server.playground.mode_table import table_of
+from server.hosts.api.calls import Call, Reply, data_reply, refusal
+from server.hosts.api.service import Service
+from server.runs.playground.mode_table import table_of
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures.slides.mode_table import page_recipe
+from server.teaching.lectures.slides.modes import modes_page
 from server.work import Work
 
 UNDER_TRAFFIC = "standard-every-mode"

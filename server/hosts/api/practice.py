@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from server.api.calls import Call, Reply, data_reply
-from server.api.service import Service
-from server.lessons import documents
-from server.lessons.lookup import find_practice
-from server.lessons.practice.generation import practice_lesson
+from server.hosts.api.calls import Call, Reply, data_reply
+from server.hosts.api.service import Service
+from server.teaching.lessons import documents
+from server.teaching.lessons.lookup import find_practice
+from server.teaching.lessons.practice.generation import practice_lesson
 from server.work import Work
 
 

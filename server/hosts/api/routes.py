@@ -11,9 +11,9 @@ from pkgutil import resolve_name
 from typing import NamedTuple, cast
 
 from server import paths
-from server.api.calls import Reply
-from server.files import text
-from server.sharing.exchange import FILE_BYTES_MAX
+from server.hosts.api.calls import Reply
+from server.runs.sharing.exchange import FILE_BYTES_MAX
+from server.simulator.files import text
 from server.work import Work
 
 MESSAGE_BYTES_MAX = 64 * 1024
@@ -38,7 +38,7 @@ class Route(NamedTuple):
 
     def load(self) -> Callable[..., Work[Reply]]:
         """Return the handler, which takes the `Service`, the `Call` and the parts of the path."""
-        return cast(Callable[..., Work[Reply]], resolve_name(f"server.api.{self.handler}"))
+        return cast(Callable[..., Work[Reply]], resolve_name(f"server.hosts.api.{self.handler}"))
 
 
 HANDLERS = {

@@ -6,17 +6,17 @@ import json
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from server.api.calls import UNKNOWN_ROOM, Call, Reply, data_reply, download, refusal
-from server.api.excerpts import excerpt
-from server.api.messages import read_record
-from server.api.service import Service
-from server.cluster.commands import CommandRefused
-from server.language.typed_logs import preview_typed, read_typed
-from server.rooms.downloads import REPLAY, make_file
-from server.rooms.requests import MoveRequest
-from server.rooms.room import Room, StillLoading
-from server.sharing import exchange
-from server.sharing.pieces import written
+from server.hosts.api.calls import UNKNOWN_ROOM, Call, Reply, data_reply, download, refusal
+from server.hosts.api.excerpts import excerpt
+from server.hosts.api.messages import read_record
+from server.hosts.api.service import Service
+from server.observers.language.typed_logs import preview_typed, read_typed
+from server.runs.sharing import exchange
+from server.runs.sharing.pieces import written
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms.downloads import REPLAY, make_file
+from server.teaching.rooms.requests import MoveRequest
+from server.teaching.rooms.room import Room, StillLoading
 from server.work import Work
 
 

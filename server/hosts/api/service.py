@@ -6,17 +6,17 @@ from collections.abc import Callable, Iterable
 from functools import cached_property
 from typing import TYPE_CHECKING, Protocol
 
-from server.cluster.commands import CommandRefused
-from server.rooms.broadcast import Delivery
-from server.rooms.catalogue import Catalogue
-from server.rooms.registry import Rooms
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms.broadcast import Delivery
+from server.teaching.rooms.catalogue import Catalogue
+from server.teaching.rooms.registry import Rooms
 from server.work import Result, Work
 
 if TYPE_CHECKING:
-    from server.lectures.halls import Halls, Message
-    from server.lectures.order import RunningOrder
-    from server.lectures.slides import Decks
-    from server.lessons.experiments import Experiments
+    from server.teaching.lectures.halls import Halls, Message
+    from server.teaching.lectures.order import RunningOrder
+    from server.teaching.lectures.slides import Decks
+    from server.teaching.lessons.experiments import Experiments
 
 
 class Host(Protocol):
@@ -63,20 +63,20 @@ class Service:
     @cached_property
     def experiments(self) -> Experiments:
         """The experiments, and their runs so far."""
-        from server.lessons.experiments import Experiments
+        from server.teaching.lessons.experiments import Experiments
 
         return Experiments(self.library.folders)
 
     @cached_property
     def decks(self) -> Decks:
         """The slides of everything that can be presented."""
-        from server.lectures.slides import Decks
+        from server.teaching.lectures.slides import Decks
 
         return Decks(self._catalogue)
 
     @cached_property
     def halls(self) -> Halls:
         """The lectures being given."""
-        from server.api.halls import open_halls
+        from server.hosts.api.halls import open_halls
 
         return open_halls(self)

@@ -21,6 +21,6 @@ The engine works for about 10 ms, and answers with three fields:
 - `wake_ms`: when to send the next `tick`, unless it's null.
 """
 
-from server.engine.engine import Engine
+from server.hosts.in_browser.engine import Engine
 
 __all__ = ["Engine"]

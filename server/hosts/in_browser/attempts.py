@@ -14,15 +14,15 @@ from collections.abc import Iterator
 from contextlib import suppress
 from typing import Any
 
-from server.lessons.blocks.decision import Decision
-from server.lessons.blocks.questions import Question
-from server.lessons.blocks.tries import Tries
-from server.lessons.carry_over import carried_over
-from server.lessons.library import Library
-from server.lessons.position import LessonPosition
-from server.lessons.records import Lesson
-from server.lessons.session import LearnerRecord
-from server.run.encoded import compact
+from server.runs.run.encoded import compact
+from server.teaching.lessons.blocks.decision import Decision
+from server.teaching.lessons.blocks.questions import Question
+from server.teaching.lessons.blocks.tries import Tries
+from server.teaching.lessons.carry_over import carried_over
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.position import LessonPosition
+from server.teaching.lessons.records import Lesson
+from server.teaching.lessons.session import LearnerRecord
 
 VERSION = "1."
 SAVED_CHARACTERS_MAX = 4_096

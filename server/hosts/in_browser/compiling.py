@@ -19,8 +19,8 @@ from importlib.util import MAGIC_NUMBER
 from typing import Any
 from zipfile import ZipFile, ZipInfo
 
-START = "server/engine/start.py"
-HOOK = "server/engine/archives.py"
+START = "server/hosts/in_browser/start.py"
+HOOK = "server/hosts/in_browser/archives.py"
 BEFORE_HOOK = ("encodings/__init__.py", "encodings/aliases.py", "encodings/utf_8.py")
 """Python imports these before `sitecustomize`."""
 NEVER_USED = re.compile(

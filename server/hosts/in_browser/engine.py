@@ -11,30 +11,30 @@ from collections.abc import Callable, Mapping
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
-from server.api.calls import refusal
-from server.api.messages import read_message, read_request
-from server.api.routes import PHONES, needs_server
-from server.api.service import Service
-from server.cluster.commands import CommandRefused
-from server.engine.host import PageHost
-from server.engine.requests import respond, text_of
-from server.engine.store import HALLS_KEPT_MAX, VISITOR, PageStore
-from server.rooms.answers import refused
-from server.rooms.catalogue import Catalogue
-from server.rooms.dispatcher import Dispatcher
-from server.rooms.first_runs import FIRST_SCENARIO, first_start, room_key
-from server.rooms.leases import Interrupted
-from server.rooms.limits import RoomLimits
-from server.rooms.registry import Rooms
-from server.rooms.room import Room
-from server.rooms.table import INTERRUPTED
-from server.rooms.ticker import TICK_SECONDS
-from server.run.encoded import compact
-from server.run.start import Start
+from server.hosts.api.calls import refusal
+from server.hosts.api.messages import read_message, read_request
+from server.hosts.api.routes import PHONES, needs_server
+from server.hosts.api.service import Service
+from server.hosts.in_browser.host import PageHost
+from server.hosts.in_browser.requests import respond, text_of
+from server.hosts.in_browser.store import HALLS_KEPT_MAX, VISITOR, PageStore
+from server.runs.run.encoded import compact
+from server.runs.run.start import Start
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms.answers import refused
+from server.teaching.rooms.catalogue import Catalogue
+from server.teaching.rooms.dispatcher import Dispatcher
+from server.teaching.rooms.first_runs import FIRST_SCENARIO, first_start, room_key
+from server.teaching.rooms.leases import Interrupted
+from server.teaching.rooms.limits import RoomLimits
+from server.teaching.rooms.registry import Rooms
+from server.teaching.rooms.room import Room
+from server.teaching.rooms.table import INTERRUPTED
+from server.teaching.rooms.ticker import TICK_SECONDS
 from server.work import Work
 
 if TYPE_CHECKING:
-    from server.engine.attempts import Attempt
+    from server.hosts.in_browser.attempts import Attempt
 
 log = logging.getLogger(__name__)
 
@@ -108,7 +108,7 @@ class Engine:
                 self._ticked_at = self.rooms.slices.timer()
                 self._queue("ticks", self._tick())
                 if self._has_halls and "halls" not in self._lines:  # Making slides mustn't hold up rooms.
-                    from server.api import halls
+                    from server.hosts.api import halls
 
                     self._queue("halls", halls.tick(self.service))
 
@@ -181,7 +181,7 @@ class Engine:
         self.host.emit(connection, "connect", {"is_new": is_new})
         deliveries = self.rooms.open(key, connection, first_start(auth.get("page")))
         if (course := auth.get("course")) is not None:
-            from server.engine.attempts import Attempt
+            from server.hosts.in_browser.attempts import Attempt
 
             attempt = Attempt(
                 self.service.library, course["lesson"], course["saved"], course.get("characters_max")
@@ -215,9 +215,9 @@ class Engine:
         self.host.deliver(self.rooms.actions.resync(connection))
 
     def _join(self, connection: str, auth: object) -> Work[None]:
-        from server.api import halls
-        from server.lectures.halls import group
-        from server.lectures.requests import JoinRequest
+        from server.hosts.api import halls
+        from server.teaching.lectures.halls import group
+        from server.teaching.lectures.requests import JoinRequest
 
         request = read_message({"join": JoinRequest}, "join", auth)
         if request.role == "phone":
@@ -240,7 +240,7 @@ class Engine:
             if message["type"] == "advance":
                 yield from self._advance(connection, message["at_us"])
             elif connection in self.host.groups:
-                from server.api.halls import answer_screen
+                from server.hosts.api.halls import answer_screen
 
                 answer = yield from answer_screen(self.service, connection, name, payload)
             else:

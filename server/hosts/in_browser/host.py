@@ -6,16 +6,16 @@ import secrets
 from collections.abc import Callable, Iterable, Mapping
 from typing import TYPE_CHECKING, Any
 
-from server.cluster.commands import CommandRefused
-from server.rooms.broadcast import Delivery
-from server.rooms.table import INTERRUPTED
-from server.run.encoded import compact, dumps, has_encoded
-from server.sharing import replay
+from server.runs.run.encoded import compact, dumps, has_encoded
+from server.runs.sharing import replay
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms.broadcast import Delivery
+from server.teaching.rooms.table import INTERRUPTED
 from server.work import Result, Work
 
 if TYPE_CHECKING:
-    from server.lectures.halls import Message
-    from server.lectures.order import RunningOrder
+    from server.teaching.lectures.halls import Message
+    from server.teaching.lectures.order import RunningOrder
 
 EXPORTS = "exports.zip"
 """The file with the templates, and all else that only a recording's page or a draft's handout needs."""

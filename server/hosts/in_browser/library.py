@@ -10,14 +10,14 @@ from functools import cache, partial
 from pathlib import Path
 from typing import Any
 
-from server.lessons.cases.loader import load_case
-from server.lessons.images import Images, check_path, missing
-from server.lessons.library import KIND_TABLES, Library
-from server.lessons.loader import load_glossary, load_lesson, load_misconceptions
-from server.lessons.moved import Successor
-from server.lessons.stories.story import load_story
-from server.lessons.translation import load_overlay
-from server.run.run_files import load_scene
+from server.runs.run.run_files import load_scene
+from server.teaching.lessons.cases.loader import load_case
+from server.teaching.lessons.images import Images, check_path, missing
+from server.teaching.lessons.library import KIND_TABLES, Library
+from server.teaching.lessons.loader import load_glossary, load_lesson, load_misconceptions
+from server.teaching.lessons.moved import Successor
+from server.teaching.lessons.stories.story import load_story
+from server.teaching.lessons.translation import load_overlay
 
 Index = dict[str, Any]
 """The file of each id in each of a library's tables, as JSON."""
@@ -71,7 +71,7 @@ class ListedImages(Images):
 
 def write_index(library: Library, name_of: Callable[[Path], str]) -> Index:
     """Return a library's index. `name_of` gives a file's path as `indexed_library` is to locate it."""
-    from server.lessons.experiments import Experiments  # The engine's start doesn't need it.
+    from server.teaching.lessons.experiments import Experiments  # The engine's start doesn't need it.
 
     library.read_all()
     files = {id(record): path for path, record in library.records.items()}

@@ -8,10 +8,10 @@ from collections.abc import Mapping
 from typing import Any
 from urllib.parse import parse_qsl, unquote, urlsplit
 
-from server.api.calls import Call, Reply, refusal
-from server.api.routes import HANDLERS, MESSAGE_BYTES_MAX, NEEDS_SERVER, match_rule, needs_server
-from server.api.service import Service
-from server.cluster.commands import CommandRefused
+from server.hosts.api.calls import Call, Reply, refusal
+from server.hosts.api.routes import HANDLERS, MESSAGE_BYTES_MAX, NEEDS_SERVER, match_rule, needs_server
+from server.hosts.api.service import Service
+from server.simulator.cluster.commands import CommandRefused
 from server.work import Work
 
 
@@ -38,7 +38,7 @@ def respond(service: Service, visitor: str, request: Mapping[str, Any]) -> Work[
 
 
 def _handled(handler: Any, service: Service, call: Call, parts: dict[str, str]) -> Work[Reply]:
-    from server.lessons.lookup import BrokenFile, NoSuchPage
+    from server.teaching.lessons.lookup import BrokenFile, NoSuchPage
 
     try:
         reply: Reply = yield from handler(service, call, **parts)

@@ -24,9 +24,9 @@ def start() -> Callable[[str], str]:
 
     unpack("program.zip")
     sys.path.remove("/program.zip")
-    from server.engine import Engine
-    from server.engine.library import indexed_library
-    from server.rooms.catalogue import Catalogue
+    from server.hosts.in_browser import Engine
+    from server.hosts.in_browser.library import indexed_library
+    from server.teaching.rooms.catalogue import Catalogue
 
     library = indexed_library(json.loads(locate("index.json").read_bytes()), locate)
     engine = Engine(Catalogue(library), unpack=unpack)

@@ -11,14 +11,14 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import asdict, astuple, fields, replace
 from typing import TYPE_CHECKING, Any, NoReturn
 
-from server.rooms.shares import visitor_of
-from server.rooms.storage import Change, StoredRoom, StoreUnusable
-from server.run.branches import Branch, TimedCommand
-from server.run.encoded import compact
-from server.run.start import Start
+from server.runs.run.branches import Branch, TimedCommand
+from server.runs.run.encoded import compact
+from server.runs.run.start import Start
+from server.teaching.rooms.shares import visitor_of
+from server.teaching.rooms.storage import Change, StoredRoom, StoreUnusable
 
 if TYPE_CHECKING:
-    from server.lectures.storage import StoredAnswer, StoredHall
+    from server.teaching.lectures.storage import StoredAnswer, StoredHall
 
 VISITOR = "own"
 """The person at this browser. An embedded frame is another visitor, whose rooms aren't kept."""
@@ -210,7 +210,7 @@ class PageHalls:
 
     def load(self, code: str) -> tuple[StoredHall, list[StoredAnswer]] | None:
         """Return a stored hall, or None if there's none or it can't be read."""
-        from server.lectures.storage import StoredHall, restored  # Most visits need no lectures.
+        from server.teaching.lectures.storage import StoredHall, restored  # Most visits need no lectures.
 
         try:
             hall = StoredHall(**json.loads(self._store.texts[HALLS + code]))

@@ -19,13 +19,13 @@ import pymysql
 from pymysql.constants import CLIENT, CR, ER
 from pymysql.cursors import Cursor
 
-from server.cluster.commands import refuse
-from server.cluster.functions import INPUTS, FunctionCall
-from server.cluster.messages import NodeId
-from server.real.clients import RealOperation
-from server.real.cluster import RealCluster
-from server.real.links import LOOPBACK
-from server.real.problems import NotHere, Rejected, Unanswered, wait_for
+from server.hosts.real_servers.clients import RealOperation
+from server.hosts.real_servers.cluster import RealCluster
+from server.hosts.real_servers.links import LOOPBACK
+from server.hosts.real_servers.problems import NotHere, Rejected, Unanswered, wait_for
+from server.simulator.cluster.commands import refuse
+from server.simulator.cluster.functions import INPUTS, FunctionCall
+from server.simulator.cluster.messages import NodeId
 
 OPTIONS = (
     "--skip-networking", "--performance-schema=OFF", "--innodb-buffer-pool-size=16M",

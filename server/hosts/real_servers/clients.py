@@ -12,14 +12,14 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from server.cluster.client import READ_RETRIES
-from server.cluster.commands import CommandRefused
-from server.cluster.messages import ClientId, NodeId
-from server.cluster.settings import LIMITS, SECOND
-from server.real.problems import NotHere, Rejected, Unanswered
+from server.hosts.real_servers.problems import NotHere, Rejected, Unanswered
+from server.simulator.cluster.client import READ_RETRIES
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.messages import ClientId, NodeId
+from server.simulator.cluster.settings import LIMITS, SECOND
 
 if TYPE_CHECKING:
-    from server.real.cluster import RealCluster
+    from server.hosts.real_servers.cluster import RealCluster
 
 RETRY_SECONDS = 0.05
 """How long a client waits before it asks the next node."""

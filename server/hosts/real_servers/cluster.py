@@ -16,19 +16,19 @@ from functools import partial
 from itertools import permutations, product
 from typing import Any, ClassVar, NoReturn, Self
 
-from server.cluster import commands
-from server.cluster.commands import Command, refuse
-from server.cluster.functions import FunctionCall
-from server.cluster.handlers.failover import refuse_cut_rewind
-from server.cluster.maintenance import DOWNTIME_US
-from server.cluster.messages import Address, NodeId
-from server.cluster.settings import LIMITS, SECOND, SETTINGS, Settings, check_value
-from server.language import print_command
-from server.real.clients import RealClients, RealOperation
-from server.real.links import Pair, ProxyNetwork, Tap
-from server.real.problems import NotHere, ServerProblem, Unanswered, wait_for
-from server.real.scratch import Scratch, ServerProcess
-from server.systems import SYSTEMS
+from server.hosts.real_servers.clients import RealClients, RealOperation
+from server.hosts.real_servers.links import Pair, ProxyNetwork, Tap
+from server.hosts.real_servers.problems import NotHere, ServerProblem, Unanswered, wait_for
+from server.hosts.real_servers.scratch import Scratch, ServerProcess
+from server.observers.language import print_command
+from server.simulator.cluster import commands
+from server.simulator.cluster.commands import Command, refuse
+from server.simulator.cluster.functions import FunctionCall
+from server.simulator.cluster.handlers.failover import refuse_cut_rewind
+from server.simulator.cluster.maintenance import DOWNTIME_US
+from server.simulator.cluster.messages import Address, NodeId
+from server.simulator.cluster.settings import LIMITS, SECOND, SETTINGS, Settings, check_value
+from server.simulator.systems import SYSTEMS
 
 CLIENTS = tuple(str(number + 1) for number in range(LIMITS.clients_max))
 GENERAL_SETTINGS = ("operation-timeout", "latency", "client-latency")

@@ -8,18 +8,18 @@ import sys
 from typing import TYPE_CHECKING
 
 from server import paths
-from server.real.problems import NotInstalled, ServerProblem
+from server.hosts.real_servers.problems import NotInstalled, ServerProblem
 
 if TYPE_CHECKING:
-    from server.real.cluster import RealCluster
+    from server.hosts.real_servers.cluster import RealCluster
 
 DRIVERS = {
-    "postgresql": "server.real.postgresql:PostgresqlCluster",
-    "kafka": "server.real.kafka.driver:KafkaCluster",
-    "mariadb": "server.real.mariadb:MariadbCluster",
-    "mysql": "server.real.mysql:MysqlCluster",
-    "etcd": "server.real.etcd:EtcdCluster",
-    "redis": "server.real.redis:RedisCluster",
+    "postgresql": "server.hosts.real_servers.postgresql:PostgresqlCluster",
+    "kafka": "server.hosts.real_servers.kafka.driver:KafkaCluster",
+    "mariadb": "server.hosts.real_servers.mariadb:MariadbCluster",
+    "mysql": "server.hosts.real_servers.mysql:MysqlCluster",
+    "etcd": "server.hosts.real_servers.etcd:EtcdCluster",
+    "redis": "server.hosts.real_servers.redis:RedisCluster",
 }
 """The class that drives each system."""
 WATCHED = tuple(name for name in DRIVERS if name != "redis")

@@ -15,16 +15,16 @@ from contextlib import closing, suppress
 from http.client import HTTPConnection, HTTPException
 from typing import Any
 
-from server.cluster.commands import refuse
-from server.cluster.messages import NodeId
-from server.cluster.settings import MILLISECOND
-from server.real.clients import RealOperation
-from server.real.cluster import RealCluster
-from server.real.links import LOOPBACK, Streams, free_ports
-from server.real.problems import PATIENCE_SECONDS, NotHere, Unanswered, wait_for
-from server.real.programs import find_program, program_version
-from server.real.scratch import ServerProcess
-from server.real.slow_disk import check_tracing, delay_flushes
+from server.hosts.real_servers.clients import RealOperation
+from server.hosts.real_servers.cluster import RealCluster
+from server.hosts.real_servers.links import LOOPBACK, Streams, free_ports
+from server.hosts.real_servers.problems import PATIENCE_SECONDS, NotHere, Unanswered, wait_for
+from server.hosts.real_servers.programs import find_program, program_version
+from server.hosts.real_servers.scratch import ServerProcess
+from server.hosts.real_servers.slow_disk import check_tracing, delay_flushes
+from server.simulator.cluster.commands import refuse
+from server.simulator.cluster.messages import NodeId
+from server.simulator.cluster.settings import MILLISECOND
 
 ADVICE = "Install etcd 3.4 or later with apt install etcd-server or brew install etcd."
 PEER_URL = "http://192.0.2.1:{}"

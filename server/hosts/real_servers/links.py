@@ -18,8 +18,8 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Protocol
 
-from server.cluster.messages import Address
-from server.cluster.settings import SECOND
+from server.simulator.cluster.messages import Address
+from server.simulator.cluster.settings import SECOND
 from server.work import Result
 
 LOOPBACK = "127.0.0.1"

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from server.cluster.messages import NodeId
-from server.real.binlog import BinlogCluster
-from server.real.programs import find_program, program_version
+from server.hosts.real_servers.binlog import BinlogCluster
+from server.hosts.real_servers.programs import find_program, program_version
+from server.simulator.cluster.messages import NodeId
 
 ADVICE = "Install MariaDB with apt install mariadb-server or brew install mariadb."
 SMALL_FILES = ("--innodb-log-file-size=4M", "--innodb-autoextend-increment=1")

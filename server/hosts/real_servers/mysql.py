@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from server.cluster.messages import NodeId
-from server.real.binlog import BinlogCluster
-from server.real.problems import NotInstalled
-from server.real.programs import find_program, program_version
+from server.hosts.real_servers.binlog import BinlogCluster
+from server.hosts.real_servers.problems import NotInstalled
+from server.hosts.real_servers.programs import find_program, program_version
+from server.simulator.cluster.messages import NodeId
 
 ADVICE = "Install MySQL with brew install mysql@8.4 or conda install mysql-server, and put it first on PATH."
 SMALL_FILES = ("--innodb-redo-log-capacity=8M", "--innodb-doublewrite=OFF", "--innodb-flush-method=nosync")

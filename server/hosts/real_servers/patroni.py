@@ -23,17 +23,17 @@ from typing import Any, ClassVar
 import psutil
 
 from server import paths
-from server.cluster import commands
-from server.cluster.commands import Command, refuse
-from server.cluster.messages import Address, NodeId
-from server.real import etcd, guard
-from server.real.clients import RealOperation
-from server.real.links import CHUNK_BYTES_MAX, LOOPBACK, Streams, free_ports
-from server.real.postgresql import CONFIGURATION, RETENTION, PostgresqlCluster
-from server.real.problems import NotHere, NotInstalled, ServerProblem, Unanswered, wait_for
-from server.real.programs import find_program
-from server.real.scratch import ServerProcess
-from server.systems import SYSTEMS
+from server.hosts.real_servers import etcd, guard
+from server.hosts.real_servers.clients import RealOperation
+from server.hosts.real_servers.links import CHUNK_BYTES_MAX, LOOPBACK, Streams, free_ports
+from server.hosts.real_servers.postgresql import CONFIGURATION, RETENTION, PostgresqlCluster
+from server.hosts.real_servers.problems import NotHere, NotInstalled, ServerProblem, Unanswered, wait_for
+from server.hosts.real_servers.programs import find_program
+from server.hosts.real_servers.scratch import ServerProcess
+from server.simulator.cluster import commands
+from server.simulator.cluster.commands import Command, refuse
+from server.simulator.cluster.messages import Address, NodeId
+from server.simulator.systems import SYSTEMS
 
 STORE = "store"
 SCOPE = "cluster"

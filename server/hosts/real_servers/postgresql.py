@@ -22,16 +22,16 @@ from typing import Any, ClassVar
 import psycopg
 
 from server import paths
-from server.cluster import commands
-from server.cluster.commands import Command, refuse
-from server.cluster.messages import NodeId
-from server.real.clients import RealOperation
-from server.real.cluster import RealCluster
-from server.real.problems import NotHere, Rejected, ServerProblem, Unanswered, wait_for
-from server.real.programs import find_program, program_version
-from server.real.scratch import Arguments
-from server.real.slow_disk import check_tracing, delay_flushes
-from server.real.small_disk import CAN_MOUNT, SmallDisk
+from server.hosts.real_servers.clients import RealOperation
+from server.hosts.real_servers.cluster import RealCluster
+from server.hosts.real_servers.problems import NotHere, Rejected, ServerProblem, Unanswered, wait_for
+from server.hosts.real_servers.programs import find_program, program_version
+from server.hosts.real_servers.scratch import Arguments
+from server.hosts.real_servers.slow_disk import check_tracing, delay_flushes
+from server.hosts.real_servers.small_disk import CAN_MOUNT, SmallDisk
+from server.simulator.cluster import commands
+from server.simulator.cluster.commands import Command, refuse
+from server.simulator.cluster.messages import NodeId
 
 Row = tuple[Any, ...]
 
@@ -105,8 +105,8 @@ class PostgresqlCluster(RealCluster):
     @classmethod
     def variant(cls, parameters: Mapping[str, object]) -> type[RealCluster]:
         """Return the driver for Patroni or for a search index, if one is switched on."""
-        from server.real.patroni import PatroniCluster  # Both build on this module.
-        from server.real.search_index import IndexedCluster
+        from server.hosts.real_servers.patroni import PatroniCluster  # Both build on this module.
+        from server.hosts.real_servers.search_index import IndexedCluster
 
         if parameters.get("patroni") == "on":
             return PatroniCluster

@@ -9,7 +9,7 @@ import shutil
 import subprocess
 from pathlib import Path
 
-from server.real.problems import NotInstalled
+from server.hosts.real_servers.problems import NotInstalled
 
 
 def find_program(name: str, advice: str, *elsewhere: str) -> Path:

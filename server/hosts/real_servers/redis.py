@@ -19,15 +19,10 @@ from typing import Any, ClassVar
 
 import redis
 
-from server.cluster import commands
-from server.cluster.acknowledge import wait_of
-from server.cluster.actor_profiles import SENTINELS
-from server.cluster.commands import Command, refuse
-from server.cluster.messages import Address, NodeId
-from server.real.clients import RealOperation
-from server.real.cluster import RealCluster
-from server.real.links import LOOPBACK, Streams
-from server.real.problems import (
+from server.hosts.real_servers.clients import RealOperation
+from server.hosts.real_servers.cluster import RealCluster
+from server.hosts.real_servers.links import LOOPBACK, Streams
+from server.hosts.real_servers.problems import (
     PATIENCE_SECONDS,
     NotHere,
     NotInstalled,
@@ -36,8 +31,13 @@ from server.real.problems import (
     comes_true,
     wait_for,
 )
-from server.real.programs import find_program, program_version
-from server.systems import SYSTEMS
+from server.hosts.real_servers.programs import find_program, program_version
+from server.simulator.cluster import commands
+from server.simulator.cluster.acknowledge import wait_of
+from server.simulator.cluster.actor_profiles import SENTINELS
+from server.simulator.cluster.commands import Command, refuse
+from server.simulator.cluster.messages import Address, NodeId
+from server.simulator.systems import SYSTEMS
 
 PROGRAM = "redis-server"
 ADVICE = "Install Redis 7.0 or later with apt install redis-server."

@@ -17,9 +17,9 @@ from typing import Any
 
 import psutil
 
-from server.real import guard
-from server.real.problems import PATIENCE_SECONDS, ServerProblem, wait_for
-from server.real.programs import cache_folder
+from server.hosts.real_servers import guard
+from server.hosts.real_servers.problems import PATIENCE_SECONDS, ServerProblem, wait_for
+from server.hosts.real_servers.programs import cache_folder
 
 Arguments = Sequence[str | Path]
 ROOT_CHARACTERS_MAX = 82

@@ -13,12 +13,12 @@ from contextlib import suppress
 import psycopg
 from psycopg import pq, sql
 
-from server.cluster import commands
-from server.cluster.actor_profiles import INDEX
-from server.cluster.commands import OPERATIONS, Command, refuse
-from server.cluster.messages import NodeId
-from server.real.postgresql import PostgresqlCluster, Row
-from server.real.problems import NotInstalled, Rejected
+from server.hosts.real_servers.postgresql import PostgresqlCluster, Row
+from server.hosts.real_servers.problems import NotInstalled, Rejected
+from server.simulator.cluster import commands
+from server.simulator.cluster.actor_profiles import INDEX
+from server.simulator.cluster.commands import OPERATIONS, Command, refuse
+from server.simulator.cluster.messages import NodeId
 
 SLOT = "search"
 CHANGE = re.compile(r"table public\.store: \w+: key\[text\]:'((?:[^']|'')*)'(?: value\[text\]:'(.*)')?")

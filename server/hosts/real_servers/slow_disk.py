@@ -6,9 +6,9 @@ import shutil
 from collections.abc import Iterable
 from pathlib import Path
 
-from server.cluster.commands import refuse
-from server.real.problems import ServerProblem, wait_for
-from server.real.scratch import Scratch, ServerProcess
+from server.hosts.real_servers.problems import ServerProblem, wait_for
+from server.hosts.real_servers.scratch import Scratch, ServerProcess
+from server.simulator.cluster.commands import refuse
 
 TRACING_POLICY = Path("/proc/sys/kernel/yama/ptrace_scope")
 """Unless this is 0 or absent, Linux lets no process trace its sibling."""

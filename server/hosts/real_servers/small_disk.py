@@ -8,7 +8,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from server.real.problems import ServerProblem
+from server.hosts.real_servers.problems import ServerProblem
 
 CAN_MOUNT = sys.platform == "linux" and os.geteuid() == 0
 SPARE_MB = 2

@@ -16,20 +16,8 @@ from werkzeug.exceptions import HTTPException
 from werkzeug.local import LocalProxy
 
 from server import paths
-from server.api.routes import HANDLERS, MESSAGE_BYTES_MAX
-from server.cluster import phrases
-from server.lab.peers.programs import program_text
-from server.lectures.storage import LectureStorage
-from server.lessons.lookup import BrokenFile, NoSuchPage
-from server.playground import mode_table, recipes
-from server.rooms.catalogue import Catalogue, describe_language
-from server.rooms.first_runs import FIRST_SCENARIO
-from server.rooms.leases import Interrupted
-from server.rooms.registry import Rooms
-from server.run.start import Start
-from server.systems.loader import worded_by_system
-from server.view.demand import MANY_KEYS
-from server.web import (
+from server.hosts.api.routes import HANDLERS, MESSAGE_BYTES_MAX
+from server.hosts.web import (
     cases,
     experiments,
     halls,
@@ -53,15 +41,27 @@ from server.web import (
     systems,
     teach,
 )
-from server.web.handlers import FlaskHost
-from server.web.middleware import RequestFilter
-from server.web.process import watchdog
-from server.web.process.logs import QuietFlask
-from server.web.process.pausing import paused
-from server.web.process.scheduler import Busy, Scheduler
-from server.web.sockets import Sockets, make_socketio
-from server.web.stores.store import Store
-from server.web.visitors import Visitors
+from server.hosts.web.handlers import FlaskHost
+from server.hosts.web.middleware import RequestFilter
+from server.hosts.web.process import watchdog
+from server.hosts.web.process.logs import QuietFlask
+from server.hosts.web.process.pausing import paused
+from server.hosts.web.process.scheduler import Busy, Scheduler
+from server.hosts.web.sockets import Sockets, make_socketio
+from server.hosts.web.stores.store import Store
+from server.hosts.web.visitors import Visitors
+from server.observers.view.demand import MANY_KEYS
+from server.runs.playground import mode_table, recipes
+from server.runs.run.start import Start
+from server.simulator.cluster import phrases
+from server.simulator.systems.loader import worded_by_system
+from server.teaching.lab.peers.programs import program_text
+from server.teaching.lectures.storage import LectureStorage
+from server.teaching.lessons.lookup import BrokenFile, NoSuchPage
+from server.teaching.rooms.catalogue import Catalogue, describe_language
+from server.teaching.rooms.first_runs import FIRST_SCENARIO
+from server.teaching.rooms.leases import Interrupted
+from server.teaching.rooms.registry import Rooms
 
 BYTES_MAX = {
     **{each.rule: each.bytes_max for each in HANDLERS.values() if each.bytes_max > MESSAGE_BYTES_MAX},

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import flask
 
-from server.lessons import lookup
-from server.lessons.cases.documents import document
-from server.lessons.library import Library
-from server.web.pages import page
-from server.web.visitors import Visitors
+from server.hosts.web.pages import page
+from server.hosts.web.visitors import Visitors
+from server.teaching.lessons import lookup
+from server.teaching.lessons.cases.documents import document
+from server.teaching.lessons.library import Library
 
 
 def add_routes(app: flask.Flask, library: Library, visitors: Visitors) -> None:

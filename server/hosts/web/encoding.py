@@ -7,7 +7,7 @@ from typing import Any
 
 import orjson
 
-from server.run.encoded import ENCODED, dumps
+from server.runs.run.encoded import ENCODED, dumps
 
 
 def encode_payload(payload: Mapping[str, Any]) -> str:

@@ -6,11 +6,11 @@ from typing import TYPE_CHECKING
 
 import flask
 
-from server.web import pages
-from server.web.visitors import Visitors
+from server.hosts.web import pages
+from server.hosts.web.visitors import Visitors
 
 if TYPE_CHECKING:
-    from server.lessons.experiments import Experiments
+    from server.teaching.lessons.experiments import Experiments
 
 
 def add_routes(app: flask.Flask, experiments: Experiments, visitors: Visitors) -> None:

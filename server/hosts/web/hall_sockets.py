@@ -7,17 +7,17 @@ from typing import Any
 
 from flask_socketio import ConnectionRefusedError
 
-from server.api.halls import announce, answer_screen, carry_out, tick
-from server.api.messages import read_message
-from server.api.service import Service
-from server.cluster.commands import CommandRefused
-from server.lectures.halls import NO_ROOM, group
-from server.lectures.requests import REQUESTS, JoinRequest
-from server.rooms.answers import refused
-from server.rooms.leases import Interrupted
-from server.web import reach, reconnecting
-from server.web.process.scheduler import Busy
-from server.web.sockets import Sockets, current_connection
+from server.hosts.api.halls import announce, answer_screen, carry_out, tick
+from server.hosts.api.messages import read_message
+from server.hosts.api.service import Service
+from server.hosts.web import reach, reconnecting
+from server.hosts.web.process.scheduler import Busy
+from server.hosts.web.sockets import Sockets, current_connection
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures.halls import NO_ROOM, group
+from server.teaching.lectures.requests import REQUESTS, JoinRequest
+from server.teaching.rooms.answers import refused
+from server.teaching.rooms.leases import Interrupted
 from server.work import finish
 
 log = logging.getLogger(__name__)

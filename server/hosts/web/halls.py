@@ -7,19 +7,19 @@ from contextlib import suppress
 import flask
 from werkzeug.exceptions import BadRequest, NotFound
 
-from server.api.halls import begin, find_disturbed, find_hall, load_hall, own_hall
-from server.api.service import Service
-from server.cluster.commands import CommandRefused
-from server.lectures.addresses import presented
-from server.lectures.documents import join_url
-from server.lectures.hall import ENDED, Hall
-from server.lectures.table import HallSummary
-from server.rooms.leases import Interrupted
-from server.web import pages, reach
-from server.web.hall_sockets import HallSockets
-from server.web.process.scheduler import Busy
-from server.web.sockets import Sockets
-from server.web.visitors import Visitors
+from server.hosts.api.halls import begin, find_disturbed, find_hall, load_hall, own_hall
+from server.hosts.api.service import Service
+from server.hosts.web import pages, reach
+from server.hosts.web.hall_sockets import HallSockets
+from server.hosts.web.process.scheduler import Busy
+from server.hosts.web.sockets import Sockets
+from server.hosts.web.visitors import Visitors
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures.addresses import presented
+from server.teaching.lectures.documents import join_url
+from server.teaching.lectures.hall import ENDED, Hall
+from server.teaching.lectures.table import HallSummary
+from server.teaching.rooms.leases import Interrupted
 from server.work import finish
 
 

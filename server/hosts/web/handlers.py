@@ -10,20 +10,20 @@ from functools import partial
 import flask
 from werkzeug.exceptions import Forbidden
 
-from server.api.calls import Call, Reply
-from server.api.halls import NotTheSpeaker
-from server.api.routes import HANDLERS, Route
-from server.api.service import Service
-from server.cluster.commands import CommandRefused
-from server.lectures.halls import Message
-from server.lectures.order import RunningOrder
-from server.rooms.broadcast import Delivery
-from server.rooms.catalogue import Catalogue
-from server.web import pages, reach, routing, static_files
-from server.web.hall_sockets import NAMESPACE
-from server.web.process.scheduler import RETRY_SECONDS, Busy
-from server.web.sockets import Sockets
-from server.web.static_files import YEAR_SECONDS
+from server.hosts.api.calls import Call, Reply
+from server.hosts.api.halls import NotTheSpeaker
+from server.hosts.api.routes import HANDLERS, Route
+from server.hosts.api.service import Service
+from server.hosts.web import pages, reach, routing, static_files
+from server.hosts.web.hall_sockets import NAMESPACE
+from server.hosts.web.process.scheduler import RETRY_SECONDS, Busy
+from server.hosts.web.sockets import Sockets
+from server.hosts.web.static_files import YEAR_SECONDS
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures.halls import Message
+from server.teaching.lectures.order import RunningOrder
+from server.teaching.rooms.broadcast import Delivery
+from server.teaching.rooms.catalogue import Catalogue
 from server.work import Result, Work, finish
 
 

@@ -7,12 +7,12 @@ from typing import TYPE_CHECKING, Any
 
 import flask
 
-from server.lessons.library import Library
-from server.rooms.registry import Rooms
-from server.web.visitors import Visitors
+from server.hosts.web.visitors import Visitors
+from server.teaching.lessons.library import Library
+from server.teaching.rooms.registry import Rooms
 
 if TYPE_CHECKING:
-    from server.web.homework_views import HomeworkViews
+    from server.hosts.web.homework_views import HomeworkViews
 
 PAGES = (
     ("/teach/homework", "homework"),
@@ -31,7 +31,7 @@ def add_routes(app: flask.Flask, rooms: Rooms, library: Library, visitors: Visit
 
     @cache
     def views() -> HomeworkViews:
-        from server.web.homework_views import HomeworkViews
+        from server.hosts.web.homework_views import HomeworkViews
 
         return HomeworkViews(rooms, library, visitors)
 

@@ -10,14 +10,19 @@ from typing import Any, cast
 import flask
 from werkzeug.exceptions import NotFound
 
-from server.api.calls import Call
-from server.api.messages import read_message
-from server.cluster.commands import CommandRefused
-from server.homework import checks, items
-from server.homework.codes import personal_code
-from server.homework.export import marks_csv, students_csv
-from server.homework.loaded import LoadedHomework
-from server.homework.requests import (
+from server.hosts.api.calls import Call
+from server.hosts.api.messages import read_message
+from server.hosts.web import pages, reach, routing
+from server.hosts.web.lessons import asked_language
+from server.hosts.web.stores.homework_store import HomeworkStore
+from server.hosts.web.stores.store import Store
+from server.hosts.web.visitors import Visitors
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.homework import checks, items
+from server.teaching.homework.codes import personal_code
+from server.teaching.homework.export import marks_csv, students_csv
+from server.teaching.homework.loaded import LoadedHomework
+from server.teaching.homework.requests import (
     CheckPreviewRequest,
     HomeworkChange,
     HomeworkRefused,
@@ -26,7 +31,7 @@ from server.homework.requests import (
     TeacherRequest,
     WorkReport,
 )
-from server.homework.schema import (
+from server.teaching.homework.schema import (
     CreatedHomework,
     HomeworkChoices,
     HomeworkCsv,
@@ -35,15 +40,10 @@ from server.homework.schema import (
     StudentAnswer,
     TeacherAnswer,
 )
-from server.homework.service import HomeworkService
-from server.lessons import documents, lookup
-from server.lessons.library import Library
-from server.rooms.registry import Rooms
-from server.web import pages, reach, routing
-from server.web.lessons import asked_language
-from server.web.stores.homework_store import HomeworkStore
-from server.web.stores.store import Store
-from server.web.visitors import Visitors
+from server.teaching.homework.service import HomeworkService
+from server.teaching.lessons import documents, lookup
+from server.teaching.lessons.library import Library
+from server.teaching.rooms.registry import Rooms
 
 NOT_SET = "This isn't part of that homework."
 ACTIONS: dict[str, type[Any]] = {

@@ -5,12 +5,12 @@ from __future__ import annotations
 import flask
 from werkzeug.exceptions import NotFound
 
-from server.cluster.commands import CommandRefused
-from server.files.image_files import SVG, type_of
-from server.files.svg import inert_svg
-from server.lessons.images import ADDRESS
-from server.lessons.library import Library
-from server.web import static_files
+from server.hosts.web import static_files
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.files.image_files import SVG, type_of
+from server.simulator.files.svg import inert_svg
+from server.teaching.lessons.images import ADDRESS
+from server.teaching.lessons.library import Library
 
 POLICY = "default-src 'none'; img-src data:; font-src data:; style-src 'unsafe-inline'; sandbox"
 """An SVG keeps its own styles and typefaces, which a page's policy would block."""

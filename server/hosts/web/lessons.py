@@ -9,13 +9,13 @@ from typing import Any, NoReturn
 
 import flask
 
-from server.lessons import documents, lookup
-from server.lessons.answers import anchor_of
-from server.lessons.documents import FOLDERS, NAMES
-from server.lessons.library import Library
-from server.lessons.topics import by_topic
-from server.web.pages import page
-from server.web.visitors import Visitors
+from server.hosts.web.pages import page
+from server.hosts.web.visitors import Visitors
+from server.teaching.lessons import documents, lookup
+from server.teaching.lessons.answers import anchor_of
+from server.teaching.lessons.documents import FOLDERS, NAMES
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.topics import by_topic
 
 TRANSLATED = {
     "teach",

@@ -6,16 +6,16 @@ import flask
 from werkzeug.exceptions import NotFound
 
 from server import paths
-from server.web.pages import page
-from server.web.static_files import file_response
-from server.web.visitors import Visitors
+from server.hosts.web.pages import page
+from server.hosts.web.static_files import file_response
+from server.hosts.web.visitors import Visitors
 
 
 def add_routes(app: flask.Flask, visitors: Visitors) -> None:
     """Add the list of contents, the pages, their pictures and the source files that they link to."""
 
     def manual_page(name: str | None = None) -> flask.Response:
-        from server.web import manual_pages  # It isn't needed to start the server.
+        from server.hosts.web import manual_pages  # It isn't needed to start the server.
 
         parts = manual_pages.contents()
         # Only the browser knows an address's anchor, so it does the redirecting, on a static site too.
@@ -31,7 +31,7 @@ def add_routes(app: flask.Flask, visitors: Visitors) -> None:
         )
 
     def manual_source(name: str) -> flask.Response:
-        from server.web import manual_pages
+        from server.hosts.web import manual_pages
 
         file = manual_pages.sources().get(name)
         if file is None:

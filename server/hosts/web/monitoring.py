@@ -7,10 +7,10 @@ from typing import Any, cast
 import flask
 from prometheus_client import CONTENT_TYPE_LATEST, generate_latest
 
-from server.lectures.halls import Halls
-from server.web.sockets import Sockets
-from server.web.stores.database import damaged
-from server.web.stores.store import Store
+from server.hosts.web.sockets import Sockets
+from server.hosts.web.stores.database import damaged
+from server.hosts.web.stores.store import Store
+from server.teaching.lectures.halls import Halls
 
 LATE_SECONDS_MAX = 1.0
 """A server whose ticks keep beginning later than this is unhealthy."""

@@ -22,10 +22,10 @@ from tempfile import TemporaryDirectory
 from zipfile import ZipFile
 
 from server import bundle, paths
-from server.engine import archives, compiling
-from server.engine.library import write_index
-from server.lessons.library import Library
-from server.rooms.catalogue import ours
+from server.hosts.in_browser import archives, compiling
+from server.hosts.in_browser.library import write_index
+from server.teaching.lessons.library import Library
+from server.teaching.rooms.catalogue import ours
 
 LIBRARIES = {
     "annotated-types": "annotated_types",

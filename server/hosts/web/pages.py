@@ -13,14 +13,14 @@ import flask
 from werkzeug.exceptions import BadHost, HTTPException, NotFound, ServiceUnavailable, TooManyRequests
 
 from server import paths
-from server.api.routes import HANDLERS
-from server.lessons.lookup import BrokenFile, NoSuchPage
-from server.rooms.leases import Interrupted
-from server.sharing.pieces import gathered
-from server.web import static_files
-from server.web.middleware import is_from_here
-from server.web.process.scheduler import RETRY_SECONDS, Busy
-from server.web.visitors import Visitors
+from server.hosts.api.routes import HANDLERS
+from server.hosts.web import static_files
+from server.hosts.web.middleware import is_from_here
+from server.hosts.web.process.scheduler import RETRY_SECONDS, Busy
+from server.hosts.web.visitors import Visitors
+from server.runs.sharing.pieces import gathered
+from server.teaching.lessons.lookup import BrokenFile, NoSuchPage
+from server.teaching.rooms.leases import Interrupted
 
 THEMES = ("light", "dark")
 PLAIN_HOST = re.compile(r"([\w.-]+|\[[\da-fA-F:]+\])(:\d+)?")

@@ -6,11 +6,11 @@ from typing import Any
 
 import flask
 
-from server.lessons import documents, lookup
-from server.lessons.library import Library
-from server.lessons.practice import kinds
-from server.web.pages import page
-from server.web.visitors import Visitors
+from server.hosts.web.pages import page
+from server.hosts.web.visitors import Visitors
+from server.teaching.lessons import documents, lookup
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.practice import kinds
 
 
 def add_routes(app: flask.Flask, library: Library, visitors: Visitors) -> None:

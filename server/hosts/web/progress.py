@@ -11,14 +11,14 @@ from typing import cast
 
 import flask
 
-from server.cluster.commands import CommandRefused
-from server.rooms.answers import refused
-from server.rooms.registry import Rooms
-from server.rooms.transfer import DOCUMENT_BYTES_MAX, KEPT_DAYS
-from server.web.stores.mirror_store import COPY_BYTES_MAX, MirrorStore, read_request
-from server.web.stores.store import Store
-from server.web.transfer import TransferStore
-from server.web.visitors import Visitors
+from server.hosts.web.stores.mirror_store import COPY_BYTES_MAX, MirrorStore, read_request
+from server.hosts.web.stores.store import Store
+from server.hosts.web.transfer import TransferStore
+from server.hosts.web.visitors import Visitors
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms.answers import refused
+from server.teaching.rooms.registry import Rooms
+from server.teaching.rooms.transfer import DOCUMENT_BYTES_MAX, KEPT_DAYS
 
 PATH = "/progress"
 MIRROR_PATH = "/mirror"

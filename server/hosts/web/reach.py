@@ -9,7 +9,7 @@ import re
 import flask
 import segno
 
-from server.web.middleware import is_loopback
+from server.hosts.web.middleware import is_loopback
 
 ONLY_THIS_COMPUTER = (
     "Phones can't reach this server, because it only listens on this computer. "

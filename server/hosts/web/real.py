@@ -10,15 +10,15 @@ from collections.abc import Callable
 
 import flask
 
-from server.api.calls import UNKNOWN_ROOM
-from server.cluster.commands import CommandRefused
-from server.real.live.hosting import TITLES, Hosting
-from server.rooms.answers import Answer, refused
-from server.rooms.first_runs import RECORDING
-from server.web import pages
-from server.web.middleware import only_local
-from server.web.sockets import Sockets
-from server.web.visitors import Visitors
+from server.hosts.api.calls import UNKNOWN_ROOM
+from server.hosts.real_servers.live.hosting import TITLES, Hosting
+from server.hosts.web import pages
+from server.hosts.web.middleware import only_local
+from server.hosts.web.sockets import Sockets
+from server.hosts.web.visitors import Visitors
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms.answers import Answer, refused
+from server.teaching.rooms.first_runs import RECORDING
 
 TICK_SECONDS = 0.03
 """Shorter than usual: a real event waits for the next tick, and nobody else needs the processor."""

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import flask
 
-from server.lessons.library import Library
-from server.lessons.reviews import describe_quizzes
-from server.web.pages import data
+from server.hosts.web.pages import data
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.reviews import describe_quizzes
 
 
 def add_routes(app: flask.Flask, library: Library) -> None:

@@ -13,12 +13,12 @@ import hashlib
 
 import flask
 
-from server.api.routes import HANDLERS
-from server.lectures.documents import LIVE_PAGE
-from server.rooms.registry import Rooms
-from server.web.middleware import ROUTE
-from server.web.pages import refusal
-from server.web.visitors import Visitors
+from server.hosts.api.routes import HANDLERS
+from server.hosts.web.middleware import ROUTE
+from server.hosts.web.pages import refusal
+from server.hosts.web.visitors import Visitors
+from server.teaching.lectures.documents import LIVE_PAGE
+from server.teaching.rooms.registry import Rooms
 
 KEY_LENGTH = 8
 RECONNECT_HEADER = "X-Reconnect"

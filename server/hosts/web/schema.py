@@ -7,11 +7,20 @@ from __future__ import annotations
 
 from typing import Annotated, Any, Literal, NotRequired, TypedDict
 
-from server.configurations.schema import FaultRow, Setup, SetupAdvice
-from server.explore.sweeps.results import Spread
-from server.language.typed_logs import LogsPreview, TypedLogs
-from server.lectures.schema import DownloadedPart, HallOutline
-from server.lectures.slides.schema import (
+from server.hosts.web.search_index import SearchEntry
+from server.observers.language.typed_logs import LogsPreview, TypedLogs
+from server.observers.schema import Setting
+from server.runs.configurations.schema import FaultRow, Setup, SetupAdvice
+from server.runs.explore.sweeps.results import Spread
+from server.runs.playground.cures import CureFrame
+from server.runs.playground.elections import Winners
+from server.runs.playground.every_mode import ModeFrame
+from server.runs.run.frames import RunHistory
+from server.runs.run.moves import MovedRun
+from server.runs.run.track import TrackFrame
+from server.runs.why.explanation import WhyFrame
+from server.teaching.lectures.schema import DownloadedPart, HallOutline
+from server.teaching.lectures.slides.schema import (
     AnswerPicture,
     DragTrack,
     ModesPage,
@@ -19,18 +28,9 @@ from server.lectures.slides.schema import (
     SlideRecording,
     TablePage,
 )
-from server.lessons.schema import Checklist, PagePlan
-from server.lessons.stories.film import Film
-from server.playground.cures import CureFrame
-from server.playground.elections import Winners
-from server.playground.every_mode import ModeFrame
-from server.rooms.answers import Answer, Refusal
-from server.run.frames import RunHistory
-from server.run.moves import MovedRun
-from server.run.track import TrackFrame
-from server.schema import Setting
-from server.web.search_index import SearchEntry
-from server.why.explanation import WhyFrame
+from server.teaching.lessons.schema import Checklist, PagePlan
+from server.teaching.lessons.stories.film import Film
+from server.teaching.rooms.answers import Answer, Refusal
 
 
 class Refused(TypedDict):

@@ -14,9 +14,9 @@ import flask
 
 import server
 from server import bundle, paths
-from server.api.service import Service
-from server.web import static_files
-from server.web.visitors import Visitors
+from server.hosts.api.service import Service
+from server.hosts.web import static_files
+from server.hosts.web.visitors import Visitors
 from server.work import SharedWork, Work
 
 LESSON_FILES = ("*.md", "*/*.md", "*.yaml", "*/*.yaml", "*/*/*.yaml")
@@ -60,8 +60,8 @@ class SearchData:
         return index
 
     def _build(self) -> Work[bytes]:
-        from server.lectures.order_files import all_orders  # The server's start doesn't need these.
-        from server.web.search_index import entries
+        from server.hosts.web.search_index import entries
+        from server.teaching.lectures.order_files import all_orders  # The server's start doesn't need these.
 
         service = self._service
         service.library.refresh()

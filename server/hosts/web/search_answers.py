@@ -7,14 +7,21 @@ from collections import Counter
 from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING, Any
 
-from server.lessons.answers import anchor_of, answer_of, as_sentences, details_of, from_html, from_plain
-from server.lessons.blocks.texts import Prose
-from server.lessons.blocks.your_system import YourSystem
-from server.lessons.library import Library
-from server.lessons.records import Lesson, Step
+from server.teaching.lessons.answers import (
+    anchor_of,
+    answer_of,
+    as_sentences,
+    details_of,
+    from_html,
+    from_plain,
+)
+from server.teaching.lessons.blocks.texts import Prose
+from server.teaching.lessons.blocks.your_system import YourSystem
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.records import Lesson, Step
 
 if TYPE_CHECKING:
-    from server.web.search_index import SearchEntry
+    from server.hosts.web.search_index import SearchEntry
 
 REPEATS_MAX = 3
 """How often `words` repeats a word. More would hardly change its rank."""

@@ -12,16 +12,16 @@ from itertools import chain
 from pathlib import Path
 from typing import NotRequired, TypedDict
 
-from server.configurations.formats import FORMATS
-from server.lectures.figures import standard_figures
-from server.lectures.order import RunningOrder
-from server.lessons.documents import FOLDERS
-from server.lessons.library import Library
-from server.lessons.practice.kinds import PRACTICE_KINDS
-from server.lessons.records import Lesson
-from server.systems import SYSTEMS, TEXTBOOK
-from server.web import manual_pages, search_answers
-from server.web.manual_pages import ManualPage
+from server.hosts.web import manual_pages, search_answers
+from server.hosts.web.manual_pages import ManualPage
+from server.runs.configurations.formats import FORMATS
+from server.simulator.systems import SYSTEMS, TEXTBOOK
+from server.teaching.lectures.figures import standard_figures
+from server.teaching.lectures.order import RunningOrder
+from server.teaching.lessons.documents import FOLDERS
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.practice.kinds import PRACTICE_KINDS
+from server.teaching.lessons.records import Lesson
 
 TECHNICAL_PARTS = ("For administrators", "Releases", "Contributing")
 """The parts of the manual that come after everything that teaches."""

@@ -17,9 +17,9 @@ from types import SimpleNamespace
 from typing import Any, NoReturn
 
 from server import paths
-from server.files import console
-from server.web.process import selecting, watchdog
-from server.web.process.signals import FINISH_SECONDS, SAVED, catch_signals, extend
+from server.hosts.web.process import selecting, watchdog
+from server.hosts.web.process.signals import FINISH_SECONDS, SAVED, catch_signals, extend
+from server.simulator.files import console
 
 REQUEST_SECONDS = 75.0
 """How long a connection can be idle before it's closed. Must be longer than a proxy's own timeout."""
@@ -53,9 +53,9 @@ def serve(
     eventlet.monkey_patch()
     import eventlet.wsgi
 
-    from server.rooms.storage import StoreUnusable
-    from server.web.process import browser, listening, logs
-    from server.web.stores import opening
+    from server.hosts.web.process import browser, listening, logs
+    from server.hosts.web.stores import opening
+    from server.teaching.rooms.storage import StoreUnusable
 
     logs.start_logging()
     if lessons is not None and not lessons.is_dir():
@@ -76,8 +76,8 @@ def serve(
         with watchdog.starting():
             listener = listening.reserve(host, port, is_private=allows_real)
             storage = opening.open_store(data, database)
-            from server.rooms.catalogue import ours
-            from server.web.app import create_app, open_rooms
+            from server.hosts.web.app import create_app, open_rooms
+            from server.teaching.rooms.catalogue import ours
 
             catalogue = ours(*([lessons] if lessons is not None else []))
             if database is not None:  # Other workers can answer meanwhile, so nobody has to wait for it.
@@ -103,11 +103,11 @@ def _run(listener: socket.socket, app: Any, *, is_stored: bool, allows_real: boo
     """Play and answer until a signal comes, then save the rooms and exit the process."""
     import eventlet.tpool
 
-    from server.rooms.memory import heap_bytes
-    from server.web import real
-    from server.web.app import start_playing
-    from server.web.process.collector import Collector
-    from server.web.stores.sqlite import Sqlite
+    from server.hosts.web import real
+    from server.hosts.web.app import start_playing
+    from server.hosts.web.process.collector import Collector
+    from server.hosts.web.stores.sqlite import Sqlite
+    from server.teaching.rooms.memory import heap_bytes
 
     rooms = app.extensions["sockets"].rooms
     if isinstance(rooms.store.database, Sqlite):
@@ -144,7 +144,7 @@ def _answer_until_stopped(listener: socket.socket, app: Any, is_stored: bool) ->
     """Answer requests until a signal comes or the server fails. Return the signals and its green thread."""
     import eventlet.wsgi
 
-    from server.web.process import listening
+    from server.hosts.web.process import listening
 
     connections = eventlet.GreenPool(listening.raise_file_limit())
     app.extensions["sockets"].connections_max = connections.size

@@ -11,16 +11,16 @@ from typing import Any
 import flask
 from werkzeug.exceptions import BadRequest
 
-from server.api.frames import vote_values
-from server.api.service import Service
-from server.cluster.commands import CommandRefused
-from server.lectures.figures import standard_figures
-from server.lessons.lookup import check_scenario
-from server.sharing import embedding
-from server.web import lessons
-from server.web.pages import fixed_theme, is_outside_link
-from server.web.process.scheduler import Busy
-from server.web.visitors import Visitors
+from server.hosts.api.frames import vote_values
+from server.hosts.api.service import Service
+from server.hosts.web import lessons
+from server.hosts.web.pages import fixed_theme, is_outside_link
+from server.hosts.web.process.scheduler import Busy
+from server.hosts.web.visitors import Visitors
+from server.runs.sharing import embedding
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures.figures import standard_figures
+from server.teaching.lessons.lookup import check_scenario
 from server.work import finish
 
 

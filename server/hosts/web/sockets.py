@@ -14,27 +14,27 @@ from engineio.payload import Payload
 from flask_socketio import ConnectionRefusedError, SocketIO
 from socketio.packet import EVENT, Packet
 
-from server.api.calls import UNKNOWN_ROOM
-from server.api.messages import read_request
-from server.cluster.commands import CommandRefused
-from server.lectures.documents import LIVE_PAGE
-from server.lessons.library import Library, watch
-from server.rooms.answers import Answer, refused
-from server.rooms.broadcast import Delivery
-from server.rooms.dispatcher import Dispatcher, Done
-from server.rooms.first_runs import first_start
-from server.rooms.leases import Interrupted
-from server.rooms.registry import Rooms
-from server.rooms.requests import REQUESTS
-from server.rooms.shares import visitor_of
-from server.rooms.table import INTERRUPTED
-from server.rooms.ticker import TICK_SECONDS, rest_seconds
-from server.web import reconnecting, routing
-from server.web.encoding import encode_payload
-from server.web.middleware import is_from_here
-from server.web.process.metrics import Metrics
-from server.web.process.scheduler import PATIENCE_SECONDS, share_sockets
-from server.web.visitors import Visitors
+from server.hosts.api.calls import UNKNOWN_ROOM
+from server.hosts.api.messages import read_request
+from server.hosts.web import reconnecting, routing
+from server.hosts.web.encoding import encode_payload
+from server.hosts.web.middleware import is_from_here
+from server.hosts.web.process.metrics import Metrics
+from server.hosts.web.process.scheduler import PATIENCE_SECONDS, share_sockets
+from server.hosts.web.visitors import Visitors
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures.documents import LIVE_PAGE
+from server.teaching.lessons.library import Library, watch
+from server.teaching.rooms.answers import Answer, refused
+from server.teaching.rooms.broadcast import Delivery
+from server.teaching.rooms.dispatcher import Dispatcher, Done
+from server.teaching.rooms.first_runs import first_start
+from server.teaching.rooms.leases import Interrupted
+from server.teaching.rooms.registry import Rooms
+from server.teaching.rooms.requests import REQUESTS
+from server.teaching.rooms.shares import visitor_of
+from server.teaching.rooms.table import INTERRUPTED
+from server.teaching.rooms.ticker import TICK_SECONDS, rest_seconds
 
 log = logging.getLogger(__name__)
 

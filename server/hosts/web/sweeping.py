@@ -9,12 +9,12 @@ from typing import TYPE_CHECKING
 
 import flask
 
-from server.rooms.leases import Interrupted
-from server.rooms.transfer import DAY_SECONDS, KEPT_DAYS
-from server.web.stores.mirror_store import MirrorStore
+from server.hosts.web.stores.mirror_store import MirrorStore
+from server.teaching.rooms.leases import Interrupted
+from server.teaching.rooms.transfer import DAY_SECONDS, KEPT_DAYS
 
 if TYPE_CHECKING:
-    from server.web.stores.store import Store
+    from server.hosts.web.stores.store import Store
 
 FIRST_SWEEP_SECONDS = 30.0
 SWEEP_SECONDS = 3600.0
@@ -22,7 +22,7 @@ SWEEP_SECONDS = 3600.0
 
 def sweep(app: flask.Flask) -> None:
     """Run each deletion, whether or not the others work."""
-    from server.web.stores.homework_store import HomeworkStore  # The start needn't wait for it.
+    from server.hosts.web.stores.homework_store import HomeworkStore  # The start needn't wait for it.
 
     rooms = app.extensions["sockets"].rooms
     store: Store = rooms.store

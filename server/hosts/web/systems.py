@@ -6,15 +6,15 @@ from typing import Any
 
 import flask
 
-from server.files.text import FILE_BYTES_MAX
-from server.lessons.library import Library
-from server.lessons.lookup import find_story
-from server.lessons.markdown import render
-from server.lessons.stories.cache import VOCABULARY, FilmCache
-from server.lessons.stories.findings import TOPICS
-from server.systems import SYSTEMS
-from server.web import pages
-from server.web.visitors import Visitors
+from server.hosts.web import pages
+from server.hosts.web.visitors import Visitors
+from server.simulator.files.text import FILE_BYTES_MAX
+from server.simulator.systems import SYSTEMS
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.lookup import find_story
+from server.teaching.lessons.markdown import render
+from server.teaching.lessons.stories.cache import VOCABULARY, FilmCache
+from server.teaching.lessons.stories.findings import TOPICS
 
 
 def add_routes(app: flask.Flask, library: Library, visitors: Visitors) -> None:
@@ -44,8 +44,8 @@ def add_routes(app: flask.Flask, library: Library, visitors: Visitors) -> None:
         return page("mistakes", corrections=library.corrections, scenarios=library.playable)
 
     def configuration_page() -> flask.Response:
-        from server.configurations.examples import EXAMPLES  # The server's start doesn't need these.
-        from server.configurations.formats import FORMATS
+        from server.runs.configurations.examples import EXAMPLES  # The server's start doesn't need these.
+        from server.runs.configurations.formats import FORMATS
 
         presets = {each.system.name: each.system for each in FORMATS.values()}.values()
         return page(

@@ -9,20 +9,27 @@ from typing import Any
 import flask
 from werkzeug.exceptions import BadRequest
 
-from server.api.halls import check_sent
-from server.api.handouts import answer_pictures, answer_sheet, order_of, own_sheet, practice_sheet, sheet
-from server.api.routes import SENT_ORDER_BYTES_MAX
-from server.api.service import Service
-from server.cluster.commands import CommandRefused
-from server.lectures import editing, order
-from server.lectures.figures import figure_pictures, standard_figures
-from server.lectures.order_files import EDITOR, all_orders, find_order
-from server.lessons import documents, lookup
-from server.lessons.answers import answer_of
-from server.web import routing
-from server.web.lessons import asked_language
-from server.web.pages import page
-from server.web.visitors import Visitors
+from server.hosts.api.halls import check_sent
+from server.hosts.api.handouts import (
+    answer_pictures,
+    answer_sheet,
+    order_of,
+    own_sheet,
+    practice_sheet,
+    sheet,
+)
+from server.hosts.api.routes import SENT_ORDER_BYTES_MAX
+from server.hosts.api.service import Service
+from server.hosts.web import routing
+from server.hosts.web.lessons import asked_language
+from server.hosts.web.pages import page
+from server.hosts.web.visitors import Visitors
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures import editing, order
+from server.teaching.lectures.figures import figure_pictures, standard_figures
+from server.teaching.lectures.order_files import EDITOR, all_orders, find_order
+from server.teaching.lessons import documents, lookup
+from server.teaching.lessons.answers import answer_of
 from server.work import Work, finish
 
 

@@ -6,11 +6,11 @@ import json
 import secrets
 from dataclasses import asdict
 
-from server.api.messages import read_record
-from server.cluster.commands import CommandRefused
-from server.rooms.progress import ProgressDocument
-from server.rooms.storage import Storage
-from server.rooms.transfer import TransferCodes, check_size
+from server.hosts.api.messages import read_record
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms.progress import ProgressDocument
+from server.teaching.rooms.storage import Storage
+from server.teaching.rooms.transfer import TransferCodes, check_size
 
 
 def read_progress(body: bytes) -> str:

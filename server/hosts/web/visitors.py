@@ -10,8 +10,8 @@ from collections.abc import Hashable
 
 import flask
 
-from server.rooms.first_runs import room_key
-from server.web.process.scheduler import Scheduler
+from server.hosts.web.process.scheduler import Scheduler
+from server.teaching.rooms.first_runs import room_key
 from server.work import Result, Work
 
 COOKIE = "room"

@@ -5,17 +5,24 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
-from server.account.answers import AwaitedFollowers, Grounds, Obstacle, Takeover, UnsentWrite, Vacancy
-from server.account.fallbacks import Fallbacks
-from server.account.history import History
-from server.account.rules import Rules
-from server.account.timeline import KEPT, KEPT_IF_ASKED, Timeline
-from server.account.waits import Waits
-from server.cluster import commands, events
-from server.cluster.families import load_part
-from server.cluster.messages import Address, ClientReply, ClientRequest, LogEntry, NodeId
-from server.guarantees import Judges, Life
-from server.guarantees.observed import Record
+from server.observers.analysis.answers import (
+    AwaitedFollowers,
+    Grounds,
+    Obstacle,
+    Takeover,
+    UnsentWrite,
+    Vacancy,
+)
+from server.observers.analysis.fallbacks import Fallbacks
+from server.observers.analysis.history import History
+from server.observers.analysis.rules import Rules
+from server.observers.analysis.timeline import KEPT, KEPT_IF_ASKED, Timeline
+from server.observers.analysis.waits import Waits
+from server.observers.guarantees import Judges, Life
+from server.observers.guarantees.observed import Record
+from server.simulator.cluster import commands, events
+from server.simulator.cluster.families import load_part
+from server.simulator.cluster.messages import Address, ClientReply, ClientRequest, LogEntry, NodeId
 from server.work import BoundedCache
 
 KEPT_MAX = 200

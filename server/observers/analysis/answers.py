@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Literal, NamedTuple
 
-from server.cluster.messages import Address, NodeId
+from server.simulator.cluster.messages import Address, NodeId
 
 Trouble = Literal["dead", "paused", "fenced", "cut off", "not replicating"]
 """The reason why one node gets no answer from another."""

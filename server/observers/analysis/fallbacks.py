@@ -5,13 +5,13 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
-from server.account.answers import Concession
-from server.cluster import events
-from server.cluster.messages import NodeId
-from server.guarantees import Life
+from server.observers.analysis.answers import Concession
+from server.observers.guarantees import Life
+from server.simulator.cluster import events
+from server.simulator.cluster.messages import NodeId
 
 if TYPE_CHECKING:
-    from server.account.account import Account
+    from server.observers.analysis.account import Account
 
 
 @dataclass(slots=True)

@@ -5,17 +5,17 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 from typing import Any, TypeVar, cast
 
-from server.account.answers import Tie, Trouble
-from server.cluster import events
-from server.cluster.acknowledge import Condition
-from server.cluster.commands import Command, Rebalance, TimeOut
-from server.cluster.events import Event, MessageDelivered, MessageSent
-from server.cluster.families import family_of
-from server.cluster.leadership import DECISIVE, Leadership
-from server.cluster.messages import Address, AppendEntries, InstallSnapshot, NodeId
-from server.cluster.settings import Settings
-from server.guarantees import Judges
-from server.guarantees.observed import ObservedReplica
+from server.observers.analysis.answers import Tie, Trouble
+from server.observers.guarantees import Judges
+from server.observers.guarantees.observed import ObservedReplica
+from server.simulator.cluster import events
+from server.simulator.cluster.acknowledge import Condition
+from server.simulator.cluster.commands import Command, Rebalance, TimeOut
+from server.simulator.cluster.events import Event, MessageDelivered, MessageSent
+from server.simulator.cluster.families import family_of
+from server.simulator.cluster.leadership import DECISIVE, Leadership
+from server.simulator.cluster.messages import Address, AppendEntries, InstallSnapshot, NodeId
+from server.simulator.cluster.settings import Settings
 
 Kind = TypeVar("Kind", bound=Event)
 

@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any, Literal
 
-from server.account.account import CHANGES_WAITS, Account
-from server.account.subject import is_held_up
-from server.cluster import commands, events
-from server.cluster.events import Event
-from server.cluster.messages import NodeId
-from server.guarantees import Finding
+from server.observers.analysis.account import CHANGES_WAITS, Account
+from server.observers.analysis.subject import is_held_up
+from server.observers.guarantees import Finding
+from server.simulator.cluster import commands, events
+from server.simulator.cluster.events import Event
+from server.simulator.cluster.messages import NodeId
 
 _OF_ENTRY = frozenset({events.EntryAppended, events.EntryReceived, events.ErrantWritten})
 _OF_OPERATION = _OF_ENTRY | {

@@ -2,13 +2,20 @@
 
 from __future__ import annotations
 
-from server.account.answers import Concession, Takeover, TakeoverReason, Trouble, Vacancy, VacancyReason
-from server.account.history import History, majority_of
-from server.cluster import events
-from server.cluster.acknowledge import Condition, SemiSync, condition_of, policy_and_level, wait_of
-from server.cluster.actor_profiles import sentinel_votes_needed
-from server.cluster.messages import Address, NodeId
-from server.guarantees import Life
+from server.observers.analysis.answers import (
+    Concession,
+    Takeover,
+    TakeoverReason,
+    Trouble,
+    Vacancy,
+    VacancyReason,
+)
+from server.observers.analysis.history import History, majority_of
+from server.observers.guarantees import Life
+from server.simulator.cluster import events
+from server.simulator.cluster.acknowledge import Condition, SemiSync, condition_of, policy_and_level, wait_of
+from server.simulator.cluster.actor_profiles import sentinel_votes_needed
+from server.simulator.cluster.messages import Address, NodeId
 
 _HOW: dict[str, TakeoverReason] = {
     "initial": "initial", "promoted": "promoted", "handed over": "handed over", "resumed": "resumed",

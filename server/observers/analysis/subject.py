@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from server.account.account import Account
-from server.cluster import events
-from server.cluster.messages import NodeId
-from server.guarantees import Life
+from server.observers.analysis.account import Account
+from server.observers.guarantees import Life
+from server.simulator.cluster import events
+from server.simulator.cluster.messages import NodeId
 
 
 class Orphan(NamedTuple):

@@ -6,8 +6,8 @@ import sys
 from collections import deque
 from typing import Any, TypeVar, cast
 
-from server.cluster import events
-from server.cluster.events import Event
+from server.simulator.cluster import events
+from server.simulator.cluster.events import Event
 
 Kind = TypeVar("Kind", bound=Event)
 

@@ -11,15 +11,15 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any, Literal, NamedTuple
 
-from server.cluster.acknowledge import Condition
-from server.cluster.messages import NodeId, entries_of
-from server.cluster.settings import MILLISECOND, SECOND, Settings
-from server.guarantees import Life
-from server.guarantees.observed import Record
+from server.observers.guarantees import Life
+from server.observers.guarantees.observed import Record
+from server.simulator.cluster.acknowledge import Condition
+from server.simulator.cluster.messages import NodeId, entries_of
+from server.simulator.cluster.settings import MILLISECOND, SECOND, Settings
 
 if TYPE_CHECKING:
-    from server.account.account import Account
-    from server.account.answers import Trouble
+    from server.observers.analysis.account import Account
+    from server.observers.analysis.answers import Trouble
 
 Stage = Literal[
     "search", "client", "queue", "lock", "delay", "network", "disk", "replay", "outage", "timeout"

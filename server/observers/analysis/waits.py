@@ -10,17 +10,17 @@ from collections import Counter, deque
 from itertools import islice
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from server.account.answers import Grounds, Trouble
-from server.account.wait_parts import Cause, Hop, Scale, Trail, Wait, largest, split
-from server.cluster import events
-from server.cluster.commands import OPERATIONS
-from server.cluster.messages import ClientReply, ClientRequest, NodeId
-from server.cluster.settings import SECOND, Settings
-from server.guarantees import Life
+from server.observers.analysis.answers import Grounds, Trouble
+from server.observers.analysis.wait_parts import Cause, Hop, Scale, Trail, Wait, largest, split
+from server.observers.guarantees import Life
+from server.simulator.cluster import events
+from server.simulator.cluster.commands import OPERATIONS
+from server.simulator.cluster.messages import ClientReply, ClientRequest, NodeId
+from server.simulator.cluster.settings import SECOND, Settings
 from server.work import BoundedCache
 
 if TYPE_CHECKING:
-    from server.account.account import Account
+    from server.observers.analysis.account import Account
 
 SAMPLE_US = SECOND
 """The least time between two samples of the traffic, and between two updates of the `trend`."""

@@ -4,20 +4,20 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from server.captions.base import CRASH_US
-from server.captions.moments import Moments
-from server.captions.operations import CONFIRMING, COPYING, SAVING
-from server.cluster import events
-from server.cluster.events import Event
-from server.cluster.messages import ClientReply
-from server.cluster.phrases import duration
-from server.cluster.protocols.backlog.messages import OffsetReport, StreamedWrites
-from server.guarantees import Finding
-from server.narration import backlog
-from server.narration.client_names import Sentence
-from server.narration.operation_words import noun_of, some, verb_for
-from server.narration.words import Telling, info
-from server.schema import Operation
+from server.observers.captions.base import CRASH_US
+from server.observers.captions.moments import Moments
+from server.observers.captions.operations import CONFIRMING, COPYING, SAVING
+from server.observers.guarantees import Finding
+from server.observers.narration import backlog
+from server.observers.narration.client_names import Sentence
+from server.observers.narration.operation_words import noun_of, some, verb_for
+from server.observers.narration.words import Telling, info
+from server.observers.schema import Operation
+from server.simulator.cluster import events
+from server.simulator.cluster.events import Event
+from server.simulator.cluster.messages import ClientReply
+from server.simulator.cluster.phrases import duration
+from server.simulator.cluster.protocols.backlog.messages import OffsetReport, StreamedWrites
 
 _ONCE_PER_MASTER = ("sdown", "odown", "demotes")
 """Steps that every Sentinel takes. The first to do so stands for all."""

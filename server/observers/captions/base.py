@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from typing import Any, NamedTuple
 
-from server.account.account import Account
-from server.captions.cues import FIRST, Cue, chained, end_us, make_cue, remaining
-from server.cluster.events import Event
-from server.narration.client_names import Sentence, spellings
-from server.schema import ClusterState, MessageState, ReplicaState
-from server.view.lookups import replica_of
+from server.observers.analysis.account import Account
+from server.observers.captions.cues import FIRST, Cue, chained, end_us, make_cue, remaining
+from server.observers.narration.client_names import Sentence, spellings
+from server.observers.schema import ClusterState, MessageState, ReplicaState
+from server.observers.view.lookups import replica_of
+from server.simulator.cluster.events import Event
 
 HOLD_US = 220_000
 """How long the last cue of a chain lasts, in virtual time."""

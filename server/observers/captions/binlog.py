@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from server.captions.base import LOSS_US
-from server.captions.moments import Moments
-from server.cluster import events
-from server.guarantees import Finding
-from server.narration.binlog import trouble
-from server.narration.maintenance import is_covered
+from server.observers.captions.base import LOSS_US
+from server.observers.captions.moments import Moments
+from server.observers.guarantees import Finding
+from server.observers.narration.binlog import trouble
+from server.observers.narration.maintenance import is_covered
+from server.simulator.cluster import events
 
 _TROUBLES = (
     events.ErrantWritten, events.ReplicationStopped, events.StandbyDiverged, events.RelayLogAwaited,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
-from server.captions.base import Topic
+from server.observers.captions.base import Topic
 
 
 @dataclass(slots=True)

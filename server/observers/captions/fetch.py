@@ -5,20 +5,20 @@ from __future__ import annotations
 from collections.abc import Sequence
 from functools import cached_property
 
-from server.captions.base import CRASH_US
-from server.captions.moments import Moments
-from server.captions.operations import CONFIRMING, COPYING, SAVING
-from server.cluster import events
-from server.cluster.events import Event
-from server.cluster.messages import ClientReply
-from server.cluster.phrases import assignment, conjugated, mention
-from server.cluster.protocols.fetch.messages import CONTROLLER, Fetch, Records
-from server.guarantees import Finding
-from server.narration.client_names import Sentence
-from server.narration.fetch import ERRORS, decision, watermark_truncation
-from server.narration.operation_words import noun_of
-from server.narration.words import entry_text, listed
-from server.schema import Operation
+from server.observers.captions.base import CRASH_US
+from server.observers.captions.moments import Moments
+from server.observers.captions.operations import CONFIRMING, COPYING, SAVING
+from server.observers.guarantees import Finding
+from server.observers.narration.client_names import Sentence
+from server.observers.narration.fetch import ERRORS, decision, watermark_truncation
+from server.observers.narration.operation_words import noun_of
+from server.observers.narration.words import entry_text, listed
+from server.observers.schema import Operation
+from server.simulator.cluster import events
+from server.simulator.cluster.events import Event
+from server.simulator.cluster.messages import ClientReply
+from server.simulator.cluster.phrases import assignment, conjugated, mention
+from server.simulator.cluster.protocols.fetch.messages import CONTROLLER, Fetch, Records
 
 
 class FetchMoments(Moments):

@@ -6,8 +6,8 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from server.captions.cues import Cue, reading_ms
-from server.cluster.phrases import outside_data, sentences_of
+from server.observers.captions.cues import Cue, reading_ms
+from server.simulator.cluster.phrases import outside_data, sentences_of
 
 _PARTICULARS = re.compile(r"\b[A-Z]\b|\S*\d\S*|\band\b|\W")
 """Nodes, numbers and what joins them: all that may differ when a sentence is said again."""

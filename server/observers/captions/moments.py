@@ -18,18 +18,26 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import Any
 
-from server.account.account import Account
-from server.account.answers import Tie
-from server.account.history import majority_of
-from server.captions.base import CRASH_US, HOLD_US, LOSS_US, Topic
-from server.captions.cues import chained, cue_at, end_us, make_cue, remaining
-from server.captions.operations import OperationMoments
-from server.captions.status import different_results
-from server.cluster import events
-from server.cluster.commands import TimeOut
-from server.cluster.events import Event
-from server.cluster.families import family_of
-from server.cluster.messages import (
+from server.observers.analysis.account import Account
+from server.observers.analysis.answers import Tie
+from server.observers.analysis.history import majority_of
+from server.observers.captions.base import CRASH_US, HOLD_US, LOSS_US, Topic
+from server.observers.captions.cues import chained, cue_at, end_us, make_cue, remaining
+from server.observers.captions.operations import OperationMoments
+from server.observers.captions.status import different_results
+from server.observers.guarantees import Finding
+from server.observers.language.facts import replicas_of
+from server.observers.mechanisms import gaps, losses
+from server.observers.narration import maintenance, reasons
+from server.observers.narration.operation_words import noun_of, results_of, some, verb_for, writes_of
+from server.observers.narration.regions import cut_off, switch
+from server.observers.narration.words import opening
+from server.observers.schema import ClusterState
+from server.simulator.cluster import events
+from server.simulator.cluster.commands import TimeOut
+from server.simulator.cluster.events import Event
+from server.simulator.cluster.families import family_of
+from server.simulator.cluster.messages import (
     AppendEntries,
     AppendEntriesReply,
     ClientReply,
@@ -37,15 +45,7 @@ from server.cluster.messages import (
     RequestVote,
     RequestVoteReply,
 )
-from server.cluster.phrases import counted, them
-from server.guarantees import Finding
-from server.language.facts import replicas_of
-from server.mechanisms import gaps, losses
-from server.narration import maintenance, reasons
-from server.narration.operation_words import noun_of, results_of, some, verb_for, writes_of
-from server.narration.regions import cut_off, switch
-from server.narration.words import opening
-from server.schema import ClusterState
+from server.simulator.cluster.phrases import counted, them
 
 _ONLY_FOR_OPERATION = frozenset({ClientRequest, ClientReply, AppendEntriesReply})
 """Messages that get a caption only while an operation is being told."""

@@ -5,25 +5,14 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from server.account.account import Account
-from server.account.answers import Grounds
-from server.captions.base import HOLD_US, LOSS_US, ROUTINE, CaptionBase, Topic
-from server.captions.cues import Cue
-from server.cluster import events
-from server.cluster.acknowledge import policy_and_level
-from server.cluster.events import Event
-from server.cluster.messages import (
-    AppendEntries,
-    AppendEntriesReply,
-    ClientReply,
-    ClientRequest,
-    LogEntry,
-)
-from server.cluster.phrases import assignment, capital, duration, mention
-from server.mechanisms import acknowledgements, gaps
-from server.narration import reasons
-from server.narration.client_names import Naming, Sentence
-from server.narration.operation_words import (
+from server.observers.analysis.account import Account
+from server.observers.analysis.answers import Grounds
+from server.observers.captions.base import HOLD_US, LOSS_US, ROUTINE, CaptionBase, Topic
+from server.observers.captions.cues import Cue
+from server.observers.mechanisms import acknowledgements, gaps
+from server.observers.narration import reasons
+from server.observers.narration.client_names import Naming, Sentence
+from server.observers.narration.operation_words import (
     ending,
     noun_of,
     request_of,
@@ -32,10 +21,21 @@ from server.narration.operation_words import (
     verb_for,
     writes_of,
 )
-from server.narration.standbys import ANSWERS
-from server.schema import ClusterState, Operation
-from server.systems import system_named
-from server.view.lookups import is_asked
+from server.observers.narration.standbys import ANSWERS
+from server.observers.schema import ClusterState, Operation
+from server.observers.view.lookups import is_asked
+from server.simulator.cluster import events
+from server.simulator.cluster.acknowledge import policy_and_level
+from server.simulator.cluster.events import Event
+from server.simulator.cluster.messages import (
+    AppendEntries,
+    AppendEntriesReply,
+    ClientReply,
+    ClientRequest,
+    LogEntry,
+)
+from server.simulator.cluster.phrases import assignment, capital, duration, mention
+from server.simulator.systems import system_named
 
 BURST_US = 300_000
 """Operations of the same kind that start closer together than this pass at normal speed."""

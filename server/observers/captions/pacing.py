@@ -10,12 +10,12 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from server.captions.cues import Cue, cue_at, pace
-from server.cluster import events
-from server.cluster.events import Event
-from server.cluster.protocols.votes.read_index import ReadIndexReply, ReadIndexRequest
-from server.schema import ClusterState
-from server.view.lookups import is_asked, replica_of
+from server.observers.captions.cues import Cue, cue_at, pace
+from server.observers.schema import ClusterState
+from server.observers.view.lookups import is_asked, replica_of
+from server.simulator.cluster import events
+from server.simulator.cluster.events import Event
+from server.simulator.cluster.protocols.votes.read_index import ReadIndexReply, ReadIndexRequest
 
 Pace = dict[str, Any]
 """A stretch of time with one speed, and those that follow it: see `PaceState` in `schema.py`."""

@@ -4,19 +4,17 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from server.account.account import Account
-from server.account.answers import Obstacle, UnsentWrite
-from server.account.news import News
-from server.account.subject import orphan
-from server.cluster import events
-from server.cluster.phrases import assignment, capital, counted, mention, plural
-from server.guarantees import Life
-from server.language.facts import replicas_of
-from server.mechanisms import gaps, losses
-from server.mechanisms.reads import lost_write
-from server.narration import reasons
-from server.narration.client_names import Naming, Sentence
-from server.narration.operation_words import (
+from server.observers.analysis.account import Account
+from server.observers.analysis.answers import Obstacle, UnsentWrite
+from server.observers.analysis.news import News
+from server.observers.analysis.subject import orphan
+from server.observers.guarantees import Life
+from server.observers.language.facts import replicas_of
+from server.observers.mechanisms import gaps, losses
+from server.observers.mechanisms.reads import lost_write
+from server.observers.narration import reasons
+from server.observers.narration.client_names import Naming, Sentence
+from server.observers.narration.operation_words import (
     NAMES_MAX,
     ending,
     noun_of,
@@ -25,8 +23,10 @@ from server.narration.operation_words import (
     some,
     verb_for,
 )
-from server.narration.words import listed, opening
-from server.schema import ClusterState, Operation
+from server.observers.narration.words import listed, opening
+from server.observers.schema import ClusterState, Operation
+from server.simulator.cluster import events
+from server.simulator.cluster.phrases import assignment, capital, counted, mention, plural
 
 _ALL = ("both", *(f"all {count}" for count in ("three", "four", "five", "six", "seven", "eight", "nine")))
 """The words for all of two nodes, of three, and so on."""

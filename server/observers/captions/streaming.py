@@ -4,22 +4,22 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from server.captions.base import CRASH_US, Topic
-from server.captions.cues import FIRST
-from server.captions.moments import Moments
-from server.captions.operations import ANSWERING
-from server.cluster import events
-from server.cluster.actor_profiles import INDEX
-from server.cluster.events import Event
-from server.cluster.messages import AppendEntriesReply, CancelRequest, ClientReply
-from server.cluster.phrases import mention
-from server.guarantees import Finding
-from server.narration.agents import DEMOTIONS, decision, key_sentence
-from server.narration.client_names import Sentence
-from server.narration.search_index import index_news
-from server.narration.words import labels
-from server.schema import Operation
-from server.view.lookups import replica_of
+from server.observers.captions.base import CRASH_US, Topic
+from server.observers.captions.cues import FIRST
+from server.observers.captions.moments import Moments
+from server.observers.captions.operations import ANSWERING
+from server.observers.guarantees import Finding
+from server.observers.narration.agents import DEMOTIONS, decision, key_sentence
+from server.observers.narration.client_names import Sentence
+from server.observers.narration.search_index import index_news
+from server.observers.narration.words import labels
+from server.observers.schema import Operation
+from server.observers.view.lookups import replica_of
+from server.simulator.cluster import events
+from server.simulator.cluster.actor_profiles import INDEX
+from server.simulator.cluster.events import Event
+from server.simulator.cluster.messages import AppendEntriesReply, CancelRequest, ClientReply
+from server.simulator.cluster.phrases import mention
 
 
 class StreamingMoments(Moments):

@@ -5,22 +5,22 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from server.account.account import Account
-from server.account.news import NEWSWORTHY, News
-from server.account.subject import orphan
-from server.captions.status import Status, of_cluster, of_losses, of_operation
-from server.cluster import commands, events
-from server.cluster.events import Event
-from server.cluster.phrases import capital
-from server.guarantees import Finding
-from server.mechanisms.gaps import unsent_copies
-from server.narration import Telling, reasons
-from server.narration.client_names import Naming, Sentence, spellings
-from server.narration.operation_words import some, verb_for
-from server.narration.regions import cut_off, switch
-from server.narration.words import named
-from server.schema import ClusterState
-from server.systems.wording import Wording
+from server.observers.analysis.account import Account
+from server.observers.analysis.news import NEWSWORTHY, News
+from server.observers.analysis.subject import orphan
+from server.observers.captions.status import Status, of_cluster, of_losses, of_operation
+from server.observers.guarantees import Finding
+from server.observers.mechanisms.gaps import unsent_copies
+from server.observers.narration import Telling, reasons
+from server.observers.narration.client_names import Naming, Sentence, spellings
+from server.observers.narration.operation_words import some, verb_for
+from server.observers.narration.regions import cut_off, switch
+from server.observers.narration.words import named
+from server.observers.schema import ClusterState
+from server.simulator.cluster import commands, events
+from server.simulator.cluster.events import Event
+from server.simulator.cluster.phrases import capital
+from server.simulator.systems.wording import Wording
 
 OPERATIONS_MAX = 4
 """Under load, one crash can lose hundreds of writes."""

@@ -18,13 +18,13 @@ the order that an event passes through them:
 - `histories/`: reads histories from files, for `python -m server check`.
 """
 
-from server.guarantees.findings import Finding, Verdict
-from server.guarantees.histories import HistoryError, run_check
-from server.guarantees.judges import Judges
-from server.guarantees.ledger import Life
-from server.guarantees.linearizability import HistoryOperation, KeyVerdict, check_history, check_key
-from server.guarantees.live import as_history
-from server.guarantees.reads import ReadJudgement
+from server.observers.guarantees.findings import Finding, Verdict
+from server.observers.guarantees.histories import HistoryError, run_check
+from server.observers.guarantees.judges import Judges
+from server.observers.guarantees.ledger import Life
+from server.observers.guarantees.linearizability import HistoryOperation, KeyVerdict, check_history, check_key
+from server.observers.guarantees.live import as_history
+from server.observers.guarantees.reads import ReadJudgement
 
 __all__ = [
     "Finding",

@@ -10,10 +10,10 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
-from server.cluster.phrases import counted
-from server.guarantees.findings import Verdict, seconds
-from server.guarantees.ledger import Life
-from server.guarantees.observed import ObservedCluster
+from server.observers.guarantees.findings import Verdict, seconds
+from server.observers.guarantees.ledger import Life
+from server.observers.guarantees.observed import ObservedCluster
+from server.simulator.cluster.phrases import counted
 
 _TITLE = "Available"
 

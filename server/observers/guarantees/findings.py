@@ -6,7 +6,7 @@ import warnings
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from server.cluster.phrases import assignment, counted, duration, mention, timestamp
+from server.simulator.cluster.phrases import assignment, counted, duration, mention, timestamp
 
 __all__ = ["Finding", "Promise", "Verdict", "counted", "seconds", "value_text"]
 

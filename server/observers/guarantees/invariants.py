@@ -17,13 +17,19 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
-from server.cluster.families import family_of
-from server.cluster.functions import Computed
-from server.cluster.messages import LogEntry, NodeId
-from server.cluster.phrases import assignment, counted
-from server.guarantees.findings import Finding, Promise, promised
-from server.guarantees.observed import ObservedCluster, ObservedReplica, ObservedShard, Record, is_same
-from server.guarantees.segments import Lineage, LogSegment
+from server.observers.guarantees.findings import Finding, Promise, promised
+from server.observers.guarantees.observed import (
+    ObservedCluster,
+    ObservedReplica,
+    ObservedShard,
+    Record,
+    is_same,
+)
+from server.observers.guarantees.segments import Lineage, LogSegment
+from server.simulator.cluster.families import family_of
+from server.simulator.cluster.functions import Computed
+from server.simulator.cluster.messages import LogEntry, NodeId
+from server.simulator.cluster.phrases import assignment, counted
 
 
 @dataclass(slots=True)

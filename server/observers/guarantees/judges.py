@@ -6,19 +6,19 @@ from collections import deque
 from collections.abc import Callable
 from typing import Any
 
-from server.cluster import events
-from server.cluster.functions import Computed, first_result
-from server.cluster.messages import LogEntry
-from server.guarantees.availability import Availability
-from server.guarantees.findings import Finding, Verdict
-from server.guarantees.invariants import Invariants
-from server.guarantees.ledger import Ledger, Life
-from server.guarantees.linearizability import KeyVerdict
-from server.guarantees.live import LiveLinearizability
-from server.guarantees.observed import Copy, ObservedCluster, ObservedReplica, ObservedShard, Record
-from server.guarantees.reads import ReadJudgement, Reads
-from server.guarantees.sessions import Sessions
-from server.guarantees.traffic import Traffic
+from server.observers.guarantees.availability import Availability
+from server.observers.guarantees.findings import Finding, Verdict
+from server.observers.guarantees.invariants import Invariants
+from server.observers.guarantees.ledger import Ledger, Life
+from server.observers.guarantees.linearizability import KeyVerdict
+from server.observers.guarantees.live import LiveLinearizability
+from server.observers.guarantees.observed import Copy, ObservedCluster, ObservedReplica, ObservedShard, Record
+from server.observers.guarantees.reads import ReadJudgement, Reads
+from server.observers.guarantees.sessions import Sessions
+from server.observers.guarantees.traffic import Traffic
+from server.simulator.cluster import events
+from server.simulator.cluster.functions import Computed, first_result
+from server.simulator.cluster.messages import LogEntry
 
 BREACHES_KEPT = 200
 """Number of findings of broken promises kept as evidence."""

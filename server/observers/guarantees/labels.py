@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from server.cluster.given_logs import NO_LOGS
-from server.cluster.phrases import counted
-from server.guarantees.judges import Judges
+from server.observers.guarantees.judges import Judges
+from server.simulator.cluster.given_logs import NO_LOGS
+from server.simulator.cluster.phrases import counted
 
 _WORDS = {
     "durable": ("An OK means the write is safe", "Nothing lost"),

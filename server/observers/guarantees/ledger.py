@@ -18,22 +18,22 @@ from __future__ import annotations
 from bisect import bisect_left, insort
 from dataclasses import dataclass, field
 
-from server.cluster.events import OperationStarted
-from server.cluster.functions import FunctionCall, first_result
-from server.cluster.given_logs import NO_LOGS
-from server.cluster.messages import ClientId, LogEntry, NodeId
-from server.cluster.phrases import counted, entry_label, mention
-from server.guarantees.findings import Finding, Verdict, seconds
-from server.guarantees.losses import Loss, evidence, loss_of
-from server.guarantees.observed import (
+from server.observers.guarantees.findings import Finding, Verdict, seconds
+from server.observers.guarantees.losses import Loss, evidence, loss_of
+from server.observers.guarantees.observed import (
     ObservedCluster,
     ObservedReplica,
     ObservedShard,
     Record,
 )
-from server.guarantees.scan import Scan
-from server.guarantees.schema import LifeEntry, LifeLine
-from server.guarantees.segments import ForgottenWrite, ForgottenWrites, LogSegment
+from server.observers.guarantees.scan import Scan
+from server.observers.guarantees.schema import LifeEntry, LifeLine
+from server.observers.guarantees.segments import ForgottenWrite, ForgottenWrites, LogSegment
+from server.simulator.cluster.events import OperationStarted
+from server.simulator.cluster.functions import FunctionCall, first_result
+from server.simulator.cluster.given_logs import NO_LOGS
+from server.simulator.cluster.messages import ClientId, LogEntry, NodeId
+from server.simulator.cluster.phrases import counted, entry_label, mention
 
 UNANSWERED_KEPT = 1_000
 """How many old writes without an answer stay known. Such a write may take effect at any later time."""

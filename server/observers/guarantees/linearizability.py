@@ -40,9 +40,9 @@ from itertools import pairwise
 from math import inf
 from typing import NamedTuple
 
-from server.cluster.phrases import mention
-from server.guarantees.process_order import OrderedSearch, has_value_order
-from server.guarantees.search import RegisterAccess, Search
+from server.observers.guarantees.process_order import OrderedSearch, has_value_order
+from server.observers.guarantees.search import RegisterAccess, Search
+from server.simulator.cluster.phrases import mention
 
 EXPLORED_MAX = 20_000_000
 """Possibilities tried for one key before it counts as undecided: about ten seconds."""

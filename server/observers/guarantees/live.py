@@ -18,15 +18,21 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from itertools import takewhile
 
-from server.cluster.events import EntryApplied, EntryRevealed
-from server.cluster.functions import FunctionCall, first_result
-from server.cluster.messages import LogEntry
-from server.cluster.phrases import counted, mention
-from server.guarantees.findings import PARTLY_CHECKED, Finding, Verdict
-from server.guarantees.ledger import Ledger, Life
-from server.guarantees.linearizability import HistoryOperation, KeyVerdict, check_key
-from server.guarantees.observed import ObservedCluster, ObservedReplica, ObservedShard, Record, is_same
-from server.guarantees.scan import Scan
+from server.observers.guarantees.findings import PARTLY_CHECKED, Finding, Verdict
+from server.observers.guarantees.ledger import Ledger, Life
+from server.observers.guarantees.linearizability import HistoryOperation, KeyVerdict, check_key
+from server.observers.guarantees.observed import (
+    ObservedCluster,
+    ObservedReplica,
+    ObservedShard,
+    Record,
+    is_same,
+)
+from server.observers.guarantees.scan import Scan
+from server.simulator.cluster.events import EntryApplied, EntryRevealed
+from server.simulator.cluster.functions import FunctionCall, first_result
+from server.simulator.cluster.messages import LogEntry
+from server.simulator.cluster.phrases import counted, mention
 
 EXPLORED_LIVE_MAX = 30_000
 """Possibilities tried for one key during a run."""

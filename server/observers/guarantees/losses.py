@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Literal, NamedTuple
 
-from server.cluster.messages import NodeId
-from server.guarantees.findings import seconds
-from server.guarantees.observed import Copy, ObservedCluster, ObservedMachine, ObservedShard, Record
+from server.observers.guarantees.findings import seconds
+from server.observers.guarantees.observed import Copy, ObservedCluster, ObservedMachine, ObservedShard, Record
+from server.simulator.cluster.messages import NodeId
 
 if TYPE_CHECKING:
-    from server.guarantees.ledger import Life
+    from server.observers.guarantees.ledger import Life
 
 LossReason = Literal[
     "forgotten", "never logged", "disks gone", "leader wiped", "errant", "own loss", "already replaced",

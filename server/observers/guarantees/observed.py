@@ -15,9 +15,9 @@ from bisect import bisect_left, bisect_right, insort
 from collections.abc import Container
 from dataclasses import dataclass, field
 
-from server.cluster.messages import Address, LogEntry, NodeId
-from server.guarantees.scan import Scan
-from server.guarantees.segments import Lineage, LogSegment
+from server.observers.guarantees.scan import Scan
+from server.observers.guarantees.segments import Lineage, LogSegment
+from server.simulator.cluster.messages import Address, LogEntry, NodeId
 
 _FORGOTTEN = "forgotten"
 """The kind of an entry whose content is no longer known."""

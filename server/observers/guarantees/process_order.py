@@ -11,7 +11,7 @@ from __future__ import annotations
 from heapq import heappop, heappush
 from math import inf
 
-from server.guarantees.search import UNSEEN, Configuration, RegisterAccess, Search
+from server.observers.guarantees.search import UNSEEN, Configuration, RegisterAccess, Search
 
 
 def has_value_order(

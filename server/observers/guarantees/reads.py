@@ -18,14 +18,14 @@ from __future__ import annotations
 from bisect import bisect_right
 from dataclasses import dataclass, field
 
-from server.cluster.events import ReadAnswered
-from server.cluster.functions import first_result, is_call
-from server.cluster.messages import NodeId
-from server.cluster.phrases import EXACT, counted, duration, mention
-from server.guarantees.findings import Finding, Promise, promised, seconds, value_text
-from server.guarantees.ledger import Ledger, Life, Shown
-from server.guarantees.observed import ObservedCluster, ObservedReplica, ObservedShard, Record
-from server.guarantees.segments import OUT_OF_ORDER_MAX
+from server.observers.guarantees.findings import Finding, Promise, promised, seconds, value_text
+from server.observers.guarantees.ledger import Ledger, Life, Shown
+from server.observers.guarantees.observed import ObservedCluster, ObservedReplica, ObservedShard, Record
+from server.observers.guarantees.segments import OUT_OF_ORDER_MAX
+from server.simulator.cluster.events import ReadAnswered
+from server.simulator.cluster.functions import first_result, is_call
+from server.simulator.cluster.messages import NodeId
+from server.simulator.cluster.phrases import EXACT, counted, duration, mention
 
 
 @dataclass(slots=True)

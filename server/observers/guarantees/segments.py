@@ -11,7 +11,7 @@ from bisect import bisect_left, bisect_right
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from server.cluster.messages import ClientId
+from server.simulator.cluster.messages import ClientId
 
 OUT_OF_ORDER_MAX = 1_000
 """Maximum number of answers to writes that overtake each other: more than all clients can have open."""

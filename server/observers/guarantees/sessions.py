@@ -25,11 +25,11 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
-from server.cluster.messages import ClientId
-from server.guarantees.findings import Finding, Promise, promised, seconds, value_text
-from server.guarantees.ledger import Ledger, Life, Shown
-from server.guarantees.observed import ObservedCluster, ObservedShard, Record
-from server.guarantees.segments import ForgottenWrites
+from server.observers.guarantees.findings import Finding, Promise, promised, seconds, value_text
+from server.observers.guarantees.ledger import Ledger, Life, Shown
+from server.observers.guarantees.observed import ObservedCluster, ObservedShard, Record
+from server.observers.guarantees.segments import ForgottenWrites
+from server.simulator.cluster.messages import ClientId
 
 _LATE_SEARCH_MAX = 200
 """Number of a client's latest writes that are compared with an entry that arrived late."""

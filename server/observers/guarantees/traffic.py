@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
-from server.guarantees.ledger import Life
+from server.observers.guarantees.ledger import Life
 
 _PRECISION_BITS = 8
 """Waiting times are kept to this many binary digits, which is within 1 %."""

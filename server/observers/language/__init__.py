@@ -12,17 +12,24 @@ Write(key='x', value='1', client='2', to=None, replication=None)
 'latency A -> B 400ms'
 >>> parse("kill leeder")
 Traceback (most recent call last):
-server.language.words.LanguageError: 'leeder' isn't a node. ... Did you mean leader?
+server.observers.language.words.LanguageError: 'leeder' isn't a node. ... Did you mean leader?
 """
 
-from server.language.evaluation import Expression, Watch
-from server.language.expressions import compile_condition, compile_expression
-from server.language.grammar import Directive, Expect, ExpectRefusal, Wait, WaitUntil, grammar
-from server.language.help import help_text, main
-from server.language.lines import Completion, complete, parse, parse_saved, print_command, script_text
-from server.language.matches import Match, compile_match
-from server.language.settings import print_value, read_setting
-from server.language.words import LanguageError, evened, print_time, read_time
+from server.observers.language.evaluation import Expression, Watch
+from server.observers.language.expressions import compile_condition, compile_expression
+from server.observers.language.grammar import Directive, Expect, ExpectRefusal, Wait, WaitUntil, grammar
+from server.observers.language.help import help_text, main
+from server.observers.language.lines import (
+    Completion,
+    complete,
+    parse,
+    parse_saved,
+    print_command,
+    script_text,
+)
+from server.observers.language.matches import Match, compile_match
+from server.observers.language.settings import print_value, read_setting
+from server.observers.language.words import LanguageError, evened, print_time, read_time
 
 __all__ = [
     "Completion",

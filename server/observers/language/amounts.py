@@ -6,9 +6,8 @@ import re
 from collections.abc import Callable, Iterable
 from fractions import Fraction
 
-from server.cluster.settings import LIMITS, SECOND
-from server.language.cursor import Cursor, Word, wrong
-from server.language.words import (
+from server.observers.language.cursor import Cursor, Word, wrong
+from server.observers.language.words import (
     TIME_UNITS_US,
     LanguageError,
     check_number,
@@ -16,6 +15,7 @@ from server.language.words import (
     read_time,
     shown,
 )
+from server.simulator.cluster.settings import LIMITS, SECOND
 
 _UNIT = "|".join(TIME_UNITS_US)
 _PER = rf" ?(?:/ ?|(?<= )(?:per|an?) )({_UNIT})"

@@ -10,10 +10,10 @@ import re
 from collections.abc import Iterable, Sequence
 from typing import Any, NamedTuple
 
-from server.cluster.actor_profiles import ACTORS
-from server.language.typography import ARROW, IN_QUOTES, SPACE, plain
-from server.language.words import LanguageError, shown, suggestion
-from server.systems import TEXTBOOK, System
+from server.observers.language.typography import ARROW, IN_QUOTES, SPACE, plain
+from server.observers.language.words import LanguageError, shown, suggestion
+from server.simulator.cluster.actor_profiles import ACTORS
+from server.simulator.systems import TEXTBOOK, System
 
 _WORD = re.compile(rf"{ARROW}|[|;]|(?:{IN_QUOTES}|(?!{ARROW})[^{SPACE}|;])+")
 _IN_QUOTES = re.compile(IN_QUOTES)

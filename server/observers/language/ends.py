@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from server.cluster.actor_profiles import ACTORS, find_actor, members_of
-from server.cluster.commands import REGION, region_named
-from server.cluster.phrases import capital
-from server.cluster.quoting import quoted
-from server.cluster.settings import LIMITS, NODE_LETTERS
-from server.language.cursor import Cursor, Values, Word, wrong
-from server.language.spellings import NODE_NOUNS, ROLES
-from server.language.texts import read_region
-from server.language.words import LanguageError, shown
+from server.observers.language.cursor import Cursor, Values, Word, wrong
+from server.observers.language.spellings import NODE_NOUNS, ROLES
+from server.observers.language.texts import read_region
+from server.observers.language.words import LanguageError, shown
+from server.simulator.cluster.actor_profiles import ACTORS, find_actor, members_of
+from server.simulator.cluster.commands import REGION, region_named
+from server.simulator.cluster.phrases import capital
+from server.simulator.cluster.quoting import quoted
+from server.simulator.cluster.settings import LIMITS, NODE_LETTERS
 
 ONE = ("leader", "freshest", "stalest")
 SEVERAL = ("leader", "followers", "freshest", "stalest")

@@ -1,6 +1,6 @@
 """Evaluation of expressions: the closures they're made of, and the memory of `ever`, `always` and `held`.
 
-The parser (`server.language.expressions`) resolves names and kinds; the code here runs after every event.
+The parser (`server.observers.language.expressions`) resolves names and kinds; the code here runs after every event.
 A value that doesn't exist yet is `None`. It equals only `none`, it's neither less nor greater than anything,
 and arithmetic with it gives `None`. So waiting for something that hasn't started is no error.
 """
@@ -14,12 +14,9 @@ from dataclasses import dataclass, field
 from fractions import Fraction
 from typing import Any, NamedTuple
 
-from server.cluster.commands import CommandRefused
-from server.cluster.quoting import quoted
-from server.cluster.settings import LIMITS
-from server.language.facts import Facts
-from server.language.typography import text_of
-from server.language.vocabulary import (
+from server.observers.language.facts import Facts
+from server.observers.language.typography import text_of
+from server.observers.language.vocabulary import (
     FIELDS,
     LINK,
     LOG,
@@ -34,7 +31,18 @@ from server.language.vocabulary import (
     TIME,
     Kind,
 )
-from server.language.words import DIGITS_MAX, LanguageError, Token, print_time, read_time, shown, suggestion
+from server.observers.language.words import (
+    DIGITS_MAX,
+    LanguageError,
+    Token,
+    print_time,
+    read_time,
+    shown,
+    suggestion,
+)
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.quoting import quoted
+from server.simulator.cluster.settings import LIMITS
 
 VALUES_SHOWN = 8
 """The most values that explain a failed condition."""

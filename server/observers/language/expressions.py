@@ -12,13 +12,11 @@ from collections.abc import Callable
 from operator import methodcaller
 from typing import Any, NamedTuple
 
-from server.cluster.actor_profiles import find_actor
-from server.cluster.settings import NODE_LETTERS, SETTINGS
-from server.language import evaluation
-from server.language.evaluation import COMPARISONS, Expression, Part, Run, Watch, constant
-from server.language.spellings import ROLES
-from server.language.typography import text_of
-from server.language.vocabulary import (
+from server.observers.language import evaluation
+from server.observers.language.evaluation import COMPARISONS, Expression, Part, Run, Watch, constant
+from server.observers.language.spellings import ROLES
+from server.observers.language.typography import text_of
+from server.observers.language.vocabulary import (
     CALLS,
     END,
     FACTS,
@@ -35,7 +33,7 @@ from server.language.vocabulary import (
     TRUTH,
     Kind,
 )
-from server.language.words import (
+from server.observers.language.words import (
     LanguageError,
     Token,
     TokenReader,
@@ -45,6 +43,8 @@ from server.language.words import (
     shown,
     suggestion,
 )
+from server.simulator.cluster.actor_profiles import find_actor
+from server.simulator.cluster.settings import NODE_LETTERS, SETTINGS
 
 
 def compile_expression(text: str) -> Expression:

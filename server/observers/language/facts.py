@@ -1,7 +1,7 @@
 """The facts about a run that expressions can use.
 
 `Facts` reads the state document and the judges' counts; it never touches the cluster itself. The table of
-facts, with their names and kinds, is in `server.language.vocabulary`.
+facts, with their names and kinds, is in `server.observers.language.vocabulary`.
 
 A value that doesn't exist yet (no leader, no read so far) is `None`, written `none`. Naming something that
 isn't there (`node(H)` in a cluster of three, `op(99)`) raises `CommandRefused` instead.
@@ -13,13 +13,8 @@ from collections.abc import Callable, Iterator
 from operator import itemgetter
 from typing import Any
 
-from server.cluster.actor_profiles import ACTORS
-from server.cluster.commands import CommandRefused
-from server.cluster.phrases import no_such_region
-from server.cluster.settings import SECOND, SETTINGS
-from server.cluster.shards.routing import Routing, no_such_shard
-from server.guarantees import Judges
-from server.schema import (
+from server.observers.guarantees import Judges
+from server.observers.schema import (
     ClientState,
     ClusterState,
     LinkState,
@@ -28,6 +23,11 @@ from server.schema import (
     RegionState,
     ReplicaState,
 )
+from server.simulator.cluster.actor_profiles import ACTORS
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.phrases import no_such_region
+from server.simulator.cluster.settings import SECOND, SETTINGS
+from server.simulator.cluster.shards.routing import Routing, no_such_shard
 
 _PROGRESS = itemgetter("term", "applied_index")
 

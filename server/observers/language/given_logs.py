@@ -6,18 +6,7 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
-from server.cluster.commands import refuse
-from server.cluster.given_logs import (
-    HIGHEST,
-    NO_LOGS,
-    NOTHING,
-    check_count,
-    check_logs,
-    check_terms,
-    is_stored,
-)
-from server.cluster.settings import NODE_LETTERS
-from server.language.log_cells import (
+from server.observers.language.log_cells import (
     Cell,
     Order,
     check_lone_pairs,
@@ -29,9 +18,20 @@ from server.language.log_cells import (
     terms_in,
     words_of,
 )
-from server.language.log_lines import NODE_WORDS, Line, plain, split_lines, split_text
-from server.language.log_rows import Kind, kind_of_key, kinds_of
-from server.language.words import shown
+from server.observers.language.log_lines import NODE_WORDS, Line, plain, split_lines, split_text
+from server.observers.language.log_rows import Kind, kind_of_key, kinds_of
+from server.observers.language.words import shown
+from server.simulator.cluster.commands import refuse
+from server.simulator.cluster.given_logs import (
+    HIGHEST,
+    NO_LOGS,
+    NOTHING,
+    check_count,
+    check_logs,
+    check_terms,
+    is_stored,
+)
+from server.simulator.cluster.settings import NODE_LETTERS
 
 NAME_CHARACTERS_MAX = 40
 _TERM = re.compile(

@@ -10,11 +10,11 @@ import re
 from dataclasses import MISSING, dataclass, field, fields
 from typing import Any, Literal, NamedTuple
 
-from server.cluster import commands
-from server.cluster.commands import Command
-from server.cluster.settings import SECOND
-from server.language.evaluation import Expression
-from server.language.slots import SLOTS, Slot
+from server.observers.language.evaluation import Expression
+from server.observers.language.slots import SLOTS, Slot
+from server.simulator.cluster import commands
+from server.simulator.cluster.commands import Command
+from server.simulator.cluster.settings import SECOND
 
 
 @dataclass(frozen=True, slots=True)

@@ -4,15 +4,25 @@ from __future__ import annotations
 
 import sys
 
-from server.cluster.phrases import capital
-from server.cluster.settings import EXAMPLES, SETTINGS, Setting, Settings
-from server.language.grammar import GROUPS, ROWS, Row
-from server.language.settings import print_value
-from server.language.spellings import PHRASES
-from server.language.vocabulary import CALLS, CALLS_SAY, FACTS, FIELDS, LINK, LOG, NODE, OPERATION, Field
-from server.language.words import LanguageError, shown, suggestion
-from server.systems import PARAMETERS, SYSTEMS, System
-from server.systems.parameters import UNITS_US, AmountParameter, Parameter
+from server.observers.language.grammar import GROUPS, ROWS, Row
+from server.observers.language.settings import print_value
+from server.observers.language.spellings import PHRASES
+from server.observers.language.vocabulary import (
+    CALLS,
+    CALLS_SAY,
+    FACTS,
+    FIELDS,
+    LINK,
+    LOG,
+    NODE,
+    OPERATION,
+    Field,
+)
+from server.observers.language.words import LanguageError, shown, suggestion
+from server.simulator.cluster.phrases import capital
+from server.simulator.cluster.settings import EXAMPLES, SETTINGS, Setting, Settings
+from server.simulator.systems import PARAMETERS, SYSTEMS, System
+from server.simulator.systems.parameters import UNITS_US, AmountParameter, Parameter
 
 _FIELD_TITLES = {NODE: "Node fields", LOG: "Log fields", LINK: "Link fields", OPERATION: "Operation fields"}
 _TOPICS = ("commands", "settings", "facts", "systems", *GROUPS)

@@ -7,15 +7,15 @@ from itertools import groupby
 from string import Formatter
 from typing import Any, NamedTuple
 
-from server.cluster import commands as c
-from server.cluster.actor_profiles import ACTORS
-from server.cluster.functions import FunctionCall
-from server.cluster.phrases import EXACT, assignment, capital, duration, mention
-from server.language.grammar import Plain
-from server.language.lines import parse_saved, row_of
-from server.language.settings import print_value
-from server.narration.words import listed
-from server.systems import system_named
+from server.observers.language.grammar import Plain
+from server.observers.language.lines import parse_saved, row_of
+from server.observers.language.settings import print_value
+from server.observers.narration.words import listed
+from server.simulator.cluster import commands as c
+from server.simulator.cluster.actor_profiles import ACTORS
+from server.simulator.cluster.functions import FunctionCall
+from server.simulator.cluster.phrases import EXACT, assignment, capital, duration, mention
+from server.simulator.systems import system_named
 
 PHRASES_MAX = 2
 """More would be too long for a button."""

@@ -8,14 +8,12 @@ from dataclasses import fields
 from functools import lru_cache
 from typing import Any, Literal, NamedTuple
 
-from server.cluster.commands import CHANGES, Command, SetUpstream
-from server.cluster.settings import LIMITS, NODE_LETTERS
-from server.language.cursor import Cursor, Word, without_comment
-from server.language.grammar import ROWS, Directive, Expect, Row, SlotFields, Tail, WaitUntil
-from server.language.settings import as_set_command
-from server.language.spellings import respelled
-from server.language.typography import SPACE
-from server.language.words import (
+from server.observers.language.cursor import Cursor, Word, without_comment
+from server.observers.language.grammar import ROWS, Directive, Expect, Row, SlotFields, Tail, WaitUntil
+from server.observers.language.settings import as_set_command
+from server.observers.language.spellings import respelled
+from server.observers.language.typography import SPACE
+from server.observers.language.words import (
     LanguageError,
     TwoReadings,
     check_length,
@@ -24,7 +22,9 @@ from server.language.words import (
     shown,
     suggestion,
 )
-from server.systems import SYSTEMS, TEXTBOOK, System
+from server.simulator.cluster.commands import CHANGES, Command, SetUpstream
+from server.simulator.cluster.settings import LIMITS, NODE_LETTERS
+from server.simulator.systems import SYSTEMS, TEXTBOOK, System
 
 _BY_WORD: dict[str, list[Row]] = {}
 for _row in ROWS:

@@ -6,9 +6,9 @@ import re
 from collections.abc import Iterable, Sequence
 from typing import Any, Literal, NamedTuple
 
-from server.cluster.commands import refuse
-from server.cluster.given_logs import NOTHING
-from server.language.words import shown
+from server.observers.language.words import shown
+from server.simulator.cluster.commands import refuse
+from server.simulator.cluster.given_logs import NOTHING
 
 Order = Literal["index-first", "term-first"]
 """Which way round the numbers of a pair are."""

@@ -7,7 +7,7 @@ import unicodedata
 from collections import Counter
 from typing import Any, NamedTuple
 
-from server.cluster.commands import refuse
+from server.simulator.cluster.commands import refuse
 
 CHARACTERS_MAX = 8_000
 LINES_MAX = 100

@@ -7,12 +7,12 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from typing import Literal
 
-from server.cluster.commands import CommandRefused
-from server.cluster.given_logs import check_logs
-from server.cluster.log_history import why_impossible
-from server.cluster.settings import NODE_LETTERS
-from server.language.log_cells import counts_up, has_pairs, read_cells, words_of
-from server.language.log_lines import NODE_WORDS, Line
+from server.observers.language.log_cells import counts_up, has_pairs, read_cells, words_of
+from server.observers.language.log_lines import NODE_WORDS, Line
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.given_logs import check_logs
+from server.simulator.cluster.log_history import why_impossible
+from server.simulator.cluster.settings import NODE_LETTERS
 
 Kind = Literal["node", "heading", "indexes", "layout", "unclear"]
 

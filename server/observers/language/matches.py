@@ -10,12 +10,12 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any, NoReturn, cast
 
-from server.cluster.commands import CommandRefused
-from server.language.evaluation import Part, Run
-from server.language.expressions import ExpressionReader, Name
-from server.language.facts import Facts
-from server.language.vocabulary import Kind
-from server.language.words import LanguageError, Token, shown
+from server.observers.language.evaluation import Part, Run
+from server.observers.language.expressions import ExpressionReader, Name
+from server.observers.language.facts import Facts
+from server.observers.language.vocabulary import Kind
+from server.observers.language.words import LanguageError, Token, shown
+from server.simulator.cluster.commands import CommandRefused
 
 
 @dataclass(frozen=True, slots=True)

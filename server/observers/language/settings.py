@@ -4,15 +4,12 @@ from __future__ import annotations
 
 import re
 
-from server.cluster.commands import CommandRefused
-from server.cluster.families import wait_of
-from server.cluster.settings import EXAMPLES, NODE_LETTERS, SETTINGS, Setting, check_value
-from server.language.amounts import per_second, take_amount, wrong_time
-from server.language.cursor import Cursor, Values, Word
-from server.language.given_logs import read_logs, read_terms
-from server.language.spellings import ROLES
-from server.language.typography import is_quoted, text_of
-from server.language.words import (
+from server.observers.language.amounts import per_second, take_amount, wrong_time
+from server.observers.language.cursor import Cursor, Values, Word
+from server.observers.language.given_logs import read_logs, read_terms
+from server.observers.language.spellings import ROLES
+from server.observers.language.typography import is_quoted, text_of
+from server.observers.language.words import (
     LanguageError,
     TwoReadings,
     check_number,
@@ -21,9 +18,12 @@ from server.language.words import (
     shown,
     suggestion,
 )
-from server.systems import PARAMETERS, SYSTEMS, TEXTBOOK, System, system_named
-from server.systems.parameters import BadValue
-from server.systems.system import renamed
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.families import wait_of
+from server.simulator.cluster.settings import EXAMPLES, NODE_LETTERS, SETTINGS, Setting, check_value
+from server.simulator.systems import PARAMETERS, SYSTEMS, TEXTBOOK, System, system_named
+from server.simulator.systems.parameters import BadValue
+from server.simulator.systems.system import renamed
 
 _PLAIN = re.compile(r"[A-Za-z0-9_.-]+", re.ASCII)
 _PARAMETER_VALUE = re.compile(r"[\w.,()*$+ -]{0,60}", re.ASCII)

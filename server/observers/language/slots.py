@@ -12,16 +12,9 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Any
 
-from server.cluster.actor_profiles import INDEX
-from server.cluster.commands import Command
-from server.cluster.functions import INPUTS
-from server.cluster.messages import MESSAGE_KINDS
-from server.cluster.phrases import plural
-from server.cluster.quoting import quoted
-from server.cluster.settings import LIMITS, SETTINGS
-from server.language.amounts import print_rate, read_percent, read_rate, time_reader
-from server.language.cursor import Cursor, Values, wrong
-from server.language.ends import (
+from server.observers.language.amounts import print_rate, read_percent, read_rate, time_reader
+from server.observers.language.cursor import Cursor, Values, wrong
+from server.observers.language.ends import (
     ONE,
     read_client,
     read_end,
@@ -39,8 +32,8 @@ from server.language.ends import (
     show_pair,
     show_placed,
 )
-from server.language.expressions import ExpressionReader
-from server.language.settings import (
+from server.observers.language.expressions import ExpressionReader
+from server.observers.language.settings import (
     StaticSetting,
     print_replication,
     print_value,
@@ -50,7 +43,7 @@ from server.language.settings import (
     read_value_of,
     show_setting,
 )
-from server.language.texts import (
+from server.observers.language.texts import (
     RESERVED,
     read_assigned_key,
     read_expected,
@@ -58,8 +51,15 @@ from server.language.texts import (
     read_region,
     read_value,
 )
-from server.language.typography import is_quoted, text_of
-from server.language.words import LanguageError, evened, print_time, shown
+from server.observers.language.typography import is_quoted, text_of
+from server.observers.language.words import LanguageError, evened, print_time, shown
+from server.simulator.cluster.actor_profiles import INDEX
+from server.simulator.cluster.commands import Command
+from server.simulator.cluster.functions import INPUTS
+from server.simulator.cluster.messages import MESSAGE_KINDS
+from server.simulator.cluster.phrases import plural
+from server.simulator.cluster.quoting import quoted
+from server.simulator.cluster.settings import LIMITS, SETTINGS
 
 __all__ = [
     "RESERVED",
@@ -162,7 +162,7 @@ def _read_expression(cursor: Cursor) -> Values:
 
 def _read_refusal(cursor: Cursor) -> Values:
     """Read `"words" of` and a whole command. A command with a typo is an error, not a refusal."""
-    from server.language.lines import parse, print_command  # They read every slot, and so this one.
+    from server.observers.language.lines import parse, print_command  # They read every slot, and so this one.
 
     word, says = cursor.peek(), ""
     if word is not None and is_quoted(word.text):

@@ -7,11 +7,11 @@ from __future__ import annotations
 
 import re
 
-from server.cluster.actor_profiles import ACTORS
-from server.cluster.settings import MILLISECOND, NODE_LETTERS
-from server.language.cursor import Cursor, Word
-from server.language.words import LanguageError, print_time
-from server.systems import SYSTEMS
+from server.observers.language.cursor import Cursor, Word
+from server.observers.language.words import LanguageError, print_time
+from server.simulator.cluster.actor_profiles import ACTORS
+from server.simulator.cluster.settings import MILLISECOND, NODE_LETTERS
+from server.simulator.systems import SYSTEMS
 
 PHRASES: dict[str, str] = {
     "put": "write", "get": "read", "del|erase": "delete",

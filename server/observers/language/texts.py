@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from server.cluster.quoting import quoted
-from server.cluster.settings import LIMITS
-from server.language.cursor import Cursor, Word
-from server.language.typography import DOUBLE_QUOTES, QUOTES, is_quoted, text_of
-from server.language.words import LanguageError, check_visible, shown
+from server.observers.language.cursor import Cursor, Word
+from server.observers.language.typography import DOUBLE_QUOTES, QUOTES, is_quoted, text_of
+from server.observers.language.words import LanguageError, check_visible, shown
+from server.simulator.cluster.quoting import quoted
+from server.simulator.cluster.settings import LIMITS
 
 RESERVED = ("by", "to", "from")
 """Keywords that start an optional part. As keys or values, they need quotes."""

@@ -7,14 +7,22 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from typing import Literal, NotRequired, TypedDict
 
-from server.cluster.commands import CommandRefused, refuse
-from server.cluster.given_logs import check_logs, logs_of, stated_terms
-from server.cluster.log_history import history_of, verdict_on, why_impossible
-from server.language.given_logs import Sheet, cells_of, read_lines, read_logs, read_terms, sheet_of, term_in
-from server.language.log_cells import Order, possible_orders, words_of
-from server.language.log_lines import Line
-from server.language.log_rows import Kind
-from server.language.words import shown
+from server.observers.language.given_logs import (
+    Sheet,
+    cells_of,
+    read_lines,
+    read_logs,
+    read_terms,
+    sheet_of,
+    term_in,
+)
+from server.observers.language.log_cells import Order, possible_orders, words_of
+from server.observers.language.log_lines import Line
+from server.observers.language.log_rows import Kind
+from server.observers.language.words import shown
+from server.simulator.cluster.commands import CommandRefused, refuse
+from server.simulator.cluster.given_logs import check_logs, logs_of, stated_terms
+from server.simulator.cluster.log_history import history_of, verdict_on, why_impossible
 
 ORDER = "order"
 """The key of the choice between the two orders of a pair."""

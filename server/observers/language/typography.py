@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 import unicodedata
 
-from server.cluster.quoting import QUOTED, unescaped
+from server.simulator.cluster.quoting import QUOTED, unescaped
 
 IN_QUOTES = (
     f"{QUOTED}"

@@ -10,9 +10,9 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
 
-from server.cluster.settings import SETTINGS
-from server.language.facts import Facts
-from server.schema import Operation, by_name
+from server.observers.language.facts import Facts
+from server.observers.schema import Operation, by_name
+from server.simulator.cluster.settings import SETTINGS
 
 # --- kinds of values -----------------------------------------------------------------------------
 

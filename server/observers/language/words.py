@@ -8,10 +8,19 @@ from difflib import get_close_matches
 from fractions import Fraction
 from typing import NamedTuple
 
-from server.cluster.commands import CommandRefused
-from server.cluster.quoting import in_quotes, invisible_character
-from server.cluster.settings import MILLISECOND, SECOND, SETTINGS
-from server.language.typography import ARROW, DASHES, IN_QUOTES, QUOTES, SIGNS, SPACE, plain, text_of
+from server.observers.language.typography import (
+    ARROW,
+    DASHES,
+    IN_QUOTES,
+    QUOTES,
+    SIGNS,
+    SPACE,
+    plain,
+    text_of,
+)
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.quoting import in_quotes, invisible_character
+from server.simulator.cluster.settings import MILLISECOND, SECOND, SETTINGS
 
 TEXT_CHARACTERS_MAX = 500
 """The longest line or expression accepted."""

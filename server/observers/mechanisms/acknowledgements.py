@@ -8,21 +8,21 @@ from __future__ import annotations
 from itertools import takewhile
 from typing import Any, NamedTuple
 
-from server.account.account import Account
-from server.account.answers import Grounds
-from server.account.fallbacks import copies_at_ok
-from server.account.history import majority_of
-from server.cluster import events
-from server.cluster.acknowledge import Condition, policy_and_level
-from server.cluster.actor_profiles import ACTORS
-from server.cluster.phrases import EXACT, counted, duration, them
-from server.guarantees import Life
-from server.mechanisms.catalogue import Mechanism, Question, Story, story
-from server.mechanisms.clauses import Clause, declare
-from server.mechanisms.context import Context
-from server.mechanisms.leaders import awaited
-from server.narration.operation_words import some, verb_for
-from server.narration.words import all_named, listed, named, opening
+from server.observers.analysis.account import Account
+from server.observers.analysis.answers import Grounds
+from server.observers.analysis.fallbacks import copies_at_ok
+from server.observers.analysis.history import majority_of
+from server.observers.guarantees import Life
+from server.observers.mechanisms.catalogue import Mechanism, Question, Story, story
+from server.observers.mechanisms.clauses import Clause, declare
+from server.observers.mechanisms.context import Context
+from server.observers.mechanisms.leaders import awaited
+from server.observers.narration.operation_words import some, verb_for
+from server.observers.narration.words import all_named, listed, named, opening
+from server.simulator.cluster import events
+from server.simulator.cluster.acknowledge import Condition, policy_and_level
+from server.simulator.cluster.actor_profiles import ACTORS
+from server.simulator.cluster.phrases import EXACT, counted, duration, them
 
 
 class Acknowledged(NamedTuple):

@@ -6,8 +6,8 @@ from collections.abc import Callable
 from dataclasses import dataclass, field, replace
 from typing import Generic, NamedTuple, TypeVar
 
-from server.mechanisms.clauses import Clause, Kind, Role, declare
-from server.mechanisms.context import Context
+from server.observers.mechanisms.clauses import Clause, Kind, Role, declare
+from server.observers.mechanisms.context import Context
 
 Subject = TypeVar("Subject")
 

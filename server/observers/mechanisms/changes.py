@@ -2,19 +2,19 @@
 
 from __future__ import annotations
 
-from server.cluster import commands, events
-from server.cluster.events import Event
-from server.cluster.phrases import EXACT, counted, duration
-from server.mechanisms import gaps, leaders, takeovers
-from server.mechanisms.acknowledgements import NO_SYNC_STANDBY
-from server.mechanisms.catalogue import Mechanism, Question, Story, story
-from server.mechanisms.clauses import Clause
-from server.mechanisms.context import Context
-from server.mechanisms.faults import OLD_LEADER_RETURNS, catching_up
-from server.mechanisms.losses import DELETED_RELAY_LOG, WATERMARK_TRUNCATION
-from server.mechanisms.obstacles import OVERLOAD
-from server.narration.operation_words import verb_for, writes_of
-from server.narration.words import entry_text, labels, listed, named
+from server.observers.mechanisms import gaps, leaders, takeovers
+from server.observers.mechanisms.acknowledgements import NO_SYNC_STANDBY
+from server.observers.mechanisms.catalogue import Mechanism, Question, Story, story
+from server.observers.mechanisms.clauses import Clause
+from server.observers.mechanisms.context import Context
+from server.observers.mechanisms.faults import OLD_LEADER_RETURNS, catching_up
+from server.observers.mechanisms.losses import DELETED_RELAY_LOG, WATERMARK_TRUNCATION
+from server.observers.mechanisms.obstacles import OVERLOAD
+from server.observers.narration.operation_words import verb_for, writes_of
+from server.observers.narration.words import entry_text, labels, listed, named
+from server.simulator.cluster import commands, events
+from server.simulator.cluster.events import Event
+from server.simulator.cluster.phrases import EXACT, counted, duration
 
 EVENT = Question[Event]("event", "effect", lambda run, event: Clause(sequence=event.sequence))
 

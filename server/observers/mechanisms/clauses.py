@@ -9,8 +9,8 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import Literal, NamedTuple
 
-from server.account.timeline import NOW
-from server.cluster.messages import Address
+from server.observers.analysis.timeline import NOW
+from server.simulator.cluster.messages import Address
 
 Role = Literal[
     "departure", "detour", "mode", "grounds", "ok", "gap", "obstacle", "takeover", "fate", "answer", "effect",

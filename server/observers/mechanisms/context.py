@@ -7,15 +7,15 @@ from dataclasses import dataclass, field
 from itertools import permutations
 from typing import Any
 
-from server.account.account import Account
-from server.account.timeline import NOW, OF_MACHINES, Timeline
-from server.cluster import events
-from server.cluster.messages import Address, NodeId
-from server.cluster.phrases import EXACT, duration, plural
-from server.cluster.settings import Settings
-from server.mechanisms.clauses import Clause, Kind, declare
-from server.narration.words import all_named, listed, named
-from server.systems import System
+from server.observers.analysis.account import Account
+from server.observers.analysis.timeline import NOW, OF_MACHINES, Timeline
+from server.observers.mechanisms.clauses import Clause, Kind, declare
+from server.observers.narration.words import all_named, listed, named
+from server.simulator.cluster import events
+from server.simulator.cluster.messages import Address, NodeId
+from server.simulator.cluster.phrases import EXACT, duration, plural
+from server.simulator.cluster.settings import Settings
+from server.simulator.systems import System
 
 _STATE_BEFORE: dict[type[events.Event], str] = {events.NodeRestarted: "dead", events.NodeResumed: "paused"}
 _STATE_AFTER: dict[type, str] = {events.NodeKilled: "dead", events.NodePaused: "paused"}

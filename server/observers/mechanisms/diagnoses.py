@@ -5,24 +5,21 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from server.account.answers import Grounds, Obstacle
-from server.account.subject import Orphan, orphan, own_write
-from server.account.timeline import NOW
-from server.account.wait_parts import Wait
-from server.cluster import events
-from server.cluster.events import Event
-from server.cluster.phrases import duration
-from server.guarantees import Life
-from server.guarantees.findings import value_text
-from server.guarantees.losses import Loss
-from server.mechanisms.acknowledgements import ACKNOWLEDGED, SHRUNKEN_ISR, Acknowledged, mode_at_ok
-from server.mechanisms.catalogue import Diagnosis, Mechanism, Story, story
-from server.mechanisms.changes import EVENT
-from server.mechanisms.clauses import Clause, declare
-from server.mechanisms.context import Context
-from server.mechanisms.faults import AFTERMATH, DISCARD, RIVALS, Aftermath
-from server.mechanisms.gaps import APPLY_LAG, GAP, LAG, UNSENT_COPY, Gap, added_wait, upstream
-from server.mechanisms.losses import (
+from server.observers.analysis.answers import Grounds, Obstacle
+from server.observers.analysis.subject import Orphan, orphan, own_write
+from server.observers.analysis.timeline import NOW
+from server.observers.analysis.wait_parts import Wait
+from server.observers.guarantees import Life
+from server.observers.guarantees.findings import value_text
+from server.observers.guarantees.losses import Loss
+from server.observers.mechanisms.acknowledgements import ACKNOWLEDGED, SHRUNKEN_ISR, Acknowledged, mode_at_ok
+from server.observers.mechanisms.catalogue import Diagnosis, Mechanism, Story, story
+from server.observers.mechanisms.changes import EVENT
+from server.observers.mechanisms.clauses import Clause, declare
+from server.observers.mechanisms.context import Context
+from server.observers.mechanisms.faults import AFTERMATH, DISCARD, RIVALS, Aftermath
+from server.observers.mechanisms.gaps import APPLY_LAG, GAP, LAG, UNSENT_COPY, Gap, added_wait, upstream
+from server.observers.mechanisms.losses import (
     CONFLICT,
     FAILOVER_LOSS,
     WHOLE_LOSS,
@@ -31,7 +28,7 @@ from server.mechanisms.losses import (
     keepers,
     prospect,
 )
-from server.mechanisms.obstacles import (
+from server.observers.mechanisms.obstacles import (
     BLOCKED_WRITE,
     OVERLOAD,
     UNANSWERED,
@@ -40,16 +37,19 @@ from server.mechanisms.obstacles import (
     outcome_in_doubt,
     resent,
 )
-from server.mechanisms.peers import PEER_CHANGE
-from server.mechanisms.reads import READ, lost_write, missed_write
-from server.mechanisms.settings import SETTING
-from server.mechanisms.survivals import survival
-from server.mechanisms.takeovers import NEW_LEADER, USUAL_TAKEOVERS, NewLeader
-from server.mechanisms.vacancies import FORMER_LEADER, TOTAL_OUTAGE, VACANCY
-from server.mechanisms.waits import SLOW, rule, wait_of
-from server.mechanisms.writes import WRITTEN
-from server.narration.operation_words import verb_for
-from server.narration.words import listed, opening
+from server.observers.mechanisms.peers import PEER_CHANGE
+from server.observers.mechanisms.reads import READ, lost_write, missed_write
+from server.observers.mechanisms.settings import SETTING
+from server.observers.mechanisms.survivals import survival
+from server.observers.mechanisms.takeovers import NEW_LEADER, USUAL_TAKEOVERS, NewLeader
+from server.observers.mechanisms.vacancies import FORMER_LEADER, TOTAL_OUTAGE, VACANCY
+from server.observers.mechanisms.waits import SLOW, rule, wait_of
+from server.observers.mechanisms.writes import WRITTEN
+from server.observers.narration.operation_words import verb_for
+from server.observers.narration.words import listed, opening
+from server.simulator.cluster import events
+from server.simulator.cluster.events import Event
+from server.simulator.cluster.phrases import duration
 
 SENTENCES_MAX = 3
 """With the sentence that names the commands, an answer has four."""

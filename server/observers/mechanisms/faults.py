@@ -5,17 +5,17 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from server.account.timeline import NOW
-from server.cluster import commands, events
-from server.cluster.events import Event
-from server.cluster.messages import Address, NodeId
-from server.cluster.phrases import capital, counted, duration
-from server.mechanisms import gaps, leaders
-from server.mechanisms.catalogue import Mechanism, Question, Story, story
-from server.mechanisms.clauses import Clause, declare
-from server.mechanisms.context import Context
-from server.narration.operation_words import verb_for
-from server.narration.words import all_named, labels, listed
+from server.observers.analysis.timeline import NOW
+from server.observers.mechanisms import gaps, leaders
+from server.observers.mechanisms.catalogue import Mechanism, Question, Story, story
+from server.observers.mechanisms.clauses import Clause, declare
+from server.observers.mechanisms.context import Context
+from server.observers.narration.operation_words import verb_for
+from server.observers.narration.words import all_named, labels, listed
+from server.simulator.cluster import commands, events
+from server.simulator.cluster.events import Event
+from server.simulator.cluster.messages import Address, NodeId
+from server.simulator.cluster.phrases import capital, counted, duration
 
 
 class Aftermath(NamedTuple):

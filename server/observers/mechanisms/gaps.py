@@ -7,20 +7,20 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from server.account.account import Account
-from server.account.answers import UnsentWrite
-from server.account.timeline import NOW
-from server.cluster import events
-from server.cluster.messages import NodeId
-from server.cluster.phrases import EXACT, duration
-from server.guarantees import Life
-from server.guarantees.observed import Copy
-from server.mechanisms.acknowledgements import left_isr
-from server.mechanisms.catalogue import Mechanism, Question, Story, story
-from server.mechanisms.clauses import Clause
-from server.mechanisms.context import Context, be
-from server.narration.operation_words import writes_of
-from server.narration.words import entry_text, listed, opening
+from server.observers.analysis.account import Account
+from server.observers.analysis.answers import UnsentWrite
+from server.observers.analysis.timeline import NOW
+from server.observers.guarantees import Life
+from server.observers.guarantees.observed import Copy
+from server.observers.mechanisms.acknowledgements import left_isr
+from server.observers.mechanisms.catalogue import Mechanism, Question, Story, story
+from server.observers.mechanisms.clauses import Clause
+from server.observers.mechanisms.context import Context, be
+from server.observers.narration.operation_words import writes_of
+from server.observers.narration.words import entry_text, listed, opening
+from server.simulator.cluster import events
+from server.simulator.cluster.messages import NodeId
+from server.simulator.cluster.phrases import EXACT, duration
 
 
 class Gap(NamedTuple):

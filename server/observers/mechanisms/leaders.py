@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
-from server.account.history import majority_of
-from server.account.timeline import NOW
-from server.cluster import events
-from server.cluster.acknowledge import Condition
-from server.cluster.actor_profiles import sentinel_votes_needed
-from server.cluster.messages import NodeId
-from server.cluster.phrases import EXACT, counted, duration
-from server.mechanisms.clauses import Clause, declare
-from server.mechanisms.context import Context
-from server.narration.words import all_named, listed, named
+from server.observers.analysis.history import majority_of
+from server.observers.analysis.timeline import NOW
+from server.observers.mechanisms.clauses import Clause, declare
+from server.observers.mechanisms.context import Context
+from server.observers.narration.words import all_named, listed, named
+from server.simulator.cluster import events
+from server.simulator.cluster.acknowledge import Condition
+from server.simulator.cluster.actor_profiles import sentinel_votes_needed
+from server.simulator.cluster.messages import NodeId
+from server.simulator.cluster.phrases import EXACT, counted, duration
 
 _WATCHERS = {"controller": "controller", "agents": "store"}
 SPREAD = declare("spread", "reason")

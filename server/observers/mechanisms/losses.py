@@ -9,22 +9,22 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
-from server.account.account import Account
-from server.account.answers import Grounds
-from server.account.timeline import NOW
-from server.cluster import events
-from server.cluster.phrases import duration, them
-from server.guarantees import Life
-from server.guarantees.losses import Loss
-from server.mechanisms.acknowledgements import ERRANT_WRITE, confirmed
-from server.mechanisms.catalogue import Mechanism, Question, Story, story
-from server.mechanisms.clauses import Clause, declare
-from server.mechanisms.context import Context
-from server.mechanisms.gaps import SPLIT_BRAIN
-from server.mechanisms.leaders import watched_master
-from server.mechanisms.takeovers import PRIORITY, UNCLEAN_ELECTION
-from server.narration.operation_words import verb_for, writes_of
-from server.narration.words import listed, opening
+from server.observers.analysis.account import Account
+from server.observers.analysis.answers import Grounds
+from server.observers.analysis.timeline import NOW
+from server.observers.guarantees import Life
+from server.observers.guarantees.losses import Loss
+from server.observers.mechanisms.acknowledgements import ERRANT_WRITE, confirmed
+from server.observers.mechanisms.catalogue import Mechanism, Question, Story, story
+from server.observers.mechanisms.clauses import Clause, declare
+from server.observers.mechanisms.context import Context
+from server.observers.mechanisms.gaps import SPLIT_BRAIN
+from server.observers.mechanisms.leaders import watched_master
+from server.observers.mechanisms.takeovers import PRIORITY, UNCLEAN_ELECTION
+from server.observers.narration.operation_words import verb_for, writes_of
+from server.observers.narration.words import listed, opening
+from server.simulator.cluster import events
+from server.simulator.cluster.phrases import duration, them
 
 
 class Lost(NamedTuple):

@@ -4,20 +4,20 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from server.account.answers import Obstacle
-from server.account.timeline import NOW
-from server.cluster import events
-from server.cluster.phrases import EXACT, counted, duration
-from server.guarantees import Life
-from server.mechanisms import leaders
-from server.mechanisms.acknowledgements import LEADERLESS, left_isr
-from server.mechanisms.catalogue import Mechanism, Question, Story, story
-from server.mechanisms.clauses import Clause, declare
-from server.mechanisms.context import Context
-from server.mechanisms.gaps import acts_as_leader
-from server.narration import reasons
-from server.narration.operation_words import verb_for
-from server.narration.words import all_named, listed, opening
+from server.observers.analysis.answers import Obstacle
+from server.observers.analysis.timeline import NOW
+from server.observers.guarantees import Life
+from server.observers.mechanisms import leaders
+from server.observers.mechanisms.acknowledgements import LEADERLESS, left_isr
+from server.observers.mechanisms.catalogue import Mechanism, Question, Story, story
+from server.observers.mechanisms.clauses import Clause, declare
+from server.observers.mechanisms.context import Context
+from server.observers.mechanisms.gaps import acts_as_leader
+from server.observers.narration import reasons
+from server.observers.narration.operation_words import verb_for
+from server.observers.narration.words import all_named, listed, opening
+from server.simulator.cluster import events
+from server.simulator.cluster.phrases import EXACT, counted, duration
 
 
 class Unanswered(NamedTuple):

@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from server.cluster import commands, events
-from server.cluster.events import Event
-from server.cluster.phrases import counted
-from server.mechanisms.acknowledgements import LEADERLESS, MULTI_LEADER
-from server.mechanisms.catalogue import Question, Story, story
-from server.mechanisms.clauses import Clause
-from server.mechanisms.context import Context
-from server.mechanisms.vacancies import TOTAL_OUTAGE
-from server.narration.words import listed
+from server.observers.mechanisms.acknowledgements import LEADERLESS, MULTI_LEADER
+from server.observers.mechanisms.catalogue import Question, Story, story
+from server.observers.mechanisms.clauses import Clause
+from server.observers.mechanisms.context import Context
+from server.observers.mechanisms.vacancies import TOTAL_OUTAGE
+from server.observers.narration.words import listed
+from server.simulator.cluster import commands, events
+from server.simulator.cluster.events import Event
+from server.simulator.cluster.phrases import counted
 
 PEER_CHANGE = Question[Event]("peers", "effect", lambda run, event: Clause(sequence=event.sequence))
 

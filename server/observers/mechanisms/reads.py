@@ -2,17 +2,17 @@
 
 from __future__ import annotations
 
-from server.account.account import Account
-from server.account.timeline import NOW
-from server.cluster import events
-from server.cluster.phrases import counted, duration, mention
-from server.guarantees import Life
-from server.mechanisms.acknowledgements import LEADERLESS
-from server.mechanisms.catalogue import Mechanism, Question, Story, story
-from server.mechanisms.clauses import Clause
-from server.mechanisms.context import Context
-from server.mechanisms.gaps import acts_as_leader
-from server.narration.words import listed, opening
+from server.observers.analysis.account import Account
+from server.observers.analysis.timeline import NOW
+from server.observers.guarantees import Life
+from server.observers.mechanisms.acknowledgements import LEADERLESS
+from server.observers.mechanisms.catalogue import Mechanism, Question, Story, story
+from server.observers.mechanisms.clauses import Clause
+from server.observers.mechanisms.context import Context
+from server.observers.mechanisms.gaps import acts_as_leader
+from server.observers.narration.words import listed, opening
+from server.simulator.cluster import events
+from server.simulator.cluster.phrases import counted, duration, mention
 
 
 def _about(run: Context, read: Life) -> Clause:

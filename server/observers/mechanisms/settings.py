@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
-from server.cluster import commands, events
-from server.cluster.events import Event
-from server.cluster.phrases import EXACT, capital, counted, duration, sentences_of
-from server.cluster.settings import SETTINGS
-from server.mechanisms import leaders
-from server.mechanisms.acknowledgements import WAIT_SETTINGS
-from server.mechanisms.catalogue import Mechanism, Question, Story, story
-from server.mechanisms.clauses import Clause
-from server.mechanisms.context import Context
-from server.narration.words import listed
+from server.observers.mechanisms import leaders
+from server.observers.mechanisms.acknowledgements import WAIT_SETTINGS
+from server.observers.mechanisms.catalogue import Mechanism, Question, Story, story
+from server.observers.mechanisms.clauses import Clause
+from server.observers.mechanisms.context import Context
+from server.observers.narration.words import listed
+from server.simulator.cluster import commands, events
+from server.simulator.cluster.events import Event
+from server.simulator.cluster.phrases import EXACT, capital, counted, duration, sentences_of
+from server.simulator.cluster.settings import SETTINGS
 
 SETTING = Question[Event]("setting", "effect", lambda run, event: Clause(sequence=event.sequence))
 

@@ -2,17 +2,17 @@
 
 from __future__ import annotations
 
-from server.account.history import majority_of
-from server.account.subject import Orphan
-from server.cluster import events
-from server.cluster.phrases import duration
-from server.mechanisms.acknowledgements import ASYNCHRONOUS, QUORUM, SYNCHRONOUS
-from server.mechanisms.catalogue import Diagnosis, story
-from server.mechanisms.clauses import declare
-from server.mechanisms.context import Context
-from server.mechanisms.faults import CLEAN_SHUTDOWN
-from server.mechanisms.takeovers import HAND_OVER, RESTART
-from server.narration.words import opening
+from server.observers.analysis.history import majority_of
+from server.observers.analysis.subject import Orphan
+from server.observers.mechanisms.acknowledgements import ASYNCHRONOUS, QUORUM, SYNCHRONOUS
+from server.observers.mechanisms.catalogue import Diagnosis, story
+from server.observers.mechanisms.clauses import declare
+from server.observers.mechanisms.context import Context
+from server.observers.mechanisms.faults import CLEAN_SHUTDOWN
+from server.observers.mechanisms.takeovers import HAND_OVER, RESTART
+from server.observers.narration.words import opening
+from server.simulator.cluster import events
+from server.simulator.cluster.phrases import duration
 
 SURVIVAL = declare("survival", "fate")
 

@@ -4,19 +4,19 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from server.account.answers import Takeover
-from server.account.history import majority_of
-from server.account.timeline import NOW
-from server.cluster import events
-from server.cluster.phrases import counted, duration
-from server.mechanisms import leaders
-from server.mechanisms.acknowledgements import ERRANT_WRITE
-from server.mechanisms.catalogue import Mechanism, Question, Story, story
-from server.mechanisms.clauses import Clause
-from server.mechanisms.context import Context
-from server.mechanisms.gaps import old_upstream
-from server.narration.operation_words import verb_for
-from server.narration.words import entry_text, listed
+from server.observers.analysis.answers import Takeover
+from server.observers.analysis.history import majority_of
+from server.observers.analysis.timeline import NOW
+from server.observers.mechanisms import leaders
+from server.observers.mechanisms.acknowledgements import ERRANT_WRITE
+from server.observers.mechanisms.catalogue import Mechanism, Question, Story, story
+from server.observers.mechanisms.clauses import Clause
+from server.observers.mechanisms.context import Context
+from server.observers.mechanisms.gaps import old_upstream
+from server.observers.narration.operation_words import verb_for
+from server.observers.narration.words import entry_text, listed
+from server.simulator.cluster import events
+from server.simulator.cluster.phrases import counted, duration
 
 
 class NewLeader(NamedTuple):

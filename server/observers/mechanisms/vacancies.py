@@ -4,18 +4,18 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from server.account.answers import Vacancy
-from server.account.timeline import NOW
-from server.cluster import events
-from server.cluster.phrases import counted
-from server.mechanisms import leaders, takeovers
-from server.mechanisms.catalogue import Mechanism, Question, Story, story
-from server.mechanisms.clauses import Clause, declare
-from server.mechanisms.context import Context
-from server.mechanisms.losses import gone_everywhere
-from server.narration import reasons
-from server.narration.operation_words import verb_for
-from server.narration.words import listed, named
+from server.observers.analysis.answers import Vacancy
+from server.observers.analysis.timeline import NOW
+from server.observers.mechanisms import leaders, takeovers
+from server.observers.mechanisms.catalogue import Mechanism, Question, Story, story
+from server.observers.mechanisms.clauses import Clause, declare
+from server.observers.mechanisms.context import Context
+from server.observers.mechanisms.losses import gone_everywhere
+from server.observers.narration import reasons
+from server.observers.narration.operation_words import verb_for
+from server.observers.narration.words import listed, named
+from server.simulator.cluster import events
+from server.simulator.cluster.phrases import counted
 
 
 def _about(run: Context, vacancy: Vacancy) -> Clause:

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from server.account.fallbacks import Fallback
-from server.account.wait_parts import Cause, Stage, Wait
-from server.cluster.phrases import EXACT, conjugated, counted, duration, plural, them
-from server.guarantees import Life
-from server.mechanisms.catalogue import Mechanism, Question, Story, story
-from server.mechanisms.clauses import Clause
-from server.mechanisms.context import Context
-from server.mechanisms.leaders import awaited
-from server.narration.words import listed
+from server.observers.analysis.fallbacks import Fallback
+from server.observers.analysis.wait_parts import Cause, Stage, Wait
+from server.observers.guarantees import Life
+from server.observers.mechanisms.catalogue import Mechanism, Question, Story, story
+from server.observers.mechanisms.clauses import Clause
+from server.observers.mechanisms.context import Context
+from server.observers.mechanisms.leaders import awaited
+from server.observers.narration.words import listed
+from server.simulator.cluster.phrases import EXACT, conjugated, counted, duration, plural, them
 
 SLOW = Question[Wait](
     "wait",

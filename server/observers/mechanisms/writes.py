@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from server.cluster import events
-from server.cluster.phrases import duration
-from server.guarantees import Life
-from server.mechanisms.catalogue import Mechanism, Question, Story, story
-from server.mechanisms.clauses import Clause
-from server.mechanisms.context import Context
-from server.mechanisms.gaps import APPLY_LAG, BLOCKED_APPLIER, HIGH_WATERMARK, blocked_applier
-from server.mechanisms.waits import stopped_watermark
-from server.narration.words import entry_text, named
+from server.observers.guarantees import Life
+from server.observers.mechanisms.catalogue import Mechanism, Question, Story, story
+from server.observers.mechanisms.clauses import Clause
+from server.observers.mechanisms.context import Context
+from server.observers.mechanisms.gaps import APPLY_LAG, BLOCKED_APPLIER, HIGH_WATERMARK, blocked_applier
+from server.observers.mechanisms.waits import stopped_watermark
+from server.observers.narration.words import entry_text, named
+from server.simulator.cluster import events
+from server.simulator.cluster.phrases import duration
 
 WRITTEN = Question[Life]("written", "effect", lambda run, write: Clause(operation=write.operation))
 

@@ -4,9 +4,9 @@
 event. `reasons` words vacancies and obstacles, and `descriptions` and `write_history` the technical details.
 """
 
-from server.narration.descriptions import describe
-from server.narration.narrator import Narrator
-from server.narration.words import Telling
-from server.narration.write_history import course
+from server.observers.narration.descriptions import describe
+from server.observers.narration.narrator import Narrator
+from server.observers.narration.words import Telling
+from server.observers.narration.write_history import course
 
 __all__ = ["Narrator", "Telling", "course", "describe"]

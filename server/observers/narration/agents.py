@@ -5,9 +5,15 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from server.cluster.events import AgentDecided, Event, KeyDeclined, LeaderKeyChanged, SyncStandbyNoted
-from server.narration.memory import Memory
-from server.narration.words import Telling, bad, good, info, vote
+from server.observers.narration.memory import Memory
+from server.observers.narration.words import Telling, bad, good, info, vote
+from server.simulator.cluster.events import (
+    AgentDecided,
+    Event,
+    KeyDeclined,
+    LeaderKeyChanged,
+    SyncStandbyNoted,
+)
 
 DEMOTIONS = {"no store": "it can't reach the store", "no key": "it has lost the leader key"}
 """Why an agent demotes its node, by the reason in `leader.stepped_down`."""

@@ -2,16 +2,26 @@
 
 from __future__ import annotations
 
-from server.cluster import events
-from server.cluster.acknowledge import wait_of
-from server.cluster.actor_profiles import SENTINELS
-from server.cluster.events import Event, SentinelChanged
-from server.cluster.phrases import EXACT, counted, duration
-from server.narration import environment, operations
-from server.narration.memory import Memory
-from server.narration.replication import Teller
-from server.narration.waiting import out_of_reach
-from server.narration.words import Telling, bad, entry_text, good, info, labels, listed, vote, with_more
+from server.observers.narration import environment, operations
+from server.observers.narration.memory import Memory
+from server.observers.narration.replication import Teller
+from server.observers.narration.waiting import out_of_reach
+from server.observers.narration.words import (
+    Telling,
+    bad,
+    entry_text,
+    good,
+    info,
+    labels,
+    listed,
+    vote,
+    with_more,
+)
+from server.simulator.cluster import events
+from server.simulator.cluster.acknowledge import wait_of
+from server.simulator.cluster.actor_profiles import SENTINELS
+from server.simulator.cluster.events import Event, SentinelChanged
+from server.simulator.cluster.phrases import EXACT, counted, duration
 
 EVENTS = (events.MasterLinkChanged, events.ResyncStarted, events.ReplicasCounted, SentinelChanged)
 """The kinds of event that `sentence` knows."""

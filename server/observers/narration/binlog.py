@@ -5,14 +5,14 @@ There are no terms and no majorities here, and *commit* means that readers on th
 
 from __future__ import annotations
 
-from server.cluster import events
-from server.cluster.events import Event
-from server.cluster.phrases import counted, duration, mention
-from server.narration import replication
-from server.narration.memory import Memory
-from server.narration.replication import Teller
-from server.narration.waiting import awaited
-from server.narration.words import Telling, bad, entry_text, good, info, labels, listed
+from server.observers.narration import replication
+from server.observers.narration.memory import Memory
+from server.observers.narration.replication import Teller
+from server.observers.narration.waiting import awaited
+from server.observers.narration.words import Telling, bad, entry_text, good, info, labels, listed
+from server.simulator.cluster import events
+from server.simulator.cluster.events import Event
+from server.simulator.cluster.phrases import counted, duration, mention
 
 # A preset's `[phrases]` give these errors their numbers.
 _STOPS = {

@@ -6,8 +6,8 @@ from collections.abc import Callable, Mapping
 from itertools import chain
 from typing import NamedTuple
 
-from server.cluster.commands import Command, PlaceInRegion, Read, StartLoad, StopLoad
-from server.cluster.phrases import capital, conjugated
+from server.simulator.cluster.commands import Command, PlaceInRegion, Read, StartLoad, StopLoad
+from server.simulator.cluster.phrases import capital, conjugated
 
 YOU = "you"
 """The name of client 1 while it's the only one in use."""

@@ -9,13 +9,13 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from server.cluster import events
-from server.cluster.events import Event
-from server.cluster.messages import InstallSnapshot, LogEntry, Signal
-from server.cluster.phrases import TYPED_FACTS, capital, counted, duration, mention, timestamp
-from server.narration import backlog, regions
-from server.narration.agents import DEMOTIONS, decision, key_sentence
-from server.narration.words import Telling, entry_text, info, listed, named, value_of
+from server.observers.narration import backlog, regions
+from server.observers.narration.agents import DEMOTIONS, decision, key_sentence
+from server.observers.narration.words import Telling, entry_text, info, listed, named, value_of
+from server.simulator.cluster import events
+from server.simulator.cluster.events import Event
+from server.simulator.cluster.messages import InstallSnapshot, LogEntry, Signal
+from server.simulator.cluster.phrases import TYPED_FACTS, capital, counted, duration, mention, timestamp
 
 _Sentence = Callable[[Any], str]
 

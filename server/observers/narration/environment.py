@@ -4,17 +4,12 @@ from __future__ import annotations
 
 from typing import Any
 
-from server.account.history import majority_of
-from server.cluster import commands, events
-from server.cluster.events import Event
-from server.cluster.messages import AppendEntries, LogEntry, Signal, entries_of
-from server.cluster.phrases import EXACT, capital, conjugated, counted, duration, mention
-from server.cluster.settings import SETTINGS
-from server.narration.memory import Memory
-from server.narration.operation_words import writes_of
-from server.narration.regions import cut_off
-from server.narration.replication import Teller
-from server.narration.words import (
+from server.observers.analysis.history import majority_of
+from server.observers.narration.memory import Memory
+from server.observers.narration.operation_words import writes_of
+from server.observers.narration.regions import cut_off
+from server.observers.narration.replication import Teller
+from server.observers.narration.words import (
     Telling,
     bad,
     entry_text,
@@ -27,6 +22,11 @@ from server.narration.words import (
     value_of,
     with_more,
 )
+from server.simulator.cluster import commands, events
+from server.simulator.cluster.events import Event
+from server.simulator.cluster.messages import AppendEntries, LogEntry, Signal, entries_of
+from server.simulator.cluster.phrases import EXACT, capital, conjugated, counted, duration, mention
+from server.simulator.cluster.settings import SETTINGS
 
 # --- commands and settings -----------------------------------------------------------------------
 

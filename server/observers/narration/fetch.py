@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from server.cluster import commands, events
-from server.cluster.events import AssignmentChanged, Event
-from server.cluster.messages import Signal
-from server.cluster.phrases import EXACT, assignment, duration, mention
-from server.narration import environment, operations
-from server.narration.memory import Memory
-from server.narration.replication import Teller
-from server.narration.waiting import out_of_reach
-from server.narration.words import Telling, bad, entry_text, good, info, labels, listed, with_more
+from server.observers.narration import environment, operations
+from server.observers.narration.memory import Memory
+from server.observers.narration.replication import Teller
+from server.observers.narration.waiting import out_of_reach
+from server.observers.narration.words import Telling, bad, entry_text, good, info, labels, listed, with_more
+from server.simulator.cluster import commands, events
+from server.simulator.cluster.events import AssignmentChanged, Event
+from server.simulator.cluster.messages import Signal
+from server.simulator.cluster.phrases import EXACT, assignment, duration, mention
 
 ERRORS = {
     "too few": "too_few_replicas",

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from server.cluster import events
-from server.cluster.events import Event
-from server.narration.memory import Memory
-from server.narration.words import Telling, bad, good, info
+from server.observers.narration.memory import Memory
+from server.observers.narration.words import Telling, bad, good, info
+from server.simulator.cluster import events
+from server.simulator.cluster.events import Event
 
 EVENTS = (
     events.ShutdownStarted, events.DiskErased, events.ReplicaRebuilt, events.RollingRestartStarted,

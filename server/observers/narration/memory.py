@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from typing import Any
 
-from server.account.account import Account
-from server.account.history import majority_of
-from server.cluster import events
-from server.cluster.acknowledge import SenderRow
-from server.cluster.events import Event
-from server.cluster.messages import Members, NodeId
-from server.cluster.settings import SECOND
-from server.guarantees import Judges
+from server.observers.analysis.account import Account
+from server.observers.analysis.history import majority_of
+from server.observers.guarantees import Judges
+from server.simulator.cluster import events
+from server.simulator.cluster.acknowledge import SenderRow
+from server.simulator.cluster.events import Event
+from server.simulator.cluster.messages import Members, NodeId
+from server.simulator.cluster.settings import SECOND
 
 HEAVY_PAUSE_US = 2_500_000
 """Under heavy traffic, the same trouble happens all the time. It gets one caption in this long."""

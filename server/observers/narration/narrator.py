@@ -9,13 +9,21 @@ from __future__ import annotations
 from collections.abc import Iterable
 from functools import cache
 
-from server.cluster.events import Event, OperationEnded
-from server.cluster.families import load_part
-from server.guarantees import Finding, Judges
-from server.narration import environment, maintenance, operations, regions, replication, shards, standbys
-from server.narration.memory import HEAVY_PAUSE_US, Memory
-from server.narration.replication import Teller
-from server.narration.words import Telling
+from server.observers.guarantees import Finding, Judges
+from server.observers.narration import (
+    environment,
+    maintenance,
+    operations,
+    regions,
+    replication,
+    shards,
+    standbys,
+)
+from server.observers.narration.memory import HEAVY_PAUSE_US, Memory
+from server.observers.narration.replication import Teller
+from server.observers.narration.words import Telling
+from server.simulator.cluster.events import Event, OperationEnded
+from server.simulator.cluster.families import load_part
 
 _TELLERS = {
     **environment.TELLERS,

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from server.cluster.phrases import assignment, conjugated, counted, duration, entry_label, mention
-from server.narration.client_names import ClientName, Sentence
-from server.narration.words import listed
+from server.observers.narration.client_names import ClientName, Sentence
+from server.observers.narration.words import listed
+from server.simulator.cluster.phrases import assignment, conjugated, counted, duration, entry_label, mention
 
 NAMES_MAX = 3
 """A list longer than this is summed up."""

@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
-from server.cluster import commands, events
-from server.cluster.events import Event
-from server.cluster.phrases import assignment, capital, duration, mention
-from server.cluster.settings import ONE_ADDRESS
-from server.guarantees import Life
-from server.narration.memory import HEAVY_PAUSE_US, Memory
-from server.narration.replication import Teller
-from server.narration.standbys import ANSWERS, ENDINGS
-from server.narration.waiting import awaited_for
-from server.narration.words import Telling, all_named, bad, good, info, with_more
+from server.observers.guarantees import Life
+from server.observers.narration.memory import HEAVY_PAUSE_US, Memory
+from server.observers.narration.replication import Teller
+from server.observers.narration.standbys import ANSWERS, ENDINGS
+from server.observers.narration.waiting import awaited_for
+from server.observers.narration.words import Telling, all_named, bad, good, info, with_more
+from server.simulator.cluster import commands, events
+from server.simulator.cluster.events import Event
+from server.simulator.cluster.phrases import assignment, capital, duration, mention
+from server.simulator.cluster.settings import ONE_ADDRESS
 
 _QUIET_INTERVAL_US = 1_000_000
 """Background operations more frequent than this get a caption only when something goes wrong."""

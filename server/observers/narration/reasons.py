@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import re
 
-from server.account.account import Account
-from server.account.answers import AwaitedFollowers, Obstacle, Tie, Vacancy
-from server.cluster import events
-from server.cluster.phrases import capital, counted, mention
-from server.guarantees import Life
-from server.narration.operation_words import some, verb_for
-from server.narration.waiting import missing
-from server.narration.words import listed, named
+from server.observers.analysis.account import Account
+from server.observers.analysis.answers import AwaitedFollowers, Obstacle, Tie, Vacancy
+from server.observers.guarantees import Life
+from server.observers.narration.operation_words import some, verb_for
+from server.observers.narration.waiting import missing
+from server.observers.narration.words import listed, named
+from server.simulator.cluster import events
+from server.simulator.cluster.phrases import capital, counted, mention
 
 
 def _tensed(template: str, is_past: bool) -> str:

@@ -5,19 +5,12 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import Any
 
-from server.cluster import commands, events
-from server.cluster.events import Event
-from server.cluster.functions import Computed
-from server.cluster.given_logs import logs_of, stated_terms
-from server.cluster.log_history import history_of
-from server.cluster.messages import LogEntry, RequestVote, TimeoutNow
-from server.cluster.phrases import conjugated, counted, duration, mention, them
-from server.narration.agents import DEMOTIONS
-from server.narration.ballots import comparison
-from server.narration.memory import Memory
-from server.narration.operation_words import some, writes_of
-from server.narration.waiting import awaited, out_of_reach, trouble
-from server.narration.words import (
+from server.observers.narration.agents import DEMOTIONS
+from server.observers.narration.ballots import comparison
+from server.observers.narration.memory import Memory
+from server.observers.narration.operation_words import some, writes_of
+from server.observers.narration.waiting import awaited, out_of_reach, trouble
+from server.observers.narration.words import (
     Telling,
     bad,
     entry_text,
@@ -29,6 +22,13 @@ from server.narration.words import (
     vote,
     with_more,
 )
+from server.simulator.cluster import commands, events
+from server.simulator.cluster.events import Event
+from server.simulator.cluster.functions import Computed
+from server.simulator.cluster.given_logs import logs_of, stated_terms
+from server.simulator.cluster.log_history import history_of
+from server.simulator.cluster.messages import LogEntry, RequestVote, TimeoutNow
+from server.simulator.cluster.phrases import conjugated, counted, duration, mention, them
 
 Teller = Callable[[Memory, Any], Telling | None]
 

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from server.cluster import events
-from server.cluster.events import Event
-from server.narration.memory import Memory
-from server.narration.replication import Teller
-from server.narration.words import Telling, bad, good, info, labels, named
+from server.observers.narration.memory import Memory
+from server.observers.narration.replication import Teller
+from server.observers.narration.words import Telling, bad, good, info, labels, named
+from server.simulator.cluster import events
+from server.simulator.cluster.events import Event
 
 
 def index_news(event: events.IndexConnected | events.IndexRebuilt) -> Telling:

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import Any
 
-from server.cluster import commands, events
-from server.cluster.events import Event
-from server.cluster.phrases import counted, mention, plural
-from server.narration.memory import Memory
-from server.narration.words import Telling, bad, good, info, listed
+from server.observers.narration.memory import Memory
+from server.observers.narration.words import Telling, bad, good, info, listed
+from server.simulator.cluster import commands, events
+from server.simulator.cluster.events import Event
+from server.simulator.cluster.phrases import counted, mention, plural
 
 
 def _shards(numbers: Sequence[int]) -> str:

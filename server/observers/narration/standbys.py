@@ -5,12 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from server.cluster import commands, events
-from server.cluster.acknowledge import SenderRow
-from server.cluster.events import Event
-from server.cluster.phrases import EXACT, counted, duration
-from server.narration.memory import Memory
-from server.narration.words import (
+from server.observers.narration.memory import Memory
+from server.observers.narration.words import (
     Telling,
     all_named,
     bad,
@@ -22,6 +18,10 @@ from server.narration.words import (
     opening,
     with_more,
 )
+from server.simulator.cluster import commands, events
+from server.simulator.cluster.acknowledge import SenderRow
+from server.simulator.cluster.events import Event
+from server.simulator.cluster.phrases import EXACT, counted, duration
 
 ANSWERS = {
     "read only": "{node} is read-only, so it refuses {noun}.",

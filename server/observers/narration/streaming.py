@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from server.cluster import commands, events
-from server.cluster.events import Event
-from server.narration import agents, replication, search_index
-from server.narration.memory import Memory
-from server.narration.replication import Teller
-from server.narration.words import Telling, bad, good, info, listed, named, with_more
+from server.observers.narration import agents, replication, search_index
+from server.observers.narration.memory import Memory
+from server.observers.narration.replication import Teller
+from server.observers.narration.words import Telling, bad, good, info, listed, named, with_more
+from server.simulator.cluster import commands, events
+from server.simulator.cluster.events import Event
 
 _TOOL = " with the rewind tool"
 

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from server.account.account import Account
-from server.account.answers import AwaitedFollowers
-from server.cluster.messages import LogEntry, NodeId
-from server.cluster.phrases import counted
-from server.guarantees import Life
-from server.narration.memory import Memory
-from server.narration.words import listed, named
+from server.observers.analysis.account import Account
+from server.observers.analysis.answers import AwaitedFollowers
+from server.observers.guarantees import Life
+from server.observers.narration.memory import Memory
+from server.observers.narration.words import listed, named
+from server.simulator.cluster.messages import LogEntry, NodeId
+from server.simulator.cluster.phrases import counted
 
 
 def missing(wait: AwaitedFollowers | None) -> str:

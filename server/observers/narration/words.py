@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
-from server.cluster.actor_profiles import ACTORS
-from server.cluster.commands import region_named
-from server.cluster.messages import Address, LogEntry
-from server.cluster.phrases import DATA, EXACT, capital, counted, duration, listed, mention
-from server.cluster.settings import SETTINGS
+from server.simulator.cluster.actor_profiles import ACTORS
+from server.simulator.cluster.commands import region_named
+from server.simulator.cluster.messages import Address, LogEntry
+from server.simulator.cluster.phrases import DATA, EXACT, capital, counted, duration, listed, mention
+from server.simulator.cluster.settings import SETTINGS
 
 __all__ = [
     "CHARACTERS_MAX", "Telling", "bad", "capital", "counted", "entry_text", "good", "info", "joined",

@@ -10,13 +10,13 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 from typing import Any
 
-from server.account.account import Account
-from server.account.timeline import OF_MACHINES
-from server.cluster import events
-from server.cluster.events import Event
-from server.cluster.messages import ClientReply, ClientRequest, LogEntry, NodeId, entries_of
-from server.cluster.phrases import counted
-from server.narration.words import listed
+from server.observers.analysis.account import Account
+from server.observers.analysis.timeline import OF_MACHINES
+from server.observers.narration.words import listed
+from server.simulator.cluster import events
+from server.simulator.cluster.events import Event
+from server.simulator.cluster.messages import ClientReply, ClientRequest, LogEntry, NodeId, entries_of
+from server.simulator.cluster.phrases import counted
 
 
 def course(

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from server.cluster import events
-from server.cluster.actor_profiles import profile_of
-from server.cluster.families import load_part
-from server.cluster.leadership import DECISIVE
-from server.schema import ActorState, ActorStatus
-from server.view.document import StateDocument
-from server.view.fold import Fold, on
+from server.observers.schema import ActorState, ActorStatus
+from server.observers.view.document import StateDocument
+from server.observers.view.fold import Fold, on
+from server.simulator.cluster import events
+from server.simulator.cluster.actor_profiles import profile_of
+from server.simulator.cluster.families import load_part
+from server.simulator.cluster.leadership import DECISIVE
 
 
 class ActorFold(Fold):

@@ -5,19 +5,19 @@ from __future__ import annotations
 from operator import itemgetter
 from typing import Any
 
-from server.cluster import events
-from server.cluster.messages import LogEntry
-from server.cluster.protocols.backlog.messages import (
+from server.observers.view.document import Document, StateDocument
+from server.observers.view.fold import Fold, on
+from server.observers.view.logs import SNAPSHOT_SHOWN, shown_entry
+from server.observers.view.messages import operations_of, show_confirmation
+from server.simulator.cluster import events
+from server.simulator.cluster.messages import LogEntry
+from server.simulator.cluster.protocols.backlog.messages import (
     ConnectionSignal,
     DownAnswer,
     OffsetReport,
     Resync,
     StreamedWrites,
 )
-from server.view.document import Document, StateDocument
-from server.view.fold import Fold, on
-from server.view.logs import SNAPSHOT_SHOWN, shown_entry
-from server.view.messages import operations_of, show_confirmation
 
 _BLANK_INFO = {"link": "down", "connected": [], "good": [], "needed": 0, "sync_full": 0, "sync_partial_ok": 0}
 _BESIDE_FAILOVER = ("silent", "answered", "sdown", "odown", "up", "votes")

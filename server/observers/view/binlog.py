@@ -12,13 +12,13 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
-from server.cluster import events
-from server.cluster.messages import LogEntry, NodeId
-from server.cluster.settings import NODE_LETTERS
-from server.view.document import StateDocument
-from server.view.fold import Fold, on
-from server.view.logs import shown_entry
-from server.view.messages import SignalFold
+from server.observers.view.document import StateDocument
+from server.observers.view.fold import Fold, on
+from server.observers.view.logs import shown_entry
+from server.observers.view.messages import SignalFold
+from server.simulator.cluster import events
+from server.simulator.cluster.messages import LogEntry, NodeId
+from server.simulator.cluster.settings import NODE_LETTERS
 
 ERRANT_SHOWN = 50
 

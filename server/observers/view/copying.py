@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from server.mechanisms.context import Context
-from server.mechanisms.gaps import stoppage
-from server.schema import ClusterState
+from server.observers.mechanisms.context import Context
+from server.observers.mechanisms.gaps import stoppage
+from server.observers.schema import ClusterState
 
 
 def is_stranded(state: ClusterState, node: str, shard: int, run: Context) -> bool:

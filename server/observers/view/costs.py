@@ -10,17 +10,17 @@ from dataclasses import dataclass, field
 from itertools import islice
 from typing import Any
 
-from server.account.account import Account
-from server.account.fallbacks import Fallback
-from server.cluster import events
-from server.cluster.settings import SECOND
-from server.guarantees import Finding, Judges
-from server.guarantees.traffic import Waits
-from server.schema import ClusterState, CostFigures, CostsState, FaultKind, MergedBins
-from server.systems import System
-from server.systems.modes import mode_name, modes_of
-from server.view.document import Patch
-from server.view.state import StateProjection
+from server.observers.analysis.account import Account
+from server.observers.analysis.fallbacks import Fallback
+from server.observers.guarantees import Finding, Judges
+from server.observers.guarantees.traffic import Waits
+from server.observers.schema import ClusterState, CostFigures, CostsState, FaultKind, MergedBins
+from server.observers.view.document import Patch
+from server.observers.view.state import StateProjection
+from server.simulator.cluster import events
+from server.simulator.cluster.settings import SECOND
+from server.simulator.systems import System
+from server.simulator.systems.modes import mode_name, modes_of
 
 BIN_US = SECOND // 10
 BINS_KEPT = 1_200

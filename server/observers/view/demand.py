@@ -6,16 +6,10 @@ from collections import Counter, deque
 from dataclasses import replace
 from typing import Any
 
-from server.account.account import Account
-from server.cluster import Simulation, events
-from server.cluster.commands import AddShard, CommandRefused, StartLoad
-from server.cluster.inbox import AVERAGE_US
-from server.cluster.load import FIRST_KEYS
-from server.cluster.phrases import capital, counted
-from server.cluster.settings import SECOND, Settings
-from server.language import print_command
-from server.narration.words import listed
-from server.schema import (
+from server.observers.analysis.account import Account
+from server.observers.language import print_command
+from server.observers.narration.words import listed
+from server.observers.schema import (
     ClusterState,
     DemandState,
     GuideState,
@@ -24,11 +18,31 @@ from server.schema import (
     TrafficSample,
     by_name,
 )
-from server.systems import System
-from server.view.diagnosis import diagnosis
-from server.view.meters import OVERDUE_US, measured_meter, new_rate_meter, share_words, stopped_meter
-from server.view.remedies import offer
-from server.view.shortfalls import HOT_SHARE, KINDS, Measures, OperationKind, Shortfall, explain, stoppage
+from server.observers.view.diagnosis import diagnosis
+from server.observers.view.meters import (
+    OVERDUE_US,
+    measured_meter,
+    new_rate_meter,
+    share_words,
+    stopped_meter,
+)
+from server.observers.view.remedies import offer
+from server.observers.view.shortfalls import (
+    HOT_SHARE,
+    KINDS,
+    Measures,
+    OperationKind,
+    Shortfall,
+    explain,
+    stoppage,
+)
+from server.simulator.cluster import Simulation, events
+from server.simulator.cluster.commands import AddShard, CommandRefused, StartLoad
+from server.simulator.cluster.inbox import AVERAGE_US
+from server.simulator.cluster.load import FIRST_KEYS
+from server.simulator.cluster.phrases import capital, counted
+from server.simulator.cluster.settings import SECOND, Settings
+from server.simulator.systems import System
 
 SETTLING_US = AVERAGE_US + SECOND
 """How long after a change the rates are trusted. They're averages, and answers take a moment."""

@@ -5,12 +5,12 @@ There's always a sentence. Unless the cluster is healthy, there's also a button,
 
 from __future__ import annotations
 
-from server.account.account import Account
-from server.cluster.phrases import capital
-from server.narration.words import listed
-from server.schema import ClusterState, DemandState, GuideState
-from server.view.remedies import last_resort
-from server.view.shortfalls import Shortfall, idle_follower
+from server.observers.analysis.account import Account
+from server.observers.narration.words import listed
+from server.observers.schema import ClusterState, DemandState, GuideState
+from server.observers.view.remedies import last_resort
+from server.observers.view.shortfalls import Shortfall, idle_follower
+from server.simulator.cluster.phrases import capital
 
 
 def diagnosis(

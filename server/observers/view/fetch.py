@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from server.cluster import events
-from server.cluster.protocols.fetch.messages import Fetch, Records
-from server.schema import ActorStatus, ClusterState
-from server.view.actors import show_statuses
-from server.view.document import StateDocument
-from server.view.fold import Fold, on
-from server.view.messages import show_confirmation
+from server.observers.schema import ActorStatus, ClusterState
+from server.observers.view.actors import show_statuses
+from server.observers.view.document import StateDocument
+from server.observers.view.fold import Fold, on
+from server.observers.view.messages import show_confirmation
+from server.simulator.cluster import events
+from server.simulator.cluster.protocols.fetch.messages import Fetch, Records
 
 
 class FetchFold(Fold):

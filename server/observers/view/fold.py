@@ -6,10 +6,10 @@ from collections.abc import Callable
 from functools import cache
 from typing import Any, TypeVar, cast
 
-from server.cluster.events import Event
-from server.language.facts import replicas_of
-from server.schema import ClusterState, ReplicaState
-from server.view.document import StateDocument
+from server.observers.language.facts import replicas_of
+from server.observers.schema import ClusterState, ReplicaState
+from server.observers.view.document import StateDocument
+from server.simulator.cluster.events import Event
 
 Method = TypeVar("Method", bound=Callable[..., None])
 Handler = Callable[[Any], None]

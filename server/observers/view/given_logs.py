@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from server.cluster import events
-from server.cluster.given_logs import logs_of, stated_terms, terms_of
-from server.cluster.messages import AppendEntries
-from server.narration.ballots import briefly
-from server.view.document import StateDocument
-from server.view.fold import Fold, on
+from server.observers.narration.ballots import briefly
+from server.observers.view.document import StateDocument
+from server.observers.view.fold import Fold, on
+from server.simulator.cluster import events
+from server.simulator.cluster.given_logs import logs_of, stated_terms, terms_of
+from server.simulator.cluster.messages import AppendEntries
 
 
 class GivenLogsFold(Fold):

@@ -5,8 +5,8 @@ from __future__ import annotations
 from itertools import permutations
 from typing import Any
 
-from server.cluster import events
-from server.view.fold import Fold, on
+from server.observers.view.fold import Fold, on
+from server.simulator.cluster import events
 
 
 class LinkFold(Fold):

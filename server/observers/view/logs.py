@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from functools import cache
 
-from server.cluster import events
-from server.cluster.families import family_of
-from server.cluster.functions import Computed
-from server.cluster.messages import (
+from server.observers.view.document import Document
+from server.observers.view.fold import Fold, on
+from server.simulator.cluster import events
+from server.simulator.cluster.families import family_of
+from server.simulator.cluster.functions import Computed
+from server.simulator.cluster.messages import (
     LogEntry,
 )
-from server.view.document import Document
-from server.view.fold import Fold, on
 
 SNAPSHOT_SHOWN = 50
 """How many entries behind a snapshot the log of a replica shows that has just installed it."""

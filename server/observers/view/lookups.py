@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from server.account.answers import AwaitedFollowers
-from server.cluster import events
-from server.cluster.settings import SECOND
-from server.schema import AwaitedState, ClusterState, DemandState, ReplicaState
+from server.observers.analysis.answers import AwaitedFollowers
+from server.observers.schema import AwaitedState, ClusterState, DemandState, ReplicaState
+from server.simulator.cluster import events
+from server.simulator.cluster.settings import SECOND
 
 HEAVY_INTERVAL_US = SECOND // 5
 """Traffic is measured, and drawn as a flow, once a client sends at least this often."""

@@ -6,9 +6,11 @@ from collections import defaultdict, deque
 from collections.abc import Iterable
 from typing import Any, NamedTuple
 
-from server.cluster import events
-from server.cluster.acknowledge import policy_and_level
-from server.cluster.messages import (
+from server.observers.view.document import Document, StateDocument
+from server.observers.view.fold import Fold, on
+from server.simulator.cluster import events
+from server.simulator.cluster.acknowledge import policy_and_level
+from server.simulator.cluster.messages import (
     AppendEntries,
     AppendEntriesReply,
     CancelRequest,
@@ -22,8 +24,6 @@ from server.cluster.messages import (
     Signal,
     entries_of,
 )
-from server.view.document import Document, StateDocument
-from server.view.fold import Fold, on
 
 Way = tuple[str, str, int]
 """A message's source, target and shard."""

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from server.cluster.phrases import number
-from server.cluster.settings import SECOND
-from server.schema import MeterState, OutcomeRates, TrafficSample
-from server.view.shortfalls import OperationKind
+from server.observers.schema import MeterState, OutcomeRates, TrafficSample
+from server.observers.view.shortfalls import OperationKind
+from server.simulator.cluster.phrases import number
+from server.simulator.cluster.settings import SECOND
 
 OVERDUE_US = SECOND
 """Requests aren't piling up until one has waited this long."""

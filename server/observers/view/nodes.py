@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from server.account.history import majority_of
-from server.cluster import events
-from server.cluster.settings import NODE_LETTERS
-from server.view.document import Document, StateDocument
-from server.view.fold import Fold, on
+from server.observers.analysis.history import majority_of
+from server.observers.view.document import Document, StateDocument
+from server.observers.view.fold import Fold, on
+from server.simulator.cluster import events
+from server.simulator.cluster.settings import NODE_LETTERS
 
 
 class NodeFold(Fold):

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections import deque
 from itertools import islice
 
-from server.cluster import commands, events
-from server.cluster.functions import FunctionCall
-from server.cluster.shards.routing import Routing, ring_position
-from server.view.document import Document, StateDocument
-from server.view.fold import Fold, on
+from server.observers.view.document import Document, StateDocument
+from server.observers.view.fold import Fold, on
+from server.simulator.cluster import commands, events
+from server.simulator.cluster.functions import FunctionCall
+from server.simulator.cluster.shards.routing import Routing, ring_position
 
 _LOOKED_AHEAD = 200
 

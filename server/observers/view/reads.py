@@ -8,12 +8,12 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from server.cluster import Simulation, events
-from server.cluster.event_log import ROUTINE
-from server.mechanisms.context import Context
-from server.view.copying import is_stranded
-from server.view.document import Patch
-from server.view.state import StateProjection
+from server.observers.mechanisms.context import Context
+from server.observers.view.copying import is_stranded
+from server.observers.view.document import Patch
+from server.observers.view.state import StateProjection
+from server.simulator.cluster import Simulation, events
+from server.simulator.cluster.event_log import ROUTINE
 
 _FREQUENT = ROUTINE | {events.CopiesQueued, events.CopiesReleased, events.NodeMeasured}
 """These change nothing here, except for a replica that's catching up."""

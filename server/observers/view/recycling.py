@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from server.cluster import events
-from server.cluster.log import recyclable_index
-from server.view.document import StateDocument
-from server.view.fold import Fold, on
+from server.observers.view.document import StateDocument
+from server.observers.view.fold import Fold, on
+from server.simulator.cluster import events
+from server.simulator.cluster.log import recyclable_index
 
 
 class RecyclingFold(Fold):

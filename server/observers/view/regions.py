@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from copy import deepcopy
 
-from server.cluster import events
-from server.view.document import Document
-from server.view.fold import Fold, on
+from server.observers.view.document import Document
+from server.observers.view.fold import Fold, on
+from server.simulator.cluster import events
 
 
 class RegionFold(Fold):

@@ -1,17 +1,17 @@
 """The buttons that undo a fault under traffic.
 
 A node is only brought back if it would copy the present leader, or lead again with its whole log. A replaced
-PostgreSQL primary, for example, would start as a second one. `tests/view/test_offers.py` follows each offer.
+PostgreSQL primary, for example, would start as a second one. `tests/observers/view/test_offers.py` follows each offer.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterable
 
-from server.account.account import Account
-from server.cluster import events
-from server.narration.words import listed
-from server.schema import ClusterState, OfferState
+from server.observers.analysis.account import Account
+from server.observers.narration.words import listed
+from server.observers.schema import ClusterState, OfferState
+from server.simulator.cluster import events
 
 WARNING = ", which may lose writes"
 

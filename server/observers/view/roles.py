@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections import Counter
 from typing import Any
 
-from server.cluster import events
-from server.cluster.events import Event
-from server.cluster.leadership import DECISIVE, Leadership
-from server.view.document import StateDocument
-from server.view.fold import Fold, on
+from server.observers.view.document import StateDocument
+from server.observers.view.fold import Fold, on
+from server.simulator.cluster import events
+from server.simulator.cluster.events import Event
+from server.simulator.cluster.leadership import DECISIVE, Leadership
 
 _END_ASKING = frozenset({events.PreVoteEnded, events.LeaderStarted, events.NodeKilled, events.NodeRemoved})
 """Events that end a node's pre-vote without an election."""

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from server.cluster import events
-from server.cluster.actor_profiles import INDEX
-from server.schema import ActorStatus, ClusterState
-from server.view.actors import show_statuses
-from server.view.fold import Fold, on
+from server.observers.schema import ActorStatus, ClusterState
+from server.observers.view.actors import show_statuses
+from server.observers.view.fold import Fold, on
+from server.simulator.cluster import events
+from server.simulator.cluster.actor_profiles import INDEX
 
 CHANGES_KEPT = 8
 """As many as a row of the diagram can show."""

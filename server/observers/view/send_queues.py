@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections import deque
 
-from server.cluster import events
-from server.systems import system_named
-from server.view.document import StateDocument
-from server.view.fold import Fold, on
+from server.observers.view.document import StateDocument
+from server.observers.view.fold import Fold, on
+from server.simulator.cluster import events
+from server.simulator.systems import system_named
 
 
 class SendQueueFold(Fold):

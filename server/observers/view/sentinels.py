@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import math
 
-from server.cluster.actor_profiles import sentinel_votes_needed
-from server.cluster.phrases import EXACT, duration
-from server.schema import ActorStatus, ClusterState
+from server.observers.schema import ActorStatus, ClusterState
+from server.simulator.cluster.actor_profiles import sentinel_votes_needed
+from server.simulator.cluster.phrases import EXACT, duration
 
 
 def sentinel_status(state: ClusterState, address: str) -> ActorStatus:

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from server.cluster import events
-from server.cluster.families import family_of
-from server.cluster.settings import SAFETY_SWITCHES
-from server.view.fold import Fold, on
-from server.view.lookups import HEAVY_INTERVAL_US
+from server.observers.view.fold import Fold, on
+from server.observers.view.lookups import HEAVY_INTERVAL_US
+from server.simulator.cluster import events
+from server.simulator.cluster.families import family_of
+from server.simulator.cluster.settings import SAFETY_SWITCHES
 
 
 class SettingsFold(Fold):

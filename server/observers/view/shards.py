@@ -8,13 +8,13 @@ from math import inf
 from operator import itemgetter
 from typing import NamedTuple
 
-from server.cluster import events
-from server.cluster.events import Event
-from server.cluster.settings import MILLISECOND, SECOND
-from server.cluster.shards.routing import Routing
-from server.language.facts import key_count, replicas_of
-from server.schema import ClusterState, KeyMoves, ReshardingState, ShardState
-from server.view.lookups import is_heavy_traffic
+from server.observers.language.facts import key_count, replicas_of
+from server.observers.schema import ClusterState, KeyMoves, ReshardingState, ShardState
+from server.observers.view.lookups import is_heavy_traffic
+from server.simulator.cluster import events
+from server.simulator.cluster.events import Event
+from server.simulator.cluster.settings import MILLISECOND, SECOND
+from server.simulator.cluster.shards.routing import Routing
 
 MEASURE_US = 500 * MILLISECOND
 MEASURES = 5

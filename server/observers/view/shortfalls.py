@@ -10,18 +10,25 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Literal, NamedTuple
 
-from server.account.account import Account
-from server.cluster.families import family_of
-from server.cluster.phrases import capital, conjugated, counted, duration, mention, to_two_digits
-from server.cluster.settings import FETCH_POLICIES
-from server.language.facts import replicas_of
-from server.mechanisms.context import Context
-from server.mechanisms.waits import held_by
-from server.narration.words import listed
-from server.schema import ClusterState, OfferState, TrafficSample, TrafficState
-from server.systems import SYSTEMS
-from server.view.lookups import is_cut
-from server.view.remedies import has_uncopied_ok, more_followers, offer, repair, return_commands, warned
+from server.observers.analysis.account import Account
+from server.observers.language.facts import replicas_of
+from server.observers.mechanisms.context import Context
+from server.observers.mechanisms.waits import held_by
+from server.observers.narration.words import listed
+from server.observers.schema import ClusterState, OfferState, TrafficSample, TrafficState
+from server.observers.view.lookups import is_cut
+from server.observers.view.remedies import (
+    has_uncopied_ok,
+    more_followers,
+    offer,
+    repair,
+    return_commands,
+    warned,
+)
+from server.simulator.cluster.families import family_of
+from server.simulator.cluster.phrases import capital, conjugated, counted, duration, mention, to_two_digits
+from server.simulator.cluster.settings import FETCH_POLICIES
+from server.simulator.systems import SYSTEMS
 
 OperationKind = Literal["write", "read"]
 KINDS: tuple[OperationKind, ...] = ("write", "read")

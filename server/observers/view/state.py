@@ -9,29 +9,29 @@ from __future__ import annotations
 
 from typing import Any, cast
 
-from server.account.account import Account
-from server.cluster.events import EntryApplied, Event, SettingChanged
-from server.cluster.families import family_of, load_part
-from server.cluster.settings import LIMITS, NODE_LETTERS
-from server.schema import ClusterState, RunFacts
-from server.systems import SYSTEMS
-from server.view.actors import ActorFold
-from server.view.document import Document, Patch, StateDocument
-from server.view.fold import Fold, Handler
-from server.view.given_logs import GivenLogsFold
-from server.view.links import LinkFold
-from server.view.logs import LogFold
-from server.view.messages import MessageFold
-from server.view.nodes import NodeFold
-from server.view.operations import OperationFold
-from server.view.recycling import RecyclingFold
-from server.view.regions import RegionFold
-from server.view.roles import RoleFold
-from server.view.send_queues import SendQueueFold
-from server.view.settings import SettingsFold
-from server.view.shards import ShardSurvey
-from server.view.survival import SurvivalFold
-from server.view.waiting import WaitingFold
+from server.observers.analysis.account import Account
+from server.observers.schema import ClusterState, RunFacts
+from server.observers.view.actors import ActorFold
+from server.observers.view.document import Document, Patch, StateDocument
+from server.observers.view.fold import Fold, Handler
+from server.observers.view.given_logs import GivenLogsFold
+from server.observers.view.links import LinkFold
+from server.observers.view.logs import LogFold
+from server.observers.view.messages import MessageFold
+from server.observers.view.nodes import NodeFold
+from server.observers.view.operations import OperationFold
+from server.observers.view.recycling import RecyclingFold
+from server.observers.view.regions import RegionFold
+from server.observers.view.roles import RoleFold
+from server.observers.view.send_queues import SendQueueFold
+from server.observers.view.settings import SettingsFold
+from server.observers.view.shards import ShardSurvey
+from server.observers.view.survival import SurvivalFold
+from server.observers.view.waiting import WaitingFold
+from server.simulator.cluster.events import EntryApplied, Event, SettingChanged
+from server.simulator.cluster.families import family_of, load_part
+from server.simulator.cluster.settings import LIMITS, NODE_LETTERS
+from server.simulator.systems import SYSTEMS
 
 _KEEP_LOG = LIMITS.log_entries_kept_max
 

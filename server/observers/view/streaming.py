@@ -4,17 +4,17 @@ from __future__ import annotations
 
 from typing import Any
 
-from server.cluster import events
-from server.cluster.messages import AppendEntries, AppendEntriesReply
-from server.cluster.protocols.primary.agents.watchdog import watchdog_timeout_us
-from server.cluster.search_index.signals import ConfirmPosition, DecodedChanges
-from server.cluster.versions import implied_settings
-from server.schema import ActorStatus, ClusterState
-from server.view.actors import show_statuses
-from server.view.document import StateDocument
-from server.view.fold import Fold, on
-from server.view.messages import SignalFold
-from server.view.search_index import SearchIndexFold
+from server.observers.schema import ActorStatus, ClusterState
+from server.observers.view.actors import show_statuses
+from server.observers.view.document import StateDocument
+from server.observers.view.fold import Fold, on
+from server.observers.view.messages import SignalFold
+from server.observers.view.search_index import SearchIndexFold
+from server.simulator.cluster import events
+from server.simulator.cluster.messages import AppendEntries, AppendEntriesReply
+from server.simulator.cluster.protocols.primary.agents.watchdog import watchdog_timeout_us
+from server.simulator.cluster.search_index.signals import ConfirmPosition, DecodedChanges
+from server.simulator.cluster.versions import implied_settings
 
 _IMPLIED = implied_settings("primary")
 """The values of the settings that a run's state leaves out."""

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from server.cluster import events
-from server.view.document import Document, StateDocument
-from server.view.fold import Fold, on
+from server.observers.view.document import Document, StateDocument
+from server.observers.view.fold import Fold, on
+from server.simulator.cluster import events
 
 
 class SurvivalFold(Fold):

@@ -14,12 +14,8 @@ from itertools import chain
 from math import ceil
 from typing import Any, TypeVar
 
-from server.cluster import events
-from server.cluster.inbox import AVERAGE_US
-from server.cluster.messages import ClientReply, ClientRequest, entries_of
-from server.cluster.settings import SECOND
-from server.guarantees import Finding, Judges
-from server.schema import (
+from server.observers.guarantees import Finding, Judges
+from server.observers.schema import (
     FlowState,
     OutcomeRates,
     RefusalState,
@@ -28,13 +24,17 @@ from server.schema import (
     UnconfirmedState,
     by_name,
 )
-from server.systems import TEXTBOOK
-from server.view.demand import NOTED, Demand
-from server.view.document import Patch
-from server.view.lookups import awaited_state, demand_of, is_heavy_traffic
-from server.view.meters import OVERDUE_US
-from server.view.shortfalls import KINDS, OperationKind
-from server.view.state import StateProjection
+from server.observers.view.demand import NOTED, Demand
+from server.observers.view.document import Patch
+from server.observers.view.lookups import awaited_state, demand_of, is_heavy_traffic
+from server.observers.view.meters import OVERDUE_US
+from server.observers.view.shortfalls import KINDS, OperationKind
+from server.observers.view.state import StateProjection
+from server.simulator.cluster import events
+from server.simulator.cluster.inbox import AVERAGE_US
+from server.simulator.cluster.messages import ClientReply, ClientRequest, entries_of
+from server.simulator.cluster.settings import SECOND
+from server.simulator.systems import TEXTBOOK
 
 SAMPLE_US = SECOND // 2
 SAMPLES_SHOWN = 60

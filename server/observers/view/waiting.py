@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from typing import Any
 
-from server.account.account import CHANGES_WAITS, Account
-from server.cluster import events
-from server.cluster.messages import Address
-from server.schema import AwaitedState
-from server.view.document import Document, StateDocument
-from server.view.fold import Fold
-from server.view.lookups import awaited_state
+from server.observers.analysis.account import CHANGES_WAITS, Account
+from server.observers.schema import AwaitedState
+from server.observers.view.document import Document, StateDocument
+from server.observers.view.fold import Fold
+from server.observers.view.lookups import awaited_state
+from server.simulator.cluster import events
+from server.simulator.cluster.messages import Address
 
 WATCHED_MAX = 12
 """The most writes that show a `waits_for` at once. The oldest makes room."""

@@ -11,25 +11,25 @@ import re
 from dataclasses import replace
 from typing import Any
 
-from server.cluster import Settings
-from server.cluster.commands import CommandRefused
-from server.cluster.phrases import capital, duration
-from server.configurations import changes, verdict
-from server.configurations.formats import FORMATS
-from server.configurations.procedures import missing_procedures, procedures_for
-from server.configurations.procedures.procedure import Procedure, ProcedureStep, StepPlace
-from server.configurations.servers import patroni
-from server.configurations.setup import FileSetup, LineRemark, read_setup
-from server.explore import losses
-from server.explore.ordinary_faults import FAULTS, LATER_US, TRIED, Flow
-from server.files.text import UnreadableFile
-from server.language import print_command, print_time
-from server.run.branches import TimedCommand
-from server.run.run import Run
-from server.sharing import links
-from server.sharing.digest import digest_of
-from server.systems import System, system_named
-from server.systems.parameters import Values
+from server.observers.language import print_command, print_time
+from server.runs.configurations import changes, verdict
+from server.runs.configurations.formats import FORMATS
+from server.runs.configurations.procedures import missing_procedures, procedures_for
+from server.runs.configurations.procedures.procedure import Procedure, ProcedureStep, StepPlace
+from server.runs.configurations.servers import patroni
+from server.runs.configurations.setup import FileSetup, LineRemark, read_setup
+from server.runs.explore import losses
+from server.runs.explore.ordinary_faults import FAULTS, LATER_US, TRIED, Flow
+from server.runs.run.branches import TimedCommand
+from server.runs.run.run import Run
+from server.runs.sharing import links
+from server.runs.sharing.digest import digest_of
+from server.simulator.cluster import Settings
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.phrases import capital, duration
+from server.simulator.files.text import UnreadableFile
+from server.simulator.systems import System, system_named
+from server.simulator.systems.parameters import Values
 from server.work import Work
 
 LISTED_MAX = 500

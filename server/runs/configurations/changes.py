@@ -6,19 +6,19 @@ from collections.abc import Callable
 from fractions import Fraction
 from typing import NamedTuple
 
-from server.cluster.commands import CommandRefused
-from server.cluster.phrases import counted, duration
-from server.cluster.settings import NODE_LETTERS
-from server.configurations.procedures import missing_procedures
-from server.configurations.procedures.procedure import Edit, Procedure
-from server.configurations.servers.kafka import REPLICAS
-from server.configurations.servers.postgresql import STANDBYS, read_standbys
-from server.configurations.servers.redis import WAIT
-from server.configurations.verdict import Kept, RowOutcome, Table, play_row, write_time_us
-from server.explore.ordinary_faults import FAULTS, Flow
-from server.narration.words import listed
-from server.systems import System
-from server.systems.parameters import Value, Values
+from server.observers.narration.words import listed
+from server.runs.configurations.procedures import missing_procedures
+from server.runs.configurations.procedures.procedure import Edit, Procedure
+from server.runs.configurations.servers.kafka import REPLICAS
+from server.runs.configurations.servers.postgresql import STANDBYS, read_standbys
+from server.runs.configurations.servers.redis import WAIT
+from server.runs.configurations.verdict import Kept, RowOutcome, Table, play_row, write_time_us
+from server.runs.explore.ordinary_faults import FAULTS, Flow
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.phrases import counted, duration
+from server.simulator.cluster.settings import NODE_LETTERS
+from server.simulator.systems import System
+from server.simulator.systems.parameters import Value, Values
 from server.work import Work
 
 

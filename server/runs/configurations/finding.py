@@ -7,16 +7,16 @@ from collections import Counter
 from itertools import pairwise
 from typing import NamedTuple
 
-from server.configurations.formats import FORMATS, recognize
-from server.configurations.meaning import TEMPLATE, UNTIL_RESTART, LineRemark, Meaning
-from server.configurations.pasted import CONDITIONAL, UNFILLED, Pasted
-from server.configurations.servers import kafka, mysql, patroni
-from server.configurations.syntax import SettingLine, fault
-from server.configurations.wrappers import commands, containers, manifests, outputs, redis, scripts
-from server.configurations.wrappers import kafka as kafka_cluster
-from server.configurations.wrappers.source import OPTIONS, VALUES, Source
-from server.files.text import UnreadableFile
-from server.narration.words import listed
+from server.observers.narration.words import listed
+from server.runs.configurations.formats import FORMATS, recognize
+from server.runs.configurations.meaning import TEMPLATE, UNTIL_RESTART, LineRemark, Meaning
+from server.runs.configurations.pasted import CONDITIONAL, UNFILLED, Pasted
+from server.runs.configurations.servers import kafka, mysql, patroni
+from server.runs.configurations.syntax import SettingLine, fault
+from server.runs.configurations.wrappers import commands, containers, manifests, outputs, redis, scripts
+from server.runs.configurations.wrappers import kafka as kafka_cluster
+from server.runs.configurations.wrappers.source import OPTIONS, VALUES, Source
+from server.simulator.files.text import UnreadableFile
 from server.work import Work
 
 SERVERS_MAX = 500

@@ -7,12 +7,12 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from functools import partial
 
-from server.configurations import syntax
-from server.configurations.meaning import Meaning
-from server.configurations.servers import kafka, mysql, patroni, postgresql, redis
-from server.configurations.syntax import Reading, SettingLine
-from server.systems import SYSTEMS, System
-from server.systems.parameters import Values
+from server.runs.configurations import syntax
+from server.runs.configurations.meaning import Meaning
+from server.runs.configurations.servers import kafka, mysql, patroni, postgresql, redis
+from server.runs.configurations.syntax import Reading, SettingLine
+from server.simulator.systems import SYSTEMS, System
+from server.simulator.systems.parameters import Values
 from server.work import Work
 
 

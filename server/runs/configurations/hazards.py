@@ -10,9 +10,9 @@ import re
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from server.configurations.meaning import Harm, Meaning
-from server.configurations.pasted import UNFILLED
-from server.configurations.syntax import SettingLine
+from server.runs.configurations.meaning import Harm, Meaning
+from server.runs.configurations.pasted import UNFILLED
+from server.runs.configurations.syntax import SettingLine
 
 
 class Hazard(NamedTuple):

@@ -8,10 +8,10 @@ from dataclasses import dataclass, field
 from enum import Enum
 from typing import NamedTuple
 
-from server.configurations.names import harmless
-from server.configurations.pasted import CONDITIONAL, UNFILLED
-from server.configurations.syntax import SettingLine, fault
-from server.files.text import UnreadableFile
+from server.runs.configurations.names import harmless
+from server.runs.configurations.pasted import CONDITIONAL, UNFILLED
+from server.runs.configurations.syntax import SettingLine, fault
+from server.simulator.files.text import UnreadableFile
 
 NOT_MODELLED = "The simulator doesn't have these settings."
 POWER = "With this value, a power cut can lose commits. The simulator doesn't model that."

@@ -6,9 +6,9 @@ import re
 import textwrap
 from dataclasses import dataclass, field
 
-from server.configurations.syntax import CALLED, SETTING_COMMAND, fault
-from server.files.text import FILE_BYTES_MAX, decode
-from server.files.yaml_repairs import ODD_SPACES
+from server.runs.configurations.syntax import CALLED, SETTING_COMMAND, fault
+from server.simulator.files.text import FILE_BYTES_MAX, decode
+from server.simulator.files.yaml_repairs import ODD_SPACES
 from server.work import Work
 
 UNFILLED = "Unfilled0Blank"

@@ -6,18 +6,18 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from server.cluster.commands import CommandRefused
-from server.cluster.settings import LIMITS, NODE_LETTERS, SECOND, SETTINGS
-from server.configurations import spelling
-from server.configurations.finding import find
-from server.configurations.formats import FORMATS, FileFormat
-from server.configurations.meaning import NOT_MODELLED, OVERRIDDEN, ServerValue
-from server.configurations.meaning import LineRemark as LineRemark
-from server.configurations.pasted import read_pasted
-from server.configurations.servers import kafka, mysql, postgresql, redis
-from server.configurations.syntax import fault
-from server.narration.words import listed
-from server.systems.parameters import UNITS_US, AmountParameter, Value
+from server.observers.narration.words import listed
+from server.runs.configurations import spelling
+from server.runs.configurations.finding import find
+from server.runs.configurations.formats import FORMATS, FileFormat
+from server.runs.configurations.meaning import NOT_MODELLED, OVERRIDDEN, ServerValue
+from server.runs.configurations.meaning import LineRemark as LineRemark
+from server.runs.configurations.pasted import read_pasted
+from server.runs.configurations.servers import kafka, mysql, postgresql, redis
+from server.runs.configurations.syntax import fault
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.settings import LIMITS, NODE_LETTERS, SECOND, SETTINGS
+from server.simulator.systems.parameters import UNITS_US, AmountParameter, Value
 from server.work import Work
 
 WAIT_US_MAX = 600 * SECOND

@@ -11,7 +11,7 @@ import json
 import re
 from collections.abc import Sequence
 
-from server.configurations.servers import kafka, patroni, postgresql, redis
+from server.runs.configurations.servers import kafka, patroni, postgresql, redis
 
 
 def spell(kind: str, style: str, settings: Sequence[tuple[str, str]]) -> str:

@@ -7,8 +7,8 @@ from collections.abc import Callable, Iterator
 from itertools import islice
 from typing import Any, NamedTuple
 
-from server.files.text import UnreadableFile
-from server.files.yaml_reader import Entries, as_written, reading_yaml
+from server.simulator.files.text import UnreadableFile
+from server.simulator.files.yaml_reader import Entries, as_written, reading_yaml
 from server.work import Work
 
 CALLED = "This file"

@@ -10,13 +10,13 @@ from dataclasses import dataclass, field
 from enum import IntEnum
 from typing import NamedTuple
 
-from server.cluster import Settings
-from server.cluster.phrases import EXACT, counted, duration
-from server.cluster.settings import SECOND
-from server.configurations.setup import WAIT_US_MAX
-from server.explore.ordinary_faults import FAULTS, FaultAttempt, Flow, OrdinaryFault, attempts
-from server.systems import System
-from server.systems.parameters import UNITS_US
+from server.runs.configurations.setup import WAIT_US_MAX
+from server.runs.explore.ordinary_faults import FAULTS, FaultAttempt, Flow, OrdinaryFault, attempts
+from server.simulator.cluster import Settings
+from server.simulator.cluster.phrases import EXACT, counted, duration
+from server.simulator.cluster.settings import SECOND
+from server.simulator.systems import System
+from server.simulator.systems.parameters import UNITS_US
 from server.work import Work
 
 ROW_EVENTS_MAX = 100_000

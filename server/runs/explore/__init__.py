@@ -13,12 +13,12 @@
 `sweeps/` also plays many runs, but measures them instead of looking for broken promises.
 """
 
-from server.explore.case import Case, Played, disturb, play_seed, replay
-from server.explore.counterexample import is_reproduced, write_counterexample
-from server.explore.families import PROMISES, ROWS, row_of
-from server.explore.promises import POLICIES
-from server.explore.report import main
-from server.explore.shrink import shrink
+from server.runs.explore.case import Case, Played, disturb, play_seed, replay
+from server.runs.explore.counterexample import is_reproduced, write_counterexample
+from server.runs.explore.families import PROMISES, ROWS, row_of
+from server.runs.explore.promises import POLICIES
+from server.runs.explore.report import main
+from server.runs.explore.shrink import shrink
 
 __all__ = [
     "POLICIES", "PROMISES", "ROWS", "Case", "Played", "disturb", "is_reproduced", "main", "play_seed",

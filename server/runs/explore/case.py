@@ -8,12 +8,12 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from random import Random
 
-from server.cluster import CommandRefused, Settings, commands
-from server.explore.families import PROFILES, profile_of, promises_of, row_of
-from server.explore.moves import Target
-from server.explore.promises import Breach
-from server.explore.random_settings import NODES_MAX, draw_capacity, draw_settings, draw_shards
-from server.explore.trial import Move, Trial
+from server.runs.explore.families import PROFILES, profile_of, promises_of, row_of
+from server.runs.explore.moves import Target
+from server.runs.explore.promises import Breach
+from server.runs.explore.random_settings import NODES_MAX, draw_capacity, draw_settings, draw_shards
+from server.runs.explore.trial import Move, Trial
+from server.simulator.cluster import CommandRefused, Settings, commands
 
 TAKING_TURNS = {"primary": ("primary", "streaming")}
 """The families that the seeds of one `protocol` take turns in, if it's more than the one with its name."""

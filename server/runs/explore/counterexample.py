@@ -11,13 +11,13 @@ import re
 from collections.abc import Iterable
 from itertools import groupby
 
-from server.cluster.settings import MILLISECOND, SECOND
-from server.explore.case import Case
-from server.explore.families import SENTENCES
-from server.language import print_command, print_time, print_value
-from server.language.vocabulary import FACTS
-from server.run.run import Run
-from server.run.scenario_reader import read_scenario
+from server.observers.language import print_command, print_time, print_value
+from server.observers.language.vocabulary import FACTS
+from server.runs.explore.case import Case
+from server.runs.explore.families import SENTENCES
+from server.runs.run.run import Run
+from server.runs.run.scenario_reader import read_scenario
+from server.simulator.cluster.settings import MILLISECOND, SECOND
 
 
 def write_counterexample(case: Case) -> str:

@@ -6,9 +6,9 @@ refuses a step, the sequence skips it and continues.
 
 from __future__ import annotations
 
-from server.cluster import commands, events
-from server.cluster.settings import SECOND
-from server.explore.moves import Moves
+from server.runs.explore.moves import Moves
+from server.simulator.cluster import commands, events
+from server.simulator.cluster.settings import SECOND
 
 
 class FaultSequences(Moves):

@@ -12,12 +12,12 @@ from functools import cache
 from itertools import combinations, product
 from typing import NamedTuple
 
-from server.cluster import Settings, commands
-from server.cluster.replica import Replica
-from server.cluster.settings import NODE_LETTERS, SECOND
-from server.explore.trial import Move, Trial
-from server.guarantees.observed import Record
-from server.narration.words import listed
+from server.observers.guarantees.observed import Record
+from server.observers.narration.words import listed
+from server.runs.explore.trial import Move, Trial
+from server.simulator.cluster import Settings, commands
+from server.simulator.cluster.replica import Replica
+from server.simulator.cluster.settings import NODE_LETTERS, SECOND
 from server.work import Work
 
 FAULTS_MAX = 3

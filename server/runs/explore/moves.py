@@ -10,12 +10,12 @@ from dataclasses import replace
 from random import Random
 from typing import Protocol
 
-from server.cluster import Simulation, commands, events
-from server.cluster.commands import Command
-from server.cluster.settings import MILLISECOND, NODE_LETTERS
-from server.cluster.shards.placement import Placement
-from server.explore.promises import proves_reads
-from server.explore.random_settings import Choices, Item, pick
+from server.runs.explore.promises import proves_reads
+from server.runs.explore.random_settings import Choices, Item, pick
+from server.simulator.cluster import Simulation, commands, events
+from server.simulator.cluster.commands import Command
+from server.simulator.cluster.settings import MILLISECOND, NODE_LETTERS
+from server.simulator.cluster.shards.placement import Placement
 
 GAPS = 48
 """Number of pauses between moves in one run."""

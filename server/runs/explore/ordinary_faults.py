@@ -11,12 +11,12 @@ from enum import IntEnum
 from statistics import median_low
 from typing import NamedTuple
 
-from server.cluster import Settings, commands
-from server.cluster.phrases import duration
-from server.cluster.settings import SECOND
-from server.explore.losses import LEADER, REACTION_US, FaultPlan, LossAttempt, LossStep, PlannedFault
-from server.guarantees.ledger import Life
-from server.narration.words import listed
+from server.observers.guarantees.ledger import Life
+from server.observers.narration.words import listed
+from server.runs.explore.losses import LEADER, REACTION_US, FaultPlan, LossAttempt, LossStep, PlannedFault
+from server.simulator.cluster import Settings, commands
+from server.simulator.cluster.phrases import duration
+from server.simulator.cluster.settings import SECOND
 from server.work import Work
 
 LATER_US = 3 * SECOND

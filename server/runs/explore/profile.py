@@ -6,12 +6,12 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from random import Random
 
-from server.cluster import Settings
-from server.cluster.settings import safety_switches
-from server.explore.promises import MANUAL, POLICIES, PromiseRow
-from server.explore.random_faults import RandomFaults
-from server.explore.random_settings import Values
-from server.explore.recovery import Recovery
+from server.runs.explore.promises import MANUAL, POLICIES, PromiseRow
+from server.runs.explore.random_faults import RandomFaults
+from server.runs.explore.random_settings import Values
+from server.runs.explore.recovery import Recovery
+from server.simulator.cluster import Settings
+from server.simulator.cluster.settings import safety_switches
 
 
 @dataclass(frozen=True, slots=True)

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from server.cluster import Settings
+from server.simulator.cluster import Settings
 
 POLICIES = ("async", "semi-sync", "quorum", "sync")
 """Values of the `replication` setting that can be explored, in the order of reports."""

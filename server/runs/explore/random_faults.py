@@ -9,8 +9,8 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from server.explore.fault_sequences import FaultSequences
-from server.explore.shard_moves import ShardMoves
+from server.runs.explore.fault_sequences import FaultSequences
+from server.runs.explore.shard_moves import ShardMoves
 
 Weighted = tuple[tuple[Callable[[], None], int], ...]
 """Moves, each with its weight."""

@@ -6,8 +6,8 @@ from collections.abc import Mapping, Sequence
 from random import Random
 from typing import TypeVar
 
-from server.cluster import Settings
-from server.cluster.settings import MILLISECOND, SECOND
+from server.simulator.cluster import Settings
+from server.simulator.cluster.settings import MILLISECOND, SECOND
 
 Item = TypeVar("Item")
 Values = dict[str, str | int | bool]

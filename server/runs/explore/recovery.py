@@ -7,16 +7,16 @@ from itertools import count, cycle
 from string import ascii_lowercase
 from typing import TYPE_CHECKING
 
-from server.cluster import SETTINGS, Settings, commands
-from server.cluster.events import OperationEnded
-from server.cluster.settings import SECOND
-from server.cluster.shards.routing import ROUTING_SETTINGS
-from server.explore.promises import Breach
+from server.runs.explore.promises import Breach
+from server.simulator.cluster import SETTINGS, Settings, commands
+from server.simulator.cluster.events import OperationEnded
+from server.simulator.cluster.settings import SECOND
+from server.simulator.cluster.shards.routing import ROUTING_SETTINGS
 
 if TYPE_CHECKING:
-    from server.cluster.replica import Replica
-    from server.cluster.shards.placement import Placement
-    from server.explore.trial import Trial
+    from server.runs.explore.trial import Trial
+    from server.simulator.cluster.replica import Replica
+    from server.simulator.cluster.shards.placement import Placement
 
 PROBES = 3
 """Number of writes in which a settled shard must answer at least one."""

@@ -13,17 +13,17 @@ from time import perf_counter
 from typing import Any, TextIO
 
 from server import paths
-from server.cluster import CommandRefused
-from server.cluster.families import FAMILIES, PROTOCOLS
-from server.cluster.phrases import counted, plural
-from server.cluster.settings import LIMITS, SAFETY_SWITCHES
-from server.explore.case import Case, Played, play_seed
-from server.explore.counterexample import is_reproduced, write_counterexample
-from server.explore.families import PROFILES, PROMISES, ROWS, SENTENCES
-from server.explore.promises import POLICIES
-from server.explore.shrink import shrink
-from server.files.saving import save_text
-from server.run.scenario_reader import SEED_MAX
+from server.runs.explore.case import Case, Played, play_seed
+from server.runs.explore.counterexample import is_reproduced, write_counterexample
+from server.runs.explore.families import PROFILES, PROMISES, ROWS, SENTENCES
+from server.runs.explore.promises import POLICIES
+from server.runs.explore.shrink import shrink
+from server.runs.run.scenario_reader import SEED_MAX
+from server.simulator.cluster import CommandRefused
+from server.simulator.cluster.families import FAMILIES, PROTOCOLS
+from server.simulator.cluster.phrases import counted, plural
+from server.simulator.cluster.settings import LIMITS, SAFETY_SWITCHES
+from server.simulator.files.saving import save_text
 
 ALL_HELD, BROKEN, BAD_USE = 0, 1, 2
 """Exit statuses: every promise held; a promise broke; the arguments aren't valid."""

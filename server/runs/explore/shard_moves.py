@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from server.cluster import commands, events
-from server.cluster.load import key_at
-from server.cluster.settings import LIMITS
-from server.explore.moves import KEYS, Moves
+from server.runs.explore.moves import KEYS, Moves
+from server.simulator.cluster import commands, events
+from server.simulator.cluster.load import key_at
+from server.simulator.cluster.settings import LIMITS
 
 STEPS = (
     events.EntryAppended, events.CommitAdvanced, events.KeysMoved, events.NodeAdmitted, events.NodeDismissed,

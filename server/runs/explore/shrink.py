@@ -9,11 +9,11 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from server.cluster import Settings, commands
-from server.cluster.commands import Command
-from server.cluster.settings import MILLISECOND, SECOND
-from server.explore.case import Case, replay
-from server.explore.trial import Move
+from server.runs.explore.case import Case, replay
+from server.runs.explore.trial import Move
+from server.simulator.cluster import Settings, commands
+from server.simulator.cluster.commands import Command
+from server.simulator.cluster.settings import MILLISECOND, SECOND
 
 TRIES_MAX = 900
 """Maximum number of replays."""

@@ -9,12 +9,12 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from server.cluster import CommandRefused, Settings, Simulation
-from server.cluster.commands import Command
-from server.cluster.events import ElectionStarted, Event
-from server.explore.families import profile_of
-from server.explore.promises import Breach
-from server.guarantees import Judges, as_history, check_history
+from server.observers.guarantees import Judges, as_history, check_history
+from server.runs.explore.families import profile_of
+from server.runs.explore.promises import Breach
+from server.simulator.cluster import CommandRefused, Settings, Simulation
+from server.simulator.cluster.commands import Command
+from server.simulator.cluster.events import ElectionStarted, Event
 
 EXPLORED_MAX = 200_000
 """Possibilities tried for one key's history of writes before it's left undecided."""

@@ -7,30 +7,30 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import NotRequired, TypedDict
 
-from server.cluster import events
-from server.cluster.commands import CommandRefused, Kill, SetSetting, Write
-from server.cluster.phrases import counted
-from server.cluster.settings import SAFETY_SWITCHES
-from server.guarantees import Finding, Life
-from server.language import parse, print_command
-from server.language.imperatives import in_full_words
-from server.mechanisms.context import Context
-from server.mechanisms.gaps import old_upstream
-from server.narration import reasons
-from server.narration.words import listed, opening
-from server.playground import sentences
-from server.playground.play import PlaygroundRun
-from server.playground.promises import OUTAGES, CandidateCure, candidates
-from server.playground.results import LOSSES, Result, Results
-from server.run.branches import TimedCommand
-from server.run.rerun import Rerun, as_start
-from server.run.retiming import Retiming
-from server.run.scenario import Scenario
-from server.run.scenario_reader import LINES_MAX
-from server.run.start import Start
-from server.run.trial import Budget, OverBudget, Trial
-from server.schema import OfferState
-from server.view.document import Patch
+from server.observers.guarantees import Finding, Life
+from server.observers.language import parse, print_command
+from server.observers.language.imperatives import in_full_words
+from server.observers.mechanisms.context import Context
+from server.observers.mechanisms.gaps import old_upstream
+from server.observers.narration import reasons
+from server.observers.narration.words import listed, opening
+from server.observers.schema import OfferState
+from server.observers.view.document import Patch
+from server.runs.playground import sentences
+from server.runs.playground.play import PlaygroundRun
+from server.runs.playground.promises import OUTAGES, CandidateCure, candidates
+from server.runs.playground.results import LOSSES, Result, Results
+from server.runs.run.branches import TimedCommand
+from server.runs.run.rerun import Rerun, as_start
+from server.runs.run.retiming import Retiming
+from server.runs.run.scenario import Scenario
+from server.runs.run.scenario_reader import LINES_MAX
+from server.runs.run.start import Start
+from server.runs.run.trial import Budget, OverBudget, Trial
+from server.simulator.cluster import events
+from server.simulator.cluster.commands import CommandRefused, Kill, SetSetting, Write
+from server.simulator.cluster.phrases import counted
+from server.simulator.cluster.settings import SAFETY_SWITCHES
 from server.work import Work
 
 EVENTS_MAX = 20_000

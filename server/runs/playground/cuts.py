@@ -6,9 +6,9 @@ from collections.abc import Iterable
 from itertools import pairwise
 from typing import Any
 
-from server.cluster.settings import SECOND
-from server.schema import CostCut, CostsState
-from server.view.costs import BIN_US
+from server.observers.schema import CostCut, CostsState
+from server.observers.view.costs import BIN_US
+from server.simulator.cluster.settings import SECOND
 
 _KEPT_SECONDS = (80, 40, 20, 10, 4, 2)
 """The time to keep after each command, best first: 80 s outlasts every system's default timeouts. A quarter

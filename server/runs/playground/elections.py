@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from typing import TypedDict
 
-from server.cluster import Simulation
-from server.cluster.candidacies import Candidacy, who_can_win
-from server.cluster.commands import refuse
-from server.cluster.phrases import counted
-from server.narration.ballots import briefly
-from server.narration.words import listed
-from server.run.run import Run
+from server.observers.narration.ballots import briefly
+from server.observers.narration.words import listed
+from server.runs.run.run import Run
+from server.simulator.cluster import Simulation
+from server.simulator.cluster.candidacies import Candidacy, who_can_win
+from server.simulator.cluster.commands import refuse
+from server.simulator.cluster.phrases import counted
 from server.work import Work
 
 

@@ -7,18 +7,25 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Any, TypedDict
 
-from server.cluster.commands import CHANGES, Command, CommandRefused, Partition, SetSetting, StartLoad
-from server.cluster.phrases import listed, timestamp
-from server.cluster.settings import NODE_LETTERS, SECOND
-from server.language import parse
-from server.playground.cuts import Cuts
-from server.playground.mode_verdict import summary
-from server.run.rerun import Rerun
-from server.run.run import Run
-from server.run.trial import Budget, OverBudget, Trial
-from server.schema import CostBin, CostFigures, CostsState
-from server.systems import TEXTBOOK, System
-from server.systems.modes import Mode, mode_name, modes_of, settings_behind
+from server.observers.language import parse
+from server.observers.schema import CostBin, CostFigures, CostsState
+from server.runs.playground.cuts import Cuts
+from server.runs.playground.mode_verdict import summary
+from server.runs.run.rerun import Rerun
+from server.runs.run.run import Run
+from server.runs.run.trial import Budget, OverBudget, Trial
+from server.simulator.cluster.commands import (
+    CHANGES,
+    Command,
+    CommandRefused,
+    Partition,
+    SetSetting,
+    StartLoad,
+)
+from server.simulator.cluster.phrases import listed, timestamp
+from server.simulator.cluster.settings import NODE_LETTERS, SECOND
+from server.simulator.systems import TEXTBOOK, System
+from server.simulator.systems.modes import Mode, mode_name, modes_of, settings_behind
 from server.work import Work
 
 SPAN_US_MAX = 300 * SECOND

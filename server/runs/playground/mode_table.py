@@ -14,18 +14,18 @@ from functools import cache
 from pathlib import Path
 from typing import Any, Literal, TypedDict, cast
 
-from server.cluster import events
-from server.cluster.commands import CommandRefused
-from server.cluster.phrases import duration, listed, to_two_digits
-from server.cluster.settings import SECOND
-from server.run.comparison import Lanes
-from server.run.run import Run
-from server.run.scenario_reader import building_scenario, read_settings
-from server.run.start import Start
-from server.schema import Operation
-from server.systems import SYSTEMS
-from server.systems.modes import MODES
-from server.systems.versions import VERSION
+from server.observers.schema import Operation
+from server.runs.run.comparison import Lanes
+from server.runs.run.run import Run
+from server.runs.run.scenario_reader import building_scenario, read_settings
+from server.runs.run.start import Start
+from server.simulator.cluster import events
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.phrases import duration, listed, to_two_digits
+from server.simulator.cluster.settings import SECOND
+from server.simulator.systems import SYSTEMS
+from server.simulator.systems.modes import MODES
+from server.simulator.systems.versions import VERSION
 from server.work import Work, finish
 
 RECIPE = "sync-or-async"

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from math import inf
 
-from server.cluster.phrases import counted, duration, listed, number, to_two_digits
-from server.schema import CostFigures
-from server.view.costs import LONGER_STOP_US
+from server.observers.schema import CostFigures
+from server.observers.view.costs import LONGER_STOP_US
+from server.simulator.cluster.phrases import counted, duration, listed, number, to_two_digits
 
 SLOWER_FROM = 1.25
 """A usual wait counts as longer from this multiple of the shortest."""

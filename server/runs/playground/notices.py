@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from server.account.subject import own_write
-from server.account.wait_parts import Wait
-from server.account.waits import Trend
-from server.cluster.phrases import duration, to_two_digits
-from server.guarantees import Life
-from server.mechanisms.context import Context
-from server.mechanisms.waits import concession, held_by, rule, stopped_watermark, wait_of
-from server.schema import ClusterState, WaitNotice
+from server.observers.analysis.subject import own_write
+from server.observers.analysis.wait_parts import Wait
+from server.observers.analysis.waits import Trend
+from server.observers.guarantees import Life
+from server.observers.mechanisms.context import Context
+from server.observers.mechanisms.waits import concession, held_by, rule, stopped_watermark, wait_of
+from server.observers.schema import ClusterState, WaitNotice
+from server.simulator.cluster.phrases import duration, to_two_digits
 
 
 def has_write_traffic(state: ClusterState) -> bool:

@@ -6,29 +6,29 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import TYPE_CHECKING, NamedTuple
 
-from server.captions.cues import cue_at
-from server.cluster import events
-from server.cluster.commands import Command, CommandRefused, Cut, Kill, Partition, Pause, ShutDown
-from server.guarantees import Finding
-from server.language import Expect, parse
-from server.mechanisms.context import Context
-from server.narration.client_names import YOU, fits_roles
-from server.playground.notices import has_write_traffic, notice
-from server.playground.recipes import TRY_LINE, VARIANTS, VERBS, RecipeStep, Variant, condition
-from server.playground.results import WATCHED, Results
-from server.playground.rules import PlaygroundDemand
-from server.run.calm import SETTLING_EVENTS_MAX
-from server.run.frames import ScriptFrame
-from server.run.run import Run
-from server.run.scenario import Scenario
-from server.run.start import Start
-from server.schema import GuideState, OfferState, RecipeState
-from server.view.document import Patch
-from server.view.lookups import demand_of
-from server.view.remedies import offer, promotion
+from server.observers.captions.cues import cue_at
+from server.observers.guarantees import Finding
+from server.observers.language import Expect, parse
+from server.observers.mechanisms.context import Context
+from server.observers.narration.client_names import YOU, fits_roles
+from server.observers.schema import GuideState, OfferState, RecipeState
+from server.observers.view.document import Patch
+from server.observers.view.lookups import demand_of
+from server.observers.view.remedies import offer, promotion
+from server.runs.playground.notices import has_write_traffic, notice
+from server.runs.playground.recipes import TRY_LINE, VARIANTS, VERBS, RecipeStep, Variant, condition
+from server.runs.playground.results import WATCHED, Results
+from server.runs.playground.rules import PlaygroundDemand
+from server.runs.run.calm import SETTLING_EVENTS_MAX
+from server.runs.run.frames import ScriptFrame
+from server.runs.run.run import Run
+from server.runs.run.scenario import Scenario
+from server.runs.run.start import Start
+from server.simulator.cluster import events
+from server.simulator.cluster.commands import Command, CommandRefused, Cut, Kill, Partition, Pause, ShutDown
 
 if TYPE_CHECKING:
-    from server.playground.cures import Cure
+    from server.runs.playground.cures import Cure
 
 PATIENCE_US = 30_000_000
 """How long a step of a recipe may take, once its button has been pressed."""

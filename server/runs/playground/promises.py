@@ -7,11 +7,11 @@ from collections.abc import Collection, Mapping
 from pathlib import Path
 from typing import NamedTuple
 
-from server.cluster.settings import SETTINGS, Settings
-from server.narration.words import listed
-from server.run.scenario import Scenario
-from server.run.scenario_reader import read_settings
-from server.systems import System, system_of
+from server.observers.narration.words import listed
+from server.runs.run.scenario import Scenario
+from server.runs.run.scenario_reader import read_settings
+from server.simulator.cluster.settings import SETTINGS, Settings
+from server.simulator.systems import System, system_of
 
 _TABLE = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
 

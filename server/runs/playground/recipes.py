@@ -13,12 +13,12 @@ from functools import cache, cached_property
 from pathlib import Path
 from typing import Any
 
-from server.cluster import commands
-from server.language import Expression, compile_condition
-from server.run.scenario import Scenario
-from server.run.scenario_reader import building_scenario
-from server.systems import system_named
-from server.systems.versions import VERSION
+from server.observers.language import Expression, compile_condition
+from server.runs.run.scenario import Scenario
+from server.runs.run.scenario_reader import building_scenario
+from server.simulator.cluster import commands
+from server.simulator.systems import system_named
+from server.simulator.systems.versions import VERSION
 from server.work import finish
 
 VERBS: dict[str, type[commands.Command]] = {

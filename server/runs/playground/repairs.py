@@ -6,19 +6,19 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from itertools import chain
 
-from server.cluster.commands import CommandRefused, Promote, Restart, SetSetting, Write
-from server.cluster.phrases import capital
-from server.cluster.settings import SECOND
-from server.guarantees import Life
-from server.language import print_command
-from server.language.imperatives import in_full_words
-from server.language.lines import parse_saved
-from server.narration.operation_words import writes_of
-from server.playground.promises import OUTAGES, candidates
-from server.playground.results import Result
-from server.run.run import Run
-from server.run.trial import Budget, OverBudget, RunSnapshot, Trial
-from server.schema import OfferState
+from server.observers.guarantees import Life
+from server.observers.language import print_command
+from server.observers.language.imperatives import in_full_words
+from server.observers.language.lines import parse_saved
+from server.observers.narration.operation_words import writes_of
+from server.observers.schema import OfferState
+from server.runs.playground.promises import OUTAGES, candidates
+from server.runs.playground.results import Result
+from server.runs.run.run import Run
+from server.runs.run.trial import Budget, OverBudget, RunSnapshot, Trial
+from server.simulator.cluster.commands import CommandRefused, Promote, Restart, SetSetting, Write
+from server.simulator.cluster.phrases import capital
+from server.simulator.cluster.settings import SECOND
 from server.work import Work
 
 OPERATIONS_MAX = 200

@@ -4,29 +4,29 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 
-from server.account.account import CHANGES_WAITS
-from server.account.subject import orphan, own_write
-from server.cluster import events
-from server.cluster.functions import is_call
-from server.cluster.phrases import abbreviated
-from server.guarantees import Finding, Life
-from server.mechanisms import diagnoses
-from server.mechanisms.acknowledgements import ASYNCHRONOUS, mode_at_ok
-from server.mechanisms.clauses import Clause
-from server.mechanisms.context import Context
-from server.mechanisms.gaps import SPLIT_BRAIN
-from server.mechanisms.losses import briefly, gone_everywhere, in_hindsight, keepers
-from server.mechanisms.survivals import survival
-from server.narration import reasons
-from server.narration.operation_words import writes_of
-from server.narration.words import listed, opening
-from server.playground import sentences
-from server.playground.promises import HEADLINES, LESSONS, OUTAGES, TITLES
-from server.run.moves import Handle, last_fault
-from server.run.part import PartOfRun
-from server.run.run import Run
-from server.schema import ResultState
-from server.view.lookups import demand_of
+from server.observers.analysis.account import CHANGES_WAITS
+from server.observers.analysis.subject import orphan, own_write
+from server.observers.guarantees import Finding, Life
+from server.observers.mechanisms import diagnoses
+from server.observers.mechanisms.acknowledgements import ASYNCHRONOUS, mode_at_ok
+from server.observers.mechanisms.clauses import Clause
+from server.observers.mechanisms.context import Context
+from server.observers.mechanisms.gaps import SPLIT_BRAIN
+from server.observers.mechanisms.losses import briefly, gone_everywhere, in_hindsight, keepers
+from server.observers.mechanisms.survivals import survival
+from server.observers.narration import reasons
+from server.observers.narration.operation_words import writes_of
+from server.observers.narration.words import listed, opening
+from server.observers.schema import ResultState
+from server.observers.view.lookups import demand_of
+from server.runs.playground import sentences
+from server.runs.playground.promises import HEADLINES, LESSONS, OUTAGES, TITLES
+from server.runs.run.moves import Handle, last_fault
+from server.runs.run.part import PartOfRun
+from server.runs.run.run import Run
+from server.simulator.cluster import events
+from server.simulator.cluster.functions import is_call
+from server.simulator.cluster.phrases import abbreviated
 from server.work import BoundedCache
 
 KEPT_MAX = 50

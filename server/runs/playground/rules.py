@@ -12,18 +12,18 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from server.account.account import Account
-from server.cluster import events
-from server.cluster.commands import CommandRefused, SetSetting, StartLoad
-from server.cluster.settings import SECOND
-from server.language import print_command
-from server.language.facts import Facts
-from server.playground.recipes import RESTORED, TRY_LINE, Rule, condition, recipe_named
-from server.schema import ClusterState, DemandState, GuideState, OfferState
-from server.view.demand import Demand
-from server.view.diagnosis import trouble
-from server.view.remedies import more_followers, offer, repair
-from server.view.shortfalls import Shortfall, readers
+from server.observers.analysis.account import Account
+from server.observers.language import print_command
+from server.observers.language.facts import Facts
+from server.observers.schema import ClusterState, DemandState, GuideState, OfferState
+from server.observers.view.demand import Demand
+from server.observers.view.diagnosis import trouble
+from server.observers.view.remedies import more_followers, offer, repair
+from server.observers.view.shortfalls import Shortfall, readers
+from server.runs.playground.recipes import RESTORED, TRY_LINE, Rule, condition, recipe_named
+from server.simulator.cluster import events
+from server.simulator.cluster.commands import CommandRefused, SetSetting, StartLoad
+from server.simulator.cluster.settings import SECOND
 
 NOTHING = "nothing"
 """Takes the place of a recipe's id in the line that ends it."""

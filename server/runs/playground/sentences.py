@@ -5,15 +5,15 @@ A result stays on the card while the run goes on, so what happened is in the pas
 
 from __future__ import annotations
 
-from server.account.account import Account
-from server.account.answers import AwaitedFollowers
-from server.cluster.phrases import EXACT, counted, duration, to_two_digits
-from server.guarantees import Judges, Life
-from server.guarantees.findings import value_text
-from server.narration import reasons
-from server.narration.operation_words import some, verb_for
-from server.narration.waiting import missing
-from server.narration.words import listed, opening
+from server.observers.analysis.account import Account
+from server.observers.analysis.answers import AwaitedFollowers
+from server.observers.guarantees import Judges, Life
+from server.observers.guarantees.findings import value_text
+from server.observers.narration import reasons
+from server.observers.narration.operation_words import some, verb_for
+from server.observers.narration.waiting import missing
+from server.observers.narration.words import listed, opening
+from server.simulator.cluster.phrases import EXACT, counted, duration, to_two_digits
 
 
 def lost_with_it(others: int) -> str:

@@ -11,16 +11,16 @@ from dataclasses import replace
 from itertools import groupby
 from typing import NamedTuple
 
-from server.cluster import commands as c
-from server.language import Wait, parse, print_command
-from server.language.grammar import commands_with
-from server.language.imperatives import in_words
-from server.language.settings import print_value
-from server.playground.play import PlaygroundRun
-from server.run.branches import TimedCommand
-from server.run.frames import LineFrame, MoveFrame, ScriptFrame
-from server.run.scenario import Scenario, ScriptLine
-from server.run.script_player import ScriptPlayer
+from server.observers.language import Wait, parse, print_command
+from server.observers.language.grammar import commands_with
+from server.observers.language.imperatives import in_words
+from server.observers.language.settings import print_value
+from server.runs.playground.play import PlaygroundRun
+from server.runs.run.branches import TimedCommand
+from server.runs.run.frames import LineFrame, MoveFrame, ScriptFrame
+from server.runs.run.scenario import Scenario, ScriptLine
+from server.runs.run.script_player import ScriptPlayer
+from server.simulator.cluster import commands as c
 
 MOVE_LINE = "what-if "
 """Followed by a move's number, it's the line that makes it. It's stored and replayed like a command."""

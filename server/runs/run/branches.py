@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
-from server.cluster.commands import CommandRefused
+from server.simulator.cluster.commands import CommandRefused
 
 BRANCHES_MAX = 30
 """The most branches a run can have."""

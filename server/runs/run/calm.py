@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from server.captions.cues import cue_at
-from server.cluster.commands import Command, Write
-from server.language.facts import replicas_of
-from server.narration.client_names import involves_other_client
-from server.run.scenario import Scenario, ScriptLine
-from server.run.start import CALM, OWN
+from server.observers.captions.cues import cue_at
+from server.observers.language.facts import replicas_of
+from server.observers.narration.client_names import involves_other_client
+from server.runs.run.scenario import Scenario, ScriptLine
+from server.runs.run.start import CALM, OWN
+from server.simulator.cluster.commands import Command, Write
 
 if TYPE_CHECKING:
-    from server.run.run import Run
+    from server.runs.run.run import Run
 
 FIRST_WRITE = ScriptLine("write x 1", Write("x", "1"), 1)
 SETTLING_US_MAX = 10_000_000

@@ -7,19 +7,19 @@ from dataclasses import dataclass
 from itertools import chain
 from typing import TYPE_CHECKING
 
-from server.account.answers import Grounds
-from server.cluster.commands import CommandRefused
-from server.cluster.events import CommandAccepted, Event, OperationEnded, WriteAcknowledged
-from server.guarantees import Life
-from server.language import print_command
-from server.mechanisms.acknowledgements import confirmed
-from server.mechanisms.losses import briefly, in_hindsight
-from server.narration import Telling, course, describe, reasons
-from server.narration.words import opening
-from server.run.frames import Reason
+from server.observers.analysis.answers import Grounds
+from server.observers.guarantees import Life
+from server.observers.language import print_command
+from server.observers.mechanisms.acknowledgements import confirmed
+from server.observers.mechanisms.losses import briefly, in_hindsight
+from server.observers.narration import Telling, course, describe, reasons
+from server.observers.narration.words import opening
+from server.runs.run.frames import Reason
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.events import CommandAccepted, Event, OperationEnded, WriteAcknowledged
 
 if TYPE_CHECKING:
-    from server.run.run import Run
+    from server.runs.run.run import Run
 
 CHAIN_MAX = 100
 """The most links in the chain of causes of an event."""

@@ -14,22 +14,22 @@ from dataclasses import dataclass, field, replace
 from statistics import median
 from typing import Any
 
-from server.captions.cues import Cue, reading_ms
-from server.captions.pacing import slowest
-from server.cluster.commands import CommandRefused
-from server.cluster.phrases import capital
-from server.guarantees.schema import LifeLine
-from server.language import Wait, WaitUntil, parse_saved, print_command
-from server.mechanisms.context import Context
-from server.mechanisms.leaders import next_write
-from server.narration import describe
-from server.run.frames import FindingFrame, Reason, StartFrame, StepFrame
-from server.run.run import Run
-from server.run.start import Start
-from server.run.verdict import Figures, LastWrite, verdict
-from server.systems import TEXTBOOK
-from server.systems.modes import mode_name
-from server.view.abridged import abridged
+from server.observers.captions.cues import Cue, reading_ms
+from server.observers.captions.pacing import slowest
+from server.observers.guarantees.schema import LifeLine
+from server.observers.language import Wait, WaitUntil, parse_saved, print_command
+from server.observers.mechanisms.context import Context
+from server.observers.mechanisms.leaders import next_write
+from server.observers.narration import describe
+from server.observers.view.abridged import abridged
+from server.runs.run.frames import FindingFrame, Reason, StartFrame, StepFrame
+from server.runs.run.run import Run
+from server.runs.run.start import Start
+from server.runs.run.verdict import Figures, LastWrite, verdict
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.phrases import capital
+from server.simulator.systems import TEXTBOOK
+from server.simulator.systems.modes import mode_name
 
 LANES_MIN, LANES_MAX = 2, 3
 """The fewest and the most runs in a comparison."""

@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import cached_property
 from typing import Any
 
-from server.run.frames import StepFrame
+from server.runs.run.frames import StepFrame
 
 compact: Callable[[object], str] = json.JSONEncoder(separators=(",", ":"), check_circular=False).encode
 

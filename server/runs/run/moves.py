@@ -7,14 +7,14 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from typing import Literal, TypedDict
 
-from server.cluster import commands as c
-from server.cluster import events
-from server.cluster.commands import CommandRefused
-from server.language import parse
-from server.run.branches import TimedCommand
-from server.run.frames import StepFrame
-from server.run.run import Run
-from server.run.trial import Trial
+from server.observers.language import parse
+from server.runs.run.branches import TimedCommand
+from server.runs.run.frames import StepFrame
+from server.runs.run.run import Run
+from server.runs.run.trial import Trial
+from server.simulator.cluster import commands as c
+from server.simulator.cluster import events
+from server.simulator.cluster.commands import CommandRefused
 from server.work import Work
 
 Handle = Literal["crash", "split", "read"]

@@ -9,20 +9,20 @@ from itertools import islice
 from pathlib import Path
 from typing import Any, TextIO
 
-from server.cluster import Simulation
-from server.cluster.commands import CommandRefused
-from server.cluster.phrases import timestamp
-from server.cluster.replica import Replica
-from server.cluster.settings import SECOND
-from server.files import console
-from server.language.facts import replicas_of
-from server.run.frames import StepFrame
-from server.run.recorded_source import RecordedSource
-from server.run.run import Run
-from server.run.run_files import load_scenario
-from server.run.streamed_run import OPERATIONS_KEPT, StreamedRun
-from server.schema import ClusterState, Operation, by_name
-from server.view.lookups import replica_of
+from server.observers.language.facts import replicas_of
+from server.observers.schema import ClusterState, Operation, by_name
+from server.observers.view.lookups import replica_of
+from server.runs.run.frames import StepFrame
+from server.runs.run.recorded_source import RecordedSource
+from server.runs.run.run import Run
+from server.runs.run.run_files import load_scenario
+from server.runs.run.streamed_run import OPERATIONS_KEPT, StreamedRun
+from server.simulator.cluster import Simulation
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.phrases import timestamp
+from server.simulator.cluster.replica import Replica
+from server.simulator.cluster.settings import SECOND
+from server.simulator.files import console
 
 
 def outcome_of(run: Run, trace_sha256: str | None = None) -> dict[str, Any]:

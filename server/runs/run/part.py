@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 from weakref import ref
 
 if TYPE_CHECKING:
-    from server.run.run import Run
+    from server.runs.run.run import Run
 
 
 class PartOfRun:

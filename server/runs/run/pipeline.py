@@ -7,40 +7,40 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any, Protocol, cast
 
-from server.account.account import CHANGES_WAITS, Account
-from server.account.news import NEWSWORTHY
-from server.account.wait_parts import Scale
-from server.account.waits import WHILE_FOLLOWING
-from server.captions.cues import Cue
-from server.captions.glossary import Glossary
-from server.captions.moments import Moments
-from server.captions.pacing import Pacer, slowest
-from server.captions.summary import Summarizer
-from server.cluster import Simulation, events
-from server.cluster.commands import StartLoad
-from server.cluster.events import Event
-from server.cluster.families import load_part
-from server.guarantees import Finding, Judges, Verdict
-from server.language import (
+from server.observers.analysis.account import CHANGES_WAITS, Account
+from server.observers.analysis.news import NEWSWORTHY
+from server.observers.analysis.wait_parts import Scale
+from server.observers.analysis.waits import WHILE_FOLLOWING
+from server.observers.captions.cues import Cue
+from server.observers.captions.glossary import Glossary
+from server.observers.captions.moments import Moments
+from server.observers.captions.pacing import Pacer, slowest
+from server.observers.captions.summary import Summarizer
+from server.observers.guarantees import Finding, Judges, Verdict
+from server.observers.language import (
     print_command,
 )
-from server.language.facts import Facts
-from server.mechanisms.context import Context
-from server.narration import Narrator, Telling
-from server.narration.client_names import YOU, fits_roles, involves_other_client
-from server.narration.words import joined
-from server.run.calm import begins_calmly
-from server.run.frames import StepFrame
-from server.run.recorded_source import RecordedSource
-from server.run.scenario import Scenario
-from server.run.wording import broken_promises, configuration_of, shown_verdict
-from server.systems import TEXTBOOK, System, system_of
-from server.view.costs import RECORDED, CostRecorder
-from server.view.demand import Demand
-from server.view.document import Patch
-from server.view.reads import ReadSurvey
-from server.view.state import StateProjection
-from server.view.traffic import Meter
+from server.observers.language.facts import Facts
+from server.observers.mechanisms.context import Context
+from server.observers.narration import Narrator, Telling
+from server.observers.narration.client_names import YOU, fits_roles, involves_other_client
+from server.observers.narration.words import joined
+from server.observers.view.costs import RECORDED, CostRecorder
+from server.observers.view.demand import Demand
+from server.observers.view.document import Patch
+from server.observers.view.reads import ReadSurvey
+from server.observers.view.state import StateProjection
+from server.observers.view.traffic import Meter
+from server.runs.run.calm import begins_calmly
+from server.runs.run.frames import StepFrame
+from server.runs.run.recorded_source import RecordedSource
+from server.runs.run.scenario import Scenario
+from server.runs.run.wording import broken_promises, configuration_of, shown_verdict
+from server.simulator.cluster import Simulation, events
+from server.simulator.cluster.commands import StartLoad
+from server.simulator.cluster.events import Event
+from server.simulator.cluster.families import load_part
+from server.simulator.systems import TEXTBOOK, System, system_of
 
 _LASTING = frozenset({
     events.CommandAccepted, events.SettingChanged, events.NodeAdded, events.NodeRemoved,

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, Protocol
 
-from server.captions.cues import Cue
-from server.run.frames import ScriptFrame, StartFrame, StepFrame
+from server.observers.captions.cues import Cue
+from server.runs.run.frames import ScriptFrame, StartFrame, StepFrame
 
 
 class Playable(Protocol):

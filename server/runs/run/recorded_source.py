@@ -5,17 +5,17 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import NoReturn
 
-from server.cluster import events
-from server.cluster.commands import Command, CommandRefused
-from server.cluster.event_log import EventLog
-from server.cluster.events import Event, Remark
-from server.cluster.leadership import DECISIVE
-from server.narration import Telling
-from server.run.recording import BeliefChanged, Recording, ServersStarted, ServersStopped
-from server.schema import ClusterState
-from server.view.document import Patch
-from server.view.lookups import is_cut
-from server.view.state import StateProjection
+from server.observers.narration import Telling
+from server.observers.schema import ClusterState
+from server.observers.view.document import Patch
+from server.observers.view.lookups import is_cut
+from server.observers.view.state import StateProjection
+from server.runs.run.recording import BeliefChanged, Recording, ServersStarted, ServersStopped
+from server.simulator.cluster import events
+from server.simulator.cluster.commands import Command, CommandRefused
+from server.simulator.cluster.event_log import EventLog
+from server.simulator.cluster.events import Event, Remark
+from server.simulator.cluster.leadership import DECISIVE
 
 UNCHANGEABLE = (
     "This happened on real servers, so it can't be played another way. Try that in a simulated run."

@@ -17,14 +17,14 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from server.cluster import acknowledge, events, messages
-from server.cluster.commands import Command, CommandRefused, SetParameter, SetSetting
-from server.cluster.event_log import EventLog
-from server.cluster.events import CommandAccepted, Event, Remark
-from server.cluster.messages import NodeId
-from server.cluster.settings import SETTINGS, Settings
-from server.language import parse, print_command
-from server.systems import System
+from server.observers.language import parse, print_command
+from server.simulator.cluster import acknowledge, events, messages
+from server.simulator.cluster.commands import Command, CommandRefused, SetParameter, SetSetting
+from server.simulator.cluster.event_log import EventLog
+from server.simulator.cluster.events import CommandAccepted, Event, Remark
+from server.simulator.cluster.messages import NodeId
+from server.simulator.cluster.settings import SETTINGS, Settings
+from server.simulator.systems import System
 
 FORMAT = {"format": "follow-the-leader-recording", "version": 1}
 SUFFIX = ".jsonl"

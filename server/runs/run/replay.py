@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from contextlib import AbstractContextManager, nullcontext
 
-from server.cluster.commands import CommandRefused
-from server.run.branches import TimedCommand
-from server.run.comparison import canonical_line
-from server.run.playable import Playable
-from server.run.run import Run
+from server.runs.run.branches import TimedCommand
+from server.runs.run.comparison import canonical_line
+from server.runs.run.playable import Playable
+from server.runs.run.run import Run
+from server.simulator.cluster.commands import CommandRefused
 from server.work import Work
 
 

@@ -5,15 +5,15 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 
-from server.guarantees import Life
-from server.language import Wait, parse, print_command
-from server.run.branches import TimedCommand
-from server.run.frames import StepFrame
-from server.run.run import Run
-from server.run.scenario import Scenario, ScriptLine
-from server.run.scenario_writer import write_scenario
-from server.run.start import OWN, Start
-from server.run.trial import Budget, Trial
+from server.observers.guarantees import Life
+from server.observers.language import Wait, parse, print_command
+from server.runs.run.branches import TimedCommand
+from server.runs.run.frames import StepFrame
+from server.runs.run.run import Run
+from server.runs.run.scenario import Scenario, ScriptLine
+from server.runs.run.scenario_writer import write_scenario
+from server.runs.run.start import OWN, Start
+from server.runs.run.trial import Budget, Trial
 from server.work import Work
 
 DRAWN = {

@@ -9,13 +9,13 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from server.cluster import events
-from server.cluster.commands import OPERATIONS
-from server.language import parse
-from server.run.branches import TimedCommand
-from server.run.rerun import Rerun
-from server.run.scenario import Scenario
-from server.run.trial import Budget, Trial
+from server.observers.language import parse
+from server.runs.run.branches import TimedCommand
+from server.runs.run.rerun import Rerun
+from server.runs.run.scenario import Scenario
+from server.runs.run.trial import Budget, Trial
+from server.simulator.cluster import events
+from server.simulator.cluster.commands import OPERATIONS
 from server.work import Work
 
 ANSWER_US_MAX = 60_000_000

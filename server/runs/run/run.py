@@ -11,10 +11,8 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any, ClassVar
 
-from server.cluster import Simulation
-from server.cluster.commands import CHANGES, Command, CommandRefused, SetSetting
-from server.guarantees.schema import LifeLine
-from server.language import (
+from server.observers.guarantees.schema import LifeLine
+from server.observers.language import (
     Directive,
     Expression,
     compile_condition,
@@ -22,16 +20,18 @@ from server.language import (
     parse,
     print_command,
 )
-from server.run.branches import TimedCommand
-from server.run.causes import Causes
-from server.run.frames import FindingFrame, Reason, ScriptFrame, StartFrame
-from server.run.pipeline import Pipeline
-from server.run.scenario import Scenario
-from server.run.script_player import ScriptPlayer
-from server.schema import ClusterState
-from server.systems.versions import VERSION
-from server.view.abridged import abridged
-from server.view.state import blank_state
+from server.observers.schema import ClusterState
+from server.observers.view.abridged import abridged
+from server.observers.view.state import blank_state
+from server.runs.run.branches import TimedCommand
+from server.runs.run.causes import Causes
+from server.runs.run.frames import FindingFrame, Reason, ScriptFrame, StartFrame
+from server.runs.run.pipeline import Pipeline
+from server.runs.run.scenario import Scenario
+from server.runs.run.script_player import ScriptPlayer
+from server.simulator.cluster import Simulation
+from server.simulator.cluster.commands import CHANGES, Command, CommandRefused, SetSetting
+from server.simulator.systems.versions import VERSION
 
 LEDGER_LINES = 100
 """How many of the newest writes a ledger has."""

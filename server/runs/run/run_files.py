@@ -8,17 +8,17 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from server.cluster.commands import CommandRefused
-from server.files.console import STANDARD_INPUT
-from server.files.text import check_size, load_text
-from server.language import (
+from server.observers.language import (
     parse_saved,
 )
-from server.run.recording import FORMAT, SUFFIX, Recording, read_line
-from server.run.scenario import Scenario
-from server.run.scenario_reader import building_scenario, read_scenario, reading_scenario
-from server.systems import system_of
-from server.view.state import StateProjection
+from server.observers.view.state import StateProjection
+from server.runs.run.recording import FORMAT, SUFFIX, Recording, read_line
+from server.runs.run.scenario import Scenario
+from server.runs.run.scenario_reader import building_scenario, read_scenario, reading_scenario
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.files.console import STANDARD_INPUT
+from server.simulator.files.text import check_size, load_text
+from server.simulator.systems import system_of
 from server.work import finish
 
 RECORDING_BYTES_MAX = 32 * 1024 * 1024

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from server.run.run import Run
-from server.run.sampling import Sampler, Sampling, is_heavy
+from server.runs.run.run import Run
+from server.runs.run.sampling import Sampler, Sampling, is_heavy
 
 
 class SampledRun(Run):

@@ -13,12 +13,12 @@ from collections.abc import Sequence
 from itertools import islice
 from typing import Any, Literal, cast
 
-from server.cluster.event_log import ROUTINE
-from server.cluster.events import Event, NodeMeasured
-from server.run.frames import StepFrame
-from server.schema import ClusterState
-from server.view.document import Document, Patch
-from server.view.state import StateProjection
+from server.observers.schema import ClusterState
+from server.observers.view.document import Document, Patch
+from server.observers.view.state import StateProjection
+from server.runs.run.frames import StepFrame
+from server.simulator.cluster.event_log import ROUTINE
+from server.simulator.cluster.events import Event, NodeMeasured
 
 FLOW_SAMPLE_US = 100_000
 """The time between two samples while there's a flow. Without one, each instant has a sample."""

@@ -5,10 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-from server.cluster.commands import Command
-from server.cluster.given_logs import NO_LOGS
-from server.cluster.settings import Settings
-from server.language import (
+from server.observers.language import (
     Directive,
     Expect,
     Expression,
@@ -16,10 +13,13 @@ from server.language import (
     WaitUntil,
     print_value,
 )
-from server.language.cursor import without_comment
-from server.run.recording import Recording
-from server.systems import system_of
-from server.systems.versions import FIRST_VERSION, settings_in
+from server.observers.language.cursor import without_comment
+from server.runs.run.recording import Recording
+from server.simulator.cluster.commands import Command
+from server.simulator.cluster.given_logs import NO_LOGS
+from server.simulator.cluster.settings import Settings
+from server.simulator.systems import system_of
+from server.simulator.systems.versions import FIRST_VERSION, settings_in
 
 
 @dataclass(frozen=True, slots=True)

@@ -9,21 +9,7 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
-from server.cluster.commands import Command, CommandRefused
-from server.cluster.given_logs import HIGHEST
-from server.cluster.settings import LIMITS, SETTINGS
-from server.files.text import UnreadableFile
-from server.files.yaml_reader import (
-    DIGITS_MAX,
-    appears_twice,
-    as_number,
-    as_written,
-    at_line_of,
-    in_file,
-    reading_yaml,
-)
-from server.files.yaml_repairs import without_curly_quotes
-from server.language import (
+from server.observers.language import (
     Directive,
     Wait,
     parse,
@@ -32,12 +18,26 @@ from server.language import (
     read_time,
     script_text,
 )
-from server.language.given_logs import read_logs, read_terms
-from server.language.settings import StaticSetting
-from server.language.words import TwoReadings
-from server.run.scenario import Scenario, ScriptLine, caption_in
-from server.systems import TEXTBOOK, System, system_named, system_of
-from server.systems.versions import FIRST_VERSION, VERSION, read_version, settings_in
+from server.observers.language.given_logs import read_logs, read_terms
+from server.observers.language.settings import StaticSetting
+from server.observers.language.words import TwoReadings
+from server.runs.run.scenario import Scenario, ScriptLine, caption_in
+from server.simulator.cluster.commands import Command, CommandRefused
+from server.simulator.cluster.given_logs import HIGHEST
+from server.simulator.cluster.settings import LIMITS, SETTINGS
+from server.simulator.files.text import UnreadableFile
+from server.simulator.files.yaml_reader import (
+    DIGITS_MAX,
+    appears_twice,
+    as_number,
+    as_written,
+    at_line_of,
+    in_file,
+    reading_yaml,
+)
+from server.simulator.files.yaml_repairs import without_curly_quotes
+from server.simulator.systems import TEXTBOOK, System, system_named, system_of
+from server.simulator.systems.versions import FIRST_VERSION, VERSION, read_version, settings_in
 from server.work import Work, finish
 
 Parser = Callable[[str], Command | Directive]

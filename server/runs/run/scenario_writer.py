@@ -7,12 +7,12 @@ from typing import Any
 
 import yaml
 
-from server.cluster.given_logs import HIGHEST, NO_LOGS, logs_of, stated_terms
-from server.files.yaml_repairs import ODD_SPACES
-from server.language import (
+from server.observers.language import (
     print_time,
 )
-from server.run.scenario import Scenario
+from server.runs.run.scenario import Scenario
+from server.simulator.cluster.given_logs import HIGHEST, NO_LOGS, logs_of, stated_terms
+from server.simulator.files.yaml_repairs import ODD_SPACES
 
 ENTRIES_PER_PIECE = 50
 

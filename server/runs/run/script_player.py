@@ -6,9 +6,7 @@ import sys
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
-from server.cluster.commands import Command, CommandRefused
-from server.cluster.settings import LIMITS
-from server.language import (
+from server.observers.language import (
     Directive,
     Expect,
     ExpectRefusal,
@@ -18,11 +16,13 @@ from server.language import (
     parse,
     parse_saved,
 )
-from server.run.part import PartOfRun
-from server.run.scenario import ScriptLine
+from server.runs.run.part import PartOfRun
+from server.runs.run.scenario import ScriptLine
+from server.simulator.cluster.commands import Command, CommandRefused
+from server.simulator.cluster.settings import LIMITS
 
 if TYPE_CHECKING:
-    from server.run.run import Run
+    from server.runs.run.run import Run
 
 
 @dataclass(slots=True)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import Any
 
-from server.systems.versions import VERSION
+from server.simulator.systems.versions import VERSION
 
 OWN = "own"
 """The value of `Start.scenario` for a scenario that the visitor supplied."""

@@ -12,16 +12,16 @@ from collections.abc import Container, Iterator, Sequence
 from itertools import chain
 from typing import NamedTuple, TypedDict
 
-from server.cluster import events
-from server.cluster.events import Event
-from server.cluster.messages import Address, NodeId
-from server.guarantees import Life
-from server.language.facts import replicas_of
-from server.narration.client_names import naming
-from server.narration.operation_words import ending, request_of
-from server.narration.words import listed
-from server.run.frames import StepFrame
-from server.run.run import Run
+from server.observers.guarantees import Life
+from server.observers.language.facts import replicas_of
+from server.observers.narration.client_names import naming
+from server.observers.narration.operation_words import ending, request_of
+from server.observers.narration.words import listed
+from server.runs.run.frames import StepFrame
+from server.runs.run.run import Run
+from server.simulator.cluster import events
+from server.simulator.cluster.events import Event
+from server.simulator.cluster.messages import Address, NodeId
 
 _NAMES: dict[type[Event], str] = {
     events.EntryAppended: "{node}'s log",

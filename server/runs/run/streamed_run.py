@@ -5,10 +5,10 @@ from __future__ import annotations
 import hashlib
 from collections.abc import Iterator
 
-from server.language import Wait
-from server.run.frames import StepFrame
-from server.run.run import END_US, Run
-from server.run.scenario import Scenario
+from server.observers.language import Wait
+from server.runs.run.frames import StepFrame
+from server.runs.run.run import END_US, Run
+from server.runs.run.scenario import Scenario
 
 OPERATIONS_KEPT = 100_000
 """How many of the newest operations `run` lists, and conditions can ask about. Beyond that, memory grows

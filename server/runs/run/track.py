@@ -13,19 +13,19 @@ from copy import deepcopy
 from itertools import chain
 from typing import NamedTuple, TypedDict
 
-from server.cluster.acknowledge import ACKNOWLEDGE_POLICIES
-from server.cluster.commands import CommandRefused, SetSetting
-from server.cluster.phrases import duration
-from server.guarantees import Life
-from server.narration.waiting import awaited_for
-from server.run.branches import TimedCommand
-from server.run.comparison import AnyRun
-from server.run.frames import State, StepFrame
-from server.run.recorded_source import UNCHANGEABLE
-from server.run.replay import give
-from server.run.run import Run
-from server.run.stops import StopFrame, applied_us, deciding, running_holders, stops
-from server.run.trial import Budget, OverBudget, Trial
+from server.observers.guarantees import Life
+from server.observers.narration.waiting import awaited_for
+from server.runs.run.branches import TimedCommand
+from server.runs.run.comparison import AnyRun
+from server.runs.run.frames import State, StepFrame
+from server.runs.run.recorded_source import UNCHANGEABLE
+from server.runs.run.replay import give
+from server.runs.run.run import Run
+from server.runs.run.stops import StopFrame, applied_us, deciding, running_holders, stops
+from server.runs.run.trial import Budget, OverBudget, Trial
+from server.simulator.cluster.acknowledge import ACKNOWLEDGE_POLICIES
+from server.simulator.cluster.commands import CommandRefused, SetSetting
+from server.simulator.cluster.phrases import duration
 from server.work import Work
 
 EVENTS_BEFORE_MAX = 30_000

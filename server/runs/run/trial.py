@@ -16,9 +16,9 @@ from collections.abc import Callable, Collection, Sequence
 from dataclasses import KW_ONLY, dataclass
 from typing import Generic, TypeVar
 
-from server.cluster.commands import CommandRefused
-from server.run.branches import TimedCommand
-from server.run.run import Run
+from server.runs.run.branches import TimedCommand
+from server.runs.run.run import Run
+from server.simulator.cluster.commands import CommandRefused
 from server.work import Work
 
 RunKind = TypeVar("RunKind", bound=Run)

@@ -10,21 +10,21 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
-from server.cluster import commands, events
-from server.cluster.commands import CommandRefused
-from server.cluster.events import Event, Remark
-from server.cluster.leadership import DECISIVE
-from server.cluster.load import FIRST_KEYS
-from server.cluster.phrases import mention
-from server.cluster.quoting import in_quotes
-from server.guarantees import Finding
-from server.language import parse, print_command, print_time
-from server.run.recording import Recording
-from server.run.run import Run
-from server.run.scenario import Scenario, ScriptLine
-from server.schema import NodeState, Operation
-from server.view.document import Patch
-from server.view.state import StateProjection
+from server.observers.guarantees import Finding
+from server.observers.language import parse, print_command, print_time
+from server.observers.schema import NodeState, Operation
+from server.observers.view.document import Patch
+from server.observers.view.state import StateProjection
+from server.runs.run.recording import Recording
+from server.runs.run.run import Run
+from server.runs.run.scenario import Scenario, ScriptLine
+from server.simulator.cluster import commands, events
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.events import Event, Remark
+from server.simulator.cluster.leadership import DECISIVE
+from server.simulator.cluster.load import FIRST_KEYS
+from server.simulator.cluster.phrases import mention
+from server.simulator.cluster.quoting import in_quotes
 
 TWIN = "-twin"
 """Added to the name of a real run, it names the twin."""

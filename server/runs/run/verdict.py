@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import NamedTuple, NotRequired, TypedDict
 
-from server.cluster.phrases import conjugated, counted, duration, to_two_digits
-from server.narration.words import listed
+from server.observers.narration.words import listed
+from server.simulator.cluster.phrases import conjugated, counted, duration, to_two_digits
 
 SLOWER_FROM = 1.1
 """A run counts as slower once its median write takes this many times as long as the fastest run's."""

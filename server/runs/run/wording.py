@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import Any
 
-from server.guarantees import Finding, Judges, labels
-from server.schema import ClusterState, ConfigurationState
-from server.systems import System
-from server.systems.wording import Wording
+from server.observers.guarantees import Finding, Judges, labels
+from server.observers.schema import ClusterState, ConfigurationState
+from server.simulator.systems import System
+from server.simulator.systems.wording import Wording
 
 
 def configuration_of(state: ClusterState, system: System) -> dict[str, ConfigurationState]:

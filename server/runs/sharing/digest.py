@@ -8,9 +8,9 @@ from __future__ import annotations
 import hashlib
 import json
 
-from server.cluster import Simulation
-from server.run.run import Run
-from server.run.scenario import Scenario
+from server.runs.run.run import Run
+from server.runs.run.scenario import Scenario
+from server.simulator.cluster import Simulation
 from server.work import Work
 
 DIGITS = 6

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from server.cluster.commands import CommandRefused
-from server.sharing.exchange import open_link
+from server.runs.sharing.exchange import open_link
+from server.simulator.cluster.commands import CommandRefused
 
 STARTS = ("visible", "paused")
 """When a frame starts to play: once it's on screen, or when the reader presses *Play*."""

@@ -5,16 +5,16 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
-from server.cluster.commands import Command, CommandRefused
-from server.files.text import decode
-from server.run.comparison import AnyRun
-from server.run.run import Run
-from server.run.scenario import Scenario
-from server.run.scenario_reader import read_scenario, reading_scenario
-from server.run.scenario_writer import write_scenario
-from server.run.start import CALM, OWN, Start
-from server.sharing import exports, links
-from server.sharing.digest import comes_to
+from server.runs.run.comparison import AnyRun
+from server.runs.run.run import Run
+from server.runs.run.scenario import Scenario
+from server.runs.run.scenario_reader import read_scenario, reading_scenario
+from server.runs.run.scenario_writer import write_scenario
+from server.runs.run.start import CALM, OWN, Start
+from server.runs.sharing import exports, links
+from server.runs.sharing.digest import comes_to
+from server.simulator.cluster.commands import Command, CommandRefused
+from server.simulator.files.text import decode
 from server.work import BoundedCache, Work
 
 CALLED = "This file"

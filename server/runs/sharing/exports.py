@@ -10,15 +10,15 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 
 from server import paths
-from server.cluster.commands import CommandRefused
-from server.run.run import Run
-from server.run.run_files import write_recording
-from server.run.scenario_writer import scenario_pieces, write_scenario
-from server.run.twin import Twin
-from server.sharing.links import scenario_of, shared_run
-from server.sharing.mermaid import write_mermaid
-from server.sharing.shiviz import write_shiviz
-from server.sharing.trace import write_trace
+from server.runs.run.run import Run
+from server.runs.run.run_files import write_recording
+from server.runs.run.scenario_writer import scenario_pieces, write_scenario
+from server.runs.run.twin import Twin
+from server.runs.sharing.links import scenario_of, shared_run
+from server.runs.sharing.mermaid import write_mermaid
+from server.runs.sharing.shiviz import write_shiviz
+from server.runs.sharing.trace import write_trace
+from server.simulator.cluster.commands import CommandRefused
 
 EVENTS_MAX = 100_000
 """The longest run, in events, for exports that list every event."""

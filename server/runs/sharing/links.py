@@ -3,7 +3,7 @@
 A run is a pure function of its start and its commands, so a link contains only those. It's a query string,
 such as `/play?v=1&seed=7&set=nodes:5,replication:quorum&do=1000:write+x+1;2500:kill+A&end=4000`:
 
-    v=1       The version of the defaults, as `server/cluster/versions.py` describes it. Default: 1.
+    v=1       The version of the defaults, as `server/simulator/cluster/versions.py` describes it. Default: 1.
     system    The system that the cluster imitates. Default: `textbook`.
     seed      A whole number. Default: 1.
     set       Comma-separated settings that differ from the defaults, as name:value. The values are the same
@@ -38,19 +38,19 @@ from dataclasses import dataclass, field, replace
 from itertools import pairwise
 from urllib.parse import parse_qsl, quote_plus, urlencode
 
-from server.cluster.commands import Command, CommandRefused
-from server.cluster.phrases import counted, timestamp
-from server.cluster.quoting import QUOTED
-from server.cluster.settings import LIMITS, SAFETY_SWITCHES, SETTINGS
-from server.language import Wait, parse, parse_saved, print_command, print_value, read_time
-from server.run.branches import TimedCommand
-from server.run.recorded_source import RecordedSource
-from server.run.run import Run
-from server.run.scenario import Scenario, ScriptLine
-from server.run.scenario_reader import LINES_MAX, check_seed, read_settings
-from server.sharing.digest import DIGITS, digest_of
-from server.systems import TEXTBOOK, system_named, system_of
-from server.systems.versions import FIRST_VERSION, VERSION, settings_in
+from server.observers.language import Wait, parse, parse_saved, print_command, print_value, read_time
+from server.runs.run.branches import TimedCommand
+from server.runs.run.recorded_source import RecordedSource
+from server.runs.run.run import Run
+from server.runs.run.scenario import Scenario, ScriptLine
+from server.runs.run.scenario_reader import LINES_MAX, check_seed, read_settings
+from server.runs.sharing.digest import DIGITS, digest_of
+from server.simulator.cluster.commands import Command, CommandRefused
+from server.simulator.cluster.phrases import counted, timestamp
+from server.simulator.cluster.quoting import QUOTED
+from server.simulator.cluster.settings import LIMITS, SAFETY_SWITCHES, SETTINGS
+from server.simulator.systems import TEXTBOOK, system_named, system_of
+from server.simulator.systems.versions import FIRST_VERSION, VERSION, settings_in
 
 LINK_CHARACTERS_MAX = 4_000
 """The longest link that's written or read. Browsers, chats and mail programs truncate longer ones."""

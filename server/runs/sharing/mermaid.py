@@ -10,11 +10,11 @@ import re
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from server.cluster import events
-from server.cluster.events import Event
-from server.cluster.messages import Address, Signal
-from server.cluster.phrases import assignment, spelled, timestamp
-from server.run.run import Run
+from server.runs.run.run import Run
+from server.simulator.cluster import events
+from server.simulator.cluster.events import Event
+from server.simulator.cluster.messages import Address, Signal
+from server.simulator.cluster.phrases import assignment, spelled, timestamp
 
 LINES_MAX = 400
 """The most arrows and notes to draw. Mermaid can't render many more."""

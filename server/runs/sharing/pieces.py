@@ -6,7 +6,7 @@ import json
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
-from server.run.encoded import ENCODED
+from server.runs.run.encoded import ENCODED
 from server.work import Work
 
 ITEMS_PER_PIECE = 100

@@ -14,11 +14,11 @@ from pathlib import Path
 from typing import Any
 
 from server import bundle, paths
-from server.cluster.commands import CommandRefused
-from server.cluster.phrases import timestamp
-from server.run.comparison import AnyRun
-from server.sharing import exchange
-from server.sharing.pieces import json_pieces
+from server.runs.run.comparison import AnyRun
+from server.runs.sharing import exchange
+from server.runs.sharing.pieces import json_pieces
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.phrases import timestamp
 from server.work import Work
 
 PLACE = "<!-- offline -->"

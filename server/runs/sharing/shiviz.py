@@ -13,12 +13,12 @@ import json
 from collections.abc import Iterator
 from typing import Any
 
-from server.cluster import events
-from server.cluster.commands import DuplicateMessage
-from server.cluster.events import Event
-from server.cluster.messages import Address, LogEntry, Message
-from server.cluster.phrases import DATA, TYPED_FACTS, assignment, spelled, timestamp
-from server.run.run import Run
+from server.runs.run.run import Run
+from server.simulator.cluster import events
+from server.simulator.cluster.commands import DuplicateMessage
+from server.simulator.cluster.events import Event
+from server.simulator.cluster.messages import Address, LogEntry, Message
+from server.simulator.cluster.phrases import DATA, TYPED_FACTS, assignment, spelled, timestamp
 
 PARSER = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)"
 """The file's first line, which tells ShiViz how to parse the log."""

@@ -13,12 +13,12 @@ from collections.abc import Iterator
 from dataclasses import fields, is_dataclass
 from typing import Any
 
-from server.cluster.commands import Command
-from server.cluster.events import Event
-from server.language import print_command
-from server.run.outcome import outcome_of
-from server.run.run import Run
-from server.sharing.links import shared_run
+from server.observers.language import print_command
+from server.runs.run.outcome import outcome_of
+from server.runs.run.run import Run
+from server.runs.sharing.links import shared_run
+from server.simulator.cluster.commands import Command
+from server.simulator.cluster.events import Event
 
 EVENTS_PER_PIECE = 500
 _TO_COME = "?"

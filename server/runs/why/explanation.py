@@ -8,26 +8,26 @@ from dataclasses import dataclass, field, replace
 from itertools import groupby
 from typing import TypedDict
 
-from server.cluster import commands, events
-from server.cluster.commands import CommandRefused
-from server.cluster.phrases import capital, conjugated, counted, duration, sentences_of
-from server.language import parse, print_command
-from server.language.imperatives import in_full_words, is_one_deed
-from server.mechanisms.catalogue import Mechanism
-from server.mechanisms.diagnoses import SENTENCES_MAX
-from server.mechanisms.waits import wait_of
-from server.playground.notices import has_write_traffic, notice
-from server.playground.play import PlaygroundRun
-from server.playground.results import Result
-from server.run.branches import TimedCommand
-from server.run.rerun import Rerun
-from server.run.run import Run
-from server.run.trial import OverBudget
-from server.schema import OfferState
-from server.why import outcomes
-from server.why.outcomes import AskedOutcome
-from server.why.search import EVENTS_MAX, Replays
-from server.why.waits import WaitBar, bars, tested_remedy
+from server.observers.language import parse, print_command
+from server.observers.language.imperatives import in_full_words, is_one_deed
+from server.observers.mechanisms.catalogue import Mechanism
+from server.observers.mechanisms.diagnoses import SENTENCES_MAX
+from server.observers.mechanisms.waits import wait_of
+from server.observers.schema import OfferState
+from server.runs.playground.notices import has_write_traffic, notice
+from server.runs.playground.play import PlaygroundRun
+from server.runs.playground.results import Result
+from server.runs.run.branches import TimedCommand
+from server.runs.run.rerun import Rerun
+from server.runs.run.run import Run
+from server.runs.run.trial import OverBudget
+from server.runs.why import outcomes
+from server.runs.why.outcomes import AskedOutcome
+from server.runs.why.search import EVENTS_MAX, Replays
+from server.runs.why.waits import WaitBar, bars, tested_remedy
+from server.simulator.cluster import commands, events
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.phrases import capital, conjugated, counted, duration, sentences_of
 from server.work import Work
 
 RUN_EVENTS_MAX = EVENTS_MAX // 3

@@ -6,24 +6,24 @@ import re
 from collections.abc import Callable, Collection
 from dataclasses import dataclass, replace
 
-from server.account.answers import Vacancy
-from server.account.subject import orphan
-from server.cluster import commands, events
-from server.cluster.events import Event
-from server.cluster.messages import entries_of
-from server.cluster.phrases import capital
-from server.guarantees import Life
-from server.language import compile_condition, parse
-from server.mechanisms import diagnoses
-from server.mechanisms.catalogue import Diagnosis
-from server.mechanisms.clauses import Clause
-from server.mechanisms.context import Context
-from server.mechanisms.faults import ABOUT_FOLLOWERS, ABOUT_THE_LEADER
-from server.mechanisms.leaders import is_backed
-from server.mechanisms.waits import wait_of
-from server.narration import reasons
-from server.run.rerun import Rerun
-from server.run.run import Run
+from server.observers.analysis.answers import Vacancy
+from server.observers.analysis.subject import orphan
+from server.observers.guarantees import Life
+from server.observers.language import compile_condition, parse
+from server.observers.mechanisms import diagnoses
+from server.observers.mechanisms.catalogue import Diagnosis
+from server.observers.mechanisms.clauses import Clause
+from server.observers.mechanisms.context import Context
+from server.observers.mechanisms.faults import ABOUT_FOLLOWERS, ABOUT_THE_LEADER
+from server.observers.mechanisms.leaders import is_backed
+from server.observers.mechanisms.waits import wait_of
+from server.observers.narration import reasons
+from server.runs.run.rerun import Rerun
+from server.runs.run.run import Run
+from server.simulator.cluster import commands, events
+from server.simulator.cluster.events import Event
+from server.simulator.cluster.messages import entries_of
+from server.simulator.cluster.phrases import capital
 
 GRACE_US = 15_000_000
 """An event that comes this much later in another run still counts: a delay prevents nothing."""

@@ -9,23 +9,23 @@ from collections.abc import Iterator, Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
-from server.cluster import commands as c
-from server.cluster.phrases import counted, duration
-from server.guarantees import Life
-from server.guarantees.findings import value_text
-from server.language import parse
-from server.language.grammar import commands_with
-from server.language.imperatives import gerund, in_full_words, is_one_deed, third_person
-from server.narration.words import listed
-from server.run.branches import TimedCommand
-from server.run.calm import FIRST_WRITE
-from server.run.frames import Preview
-from server.run.rerun import TOO_LONG_WITHOUT, Rerun
-from server.run.run import Run
-from server.run.trial import Budget, OverBudget, Trial
-from server.sharing.links import SharedRun, scenario_of
-from server.why.explanation import with_names
-from server.why.outcomes import GRACE_US, is_stale
+from server.observers.guarantees import Life
+from server.observers.guarantees.findings import value_text
+from server.observers.language import parse
+from server.observers.language.grammar import commands_with
+from server.observers.language.imperatives import gerund, in_full_words, is_one_deed, third_person
+from server.observers.narration.words import listed
+from server.runs.run.branches import TimedCommand
+from server.runs.run.calm import FIRST_WRITE
+from server.runs.run.frames import Preview
+from server.runs.run.rerun import TOO_LONG_WITHOUT, Rerun
+from server.runs.run.run import Run
+from server.runs.run.trial import Budget, OverBudget, Trial
+from server.runs.sharing.links import SharedRun, scenario_of
+from server.runs.why.explanation import with_names
+from server.runs.why.outcomes import GRACE_US, is_stale
+from server.simulator.cluster import commands as c
+from server.simulator.cluster.phrases import counted, duration
 from server.work import Work
 
 EVENTS_MAX = 20_000

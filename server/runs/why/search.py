@@ -5,15 +5,15 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from typing import NamedTuple
 
-from server.cluster import Simulation, commands
-from server.language import Expression, parse
-from server.language.grammar import commands_with
-from server.run.branches import TimedCommand
-from server.run.rerun import Rerun
-from server.run.scenario import Scenario
-from server.run.trial import Budget, RunSnapshot, Trial
-from server.systems import system_of
-from server.why.outcomes import AskedOutcome
+from server.observers.language import Expression, parse
+from server.observers.language.grammar import commands_with
+from server.runs.run.branches import TimedCommand
+from server.runs.run.rerun import Rerun
+from server.runs.run.scenario import Scenario
+from server.runs.run.trial import Budget, RunSnapshot, Trial
+from server.runs.why.outcomes import AskedOutcome
+from server.simulator.cluster import Simulation, commands
+from server.simulator.systems import system_of
 from server.work import Work
 
 EVENTS_MAX = 200_000

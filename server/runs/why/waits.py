@@ -6,20 +6,20 @@ from collections.abc import Iterable
 from contextlib import suppress
 from typing import TypedDict
 
-from server.account.fallbacks import copies_at_ok
-from server.account.wait_parts import Part, Wait
-from server.cluster.commands import CommandRefused, SetSetting, Write
-from server.cluster.phrases import duration
-from server.guarantees import Life
-from server.language import print_command
-from server.mechanisms.context import Context
-from server.mechanisms.waits import had, replay_word, stopped_watermark, wait_of
-from server.narration.words import listed, named
-from server.run.rerun import Rerun
-from server.run.trial import Budget, Trial
-from server.schema import OfferState
-from server.view.remedies import offer, repair
-from server.why.outcomes import context
+from server.observers.analysis.fallbacks import copies_at_ok
+from server.observers.analysis.wait_parts import Part, Wait
+from server.observers.guarantees import Life
+from server.observers.language import print_command
+from server.observers.mechanisms.context import Context
+from server.observers.mechanisms.waits import had, replay_word, stopped_watermark, wait_of
+from server.observers.narration.words import listed, named
+from server.observers.schema import OfferState
+from server.observers.view.remedies import offer, repair
+from server.runs.run.rerun import Rerun
+from server.runs.run.trial import Budget, Trial
+from server.runs.why.outcomes import context
+from server.simulator.cluster.commands import CommandRefused, SetSetting, Write
+from server.simulator.cluster.phrases import duration
 from server.work import Work
 
 PROBES = 8

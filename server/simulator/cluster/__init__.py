@@ -7,7 +7,7 @@ from the leader, one of them becomes a `candidate`. The replicas of a machine sh
 capacity is limited, its `inbox`. `handlers` carry out the `commands` that people give; `simulation` owns
 time and the trace of `events`.
 
->>> from server.cluster import Simulation, commands
+>>> from server.simulator.cluster import Simulation, commands
 >>> run = Simulation(seed=7)
 >>> run.execute(commands.Write("x", "1"))
 >>> run.run_until(2_000_000)
@@ -19,8 +19,8 @@ time and the trace of `events`.
 ('B', '1')
 """
 
-from server.cluster.commands import CommandRefused
-from server.cluster.settings import LIMITS, SETTINGS, Settings
-from server.cluster.simulation import Simulation, Snapshot
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.settings import LIMITS, SETTINGS, Settings
+from server.simulator.cluster.simulation import Simulation, Snapshot
 
 __all__ = ["LIMITS", "SETTINGS", "CommandRefused", "Settings", "Simulation", "Snapshot"]

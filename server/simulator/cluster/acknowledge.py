@@ -10,10 +10,10 @@ from collections.abc import Callable, Container, Mapping
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from server.cluster.families import WaitCommand as WaitCommand
-from server.cluster.families import family_of
-from server.cluster.families import wait_of as wait_of
-from server.cluster.messages import NodeId
+from server.simulator.cluster.families import WaitCommand as WaitCommand
+from server.simulator.cluster.families import family_of
+from server.simulator.cluster.families import wait_of as wait_of
+from server.simulator.cluster.messages import NodeId
 
 LOCAL_LEVELS = ("memory", "local")
 """The values of `commit-level` that wait for no follower."""

@@ -13,7 +13,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from server.cluster.messages import Address
+from server.simulator.cluster.messages import Address
 
 
 class MenuItem(NamedTuple):
@@ -56,16 +56,25 @@ SENTINELS = ("S1", "S2", "S3")
 
 _TABLE = (
     ActorProfile(
-        "controller", "the controller", "Controller", "view.fetch:controller_status", chooses_leaders=True
+        "controller",
+        "the controller",
+        "Controller",
+        "observers.view.fetch:controller_status",
+        chooses_leaders=True,
     ),
     ActorProfile(
-        "store", "the store", "Store", "view.streaming:store_status", chooses_leaders=True, synonyms=("etcd",)
+        "store",
+        "the store",
+        "Store",
+        "observers.view.streaming:store_status",
+        chooses_leaders=True,
+        synonyms=("etcd",),
     ),
     ActorProfile(
         INDEX,
         "the index",
         "Search index",
-        "view.search_index:index_status",
+        "observers.view.search_index:index_status",
         has_card=True,
         synonyms=("cache",),
         how_to_add="Start a PostgreSQL run with the setting search-index to get one.",
@@ -75,7 +84,7 @@ _TABLE = (
             address=each,
             name=each,
             title=each,
-            status="view.sentinels:sentinel_status",
+            status="observers.view.sentinels:sentinel_status",
             group="Sentinel",
             is_mortal=True,
             chooses_leaders=True,

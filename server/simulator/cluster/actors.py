@@ -9,13 +9,13 @@ from collections.abc import Callable
 from functools import partial
 from typing import TYPE_CHECKING
 
-from server.cluster.actor_profiles import ActorProfile, members_of, profile_of
-from server.cluster.commands import Command
-from server.cluster.events import ActorChanged
-from server.cluster.messages import Address, NodeId, Signal
+from server.simulator.cluster.actor_profiles import ActorProfile, members_of, profile_of
+from server.simulator.cluster.commands import Command
+from server.simulator.cluster.events import ActorChanged
+from server.simulator.cluster.messages import Address, NodeId, Signal
 
 if TYPE_CHECKING:
-    from server.cluster.simulation import Simulation, Timer
+    from server.simulator.cluster.simulation import Simulation, Timer
 
 
 class Actor:

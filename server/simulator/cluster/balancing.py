@@ -9,10 +9,10 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
-from server.cluster.messages import ClientId, NodeId
+from server.simulator.cluster.messages import ClientId, NodeId
 
 if TYPE_CHECKING:
-    from server.cluster.simulation import Simulation
+    from server.simulator.cluster.simulation import Simulation
 
 
 class Balancer:

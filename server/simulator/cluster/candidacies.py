@@ -5,11 +5,11 @@ from __future__ import annotations
 from contextlib import suppress
 from typing import NamedTuple
 
-from server.cluster import events
-from server.cluster.commands import CommandRefused, SetSetting, StopLoad, TimeOut, refuse
-from server.cluster.handlers.failover import check_votes
-from server.cluster.messages import NodeId
-from server.cluster.simulation import Simulation, Snapshot
+from server.simulator.cluster import events
+from server.simulator.cluster.commands import CommandRefused, SetSetting, StopLoad, TimeOut, refuse
+from server.simulator.cluster.handlers.failover import check_votes
+from server.simulator.cluster.messages import NodeId
+from server.simulator.cluster.simulation import Simulation, Snapshot
 from server.work import Work
 
 ROUNDS_MAX = 3

@@ -9,17 +9,17 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING
 
-from server.cluster.balancing import Balancer
-from server.cluster.commands import CommandRefused
-from server.cluster.discovery import Discovery
-from server.cluster.events import (
+from server.simulator.cluster.balancing import Balancer
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.discovery import Discovery
+from server.simulator.cluster.events import (
     OperationEnded,
     OperationRetried,
     OperationStarted,
     SessionBroken,
 )
-from server.cluster.load import LoadGenerator
-from server.cluster.messages import (
+from server.simulator.cluster.load import LoadGenerator
+from server.simulator.cluster.messages import (
     Address,
     CancelRequest,
     ClientId,
@@ -29,10 +29,10 @@ from server.cluster.messages import (
     NodeId,
     Seen,
 )
-from server.cluster.settings import FETCH_POLICIES, LIMITS
+from server.simulator.cluster.settings import FETCH_POLICIES, LIMITS
 
 if TYPE_CHECKING:
-    from server.cluster.simulation import Simulation, Timer
+    from server.simulator.cluster.simulation import Simulation, Timer
 
 REDIRECTS_MAX = 10
 """Redirects an operation follows before the client waits, as it does when there is no leader."""

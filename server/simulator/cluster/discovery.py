@@ -14,13 +14,13 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING
 
-from server.cluster.events import LeaderLearned
-from server.cluster.messages import NodeId
-from server.cluster.settings import ONE_ADDRESS
+from server.simulator.cluster.events import LeaderLearned
+from server.simulator.cluster.messages import NodeId
+from server.simulator.cluster.settings import ONE_ADDRESS
 
 if TYPE_CHECKING:
-    from server.cluster.client import Client
-    from server.cluster.simulation import Timer
+    from server.simulator.cluster.client import Client
+    from server.simulator.cluster.simulation import Timer
 
 
 class Discovery:

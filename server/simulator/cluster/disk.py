@@ -7,12 +7,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from server.cluster.events import DiskStalled
+from server.simulator.cluster.events import DiskStalled
 
 if TYPE_CHECKING:
-    from server.cluster.machine import Node
-    from server.cluster.replica import Replica
-    from server.cluster.simulation import Timer
+    from server.simulator.cluster.machine import Node
+    from server.simulator.cluster.replica import Replica
+    from server.simulator.cluster.simulation import Timer
 
 
 class Disk:

@@ -6,12 +6,12 @@ import hashlib
 from collections.abc import Iterator
 from typing import Any, cast
 
-from server.cluster import events
-from server.cluster.commands import Command
-from server.cluster.events import CommandAccepted, Event, SettingChanged
-from server.cluster.leadership import DECISIVE, Leadership
-from server.cluster.settings import Settings
-from server.cluster.versions import UNCOUNTED, opening_settings
+from server.simulator.cluster import events
+from server.simulator.cluster.commands import Command
+from server.simulator.cluster.events import CommandAccepted, Event, SettingChanged
+from server.simulator.cluster.leadership import DECISIVE, Leadership
+from server.simulator.cluster.settings import Settings
+from server.simulator.cluster.versions import UNCOUNTED, opening_settings
 
 FINGERPRINT_EVENTS = 500
 """How many events a fingerprint takes in between two pauses."""

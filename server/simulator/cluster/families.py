@@ -10,8 +10,8 @@ To add a family:
 3. Say how the page labels it: copy `neutral.js` in `static/js/diagram/dialects/`, and list it in `index.js`.
 4. If it has new events, add its own `FOLDS` in `view/`, `TELLERS` in `narration/` and `Moments` in
    `captions/`.
-5. If its writes wait or its leaders are chosen by other rules than Raft's, add those to `account/rules.py`.
-   A new reason needs a name in `account/answers.py`, and words in `narration/reasons.py`.
+5. If its writes wait or its leaders are chosen by other rules than Raft's, add those to `analysis/rules.py`.
+   A new reason needs a name in `analysis/answers.py`, and words in `narration/reasons.py`.
 6. Add it to `CLUSTERS` in `tests/support/walks.py`, so that random walks test what's said about it.
 """
 
@@ -38,15 +38,15 @@ class Family:
     """Its random settings and faults: a module in `explore/families/`."""
     dialect: str
     """How the page draws and labels it: a module in `static/js/diagram/dialects/`."""
-    view: str = "view.waiting:FOLDS"
+    view: str = "observers.view.waiting:FOLDS"
     """The folds that it adds to the visible state."""
     narration: str = ""
     """Its own sentences, by kind of event. They replace the general ones."""
-    captions: str = "captions.moments:Moments"
+    captions: str = "observers.captions.moments:Moments"
     """Its subclass of `Moments`."""
-    summary: str = "captions.summary:Summarizer"
+    summary: str = "observers.captions.summary:Summarizer"
     """Its subclass of `Summarizer`."""
-    judges: str = "guarantees.judges:Judges"
+    judges: str = "observers.guarantees.judges:Judges"
     """Its subclass of `Judges`."""
     chosen_by: str = ""
     """If families share a protocol: the setting that chooses this one, unless it's `off` or `none`."""
@@ -95,7 +95,7 @@ class Family:
     """The values of `log-format` that it can have; empty if its nodes can't `compute` a value."""
     logs_bytes: bool = False
     """True if an entry has a row as bytes for a page on disk, which only the same server can read."""
-    account: str = "account.rules:Rules"
+    account: str = "observers.analysis.rules:Rules"
     """Its rules for the account of a run."""
 
 
@@ -129,7 +129,7 @@ _TABLE = (
     Family(
         "votes",
         protocol="votes",
-        replica="cluster.protocols.votes.replica:RaftReplica",
+        replica="simulator.cluster.protocols.votes.replica:RaftReplica",
         faults="votes",
         dialect="votes",
         log_formats=LOG_FORMATS,
@@ -137,8 +137,8 @@ _TABLE = (
     Family(
         "primary",
         protocol="primary",
-        replica="cluster.protocols.primary.replica:PrimaryReplica",
-        account="account.rules:PrimaryRules",
+        replica="simulator.cluster.protocols.primary.replica:PrimaryReplica",
+        account="observers.analysis.rules:PrimaryRules",
         faults="primary",
         dialect="primary",
         log_formats=LOG_FORMATS,
@@ -148,12 +148,12 @@ _TABLE = (
         "streaming",
         protocol="primary",
         chosen_by="streaming",
-        replica="cluster.protocols.primary.streaming.replica:StreamingReplica",
-        managed_replica="cluster.protocols.primary.agents.replica:ManagedReplica",
-        view="view.streaming:FOLDS",
-        narration="narration.streaming:TELLERS",
-        captions="captions.streaming:StreamingMoments",
-        account="account.rules:StreamingRules",
+        replica="simulator.cluster.protocols.primary.streaming.replica:StreamingReplica",
+        managed_replica="simulator.cluster.protocols.primary.agents.replica:ManagedReplica",
+        view="observers.view.streaming:FOLDS",
+        narration="observers.narration.streaming:TELLERS",
+        captions="observers.captions.streaming:StreamingMoments",
+        account="observers.analysis.rules:StreamingRules",
         faults="streaming",
         dialect="streaming",
         log_formats=("rows",),
@@ -171,11 +171,11 @@ _TABLE = (
         "binlog",
         protocol="primary",
         chosen_by="transaction-ids",
-        replica="cluster.protocols.primary.binlog.replica:BinlogReplica",
-        view="view.binlog:FOLDS",
-        narration="narration.binlog:TELLERS",
-        captions="captions.binlog:BinlogMoments",
-        account="account.rules:UpstreamRules",
+        replica="simulator.cluster.protocols.primary.binlog.replica:BinlogReplica",
+        view="observers.view.binlog:FOLDS",
+        narration="observers.narration.binlog:TELLERS",
+        captions="observers.captions.binlog:BinlogMoments",
+        account="observers.analysis.rules:UpstreamRules",
         faults="binlog",
         dialect="binlog",
         log_formats=LOG_FORMATS,
@@ -189,11 +189,11 @@ _TABLE = (
     Family(
         "fetch",
         protocol="fetch",
-        replica="cluster.protocols.fetch.replica:FetchReplica",
-        view="view.fetch:FOLDS",
-        narration="narration.fetch:TELLERS",
-        captions="captions.fetch:FetchMoments",
-        account="account.rules:FetchRules",
+        replica="simulator.cluster.protocols.fetch.replica:FetchReplica",
+        view="observers.view.fetch:FOLDS",
+        narration="observers.narration.fetch:TELLERS",
+        captions="observers.captions.fetch:FetchMoments",
+        account="observers.analysis.rules:FetchRules",
         faults="fetch",
         dialect="fetch",
         followers_fetch=True,
@@ -213,11 +213,11 @@ _TABLE = (
     Family(
         "backlog",
         protocol="backlog",
-        replica="cluster.protocols.backlog.replica:BacklogReplica",
-        view="view.backlog:FOLDS",
-        narration="narration.backlog:TELLERS",
-        captions="captions.backlog:BacklogMoments",
-        account="account.rules:BacklogRules",
+        replica="simulator.cluster.protocols.backlog.replica:BacklogReplica",
+        view="observers.view.backlog:FOLDS",
+        narration="observers.narration.backlog:TELLERS",
+        captions="observers.captions.backlog:BacklogMoments",
+        account="observers.analysis.rules:BacklogRules",
         faults="backlog",
         dialect="backlog",
         has_elections=False,
@@ -245,9 +245,9 @@ PROTOCOLS = {family.protocol: family for family in _TABLE if not family.chosen_b
 LAB = Family(
     "lab",
     protocol="lab",
-    replica="lab.replica:LabReplica",
-    view="lab.view:FOLDS",
-    narration="lab.narration:TELLERS",
+    replica="teaching.lab.replica:LabReplica",
+    view="teaching.lab.view:FOLDS",
+    narration="teaching.lab.narration:TELLERS",
     faults="",
     dialect="lab",
     commits_in_order=False,
@@ -260,13 +260,13 @@ PEERS = Family(
     "peers",
     protocol="primary",
     chosen_by="program",
-    replica="lab.peers.replica:PeerReplica",
-    view="lab.peers.view:FOLDS",
-    narration="lab.peers.narration:TELLERS",
-    captions="lab.peers.captions:PeerMoments",
-    summary="lab.peers.captions:PeerSummarizer",
-    account="account.rules:PeerRules",
-    judges="lab.peers.judges:PeerJudges",
+    replica="teaching.lab.peers.replica:PeerReplica",
+    view="teaching.lab.peers.view:FOLDS",
+    narration="teaching.lab.peers.narration:TELLERS",
+    captions="teaching.lab.peers.captions:PeerMoments",
+    summary="teaching.lab.peers.captions:PeerSummarizer",
+    account="observers.analysis.rules:PeerRules",
+    judges="teaching.lab.peers.judges:PeerJudges",
     faults="",
     dialect="peers",
     has_log=False,

@@ -13,7 +13,7 @@ from random import Random
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from server.cluster.machine import Node
+    from server.simulator.cluster.machine import Node
 
 INPUTS = {"now()": "time", "rand()": "seed", "sysdate()": "time", "uuid()": "seed"}
 """Every function, and what its result depends on."""

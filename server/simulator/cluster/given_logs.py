@@ -11,8 +11,8 @@ import re
 from collections.abc import Mapping, Sequence
 from itertools import combinations, pairwise
 
-from server.cluster.commands import refuse
-from server.cluster.limits import LIMITS, NODE_LETTERS
+from server.simulator.cluster.commands import refuse
+from server.simulator.cluster.limits import LIMITS, NODE_LETTERS
 
 NO_LOGS = "none"
 HIGHEST = "highest"

@@ -12,16 +12,16 @@ from functools import partial
 from itertools import islice
 from typing import TYPE_CHECKING
 
-from server.cluster.chance import draw_exponential
-from server.cluster.events import NodeMeasured
-from server.cluster.messages import ClientRequest
-from server.cluster.network import Envelope
-from server.cluster.settings import LIMITS, MILLISECOND, SECOND
-from server.cluster.shedding import ARRIVALS_KEPT, Shedder
+from server.simulator.cluster.chance import draw_exponential
+from server.simulator.cluster.events import NodeMeasured
+from server.simulator.cluster.messages import ClientRequest
+from server.simulator.cluster.network import Envelope
+from server.simulator.cluster.settings import LIMITS, MILLISECOND, SECOND
+from server.simulator.cluster.shedding import ARRIVALS_KEPT, Shedder
 
 if TYPE_CHECKING:
-    from server.cluster.machine import Node
-    from server.cluster.simulation import Timer
+    from server.simulator.cluster.machine import Node
+    from server.simulator.cluster.simulation import Timer
 
 MEASURE_US = 250 * MILLISECOND
 """Time between two measures of how busy a machine is."""

@@ -6,9 +6,9 @@ all mean this node.
 
 from __future__ import annotations
 
-from server.cluster.events import Event, LeaderStarted, LeaderStepped, NodeKilled, NodeRemoved
-from server.cluster.messages import NodeId
-from server.cluster.settings import LIMITS
+from server.simulator.cluster.events import Event, LeaderStarted, LeaderStepped, NodeKilled, NodeRemoved
+from server.simulator.cluster.messages import NodeId
+from server.simulator.cluster.settings import LIMITS
 
 DECISIVE = frozenset({LeaderStarted, LeaderStepped, NodeKilled, NodeRemoved})
 """The kinds of event that can change who leads."""

@@ -8,15 +8,15 @@ from functools import lru_cache, partial
 from math import floor
 from typing import TYPE_CHECKING
 
-from server.cluster.chance import draw_exponential, draw_zipf
-from server.cluster.commands import CommandRefused, StartLoad
-from server.cluster.events import LoadChanged
-from server.cluster.settings import LIMITS, SECOND, check_value
+from server.simulator.cluster.chance import draw_exponential, draw_zipf
+from server.simulator.cluster.commands import CommandRefused, StartLoad
+from server.simulator.cluster.events import LoadChanged
+from server.simulator.cluster.settings import LIMITS, SECOND, check_value
 
 if TYPE_CHECKING:
-    from server.cluster.client import Client
-    from server.cluster.shards.routing import Routing
-    from server.cluster.simulation import Timer
+    from server.simulator.cluster.client import Client
+    from server.simulator.cluster.shards.routing import Routing
+    from server.simulator.cluster.simulation import Timer
 
 FIRST_KEYS = ("x", "y", "z")
 """The most popular keys of background traffic. The others are called `k4`, `k5` and so on."""

@@ -11,7 +11,7 @@ from __future__ import annotations
 from bisect import bisect_left
 from itertools import takewhile
 
-from server.cluster.messages import LogEntry, Members
+from server.simulator.cluster.messages import LogEntry, Members
 
 
 class ReplicatedLog:

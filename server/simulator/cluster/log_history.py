@@ -11,8 +11,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from itertools import combinations
 
-from server.cluster.given_logs import Logs
-from server.cluster.phrases import listed
+from server.simulator.cluster.given_logs import Logs
+from server.simulator.cluster.phrases import listed
 
 Log = tuple[int, ...]
 

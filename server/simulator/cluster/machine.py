@@ -12,10 +12,10 @@ from functools import partial
 from math import floor
 from typing import TYPE_CHECKING
 
-from server.cluster.clock import MachineClock
-from server.cluster.commands import CommandRefused, refuse
-from server.cluster.disk import Disk
-from server.cluster.events import (
+from server.simulator.cluster.clock import MachineClock
+from server.simulator.cluster.commands import CommandRefused, refuse
+from server.simulator.cluster.disk import Disk
+from server.simulator.cluster.events import (
     DiskErased,
     NodeKilled,
     NodePaused,
@@ -23,17 +23,17 @@ from server.cluster.events import (
     NodeResumed,
     ReplicaRemoved,
 )
-from server.cluster.inbox import Inbox
-from server.cluster.messages import Address, Message, NodeId
-from server.cluster.network import Envelope
-from server.cluster.protocols import replica_class
-from server.cluster.settings import Settings
+from server.simulator.cluster.inbox import Inbox
+from server.simulator.cluster.messages import Address, Message, NodeId
+from server.simulator.cluster.network import Envelope
+from server.simulator.cluster.protocols import replica_class
+from server.simulator.cluster.settings import Settings
 
 if TYPE_CHECKING:
-    from server.cluster.maintenance import Shutdown
-    from server.cluster.replica import Replica
-    from server.cluster.shards.placement import Placement
-    from server.cluster.simulation import Simulation, Timer
+    from server.simulator.cluster.maintenance import Shutdown
+    from server.simulator.cluster.replica import Replica
+    from server.simulator.cluster.shards.placement import Placement
+    from server.simulator.cluster.simulation import Simulation, Timer
 
 
 class Node:

@@ -8,14 +8,14 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
-from server.cluster.events import RollingRestartEnded, RollingRestartStarted, ShutdownStarted
-from server.cluster.limits import MILLISECOND, SECOND
-from server.cluster.messages import NodeId
-from server.cluster.role import LeaderRole
+from server.simulator.cluster.events import RollingRestartEnded, RollingRestartStarted, ShutdownStarted
+from server.simulator.cluster.limits import MILLISECOND, SECOND
+from server.simulator.cluster.messages import NodeId
+from server.simulator.cluster.role import LeaderRole
 
 if TYPE_CHECKING:
-    from server.cluster.machine import Node
-    from server.cluster.simulation import Simulation
+    from server.simulator.cluster.machine import Node
+    from server.simulator.cluster.simulation import Simulation
 
 DOWNTIME_US = SECOND
 """How long a rolling restart leaves each node down."""

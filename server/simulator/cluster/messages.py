@@ -11,7 +11,7 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from typing import ClassVar, NamedTuple, final
 
-from server.cluster.phrases import counted, entry_label, spelled
+from server.simulator.cluster.phrases import counted, entry_label, spelled
 
 NodeId = str
 """A node's permanent letter, `A` to `I`. Roles move; letters never do."""

@@ -12,7 +12,7 @@ from math import floor
 from random import Random
 from typing import TYPE_CHECKING
 
-from server.cluster.events import (
+from server.simulator.cluster.events import (
     LimitReached,
     LinkChanged,
     LinkCut,
@@ -25,12 +25,12 @@ from server.cluster.events import (
     NetworkHealed,
     NodeFenced,
 )
-from server.cluster.messages import Address, Message, Signal
-from server.cluster.regions import Regions
-from server.cluster.settings import LIMITS
+from server.simulator.cluster.messages import Address, Message, Signal
+from server.simulator.cluster.regions import Regions
+from server.simulator.cluster.settings import LIMITS
 
 if TYPE_CHECKING:
-    from server.cluster.simulation import Simulation
+    from server.simulator.cluster.simulation import Simulation
 
 
 class Link:

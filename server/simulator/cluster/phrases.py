@@ -13,8 +13,8 @@ import re
 from collections.abc import Callable, Sequence, Sized
 from functools import lru_cache
 
-from server.cluster.functions import is_call
-from server.cluster.quoting import QUOTED, in_quotes, quoted
+from server.simulator.cluster.functions import is_call
+from server.simulator.cluster.quoting import QUOTED, in_quotes, quoted
 
 # --- numbers and times: `tests/support/numbers.json` holds these and the page's to the same cases --
 

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from server.cluster.events import RegionAdded, RegionDistanced, RegionEntered, RegionRemoved
-from server.cluster.messages import Address
+from server.simulator.cluster.events import RegionAdded, RegionDistanced, RegionEntered, RegionRemoved
+from server.simulator.cluster.messages import Address
 
 if TYPE_CHECKING:
-    from server.cluster.simulation import Simulation
+    from server.simulator.cluster.simulation import Simulation
 
 
 class Regions:

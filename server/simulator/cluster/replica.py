@@ -14,9 +14,9 @@ from functools import partial
 from itertools import takewhile
 from typing import TYPE_CHECKING, TypeVarTuple
 
-from server.cluster.acknowledge import ACKNOWLEDGE_POLICIES
-from server.cluster.commands import Command
-from server.cluster.events import (
+from server.simulator.cluster.acknowledge import ACKNOWLEDGE_POLICIES
+from server.simulator.cluster.commands import Command
+from server.simulator.cluster.events import (
     CommitAdvanced,
     EntryApplied,
     Event,
@@ -32,9 +32,9 @@ from server.cluster.events import (
     StoreRebuilt,
     TermAdvanced,
 )
-from server.cluster.functions import REPEATABLE, Computed, Evaluator, FunctionCall
-from server.cluster.log import ReplicatedLog, recyclable_index
-from server.cluster.messages import (
+from server.simulator.cluster.functions import REPEATABLE, Computed, Evaluator, FunctionCall
+from server.simulator.cluster.log import ReplicatedLog, recyclable_index
+from server.simulator.cluster.messages import (
     Address,
     AppendEntries,
     AppendEntriesReply,
@@ -52,14 +52,14 @@ from server.cluster.messages import (
     Signal,
     TimeoutNow,
 )
-from server.cluster.role import LeaderRole, ReadSources, Retired, Role
-from server.cluster.settings import LIMITS, Settings
+from server.simulator.cluster.role import LeaderRole, ReadSources, Retired, Role
+from server.simulator.cluster.settings import LIMITS, Settings
 
 if TYPE_CHECKING:
-    from server.cluster.actors import ActorFactory
-    from server.cluster.clock import SpeedChange
-    from server.cluster.machine import Node
-    from server.cluster.simulation import Timer
+    from server.simulator.cluster.actors import ActorFactory
+    from server.simulator.cluster.clock import SpeedChange
+    from server.simulator.cluster.machine import Node
+    from server.simulator.cluster.simulation import Timer
 
 Facts = TypeVarTuple("Facts")
 Store = tuple[dict[str, tuple[str, int, int]], dict[str, int]]

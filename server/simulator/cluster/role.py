@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from server.cluster.messages import (
+from server.simulator.cluster.messages import (
     Address,
     AppendEntries,
     AppendEntriesReply,
@@ -14,11 +14,11 @@ from server.cluster.messages import (
     NodeId,
     RequestVoteReply,
 )
-from server.cluster.send_queue import SendQueue
+from server.simulator.cluster.send_queue import SendQueue
 
 if TYPE_CHECKING:
-    from server.cluster.clock import SpeedChange
-    from server.cluster.replica import Replica
+    from server.simulator.cluster.clock import SpeedChange
+    from server.simulator.cluster.replica import Replica
 
 ReadSources = tuple[NodeId, ...] | None
 """The nodes whose stores decide what a read finds. It's empty if the read can't count on an answer, and None

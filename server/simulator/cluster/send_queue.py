@@ -10,12 +10,12 @@ import sys
 from collections import deque
 from typing import TYPE_CHECKING
 
-from server.cluster.events import CopiesQueued, CopiesReleased
-from server.cluster.messages import LogEntry
+from server.simulator.cluster.events import CopiesQueued, CopiesReleased
+from server.simulator.cluster.messages import LogEntry
 
 if TYPE_CHECKING:
-    from server.cluster.role import LeaderRole
-    from server.cluster.simulation import Timer
+    from server.simulator.cluster.role import LeaderRole
+    from server.simulator.cluster.simulation import Timer
 
 
 class SendQueue:

@@ -11,10 +11,10 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, fields, replace
 from typing import Any
 
-from server.cluster.acknowledge import COMMIT_LEVELS
-from server.cluster.commands import CommandRefused
-from server.cluster.families import FETCH_POLICIES as FETCH_POLICIES
-from server.cluster.families import (
+from server.simulator.cluster.acknowledge import COMMIT_LEVELS
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.families import FETCH_POLICIES as FETCH_POLICIES
+from server.simulator.cluster.families import (
     LOG_FORMATS,
     PROTOCOLS,
     Family,
@@ -22,14 +22,21 @@ from server.cluster.families import (
     chosen_families,
     wait_of,
 )
-from server.cluster.given_logs import HIGHEST, NO_LOGS, check_logs, check_terms, logs_of, stated_terms
-from server.cluster.limits import LIMITS as LIMITS
-from server.cluster.limits import MILLISECOND as MILLISECOND
-from server.cluster.limits import NODE_LETTERS as NODE_LETTERS
-from server.cluster.limits import SECOND as SECOND
-from server.cluster.limits import WRITE_BYTES
-from server.cluster.quoting import alphabetical
-from server.cluster.shards.routing import RING_POINTS, Routing
+from server.simulator.cluster.given_logs import (
+    HIGHEST,
+    NO_LOGS,
+    check_logs,
+    check_terms,
+    logs_of,
+    stated_terms,
+)
+from server.simulator.cluster.limits import LIMITS as LIMITS
+from server.simulator.cluster.limits import MILLISECOND as MILLISECOND
+from server.simulator.cluster.limits import NODE_LETTERS as NODE_LETTERS
+from server.simulator.cluster.limits import SECOND as SECOND
+from server.simulator.cluster.limits import WRITE_BYTES
+from server.simulator.cluster.quoting import alphabetical
+from server.simulator.cluster.shards.routing import RING_POINTS, Routing
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections import Counter, deque
 
-from server.cluster.network import Envelope
+from server.simulator.cluster.network import Envelope
 
 ARRIVALS_KEPT = 40
 

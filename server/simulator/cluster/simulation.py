@@ -14,30 +14,30 @@ from heapq import heapify, heappop, heappush
 from random import Random
 from typing import Protocol
 
-from server.cluster.actors import Actor
-from server.cluster.client import Client
-from server.cluster.commands import Command
-from server.cluster.event_log import EventLog
-from server.cluster.events import (
+from server.simulator.cluster.actors import Actor
+from server.simulator.cluster.client import Client
+from server.simulator.cluster.commands import Command
+from server.simulator.cluster.event_log import EventLog
+from server.simulator.cluster.events import (
     ActorAdded,
     Event,
     NodeAdded,
     NodeRemoved,
     ReplicaAdded,
 )
-from server.cluster.handlers import CommandExecutor
-from server.cluster.machine import Node
-from server.cluster.maintenance import RollingRestart
-from server.cluster.messages import Address, ClientId, NodeId
-from server.cluster.network import Network
-from server.cluster.protocols import replica_class
-from server.cluster.replica import Replica
-from server.cluster.search_index.dual_writer import DualWriter
-from server.cluster.settings import NODE_LETTERS, Settings
-from server.cluster.shards.placement import Placement
-from server.cluster.shards.rebalancing import Rebalancer
-from server.cluster.shards.resharding import Router
-from server.cluster.shards.spreading import even_replicas, first_replicas, more_replicas
+from server.simulator.cluster.handlers import CommandExecutor
+from server.simulator.cluster.machine import Node
+from server.simulator.cluster.maintenance import RollingRestart
+from server.simulator.cluster.messages import Address, ClientId, NodeId
+from server.simulator.cluster.network import Network
+from server.simulator.cluster.protocols import replica_class
+from server.simulator.cluster.replica import Replica
+from server.simulator.cluster.search_index.dual_writer import DualWriter
+from server.simulator.cluster.settings import NODE_LETTERS, Settings
+from server.simulator.cluster.shards.placement import Placement
+from server.simulator.cluster.shards.rebalancing import Rebalancer
+from server.simulator.cluster.shards.resharding import Router
+from server.simulator.cluster.shards.spreading import even_replicas, first_replicas, more_replicas
 
 EVENTS_PER_STEP = 3
 """A little more than the average. One step that flushes a long log can have hundreds."""

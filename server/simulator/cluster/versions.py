@@ -6,7 +6,7 @@ were. To change a default, raise `VERSION` and put the old value into `EARLIER_D
 
 from __future__ import annotations
 
-from server.cluster.settings import SETTINGS, Settings
+from server.simulator.cluster.settings import SETTINGS, Settings
 
 Value = str | int | bool
 

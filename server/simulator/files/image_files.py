@@ -6,7 +6,7 @@ import re
 from functools import lru_cache
 from pathlib import Path, PurePosixPath
 
-from server.cluster.commands import CommandRefused
+from server.simulator.cluster.commands import CommandRefused
 
 IMAGE_BYTES_MAX = 5 * 1024 * 1024
 SVG = "image/svg+xml"
@@ -37,7 +37,7 @@ def check_image(path: Path, name: str) -> None:
 @lru_cache(1024)
 def _is_image(path: Path, is_svg: bool, stamp: tuple[int, int]) -> bool:
     if is_svg:
-        from server.files.svg import root_of  # Few lessons have one.
+        from server.simulator.files.svg import root_of  # Few lessons have one.
 
         return root_of(path.read_bytes()) is not None
     with path.open("rb") as file:

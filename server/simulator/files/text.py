@@ -7,8 +7,8 @@ from pathlib import Path
 
 import webencodings
 
-from server.cluster.commands import CommandRefused
-from server.files.console import STANDARD_INPUT
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.files.console import STANDARD_INPUT
 
 FILE_BYTES_MAX = 256 * 1024
 """The largest scenario, sweep or lesson file accepted."""

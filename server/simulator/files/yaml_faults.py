@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 
 import yaml
 
-from server.files.yaml_repairs import ODD_SPACES
+from server.simulator.files.yaml_repairs import ODD_SPACES
 from server.work import Work
 
 EXPLAINED_CHARACTERS_MAX = 64_000

@@ -14,15 +14,15 @@ from typing import Any
 
 import yaml
 
-from server.cluster.commands import CommandRefused
-from server.files.text import UnreadableFile
-from server.files.yaml_faults import (
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.files.text import UnreadableFile
+from server.simulator.files.yaml_faults import (
     CURLY_QUOTES,
     EXPLAINED_CHARACTERS_MAX,
     ODD_SPACE,
     finding_fault,
 )
-from server.files.yaml_repairs import ODD_SPACES, masking, unmask, with_plain_spaces, without_fence
+from server.simulator.files.yaml_repairs import ODD_SPACES, masking, unmask, with_plain_spaces, without_fence
 from server.work import Work
 
 NESTING_MAX = 20

@@ -4,7 +4,14 @@ The cluster never learns which system it imitates. A preset chooses its settings
 own *parameters* into them and back, and supplies the system's words.
 """
 
-from server.systems.loader import PARAMETERS, SYSTEMS, TEXTBOOK, settings_of, system_named, system_of
-from server.systems.system import System
+from server.simulator.systems.loader import (
+    PARAMETERS,
+    SYSTEMS,
+    TEXTBOOK,
+    settings_of,
+    system_named,
+    system_of,
+)
+from server.simulator.systems.system import System
 
 __all__ = ["PARAMETERS", "SYSTEMS", "TEXTBOOK", "System", "settings_of", "system_named", "system_of"]

@@ -17,10 +17,10 @@ from dataclasses import MISSING, fields
 from pathlib import Path
 from typing import Any
 
-from server.cluster.commands import CommandRefused
-from server.cluster.settings import SETTINGS, Settings
-from server.systems.parameters import KINDS, BadValue, Parameter, Value, Values, read_amount
-from server.systems.system import ConfigurationFile, Conflict, System
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.settings import SETTINGS, Settings
+from server.simulator.systems.parameters import KINDS, BadValue, Parameter, Value, Values, read_amount
+from server.simulator.systems.system import ConfigurationFile, Conflict, System
 
 FOLDER = Path(__file__).parent
 TEXTBOOK = System(

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import NamedTuple
 
-from server.cluster.settings import has_effect
-from server.systems.parameters import Values
-from server.systems.system import System
+from server.simulator.cluster.settings import has_effect
+from server.simulator.systems.parameters import Values
+from server.simulator.systems.system import System
 
 
 class Mode(NamedTuple):

@@ -12,7 +12,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from fractions import Fraction
 
-from server.cluster.settings import LIMITS, MILLISECOND, NODE_LETTERS, SECOND, SETTINGS
+from server.simulator.cluster.settings import LIMITS, MILLISECOND, NODE_LETTERS, SECOND, SETTINGS
 
 Value = str | int | bool
 Values = Mapping[str, Value]

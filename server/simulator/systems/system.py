@@ -8,10 +8,10 @@ from dataclasses import asdict, dataclass, field
 from functools import cached_property
 from typing import Any
 
-from server.cluster.commands import Command, CommandRefused, SetParameter, SetSetting
-from server.cluster.settings import SETTINGS, Settings
-from server.systems.parameters import SWITCH_WORDS, BadValue, Parameter, Value, Values
-from server.systems.wording import Wording
+from server.simulator.cluster.commands import Command, CommandRefused, SetParameter, SetSetting
+from server.simulator.cluster.settings import SETTINGS, Settings
+from server.simulator.systems.parameters import SWITCH_WORDS, BadValue, Parameter, Value, Values
+from server.simulator.systems.wording import Wording
 
 _REFUSALS = {
     "unknown": "The simulator has no setting called {name} for {title}.",

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from server.cluster.commands import CommandRefused
-from server.cluster.settings import Settings, has_effect
-from server.cluster.versions import FIRST_VERSION as FIRST_VERSION
-from server.cluster.versions import VERSION as VERSION
-from server.cluster.versions import earlier_defaults
-from server.systems.loader import TEXTBOOK, settings_of, system_of
-from server.systems.parameters import Values
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.settings import Settings, has_effect
+from server.simulator.cluster.versions import FIRST_VERSION as FIRST_VERSION
+from server.simulator.cluster.versions import VERSION as VERSION
+from server.simulator.cluster.versions import earlier_defaults
+from server.simulator.systems.loader import TEXTBOOK, settings_of, system_of
+from server.simulator.systems.parameters import Values
 
 
 def read_version(value: object) -> int:

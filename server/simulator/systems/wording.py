@@ -6,7 +6,7 @@ import re
 from collections.abc import Mapping
 from functools import lru_cache
 
-from server.cluster.phrases import capital, outside_data
+from server.simulator.cluster.phrases import capital, outside_data
 
 _TERM = re.compile(r" (?:of|in) term \d+| \(term \d+\)")
 _POSITION = re.compile(r"\b([Ee]ntry|[Ii]ndex) ([1-9]\d*)\b")

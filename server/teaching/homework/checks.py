@@ -13,20 +13,20 @@ from contextlib import suppress
 from functools import partial
 from math import inf
 
-from server.cluster.commands import CommandRefused
-from server.homework.items import CurrentItem, ItemVersion, KeptQuestion, current, kept_option
-from server.homework.loaded import FirstAnswer, LoadedHomework, checks_of
-from server.homework.requests import WorkReport
-from server.homework.schema import (
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.homework.items import CurrentItem, ItemVersion, KeptQuestion, current, kept_option
+from server.teaching.homework.loaded import FirstAnswer, LoadedHomework, checks_of
+from server.teaching.homework.requests import WorkReport
+from server.teaching.homework.schema import (
     HomeworkCheck,
     HomeworkCheckAnswer,
     HomeworkCheckQuestion,
     HomeworkDueCheck,
     HomeworkPreviewTopic,
 )
-from server.homework.storage import AnswerRow, StoredStudent, StoredVersion
-from server.homework.topics import Topic, part_name, topics_of
-from server.lessons.assessments import (
+from server.teaching.homework.storage import AnswerRow, StoredStudent, StoredVersion
+from server.teaching.homework.topics import Topic, part_name, topics_of
+from server.teaching.lessons.assessments import (
     FORMS,
     PHASES,
     AssessmentForm,
@@ -36,8 +36,8 @@ from server.lessons.assessments import (
     form_for,
     form_name,
 )
-from server.lessons.library import Library
-from server.lessons.records import Lesson
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.records import Lesson
 from server.work import Work
 
 BEFORE, AFTER = PHASES

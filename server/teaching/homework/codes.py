@@ -6,8 +6,8 @@ import hashlib
 import re
 from collections.abc import Callable
 
-from server.homework.requests import HomeworkRefused
-from server.lectures.hall import LETTERS
+from server.teaching.homework.requests import HomeworkRefused
+from server.teaching.lectures.hall import LETTERS
 
 CODE_LENGTH = 6
 KEY_LENGTH = 12

@@ -6,14 +6,14 @@ import re
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 
-from server.cluster.commands import CommandRefused
-from server.cluster.phrases import listed
-from server.files.spreadsheets import BYTE_ORDER_MARK, CsvFile, plain
-from server.homework.items import LAB_STAGES
-from server.homework.names import visible
-from server.homework.requests import MarkChoice
-from server.homework.results import ClassTally, QuestionTally
-from server.lessons.assessments import PHASES
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.phrases import listed
+from server.simulator.files.spreadsheets import BYTE_ORDER_MARK, CsvFile, plain
+from server.teaching.homework.items import LAB_STAGES
+from server.teaching.homework.names import visible
+from server.teaching.homework.requests import MarkChoice
+from server.teaching.homework.results import ClassTally, QuestionTally
+from server.teaching.lessons.assessments import PHASES
 from server.work import Work
 
 FormatTime = Callable[[float], str]

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from itertools import chain
 
-from server.homework.names import folded
-from server.homework.requests import MarkChoice
-from server.homework.schema import HomeworkStudent
+from server.teaching.homework.names import folded
+from server.teaching.homework.requests import MarkChoice
+from server.teaching.homework.schema import HomeworkStudent
 
 
 class Gradebook:

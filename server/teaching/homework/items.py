@@ -13,18 +13,18 @@ from functools import partial
 from hashlib import sha256
 from typing import Any, NamedTuple, TypedDict
 
-from server.cluster.commands import CommandRefused
-from server.lab.stages import STAGES, LabStage
-from server.lectures.slides.lesson_runs import LessonRuns
-from server.lessons import results
-from server.lessons.blocks.questions import Question
-from server.lessons.blocks.tries import Tries
-from server.lessons.documents import FOLDERS
-from server.lessons.library import Library
-from server.lessons.practice.kinds import CLASS_NUMBERS, PRACTICE_KINDS, read_set, set_of
-from server.lessons.premises import shown_premise
-from server.lessons.records import Lesson
-from server.lessons.session import checked_answer
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lab.stages import STAGES, LabStage
+from server.teaching.lectures.slides.lesson_runs import LessonRuns
+from server.teaching.lessons import results
+from server.teaching.lessons.blocks.questions import Question
+from server.teaching.lessons.blocks.tries import Tries
+from server.teaching.lessons.documents import FOLDERS
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.practice.kinds import CLASS_NUMBERS, PRACTICE_KINDS, read_set, set_of
+from server.teaching.lessons.premises import shown_premise
+from server.teaching.lessons.records import Lesson
+from server.teaching.lessons.session import checked_answer
 from server.work import Work
 
 HEADINGS = {

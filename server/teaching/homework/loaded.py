@@ -6,12 +6,18 @@ import json
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from server.homework.items import ItemVersion, KeptQuestion, outcome_of
-from server.homework.requests import WorkReport
-from server.homework.schema import HomeworkAnswer, HomeworkItem, HomeworkOutline, HomeworkWork, MarkedSteps
-from server.homework.storage import AnswerRow, StoredHomework, StoredStudent, StoredVersion
-from server.lessons.assessments import FORMS, PHASES
-from server.lessons.records import Lesson
+from server.teaching.homework.items import ItemVersion, KeptQuestion, outcome_of
+from server.teaching.homework.requests import WorkReport
+from server.teaching.homework.schema import (
+    HomeworkAnswer,
+    HomeworkItem,
+    HomeworkOutline,
+    HomeworkWork,
+    MarkedSteps,
+)
+from server.teaching.homework.storage import AnswerRow, StoredHomework, StoredStudent, StoredVersion
+from server.teaching.lessons.assessments import FORMS, PHASES
+from server.teaching.lessons.records import Lesson
 
 SKIPPED = ""
 """The answer of a prediction that was skipped. It keeps a later one from counting as the first."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from server.homework.storage import StoredHomework
+from server.teaching.homework.storage import StoredHomework
 
 
 class Marking:

@@ -5,9 +5,9 @@ from __future__ import annotations
 import re
 import unicodedata
 
-from server.cluster.commands import CommandRefused
-from server.files.spreadsheets import escaped
-from server.homework.storage import StoredStudent
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.files.spreadsheets import escaped
+from server.teaching.homework.storage import StoredStudent
 
 _JOINERS = r"\u180b-\u180f\u200c\u200d\ufe00-\ufe0f"
 """These have no shape, but Persian, Mongolian, Indic scripts and emoji need them after their own signs."""

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
-from server.homework.items import lesson_of
-from server.homework.schema import HomeworkQuestion
-from server.lectures.order import TITLE_CHARACTERS_MAX, Entry, RunningOrder
-from server.lectures.slides import Item
-from server.lessons.library import Library
+from server.teaching.homework.items import lesson_of
+from server.teaching.homework.schema import HomeworkQuestion
+from server.teaching.lectures.order import TITLE_CHARACTERS_MAX, Entry, RunningOrder
+from server.teaching.lectures.slides import Item
+from server.teaching.lessons.library import Library
 
 JOIN_MINUTES = 1
 STEP_MINUTES = 3

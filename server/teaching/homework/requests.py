@@ -8,9 +8,9 @@ from typing import Annotated, Literal
 
 from annotated_types import Ge, Le, MaxLen
 
-from server.cluster.commands import CommandRefused
-from server.lessons.markdown import STEPS_MAX
-from server.lessons.requests import Identifier
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lessons.markdown import STEPS_MAX
+from server.teaching.lessons.requests import Identifier
 
 Text = Annotated[str, MaxLen(1_000)]
 Revision = Annotated[str, re.compile("[0-9a-f]{0,64}")]

@@ -5,15 +5,15 @@ from __future__ import annotations
 from collections import Counter
 from dataclasses import dataclass, field
 
-from server.homework.checks import CheckTally
-from server.homework.gradebook import Gradebook
-from server.homework.items import KeptQuestion
-from server.homework.loaded import FirstAnswer, LoadedHomework, checks_of
-from server.homework.marks import Marking, percent
-from server.homework.names import person_of
-from server.homework.schema import HomeworkQuestion, HomeworkStudent
-from server.homework.storage import StoredStudent
-from server.lessons.library import Library
+from server.teaching.homework.checks import CheckTally
+from server.teaching.homework.gradebook import Gradebook
+from server.teaching.homework.items import KeptQuestion
+from server.teaching.homework.loaded import FirstAnswer, LoadedHomework, checks_of
+from server.teaching.homework.marks import Marking, percent
+from server.teaching.homework.names import person_of
+from server.teaching.homework.schema import HomeworkQuestion, HomeworkStudent
+from server.teaching.homework.storage import StoredStudent
+from server.teaching.lessons.library import Library
 from server.work import Work
 
 

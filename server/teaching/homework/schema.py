@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any, TypedDict
 
-from server.lessons.assessments import AssessmentForm
+from server.teaching.lessons.assessments import AssessmentForm
 
 
 class HomeworkAnswer(TypedDict):

@@ -13,12 +13,12 @@ from contextlib import suppress
 from functools import partial
 from typing import Protocol
 
-from server.cluster.commands import CommandRefused
-from server.cluster.phrases import counted
-from server.homework import checks, codes, items, names, topics
-from server.homework.loaded import LoadedHomework, checks_of
-from server.homework.opening import opening_order, this_weeks
-from server.homework.requests import (
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.phrases import counted
+from server.teaching.homework import checks, codes, items, names, topics
+from server.teaching.homework.loaded import LoadedHomework, checks_of
+from server.teaching.homework.opening import opening_order, this_weeks
+from server.teaching.homework.requests import (
     CheckPreviewRequest,
     HomeworkChange,
     HomeworkRefused,
@@ -27,18 +27,18 @@ from server.homework.requests import (
     TeacherRequest,
     WorkReport,
 )
-from server.homework.results import ClassTally
-from server.homework.schema import HomeworkPreview, HomeworkRecord, HomeworkResults
-from server.homework.storage import HomeworkStorage, StoredHomework, StoredStudent, StoredVersion
-from server.lectures.order import fields_of
-from server.lessons.assessments import FORMS, PHASES, form_for
-from server.lessons.library import Library
-from server.lessons.practice.kinds import check_numbers
-from server.rooms.leases import Interrupted
-from server.rooms.limits import HomeworkLimits
-from server.rooms.rate_limit import Bucket, Pace
-from server.rooms.registry import Rooms
-from server.rooms.transfer import DAY_SECONDS, VISITORS_MAX
+from server.teaching.homework.results import ClassTally
+from server.teaching.homework.schema import HomeworkPreview, HomeworkRecord, HomeworkResults
+from server.teaching.homework.storage import HomeworkStorage, StoredHomework, StoredStudent, StoredVersion
+from server.teaching.lectures.order import fields_of
+from server.teaching.lessons.assessments import FORMS, PHASES, form_for
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.practice.kinds import check_numbers
+from server.teaching.rooms.leases import Interrupted
+from server.teaching.rooms.limits import HomeworkLimits
+from server.teaching.rooms.rate_limit import Bucket, Pace
+from server.teaching.rooms.registry import Rooms
+from server.teaching.rooms.transfer import DAY_SECONDS, VISITORS_MAX
 from server.work import BoundedCache, Result, SharedWork, Work
 
 STUDENTS_PER_READ = 50

@@ -9,12 +9,12 @@ import re
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from server.homework.items import ItemVersion, KeptQuestion, kept_option, lesson_of
-from server.lessons.assessments import FORMS, PHASES, answer_key, describe_form, form_for
-from server.lessons.library import Library
-from server.lessons.practice.answers import measured_question
-from server.lessons.practice.kinds import PRACTICE_KINDS, SEED_MAX, kinds_taught_by, set_of
-from server.lessons.practice.situation import Draws
+from server.teaching.homework.items import ItemVersion, KeptQuestion, kept_option, lesson_of
+from server.teaching.lessons.assessments import FORMS, PHASES, answer_key, describe_form, form_for
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.practice.answers import measured_question
+from server.teaching.lessons.practice.kinds import PRACTICE_KINDS, SEED_MAX, kinds_taught_by, set_of
+from server.teaching.lessons.practice.situation import Draws
 from server.work import Work
 
 TAUGHT_BY = {

@@ -14,6 +14,6 @@ A learner's code never runs on the server, which may import only `stages` and `p
 isn't in the table that settings choose from, so no link, file or command can name it.
 """
 
-from server.lab.node import Entry, Node, Request
+from server.teaching.lab.node import Entry, Node, Request
 
 __all__ = ["Entry", "Node", "Request"]

@@ -7,20 +7,20 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, NamedTuple
 
-from server.cluster.messages import LogEntry, NodeId
-from server.cluster.phrases import timestamp
-from server.guarantees import Life
-from server.guarantees.findings import value_text
-from server.lab import limits
-from server.lab.describing import shown
-from server.lab.exchanges import LastExchange, last_exchange
-from server.lab.harness import HandlerCall
-from server.narration.words import listed
+from server.observers.guarantees import Life
+from server.observers.guarantees.findings import value_text
+from server.observers.narration.words import listed
+from server.simulator.cluster.messages import LogEntry, NodeId
+from server.simulator.cluster.phrases import timestamp
+from server.teaching.lab import limits
+from server.teaching.lab.describing import shown
+from server.teaching.lab.exchanges import LastExchange, last_exchange
+from server.teaching.lab.harness import HandlerCall
 
 if TYPE_CHECKING:
-    from server.lab.controller import LeaderChoice
-    from server.lab.replica import LabReplica
-    from server.lab.trial import LabTrial
+    from server.teaching.lab.controller import LeaderChoice
+    from server.teaching.lab.replica import LabReplica
+    from server.teaching.lab.trial import LabTrial
 
 CLIENT_NAMES = {"1": "Ann", "2": "Ben"}
 IDLE_SHOWN_US = 3 * limits.TICK_US

@@ -7,21 +7,21 @@ from dataclasses import dataclass, replace
 from itertools import count
 from statistics import median_low
 
-from server.cluster import Simulation, commands
-from server.cluster.commands import Command
-from server.cluster.limits import MILLISECOND
-from server.explore.case import Case
-from server.explore.shrink import Shrinker
-from server.explore.trial import Move
-from server.lab import blame, limits
-from server.lab.blame import LabFailure
-from server.lab.faults import write_line
-from server.lab.harness import Harness, MessageFault, settings_for
-from server.lab.program import LearnerProgram
-from server.lab.schema import LabProgress, WriteCost
-from server.lab.search import RandomScript, in_order
-from server.lab.stages import LabStage
-from server.lab.trial import LabTrial
+from server.runs.explore.case import Case
+from server.runs.explore.shrink import Shrinker
+from server.runs.explore.trial import Move
+from server.simulator.cluster import Simulation, commands
+from server.simulator.cluster.commands import Command
+from server.simulator.cluster.limits import MILLISECOND
+from server.teaching.lab import blame, limits
+from server.teaching.lab.blame import LabFailure
+from server.teaching.lab.faults import write_line
+from server.teaching.lab.harness import Harness, MessageFault, settings_for
+from server.teaching.lab.program import LearnerProgram
+from server.teaching.lab.schema import LabProgress, WriteCost
+from server.teaching.lab.search import RandomScript, in_order
+from server.teaching.lab.stages import LabStage
+from server.teaching.lab.trial import LabTrial
 
 SHRINK_TRIES_MAX = 200
 SHRINK_EVENTS_MAX = 30_000

@@ -13,8 +13,8 @@ import os
 import signal
 import sys
 
-from server.lab.stages import STAGES
-from server.lab.verdicts import LabCheck
+from server.teaching.lab.stages import STAGES
+from server.teaching.lab.verdicts import LabCheck
 
 
 def _allow(processor_s: float, real_s: float) -> None:

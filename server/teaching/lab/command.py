@@ -15,13 +15,13 @@ from tempfile import TemporaryFile
 from typing import cast
 
 from server import paths
-from server.cluster.commands import CommandRefused
-from server.cluster.phrases import counted, timestamp
-from server.files import console
-from server.files.text import load_text
-from server.lab import limits
-from server.lab.schema import LabProgress, LabStory, LabVerdict, bare_verdict
-from server.lab.stages import STAGES, STARTER
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.phrases import counted, timestamp
+from server.simulator.files import console
+from server.simulator.files.text import load_text
+from server.teaching.lab import limits
+from server.teaching.lab.schema import LabProgress, LabStory, LabVerdict, bare_verdict
+from server.teaching.lab.stages import STAGES, STARTER
 
 EXIT_CODES = {"passed": 0, "failed": 1, "unloadable": console.BAD_USE, "undecided": 3}
 _HEADER = "from server.lab import Entry, Node\n\n\n"
@@ -104,7 +104,7 @@ def _in_child(source: str, stage: int, seed: int, on_progress: Callable[[LabProg
     last = LabProgress(phase="scenarios", stage=0, done=0, total=0)
     with TemporaryFile("w+", errors="replace") as errors:
         with subprocess.Popen(
-            [sys.executable, "-P", "-m", "server.lab.child"],
+            [sys.executable, "-P", "-m", "server.teaching.lab.child"],
             stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=errors, env=environment, text=True,
         ) as child:  # fmt: skip
             assert child.stdin is not None
@@ -197,7 +197,7 @@ def _print_evidence(verdict: LabVerdict) -> None:
 
 
 def _page(story: LabStory) -> str:
-    from server.sharing import replay
+    from server.runs.sharing import replay
 
     # As on the lab's page: a learner's code has no commit index or count of copies to draw.
     look = {"isPlain": True, "isGradual": True, "hidesIdleClients": True, "topics": ["term"]}

@@ -5,16 +5,16 @@ from __future__ import annotations
 from functools import partial
 from typing import Any, NamedTuple
 
-from server.cluster import Simulation, commands
-from server.cluster.actors import Actor
-from server.cluster.commands import Command, CommandRefused
-from server.cluster.messages import NodeId, Signal
-from server.lab import limits
-from server.lab.describing import shown
-from server.lab.harness import HandlerCall, MessageFault, harness_of
-from server.lab.messages import CONTROLLER, Appointment, LabRemark, NodeReport, ReportRequest
-from server.lab.replica import LabReplica
-from server.lab.values import RuleBroken
+from server.simulator.cluster import Simulation, commands
+from server.simulator.cluster.actors import Actor
+from server.simulator.cluster.commands import Command, CommandRefused
+from server.simulator.cluster.messages import NodeId, Signal
+from server.teaching.lab import limits
+from server.teaching.lab.describing import shown
+from server.teaching.lab.harness import HandlerCall, MessageFault, harness_of
+from server.teaching.lab.messages import CONTROLLER, Appointment, LabRemark, NodeReport, ReportRequest
+from server.teaching.lab.replica import LabReplica
+from server.teaching.lab.values import RuleBroken
 
 _ALLOWED = (
     commands.Write, commands.Read, commands.CancelOperation, commands.Kill, commands.Restart, commands.Wipe,

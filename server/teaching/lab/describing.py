@@ -13,10 +13,10 @@ from itertools import islice
 from types import ModuleType, NoneType
 from typing import Any
 
-from server.cluster.phrases import entry_label
-from server.lab import limits
-from server.lab.node import Entry, Node, Request
-from server.lab.objects import PackedObject, attributes_of
+from server.simulator.cluster.phrases import entry_label
+from server.teaching.lab import limits
+from server.teaching.lab.node import Entry, Node, Request
+from server.teaching.lab.objects import PackedObject, attributes_of
 
 SHOWN_CHARACTERS_MAX = 200
 _SCALARS = frozenset({NoneType, bool, int, float, str})

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
-from server.cluster.messages import NodeId
-from server.lab import limits
-from server.lab.harness import Harness, SentMessage
+from server.simulator.cluster.messages import NodeId
+from server.teaching.lab import limits
+from server.teaching.lab.harness import Harness, SentMessage
 
 MESSAGES_MAX = 4
 """Nodes may answer each other forever."""

@@ -12,10 +12,10 @@ from __future__ import annotations
 import re
 from functools import lru_cache
 
-from server.cluster.commands import Command
-from server.cluster.limits import MILLISECOND
-from server.lab.harness import MessageFault
-from server.language import Wait, parse, print_command
+from server.observers.language import Wait, parse, print_command
+from server.simulator.cluster.commands import Command
+from server.simulator.cluster.limits import MILLISECOND
+from server.teaching.lab.harness import MessageFault
 
 _FAULT = re.compile(r"(lose|delay|repeat) (\w+) -> (\w+)(?: by (\d+)ms)?(?: for (\d+)ms)?")
 

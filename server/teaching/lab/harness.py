@@ -5,15 +5,15 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from server.cluster import Settings, Simulation, commands
-from server.cluster.limits import SECOND
-from server.cluster.messages import Address, LogEntry, NodeId, Signal
-from server.cluster.phrases import duration
-from server.lab import limits
-from server.lab.messages import LabRemark, LearnerMessage
-from server.lab.node import Entry
-from server.lab.program import CodeMistake, LearnerProgram
-from server.lab.schema import LabChange
+from server.simulator.cluster import Settings, Simulation, commands
+from server.simulator.cluster.limits import SECOND
+from server.simulator.cluster.messages import Address, LogEntry, NodeId, Signal
+from server.simulator.cluster.phrases import duration
+from server.teaching.lab import limits
+from server.teaching.lab.messages import LabRemark, LearnerMessage
+from server.teaching.lab.node import Entry
+from server.teaching.lab.program import CodeMistake, LearnerProgram
+from server.teaching.lab.schema import LabChange
 
 
 @dataclass(frozen=True, slots=True)

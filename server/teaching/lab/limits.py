@@ -1,6 +1,6 @@
 """The lab's clock, and the limits of a learner's code. Passing a limit ends the run with a sentence."""
 
-from server.cluster.limits import MILLISECOND
+from server.simulator.cluster.limits import MILLISECOND
 
 TICK_US = 100 * MILLISECOND
 LATENCY_US = 30 * MILLISECOND

@@ -5,10 +5,10 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
-from server.cluster.events import Remark
-from server.cluster.messages import NodeId, Signal
-from server.lab.describing import clipped, label_of, shown
-from server.lab.node import Entry
+from server.simulator.cluster.events import Remark
+from server.simulator.cluster.messages import NodeId, Signal
+from server.teaching.lab.describing import clipped, label_of, shown
+from server.teaching.lab.node import Entry
 
 CONTROLLER = "controller"
 

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from server.cluster import events
-from server.cluster.events import Event
-from server.lab.messages import LabRemark
-from server.narration import environment, operations
-from server.narration.memory import Memory
-from server.narration.replication import Teller
-from server.narration.words import Telling, bad, entry_text, good, info, labels, listed
+from server.observers.narration import environment, operations
+from server.observers.narration.memory import Memory
+from server.observers.narration.replication import Teller
+from server.observers.narration.words import Telling, bad, entry_text, good, info, labels, listed
+from server.simulator.cluster import events
+from server.simulator.cluster.events import Event
+from server.teaching.lab.messages import LabRemark
 
 
 def _stored(memory: Memory, event: events.EntryAppended | events.EntryReceived) -> Telling | None:

@@ -11,7 +11,7 @@ from operator import attrgetter
 from types import MemberDescriptorType, SimpleNamespace
 from typing import Any
 
-from server.lab.node import Node, Request
+from server.teaching.lab.node import Node, Request
 
 MODULE = "lab_replica"
 """The name of the learner's file as a module. `sys.modules` has that of the node that's running."""

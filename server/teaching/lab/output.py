@@ -7,8 +7,8 @@ import logging
 from types import ModuleType
 from typing import Any
 
-from server.lab import limits
-from server.lab.describing import clipped
+from server.teaching.lab import limits
+from server.teaching.lab.describing import clipped
 
 
 class NodeOutput(io.TextIOBase):

@@ -20,13 +20,13 @@ from statistics import mode
 from types import FrameType, ModuleType
 from typing import Any, NamedTuple, NoReturn
 
-from server.lab import limits
-from server.lab.describing import abridged, clipped, variables_in, without_addresses
-from server.lab.node import Entry, Node, Request
-from server.lab.objects import MODULE
-from server.lab.output import NodeOutput, own_logging
-from server.lab.schema import LabLocals, LabProblem
-from server.lab.values import RuleBroken
+from server.teaching.lab import limits
+from server.teaching.lab.describing import abridged, clipped, variables_in, without_addresses
+from server.teaching.lab.node import Entry, Node, Request
+from server.teaching.lab.objects import MODULE
+from server.teaching.lab.output import NodeOutput, own_logging
+from server.teaching.lab.schema import LabLocals, LabProblem
+from server.teaching.lab.values import RuleBroken
 
 FILE_NAME = "<replica>"
 """The name in the learner's frames."""

@@ -14,24 +14,31 @@ from functools import partial
 from inspect import iscoroutine, isgenerator
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from server.cluster import events
-from server.cluster.actors import Actor
-from server.cluster.messages import Address, ClientReply, ClientRequest, LogEntry, NodeId, Signal
-from server.cluster.phrases import duration
-from server.cluster.replica import Replica
-from server.cluster.role import LeaderRole, Role
-from server.cluster.settings import Settings
-from server.lab import limits
-from server.lab.describing import abridged, as_text, in_full, shown, shown_fields
-from server.lab.harness import GivenAnswer, HandlerCall, RiskyCut, SentMessage, harness_of
-from server.lab.messages import CONTROLLER, Appointment, LabRemark, LearnerMessage, NodeReport, ReportRequest
-from server.lab.node import Entry, Request
-from server.lab.program import CodeMistake, NodeProcess
-from server.lab.tracing import LineTracer
-from server.lab.values import PlainCopy, RuleBroken, check_entry, copy_of, is_epoch, is_scalar
+from server.simulator.cluster import events
+from server.simulator.cluster.actors import Actor
+from server.simulator.cluster.messages import Address, ClientReply, ClientRequest, LogEntry, NodeId, Signal
+from server.simulator.cluster.phrases import duration
+from server.simulator.cluster.replica import Replica
+from server.simulator.cluster.role import LeaderRole, Role
+from server.simulator.cluster.settings import Settings
+from server.teaching.lab import limits
+from server.teaching.lab.describing import abridged, as_text, in_full, shown, shown_fields
+from server.teaching.lab.harness import GivenAnswer, HandlerCall, RiskyCut, SentMessage, harness_of
+from server.teaching.lab.messages import (
+    CONTROLLER,
+    Appointment,
+    LabRemark,
+    LearnerMessage,
+    NodeReport,
+    ReportRequest,
+)
+from server.teaching.lab.node import Entry, Request
+from server.teaching.lab.program import CodeMistake, NodeProcess
+from server.teaching.lab.tracing import LineTracer
+from server.teaching.lab.values import PlainCopy, RuleBroken, check_entry, copy_of, is_epoch, is_scalar
 
 if TYPE_CHECKING:
-    from server.cluster.machine import Node
+    from server.simulator.cluster.machine import Node
 
 OUR_KINDS = ("start", "lead", "write", "read", "tick", "ask")
 """A message of such a kind would call a handler that's meant for us."""
@@ -104,7 +111,7 @@ class LabReplica(Replica):
     @staticmethod
     def actors(settings: Settings) -> tuple[type[Actor], ...]:
         """Return the controller."""
-        from server.lab.controller import LabController  # It imports this module.
+        from server.teaching.lab.controller import LabController  # It imports this module.
 
         return (LabController,)
 

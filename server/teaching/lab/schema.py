@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from typing import Annotated, Literal, TypedDict
 
-from server.guarantees.schema import LifeLine
-from server.run.frames import StartFrame, State, StepFrame
+from server.observers.guarantees.schema import LifeLine
+from server.runs.run.frames import StartFrame, State, StepFrame
 
 LabOutcome = Literal["passed", "failed", "unloadable", "undecided"]
 

@@ -10,8 +10,8 @@ from collections.abc import Callable, Iterator
 from itertools import combinations, count, permutations
 from random import Random
 
-from server.lab import limits
-from server.lab.stages import LabStage
+from server.teaching.lab import limits
+from server.teaching.lab.stages import LabStage
 
 _NODES = ("A", "B", "C")
 _FAILOVER_MS = 700

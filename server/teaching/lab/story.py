@@ -5,25 +5,25 @@ from __future__ import annotations
 from bisect import bisect_right
 from dataclasses import dataclass, field, replace
 
-from server.captions.cues import Cue, make_cue, reading_ms
-from server.cluster import Settings, Simulation, events
-from server.cluster.events import Event
-from server.cluster.limits import SECOND
-from server.guarantees import Finding
-from server.lab import limits
-from server.lab.blame import CLIENT_NAMES
-from server.lab.checking import StageResult
-from server.lab.describing import shown_fields
-from server.lab.harness import HandlerCall, Harness, settings_for
-from server.lab.messages import LabRemark, LearnerMessage
-from server.lab.program import LearnerProgram
-from server.lab.schema import LabCall, LabEntry, LabFrame, LabMessage, LabStory
-from server.lab.trial import LabTrial
-from server.narration import Telling
-from server.run.run import Run
-from server.run.scenario import Scenario
-from server.systems.wording import Wording
-from server.view.document import Patch
+from server.observers.captions.cues import Cue, make_cue, reading_ms
+from server.observers.guarantees import Finding
+from server.observers.narration import Telling
+from server.observers.view.document import Patch
+from server.runs.run.run import Run
+from server.runs.run.scenario import Scenario
+from server.simulator.cluster import Settings, Simulation, events
+from server.simulator.cluster.events import Event
+from server.simulator.cluster.limits import SECOND
+from server.simulator.systems.wording import Wording
+from server.teaching.lab import limits
+from server.teaching.lab.blame import CLIENT_NAMES
+from server.teaching.lab.checking import StageResult
+from server.teaching.lab.describing import shown_fields
+from server.teaching.lab.harness import HandlerCall, Harness, settings_for
+from server.teaching.lab.messages import LabRemark, LearnerMessage
+from server.teaching.lab.program import LearnerProgram
+from server.teaching.lab.schema import LabCall, LabEntry, LabFrame, LabMessage, LabStory
+from server.teaching.lab.trial import LabTrial
 
 WORDS = {"term": "epoch", "terms": "epochs"}
 IDLE_RATE = 0.4

@@ -12,11 +12,11 @@ from operator import is_
 from types import FrameType
 from typing import Any
 
-from server.lab import limits
-from server.lab.describing import abridged, in_full, variables_in
-from server.lab.harness import HandlerCall
-from server.lab.objects import MODULE, attributes_of
-from server.lab.program import FILE_NAME
+from server.teaching.lab import limits
+from server.teaching.lab.describing import abridged, in_full, variables_in
+from server.teaching.lab.harness import HandlerCall
+from server.teaching.lab.objects import MODULE, attributes_of
+from server.teaching.lab.program import FILE_NAME
 
 EVENTS_MAX = 4_000
 """A handler that runs more lines than this is no longer followed."""

@@ -9,22 +9,22 @@ from collections.abc import Callable, Iterable
 from contextlib import suppress
 from functools import partial
 
-from server.cluster import CommandRefused, Simulation, commands
-from server.cluster.commands import Command
-from server.cluster.limits import SECOND
-from server.explore.case import Case
-from server.explore.trial import Move
-from server.guarantees import Judges, Life, as_history, check_history
-from server.lab import blame, limits
-from server.lab.blame import LabFailure
-from server.lab.controller import LabController
-from server.lab.faults import read_line
-from server.lab.harness import harness_of
-from server.lab.messages import CONTROLLER, LabRemark
-from server.lab.replica import LabReplica
-from server.lab.stages import LabStage
-from server.language import Wait
-from server.run.run import END_US
+from server.observers.guarantees import Judges, Life, as_history, check_history
+from server.observers.language import Wait
+from server.runs.explore.case import Case
+from server.runs.explore.trial import Move
+from server.runs.run.run import END_US
+from server.simulator.cluster import CommandRefused, Simulation, commands
+from server.simulator.cluster.commands import Command
+from server.simulator.cluster.limits import SECOND
+from server.teaching.lab import blame, limits
+from server.teaching.lab.blame import LabFailure
+from server.teaching.lab.controller import LabController
+from server.teaching.lab.faults import read_line
+from server.teaching.lab.harness import harness_of
+from server.teaching.lab.messages import CONTROLLER, LabRemark
+from server.teaching.lab.replica import LabReplica
+from server.teaching.lab.stages import LabStage
 
 PATIENCE_US = 2 * SECOND
 """How long a healthy cluster may take to agree or to answer, plus `ENTRY_PATIENCE_US` for each entry.

@@ -8,10 +8,10 @@ from __future__ import annotations
 from collections import defaultdict
 from typing import Any
 
-from server.lab import limits
-from server.lab.describing import shown
-from server.lab.node import Entry, Request
-from server.lab.objects import PackedObject, parts_of
+from server.teaching.lab import limits
+from server.teaching.lab.describing import shown
+from server.teaching.lab.node import Entry, Request
+from server.teaching.lab.objects import PackedObject, parts_of
 
 _COLLECTIONS = (list, tuple, set, frozenset)
 _NESTED = frozenset({dict, PackedObject, *_COLLECTIONS})

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Generator, Sequence
 
-from server.lab.checking import StageResult, check_stage, cost
-from server.lab.messages import LabRemark
-from server.lab.program import LearnerProgram, Unloadable
-from server.lab.schema import LabProgress, LabVerdict, bare_verdict
-from server.lab.stages import LabStage
-from server.lab.story import LabRun, message_document
+from server.teaching.lab.checking import StageResult, check_stage, cost
+from server.teaching.lab.messages import LabRemark
+from server.teaching.lab.program import LearnerProgram, Unloadable
+from server.teaching.lab.schema import LabProgress, LabVerdict, bare_verdict
+from server.teaching.lab.stages import LabStage
+from server.teaching.lab.story import LabRun, message_document
 
 
 class LabCheck:

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from server.cluster import events
-from server.lab.describing import label_of
-from server.lab.messages import LearnerMessage
-from server.view.fold import Fold, on
+from server.observers.view.fold import Fold, on
+from server.simulator.cluster import events
+from server.teaching.lab.describing import label_of
+from server.teaching.lab.messages import LearnerMessage
 
 
 class LabFold(Fold):

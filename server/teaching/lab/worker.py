@@ -5,12 +5,12 @@ from __future__ import annotations
 import json
 from collections.abc import Iterator
 
-from server.cluster import CommandRefused
-from server.lab.program import LearnerProgram, Unloadable
-from server.lab.schema import LabNews, LabOpening, LabProblem
-from server.lab.stages import STAGES
-from server.lab.story import LabRun
-from server.lab.verdicts import LabCheck
+from server.simulator.cluster import CommandRefused
+from server.teaching.lab.program import LearnerProgram, Unloadable
+from server.teaching.lab.schema import LabNews, LabOpening, LabProblem
+from server.teaching.lab.stages import STAGES
+from server.teaching.lab.story import LabRun
+from server.teaching.lab.verdicts import LabCheck
 
 LIVE_EVENTS_KEPT = 20_000
 LIVE_MESSAGES_KEPT = 500

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from server.lectures.order import Describe, Entry, RunningOrder, completed
-from server.lectures.order_files import EDITOR, find_order
-from server.lectures.slides import Item
-from server.lessons.documents import FOLDERS
-from server.lessons.library import Library
-from server.lessons.lookup import find_practice
-from server.lessons.practice.kinds import PRACTICE_KINDS
-from server.playground.mode_table import RECIPE
-from server.playground.recipes import VARIANTS
+from server.runs.playground.mode_table import RECIPE
+from server.runs.playground.recipes import VARIANTS
+from server.teaching.lectures.order import Describe, Entry, RunningOrder, completed
+from server.teaching.lectures.order_files import EDITOR, find_order
+from server.teaching.lectures.slides import Item
+from server.teaching.lessons.documents import FOLDERS
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.lookup import find_practice
+from server.teaching.lessons.practice.kinds import PRACTICE_KINDS
 
 OF_THE_PAGE = ("present", "notes", "name", "step", "language", "theme", "picture", "")
 """The fields of an address that aren't part of a run's link."""

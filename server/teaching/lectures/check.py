@@ -7,18 +7,18 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import NamedTuple, TextIO
 
-from server.cluster.commands import CommandRefused
-from server.lectures.handout import terms_of
-from server.lectures.order import Entry, RunningOrder
-from server.lectures.order_files import load_order
-from server.lectures.slides import Decks, Slide, own
-from server.lessons.check.fairness import MultipleChoice, streaks
-from server.lessons.check.guessing import shares_in
-from server.lessons.check.translating import counted, mark_of
-from server.lessons.folders import is_lecture
-from server.lessons.library import Library
-from server.lessons.marks import MARKS, named_in
-from server.rooms.catalogue import Catalogue
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures.handout import terms_of
+from server.teaching.lectures.order import Entry, RunningOrder
+from server.teaching.lectures.order_files import load_order
+from server.teaching.lectures.slides import Decks, Slide, own
+from server.teaching.lessons.check.fairness import MultipleChoice, streaks
+from server.teaching.lessons.check.guessing import shares_in
+from server.teaching.lessons.check.translating import counted, mark_of
+from server.teaching.lessons.folders import is_lecture
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.marks import MARKS, named_in
+from server.teaching.rooms.catalogue import Catalogue
 from server.work import Work, finish
 
 OPTIONS_MAX = 6

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from typing import Literal
 
-from server.lectures import schema
-from server.lectures.hall import Hall
-from server.lectures.outline import PAGED
-from server.lectures.presses import can_leave, next_press
-from server.lectures.slides import Slide, public
-from server.lectures.slides.pdfs import files_of
-from server.lectures.votes import Vote
+from server.teaching.lectures import schema
+from server.teaching.lectures.hall import Hall
+from server.teaching.lectures.outline import PAGED
+from server.teaching.lectures.presses import can_leave, next_press
+from server.teaching.lectures.slides import Slide, public
+from server.teaching.lectures.slides.pdfs import files_of
+from server.teaching.lectures.votes import Vote
 
 LIVE_PAGE = "wall"
 """The page whose room holds a speaker's playground or "what if"."""

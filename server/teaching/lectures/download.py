@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from server.cluster.commands import CommandRefused
-from server.lectures.order import RunningOrder
-from server.lectures.schema import DownloadedPart
-from server.lectures.slides import Decks, Item, Slide, following
-from server.lectures.slides.stepping import stepped_slide
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures.order import RunningOrder
+from server.teaching.lectures.schema import DownloadedPart
+from server.teaching.lectures.slides import Decks, Item, Slide, following
+from server.teaching.lectures.slides.stepping import stepped_slide
 from server.work import Work
 
 SLIDES_MAX = 1_500

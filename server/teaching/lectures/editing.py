@@ -6,20 +6,20 @@ import re
 from dataclasses import replace
 from typing import Any
 
-from server.cluster.commands import CommandRefused
-from server.lectures.figures import standard_figures
-from server.lectures.order import Describe, Entry, RunningOrder, fields_of, write_order
-from server.lectures.slides import Decks, Slide, own, public
-from server.lessons.answers import answer_of
-from server.lessons.blocks.tries import Tries
-from server.lessons.images import Images
-from server.lessons.library import Library
-from server.lessons.practice.kinds import CLASS_NUMBERS, PRACTICE_KINDS, set_of
-from server.lessons.records import Lesson, Step
-from server.lessons.stories.cache import VOCABULARY
-from server.playground.mode_table import RECIPE, table_of
-from server.playground.recipes import RECIPES
-from server.systems import SYSTEMS, TEXTBOOK
+from server.runs.playground.mode_table import RECIPE, table_of
+from server.runs.playground.recipes import RECIPES
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.systems import SYSTEMS, TEXTBOOK
+from server.teaching.lectures.figures import standard_figures
+from server.teaching.lectures.order import Describe, Entry, RunningOrder, fields_of, write_order
+from server.teaching.lectures.slides import Decks, Slide, own, public
+from server.teaching.lessons.answers import answer_of
+from server.teaching.lessons.blocks.tries import Tries
+from server.teaching.lessons.images import Images
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.practice.kinds import CLASS_NUMBERS, PRACTICE_KINDS, set_of
+from server.teaching.lessons.records import Lesson, Step
+from server.teaching.lessons.stories.cache import VOCABULARY
 from server.work import Work
 
 WARNINGS_MAX = 5

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from server.files.spreadsheets import BYTE_ORDER_MARK, CsvFile, plain
-from server.lectures.hall import Hall
+from server.simulator.files.spreadsheets import BYTE_ORDER_MARK, CsvFile, plain
+from server.teaching.lectures.hall import Hall
 
 HEADINGS = ("question", "round", "option", "answer", "phones", "hands", "total", "right", "run", "session")
 

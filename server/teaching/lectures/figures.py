@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from contextlib import suppress
 
-from server.cluster.commands import CommandRefused
-from server.lectures.slides import Decks, Item
-from server.lectures.slides.scenarios import StandardFigure, figure_of
-from server.lectures.slides.schema import SlidePicture
-from server.lessons.library import Library
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures.slides import Decks, Item
+from server.teaching.lectures.slides.scenarios import StandardFigure, figure_of
+from server.teaching.lectures.slides.schema import SlidePicture
+from server.teaching.lessons.library import Library
 from server.work import Work
 
 

@@ -6,14 +6,14 @@ import hmac
 import re
 from dataclasses import dataclass, field
 
-from server.cluster.commands import CommandRefused
-from server.lectures.order import RunningOrder
-from server.lectures.schema import ConsoleStep, PhoneDocument, ShownRun
-from server.lectures.slides import Deck, Slide
-from server.lectures.votes import Vote
-from server.rooms.leases import Lease
-from server.rooms.limits import HallLimits
-from server.rooms.rate_limit import Bucket
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures.order import RunningOrder
+from server.teaching.lectures.schema import ConsoleStep, PhoneDocument, ShownRun
+from server.teaching.lectures.slides import Deck, Slide
+from server.teaching.lectures.votes import Vote
+from server.teaching.rooms.leases import Lease
+from server.teaching.rooms.limits import HallLimits
+from server.teaching.rooms.rate_limit import Bucket
 
 LETTERS = "23456789ABCDEFGHJKMNPQRSTUVWXYZ"
 """Leaves out 0, O, 1, I and L, which are easy to confuse from the last row."""

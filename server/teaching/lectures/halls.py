@@ -12,17 +12,17 @@ import json
 from collections.abc import Callable, Mapping
 from dataclasses import asdict, dataclass, replace
 
-from server.cluster.commands import CommandRefused
-from server.lectures import documents
-from server.lectures.hall import ENDED, Hall, Phone
-from server.lectures.order import ENTRIES_MAX, RunningOrder
-from server.lectures.presses import Presses, note_played
-from server.lectures.requests import ActRequest, AnswerRequest, JoinRequest, Role
-from server.lectures.storage import StoredAnswer
-from server.lectures.table import HallTable
-from server.lectures.votes import TooLate
-from server.rooms.limits import HallLimits
-from server.rooms.rate_limit import Bucket, Pace
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures import documents
+from server.teaching.lectures.hall import ENDED, Hall, Phone
+from server.teaching.lectures.order import ENTRIES_MAX, RunningOrder
+from server.teaching.lectures.presses import Presses, note_played
+from server.teaching.lectures.requests import ActRequest, AnswerRequest, JoinRequest, Role
+from server.teaching.lectures.storage import StoredAnswer
+from server.teaching.lectures.table import HallTable
+from server.teaching.lectures.votes import TooLate
+from server.teaching.rooms.limits import HallLimits
+from server.teaching.rooms.rate_limit import Bucket, Pace
 from server.work import Work
 
 FRAMES = "frames"

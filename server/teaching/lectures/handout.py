@@ -7,14 +7,14 @@ from collections.abc import Container, Iterable, Mapping
 from dataclasses import dataclass, field
 from itertools import pairwise
 
-from server.cluster.commands import CommandRefused
-from server.lectures.order import Entry, RunningOrder
-from server.lectures.presses import left_out
-from server.lectures.slides import Deck, Decks, Item, Slide
-from server.lectures.slides.schema import SlidePicture
-from server.lessons.blocks.reflection import ASK
-from server.lessons.blocks.sentences import Sentence
-from server.lessons.records import Lesson, Term
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures.order import Entry, RunningOrder
+from server.teaching.lectures.presses import left_out
+from server.teaching.lectures.slides import Deck, Decks, Item, Slide
+from server.teaching.lectures.slides.schema import SlidePicture
+from server.teaching.lessons.blocks.reflection import ASK
+from server.teaching.lessons.blocks.sentences import Sentence
+from server.teaching.lessons.records import Lesson, Term
 from server.work import Work
 
 NOT_PRINTED = ("run", "join", "playground")

@@ -8,13 +8,13 @@ from typing import Any, Protocol, cast
 
 import yaml
 
-from server.cluster.commands import CommandRefused
-from server.files.text import UnreadableFile
-from server.lectures.slides.items import Item, ItemKind
-from server.lectures.slides.pdfs import PdfPages, check_page_count, read_pdf
-from server.lessons.fields import Fields, Place, load
-from server.lessons.loader import version_of
-from server.systems.versions import VERSION
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.files.text import UnreadableFile
+from server.simulator.systems.versions import VERSION
+from server.teaching.lectures.slides.items import Item, ItemKind
+from server.teaching.lectures.slides.pdfs import PdfPages, check_page_count, read_pdf
+from server.teaching.lessons.fields import Fields, Place, load
+from server.teaching.lessons.loader import version_of
 
 CALLED = "This running order"
 """The name of a visitor's running order in error messages."""

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from server.cluster.commands import CommandRefused
-from server.lectures.order import Describe, RunningOrder, read_order
-from server.lessons.fields import IDENTIFIER
-from server.lessons.folders import is_lecture, scene_id
-from server.lessons.library import Broken, Library
-from server.lessons.loader import read_text
-from server.lessons.lookup import NoSuchPage, left_out
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures.order import Describe, RunningOrder, read_order
+from server.teaching.lessons.fields import IDENTIFIER
+from server.teaching.lessons.folders import is_lecture, scene_id
+from server.teaching.lessons.library import Broken, Library
+from server.teaching.lessons.loader import read_text
+from server.teaching.lessons.lookup import NoSuchPage, left_out
 
 EDITOR = "new"
 """`/teach/new` is the editor, so no lecture can have this id."""

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from contextlib import suppress
 
-from server.cluster.commands import CommandRefused
-from server.lectures.order import Entry, RunningOrder
-from server.lectures.presses import left_out
-from server.lectures.schema import OutlineSlide
-from server.lectures.slides import Decks, Slide, public
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures.order import Entry, RunningOrder
+from server.teaching.lectures.presses import left_out
+from server.teaching.lectures.schema import OutlineSlide
+from server.teaching.lectures.slides import Decks, Slide, public
 from server.work import Work
 
 PAGED = ("pdf", "slide")

@@ -8,16 +8,16 @@ from dataclasses import replace
 from operator import attrgetter
 from typing import Literal, NamedTuple, Protocol, TypeVar
 
-from server.cluster.commands import CommandRefused
-from server.lectures.hall import ENDED, Hall, LectureTimer
-from server.lectures.requests import ActRequest
-from server.lectures.slides import Deck, Decks, Slide, address_of, following
-from server.lectures.slides.stepping import stepped_slide
-from server.lectures.votes import Vote
-from server.rooms.first_runs import new_playground
-from server.run.start import CALM, Start
-from server.sharing.exchange import open_link
-from server.sharing.links import SharedRun
+from server.runs.run.start import CALM, Start
+from server.runs.sharing.exchange import open_link
+from server.runs.sharing.links import SharedRun
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures.hall import ENDED, Hall, LectureTimer
+from server.teaching.lectures.requests import ActRequest
+from server.teaching.lectures.slides import Deck, Decks, Slide, address_of, following
+from server.teaching.lectures.slides.stepping import stepped_slide
+from server.teaching.lectures.votes import Vote
+from server.teaching.rooms.first_runs import new_playground
 from server.work import Work
 
 Value = TypeVar("Value")

@@ -8,7 +8,7 @@ from typing import Annotated, Literal
 
 from annotated_types import Interval, MaxLen
 
-from server.rooms.requests import Moment, Whole
+from server.teaching.rooms.requests import Moment, Whole
 
 HANDS_MAX = 9_999
 """Hands for one option."""

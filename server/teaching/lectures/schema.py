@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import Literal, NotRequired, TypedDict
 
-from server.lectures.slides.schema import PdfFile, Slide, SlidePicture
+from server.teaching.lectures.slides.schema import PdfFile, Slide, SlidePicture
 
 
 class WallVote(TypedDict):

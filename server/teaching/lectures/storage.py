@@ -7,11 +7,11 @@ from collections.abc import Iterable
 from dataclasses import asdict, dataclass, replace
 from typing import NamedTuple, Protocol
 
-from server.lectures.hall import Hall, LectureTimer, Position
-from server.lectures.order import Entry, RunningOrder
-from server.lectures.slides import Item
-from server.lectures.votes import Round, Vote
-from server.rooms.storage import Change, Storage
+from server.teaching.lectures.hall import Hall, LectureTimer, Position
+from server.teaching.lectures.order import Entry, RunningOrder
+from server.teaching.lectures.slides import Item
+from server.teaching.lectures.votes import Round, Vote
+from server.teaching.rooms.storage import Change, Storage
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,12 +8,19 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import NamedTuple
 
-from server.cluster.commands import CommandRefused
-from server.lectures.hall import CODE_LENGTH, LETTERS, Hall, read_code
-from server.lectures.storage import HallStorage, StoredAnswer, order_of, restored, stored, stored_answers
-from server.rooms.leases import Leases
-from server.rooms.limits import HallLimits
-from server.rooms.transfer import DAY_SECONDS
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures.hall import CODE_LENGTH, LETTERS, Hall, read_code
+from server.teaching.lectures.storage import (
+    HallStorage,
+    StoredAnswer,
+    order_of,
+    restored,
+    stored,
+    stored_answers,
+)
+from server.teaching.rooms.leases import Leases
+from server.teaching.rooms.limits import HallLimits
+from server.teaching.rooms.transfer import DAY_SECONDS
 
 SWEEP_SECONDS = 60.0
 """How often to look for unused halls."""

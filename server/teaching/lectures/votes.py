@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections import Counter
 from dataclasses import dataclass, field
 
-from server.cluster.commands import CommandRefused
-from server.cluster.phrases import counted
-from server.lectures.slides.schema import SlidePicture
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.phrases import counted
+from server.teaching.lectures.slides.schema import SlidePicture
 
 ANSWERS_FEW = 5
 """Fewer answers than this say nothing about the hall."""

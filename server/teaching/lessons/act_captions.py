@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from itertools import islice
 
-from server.captions.cues import Cue
-from server.cluster.events import Event
-from server.language import Wait, WaitUntil
-from server.lessons.blocks.declarations import Act
-from server.lessons.subtitles import Subtitles
-from server.lessons.timing import Rehearsal, Timing
-from server.run.run import Run
-from server.run.scenario import ScriptLine
-from server.run.script_player import ScriptPlayer
+from server.observers.captions.cues import Cue
+from server.observers.language import Wait, WaitUntil
+from server.runs.run.run import Run
+from server.runs.run.scenario import ScriptLine
+from server.runs.run.script_player import ScriptPlayer
+from server.simulator.cluster.events import Event
+from server.teaching.lessons.blocks.declarations import Act
+from server.teaching.lessons.subtitles import Subtitles
+from server.teaching.lessons.timing import Rehearsal, Timing
 
 
 class ActCaptions:

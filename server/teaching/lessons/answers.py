@@ -8,11 +8,11 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from server.lessons.blocks.sentences import Sentences
-from server.lessons.blocks.texts import Senior
-from server.lessons.blocks.tries import Tries
-from server.lessons.markdown import parsed, rendered
-from server.lessons.records import Lesson, Step, Term
+from server.teaching.lessons.blocks.sentences import Sentences
+from server.teaching.lessons.blocks.texts import Senior
+from server.teaching.lessons.blocks.tries import Tries
+from server.teaching.lessons.markdown import parsed, rendered
+from server.teaching.lessons.records import Lesson, Step, Term
 
 ANCHOR_WORDS = 8
 

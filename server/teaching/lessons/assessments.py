@@ -11,13 +11,13 @@ from functools import cache
 from typing import NamedTuple, TypedDict
 
 from server import paths
-from server.cluster.commands import CommandRefused
-from server.lessons.blocks.questions import Question
-from server.lessons.folders import is_assessment, scene_id
-from server.lessons.library import Library
-from server.lessons.loader import read_lesson
-from server.lessons.premises import text_above
-from server.lessons.records import Lesson, Step
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lessons.blocks.questions import Question
+from server.teaching.lessons.folders import is_assessment, scene_id
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.loader import read_lesson
+from server.teaching.lessons.premises import text_above
+from server.teaching.lessons.records import Lesson, Step
 
 FORMS = ("form-a", "form-b")
 PHASES = ("before", "after")

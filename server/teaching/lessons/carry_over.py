@@ -12,15 +12,15 @@ import json
 from collections.abc import Collection, Mapping
 from typing import Any
 
-from server.cluster.commands import CommandRefused
-from server.language.vocabulary import NUMBER, TIME
-from server.lessons.blocks.questions import Question
-from server.lessons.fields import Commands
-from server.lessons.library import Library
-from server.lessons.opening import Opening, Scenes, open_place, open_step
-from server.lessons.records import Lesson
-from server.lessons.results import has_nothing_left
-from server.lessons.session import LearnerRecord, checked_answer
+from server.observers.language.vocabulary import NUMBER, TIME
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lessons.blocks.questions import Question
+from server.teaching.lessons.fields import Commands
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.opening import Opening, Scenes, open_place, open_step
+from server.teaching.lessons.records import Lesson
+from server.teaching.lessons.results import has_nothing_left
+from server.teaching.lessons.session import LearnerRecord, checked_answer
 
 
 def digests_of(scenes: Scenes, lesson: Lesson) -> dict[str, str]:

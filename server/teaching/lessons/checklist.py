@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from math import ceil
 
-from server.lessons.records import Lesson
-from server.lessons.schema import Checklist, ChecklistPoint
+from server.teaching.lessons.records import Lesson
+from server.teaching.lessons.schema import Checklist, ChecklistPoint
 
 SENTENCE_SECONDS = 20
 """A sentence plays for about ten seconds, and its result takes as long to read."""

@@ -5,9 +5,9 @@ Every `observe` here is called with the run's facts after each event of the clus
 
 from __future__ import annotations
 
-from server.language import Expression, compile_condition, print_time
-from server.language.facts import Facts
-from server.lessons.blocks.task import Clause, Nudge, Task
+from server.observers.language import Expression, compile_condition, print_time
+from server.observers.language.facts import Facts
+from server.teaching.lessons.blocks.task import Clause, Nudge, Task
 
 
 class WatchedCondition:

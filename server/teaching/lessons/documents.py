@@ -5,19 +5,19 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any, TypedDict, TypeVar
 
-from server.lessons.answers import terms_of
-from server.lessons.checklist import answer_minutes, checklist_of
-from server.lessons.learning_paths import LearningPath
-from server.lessons.library import Library
-from server.lessons.outline import Outline
-from server.lessons.overview import overview_picture
-from server.lessons.plan import StepPlan
-from server.lessons.practice.kinds import kinds_taught_by, set_of
-from server.lessons.records import Lesson, Step
-from server.lessons.schema import PagePlan, PlannedStep, QuestionScreen
-from server.lessons.screens import screens_of
-from server.lessons.topics import OTHER_TOPIC, grouped
-from server.lessons.translation import BASE, name_of, plain_texts
+from server.teaching.lessons.answers import terms_of
+from server.teaching.lessons.checklist import answer_minutes, checklist_of
+from server.teaching.lessons.learning_paths import LearningPath
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.outline import Outline
+from server.teaching.lessons.overview import overview_picture
+from server.teaching.lessons.plan import StepPlan
+from server.teaching.lessons.practice.kinds import kinds_taught_by, set_of
+from server.teaching.lessons.records import Lesson, Step
+from server.teaching.lessons.schema import PagePlan, PlannedStep, QuestionScreen
+from server.teaching.lessons.screens import screens_of
+from server.teaching.lessons.topics import OTHER_TOPIC, grouped
+from server.teaching.lessons.translation import BASE, name_of, plain_texts
 
 FOLDERS = {
     "lesson": "lessons",
@@ -225,7 +225,7 @@ def _hard_numbers(lesson: Lesson) -> list[int]:
     questions = set_of(lesson.id) if lesson.kind == "practice" else None
     if questions is None:
         return []
-    from server.lessons.practice.generation import hard_numbers  # Most visits don't need it.
+    from server.teaching.lessons.practice.generation import hard_numbers  # Most visits don't need it.
 
     return list(hard_numbers(questions))
 

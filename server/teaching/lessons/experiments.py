@@ -10,14 +10,14 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from server.cluster.commands import CommandRefused
-from server.explore.sweeps import results
-from server.explore.sweeps.metrics import METRICS, MeasuredRun, Sample
-from server.explore.sweeps.sweep import Sweep, read_sweep
-from server.files.text import load_text
-from server.lessons.folders import scene_id
-from server.lessons.lookup import BrokenFile, NoSuchPage
-from server.sharing.links import shared_run, write_link
+from server.runs.explore.sweeps import results
+from server.runs.explore.sweeps.metrics import METRICS, MeasuredRun, Sample
+from server.runs.explore.sweeps.sweep import Sweep, read_sweep
+from server.runs.sharing.links import shared_run, write_link
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.files.text import load_text
+from server.teaching.lessons.folders import scene_id
+from server.teaching.lessons.lookup import BrokenFile, NoSuchPage
 from server.work import Work
 
 STEPS_PER_PAUSE = 30

@@ -14,16 +14,16 @@ from functools import lru_cache
 from itertools import chain
 from typing import Any, TypeVar
 
-from server.cluster.commands import CommandRefused
-from server.files.text import UnreadableFile
-from server.files.yaml_reader import Entries, Lines, as_number, as_written, reading_yaml
-from server.files.yaml_repairs import without_curly_quotes
-from server.language import parse_saved, read_time, script_text
-from server.language.cursor import without_comment
-from server.language.expressions import compile_condition, compile_expression
-from server.language.words import TwoReadings
-from server.run.scenario import ScriptLine, caption_in
-from server.run.scenario_reader import GIVEN, read_given, read_settings
+from server.observers.language import parse_saved, read_time, script_text
+from server.observers.language.cursor import without_comment
+from server.observers.language.expressions import compile_condition, compile_expression
+from server.observers.language.words import TwoReadings
+from server.runs.run.scenario import ScriptLine, caption_in
+from server.runs.run.scenario_reader import GIVEN, read_given, read_settings
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.files.text import UnreadableFile
+from server.simulator.files.yaml_reader import Entries, Lines, as_number, as_written, reading_yaml
+from server.simulator.files.yaml_repairs import without_curly_quotes
 from server.work import finish
 
 T = TypeVar("T")

@@ -8,8 +8,8 @@ from glob import glob
 from pathlib import Path
 
 from server import paths
-from server.files.text import UnreadableFile, load_text
-from server.lessons.translation import LOCALE
+from server.simulator.files.text import UnreadableFile, load_text
+from server.teaching.lessons.translation import LOCALE
 
 KINDS = {
     "lesson": "*.md",

@@ -5,13 +5,8 @@ from __future__ import annotations
 from functools import lru_cache
 from typing import Literal
 
-from server.cluster import Simulation, events
-from server.cluster.protocols.votes.leader import RaftLeader
-from server.cluster.shards.routing import Routing, ring_position
-from server.guarantees.traffic import Traffic
-from server.lessons.records import Lesson
-from server.run.run import Run
-from server.schema import (
+from server.observers.guarantees.traffic import Traffic
+from server.observers.schema import (
     AnsweredState,
     ClusterState,
     GaugesState,
@@ -21,8 +16,13 @@ from server.schema import (
     RingPointState,
     TrafficSample,
 )
-from server.view.document import Patch
-from server.view.traffic import SAMPLE_US
+from server.observers.view.document import Patch
+from server.observers.view.traffic import SAMPLE_US
+from server.runs.run.run import Run
+from server.simulator.cluster import Simulation, events
+from server.simulator.cluster.protocols.votes.leader import RaftLeader
+from server.simulator.cluster.shards.routing import Routing, ring_position
+from server.teaching.lessons.records import Lesson
 
 RING_POINTS_MAX = 100
 RING_KEYS_MAX = 200

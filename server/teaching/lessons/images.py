@@ -14,11 +14,11 @@ from html import escape, unescape
 from pathlib import Path, PurePosixPath
 from urllib.parse import quote, unquote
 
-from server.cluster.commands import CommandRefused
-from server.files.image_files import TYPES, check_image
-from server.lessons.fields import Fields, load
-from server.lessons.loader import read_text
-from server.lessons.markdown import render
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.files.image_files import TYPES, check_image
+from server.teaching.lessons.fields import Fields, load
+from server.teaching.lessons.loader import read_text
+from server.teaching.lessons.markdown import render
 
 FOLDER = "pictures"
 ADDRESS = "images/"

@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from pathlib import Path
 
-from server.lessons.fields import IDENTIFIER, load
-from server.lessons.loader import read_text
+from server.teaching.lessons.fields import IDENTIFIER, load
+from server.teaching.lessons.loader import read_text
 
 PATHS = "paths.yaml"
 

@@ -8,8 +8,8 @@ from __future__ import annotations
 
 import re
 
-from server.cluster.phrases import conjugated, plural
-from server.lessons.records import Lesson
+from server.simulator.cluster.phrases import conjugated, plural
+from server.teaching.lessons.records import Lesson
 
 LEGACY_SETTINGS: dict[str, str | int | bool] = {"quorum-check": False, "empty-entry": "when-needed"}
 """The settings under which the simulator behaves as it did in c73e251."""

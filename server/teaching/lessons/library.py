@@ -16,10 +16,12 @@ from operator import attrgetter
 from pathlib import Path
 from typing import Any, TypeVar
 
-from server.cluster.commands import CommandRefused
-from server.lessons.cases.loader import load_case
-from server.lessons.cases.records import DesignCase
-from server.lessons.folders import (
+from server.runs.run.run_files import load_scene
+from server.runs.run.scenario import Scenario
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lessons.cases.loader import load_case
+from server.teaching.lessons.cases.records import DesignCase
+from server.teaching.lessons.folders import (
     ASSESSMENTS,
     CASES,
     CORRECTIONS,
@@ -39,20 +41,18 @@ from server.lessons.folders import (
     overlay_files,
     scene_id,
 )
-from server.lessons.images import Images, html_in
-from server.lessons.learning_paths import PATHS, LearningPath, load_paths
-from server.lessons.loader import load_glossary, load_lesson, load_misconceptions, read_text
-from server.lessons.markdown import render
-from server.lessons.moved import MOVED, Successor, load_moved
-from server.lessons.opening import Scenes
-from server.lessons.outline import Outline, load_outline
-from server.lessons.practice.kinds import check_numbers, set_of
-from server.lessons.records import Lesson, Misconception, Step, Term
-from server.lessons.stories.corrections import Correction, load_corrections
-from server.lessons.stories.story import SystemsStory, load_story
-from server.lessons.translation import BASE, Overlay, lay, load_overlay
-from server.run.run_files import load_scene
-from server.run.scenario import Scenario
+from server.teaching.lessons.images import Images, html_in
+from server.teaching.lessons.learning_paths import PATHS, LearningPath, load_paths
+from server.teaching.lessons.loader import load_glossary, load_lesson, load_misconceptions, read_text
+from server.teaching.lessons.markdown import render
+from server.teaching.lessons.moved import MOVED, Successor, load_moved
+from server.teaching.lessons.opening import Scenes
+from server.teaching.lessons.outline import Outline, load_outline
+from server.teaching.lessons.practice.kinds import check_numbers, set_of
+from server.teaching.lessons.records import Lesson, Misconception, Step, Term
+from server.teaching.lessons.stories.corrections import Correction, load_corrections
+from server.teaching.lessons.stories.story import SystemsStory, load_story
+from server.teaching.lessons.translation import BASE, Overlay, lay, load_overlay
 from server.work import BoundedCache, Work
 
 log = logging.getLogger(__name__)
@@ -164,7 +164,7 @@ class Library:
 
     @cached_property
     def lecture_files(self) -> dict[str, Path]:
-        """The running orders by id. `server.lectures` reads them, because they depend on everything else."""
+        """The running orders by id. `server.teaching.lectures` reads them, because they depend on everything else."""
         return self._all(LECTURES)
 
     @cached_property
@@ -311,7 +311,7 @@ class Library:
             return self._single_lesson(kind, name) if name in self._by_id(KINDS[kind]) else None
         if (questions := set_of(name)) is None:
             return None
-        from server.lessons.practice.generation import practice_lesson  # Most visits don't need it.
+        from server.teaching.lessons.practice.generation import practice_lesson  # Most visits don't need it.
 
         return practice_lesson(questions)
 

@@ -10,11 +10,11 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
 
-from server.cluster.commands import CommandRefused, region_named
-from server.language import parse, print_command
-from server.language.settings import general_name
-from server.lessons.blocks.scene import Setup
-from server.lessons.blocks.task import Task
+from server.observers.language import parse, print_command
+from server.observers.language.settings import general_name
+from server.simulator.cluster.commands import CommandRefused, region_named
+from server.teaching.lessons.blocks.scene import Setup
+from server.teaching.lessons.blocks.task import Task
 
 
 def refusal(task: Task, text: str) -> str | None:

@@ -1,8 +1,8 @@
 """Reads lesson files, and the tables of misconceptions and terms.
 
 Blocks check their references to each other. References to scenes, misconceptions and other lessons are
-checked in `server.lessons.library` and `server.lessons.check.rules`. Refuse only what can't be played: a rule
-about how to write belongs in `server.lessons.check.advice`.
+checked in `server.teaching.lessons.library` and `server.teaching.lessons.check.rules`. Refuse only what can't be played: a rule
+about how to write belongs in `server.teaching.lessons.check.advice`.
 """
 
 from __future__ import annotations
@@ -13,17 +13,17 @@ from collections.abc import Mapping
 from dataclasses import replace
 from pathlib import Path
 
-from server.cluster.commands import CommandRefused
-from server.files.text import UnreadableFile, load_text
-from server.lessons.blocks import BLOCKS
-from server.lessons.blocks.block import Block
-from server.lessons.blocks.texts import Prose
-from server.lessons.fields import Fields, LessonError, Place, load
-from server.lessons.legacy import looks_legacy
-from server.lessons.markdown import RawStep, front_matter, mistyped_steps, split
-from server.lessons.records import Lesson, Misconception, Step, Term
-from server.run.scenario_reader import check_seed
-from server.systems.versions import FIRST_VERSION, read_version
+from server.runs.run.scenario_reader import check_seed
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.files.text import UnreadableFile, load_text
+from server.simulator.systems.versions import FIRST_VERSION, read_version
+from server.teaching.lessons.blocks import BLOCKS
+from server.teaching.lessons.blocks.block import Block
+from server.teaching.lessons.blocks.texts import Prose
+from server.teaching.lessons.fields import Fields, LessonError, Place, load
+from server.teaching.lessons.legacy import looks_legacy
+from server.teaching.lessons.markdown import RawStep, front_matter, mistyped_steps, split
+from server.teaching.lessons.records import Lesson, Misconception, Step, Term
 
 SEEDS_MAX = 10
 """The most seeds a lesson can list."""

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from typing import Any
 
-from server.cluster.commands import CommandRefused
-from server.lessons import documents
-from server.lessons.cases.records import DesignCase
-from server.lessons.folders import scene_id
-from server.lessons.library import Broken, Library
-from server.lessons.practice.kinds import PracticeSet, read_set
-from server.lessons.records import Lesson
-from server.lessons.stories.story import SystemsStory
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lessons import documents
+from server.teaching.lessons.cases.records import DesignCase
+from server.teaching.lessons.folders import scene_id
+from server.teaching.lessons.library import Broken, Library
+from server.teaching.lessons.practice.kinds import PracticeSet, read_set
+from server.teaching.lessons.records import Lesson
+from server.teaching.lessons.stories.story import SystemsStory
 
 
 class NoSuchPage(Exception):

@@ -1,6 +1,6 @@
 """Splits a lesson's file into front matter and steps, and each step into prose and named blocks.
 
-Prose is Markdown without HTML. `server.lessons.blocks` reads the blocks.
+Prose is Markdown without HTML. `server.teaching.lessons.blocks` reads the blocks.
 """
 
 from __future__ import annotations
@@ -15,9 +15,9 @@ from markdown_it import MarkdownIt
 from markdown_it.token import Token
 from markdown_it.tree import SyntaxTreeNode
 
-from server.files.text import FILE_BYTES_MAX as FILE_BYTES_MAX
-from server.files.yaml_repairs import ODD_SPACES
-from server.lessons.fields import Fields, Place, load
+from server.simulator.files.text import FILE_BYTES_MAX as FILE_BYTES_MAX
+from server.simulator.files.yaml_repairs import ODD_SPACES
+from server.teaching.lessons.fields import Fields, Place, load
 
 STEPS_MAX = 60
 """The most steps in one file."""

@@ -7,8 +7,8 @@ from collections.abc import Iterable
 from typing import TYPE_CHECKING, NamedTuple
 
 if TYPE_CHECKING:
-    from server.lessons.blocks.block import Block
-    from server.lessons.records import Lesson
+    from server.teaching.lessons.blocks.block import Block
+    from server.teaching.lessons.records import Lesson
 
 
 class DiagramMark(NamedTuple):

@@ -5,14 +5,14 @@ from __future__ import annotations
 from copy import copy
 from typing import Any
 
-from server.cluster.commands import CommandRefused
-from server.cluster.phrases import duration, number
-from server.language import Expression, compile_condition, compile_expression
-from server.language.facts import Facts
-from server.language.vocabulary import NODE, TIME, TRUTH, Kind
-from server.lessons.blocks.questions import Excerpt, Option, Question
-from server.lessons.clauses import WatchedCondition
-from server.schema import Operation
+from server.observers.language import Expression, compile_condition, compile_expression
+from server.observers.language.facts import Facts
+from server.observers.language.vocabulary import NODE, TIME, TRUTH, Kind
+from server.observers.schema import Operation
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.phrases import duration, number
+from server.teaching.lessons.blocks.questions import Excerpt, Option, Question
+from server.teaching.lessons.clauses import WatchedCondition
 
 Value = str | int | float | bool | list[str] | None
 """A measured value as JSON: a time in microseconds, an order as the ids of its options."""

@@ -6,8 +6,8 @@ import re
 from pathlib import Path
 from typing import NamedTuple
 
-from server.lessons.fields import load
-from server.lessons.loader import read_text
+from server.teaching.lessons.fields import load
+from server.teaching.lessons.loader import read_text
 
 MOVED = "moved.yaml"
 FORMER = re.compile(r"[a-z0-9-]+[/#][a-z0-9-]+")

@@ -5,15 +5,15 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 
-from server.cluster.commands import CommandRefused
-from server.cluster.settings import SETTINGS, Settings
-from server.language import Wait
-from server.lessons.blocks.declarations import Act
-from server.lessons.blocks.questions import Show
-from server.lessons.blocks.scene import Setup
-from server.lessons.legacy import LEGACY_SETTINGS
-from server.lessons.records import Lesson, Step
-from server.run.scenario import Scenario, ScriptLine, overridden
+from server.observers.language import Wait
+from server.runs.run.scenario import Scenario, ScriptLine, overridden
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.settings import SETTINGS, Settings
+from server.teaching.lessons.blocks.declarations import Act
+from server.teaching.lessons.blocks.questions import Show
+from server.teaching.lessons.blocks.scene import Setup
+from server.teaching.lessons.legacy import LEGACY_SETTINGS
+from server.teaching.lessons.records import Lesson, Step
 
 END = "end:"
 """With an act's stage, the place of a run that opens where that act ends."""

@@ -6,8 +6,8 @@ import re
 from dataclasses import dataclass
 from pathlib import Path
 
-from server.lessons.loader import read_text
-from server.lessons.markdown import front_matter
+from server.teaching.lessons.loader import read_text
+from server.teaching.lessons.markdown import front_matter
 
 
 @dataclass(frozen=True, slots=True)

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from typing import Any
 
-from server.lessons.blocks.whiteboard import Whiteboard
-from server.lessons.library import Library
-from server.lessons.play import LessonPlay
-from server.lessons.records import Lesson
-from server.lessons.requests import start_of
-from server.schema import WhiteboardState
+from server.observers.schema import WhiteboardState
+from server.teaching.lessons.blocks.whiteboard import Whiteboard
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.play import LessonPlay
+from server.teaching.lessons.records import Lesson
+from server.teaching.lessons.requests import start_of
 from server.work import BoundedCache
 
 _PICTURES = BoundedCache[str, WhiteboardState](4)

@@ -15,12 +15,12 @@ from dataclasses import replace
 from itertools import takewhile
 from typing import TYPE_CHECKING
 
-from server.lessons.blocks.declarations import Act
-from server.lessons.blocks.run import Experiment
-from server.lessons.blocks.scene import Setup
+from server.teaching.lessons.blocks.declarations import Act
+from server.teaching.lessons.blocks.run import Experiment
+from server.teaching.lessons.blocks.scene import Setup
 
 if TYPE_CHECKING:
-    from server.lessons.records import Lesson, Step
+    from server.teaching.lessons.records import Lesson, Step
 
 
 class StepPlan:

@@ -12,31 +12,31 @@ from copy import deepcopy
 from dataclasses import replace
 from typing import Any
 
-from server.captions.cues import Cue
-from server.cluster.commands import CommandRefused, SetSetting
-from server.cluster.events import Event
-from server.guarantees import Finding
-from server.language import parse_saved, print_command
-from server.lessons.act_captions import ActCaptions
-from server.lessons.blocks.declarations import Act
-from server.lessons.blocks.sentences import Sentence
-from server.lessons.carry_over import carried_over
-from server.lessons.gauges import GaugeReader
-from server.lessons.library import Library
-from server.lessons.limits import single_commands
-from server.lessons.opening import Opening, ended_act, open_place
-from server.lessons.position import LESSON_LINE, LessonPosition
-from server.lessons.records import Lesson, Step
-from server.lessons.session import Session
-from server.lessons.timing import Timing
-from server.lessons.whiteboard import PathRecorder
-from server.run.run import END_US
-from server.run.sampled_run import SampledRun
-from server.run.scenario import ScriptLine
-from server.run.script_player import Expectation, ScriptPlayer
-from server.run.start import Start
-from server.schema import PastResults
-from server.view.document import Patch
+from server.observers.captions.cues import Cue
+from server.observers.guarantees import Finding
+from server.observers.language import parse_saved, print_command
+from server.observers.schema import PastResults
+from server.observers.view.document import Patch
+from server.runs.run.run import END_US
+from server.runs.run.sampled_run import SampledRun
+from server.runs.run.scenario import ScriptLine
+from server.runs.run.script_player import Expectation, ScriptPlayer
+from server.runs.run.start import Start
+from server.simulator.cluster.commands import CommandRefused, SetSetting
+from server.simulator.cluster.events import Event
+from server.teaching.lessons.act_captions import ActCaptions
+from server.teaching.lessons.blocks.declarations import Act
+from server.teaching.lessons.blocks.sentences import Sentence
+from server.teaching.lessons.carry_over import carried_over
+from server.teaching.lessons.gauges import GaugeReader
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.limits import single_commands
+from server.teaching.lessons.opening import Opening, ended_act, open_place
+from server.teaching.lessons.position import LESSON_LINE, LessonPosition
+from server.teaching.lessons.records import Lesson, Step
+from server.teaching.lessons.session import Session
+from server.teaching.lessons.timing import Timing
+from server.teaching.lessons.whiteboard import PathRecorder
 from server.work import Work, finish
 
 SETTLE_US = 30_000_000

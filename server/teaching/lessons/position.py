@@ -6,15 +6,15 @@ import json
 from copy import deepcopy
 from typing import TYPE_CHECKING, Any
 
-from server.cluster.commands import CommandRefused
-from server.lessons.blocks.declarations import Act
-from server.lessons.carry_over import cached_digests, finished_steps
-from server.lessons.library import Library
-from server.lessons.opening import refutation
-from server.lessons.records import Lesson, Step
-from server.lessons.session import Session
-from server.run.frames import ScriptFrame
-from server.run.start import Start
+from server.runs.run.frames import ScriptFrame
+from server.runs.run.start import Start
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lessons.blocks.declarations import Act
+from server.teaching.lessons.carry_over import cached_digests, finished_steps
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.opening import refutation
+from server.teaching.lessons.records import Lesson, Step
+from server.teaching.lessons.session import Session
 
 LESSON_LINE = "lesson "
 """The prefix of lines that are meant for the lesson, not the cluster."""

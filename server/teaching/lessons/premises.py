@@ -5,11 +5,11 @@ from __future__ import annotations
 import re
 from itertools import takewhile
 
-from server.lessons.blocks.block import Block
-from server.lessons.blocks.questions import Question
-from server.lessons.blocks.texts import Prose
-from server.lessons.blocks.tries import Tries
-from server.lessons.records import Step
+from server.teaching.lessons.blocks.block import Block
+from server.teaching.lessons.blocks.questions import Question
+from server.teaching.lessons.blocks.texts import Prose
+from server.teaching.lessons.blocks.tries import Tries
+from server.teaching.lessons.records import Step
 
 CHARACTERS_MAX = 300
 """The longest premise that fits on the wall with a question, its options and its picture."""

@@ -8,24 +8,24 @@ from functools import cached_property
 from itertools import dropwhile, islice, takewhile
 from pathlib import Path
 
-from server.lessons.blocks.block import Block
-from server.lessons.blocks.declarations import Act
-from server.lessons.blocks.focus import Focus
-from server.lessons.blocks.follow_ups import FollowUps
-from server.lessons.blocks.questions import Question
-from server.lessons.blocks.reflection import Reflection
-from server.lessons.blocks.report import Report
-from server.lessons.blocks.rubric import Rubric
-from server.lessons.blocks.run import Experiment
-from server.lessons.blocks.scene import Setup
-from server.lessons.blocks.sentences import Sentence, Sentences
-from server.lessons.blocks.sketch import Sketch
-from server.lessons.blocks.task import Task
-from server.lessons.blocks.texts import Explain, Prose
-from server.lessons.blocks.whiteboard import Whiteboard
-from server.lessons.marks import topics_by_step
-from server.lessons.plan import StepPlan, plan_of
-from server.systems.versions import FIRST_VERSION
+from server.simulator.systems.versions import FIRST_VERSION
+from server.teaching.lessons.blocks.block import Block
+from server.teaching.lessons.blocks.declarations import Act
+from server.teaching.lessons.blocks.focus import Focus
+from server.teaching.lessons.blocks.follow_ups import FollowUps
+from server.teaching.lessons.blocks.questions import Question
+from server.teaching.lessons.blocks.reflection import Reflection
+from server.teaching.lessons.blocks.report import Report
+from server.teaching.lessons.blocks.rubric import Rubric
+from server.teaching.lessons.blocks.run import Experiment
+from server.teaching.lessons.blocks.scene import Setup
+from server.teaching.lessons.blocks.sentences import Sentence, Sentences
+from server.teaching.lessons.blocks.sketch import Sketch
+from server.teaching.lessons.blocks.task import Task
+from server.teaching.lessons.blocks.texts import Explain, Prose
+from server.teaching.lessons.blocks.whiteboard import Whiteboard
+from server.teaching.lessons.marks import topics_by_step
+from server.teaching.lessons.plan import StepPlan, plan_of
 
 
 @dataclass(frozen=True, slots=True)

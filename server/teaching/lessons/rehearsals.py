@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 
-from server.language import Wait, WaitUntil
-from server.lessons.opening import END
-from server.lessons.play import LessonPlay
-from server.lessons.timing import Timing
+from server.observers.language import Wait, WaitUntil
+from server.teaching.lessons.opening import END
+from server.teaching.lessons.play import LessonPlay
+from server.teaching.lessons.timing import Timing
 from server.work import BoundedCache, Work
 
 TIMINGS_KEPT = 1_000

@@ -10,15 +10,15 @@ from typing import Annotated, Any, Literal
 
 from annotated_types import Len, MaxLen, Predicate
 
-from server.cluster.commands import CommandRefused
-from server.lessons.blocks.declarations import Act
-from server.lessons.carry_over import carried_over
-from server.lessons.library import Library
-from server.lessons.opening import END
-from server.lessons.position import LESSON_LINE, LessonPosition
-from server.lessons.records import Lesson, Step
-from server.lessons.session import LearnerRecord, checked_answer
-from server.run.start import Start
+from server.runs.run.start import Start
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lessons.blocks.declarations import Act
+from server.teaching.lessons.carry_over import carried_over
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.opening import END
+from server.teaching.lessons.position import LESSON_LINE, LessonPosition
+from server.teaching.lessons.records import Lesson, Step
+from server.teaching.lessons.session import LearnerRecord, checked_answer
 
 
 def is_identifier(text: str) -> bool:

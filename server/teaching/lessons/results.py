@@ -6,21 +6,21 @@ from collections.abc import Mapping
 from itertools import takewhile
 from typing import TYPE_CHECKING, Any
 
-from server.language.vocabulary import NUMBER
-from server.lessons.blocks.block import in_language_of
-from server.lessons.blocks.declarations import Act
-from server.lessons.blocks.questions import UNITS, Measure, Option, Question
-from server.lessons.blocks.sentences import Sentence, Sentences
-from server.lessons.blocks.texts import Explain
-from server.lessons.legacy import with_both_forms
-from server.lessons.measured import filled
-from server.lessons.measures import format_value
-from server.lessons.plan import StepPlan
-from server.lessons.records import Step
-from server.lessons.translation import plain_texts
+from server.observers.language.vocabulary import NUMBER
+from server.teaching.lessons.blocks.block import in_language_of
+from server.teaching.lessons.blocks.declarations import Act
+from server.teaching.lessons.blocks.questions import UNITS, Measure, Option, Question
+from server.teaching.lessons.blocks.sentences import Sentence, Sentences
+from server.teaching.lessons.blocks.texts import Explain
+from server.teaching.lessons.legacy import with_both_forms
+from server.teaching.lessons.measured import filled
+from server.teaching.lessons.measures import format_value
+from server.teaching.lessons.plan import StepPlan
+from server.teaching.lessons.records import Step
+from server.teaching.lessons.translation import plain_texts
 
 if TYPE_CHECKING:
-    from server.lessons.session import LearnerRecord, Session
+    from server.teaching.lessons.session import LearnerRecord, Session
 
 Measured = Mapping[str, Mapping[str, Any]]
 PASSED_OVER = "You skipped this question."

@@ -7,12 +7,12 @@ from __future__ import annotations
 
 from typing import Any
 
-from server.lessons.blocks.questions import Question
-from server.lessons.documents import FOLDERS
-from server.lessons.folders import scene_id
-from server.lessons.library import Library
-from server.lessons.records import Lesson
-from server.lessons.translation import plain_texts
+from server.teaching.lessons.blocks.questions import Question
+from server.teaching.lessons.documents import FOLDERS
+from server.teaching.lessons.folders import scene_id
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.records import Lesson
+from server.teaching.lessons.translation import plain_texts
 
 
 def describe_quizzes(library: Library, language: str | None = None) -> dict[str, Any]:

@@ -6,9 +6,9 @@ step's id.
 
 from __future__ import annotations
 
-from server.lessons.blocks.declarations import ScreenPart
-from server.lessons.records import Lesson, Step
-from server.lessons.schema import QuestionScreen, ScreenKind
+from server.teaching.lessons.blocks.declarations import ScreenPart
+from server.teaching.lessons.records import Lesson, Step
+from server.teaching.lessons.schema import QuestionScreen, ScreenKind
 
 WATCH, SAY_IT, GO_DEEPER = "Watch", "Say it", "Go deeper"
 WRAP_UP = "Wrap-up"

@@ -13,20 +13,20 @@ from dataclasses import replace
 from itertools import pairwise
 from typing import Any, NamedTuple
 
-from server.cluster.commands import CommandRefused
-from server.language import Expression, compile_expression
-from server.language.facts import Facts
-from server.lessons import results
-from server.lessons.blocks.declarations import Act
-from server.lessons.blocks.drag import Drag
-from server.lessons.blocks.questions import Question
-from server.lessons.blocks.run import Experiment
-from server.lessons.blocks.sentences import Sentence
-from server.lessons.clauses import TaskWatch, WatchedCondition
-from server.lessons.limits import locked, refusal
-from server.lessons.measures import Gauge, ReplayWatch, measured
-from server.lessons.plan import StepPlan
-from server.lessons.records import Lesson, Step
+from server.observers.language import Expression, compile_expression
+from server.observers.language.facts import Facts
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lessons import results
+from server.teaching.lessons.blocks.declarations import Act
+from server.teaching.lessons.blocks.drag import Drag
+from server.teaching.lessons.blocks.questions import Question
+from server.teaching.lessons.blocks.run import Experiment
+from server.teaching.lessons.blocks.sentences import Sentence
+from server.teaching.lessons.clauses import TaskWatch, WatchedCondition
+from server.teaching.lessons.limits import locked, refusal
+from server.teaching.lessons.measures import Gauge, ReplayWatch, measured
+from server.teaching.lessons.plan import StepPlan
+from server.teaching.lessons.records import Lesson, Step
 
 ANSWER_MAX = 1e12
 """The largest number accepted as an answer."""

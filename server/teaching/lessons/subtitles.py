@@ -6,20 +6,20 @@ click did. In a lesson, playback slows almost to a stop until the sentence has b
 
 from __future__ import annotations
 
-from server.captions.cues import Cue, chained, make_cue, reading_ms, remaining
-from server.captions.pacing import WAITING_RATE
-from server.cluster import events
-from server.cluster.events import Event
-from server.cluster.messages import (
+from server.observers.captions.cues import Cue, chained, make_cue, reading_ms, remaining
+from server.observers.captions.pacing import WAITING_RATE
+from server.observers.language import Wait
+from server.runs.run.run import END_US
+from server.runs.run.scenario import ScriptLine
+from server.simulator.cluster import events
+from server.simulator.cluster.events import Event
+from server.simulator.cluster.messages import (
     AppendEntries,
     AppendEntriesReply,
     ClientReply,
     ClientRequest,
     RequestVoteReply,
 )
-from server.language import Wait
-from server.run.run import END_US
-from server.run.scenario import ScriptLine
 
 UNREAD_MS_MIN = 750
 """A caption with less reading time left counts as read."""

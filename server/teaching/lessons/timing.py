@@ -13,12 +13,12 @@ from itertools import groupby, pairwise
 from math import log, log2
 from typing import NamedTuple
 
-from server.captions.cues import Cue, cue_at, reading_ms, remaining
-from server.captions.pacing import WAITING_RATE, Pace, Pacer
-from server.cluster import events
-from server.cluster.settings import SECOND
-from server.run.scenario import ScriptLine
-from server.schema import ClusterState
+from server.observers.captions.cues import Cue, cue_at, reading_ms, remaining
+from server.observers.captions.pacing import WAITING_RATE, Pace, Pacer
+from server.observers.schema import ClusterState
+from server.runs.run.scenario import ScriptLine
+from server.simulator.cluster import events
+from server.simulator.cluster.settings import SECOND
 
 SHOWN_SECONDS = 10.0
 """How long a sentence plays."""

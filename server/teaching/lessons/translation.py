@@ -14,10 +14,10 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from server.lessons.blocks.block import WRITTEN, Translate, TranslatedText
-from server.lessons.fields import Place, load
-from server.lessons.loader import read_text, version_of
-from server.lessons.records import Lesson, Step
+from server.teaching.lessons.blocks.block import WRITTEN, Translate, TranslatedText
+from server.teaching.lessons.fields import Place, load
+from server.teaching.lessons.loader import read_text, version_of
+from server.teaching.lessons.records import Lesson, Step
 
 LOCALE = re.compile(r"[a-z]{2,3}(-[A-Z][a-z]{3})?(-[A-Z]{2})?")
 """Language codes, which are also the names of overlay folders: de, pt-BR, zh-Hant."""

@@ -5,11 +5,11 @@ from __future__ import annotations
 import re
 from typing import NamedTuple
 
-from server.cluster import events
-from server.cluster.event_log import ROUTINE
-from server.run.run import Run
-from server.schema import ArrowKind, ClusterState, WhiteboardArrow, WhiteboardNode, WhiteboardState
-from server.view.document import Patch
+from server.observers.schema import ArrowKind, ClusterState, WhiteboardArrow, WhiteboardNode, WhiteboardState
+from server.observers.view.document import Patch
+from server.runs.run.run import Run
+from server.simulator.cluster import events
+from server.simulator.cluster.event_log import ROUTINE
 
 CLIENTS = "clients"
 """All clients are one end of a path."""

@@ -7,36 +7,36 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
-from server.captions.explained import Explained
-from server.cluster.commands import CommandRefused
-from server.lessons.cases.play import CaseRun, stored_request
-from server.lessons.cases.requests import CaseRequest
-from server.lessons.play import LessonPlay
-from server.lessons.position import LESSON_LINE, OWN_LINES, LessonPosition
-from server.lessons.practice.kinds import set_of
-from server.lessons.requests import LessonRequest, Plan, left_name
-from server.playground.cures import find_result
-from server.rooms import advancing, resuming
-from server.rooms.broadcast import Delivery, Tab
-from server.rooms.catalogue import Catalogue
-from server.rooms.first_runs import new_playground
-from server.rooms.persistence import RoomSaver
-from server.rooms.playback import Replay
-from server.rooms.requests import PlaybackRequest, RestartRequest
-from server.rooms.room import Check, Room
-from server.rooms.shared_runs import SharedRuns
-from server.rooms.slices import Slice, Slices
-from server.rooms.space import command_bytes
-from server.rooms.table import SUPERSEDED, RoomTable
-from server.rooms.ticker import Ticker
-from server.rooms.undo import ANOTHER_RUN
-from server.run.frames import Preview
-from server.run.playable import Playable
-from server.run.replay import play_again
-from server.run.run import Run
-from server.run.scenario_writer import write_scenario
-from server.run.start import OWN, Start
-from server.sharing import exchange, links
+from server.observers.captions.explained import Explained
+from server.runs.playground.cures import find_result
+from server.runs.run.frames import Preview
+from server.runs.run.playable import Playable
+from server.runs.run.replay import play_again
+from server.runs.run.run import Run
+from server.runs.run.scenario_writer import write_scenario
+from server.runs.run.start import OWN, Start
+from server.runs.sharing import exchange, links
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lessons.cases.play import CaseRun, stored_request
+from server.teaching.lessons.cases.requests import CaseRequest
+from server.teaching.lessons.play import LessonPlay
+from server.teaching.lessons.position import LESSON_LINE, OWN_LINES, LessonPosition
+from server.teaching.lessons.practice.kinds import set_of
+from server.teaching.lessons.requests import LessonRequest, Plan, left_name
+from server.teaching.rooms import advancing, resuming
+from server.teaching.rooms.broadcast import Delivery, Tab
+from server.teaching.rooms.catalogue import Catalogue
+from server.teaching.rooms.first_runs import new_playground
+from server.teaching.rooms.persistence import RoomSaver
+from server.teaching.rooms.playback import Replay
+from server.teaching.rooms.requests import PlaybackRequest, RestartRequest
+from server.teaching.rooms.room import Check, Room
+from server.teaching.rooms.shared_runs import SharedRuns
+from server.teaching.rooms.slices import Slice, Slices
+from server.teaching.rooms.space import command_bytes
+from server.teaching.rooms.table import SUPERSEDED, RoomTable
+from server.teaching.rooms.ticker import Ticker
+from server.teaching.rooms.undo import ANOTHER_RUN
 from server.work import Result, Work, finish
 
 LESSONS_KEPT_MAX = 30
@@ -130,7 +130,7 @@ class Actions:
         """Start a link's run: paused where the link says, or else playing from just before its first fault.
 
         Raises `CommandRefused`."""
-        from server.why import previews  # Most visits open no link.
+        from server.runs.why import previews  # Most visits open no link.
 
         start, look_us = exchange.open_link(link)
         check = exchange.check_link(link, self._table.limits.replayed_events_max)

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import math
 
-from server.captions.cues import cue_at
-from server.cluster.commands import CommandRefused
-from server.playground.play import PlaygroundRun
-from server.rooms import restoring
-from server.rooms.room import MICROSECONDS, Room, within_time_limit_us
-from server.rooms.shared_play import NotShared
-from server.rooms.slices import Slice
-from server.rooms.slow_motion import pacing_cue, rate, timing
+from server.observers.captions.cues import cue_at
+from server.runs.playground.play import PlaygroundRun
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms import restoring
+from server.teaching.rooms.room import MICROSECONDS, Room, within_time_limit_us
+from server.teaching.rooms.shared_play import NotShared
+from server.teaching.rooms.slices import Slice
+from server.teaching.rooms.slow_motion import pacing_cue, rate, timing
 from server.work import finish
 
 WAIT_US_MAX = 45 * MICROSECONDS

@@ -4,16 +4,22 @@ from __future__ import annotations
 
 from typing import Literal, NotRequired, TypedDict
 
-from server.cluster.commands import CommandRefused
-from server.guarantees.schema import LifeLine
-from server.language.lines import fit_of
-from server.language.words import close_word
-from server.rooms import catalogue
-from server.rooms.requests import CompleteRequest, EvidenceRequest, LedgerRequest, ShareRequest, WhyRequest
-from server.rooms.room import Room
-from server.run.frames import FindingFrame, Reason
-from server.sharing import exchange
-from server.systems import TEXTBOOK, system_named
+from server.observers.guarantees.schema import LifeLine
+from server.observers.language.lines import fit_of
+from server.observers.language.words import close_word
+from server.runs.run.frames import FindingFrame, Reason
+from server.runs.sharing import exchange
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.systems import TEXTBOOK, system_named
+from server.teaching.rooms import catalogue
+from server.teaching.rooms.requests import (
+    CompleteRequest,
+    EvidenceRequest,
+    LedgerRequest,
+    ShareRequest,
+    WhyRequest,
+)
+from server.teaching.rooms.room import Room
 
 
 class Refusal(TypedDict):

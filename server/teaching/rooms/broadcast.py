@@ -11,18 +11,18 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, cast
 
-from server.cluster.commands import CommandRefused
-from server.lessons.cases.play import CaseRun
-from server.lessons.cases.schema import CaseReport
-from server.rooms import slow_motion
-from server.rooms.limits import RoomLimits
-from server.rooms.playback import Replay
-from server.rooms.rate_limit import Bucket, Pace
-from server.run.encoded import EncodedSteps
-from server.run.frames import Frame, Keyframe, Narrated, Preview, StepFrame, UndoFrame
+from server.runs.run.encoded import EncodedSteps
+from server.runs.run.frames import Frame, Keyframe, Narrated, Preview, StepFrame, UndoFrame
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lessons.cases.play import CaseRun
+from server.teaching.lessons.cases.schema import CaseReport
+from server.teaching.rooms import slow_motion
+from server.teaching.rooms.limits import RoomLimits
+from server.teaching.rooms.playback import Replay
+from server.teaching.rooms.rate_limit import Bucket, Pace
 
 if TYPE_CHECKING:
-    from server.rooms.room import Room
+    from server.teaching.rooms.room import Room
 
 
 LOADING = "room.loading"

@@ -10,11 +10,11 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
-from server.rooms import memory
-from server.rooms.loader import RoomLoader
-from server.rooms.rate_limit import Queue
-from server.rooms.room import Room
-from server.rooms.shares import visitor_of
+from server.teaching.rooms import memory
+from server.teaching.rooms.loader import RoomLoader
+from server.teaching.rooms.rate_limit import Queue
+from server.teaching.rooms.room import Room
+from server.teaching.rooms.shares import visitor_of
 
 TIGHT_SHARE = 0.85
 """The part of the budget beyond which runs keep no more events, so that steady traffic never has to wait."""

@@ -9,34 +9,35 @@ from itertools import takewhile
 from pathlib import Path
 from typing import Any
 
-from server import language, paths
-from server.cluster.commands import CommandRefused, SetSetting
-from server.cluster.families import PROTOCOLS
-from server.cluster.settings import NODE_LETTERS, SETTINGS, Settings, has_effect
-from server.lessons.blocks.focus import Focus
-from server.lessons.cases.play import CaseRun
-from server.lessons.cases.requests import CaseRequest
-from server.lessons.library import Library
-from server.lessons.play import LessonPlay
-from server.lessons.records import Lesson, Step
-from server.lessons.rehearsals import Rehearsals
-from server.lessons.requests import LessonRequest, Plan, plan
-from server.playground import promises
-from server.playground.play import PlaygroundRun, playground_run
-from server.playground.recipes import VARIANTS, Variant
-from server.playground.scenario_topics import SCENARIO_TOPICS, UNLISTED
-from server.rooms.copies import RunCopy
-from server.rooms.first_runs import new_playground, playground_defaults
-from server.run.calm import calm_scenario
-from server.run.comparison import AnyRun, Lanes
-from server.run.run import Run
-from server.run.sampling import Sampling
-from server.run.scenario import Scenario, overridden
-from server.run.scenario_reader import check_seed
-from server.run.start import CALM, OWN, Start
-from server.run.twin import TWIN, Twin
-from server.sharing.exchange import own_scenario
-from server.systems import SYSTEMS, TEXTBOOK, system_named
+from server import paths
+from server.observers import language
+from server.runs.playground import promises
+from server.runs.playground.play import PlaygroundRun, playground_run
+from server.runs.playground.recipes import VARIANTS, Variant
+from server.runs.playground.scenario_topics import SCENARIO_TOPICS, UNLISTED
+from server.runs.run.calm import calm_scenario
+from server.runs.run.comparison import AnyRun, Lanes
+from server.runs.run.run import Run
+from server.runs.run.sampling import Sampling
+from server.runs.run.scenario import Scenario, overridden
+from server.runs.run.scenario_reader import check_seed
+from server.runs.run.start import CALM, OWN, Start
+from server.runs.run.twin import TWIN, Twin
+from server.runs.sharing.exchange import own_scenario
+from server.simulator.cluster.commands import CommandRefused, SetSetting
+from server.simulator.cluster.families import PROTOCOLS
+from server.simulator.cluster.settings import NODE_LETTERS, SETTINGS, Settings, has_effect
+from server.simulator.systems import SYSTEMS, TEXTBOOK, system_named
+from server.teaching.lessons.blocks.focus import Focus
+from server.teaching.lessons.cases.play import CaseRun
+from server.teaching.lessons.cases.requests import CaseRequest
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.play import LessonPlay
+from server.teaching.lessons.records import Lesson, Step
+from server.teaching.lessons.rehearsals import Rehearsals
+from server.teaching.lessons.requests import LessonRequest, Plan, plan
+from server.teaching.rooms.copies import RunCopy
+from server.teaching.rooms.first_runs import new_playground, playground_defaults
 from server.work import Work
 
 LIVE = "live-"
@@ -89,7 +90,7 @@ class Catalogue:
         )
         run: Run
         if start.what_if is not None:
-            from server.playground.what_if import WhatIfRun, heading_for
+            from server.runs.playground.what_if import WhatIfRun, heading_for
 
             given, from_us, *_ = start.what_if
             scenario = replace(scenario, about=heading_for(start.settings))

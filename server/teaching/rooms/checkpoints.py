@@ -8,11 +8,11 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
-from server.cluster.commands import CommandRefused
-from server.rooms.copies import RunCopy, RunMoved
-from server.run.branches import Branches, TimedCommand
-from server.run.playable import Playable
-from server.run.start import Start
+from server.runs.run.branches import Branches, TimedCommand
+from server.runs.run.playable import Playable
+from server.runs.run.start import Start
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms.copies import RunCopy, RunMoved
 from server.work import Work
 
 NEWEST_KEPT = 4

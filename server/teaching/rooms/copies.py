@@ -14,15 +14,15 @@ from itertools import repeat
 from operator import attrgetter
 from typing import IO, Any
 
-from server.language.vocabulary import Kind
-from server.lessons.blocks.questions import Measure, Option, Question
-from server.lessons.cases.expressions import CaseExpression
-from server.lessons.cases.records import CaseStep, DesignCase
-from server.lessons.library import Library
-from server.lessons.records import Lesson, Step
-from server.rooms.slices import Pause
-from server.run.comparison import AnyRun
-from server.run.recording import Recording
+from server.observers.language.vocabulary import Kind
+from server.runs.run.comparison import AnyRun
+from server.runs.run.recording import Recording
+from server.teaching.lessons.blocks.questions import Measure, Option, Question
+from server.teaching.lessons.cases.expressions import CaseExpression
+from server.teaching.lessons.cases.records import CaseStep, DesignCase
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.records import Lesson, Step
+from server.teaching.rooms.slices import Pause
 
 SHARED = (
     Library,

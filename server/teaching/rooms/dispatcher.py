@@ -9,15 +9,15 @@ from collections.abc import Callable, Generator
 from dataclasses import dataclass
 from typing import Any, Generic, NamedTuple, TypeVar
 
-from server.lessons.cases.requests import CaseRequest
-from server.lessons.requests import LessonRequest
-from server.rooms import answers, requests
-from server.rooms.answers import Answer
-from server.rooms.broadcast import Delivery
-from server.rooms.registry import Rooms
-from server.rooms.requests import Request
-from server.rooms.room import Room
-from server.rooms.shared_play import SharedPlay
+from server.teaching.lessons.cases.requests import CaseRequest
+from server.teaching.lessons.requests import LessonRequest
+from server.teaching.rooms import answers, requests
+from server.teaching.rooms.answers import Answer
+from server.teaching.rooms.broadcast import Delivery
+from server.teaching.rooms.registry import Rooms
+from server.teaching.rooms.requests import Request
+from server.teaching.rooms.room import Room
+from server.teaching.rooms.shared_play import SharedPlay
 from server.work import Work
 
 Kind = TypeVar("Kind", bound=Request)

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 
-from server.rooms.registry import Rooms
-from server.rooms.room import Room, StillLoading
-from server.sharing import exchange, replay
-from server.sharing.pieces import gathered
+from server.runs.sharing import exchange, replay
+from server.runs.sharing.pieces import gathered
+from server.teaching.rooms.registry import Rooms
+from server.teaching.rooms.room import Room, StillLoading
 from server.work import Work
 
 REPLAY = "replay.html"

@@ -4,20 +4,20 @@ from __future__ import annotations
 
 from functools import partial
 
-from server.cluster.commands import CommandRefused
-from server.playground.play import PlaygroundRun
-from server.rooms.copies import RunCopy
-from server.rooms.replayer import Replayer
-from server.rooms.requests import MoveRequest
-from server.rooms.room import Room
-from server.rooms.slices import Slices
-from server.rooms.table import RoomTable
-from server.run.frames import StepFrame
-from server.run.moves import KeptDrag, MovedRun, Selection, play_out, select, side_effects, takeover_us
-from server.run.rerun import figure_steps
-from server.run.run import Run
-from server.run.script_player import ScriptPlayer
-from server.run.trial import Budget, Trial
+from server.runs.playground.play import PlaygroundRun
+from server.runs.run.frames import StepFrame
+from server.runs.run.moves import KeptDrag, MovedRun, Selection, play_out, select, side_effects, takeover_us
+from server.runs.run.rerun import figure_steps
+from server.runs.run.run import Run
+from server.runs.run.script_player import ScriptPlayer
+from server.runs.run.trial import Budget, Trial
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms.copies import RunCopy
+from server.teaching.rooms.replayer import Replayer
+from server.teaching.rooms.requests import MoveRequest
+from server.teaching.rooms.room import Room
+from server.teaching.rooms.slices import Slices
+from server.teaching.rooms.table import RoomTable
 from server.work import Work
 
 TOO_HEAVY = "This run is too busy to play again while you drag. Try it in a shorter run without traffic."

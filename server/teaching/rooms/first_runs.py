@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from server.cluster.families import PEERS
-from server.cluster.given_logs import NO_LOGS
-from server.cluster.settings import SECOND, SETTINGS
-from server.playground.recipes import VARIANTS, Variant
-from server.run.start import CALM, Start
-from server.run.twin import TWIN
-from server.systems import TEXTBOOK, system_named
-from server.systems.parameters import Value, Values
-from server.systems.system import System
+from server.runs.playground.recipes import VARIANTS, Variant
+from server.runs.run.start import CALM, Start
+from server.runs.run.twin import TWIN
+from server.simulator.cluster.families import PEERS
+from server.simulator.cluster.given_logs import NO_LOGS
+from server.simulator.cluster.settings import SECOND, SETTINGS
+from server.simulator.systems import TEXTBOOK, system_named
+from server.simulator.systems.parameters import Value, Values
+from server.simulator.systems.system import System
 
 LEADER_WAIT_US = 60 * SECOND
 """Outlasts several split votes, and the 30 s that Sentinel takes to notice a crash."""

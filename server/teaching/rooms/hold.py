@@ -8,8 +8,8 @@ from __future__ import annotations
 
 from abc import ABC, abstractmethod
 
-from server.rooms.slices import Slice
-from server.run.playable import Playable
+from server.runs.run.playable import Playable
+from server.teaching.rooms.slices import Slice
 
 
 class Hold(ABC):

@@ -17,8 +17,8 @@ from dataclasses import dataclass, field
 from threading import Condition, RLock
 from weakref import WeakSet
 
-from server.cluster.commands import CommandRefused
-from server.rooms.storage import DAMAGED, UNUSABLE, Change, Displaced, Storage, StoreUnusable
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms.storage import DAMAGED, UNUSABLE, Change, Displaced, Storage, StoreUnusable
 from server.work import Result
 
 log = logging.getLogger(__name__)

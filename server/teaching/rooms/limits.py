@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 
-from server.rooms.shares import SLOWED
+from server.teaching.rooms.shares import SLOWED
 
 
 @dataclass(frozen=True, slots=True)

@@ -7,24 +7,24 @@ from contextlib import suppress
 from dataclasses import replace
 from itertools import chain
 
-from server.cluster.commands import CommandRefused
-from server.lessons.cases.play import CaseRun
-from server.rooms import resuming
-from server.rooms.catalogue import Catalogue
-from server.rooms.checkpoints import CachedRun, Checkpoint, still_to_give
-from server.rooms.leases import Lease
-from server.rooms.limits import RoomLimits
-from server.rooms.persistence import RoomSaver
-from server.rooms.playback import Playback, Replay
-from server.rooms.restoring import replay_branch
-from server.rooms.room import Room
-from server.rooms.shared_runs import SharedRuns
-from server.rooms.slices import Slices
-from server.rooms.space import start_bytes
-from server.rooms.storage import StoredRoom
-from server.run.branches import Branches
-from server.run.replay import play_again
-from server.run.start import Start
+from server.runs.run.branches import Branches
+from server.runs.run.replay import play_again
+from server.runs.run.start import Start
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lessons.cases.play import CaseRun
+from server.teaching.rooms import resuming
+from server.teaching.rooms.catalogue import Catalogue
+from server.teaching.rooms.checkpoints import CachedRun, Checkpoint, still_to_give
+from server.teaching.rooms.leases import Lease
+from server.teaching.rooms.limits import RoomLimits
+from server.teaching.rooms.persistence import RoomSaver
+from server.teaching.rooms.playback import Playback, Replay
+from server.teaching.rooms.restoring import replay_branch
+from server.teaching.rooms.room import Room
+from server.teaching.rooms.shared_runs import SharedRuns
+from server.teaching.rooms.slices import Slices
+from server.teaching.rooms.space import start_bytes
+from server.teaching.rooms.storage import StoredRoom
 
 CACHED_RUNS_MAX = 100
 """How many runs that are slow to replay stay in memory without their rooms."""

@@ -9,10 +9,10 @@ from __future__ import annotations
 import sys
 from itertools import zip_longest
 
-from server.rooms.room import Room
-from server.run.comparison import Lanes
-from server.run.run import Run
-from server.view.lookups import demand_of
+from server.observers.view.lookups import demand_of
+from server.runs.run.comparison import Lanes
+from server.runs.run.run import Run
+from server.teaching.rooms.room import Room
 
 PROGRAM_BYTES = 150_000_000
 """A server without rooms, once it has read its lessons and built its search index."""

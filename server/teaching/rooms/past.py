@@ -6,28 +6,28 @@ import pickle
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
-from server.cluster.commands import CommandRefused
-from server.cluster.simulation import EVENTS_PER_STEP
-from server.lessons.play import LessonPlay
-from server.playground.cures import CureFrame, find_cure, find_result
-from server.playground.elections import Winners, find_winners
-from server.playground.every_mode import EveryMode, ModeFrame
-from server.playground.play import PlaygroundRun, RecipeRun
-from server.playground.repairs import find_repair
-from server.rooms.checkpoints import still_to_give
-from server.rooms.replayer import Replayer, unseen, while_watched
-from server.rooms.room import Room
-from server.rooms.slices import Slices
-from server.rooms.table import RoomTable
-from server.run.frames import StepFrame
-from server.run.replay import play_again
-from server.run.run import BATCH_STEPS, Run
-from server.run.track import TrackFrame, find_write, track
-from server.sharing import links
+from server.runs.playground.cures import CureFrame, find_cure, find_result
+from server.runs.playground.elections import Winners, find_winners
+from server.runs.playground.every_mode import EveryMode, ModeFrame
+from server.runs.playground.play import PlaygroundRun, RecipeRun
+from server.runs.playground.repairs import find_repair
+from server.runs.run.frames import StepFrame
+from server.runs.run.replay import play_again
+from server.runs.run.run import BATCH_STEPS, Run
+from server.runs.run.track import TrackFrame, find_write, track
+from server.runs.sharing import links
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.simulation import EVENTS_PER_STEP
+from server.teaching.lessons.play import LessonPlay
+from server.teaching.rooms.checkpoints import still_to_give
+from server.teaching.rooms.replayer import Replayer, unseen, while_watched
+from server.teaching.rooms.room import Room
+from server.teaching.rooms.slices import Slices
+from server.teaching.rooms.table import RoomTable
 from server.work import Work
 
 if TYPE_CHECKING:
-    from server.why.explanation import WhyFrame
+    from server.runs.why.explanation import WhyFrame
 
 
 def _link_to_end(run: Run) -> str:
@@ -179,7 +179,7 @@ class Past:
         """Return the cause of something in a room's run, or None if there's no such room.
 
         Raises `CommandRefused` if the run has no such thing."""
-        from server.why.explanation import WhyQuestion, explain  # Most visits never ask.
+        from server.runs.why.explanation import WhyQuestion, explain  # Most visits never ask.
 
         yield from self._own(self._table.find(key))
         with self._table.lock:

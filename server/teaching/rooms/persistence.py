@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 
-from server.cluster.commands import CommandRefused
-from server.rooms import resuming
-from server.rooms.leases import Lease, Leases
-from server.rooms.limits import RoomLimits
-from server.rooms.room import Room
-from server.rooms.space import NO_NEW, StoreSpace, command_bytes
-from server.rooms.storage import Storage, StoredRoom
-from server.run.branches import TimedCommand
+from server.runs.run.branches import TimedCommand
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms import resuming
+from server.teaching.rooms.leases import Lease, Leases
+from server.teaching.rooms.limits import RoomLimits
+from server.teaching.rooms.room import Room
+from server.teaching.rooms.space import NO_NEW, StoreSpace, command_bytes
+from server.teaching.rooms.storage import Storage, StoredRoom
 
 
 class RoomSaver:

@@ -9,11 +9,11 @@ import math
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 
-from server.captions.explained import Explained
-from server.rooms.hold import Hold
-from server.rooms.limits import RoomLimits
-from server.rooms.timed_hold import TimedHold
-from server.run.playable import Playable
+from server.observers.captions.explained import Explained
+from server.runs.run.playable import Playable
+from server.teaching.rooms.hold import Hold
+from server.teaching.rooms.limits import RoomLimits
+from server.teaching.rooms.timed_hold import TimedHold
 
 HOLDS: list[type[Hold]] = [TimedHold]
 """The holds that every room starts with. A request can add others with `Playback.add_hold`."""

@@ -9,22 +9,22 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from server.cluster.commands import CommandRefused
-from server.rooms.actions import Actions
-from server.rooms.broadcast import Delivery
-from server.rooms.checkpoints import still_to_give
-from server.rooms.persistence import RoomSaver
-from server.rooms.repair_hold import RepairHold
-from server.rooms.replayer import Replayer
-from server.rooms.requests import BranchRequest, CommandRequest, PressRequest, RestartRequest
-from server.rooms.restoring import replay_branch
-from server.rooms.room import Room
-from server.rooms.slices import Slices
-from server.rooms.table import RoomTable
-from server.rooms.ticker import Ticker
-from server.rooms.timelines import Timelines
-from server.rooms.undo import UndoPoint, first_command
-from server.rooms.what_ifs import replay_under
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms.actions import Actions
+from server.teaching.rooms.broadcast import Delivery
+from server.teaching.rooms.checkpoints import still_to_give
+from server.teaching.rooms.persistence import RoomSaver
+from server.teaching.rooms.repair_hold import RepairHold
+from server.teaching.rooms.replayer import Replayer
+from server.teaching.rooms.requests import BranchRequest, CommandRequest, PressRequest, RestartRequest
+from server.teaching.rooms.restoring import replay_branch
+from server.teaching.rooms.room import Room
+from server.teaching.rooms.slices import Slices
+from server.teaching.rooms.table import RoomTable
+from server.teaching.rooms.ticker import Ticker
+from server.teaching.rooms.timelines import Timelines
+from server.teaching.rooms.undo import UndoPoint, first_command
+from server.teaching.rooms.what_ifs import replay_under
 from server.work import Result, Work, finish
 
 ANSWERS_KEPT = 50

@@ -11,7 +11,7 @@ from typing import Annotated, Literal
 
 from annotated_types import Interval, MaxLen
 
-from server.rooms.requests import INTEGER_MAX
+from server.teaching.rooms.requests import INTEGER_MAX
 
 ROWS_MAX = 5_000
 _NAMES_MAX = 500

@@ -23,26 +23,26 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from typing import Any
 
-from server.captions.explained import Explained
-from server.rooms.actions import Actions
-from server.rooms.broadcast import Delivery
-from server.rooms.catalogue import Catalogue
-from server.rooms.drags import Drags
-from server.rooms.first_runs import new_playground
-from server.rooms.leases import Interrupted
-from server.rooms.limits import RoomLimits
-from server.rooms.loader import RoomLoader
-from server.rooms.past import Past
-from server.rooms.persistence import RoomSaver
-from server.rooms.presses import Presses
-from server.rooms.replayer import Replayer
-from server.rooms.shares import Shares
-from server.rooms.slices import Slices
-from server.rooms.storage import Storage
-from server.rooms.table import RoomTable
-from server.rooms.ticker import Ticker
-from server.rooms.timelines import Timelines
-from server.run.start import Start
+from server.observers.captions.explained import Explained
+from server.runs.run.start import Start
+from server.teaching.rooms.actions import Actions
+from server.teaching.rooms.broadcast import Delivery
+from server.teaching.rooms.catalogue import Catalogue
+from server.teaching.rooms.drags import Drags
+from server.teaching.rooms.first_runs import new_playground
+from server.teaching.rooms.leases import Interrupted
+from server.teaching.rooms.limits import RoomLimits
+from server.teaching.rooms.loader import RoomLoader
+from server.teaching.rooms.past import Past
+from server.teaching.rooms.persistence import RoomSaver
+from server.teaching.rooms.presses import Presses
+from server.teaching.rooms.replayer import Replayer
+from server.teaching.rooms.shares import Shares
+from server.teaching.rooms.slices import Slices
+from server.teaching.rooms.storage import Storage
+from server.teaching.rooms.table import RoomTable
+from server.teaching.rooms.ticker import Ticker
+from server.teaching.rooms.timelines import Timelines
 
 
 class Rooms:

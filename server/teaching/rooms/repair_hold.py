@@ -10,12 +10,12 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from server.playground.play import PlaygroundRun
-from server.playground.repairs import find_rescue
-from server.rooms.hold import Hold
-from server.rooms.slices import Slice
-from server.run.playable import Playable
-from server.schema import OfferState
+from server.observers.schema import OfferState
+from server.runs.playground.play import PlaygroundRun
+from server.runs.playground.repairs import find_rescue
+from server.runs.run.playable import Playable
+from server.teaching.rooms.hold import Hold
+from server.teaching.rooms.slices import Slice
 from server.work import Work
 
 

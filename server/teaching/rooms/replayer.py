@@ -5,17 +5,17 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from functools import partial
 
-from server.cluster.commands import CommandRefused
-from server.lessons.play import LessonPlay
-from server.rooms.catalogue import Catalogue
-from server.rooms.checkpoints import Checkpoint, still_to_give
-from server.rooms.room import Room
-from server.rooms.slices import Slices
-from server.run.branches import TimedCommand
-from server.run.comparison import AnyRun
-from server.run.replay import fast_forward, play_again
-from server.run.start import Start
-from server.run.track import Begin, Begun
+from server.runs.run.branches import TimedCommand
+from server.runs.run.comparison import AnyRun
+from server.runs.run.replay import fast_forward, play_again
+from server.runs.run.start import Start
+from server.runs.run.track import Begin, Begun
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lessons.play import LessonPlay
+from server.teaching.rooms.catalogue import Catalogue
+from server.teaching.rooms.checkpoints import Checkpoint, still_to_give
+from server.teaching.rooms.room import Room
+from server.teaching.rooms.slices import Slices
 from server.work import Result, Work
 
 LET_GO_EVENTS = 2_000

@@ -10,11 +10,11 @@ from typing import Annotated, Literal
 
 from annotated_types import Interval, Len, MaxLen
 
-from server.cluster.given_logs import STORED_CHARACTERS_MAX
-from server.cluster.settings import LIMITS
-from server.lessons.cases.requests import CaseRequest
-from server.lessons.requests import LessonRequest
-from server.run.frames import SPEED_MAX, SPEED_MIN
+from server.runs.run.frames import SPEED_MAX, SPEED_MIN
+from server.simulator.cluster.given_logs import STORED_CHARACTERS_MAX
+from server.simulator.cluster.settings import LIMITS
+from server.teaching.lessons.cases.requests import CaseRequest
+from server.teaching.lessons.requests import LessonRequest
 
 COMMAND_CHARACTERS_MAX = 200
 LINK_CHARACTERS_MAX = 8_000

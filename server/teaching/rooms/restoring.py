@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from server.cluster.commands import CommandRefused
-from server.cluster.phrases import timestamp
-from server.playground.play import RecipeRun
-from server.rooms.playback import Replay
-from server.rooms.room import Room
-from server.rooms.slices import Slice
-from server.run.branches import TimedCommand
-from server.run.replay import fast_forward, play_again
+from server.runs.playground.play import RecipeRun
+from server.runs.run.branches import TimedCommand
+from server.runs.run.replay import fast_forward, play_again
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.phrases import timestamp
+from server.teaching.rooms.playback import Replay
+from server.teaching.rooms.room import Room
+from server.teaching.rooms.slices import Slice
 
 
 def replay_branch(room: Room, commands: Sequence[TimedCommand], *, playing: bool) -> Replay:

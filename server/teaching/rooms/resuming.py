@@ -12,19 +12,19 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
-from server.cluster.commands import CommandRefused
-from server.lessons.carry_over import carried_over
-from server.lessons.position import LESSON_LINE, OWN_LINES, LessonPosition
-from server.lessons.session import LearnerRecord
-from server.rooms.catalogue import Catalogue
-from server.rooms.room import Room
-from server.rooms.shared_play import NotShared
-from server.rooms.shared_runs import SharedRuns
-from server.rooms.storage import StoredRoom
-from server.run.branches import Branches, TimedCommand
-from server.run.comparison import AnyRun
-from server.run.replay import give, play_again
-from server.run.start import Start
+from server.runs.run.branches import Branches, TimedCommand
+from server.runs.run.comparison import AnyRun
+from server.runs.run.replay import give, play_again
+from server.runs.run.start import Start
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lessons.carry_over import carried_over
+from server.teaching.lessons.position import LESSON_LINE, OWN_LINES, LessonPosition
+from server.teaching.lessons.session import LearnerRecord
+from server.teaching.rooms.catalogue import Catalogue
+from server.teaching.rooms.room import Room
+from server.teaching.rooms.shared_play import NotShared
+from server.teaching.rooms.shared_runs import SharedRuns
+from server.teaching.rooms.storage import StoredRoom
 from server.work import Work
 
 LEFT_COMMANDS_MAX = 200

@@ -10,30 +10,30 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 from typing import cast
 
-from server.cluster.commands import CommandRefused
-from server.cluster.settings import LIMITS as RUN_LIMITS
-from server.playground.every_mode import EveryMode
-from server.playground.play import RecipeRun
-from server.rooms.broadcast import Broadcaster, Tab
-from server.rooms.checkpoints import Checkpoints
-from server.rooms.copies import RunCopy
-from server.rooms.leases import Lease
-from server.rooms.limits import RoomLimits
-from server.rooms.playback import Playback
-from server.rooms.shared_play import NotShared, SharedPlay
-from server.rooms.shares import Lag
-from server.rooms.slices import Slice
-from server.rooms.slow_motion import pacing_cue
-from server.rooms.storage import StoredRoom
-from server.rooms.undo import UndoPoint, UndoStack
-from server.run.branches import Branches, TimedCommand
-from server.run.calm import settle
-from server.run.comparison import AnyRun, canonical_line
-from server.run.frames import BranchFrame, Preview, UndoFrame
-from server.run.moves import KeptDrag
-from server.run.playable import Playable
-from server.run.run import Run
-from server.run.start import CALM, Start
+from server.runs.playground.every_mode import EveryMode
+from server.runs.playground.play import RecipeRun
+from server.runs.run.branches import Branches, TimedCommand
+from server.runs.run.calm import settle
+from server.runs.run.comparison import AnyRun, canonical_line
+from server.runs.run.frames import BranchFrame, Preview, UndoFrame
+from server.runs.run.moves import KeptDrag
+from server.runs.run.playable import Playable
+from server.runs.run.run import Run
+from server.runs.run.start import CALM, Start
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.settings import LIMITS as RUN_LIMITS
+from server.teaching.rooms.broadcast import Broadcaster, Tab
+from server.teaching.rooms.checkpoints import Checkpoints
+from server.teaching.rooms.copies import RunCopy
+from server.teaching.rooms.leases import Lease
+from server.teaching.rooms.limits import RoomLimits
+from server.teaching.rooms.playback import Playback
+from server.teaching.rooms.shared_play import NotShared, SharedPlay
+from server.teaching.rooms.shares import Lag
+from server.teaching.rooms.slices import Slice
+from server.teaching.rooms.slow_motion import pacing_cue
+from server.teaching.rooms.storage import StoredRoom
+from server.teaching.rooms.undo import UndoPoint, UndoStack
 from server.work import Result, Work, finish
 
 MICROSECONDS = 1_000_000

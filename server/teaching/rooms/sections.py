@@ -15,17 +15,17 @@ from functools import partial
 from operator import itemgetter
 from typing import Any, NamedTuple
 
-from server.captions.cues import Cue, cue_at
-from server.cluster.commands import CommandRefused
-from server.lessons.library import Library
-from server.lessons.play import LessonPlay
-from server.lessons.session import Session
-from server.rooms.copies import RunCopy
-from server.rooms.slices import Slices
-from server.run.encoded import EncodedSteps, compact
-from server.run.frames import StartFrame, StepFrame
-from server.run.scenario import Scenario
-from server.view.document import apply_patches
+from server.observers.captions.cues import Cue, cue_at
+from server.observers.view.document import apply_patches
+from server.runs.run.encoded import EncodedSteps, compact
+from server.runs.run.frames import StartFrame, StepFrame
+from server.runs.run.scenario import Scenario
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.play import LessonPlay
+from server.teaching.lessons.session import Session
+from server.teaching.rooms.copies import RunCopy
+from server.teaching.rooms.slices import Slices
 from server.work import Work
 
 log = logging.getLogger(__name__)

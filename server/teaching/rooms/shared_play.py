@@ -7,13 +7,13 @@ from contextlib import suppress
 from functools import partial
 from typing import Any
 
-from server.captions.cues import Cue
-from server.lessons.carry_over import carried_over
-from server.lessons.play import LessonPlay
-from server.lessons.position import LESSON_LINE, LessonPosition
-from server.rooms.sections import NOTHING_DUE, RunSection
-from server.run.encoded import EncodedState, EncodedSteps
-from server.run.start import Start
+from server.observers.captions.cues import Cue
+from server.runs.run.encoded import EncodedState, EncodedSteps
+from server.runs.run.start import Start
+from server.teaching.lessons.carry_over import carried_over
+from server.teaching.lessons.play import LessonPlay
+from server.teaching.lessons.position import LESSON_LINE, LessonPosition
+from server.teaching.rooms.sections import NOTHING_DUE, RunSection
 from server.work import Work, finish
 
 Follow = Callable[[RunSection, str | None], RunSection]

@@ -6,18 +6,18 @@ from collections import deque
 from collections.abc import Callable, Hashable, Iterator
 from dataclasses import replace
 
-from server.lessons.play import LessonPlay
-from server.lessons.position import LESSON_LINE
-from server.lessons.records import Lesson, Step
-from server.lessons.requests import start_of
-from server.lessons.session import LearnerRecord
-from server.rooms.catalogue import Catalogue
-from server.rooms.limits import RoomLimits
-from server.rooms.sections import RunSection
-from server.rooms.shared_play import SharedPlay
-from server.rooms.slices import Slices
-from server.run.playable import Playable
-from server.run.start import Start
+from server.runs.run.playable import Playable
+from server.runs.run.start import Start
+from server.teaching.lessons.play import LessonPlay
+from server.teaching.lessons.position import LESSON_LINE
+from server.teaching.lessons.records import Lesson, Step
+from server.teaching.lessons.requests import start_of
+from server.teaching.lessons.session import LearnerRecord
+from server.teaching.rooms.catalogue import Catalogue
+from server.teaching.rooms.limits import RoomLimits
+from server.teaching.rooms.sections import RunSection
+from server.teaching.rooms.shared_play import SharedPlay
+from server.teaching.rooms.slices import Slices
 from server.work import Work
 
 STEPS_AHEAD = 3

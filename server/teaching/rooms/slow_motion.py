@@ -4,16 +4,16 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from server.captions.base import ROUTINE
-from server.captions.cues import Cue, cue_at
-from server.captions.pacing import playback_cue, playback_rate
-from server.playground.play import PlaygroundRun
-from server.rooms.timed_hold import TimedHold
-from server.run.run import Run
-from server.view.lookups import demand_of
+from server.observers.captions.base import ROUTINE
+from server.observers.captions.cues import Cue, cue_at
+from server.observers.captions.pacing import playback_cue, playback_rate
+from server.observers.view.lookups import demand_of
+from server.runs.playground.play import PlaygroundRun
+from server.runs.run.run import Run
+from server.teaching.rooms.timed_hold import TimedHold
 
 if TYPE_CHECKING:
-    from server.rooms.room import Room
+    from server.teaching.rooms.room import Room
 
 HURRIED_FACTOR = 1.6
 """How much faster a real system's messages move while their caption is hurried."""

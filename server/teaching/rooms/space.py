@@ -8,11 +8,11 @@ from __future__ import annotations
 
 from contextlib import suppress
 
-from server.cluster.commands import CommandRefused
-from server.rooms.limits import RoomLimits
-from server.rooms.room import Room
-from server.rooms.storage import ROW_BYTES, Storage, StoreUnusable
-from server.run.start import Start
+from server.runs.run.start import Start
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms.limits import RoomLimits
+from server.teaching.rooms.room import Room
+from server.teaching.rooms.storage import ROW_BYTES, Storage, StoreUnusable
 
 ROOM_FULL = "This run has too many commands to save another. Start a new run to continue."
 NO_LARGE = (

@@ -11,8 +11,8 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Protocol
 
-from server.run.branches import Branch, TimedCommand
-from server.run.start import Start
+from server.runs.run.branches import Branch, TimedCommand
+from server.runs.run.start import Start
 
 Statement = tuple[str, Sequence[object]]
 Change = list[Statement]

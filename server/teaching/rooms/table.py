@@ -5,16 +5,16 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from contextlib import suppress
 
-from server.cluster.commands import CommandRefused
-from server.rooms.broadcast import Delivery, Tab
-from server.rooms.budget import EVICTED, MemoryBudget
-from server.rooms.leases import Interrupted, Lease
-from server.rooms.limits import RoomLimits
-from server.rooms.loader import RoomLoader
-from server.rooms.persistence import RoomSaver
-from server.rooms.rate_limit import Bucket
-from server.rooms.room import Room
-from server.run.start import Start
+from server.runs.run.start import Start
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms.broadcast import Delivery, Tab
+from server.teaching.rooms.budget import EVICTED, MemoryBudget
+from server.teaching.rooms.leases import Interrupted, Lease
+from server.teaching.rooms.limits import RoomLimits
+from server.teaching.rooms.loader import RoomLoader
+from server.teaching.rooms.persistence import RoomSaver
+from server.teaching.rooms.rate_limit import Bucket
+from server.teaching.rooms.room import Room
 
 SWEEP_SECONDS = 60.0
 """How often to look for unused rooms."""

@@ -11,15 +11,15 @@ from functools import partial
 from heapq import nsmallest
 from itertools import takewhile
 
-from server.playground.play import PlaygroundRun
-from server.rooms import advancing
-from server.rooms.broadcast import Delivery
-from server.rooms.copies import RunCopy
-from server.rooms.persistence import RoomSaver
-from server.rooms.room import Room
-from server.rooms.shares import Shares, visitor_of
-from server.rooms.slices import Slice, Slices
-from server.rooms.table import RoomTable
+from server.runs.playground.play import PlaygroundRun
+from server.teaching.rooms import advancing
+from server.teaching.rooms.broadcast import Delivery
+from server.teaching.rooms.copies import RunCopy
+from server.teaching.rooms.persistence import RoomSaver
+from server.teaching.rooms.room import Room
+from server.teaching.rooms.shares import Shares, visitor_of
+from server.teaching.rooms.slices import Slice, Slices
+from server.teaching.rooms.table import RoomTable
 from server.work import Work
 
 log = logging.getLogger(__name__)

@@ -9,12 +9,12 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from server.narration.words import opening
-from server.playground.play import PlaygroundRun, UnsentOk
-from server.rooms.hold import Hold
-from server.run.comparison import Lanes
-from server.run.frames import HoldFrame
-from server.run.playable import Playable
+from server.observers.narration.words import opening
+from server.runs.playground.play import PlaygroundRun, UnsentOk
+from server.runs.run.comparison import Lanes
+from server.runs.run.frames import HoldFrame
+from server.runs.run.playable import Playable
+from server.teaching.rooms.hold import Hold
 
 HOLD_SECONDS = 3.0
 

@@ -6,29 +6,29 @@ from collections.abc import Sequence
 from dataclasses import replace
 from itertools import zip_longest
 
-from server.cluster.commands import CommandRefused
-from server.playground.play import PlaygroundRun, RecipeRun
-from server.playground.recipes import TRY_LINE
-from server.rooms.actions import Actions
-from server.rooms.broadcast import Delivery
-from server.rooms.checkpoints import still_to_give
-from server.rooms.drags import Drags, shown_drag
-from server.rooms.persistence import RoomSaver
-from server.rooms.replayer import Replayer
-from server.rooms.requests import BranchRequest, EnterRequest, MoveRequest, WithoutRequest
-from server.rooms.restoring import replay_branch
-from server.rooms.room import Room
-from server.rooms.table import RoomTable
-from server.rooms.ticker import Ticker
-from server.rooms.undo import first_command
-from server.run.branches import BRANCHES_MAX, TimedCommand
-from server.run.comparison import AnyRun, canonical_line
-from server.run.frames import Preview
-from server.run.moves import KeptDrag
-from server.run.rerun import Rerun, as_start
-from server.run.run import Run
-from server.run.scenario_reader import LINES_MAX
-from server.sharing import links
+from server.runs.playground.play import PlaygroundRun, RecipeRun
+from server.runs.playground.recipes import TRY_LINE
+from server.runs.run.branches import BRANCHES_MAX, TimedCommand
+from server.runs.run.comparison import AnyRun, canonical_line
+from server.runs.run.frames import Preview
+from server.runs.run.moves import KeptDrag
+from server.runs.run.rerun import Rerun, as_start
+from server.runs.run.run import Run
+from server.runs.run.scenario_reader import LINES_MAX
+from server.runs.sharing import links
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms.actions import Actions
+from server.teaching.rooms.broadcast import Delivery
+from server.teaching.rooms.checkpoints import still_to_give
+from server.teaching.rooms.drags import Drags, shown_drag
+from server.teaching.rooms.persistence import RoomSaver
+from server.teaching.rooms.replayer import Replayer
+from server.teaching.rooms.requests import BranchRequest, EnterRequest, MoveRequest, WithoutRequest
+from server.teaching.rooms.restoring import replay_branch
+from server.teaching.rooms.room import Room
+from server.teaching.rooms.table import RoomTable
+from server.teaching.rooms.ticker import Ticker
+from server.teaching.rooms.undo import first_command
 from server.work import Work
 
 PRESENTED = "On the projector"
@@ -113,7 +113,7 @@ class Timelines:
         """Show the run up to a moment without some of its commands. Raises `CommandRefused`.
 
         It's a branch, unless a script gave commands from there on: every branch has those."""
-        from server.why import previews  # Most visits never ask.
+        from server.runs.why import previews  # Most visits never ask.
 
         with self._table.lock:
             room = self._ticker.caught_up(connection)

@@ -9,9 +9,9 @@ from __future__ import annotations
 import re
 from collections.abc import Callable
 
-from server.cluster.commands import CommandRefused
-from server.rooms.rate_limit import Bucket, Pace
-from server.rooms.storage import Storage
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms.rate_limit import Bucket, Pace
+from server.teaching.rooms.storage import Storage
 from server.work import BoundedCache
 
 LETTERS = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ"

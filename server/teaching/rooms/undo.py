@@ -11,11 +11,11 @@ from collections import deque
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
-from server.playground.recipes import TRY_LINE
-from server.rooms.checkpoints import Checkpoints
-from server.run.branches import Branch, Branches, TimedCommand
-from server.run.frames import UndoFrame
-from server.run.start import Start
+from server.runs.playground.recipes import TRY_LINE
+from server.runs.run.branches import Branch, Branches, TimedCommand
+from server.runs.run.frames import UndoFrame
+from server.runs.run.start import Start
+from server.teaching.rooms.checkpoints import Checkpoints
 
 POINTS_MAX = 50
 """How many presses can be taken back."""

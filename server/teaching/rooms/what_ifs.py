@@ -4,17 +4,17 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from server.cluster.commands import SetSetting
-from server.language import parse
-from server.language.settings import read_setting
-from server.playground.what_if import MOVE_LINE, WhatIfRun
-from server.rooms.actions import Actions
-from server.rooms.broadcast import Delivery
-from server.rooms.replayer import Replayer
-from server.rooms.table import RoomTable
-from server.run.rerun import Rerun, as_start
-from server.run.retiming import Retiming
-from server.run.scenario import overridden
+from server.observers.language import parse
+from server.observers.language.settings import read_setting
+from server.runs.playground.what_if import MOVE_LINE, WhatIfRun
+from server.runs.run.rerun import Rerun, as_start
+from server.runs.run.retiming import Retiming
+from server.runs.run.scenario import overridden
+from server.simulator.cluster.commands import SetSetting
+from server.teaching.rooms.actions import Actions
+from server.teaching.rooms.broadcast import Delivery
+from server.teaching.rooms.replayer import Replayer
+from server.teaching.rooms.table import RoomTable
 from server.work import Work
 
 

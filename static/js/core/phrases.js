@@ -1,5 +1,5 @@
 /**
- * Numbers, times, plurals, and a person's keys and values, spelled as `server/cluster/phrases.py` spells them. Code
+ * Numbers, times, plurals, and a person's keys and values, spelled as `server/simulator/cluster/phrases.py` spells them. Code
  * that edits or searches a command goes through `outsideData`, so it can't change what a person typed.
  */
 

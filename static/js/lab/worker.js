@@ -1,5 +1,5 @@
 /**
- * The worker that runs a learner's code, in the frame of `server/web/lab/sandbox.py`. It can't load anything, so
+ * The worker that runs a learner's code, in the frame of `server/hosts/web/lab/sandbox.py`. It can't load anything, so
  * the page gives it all of Python's files. It answers each request once, and otherwise says nothing.
  */
 import { intercept } from "../site/download.js";
@@ -18,13 +18,13 @@ else:
     import zipfile
     zipfile.ZipFile("/program.zip").extractall("/app")
     sys.path.insert(0, "/app")
-from server.lab import worker
+from server.teaching.lab import worker
 gc.freeze()
 gc.enable()
 worker
 `;
 
-/** The module `server.lab.worker`. @type {any} */
+/** The module `server.teaching.lab.worker`. @type {any} */
 let lab;
 /** The check that's under way: a generator of its progress and, last, its verdict. @type {any} */
 let checking = null;

@@ -1,6 +1,6 @@
 /**
  * Mirrors this browser's drafts, lab code and progress to the server, under the visitor's cookie. The cookie outlasts
- * the storage, and is the same on every port. `server/web/stores/mirror_store.py` explains writers and revisions.
+ * the storage, and is the same on every port. `server/hosts/web/stores/mirror_store.py` explains writers and revisions.
  *
  * A record is a draft, a row of the progress, or a small note. We remember a digest of each as the server last had
  * it. If only one side differs from that, it wins, even if it's a worse result or a deletion. If both do, they're

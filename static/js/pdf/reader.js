@@ -6,7 +6,7 @@ import { contentOf, notifyPdfChange, onPdfChange } from "./stored.js";
 /** @typedef {{ about: import("./stored.js").StoredPdf, content: ArrayBuffer }} CheckedPdf */
 
 const FILE_MEBIBYTES_MAX = 200;
-/** These three are the same as in `server/lectures/slides/pdfs.py`. */
+/** These three are the same as in `server/teaching/lectures/slides/pdfs.py`. */
 const PAGES_MAX = 1_000;
 const NAME_CHARACTERS_MAX = 120;
 const DIGEST_DIGITS = 16;

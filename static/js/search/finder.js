@@ -1,5 +1,5 @@
 /**
- * Ranks the entries of `server/web/search_index.py`. An entry scores for the rare words that it shares with the
+ * Ranks the entries of `server/hosts/web/search_index.py`. An entry scores for the rare words that it shares with the
  * query, for having most of them, and for a title or a symptom that asks the same thing.
  */
 import { KINDS } from "./kinds.js";

@@ -1,4 +1,4 @@
-/** Turns a path on a server into a file of the built site. `server/web/site/addresses.py` names them alike. */
+/** Turns a path on a server into a file of the built site. `server/hosts/web/site/addresses.py` names them alike. */
 
 /**
  * The addresses that name something which has no file of its own, and the query that names it instead.

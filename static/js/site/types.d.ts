@@ -1,4 +1,4 @@
-/** The facts that `server/web/site/pages.py` gives a page of the built site. */
+/** The facts that `server/hosts/web/site/pages.py` gives a page of the built site. */
 interface SitePage {
   /** The site's root, relative to the page. */
   root: string;
@@ -28,7 +28,7 @@ interface PreludePart {
   events: [ms: number, name: "keyframe" | "frame", payload: any][];
 }
 
-/** A message to or from `server/engine/`. */
+/** A message to or from `server/hosts/in_browser/`. */
 interface EngineMessage {
   type: string;
   socket?: string;
@@ -47,7 +47,7 @@ declare var site:
     }
   | undefined;
 
-/** The report of `server/engine/attempts.py` on a learner, for their course platform. */
+/** The report of `server/hosts/in_browser/attempts.py` on a learner, for their course platform. */
 interface CourseReport {
   step: string;
   is_complete: boolean;
@@ -57,7 +57,7 @@ interface CourseReport {
   saved: string;
 }
 
-/** A lesson of a package, as `server/web/site/scorm.py` describes it to `course.js`. */
+/** A lesson of a package, as `server/hosts/web/site/scorm.py` describes it to `course.js`. */
 interface PackedLesson {
   id: string;
   title: string;

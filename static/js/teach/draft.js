@@ -9,7 +9,7 @@ import { fileName, saveFile } from "../core/dom.js";
  * @typedef {{head: Fields, entries: Entry[]}} Draft
  */
 
-/** These two are the same as in `server/lectures/order.py`. */
+/** These two are the same as in `server/teaching/lectures/order.py`. */
 const TITLE_CHARACTERS_MAX = 170;
 export const BYTES_MAX = 48 * 1024;
 const COPY = " (copy)";

@@ -5,7 +5,7 @@ import { BYTES_MAX, textOf } from "./draft.js";
 /** @import { Draft, Entry } from "./draft.js" */
 
 export const ENTRIES_MAX = Number(byId("main").dataset.entriesMax);
-/** The same as in `server/lectures/slides/pdfs.py`. */
+/** The same as in `server/teaching/lectures/slides/pdfs.py`. */
 const PAGES_MAX = 1_000;
 /** Early enough that one more slide's notes still fit. */
 const WARNED_SHARE = 0.8;

@@ -8,11 +8,11 @@ from typing import Any
 import pytest
 from pydantic import ValidationError
 
-from server.api.halls import StartRequest
-from server.api.messages import read_message
-from server.cluster.commands import CommandRefused
-from server.lectures import requests as hall_requests
-from server.rooms.requests import REQUESTS
+from server.hosts.api.halls import StartRequest
+from server.hosts.api.messages import read_message
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures import requests as hall_requests
+from server.teaching.rooms.requests import REQUESTS
 from tests.support.pydantic_models import checker
 
 KINDS: dict[str, Any] = {

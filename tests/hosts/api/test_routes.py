@@ -8,11 +8,11 @@ from pathlib import Path
 
 import pytest
 
-from server.api.routes import HANDLERS, NEEDS_SERVER, WRITTEN
-from server.rooms.catalogue import Catalogue
-from server.web import real
-from server.web.app import create_app, open_rooms
-from server.web.stores.store import Store
+from server.hosts.api.routes import HANDLERS, NEEDS_SERVER, WRITTEN
+from server.hosts.web import real
+from server.hosts.web.app import create_app, open_rooms
+from server.hosts.web.stores.store import Store
+from server.teaching.rooms.catalogue import Catalogue
 from tests.support import small_lesson
 from tests.support.engine_pages import EnginePage
 from tests.support.halls import ORDER
@@ -27,7 +27,7 @@ def catalogue(tmp_path_factory: pytest.TempPathFactory) -> Catalogue:
 
 
 def test_every_route_is_shared_written_or_said_to_need_a_server(catalogue: Catalogue) -> None:
-    """A new route must be put into one of the tables in `server/api/routes.py`."""
+    """A new route must be put into one of the tables in `server/hosts/api/routes.py`."""
     app = create_app(open_rooms(Store(None), catalogue), catalogue)
     real.allow(app)
     assert sorted(app.view_functions) == sorted([*HANDLERS, *WRITTEN, *NEEDS_SERVER])

@@ -8,9 +8,9 @@ from typing import Any
 
 import pytest
 
-from server.engine.attempts import SAVED_CHARACTERS_MAX, Attempt, points_of, saved_text
-from server.lessons.library import Library
-from server.rooms.catalogue import Catalogue, ours
+from server.hosts.in_browser.attempts import SAVED_CHARACTERS_MAX, Attempt, points_of, saved_text
+from server.teaching.lessons.library import Library
+from server.teaching.rooms.catalogue import Catalogue, ours
 from tests.support import small_lesson
 from tests.support.engine_pages import EnginePage
 

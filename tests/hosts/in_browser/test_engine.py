@@ -9,12 +9,12 @@ from typing import Any
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.engine import Engine, store
-from server.engine.library import indexed_library, write_index
-from server.lessons.play import LessonPlay
-from server.lessons.requests import start_of
-from server.rooms.catalogue import Catalogue, ours
+from server.hosts.in_browser import Engine, store
+from server.hosts.in_browser.library import indexed_library, write_index
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lessons.play import LessonPlay
+from server.teaching.lessons.requests import start_of
+from server.teaching.rooms.catalogue import Catalogue, ours
 from tests.support import small_lesson
 from tests.support.engine_pages import EnginePage
 from tests.support.halls import ORDER

@@ -4,8 +4,8 @@ import re
 
 import pytest
 
-from server.real.problems import wait_for
-from server.run.run import Run
+from server.hosts.real_servers.problems import wait_for
+from server.runs.run.run import Run
 from tests.support.binlog import play, shown
 from tests.support.real_servers import answer, installed, tell
 from tests.support.runs import told

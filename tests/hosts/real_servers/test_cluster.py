@@ -15,13 +15,13 @@ from queue import SimpleQueue
 
 import pytest
 
-from server.cluster.commands import CommandRefused, SetSetting
-from server.real import guard
-from server.real.drivers import driver
-from server.real.links import LOOPBACK, ProxyNetwork
-from server.real.problems import PATIENCE_SECONDS, NotInstalled, ServerProblem, wait_for
-from server.real.programs import find_program
-from server.real.scratch import Scratch, _is_alive
+from server.hosts.real_servers import guard
+from server.hosts.real_servers.drivers import driver
+from server.hosts.real_servers.links import LOOPBACK, ProxyNetwork
+from server.hosts.real_servers.problems import PATIENCE_SECONDS, NotInstalled, ServerProblem, wait_for
+from server.hosts.real_servers.programs import find_program
+from server.hosts.real_servers.scratch import Scratch, _is_alive
+from server.simulator.cluster.commands import CommandRefused, SetSetting
 from tests.support.real_servers import answer, installed, tell
 from tests.support.serving import ROOT
 
@@ -29,7 +29,7 @@ from tests.support.serving import ROOT
 
 CARELESS_DRIVER = """
 import signal, sys
-from server.real.scratch import Scratch
+from server.hosts.real_servers.scratch import Scratch
 signal.signal(signal.SIGINT, signal.SIG_DFL)
 scratch = Scratch()
 scratch.spawn("orphan", ["sh", "-c", "sleep 600 &"]).process.wait()
@@ -66,7 +66,7 @@ def test_a_taken_folder_is_left_alone(monkeypatch: pytest.MonkeyPatch) -> None:
 def test_a_missing_program_or_library_is_named(monkeypatch: pytest.MonkeyPatch) -> None:
     with pytest.raises(NotInstalled, match=r"the program no-such-server\. Install it\."):
         find_program("no-such-server", "Install it.")
-    monkeypatch.delitem(sys.modules, "server.real.postgresql", raising=False)
+    monkeypatch.delitem(sys.modules, "server.hosts.real_servers.postgresql", raising=False)
     monkeypatch.setitem(sys.modules, "psycopg", None)
     with pytest.raises(NotInstalled, match=r"library psycopg\. To get it, run: .*install .*\[real\]"):
         driver("postgresql")
@@ -76,11 +76,13 @@ def test_a_missing_program_or_library_is_named(monkeypatch: pytest.MonkeyPatch) 
 def test_the_web_process_loads_no_driver() -> None:
     """Client libraries block, which would stall every room."""
     # The store's own driver is only loaded for `--database`, and set up so that it doesn't block.
-    names = {path.stem for path in (ROOT / "server/web").glob("[a-z]*.py")} - {"postgresql"}
-    modules = ", ".join(f"server.web.{name}" for name in sorted(names))
-    program = f"import sys, server.__main__, server.real.drivers, {modules}; print(*sys.modules)"
+    names = {path.stem for path in (ROOT / "server/hosts/web").glob("[a-z]*.py")} - {"postgresql"}
+    modules = ", ".join(f"server.hosts.web.{name}" for name in sorted(names))
+    program = (
+        f"import sys, server.__main__, server.hosts.real_servers.drivers, {modules}; print(*sys.modules)"
+    )
     loaded = subprocess.check_output([sys.executable, "-c", program], cwd=ROOT, text=True).split()
-    assert not {"psycopg", "pymysql", "psutil", "server.real.cluster"}.intersection(loaded)
+    assert not {"psycopg", "pymysql", "psutil", "server.hosts.real_servers.cluster"}.intersection(loaded)
 
 
 # --- links ---------------------------------------------------------------------------------------

@@ -11,16 +11,16 @@ from pathlib import Path
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.cluster.replica import Replica
-from server.language import parse
-from server.real import links
-from server.real.cluster import RealCluster
-from server.real.drivers import DRIVERS, driver
-from server.real.fidelity import cases, command, defaults
-from server.real.fidelity.cases import DrivenCase, compare_defaults
-from server.real.problems import ServerProblem, Unanswered
-from server.systems import SYSTEMS, loader
+from server.hosts.real_servers import links
+from server.hosts.real_servers.cluster import RealCluster
+from server.hosts.real_servers.drivers import DRIVERS, driver
+from server.hosts.real_servers.fidelity import cases, command, defaults
+from server.hosts.real_servers.fidelity.cases import DrivenCase, compare_defaults
+from server.hosts.real_servers.problems import ServerProblem, Unanswered
+from server.observers.language import parse
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.replica import Replica
+from server.simulator.systems import SYSTEMS, loader
 from tests.support.real_servers import answer, installed, tell
 
 LOST_WRITE = (
@@ -239,7 +239,7 @@ def compare(tmp_path, monkeypatch, capsys):
     monkeypatch.setattr(loader, "FOLDER", tmp_path)
     monkeypatch.setattr(command, "driver", lambda name: StandIn)
     monkeypatch.setattr(command, "case_files", lambda preset, names: sorted(tmp_path.glob("*.yaml")))
-    monkeypatch.setattr("server.real.cluster.Scratch", ExitStack)
+    monkeypatch.setattr("server.hosts.real_servers.cluster.Scratch", ExitStack)
     monkeypatch.setattr(cases, "EXTRA_SECONDS", 0)
     monkeypatch.setattr(cases, "SETTLING_US", 0)
     real = {name: each.default for name, each in system.parameters.items()}

@@ -2,8 +2,8 @@
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.systems import SYSTEMS
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.systems import SYSTEMS
 from tests.support.real_servers import installed
 
 

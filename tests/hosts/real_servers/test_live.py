@@ -14,21 +14,21 @@ from types import SimpleNamespace
 import flask
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.cluster.events import EntryAppended, OperationStarted
-from server.real import guard
-from server.real.clients import RealOperation
-from server.real.live.command import Terminal
-from server.real.live.hosting import UNWATCHED_SECONDS
-from server.real.live.journal import Journal
-from server.real.live.postgresql import PostgresqlWatcher
-from server.real.live.process import LiveCluster
-from server.real.live.wal import WalCommit
-from server.real.problems import wait_for
-from server.rooms.catalogue import Catalogue, ours
-from server.web import real
-from server.web.app import create_app, open_rooms
-from server.web.stores.store import Store
+from server.hosts.real_servers import guard
+from server.hosts.real_servers.clients import RealOperation
+from server.hosts.real_servers.live.command import Terminal
+from server.hosts.real_servers.live.hosting import UNWATCHED_SECONDS
+from server.hosts.real_servers.live.journal import Journal
+from server.hosts.real_servers.live.postgresql import PostgresqlWatcher
+from server.hosts.real_servers.live.process import LiveCluster
+from server.hosts.real_servers.live.wal import WalCommit
+from server.hosts.real_servers.problems import wait_for
+from server.hosts.web import real
+from server.hosts.web.app import create_app, open_rooms
+from server.hosts.web.stores.store import Store
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.events import EntryAppended, OperationStarted
+from server.teaching.rooms.catalogue import Catalogue, ours
 from tests.support.real_servers import installed
 from tests.support.serving import ROOT
 
@@ -45,7 +45,7 @@ class FakeCluster:
 
 @pytest.fixture
 def site(monkeypatch: pytest.MonkeyPatch) -> Iterator[flask.Flask]:
-    monkeypatch.setattr("server.real.live.hosting.LiveCluster", FakeCluster)
+    monkeypatch.setattr("server.hosts.real_servers.live.hosting.LiveCluster", FakeCluster)
     store, catalogue = Store(None), Catalogue(ours().library)
     yield create_app(open_rooms(store, catalogue), catalogue)
     store.close()
@@ -220,7 +220,7 @@ def test_every_watcher_follows_a_failover_under_load(name: str, scratch: Path) -
 def test_twenty_killed_watchers_leave_nothing_behind(scratch: Path) -> None:
     """Half of them are killed while their servers start, the others with a node paused and under load."""
     installed("postgresql")
-    program = [sys.executable, "-m", "server.real.live.session", "postgresql"]
+    program = [sys.executable, "-m", "server.hosts.real_servers.live.session", "postgresql"]
     for number in range(10):
         with subprocess.Popen(program, cwd=ROOT, stdin=subprocess.PIPE, stdout=subprocess.DEVNULL) as process:
             wait_for(lambda: any(scratch.glob("cluster-*")), "the folder")

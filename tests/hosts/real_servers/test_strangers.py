@@ -6,8 +6,8 @@ import socket
 
 import pytest
 
-from server.real.links import LOOPBACK
-from server.real.problems import PATIENCE_SECONDS, Unanswered
+from server.hosts.real_servers.links import LOOPBACK
+from server.hosts.real_servers.problems import PATIENCE_SECONDS, Unanswered
 from tests.support.real_servers import answer, installed, tell
 
 pytestmark = pytest.mark.job("servers")
@@ -18,7 +18,7 @@ def test_patroni_needs_a_password() -> None:
     """The server, its agent and the store can each run a command, such as an `archive_command`."""
     import psycopg
 
-    from server.real import etcd
+    from server.hosts.real_servers import etcd
 
     with installed("postgresql").variant(PATRONI)(PATRONI) as cluster:
         for user in ("postgres", "agent_b"):
@@ -42,7 +42,7 @@ def test_patroni_needs_a_password() -> None:
 
 def test_redis_and_its_sentinels_need_a_password() -> None:
     """A stranger can call from a node's own loopback address, which gets past the proxy."""
-    from server.real.redis import SOURCES
+    from server.hosts.real_servers.redis import SOURCES
 
     with installed("redis") as cluster:
         for port in cluster._ports.values():

@@ -5,11 +5,11 @@ from fnmatch import fnmatchcase
 
 import pytest
 
-from server.lessons.blocks.drag import Drag
-from server.rooms.catalogue import ours
-from server.web.app import create_app, open_rooms
-from server.web.schema import ANSWERS
-from server.web.stores.store import Store
+from server.hosts.web.app import create_app, open_rooms
+from server.hosts.web.schema import ANSWERS
+from server.hosts.web.stores.store import Store
+from server.teaching.lessons.blocks.drag import Drag
+from server.teaching.rooms.catalogue import ours
 from tests.support.rooms import FakeClock
 from tests.support.wire_types import misfits
 

@@ -12,12 +12,12 @@ import pytest
 from flask.testing import FlaskClient
 from flask_socketio import SocketIO, SocketIOTestClient
 
-from server.api.calls import UNKNOWN_ROOM
-from server.lessons.library import Library
-from server.rooms.catalogue import Catalogue
-from server.web import app as web
-from server.web.sockets import CarefulPacket, Sockets
-from server.web.static_files import YEAR_SECONDS
+from server.hosts.api.calls import UNKNOWN_ROOM
+from server.hosts.web import app as web
+from server.hosts.web.sockets import CarefulPacket, Sockets
+from server.hosts.web.static_files import YEAR_SECONDS
+from server.teaching.lessons.library import Library
+from server.teaching.rooms.catalogue import Catalogue
 from tests.support import tiers
 from tests.support.rooms import Harness
 

@@ -12,14 +12,14 @@ from typing import NamedTuple
 import pytest
 from flask.testing import FlaskClient
 
-from server.lessons.blocks.reflection import ASK
-from server.lessons.blocks.run import Experiment
-from server.lessons.blocks.texts import Explain, Prose
-from server.lessons.blocks.tries import Tries
-from server.lessons.records import Lesson
-from server.rooms.catalogue import Catalogue, ours
-from server.web.app import create_app, open_rooms
-from server.web.stores.store import Store
+from server.hosts.web.app import create_app, open_rooms
+from server.hosts.web.stores.store import Store
+from server.teaching.lessons.blocks.reflection import ASK
+from server.teaching.lessons.blocks.run import Experiment
+from server.teaching.lessons.blocks.texts import Explain, Prose
+from server.teaching.lessons.blocks.tries import Tries
+from server.teaching.lessons.records import Lesson
+from server.teaching.rooms.catalogue import Catalogue, ours
 from tests.support.small_lesson import SMALL, library
 from tests.support.tiers import cases
 

@@ -14,8 +14,8 @@ from typing import Any
 import pytest
 import requests
 
-from server.web.stores.opening import open_store
-from server.web.stores.store import Store
+from server.hosts.web.stores.opening import open_store
+from server.hosts.web.stores.store import Store
 from tests.bench.school import adapted
 from tests.support.serving import ROOT, Server
 from tests.support.tabs import Tab, visit

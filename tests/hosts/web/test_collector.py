@@ -12,15 +12,15 @@ from weakref import ref
 
 import pytest
 
-from server.lessons.cases.play import stored_request
-from server.lessons.cases.requests import CaseRequest
-from server.rooms.catalogue import VARIANTS, ours
-from server.rooms.copies import RunCopy
-from server.rooms.slices import Slices
-from server.run.run import Run
-from server.run.start import Start
-from server.systems import SYSTEMS
-from server.web.process import collector
+from server.hosts.web.process import collector
+from server.runs.run.run import Run
+from server.runs.run.start import Start
+from server.simulator.systems import SYSTEMS
+from server.teaching.lessons.cases.play import stored_request
+from server.teaching.lessons.cases.requests import CaseRequest
+from server.teaching.rooms.catalogue import VARIANTS, ours
+from server.teaching.rooms.copies import RunCopy
+from server.teaching.rooms.slices import Slices
 from server.work import finish
 from tests.support import tiers
 

@@ -11,10 +11,10 @@ from pathlib import Path
 
 import pytest
 
-from server.rooms.storage import DAMAGED, StoreUnusable
-from server.rooms.transfer import DAY_SECONDS
-from server.web import sweeping
-from server.web.stores.store import Store
+from server.hosts.web import sweeping
+from server.hosts.web.stores.store import Store
+from server.teaching.rooms.storage import DAMAGED, StoreUnusable
+from server.teaching.rooms.transfer import DAY_SECONDS
 from tests.support.homework import School, Student, Teacher
 from tests.support.serving import ROOT
 from tests.support.stores import SharedSqlite

@@ -5,9 +5,9 @@ import json
 import pytest
 from socketio.packet import EVENT, Packet
 
-from server.run.encoded import EncodedState, EncodedSteps
-from server.web import encoding
-from server.web.sockets import CarefulPacket
+from server.hosts.web import encoding
+from server.hosts.web.sockets import CarefulPacket
+from server.runs.run.encoded import EncodedState, EncodedSteps
 
 ENCODED = {"steps": EncodedSteps(['{"text":"a"}', "{}"], []), "state": EncodedState(lambda: '{"nodes":{}}')}
 DECODED = {"steps": [{"text": "a"}, {}], "state": {"nodes": {}}}

@@ -9,12 +9,12 @@ from pathlib import Path
 import pytest
 from flask.testing import FlaskClient
 
-from server.explore.sweeps import results
-from server.explore.sweeps.command import play_one
-from server.explore.sweeps.sweep import load_sweep
-from server.lessons import experiments
-from server.lessons.library import Library
-from server.web.process import scheduler
+from server.hosts.web.process import scheduler
+from server.runs.explore.sweeps import results
+from server.runs.explore.sweeps.command import play_one
+from server.runs.explore.sweeps.sweep import load_sweep
+from server.teaching.lessons import experiments
+from server.teaching.lessons.library import Library
 from tests.support.serving import ROOT
 from tests.support.web_client import browser_of
 

@@ -5,12 +5,12 @@ from __future__ import annotations
 import pytest
 from flask.testing import FlaskClient
 
-from server.rooms.catalogue import ours
-from server.rooms.registry import Rooms
-from server.rooms.requests import RestartRequest
-from server.web import app as web
-from server.web.app import open_rooms
-from server.web.stores.store import Store
+from server.hosts.web import app as web
+from server.hosts.web.app import open_rooms
+from server.hosts.web.stores.store import Store
+from server.teaching.rooms.catalogue import ours
+from server.teaching.rooms.registry import Rooms
+from server.teaching.rooms.requests import RestartRequest
 from tests.support.rooms import FakeClock
 
 LINK = "v=1&seed=7&do=500:write+x+1;2500:kill+A&end=4000"

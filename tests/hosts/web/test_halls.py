@@ -20,10 +20,10 @@ import pytest
 import requests
 import socketio
 
-from server.lectures.storage import restored, stored, stored_answers
-from server.rooms.limits import HallLimits
-from server.sharing.exchange import check_link
-from server.web import reach
+from server.hosts.web import reach
+from server.runs.sharing.exchange import check_link
+from server.teaching.lectures.storage import restored, stored, stored_answers
+from server.teaching.rooms.limits import HallLimits
 from server.work import finish
 from tests.support.halls import ORDER, RIGHT, WRONG, Lecture, Screen
 from tests.support.serving import PATIENCE_SECONDS, Server

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from flask.testing import FlaskClient
 
-from server.lessons.library import Library
+from server.teaching.lessons.library import Library
 from tests.support.small_lesson import INTERVIEW, folder
 from tests.support.web_client import browser_of
 

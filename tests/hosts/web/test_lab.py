@@ -11,12 +11,12 @@ from zipfile import ZipFile
 import pytest
 from flask.testing import FlaskClient
 
-from server.lessons.library import Library
-from server.rooms.catalogue import Catalogue
-from server.rooms.progress import CODE_CHARACTERS_MAX
-from server.web.app import create_app, open_rooms
-from server.web.site.engine_files import PINNED
-from server.web.stores.store import Store
+from server.hosts.web.app import create_app, open_rooms
+from server.hosts.web.site.engine_files import PINNED
+from server.hosts.web.stores.store import Store
+from server.teaching.lessons.library import Library
+from server.teaching.rooms.catalogue import Catalogue
+from server.teaching.rooms.progress import CODE_CHARACTERS_MAX
 from tests.support.serving import ROOT
 
 
@@ -42,7 +42,11 @@ def test_the_page_lists_all_of_python_and_browsers_may_keep_it(browser: FlaskCli
         "lock.json", "program.zip", "pyodide.asm.js", "pyodide.js", "pyodide.wasm", "stdlib.zip", "worker.js",
     ]  # fmt: skip
     names = ZipFile(io.BytesIO(gzip.decompress(files["program.zip"].data))).namelist()
-    assert {"server/lab/worker.py", "server/lab/stages/1-copy.toml", "licenses/PyYAML/LICENSE"} <= set(names)
+    assert {
+        "server/teaching/lab/worker.py",
+        "server/teaching/lab/stages/1-copy.toml",
+        "licenses/PyYAML/LICENSE",
+    } <= set(names)
     for name in ("python/LICENSES.txt", "codemirror.LICENSES.txt"):
         assert "Copyright" in browser.get(f"/static/vendor/lab/{name}").text
 

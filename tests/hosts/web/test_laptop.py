@@ -19,8 +19,8 @@ import pytest
 import requests
 
 from server import bundle, paths
-from server.web import reach, static_files
-from server.web.process import listening, selecting
+from server.hosts.web import reach, static_files
+from server.hosts.web.process import listening, selecting
 from tests.bench.websockets import Clients
 from tests.support import crowd
 from tests.support.serving import ROOT, Server

@@ -11,13 +11,13 @@ from pathlib import Path
 import pytest
 from flask.testing import FlaskClient
 
-from server.lectures.figures import standard_figures
-from server.lessons.library import Library, watch
-from server.playground.scenario_topics import SCENARIO_TOPICS
-from server.rooms.catalogue import ours
-from server.web import app as web
-from server.web.app import open_rooms
-from server.web.stores.store import Store
+from server.hosts.web import app as web
+from server.hosts.web.app import open_rooms
+from server.hosts.web.stores.store import Store
+from server.runs.playground.scenario_topics import SCENARIO_TOPICS
+from server.teaching.lectures.figures import standard_figures
+from server.teaching.lessons.library import Library, watch
+from server.teaching.rooms.catalogue import ours
 from tests.support.small_lesson import SCENE, SMALL, folder, library
 from tests.support.web_client import browser_of
 

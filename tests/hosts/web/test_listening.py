@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from server.web.process.listening import Listener
+from server.hosts.web.process.listening import Listener
 
 
 class Refusing:

@@ -13,11 +13,11 @@ import pytest
 from flask.testing import FlaskClient
 
 from server import paths
-from server.rooms.catalogue import ours
-from server.web import manual_pages
-from server.web.app import create_app, open_rooms
-from server.web.site.pages import Pages
-from server.web.stores.store import Store
+from server.hosts.web import manual_pages
+from server.hosts.web.app import create_app, open_rooms
+from server.hosts.web.site.pages import Pages
+from server.hosts.web.stores.store import Store
+from server.teaching.rooms.catalogue import ours
 from tests.support.serving import ROOT
 
 pytestmark = pytest.mark.slow
@@ -105,7 +105,8 @@ def test_a_link_to_a_source_file_shows_that_file(browser: FlaskClient) -> None:
 
 
 @pytest.mark.parametrize(
-    "name", ["server/paths", "server/cluster", "server/cluster/../paths", "pyproject.toml"]
+    "name",
+    ["server/paths", "server/simulator/cluster", "server/simulator/cluster/../paths", "pyproject.toml"],
 )
 def test_only_linked_source_files_are_served(browser: FlaskClient, name: str) -> None:
     assert browser.get(f"/manual/source/{name}").status_code == 404

@@ -7,11 +7,11 @@ import re
 import pytest
 from werkzeug.test import EnvironBuilder, run_wsgi_app
 
-from server.rooms.catalogue import ours
-from server.web import app as web
-from server.web.app import open_rooms
-from server.web.middleware import is_from_here
-from server.web.stores.store import Store
+from server.hosts.web import app as web
+from server.hosts.web.app import open_rooms
+from server.hosts.web.middleware import is_from_here
+from server.hosts.web.stores.store import Store
+from server.teaching.rooms.catalogue import ours
 
 OWN = [
     {"HTTP_ORIGIN": "http://school.test:5000", "HTTP_SEC_FETCH_SITE": "same-origin"},

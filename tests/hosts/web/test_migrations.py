@@ -12,12 +12,12 @@ from pathlib import Path
 
 import pytest
 
-from server.lectures.storage import restored
-from server.rooms.requests import RestartRequest
-from server.rooms.storage import StoreUnusable
-from server.run.branches import Branch, TimedCommand
-from server.web.stores import migrations
-from server.web.stores.store import Store
+from server.hosts.web.stores import migrations
+from server.hosts.web.stores.store import Store
+from server.runs.run.branches import Branch, TimedCommand
+from server.teaching.lectures.storage import restored
+from server.teaching.rooms.requests import RestartRequest
+from server.teaching.rooms.storage import StoreUnusable
 from tests.support.rooms import FakeCatalogue, MakeHarness
 from tests.support.serving import ROOT
 
@@ -91,7 +91,7 @@ def test_a_newer_folder_is_refused_and_left_untouched(folder: Path) -> None:
 
 
 def test_the_store_uses_nothing_that_came_after_sqlite_3_34() -> None:
-    sources = (path.read_text("utf-8") for path in (ROOT / "server/web/stores").glob("*store.py"))
+    sources = (path.read_text("utf-8") for path in (ROOT / "server/hosts/web/stores").glob("*store.py"))
     assert not re.search("RETURNING|DROP COLUMN", "".join(sources) + migrations.for_sqlite(0))
 
 

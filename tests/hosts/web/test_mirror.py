@@ -7,14 +7,14 @@ from pathlib import Path
 import pytest
 from flask.testing import FlaskClient
 
-from server.cluster.commands import CommandRefused
-from server.rooms.catalogue import ours
-from server.rooms.transfer import DAY_SECONDS
-from server.web.app import create_app, open_rooms
-from server.web.stores import mirror_store
-from server.web.stores.mirror_store import MirrorRequest, MirrorStore, Revision
-from server.web.stores.store import Store
-from server.web.sweeping import sweep
+from server.hosts.web.app import create_app, open_rooms
+from server.hosts.web.stores import mirror_store
+from server.hosts.web.stores.mirror_store import MirrorRequest, MirrorStore, Revision
+from server.hosts.web.stores.store import Store
+from server.hosts.web.sweeping import sweep
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms.catalogue import ours
+from server.teaching.rooms.transfer import DAY_SECONDS
 
 
 @pytest.fixture

@@ -8,11 +8,11 @@ import flask
 import pytest
 from prometheus_client.parser import text_string_to_metric_families
 
-from server.rooms.catalogue import ours
-from server.web import app as web
-from server.web.process.logs import FORMAT, PrivateFormatter
-from server.web.process.metrics import PREFIX, RECENT_TICKS
-from server.web.sockets import STOPPING
+from server.hosts.web import app as web
+from server.hosts.web.process.logs import FORMAT, PrivateFormatter
+from server.hosts.web.process.metrics import PREFIX, RECENT_TICKS
+from server.hosts.web.sockets import STOPPING
+from server.teaching.rooms.catalogue import ours
 from tests.support.rooms import Harness
 
 

@@ -7,10 +7,10 @@ import re
 import pytest
 from flask.testing import FlaskClient
 
-from server.api.routes import WRITTEN
-from server.lessons.library import Library
-from server.rooms.catalogue import Catalogue, ours
-from server.web.app import create_app
+from server.hosts.api.routes import WRITTEN
+from server.hosts.web.app import create_app
+from server.teaching.lessons.library import Library
+from server.teaching.rooms.catalogue import Catalogue, ours
 from tests.support.rooms import Harness
 
 pytestmark = pytest.mark.smoke

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from server.web.site import engine_files, npm_packages
+from server.hosts.web.site import engine_files, npm_packages
 
 
 @pytest.fixture

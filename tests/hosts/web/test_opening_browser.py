@@ -4,7 +4,7 @@ import sys
 
 import pytest
 
-from server.web.process import browser
+from server.hosts.web.process import browser
 
 
 @pytest.mark.parametrize(

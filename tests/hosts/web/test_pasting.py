@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from server.files.text import FILE_BYTES_MAX
-from server.lessons.library import Library
-from tests.configurations.files import MYSQL, SECRET
+from server.simulator.files.text import FILE_BYTES_MAX
+from server.teaching.lessons.library import Library
+from tests.runs.configurations.files import MYSQL, SECRET
 from tests.support.web_client import browser_of
 
 

@@ -21,14 +21,14 @@ from psycopg.conninfo import conninfo_to_dict
 
 from server import paths
 from server.__main__ import main
-from server.lectures.storage import restored
-from server.real.problems import wait_for
-from server.rooms import storage
-from server.rooms.leases import UNCERTAIN, UNSAVED, Interrupted
-from server.rooms.storage import StoreUnusable
-from server.web.stores import migrations, opening
-from server.web.stores import postgresql as driver
-from server.web.stores.store import Store
+from server.hosts.real_servers.problems import wait_for
+from server.hosts.web.stores import migrations, opening
+from server.hosts.web.stores import postgresql as driver
+from server.hosts.web.stores.store import Store
+from server.teaching.lectures.storage import restored
+from server.teaching.rooms import storage
+from server.teaching.rooms.leases import UNCERTAIN, UNSAVED, Interrupted
+from server.teaching.rooms.storage import StoreUnusable
 from tests.bench.postgres import PASSWORD, Postgresql
 from tests.support.halls import RIGHT, WRONG, Lecture
 from tests.support.rooms import MakeHarness
@@ -279,7 +279,7 @@ def test_a_stopped_server_is_named_as_one(tmp_path: Path) -> None:
 
 
 def test_a_missing_driver_is_named_with_its_extra(database_url: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.delitem(sys.modules, "server.web.stores.postgresql")
+    monkeypatch.delitem(sys.modules, "server.hosts.web.stores.postgresql")
     monkeypatch.setitem(sys.modules, "psycopg_pool", None)
     with pytest.raises(StoreUnusable, match=r"Couldn't find the Python library psycopg_pool.*\[database\]"):
         opening.open_store(None, database_url)

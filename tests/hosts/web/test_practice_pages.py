@@ -5,12 +5,12 @@ from __future__ import annotations
 import pytest
 from flask.testing import FlaskClient
 
-from server.lectures.addresses import presented
-from server.lectures.slides import Decks
-from server.lessons.practice.answers import measured_question
-from server.lessons.practice.generation import OPTION_IDS, situation_of
-from server.lessons.practice.kinds import PRACTICE_KINDS
-from server.rooms.catalogue import ours
+from server.teaching.lectures.addresses import presented
+from server.teaching.lectures.slides import Decks
+from server.teaching.lessons.practice.answers import measured_question
+from server.teaching.lessons.practice.generation import OPTION_IDS, situation_of
+from server.teaching.lessons.practice.kinds import PRACTICE_KINDS
+from server.teaching.rooms.catalogue import ours
 from server.work import finish
 from tests.support.homework import Person, Student, Teacher
 from tests.support.slides import pressed_through

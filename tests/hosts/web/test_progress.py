@@ -18,16 +18,16 @@ import pytest
 from flask.testing import FlaskClient
 from pydantic import ValidationError
 
-from server.cluster.commands import CommandRefused
-from server.rooms import transfer as progress
-from server.rooms.catalogue import ours
-from server.rooms.registry import Rooms
-from server.rooms.transfer import DAY_SECONDS, KEPT_DAYS, LETTERS, read_code
-from server.web import app as web
-from server.web.app import open_rooms
-from server.web.stores.migrations import MIGRATIONS
-from server.web.stores.store import Store
-from server.web.transfer import TransferStore, read_progress
+from server.hosts.web import app as web
+from server.hosts.web.app import open_rooms
+from server.hosts.web.stores.migrations import MIGRATIONS
+from server.hosts.web.stores.store import Store
+from server.hosts.web.transfer import TransferStore, read_progress
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms import transfer as progress
+from server.teaching.rooms.catalogue import ours
+from server.teaching.rooms.registry import Rooms
+from server.teaching.rooms.transfer import DAY_SECONDS, KEPT_DAYS, LETTERS, read_code
 from tests.support.pydantic_models import ProgressFile
 from tests.support.rooms import FakeClock
 

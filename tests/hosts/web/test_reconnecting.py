@@ -4,7 +4,7 @@ from contextlib import closing
 
 import pytest
 
-from server.web.reconnecting import REPLACED
+from server.hosts.web.reconnecting import REPLACED
 from tests.support.halls import RIGHT, WRONG, Lecture
 
 

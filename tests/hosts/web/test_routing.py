@@ -8,8 +8,8 @@ from typing import Any
 
 import pytest
 
-from server.api.routes import HANDLERS
-from server.web.routing import RECONNECT_HEADER
+from server.hosts.api.routes import HANDLERS
+from server.hosts.web.routing import RECONNECT_HEADER
 from tests.support.halls import ORDER, Lecture
 
 

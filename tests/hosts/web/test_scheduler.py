@@ -11,9 +11,9 @@ from typing import Any
 
 import pytest
 
-from server.sharing.pieces import json_pieces
-from server.web.process import scheduler as scheduling
-from server.web.process.scheduler import Busy, Scheduler, share_sockets
+from server.hosts.web.process import scheduler as scheduling
+from server.hosts.web.process.scheduler import Busy, Scheduler, share_sockets
+from server.runs.sharing.pieces import json_pieces
 
 # --- sockets -------------------------------------------------------------------------------------
 

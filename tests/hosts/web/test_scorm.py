@@ -11,9 +11,9 @@ from zipfile import ZipFile
 import pytest
 
 from server.__main__ import main
-from server.rooms.catalogue import ours
-from server.web.site import scorm
-from server.web.site.folder import BuildFailed
+from server.hosts.web.site import scorm
+from server.hosts.web.site.folder import BuildFailed
+from server.teaching.rooms.catalogue import ours
 from tests.support import small_lesson
 
 IMS = {"": "http://www.imsproject.org/xsd/imscp_rootv1p1p2"}

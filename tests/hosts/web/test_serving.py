@@ -21,10 +21,10 @@ import pytest
 import requests
 import websocket
 
-from server.real.links import free_ports
-from server.rooms.limits import RoomLimits
-from server.rooms.memory import BLOCK_BYTES, INTERPRETER_BYTES, PROGRAM_BYTES
-from server.rooms.ticker import TICK_SECONDS
+from server.hosts.real_servers.links import free_ports
+from server.teaching.rooms.limits import RoomLimits
+from server.teaching.rooms.memory import BLOCK_BYTES, INTERPRETER_BYTES, PROGRAM_BYTES
+from server.teaching.rooms.ticker import TICK_SECONDS
 from tests.support import tiers
 from tests.support.serving import ROOT, Server, patched
 from tests.support.tabs import Tab, visit
@@ -196,7 +196,7 @@ def test_http_garbage_leaves_no_trace(server: Server) -> None:
 
 
 SLOW_REFILL = """
-from server.web.process import scheduler
+from server.hosts.web.process import scheduler
 
 scheduler.MESSAGES = scheduler.Pace(scheduler.MESSAGES.burst, 1)
 rooms.limits = replace(rooms.limits, requests_per_second=0.5)
@@ -275,7 +275,7 @@ def test_it_ends_quietly_when_asked(bare: Path, how: signal.Signals) -> None:
 
 BUSY = """
 from server import __main__ as program
-from server.web import serve
+from server.hosts.web import serve
 
 catch_signals = serve.catch_signals
 
@@ -319,7 +319,7 @@ def test_a_busy_server_says_that_its_rooms_are_saved_only_if_they_are(
 SLOW_START = """
 import os
 from server import __main__ as program
-from server.web.stores import sqlite
+from server.hosts.web.stores import sqlite
 
 migrate = sqlite.Sqlite._migrate
 
@@ -433,12 +433,12 @@ def test_it_restarts_when_its_code_changes(tmp_path: Path) -> None:
 
         change("templates/missing.html", "<h1>", "<h1>Changed: ")
         until(lambda: "<h1>Changed: " in requests.get(f"{server.url}nowhere", timeout=60).text)
-        change("server/systems/postgresql.toml", 'about = "', 'about = "Changed: ')
+        change("server/simulator/systems/postgresql.toml", 'about = "', 'about = "Changed: ')
         until(lambda: "Changed: " in requests.get(f"{server.url}systems.json", timeout=60).text)
-        change("server/web/app.py", "import time", "import no_such_module")
+        change("server/hosts/web/app.py", "import time", "import no_such_module")
         until(lambda: "no_such_module" in "".join(server.errors))
-        change("server/web/app.py", "import no_such_module", "import time")
-        change("server/rooms/registry.py", '"ok": True', '"ok": True, "changed": True')
+        change("server/hosts/web/app.py", "import no_such_module", "import time")
+        change("server/teaching/rooms/registry.py", '"ok": True', '"ok": True, "changed": True')
         until(lambda: "changed" in requests.get(f"{server.url}healthz", timeout=60).json())
         server.errors.clear()
 

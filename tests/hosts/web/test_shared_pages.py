@@ -9,13 +9,13 @@ from typing import Any
 import pytest
 
 from server import paths
-from server.cluster.commands import CommandRefused
-from server.lessons.experiments import Experiments
-from server.lessons.lookup import BrokenFile
-from server.lessons.stories import cache
-from server.rooms.catalogue import ours
-from server.run.scenario_reader import read_scenario
-from server.run.scenario_writer import scenario_pieces
+from server.runs.run.scenario_reader import read_scenario
+from server.runs.run.scenario_writer import scenario_pieces
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lessons.experiments import Experiments
+from server.teaching.lessons.lookup import BrokenFile
+from server.teaching.lessons.stories import cache
+from server.teaching.rooms.catalogue import ours
 from server.work import finish
 
 

@@ -17,23 +17,23 @@ import pytest
 from flask.testing import FlaskClient
 from flask_socketio import SocketIO, SocketIOTestClient
 
-from server.api import excerpts
-from server.cluster.commands import CommandRefused
-from server.rooms.catalogue import ours
-from server.rooms.checkpoints import Checkpoints
-from server.rooms.registry import Rooms
-from server.rooms.requests import PlaybackRequest
-from server.run.branches import TimedCommand
-from server.run.run import Run
-from server.run.scenario_reader import read_scenario
-from server.sharing import exchange, exports
-from server.sharing import links as sharing
-from server.sharing.exchange import FILE_BYTES_MAX
-from server.web import app as web
-from server.web import visitors
-from server.web.app import open_rooms
-from server.web.process import scheduler
-from server.web.stores.store import Store
+from server.hosts.api import excerpts
+from server.hosts.web import app as web
+from server.hosts.web import visitors
+from server.hosts.web.app import open_rooms
+from server.hosts.web.process import scheduler
+from server.hosts.web.stores.store import Store
+from server.runs.run.branches import TimedCommand
+from server.runs.run.run import Run
+from server.runs.run.scenario_reader import read_scenario
+from server.runs.sharing import exchange, exports
+from server.runs.sharing import links as sharing
+from server.runs.sharing.exchange import FILE_BYTES_MAX
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms.catalogue import ours
+from server.teaching.rooms.checkpoints import Checkpoints
+from server.teaching.rooms.registry import Rooms
+from server.teaching.rooms.requests import PlaybackRequest
 from tests.support.rooms import FakeClock
 
 LINK = "v=1&seed=7&set=fencing:off&do=500:write+x+1;2500:kill+A&end=4000"

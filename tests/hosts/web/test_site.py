@@ -9,9 +9,9 @@ from pathlib import Path
 import pytest
 
 from server.__main__ import main
-from server.web.site import engine_files, folder, licences
-from server.web.site.addresses import PREFIX, Address, relative
-from server.web.site.folder import BuildFailed
+from server.hosts.web.site import engine_files, folder, licences
+from server.hosts.web.site.addresses import PREFIX, Address, relative
+from server.hosts.web.site.folder import BuildFailed
 
 FIRST = {"index.html": b"first", "static/v-1/page.js": b"1", "lessons/lag.html": b"lag"}
 SECOND = {"index.html": b"second", "static/v-2/page.js": b"2"}

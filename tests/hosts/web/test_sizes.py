@@ -8,10 +8,10 @@ from html import unescape
 import pytest
 from flask.testing import FlaskClient
 
-from server.api.routes import MESSAGE_BYTES_MAX
-from server.lectures.order import ORDER_BYTES_MAX
-from server.lectures.slides import recorder
-from server.web.app import BYTES_MAX
+from server.hosts.api.routes import MESSAGE_BYTES_MAX
+from server.hosts.web.app import BYTES_MAX
+from server.teaching.lectures.order import ORDER_BYTES_MAX
+from server.teaching.lectures.slides import recorder
 from tests.support.small_lesson import library
 from tests.support.web_client import browser_of
 

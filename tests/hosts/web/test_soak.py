@@ -20,7 +20,7 @@ pytestmark = pytest.mark.slow
 ROUNDS, VISITORS = 12, 40
 SMALL_SERVER = """
 import sys
-from server.web.process import collector
+from server.hosts.web.process import collector
 
 collector.FULL_EVERY, collector.FREED_RUNS_MAX = 50, 250
 collector.IDLE_GROWTH = 1_000  # As if somebody were always connected.

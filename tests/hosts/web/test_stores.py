@@ -8,15 +8,15 @@ from pathlib import Path
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.real.problems import wait_for
-from server.rooms import storage
-from server.rooms.leases import MOVED, Interrupted
-from server.rooms.requests import PlaybackRequest, RestartRequest
-from server.rooms.storage import Displaced, StoredRoom
-from server.rooms.transfer import DAY_SECONDS
-from server.run.branches import Branch, TimedCommand
-from server.run.start import Start
+from server.hosts.real_servers.problems import wait_for
+from server.runs.run.branches import Branch, TimedCommand
+from server.runs.run.start import Start
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms import storage
+from server.teaching.rooms.leases import MOVED, Interrupted
+from server.teaching.rooms.requests import PlaybackRequest, RestartRequest
+from server.teaching.rooms.storage import Displaced, StoredRoom
+from server.teaching.rooms.transfer import DAY_SECONDS
 from tests.support.halls import RIGHT, WRONG, Lecture, Screen
 from tests.support.rooms import Harness, MakeHarness
 from tests.support.stores import Shared, put_command, put_room

@@ -24,7 +24,7 @@ import pytest
 import requests
 import socketio
 
-from server.web.process.listening import raise_file_limit
+from server.hosts.web.process.listening import raise_file_limit
 from tests.bench.school import PYTHON, UNIT, School, Visitor, adapted, shown
 from tests.bench.websockets import Client, Clients
 from tests.support import worker_faults

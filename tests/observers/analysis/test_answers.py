@@ -2,7 +2,7 @@
 
 import pytest
 
-from server.cluster.events import NodeKilled
+from server.simulator.cluster.events import NodeKilled
 from tests.support.walks import played, said
 
 OWN_STANDBY = 'set synchronous_standby_names "FIRST 1 (b)"; kill A; promote B; rejoin C; 1; write x 2; 10'

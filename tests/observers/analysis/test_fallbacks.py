@@ -2,10 +2,10 @@
 
 import pytest
 
-from server.account.fallbacks import copies_at_ok
-from server.run.run import Run
-from server.run.scenario import Scenario
-from server.run.scenario_reader import read_settings
+from server.observers.analysis.fallbacks import copies_at_ok
+from server.runs.run.run import Run
+from server.runs.run.scenario import Scenario
+from server.runs.run.scenario_reader import read_settings
 from tests.support.runs import play
 
 SEMI_SYNC = {"rpl_semi_sync_source_enabled": "ON", "rpl_semi_sync_source_timeout": 1000}

@@ -4,8 +4,8 @@ from random import Random
 
 import pytest
 
-from server.mechanisms.waits import held_by, wait_of
-from server.why.outcomes import context
+from server.observers.mechanisms.waits import held_by, wait_of
+from server.runs.why.outcomes import context
 from tests.support import tiers
 from tests.support.mechanism_examples import scripted
 

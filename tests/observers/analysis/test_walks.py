@@ -5,15 +5,15 @@ import time
 
 import pytest
 
-from server.account.account import Account
-from server.account.answers import Vacancy
-from server.account.history import History
-from server.account.rules import Rules
-from server.captions import moments
-from server.narration import environment
-from server.narration.words import good
-from server.playground import results
-from server.view.waiting import WaitingFold
+from server.observers.analysis.account import Account
+from server.observers.analysis.answers import Vacancy
+from server.observers.analysis.history import History
+from server.observers.analysis.rules import Rules
+from server.observers.captions import moments
+from server.observers.narration import environment
+from server.observers.narration.words import good
+from server.observers.view.waiting import WaitingFold
+from server.runs.playground import results
 from tests.support import tiers
 from tests.support.statements import Statement, falsehoods
 from tests.support.walks import CLUSTERS, SWITCHES, TIMEOUTS, played, walk

@@ -5,7 +5,7 @@ from random import Random
 
 import pytest
 
-from server.captions.cues import remaining
+from server.observers.captions.cues import remaining
 from tests.support.walks import CLUSTERS, new_run, statements
 
 pytestmark = pytest.mark.slow

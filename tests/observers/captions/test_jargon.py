@@ -6,9 +6,9 @@ import re
 
 import pytest
 
-from server.captions.cues import cue_at, reading_ms
-from server.captions.glossary import Glossary
-from server.systems import SYSTEMS
+from server.observers.captions.cues import cue_at, reading_ms
+from server.observers.captions.glossary import Glossary
+from server.simulator.systems import SYSTEMS
 from tests.support.walks import played, said
 
 

@@ -6,10 +6,10 @@ import itertools
 
 import pytest
 
-from server.captions.cues import Cue, cue_at, pace, reading_ms
-from server.rooms.requests import PlaybackRequest
-from server.run.run import Run
-from server.run.scenario_reader import read_scenario
+from server.observers.captions.cues import Cue, cue_at, pace, reading_ms
+from server.runs.run.run import Run
+from server.runs.run.scenario_reader import read_scenario
+from server.teaching.rooms.requests import PlaybackRequest
 from tests.support.rooms import Harness, MakeHarness
 
 SECOND = 1_000_000

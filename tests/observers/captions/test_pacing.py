@@ -6,14 +6,14 @@ from collections import Counter
 
 import pytest
 
-from server.rooms import advancing
-from server.rooms.limits import RoomLimits
-from server.rooms.playback import Playback
-from server.rooms.room import Room
-from server.rooms.slices import Slice
-from server.run.comparison import AnyRun, Lanes
-from server.run.run import Run
-from server.run.start import Start
+from server.runs.run.comparison import AnyRun, Lanes
+from server.runs.run.run import Run
+from server.runs.run.start import Start
+from server.teaching.rooms import advancing
+from server.teaching.rooms.limits import RoomLimits
+from server.teaching.rooms.playback import Playback
+from server.teaching.rooms.room import Room
+from server.teaching.rooms.slices import Slice
 
 TICKS_PER_SECOND = 20
 

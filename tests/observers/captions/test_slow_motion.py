@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from server.rooms.catalogue import ours
-from server.rooms.registry import Rooms
-from server.rooms.requests import PlaybackRequest, RestartRequest
-from server.run.start import CALM, Start
-from server.web.stores.store import Store
+from server.hosts.web.stores.store import Store
+from server.runs.run.start import CALM, Start
+from server.teaching.rooms.catalogue import ours
+from server.teaching.rooms.registry import Rooms
+from server.teaching.rooms.requests import PlaybackRequest, RestartRequest
 from tests.support.calm_start import Settings
 from tests.support.rooms import FakeClock, Harness
 

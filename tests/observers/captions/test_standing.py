@@ -6,7 +6,7 @@ from contextlib import suppress
 
 import pytest
 
-from server.cluster.commands import CommandRefused
+from server.simulator.cluster.commands import CommandRefused
 from tests.support.statements import falsehoods
 from tests.support.walks import played, watch
 

@@ -6,8 +6,8 @@ import pickle
 
 import pytest
 
-from server.captions.cues import cue_at
-from server.run.run import Run
+from server.observers.captions.cues import cue_at
+from server.runs.run.run import Run
 from tests.support.calm_start import EACH_SYSTEM, Settings, calm
 
 SECOND = 1_000_000

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from server.language.vocabulary import TIME
-from server.lessons.measures import format_value
-from server.run.run import Run
-from server.run.scenario_reader import read_settings
+from server.observers.language.vocabulary import TIME
+from server.runs.run.run import Run
+from server.runs.run.scenario_reader import read_settings
+from server.teaching.lessons.measures import format_value
 from tests.support.runs import play
 
 ELECTED = "until leader != none"

@@ -8,14 +8,14 @@ from random import Random
 
 import pytest
 
-from server.cluster import CommandRefused, Settings, Simulation
-from server.cluster.events import Event
-from server.cluster.families import FAMILIES
-from server.explore.case import play_seed
-from server.explore.families import PROFILES
-from server.guarantees import Judges, ledger
-from server.guarantees.findings import PARTLY_CHECKED
-from server.language import parse
+from server.observers.guarantees import Judges, ledger
+from server.observers.guarantees.findings import PARTLY_CHECKED
+from server.observers.language import parse
+from server.runs.explore.case import play_seed
+from server.runs.explore.families import PROFILES
+from server.simulator.cluster import CommandRefused, Settings, Simulation
+from server.simulator.cluster.events import Event
+from server.simulator.cluster.families import FAMILIES
 from tests.support import tiers
 
 WINDOW_EVENTS = 30

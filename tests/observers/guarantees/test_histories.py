@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 
-from server.guarantees import HistoryError, run_check
+from server.observers.guarantees import HistoryError, run_check
 from tests.support.histories import check_file, operations_in
 from tests.support.serving import ROOT
 

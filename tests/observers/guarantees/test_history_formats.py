@@ -10,8 +10,8 @@ from typing import Any
 import pytest
 
 from server.__main__ import delegate, parser
-from server.guarantees import run_check
-from server.guarantees.histories import formats
+from server.observers.guarantees import run_check
+from server.observers.guarantees.histories import formats
 from tests.support.histories import check_file, operations_in
 
 SAMPLES = Path(__file__).parent / "histories"

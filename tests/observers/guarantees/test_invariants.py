@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from server.cluster import events
+from server.simulator.cluster import events
 from tests.support.staged_events import Stage
 
 

@@ -11,9 +11,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from server.cluster import CommandRefused, Settings, Simulation, commands, events
-from server.guarantees import Judges, Verdict
-from server.guarantees.linearizability import HistoryOperation, check_history
+from server.observers.guarantees import Judges, Verdict
+from server.observers.guarantees.linearizability import HistoryOperation, check_history
+from server.simulator.cluster import CommandRefused, Settings, Simulation, commands, events
 from tests.support import random_runs, tiers
 from tests.support.staged_events import Stage, started
 

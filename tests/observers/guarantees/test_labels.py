@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from server.guarantees import labels
-from server.run.run import Run
-from server.run.scenario import Scenario
+from server.observers.guarantees import labels
+from server.runs.run.run import Run
+from server.runs.run.scenario import Scenario
 
 SECOND_US = 1_000_000
 

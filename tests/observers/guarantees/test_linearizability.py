@@ -9,7 +9,7 @@ import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from server.guarantees.linearizability import (
+from server.observers.guarantees.linearizability import (
     HistoryOperation,
     _by_intervals,
     check_history,
@@ -435,7 +435,7 @@ def test_verdict_agrees_with_trying_every_order(operations: list[HistoryOperatio
 @example(history("a write 1 0 5\nb read 1 1 8\nc write 1 2 4\ne cas 1>2 3 6\nd read 1 7 9"))
 def test_narrow_searches_first_change_nothing(operations: list[HistoryOperation]) -> None:
     """Trying a narrow search first doesn't change the verdict."""
-    with patch("server.guarantees.linearizability._WIDTHS", (1, None)):
+    with patch("server.observers.guarantees.linearizability._WIDTHS", (1, None)):
         assert search_history(operations, None, 10**6).held is is_linearizable(operations)
 
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from server.cluster import events
-from server.cluster.messages import LogEntry
+from server.simulator.cluster import events
+from server.simulator.cluster.messages import LogEntry
 from tests.support.staged_events import Stage, started
 
 

@@ -6,10 +6,10 @@ import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from server.cluster.commands import CommandRefused
-from server.language import LanguageError, compile_condition, compile_expression
-from server.language.facts import Facts
-from server.language.vocabulary import CALLS, FACTS, FIELDS
+from server.observers.language import LanguageError, compile_condition, compile_expression
+from server.observers.language.facts import Facts
+from server.observers.language.vocabulary import CALLS, FACTS, FIELDS
+from server.simulator.cluster.commands import CommandRefused
 from tests.support import tiers
 from tests.support.small_cluster import SECOND, operation, small_cluster
 

@@ -6,9 +6,9 @@ from typing import Any
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.language import LanguageError, compile_condition, compile_expression
-from server.language.facts import Facts
+from server.observers.language import LanguageError, compile_condition, compile_expression
+from server.observers.language.facts import Facts
+from server.simulator.cluster.commands import CommandRefused
 from tests.support.small_cluster import SECOND, small_cluster
 
 

@@ -8,11 +8,11 @@ from typing import Any
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.cluster.settings import SETTINGS, Settings
-from server.language import compile_expression
-from server.language.facts import Facts
-from server.language.vocabulary import FACTS, FIELDS, LINK, LOG, NODE, OPERATION
+from server.observers.language import compile_expression
+from server.observers.language.facts import Facts
+from server.observers.language.vocabulary import FACTS, FIELDS, LINK, LOG, NODE, OPERATION
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.settings import SETTINGS, Settings
 
 SECOND = 1_000_000
 
@@ -327,7 +327,7 @@ def test_linearizability_is_judged_in_full_only_when_needed() -> None:
 @pytest.fixture(scope="module")
 def crashed() -> Any:
     """Return a real run with a lost acknowledged write and a stale read."""
-    from server.run.run import Run
+    from server.runs.run.run import Run
 
     run = Run(seed=7, settings={"failover": "manual"})
     script = (

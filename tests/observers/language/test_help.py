@@ -9,11 +9,11 @@ from dataclasses import fields
 
 import pytest
 
-from server import language
-from server.cluster.settings import SETTINGS
-from server.language import Expect, LanguageError, WaitUntil, complete, grammar, help_text, parse
-from server.language.grammar import ROWS, ExpectRefusal
-from server.language.vocabulary import FACTS
+from server.observers import language
+from server.observers.language import Expect, LanguageError, WaitUntil, complete, grammar, help_text, parse
+from server.observers.language.grammar import ROWS, ExpectRefusal
+from server.observers.language.vocabulary import FACTS
+from server.simulator.cluster.settings import SETTINGS
 from tests.support.serving import ROOT
 
 # --- completion ----------------------------------------------------------------------------------

@@ -8,11 +8,7 @@ import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from server.cluster import commands
-from server.cluster.commands import Command
-from server.cluster.messages import MESSAGE_KINDS
-from server.cluster.settings import LIMITS, NODE_LETTERS, SETTINGS
-from server.language import (
+from server.observers.language import (
     Expect,
     ExpectRefusal,
     LanguageError,
@@ -27,9 +23,13 @@ from server.language import (
     read_setting,
     read_time,
 )
-from server.language.grammar import ROWS
-from server.language.slots import print_rate
-from server.language.words import TEXT_CHARACTERS_MAX
+from server.observers.language.grammar import ROWS
+from server.observers.language.slots import print_rate
+from server.observers.language.words import TEXT_CHARACTERS_MAX
+from server.simulator.cluster import commands
+from server.simulator.cluster.commands import Command
+from server.simulator.cluster.messages import MESSAGE_KINDS
+from server.simulator.cluster.settings import LIMITS, NODE_LETTERS, SETTINGS
 from tests.support import tiers
 
 SECOND = 1_000_000
@@ -492,7 +492,7 @@ def test_times_are_spoken_simply(time_us: int, text: str) -> None:
 
 def test_settings_are_read_and_printed_by_one_table() -> None:
     """Every setting's default value can be printed and read back unchanged."""
-    from server.cluster.settings import Settings
+    from server.simulator.cluster.settings import Settings
 
     for name in SETTINGS:
         value = Settings().value(name)

@@ -6,9 +6,7 @@ import re
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.explore.sweeps.sweep import read_sweep
-from server.language import (
+from server.observers.language import (
     LanguageError,
     complete,
     parse,
@@ -18,10 +16,12 @@ from server.language import (
     read_time,
     script_text,
 )
-from server.language.settings import general_name
-from server.run.run import Run
-from server.run.scenario_reader import read_scenario
-from server.systems import SYSTEMS
+from server.observers.language.settings import general_name
+from server.runs.explore.sweeps.sweep import read_sweep
+from server.runs.run.run import Run
+from server.runs.run.scenario_reader import read_scenario
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.systems import SYSTEMS
 from tests.support.serving import ROOT
 
 SPELLINGS = {

@@ -7,11 +7,11 @@ from random import Random
 
 import pytest
 
-from server.cluster import commands
-from server.cluster.quoting import QUOTED, in_quotes
-from server.cluster.shards.routing import Routing
-from server.language import LanguageError, parse, print_command
-from server.run.run import Run
+from server.observers.language import LanguageError, parse, print_command
+from server.runs.run.run import Run
+from server.simulator.cluster import commands
+from server.simulator.cluster.quoting import QUOTED, in_quotes
+from server.simulator.cluster.shards.routing import Routing
 from tests.support.random_lines import TEXT_PIECES, random_ordinary_line, random_text
 
 TEXTS = [

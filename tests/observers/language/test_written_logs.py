@@ -7,13 +7,13 @@ from random import Random
 import pytest
 
 from server import Cluster
-from server.cluster.commands import CommandRefused
-from server.language.given_logs import read_logs, read_terms
-from server.language.typed_logs import preview_typed
-from server.run.run import Run
-from server.run.scenario_reader import read_given, read_scenario
-from server.run.scenario_writer import write_scenario
-from server.sharing.links import read_link, shared_run, write_link
+from server.observers.language.given_logs import read_logs, read_terms
+from server.observers.language.typed_logs import preview_typed
+from server.runs.run.run import Run
+from server.runs.run.scenario_reader import read_given, read_scenario
+from server.runs.run.scenario_writer import write_scenario
+from server.runs.sharing.links import read_link, shared_run, write_link
+from server.simulator.cluster.commands import CommandRefused
 from tests.support.given_logs import FIGURE_7
 
 

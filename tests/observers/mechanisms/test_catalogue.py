@@ -5,8 +5,8 @@ import re
 import pytest
 
 from server import Cluster
-from server.mechanisms.catalogue import CATALOGUE
-from server.rooms.catalogue import ours
+from server.observers.mechanisms.catalogue import CATALOGUE
+from server.teaching.rooms.catalogue import ours
 from tests.support.mechanism_examples import EXAMPLES, MOMENTS
 
 

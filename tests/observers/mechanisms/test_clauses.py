@@ -4,14 +4,14 @@ from copy import copy
 
 import pytest
 
-from server.account.rules import StreamingRules
-from server.account.timeline import Timeline
-from server.mechanisms import gaps, leaders
-from server.mechanisms.clauses import KINDS
-from server.mechanisms.context import Context
-from server.playground.cures import find_cure
-from server.why import outcomes
-from server.why.explanation import WhyQuestion, explain
+from server.observers.analysis.rules import StreamingRules
+from server.observers.analysis.timeline import Timeline
+from server.observers.mechanisms import gaps, leaders
+from server.observers.mechanisms.clauses import KINDS
+from server.observers.mechanisms.context import Context
+from server.runs.playground.cures import find_cure
+from server.runs.why import outcomes
+from server.runs.why.explanation import WhyQuestion, explain
 from server.work import finish
 from tests.support.clauses import CHECKS, false_explanations
 from tests.support.mechanism_examples import EXAMPLES, scripted

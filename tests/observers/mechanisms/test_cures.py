@@ -1,7 +1,7 @@
 """The card tells the mechanism of its result, and cures that."""
 
-from server.playground.cures import find_cure
-from server.playground.repairs import find_repair
+from server.runs.playground.cures import find_cure
+from server.runs.playground.repairs import find_repair
 from server.work import finish
 from tests.support.walks import played
 

@@ -2,10 +2,10 @@
 
 import pytest
 
-from server.cluster import events
-from server.rooms.catalogue import ours
-from server.why import outcomes
-from server.why.explanation import WhyQuestion, explain
+from server.runs.why import outcomes
+from server.runs.why.explanation import WhyQuestion, explain
+from server.simulator.cluster import events
+from server.teaching.rooms.catalogue import ours
 from server.work import finish
 from tests.support.clauses import false_clauses
 from tests.support.lesson_moments import after_act

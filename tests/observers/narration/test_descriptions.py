@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import pytest
 
-from server.cluster import Settings, Simulation
-from server.cluster.commands import TimeOut
-from server.cluster.events import EVENT_TYPES, Remark
-from server.explore import POLICIES, play_seed
-from server.narration import describe
-from server.narration.descriptions import _SENTENCES
-from server.run.run import Run
+from server.observers.narration import describe
+from server.observers.narration.descriptions import _SENTENCES
+from server.runs.explore import POLICIES, play_seed
+from server.runs.run.run import Run
+from server.simulator.cluster import Settings, Simulation
+from server.simulator.cluster.commands import TimeOut
+from server.simulator.cluster.events import EVENT_TYPES, Remark
 from tests.support.runs import play
 
 

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import re
 
-from server.cluster import events
-from server.cluster.phrases import duration
-from server.guarantees import Judges
-from server.narration import Narrator, Telling
-from server.narration.words import counted, listed
+from server.observers.guarantees import Judges
+from server.observers.narration import Narrator, Telling
+from server.observers.narration.words import counted, listed
+from server.simulator.cluster import events
+from server.simulator.cluster.phrases import duration
 from tests.support.narrated_cluster import SECOND, Story
 
 # --- one write, from request to commit -----------------------------------------------------------

@@ -6,11 +6,11 @@ from random import Random
 
 import pytest
 
-from server.cluster import events
-from server.cluster.commands import CommandRefused
-from server.guarantees import Judges
-from server.narration import Narrator
-from server.narration.environment import TELLERS as SURROUNDINGS
+from server.observers.guarantees import Judges
+from server.observers.narration import Narrator
+from server.observers.narration.environment import TELLERS as SURROUNDINGS
+from server.simulator.cluster import events
+from server.simulator.cluster.commands import CommandRefused
 from tests.support.narrated_cluster import SECOND, Story
 
 pytestmark = pytest.mark.slow

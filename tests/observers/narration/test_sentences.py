@@ -13,9 +13,12 @@ from unittest.mock import patch
 
 import pytest
 
-from server.cluster import commands, phrases
-from server.cluster.commands import CommandRefused
-from server.cluster.phrases import (
+from server.observers.narration import describe
+from server.runs.run.run import Run
+from server.runs.run.scenario_reader import read_scenario
+from server.simulator.cluster import commands, phrases
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.phrases import (
     DATA,
     RESERVED,
     assignment,
@@ -25,11 +28,8 @@ from server.cluster.phrases import (
     mention,
     outside_data,
 )
-from server.lessons.measured import filled
-from server.narration import describe
-from server.run.run import Run
-from server.run.scenario_reader import read_scenario
-from server.systems import SYSTEMS
+from server.simulator.systems import SYSTEMS
+from server.teaching.lessons.measured import filled
 from tests.support import runs, tiers
 from tests.support.awkward_texts import KEYS, VALUES
 from tests.support.serving import ROOT
@@ -103,7 +103,9 @@ def test_keys_and_values_are_told_as_they_were_typed(system: str, seed: int) -> 
     draw = Random(f"{system}/{seed}")
     awkward = (*draw.sample(KEYS, 2), *draw.sample(VALUES, 3))
     typed = dict(zip(PLAIN, awkward, strict=True))
-    with patch("server.narration.words.CHARACTERS_MAX", 10_000):  # Or a longer value drops a sentence.
+    with patch(
+        "server.observers.narration.words.CHARACTERS_MAX", 10_000
+    ):  # Or a longer value drops a sentence.
         plain, told = (everything_said(played(system, seed, texts)) for texts in (PLAIN, awkward))
     expected = [re.sub("[kv]q[123]", lambda found: typed[found[0]], each) for each in plain]
     assert sum(map(str.__ne__, plain, expected)) > 50

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from server.run.run import Run
-from server.run.run_files import load_scenario
+from server.runs.run.run import Run
+from server.runs.run.run_files import load_scenario
 from tests.support.serving import ROOT
 
 SCENES = ROOT / "lessons" / "scenes"

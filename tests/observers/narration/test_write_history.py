@@ -6,9 +6,9 @@ from typing import Any
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.run.run import Run
-from server.run.run_files import load_scenario
+from server.runs.run.run import Run
+from server.runs.run.run_files import load_scenario
+from server.simulator.cluster.commands import CommandRefused
 from tests.support.serving import ROOT
 
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from copy import deepcopy
 from typing import Any
 
-from server.run.run import Run
-from server.view.abridged import abridged
+from server.observers.view.abridged import abridged
+from server.runs.run.run import Run
 
 
 def replicas(state: Any) -> list[Any]:

@@ -2,10 +2,10 @@
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.run.run import Run
-from server.run.scenario_reader import read_scenario
-from server.schema import ClusterState
+from server.observers.schema import ClusterState
+from server.runs.run.run import Run
+from server.runs.run.scenario_reader import read_scenario
+from server.simulator.cluster.commands import CommandRefused
 from tests.support.runs import play
 from tests.support.wire_types import misfits
 

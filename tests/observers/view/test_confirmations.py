@@ -2,8 +2,8 @@
 
 import pytest
 
-from server.cluster.settings import SECOND
-from server.run.run import Run
+from server.runs.run.run import Run
+from server.simulator.cluster.settings import SECOND
 
 
 @pytest.mark.parametrize("is_drawn", [True, False])

@@ -7,9 +7,9 @@ from statistics import median_low
 
 import pytest
 
-from server.run.run import Run
-from server.run.scenario_reader import read_settings
-from server.view import costs as recorder
+from server.observers.view import costs as recorder
+from server.runs.run.run import Run
+from server.runs.run.scenario_reader import read_settings
 from tests.support import tiers
 from tests.support.traffic import SECOND, play
 

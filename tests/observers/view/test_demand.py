@@ -6,9 +6,9 @@ from typing import Any
 
 import pytest
 
-from server.run.run import Run
-from server.systems import SYSTEMS
-from server.view.demand import SETTLING_US
+from server.observers.view.demand import SETTLING_US
+from server.runs.run.run import Run
+from server.simulator.systems import SYSTEMS
 from tests.support import tiers
 from tests.support.shards import QUICK, played
 

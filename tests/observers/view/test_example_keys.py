@@ -2,8 +2,8 @@
 
 import pytest
 
-from server.cluster.shards.routing import Routing
-from server.view.shards import example_keys
+from server.observers.view.shards import example_keys
+from server.simulator.cluster.shards.routing import Routing
 
 
 @pytest.mark.parametrize("sharding", ["hash", "range", "consistent"])

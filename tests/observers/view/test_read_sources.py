@@ -5,9 +5,9 @@ from random import Random
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.cluster.protocols.leader import Leader
-from server.cluster.protocols.votes.leader import RaftLeader
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.protocols.leader import Leader
+from server.simulator.cluster.protocols.votes.leader import RaftLeader
 from tests.support import tiers
 from tests.support.reads import misread, shown_values
 from tests.support.walks import CLUSTERS, PRESSES, _press, new_run, played

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from server.cluster import events
-from server.run.run import Run
+from server.runs.run.run import Run
+from server.simulator.cluster import events
 
 
 def test_the_counts_agree_with_the_events_and_cost_one_patch_each() -> None:

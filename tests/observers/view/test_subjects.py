@@ -9,10 +9,10 @@ from typing import Any
 import pytest
 import yaml
 
-from server.cluster.commands import CommandRefused
-from server.cluster.protocols.primary.agents.watchdog import Watchdog
-from server.run.run import Run
-from server.run.scenario_reader import read_scenario
+from server.runs.run.run import Run
+from server.runs.run.scenario_reader import read_scenario
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.protocols.primary.agents.watchdog import Watchdog
 from tests.support.streaming import played
 
 FAULTS = ("kill {}", "restart {}", "pause {}", "resume {}", "cut {} A", "heal", "write x 1", "write y 2")

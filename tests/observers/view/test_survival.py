@@ -4,9 +4,9 @@ from random import Random
 
 import pytest
 
-from server.lessons.plan import plan_of
-from server.rooms.catalogue import ours
-from server.run.start import Start
+from server.runs.run.start import Start
+from server.teaching.lessons.plan import plan_of
+from server.teaching.rooms.catalogue import ours
 from tests.support import tiers
 from tests.support.walks import CLUSTERS, new_run, played, statements
 

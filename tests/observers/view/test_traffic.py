@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
-from server.run.run import Run
-from server.view.traffic import SAMPLE_US, SAMPLES_SHOWN
+from server.observers.view.traffic import SAMPLE_US, SAMPLES_SHOWN
+from server.runs.run.run import Run
 from tests.support.load_scripts import played
 
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from server.view.waiting import WATCHED_MAX
+from server.observers.view.waiting import WATCHED_MAX
 from tests.support.walks import BASIC_RAFT, played
 
 B_UNHEARD = {"more": 1, "nodes": ["B"], "troubles": {"B": "cut off"}}

@@ -13,18 +13,18 @@ from typing import Any, ClassVar
 
 import yaml
 
-from server.configurations import answers
-from server.configurations.formats import FORMATS
-from server.configurations.procedures import kafka, missing_procedures
-from server.configurations.procedures.procedure import RESTORE_FILE, Procedure, ProcedureStep, StepPlace
-from server.configurations.servers import kafka as kafka_reader
-from server.real import mariadb, mysql
-from server.real.binlog import OPTIONS
-from server.real.drivers import driver
-from server.real.kafka.driver import CONTROLLER
-from server.real.problems import PATIENCE_SECONDS, comes_true, wait_for
-from server.real.programs import cache_folder
-from tests.configurations.reading import setup_of
+from server.hosts.real_servers import mariadb, mysql
+from server.hosts.real_servers.binlog import OPTIONS
+from server.hosts.real_servers.drivers import driver
+from server.hosts.real_servers.kafka.driver import CONTROLLER
+from server.hosts.real_servers.problems import PATIENCE_SECONDS, comes_true, wait_for
+from server.hosts.real_servers.programs import cache_folder
+from server.runs.configurations import answers
+from server.runs.configurations.formats import FORMATS
+from server.runs.configurations.procedures import kafka, missing_procedures
+from server.runs.configurations.procedures.procedure import RESTORE_FILE, Procedure, ProcedureStep, StepPlace
+from server.runs.configurations.servers import kafka as kafka_reader
+from tests.runs.configurations.reading import setup_of
 from tests.support.real_servers import tell
 
 NODES = {StepPlace.ALL: "ABC", StepPlace.FOLLOWERS: "BC"}

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from server.configurations.setup import FileSetup, LineRemark, read_setup
-from server.files.text import UnreadableFile
+from server.runs.configurations.setup import FileSetup, LineRemark, read_setup
+from server.simulator.files.text import UnreadableFile
 from server.work import finish
 
 

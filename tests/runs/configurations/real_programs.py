@@ -10,10 +10,10 @@ import sys
 from collections.abc import Sequence
 from pathlib import Path
 
-from server.configurations.finding import find
-from server.configurations.meaning import Meaning
-from server.configurations.pasted import read_pasted
-from server.files.text import UnreadableFile
+from server.runs.configurations.finding import find
+from server.runs.configurations.meaning import Meaning
+from server.runs.configurations.pasted import read_pasted
+from server.simulator.files.text import UnreadableFile
 from server.work import finish
 
 REFUSED = "refused"

@@ -5,10 +5,10 @@ import signal
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 
-from server.configurations.procedures import kafka, patroni, postgresql, rehearsal
-from server.configurations.procedures.procedure import StepPlace
-from server.real.problems import PATIENCE_SECONDS, comes_true, wait_for
-from tests.configurations.operators import ManagedOperator
+from server.hosts.real_servers.problems import PATIENCE_SECONDS, comes_true, wait_for
+from server.runs.configurations.procedures import kafka, patroni, postgresql, rehearsal
+from server.runs.configurations.procedures.procedure import StepPlace
+from tests.runs.configurations.operators import ManagedOperator
 from tests.support.real_servers import answer, tell
 
 

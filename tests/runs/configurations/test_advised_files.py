@@ -9,11 +9,11 @@ from random import Random
 import pytest
 import yaml
 
-from server.configurations import answers, changes
-from server.configurations.procedures import missing_procedures
-from server.configurations.procedures.procedure import StepPlace
-from tests.configurations.operators import merged, with_lines
-from tests.configurations.reading import setup_of
+from server.runs.configurations import answers, changes
+from server.runs.configurations.procedures import missing_procedures
+from server.runs.configurations.procedures.procedure import StepPlace
+from tests.runs.configurations.operators import merged, with_lines
+from tests.runs.configurations.reading import setup_of
 
 
 def semi_sync(leader, follower):

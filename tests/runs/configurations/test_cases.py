@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from server.configurations.examples import EXAMPLES
-from server.configurations.formats import FORMATS
-from tests.configurations.reading import check, setup_of
+from server.runs.configurations.examples import EXAMPLES
+from server.runs.configurations.formats import FORMATS
+from tests.runs.configurations.reading import check, setup_of
 
 FOLDER = Path(__file__).with_name("cases")
 SEMI_SYNC = "rpl_semi_sync_source_enabled=ON; rpl_semi_sync_source_timeout=3600000"

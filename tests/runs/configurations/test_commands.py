@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from server.configurations.formats import FORMATS
-from server.configurations.procedures import procedures_for
-from server.configurations.spelling import spell
-from tests.configurations.reading import check, chosen, setup_of
+from server.runs.configurations.formats import FORMATS
+from server.runs.configurations.procedures import procedures_for
+from server.runs.configurations.spelling import spell
+from tests.runs.configurations.reading import check, chosen, setup_of
 
 WAITS = "synchronous_standby_names = 'ANY 1 (s1, s2)'\n"
 APPLIES = f"{WAITS}synchronous_commit = remote_apply"

@@ -7,10 +7,10 @@ import re
 
 import pytest
 
-from server.configurations import answers, hazards
-from server.real.problems import comes_true, wait_for
+from server.hosts.real_servers.problems import comes_true, wait_for
+from server.runs.configurations import answers, hazards
 from server.work import finish
-from tests.configurations.reading import check, setup_of
+from tests.runs.configurations.reading import check, setup_of
 from tests.support.real_servers import installed, tell
 
 WATCHED = "sentinel monitor m 10.0.0.1 6379 2\n"

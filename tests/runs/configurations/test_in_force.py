@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.configurations.reading import check, chosen, setup_of
+from tests.runs.configurations.reading import check, chosen, setup_of
 
 MINIMUM, UNCLEAN = "min.insync.replicas", "unclean.leader.election.enable"
 TWO_OF_THREE = f"default.replication.factor=3\n{MINIMUM}=2\n"

@@ -13,12 +13,12 @@ from typing import Any
 import pytest
 import yaml
 
-from server.configurations.formats import FORMATS
-from server.configurations.procedures import patroni, postgresql, procedures_for
-from server.configurations.procedures.procedure import RESTORE_FILE, Procedure
-from server.real.problems import PATIENCE_SECONDS, NotInstalled, comes_true, wait_for
-from tests.configurations.operators import OPERATORS, KafkaOperator, Operator
-from tests.configurations.rehearsing import Rehearsal
+from server.hosts.real_servers.problems import PATIENCE_SECONDS, NotInstalled, comes_true, wait_for
+from server.runs.configurations.formats import FORMATS
+from server.runs.configurations.procedures import patroni, postgresql, procedures_for
+from server.runs.configurations.procedures.procedure import RESTORE_FILE, Procedure
+from tests.runs.configurations.operators import OPERATORS, KafkaOperator, Operator
+from tests.runs.configurations.rehearsing import Rehearsal
 from tests.support.real_servers import answer, tell
 
 DATA = {"apples": "3", "pears": "5"}

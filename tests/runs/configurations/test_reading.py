@@ -8,13 +8,13 @@ from typing import Any
 
 import pytest
 
-from server.configurations import answers
-from server.files.text import FILE_BYTES_MAX
-from server.sharing.links import read_link
-from server.systems import SYSTEMS
+from server.runs.configurations import answers
+from server.runs.sharing.links import read_link
+from server.simulator.files.text import FILE_BYTES_MAX
+from server.simulator.systems import SYSTEMS
 from server.work import finish
-from tests.configurations.files import ALL, KAFKA, MARIADB, MYSQL, PATRONI, POSTGRESQL, SECRET
-from tests.configurations.reading import setup_of
+from tests.runs.configurations.files import ALL, KAFKA, MARIADB, MYSQL, PATRONI, POSTGRESQL, SECRET
+from tests.runs.configurations.reading import setup_of
 
 
 def read(text: str | bytes, kind: str = "") -> dict[str, Any]:

@@ -8,12 +8,12 @@ from pathlib import Path
 
 import pytest
 
-from server.configurations.servers import patroni, postgresql
-from server.real.drivers import driver
-from server.real.problems import NotInstalled
-from server.real.programs import find_program, program_version
-from server.systems import SYSTEMS
-from tests.configurations.real_programs import REFUSED, ask_options, ask_patroni, ask_postgresql, ours
+from server.hosts.real_servers.drivers import driver
+from server.hosts.real_servers.problems import NotInstalled
+from server.hosts.real_servers.programs import find_program, program_version
+from server.runs.configurations.servers import patroni, postgresql
+from server.simulator.systems import SYSTEMS
+from tests.runs.configurations.real_programs import REFUSED, ask_options, ask_patroni, ask_postgresql, ours
 from tests.support import tiers
 
 SHARES = 8

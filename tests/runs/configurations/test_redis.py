@@ -9,19 +9,19 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from server.configurations import answers
-from server.configurations.servers import redis
-from server.configurations.verdict import play_row
-from server.explore.ordinary_faults import FAULTS
-from server.real.problems import ServerProblem
-from server.real.scratch import Scratch
+from server.hosts.real_servers.problems import ServerProblem
+from server.hosts.real_servers.scratch import Scratch
+from server.runs.configurations import answers
+from server.runs.configurations.servers import redis
+from server.runs.configurations.verdict import play_row
+from server.runs.explore.ordinary_faults import FAULTS
 from server.work import finish
-from tests.configurations.reading import check, setup_of
-from tests.configurations.real_programs import REFUSED, ours
+from tests.runs.configurations.reading import check, setup_of
+from tests.runs.configurations.real_programs import REFUSED, ours
 from tests.support.real_servers import installed
 
 if TYPE_CHECKING:
-    from server.real.redis import RedisCluster
+    from server.hosts.real_servers.redis import RedisCluster
 
 SECRET = "passw0rd"
 """`check` looks for this in every result."""

@@ -6,11 +6,11 @@ from typing import Any
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.configurations import answers
-from server.explore import losses
-from server.run.run import Run
-from server.sharing import exchange, links
+from server.runs.configurations import answers
+from server.runs.explore import losses
+from server.runs.run.run import Run
+from server.runs.sharing import exchange, links
+from server.simulator.cluster.commands import CommandRefused
 from server.work import finish
 from tests.support import tiers
 

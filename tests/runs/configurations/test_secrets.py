@@ -7,11 +7,11 @@ import random
 import re
 import string
 
-from server.configurations import answers
-from server.configurations.examples import EXAMPLES
-from server.configurations.formats import FORMATS
+from server.runs.configurations import answers
+from server.runs.configurations.examples import EXAMPLES
+from server.runs.configurations.formats import FORMATS
 from server.work import finish
-from tests.configurations.files import ALL, SECRET, WRAPPED
+from tests.runs.configurations.files import ALL, SECRET, WRAPPED
 from tests.support import tiers
 
 FILES = [*ALL, *(text for text, _, _ in WRAPPED.values()), *EXAMPLES.values()]

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from server.configurations import answers
-from server.sharing import exchange, links
+from server.runs.configurations import answers
+from server.runs.sharing import exchange, links
 from server.work import finish
 
 

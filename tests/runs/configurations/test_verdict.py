@@ -11,16 +11,16 @@ from urllib.parse import parse_qsl
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.configurations import answers, changes, verdict
-from server.configurations.examples import EXAMPLES
-from server.configurations.procedures.postgresql import COMMIT
-from server.configurations.procedures.procedure import Edit
-from server.configurations.setup import read_setup
-from server.explore import losses
-from server.explore.ordinary_faults import FAULTS, FaultAttempt, Flow, attempts
-from server.run.run import Run
-from server.sharing import exchange, links
+from server.runs.configurations import answers, changes, verdict
+from server.runs.configurations.examples import EXAMPLES
+from server.runs.configurations.procedures.postgresql import COMMIT
+from server.runs.configurations.procedures.procedure import Edit
+from server.runs.configurations.setup import read_setup
+from server.runs.explore import losses
+from server.runs.explore.ordinary_faults import FAULTS, FaultAttempt, Flow, attempts
+from server.runs.run.run import Run
+from server.runs.sharing import exchange, links
+from server.simulator.cluster.commands import CommandRefused
 from server.work import finish
 from tests.support import tiers
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from tests.configurations.files import WRAPPED
-from tests.configurations.reading import check, chosen, setup_of
+from tests.runs.configurations.files import WRAPPED
+from tests.runs.configurations.reading import check, chosen, setup_of
 
 KAFKA = "services:\n  broker:\n    image: {}\n    scale: 3\n    environment:\n      {}"
 THREE = "KAFKA_DEFAULT_REPLICATION_FACTOR: 3"

@@ -8,10 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from server.cluster import Settings, commands
-from server.cluster.protocols.votes.replica import RaftReplica
-from server.cluster.settings import SAFETY_SWITCHES, SETTINGS
-from server.explore import (
+from server.runs.explore import (
     POLICIES,
     PROMISES,
     ROWS,
@@ -22,10 +19,13 @@ from server.explore import (
     shrink,
     write_counterexample,
 )
-from server.explore.case import Case
-from server.explore.report import BAD_USE, BROKEN
-from server.explore.trial import STILL_MAX, Move, Trial
-from server.run.outcome import run_file
+from server.runs.explore.case import Case
+from server.runs.explore.report import BAD_USE, BROKEN
+from server.runs.explore.trial import STILL_MAX, Move, Trial
+from server.runs.run.outcome import run_file
+from server.simulator.cluster import Settings, commands
+from server.simulator.cluster.protocols.votes.replica import RaftReplica
+from server.simulator.cluster.settings import SAFETY_SWITCHES, SETTINGS
 from tests.support import tiers
 
 pytestmark = pytest.mark.slow

@@ -10,14 +10,8 @@ from typing import Any
 import pytest
 
 from server.__main__ import main as command_line
-from server.cluster import Settings, commands, events
-from server.cluster.families import FAMILIES
-from server.cluster.protocols.primary.binlog.messages import RowChange
-from server.cluster.protocols.primary.binlog.relay import RelayFollower
-from server.cluster.protocols.primary.binlog.source import BinlogSource
-from server.cluster.shards.placement import Placement
-from server.cluster.shards.resharding import KeyMove, Router
-from server.explore import (
+from server.observers.language import parse, print_command
+from server.runs.explore import (
     Case,
     Played,
     is_reproduced,
@@ -28,10 +22,16 @@ from server.explore import (
     shrink,
     write_counterexample,
 )
-from server.explore.families import PROFILES, PROMISES
-from server.explore.report import ALL_HELD, BAD_USE, BROKEN
-from server.explore.trial import Trial
-from server.language import parse, print_command
+from server.runs.explore.families import PROFILES, PROMISES
+from server.runs.explore.report import ALL_HELD, BAD_USE, BROKEN
+from server.runs.explore.trial import Trial
+from server.simulator.cluster import Settings, commands, events
+from server.simulator.cluster.families import FAMILIES
+from server.simulator.cluster.protocols.primary.binlog.messages import RowChange
+from server.simulator.cluster.protocols.primary.binlog.relay import RelayFollower
+from server.simulator.cluster.protocols.primary.binlog.source import BinlogSource
+from server.simulator.cluster.shards.placement import Placement
+from server.simulator.cluster.shards.resharding import KeyMove, Router
 from tests.support import tiers
 
 pytestmark = pytest.mark.slow

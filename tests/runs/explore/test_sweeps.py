@@ -9,13 +9,13 @@ from pathlib import Path
 import pytest
 
 from server.__main__ import delegate, parser
-from server.cluster.commands import CommandRefused
-from server.explore.sweeps import results
-from server.explore.sweeps.command import play_one
-from server.explore.sweeps.metrics import MeasuredRun, Sample
-from server.explore.sweeps.sweep import read_sweep
-from server.run.run import Run
-from server.run.scenario_reader import read_scenario
+from server.runs.explore.sweeps import results
+from server.runs.explore.sweeps.command import play_one
+from server.runs.explore.sweeps.metrics import MeasuredRun, Sample
+from server.runs.explore.sweeps.sweep import read_sweep
+from server.runs.run.run import Run
+from server.runs.run.scenario_reader import read_scenario
+from server.simulator.cluster.commands import CommandRefused
 from server.work import finish
 
 SMALL = "vary: {nodes: [2, 3]}\nseeds: 2\nscript: [load writes 5/s, wait 2s, %s]"

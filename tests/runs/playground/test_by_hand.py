@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from server.rooms.catalogue import ours
-from server.rooms.first_runs import new_playground
-from server.run.start import CALM, Start
-from server.systems import SYSTEMS
+from server.runs.run.start import CALM, Start
+from server.simulator.systems import SYSTEMS
+from server.teaching.rooms.catalogue import ours
+from server.teaching.rooms.first_runs import new_playground
 from tests.support import tiers
 from tests.support.playground import Player
 

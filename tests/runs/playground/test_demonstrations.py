@@ -2,10 +2,10 @@
 
 import pytest
 
-from server.playground.cures import find_cure
-from server.playground.repairs import find_repair
-from server.rooms.catalogue import ours
-from server.run.start import CALM, Start
+from server.runs.playground.cures import find_cure
+from server.runs.playground.repairs import find_repair
+from server.runs.run.start import CALM, Start
+from server.teaching.rooms.catalogue import ours
 from server.work import finish
 from tests.support import tiers
 from tests.support.playground import Player

@@ -8,17 +8,17 @@ from statistics import median_low
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.playground import every_mode
-from server.playground.every_mode import EveryMode, ModeRow
-from server.playground.mode_verdict import summary
-from server.run.run import Run
-from server.run.scenario_reader import read_scenario
-from server.schema import CostsState
-from server.sharing import links
-from server.systems.versions import VERSION
-from server.view import costs
-from server.view.costs import Period
+from server.observers.schema import CostsState
+from server.observers.view import costs
+from server.observers.view.costs import Period
+from server.runs.playground import every_mode
+from server.runs.playground.every_mode import EveryMode, ModeRow
+from server.runs.playground.mode_verdict import summary
+from server.runs.run.run import Run
+from server.runs.run.scenario_reader import read_scenario
+from server.runs.sharing import links
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.systems.versions import VERSION
 from server.work import finish
 
 STORY = (

@@ -9,7 +9,7 @@ from itertools import groupby, islice
 
 import pytest
 
-from server.playground.recipes import VARIANTS
+from server.runs.playground.recipes import VARIANTS
 from tests.support import walks
 from tests.support.film import READERS, Film, develop, every, filmed, sample, transcript
 from tests.support.presses import SETUPS

@@ -5,9 +5,9 @@ from functools import cache
 
 import pytest
 
-from server.playground.mode_table import RowPlay, table_of, tables
-from server.systems import TEXTBOOK
-from server.systems.modes import MODES
+from server.runs.playground.mode_table import RowPlay, table_of, tables
+from server.simulator.systems import TEXTBOOK
+from server.simulator.systems.modes import MODES
 from server.work import finish
 
 NO_MORE, FRESH = "Kept: but without A, no more OKs", "Fresh: only because C applies it at once"

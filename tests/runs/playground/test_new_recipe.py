@@ -5,9 +5,9 @@ from pathlib import Path
 
 import pytest
 
-from server.lectures.slides import Decks, Item
-from server.playground import recipes
-from server.rooms.catalogue import ours
+from server.runs.playground import recipes
+from server.teaching.lectures.slides import Decks, Item
+from server.teaching.rooms.catalogue import ours
 from server.work import finish
 from tests.support.playground import Player, follow_recipe, link_of, opened
 from tests.support.slides import walked

@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from server.why.explanation import WhyQuestion, explain
+from server.runs.why.explanation import WhyQuestion, explain
 from server.work import finish
 from tests.support.mechanism_examples import scripted
 

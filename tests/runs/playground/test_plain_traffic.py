@@ -2,8 +2,8 @@
 
 import pytest
 
-from server.playground.recipes import recipe_named
-from server.sharing import links
+from server.runs.playground.recipes import recipe_named
+from server.runs.sharing import links
 from tests.support.playground import Player
 from tests.support.traffic import SECOND, play
 

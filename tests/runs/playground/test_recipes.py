@@ -6,12 +6,12 @@ import re
 
 import pytest
 
-from server.playground.recipes import RECIPES, VARIANTS, recipe_named
-from server.rooms.catalogue import ours
-from server.rooms.registry import Rooms
-from server.rooms.requests import PressRequest
-from server.schema import ClusterState
-from server.systems import SYSTEMS
+from server.observers.schema import ClusterState
+from server.runs.playground.recipes import RECIPES, VARIANTS, recipe_named
+from server.simulator.systems import SYSTEMS
+from server.teaching.rooms.catalogue import ours
+from server.teaching.rooms.registry import Rooms
+from server.teaching.rooms.requests import PressRequest
 from server.work import finish
 from tests.support import tiers
 from tests.support.playground import Player, follow_recipe, link_of, opened

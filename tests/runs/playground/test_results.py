@@ -10,14 +10,14 @@ from typing import Any
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.guarantees import Judges
-from server.playground import cures, promises
-from server.playground.play import PlaygroundRun
-from server.rooms.catalogue import ours
-from server.run.start import Start
-from server.sharing import exchange
-from server.systems import SYSTEMS
+from server.observers.guarantees import Judges
+from server.runs.playground import cures, promises
+from server.runs.playground.play import PlaygroundRun
+from server.runs.run.start import Start
+from server.runs.sharing import exchange
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.systems import SYSTEMS
+from server.teaching.rooms.catalogue import ours
 from server.work import finish
 from tests.support import tiers, walks
 from tests.support.playground import Player
@@ -300,7 +300,7 @@ def test_the_search_pauses_often_and_gives_up_on_a_long_run(monkeypatch: pytest.
     run, result = cures.find_result(player.run, player.state["result"]["id"])
     assert sum(1 for _ in cures.find_cure(run, result)) > 10
     with monkeypatch.context() as patch:  # If the original runs out, no setting has been ruled out.
-        patch.setattr("server.run.retiming.EVENTS_MAX", 1)
+        patch.setattr("server.runs.run.retiming.EVENTS_MAX", 1)
         assert finish(cures.find_cure(run, result)) == cures.Cure(cures.TOO_LONG)
     monkeypatch.setattr(cures, "EVENTS_MAX", result.sequence - 1)
     assert finish(cures.find_cure(run, result)) == cures.Cure(cures.TOO_LONG)

@@ -4,8 +4,8 @@ from collections import Counter
 
 import pytest
 
-from server.cluster import events
-from server.playground.recipes import PAGE_RECIPES
+from server.runs.playground.recipes import PAGE_RECIPES
+from server.simulator.cluster import events
 from tests.support import tiers
 from tests.support.playground import Player
 from tests.support.traffic import play, playground, sharing_commands

@@ -7,11 +7,11 @@ from itertools import groupby
 
 import pytest
 
-from server.playground.play import PlaygroundRun, RecipeRun
-from server.rooms.catalogue import ours
-from server.rooms.first_runs import new_playground
-from server.run.start import CALM, Start
-from server.why.explanation import WhyQuestion, explain
+from server.runs.playground.play import PlaygroundRun, RecipeRun
+from server.runs.run.start import CALM, Start
+from server.runs.why.explanation import WhyQuestion, explain
+from server.teaching.rooms.catalogue import ours
+from server.teaching.rooms.first_runs import new_playground
 from server.work import finish
 from tests.support import tiers
 from tests.support.walks import BASIC_RAFT, new_run, played, said

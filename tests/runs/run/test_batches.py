@@ -8,15 +8,15 @@ from typing import Any
 
 import pytest
 
-from server.cluster.event_log import ROUTINE
-from server.cluster.families import FAMILIES
-from server.cluster.settings import SECOND
-from server.guarantees.judges import _HANDLERS
-from server.narration.narrator import _tellers
-from server.playground.play import PlaygroundRun
-from server.run.pipeline import IN_TRANSIT
-from server.run.run import BATCH_STEPS, STRIDE_US, Run
-from server.run.scenario_reader import read_scenario
+from server.observers.guarantees.judges import _HANDLERS
+from server.observers.narration.narrator import _tellers
+from server.runs.playground.play import PlaygroundRun
+from server.runs.run.pipeline import IN_TRANSIT
+from server.runs.run.run import BATCH_STEPS, STRIDE_US, Run
+from server.runs.run.scenario_reader import read_scenario
+from server.simulator.cluster.event_log import ROUTINE
+from server.simulator.cluster.families import FAMILIES
+from server.simulator.cluster.settings import SECOND
 
 SCENARIO = read_scenario(
     """

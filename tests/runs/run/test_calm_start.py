@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from server.captions.cues import cue_at
-from server.language.facts import replicas_of
-from server.rooms.catalogue import ours
-from server.sharing import exchange
+from server.observers.captions.cues import cue_at
+from server.observers.language.facts import replicas_of
+from server.runs.sharing import exchange
+from server.teaching.rooms.catalogue import ours
 from tests.support.calm_start import EACH_SYSTEM, Settings, calm
 
 

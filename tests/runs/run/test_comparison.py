@@ -8,14 +8,14 @@ from typing import Any
 
 import pytest
 
-from server.api.messages import read_request
-from server.cluster.commands import CommandRefused
-from server.rooms.catalogue import ours
-from server.rooms.registry import Rooms
-from server.rooms.requests import RestartRequest
-from server.run.comparison import Lanes
-from server.run.start import Start
-from server.web.stores.store import Store
+from server.hosts.api.messages import read_request
+from server.hosts.web.stores.store import Store
+from server.runs.run.comparison import Lanes
+from server.runs.run.start import Start
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms.catalogue import ours
+from server.teaching.rooms.registry import Rooms
+from server.teaching.rooms.requests import RestartRequest
 from server.work import finish
 from tests.support import tiers
 from tests.support.comparison import THREE, lanes
@@ -191,7 +191,7 @@ def test_why_is_told_within_the_lane() -> None:
 
 def test_a_comparison_is_branched_and_comes_back_after_a_restart(tmp_path: Any) -> None:
     """A comparison can be branched, and is restored after the server restarts."""
-    from server.rooms.requests import BranchRequest
+    from server.teaching.rooms.requests import BranchRequest
 
     harness = Harness(Rooms(ours(), Store(tmp_path), FakeClock()), FakeClock())
     harness.clock = harness.rooms._clock  # type: ignore[assignment]

@@ -10,14 +10,14 @@ from typing import Any
 
 import pytest
 
-from server.cluster.commands import AddNode, CommandRefused, Kill
-from server.cluster.events import LeaderLearned
-from server.files.text import FILE_BYTES_MAX
-from server.run.branches import TimedCommand
-from server.run.outcome import outcome_of, run_file
-from server.run.run import Run
-from server.run.run_files import load_scenario
-from server.run.scenario_reader import LINES_MAX, read_scenario
+from server.runs.run.branches import TimedCommand
+from server.runs.run.outcome import outcome_of, run_file
+from server.runs.run.run import Run
+from server.runs.run.run_files import load_scenario
+from server.runs.run.scenario_reader import LINES_MAX, read_scenario
+from server.simulator.cluster.commands import AddNode, CommandRefused, Kill
+from server.simulator.cluster.events import LeaderLearned
+from server.simulator.files.text import FILE_BYTES_MAX
 from tests.support.serving import ROOT
 
 SCENES = ROOT / "lessons" / "scenes"

@@ -8,16 +8,16 @@ from pathlib import Path
 import pytest
 
 from server import paths
-from server.cluster.commands import CommandRefused
-from server.rooms.catalogue import Catalogue, ours
-from server.rooms.checkpoints import RunCopy
-from server.rooms.first_runs import RECORDING
-from server.run.run import END_US, Run
-from server.run.run_files import read_recording
-from server.run.scenario_reader import read_scenario
-from server.run.start import Start
-from server.run.twin import Twin
-from server.sharing.exports import KINDS, export
+from server.runs.run.run import END_US, Run
+from server.runs.run.run_files import read_recording
+from server.runs.run.scenario_reader import read_scenario
+from server.runs.run.start import Start
+from server.runs.run.twin import Twin
+from server.runs.sharing.exports import KINDS, export
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms.catalogue import Catalogue, ours
+from server.teaching.rooms.checkpoints import RunCopy
+from server.teaching.rooms.first_runs import RECORDING
 from tests.support import small_lesson
 
 TEXT = (paths.folder("lessons") / "recordings" / f"{RECORDING}.jsonl").read_text("utf-8")

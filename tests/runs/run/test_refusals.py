@@ -4,11 +4,11 @@ import io
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.language import Expect, parse, print_command
-from server.run.outcome import run_file
-from server.run.scenario_reader import read_scenario
-from server.run.scenario_writer import write_scenario
+from server.observers.language import Expect, parse, print_command
+from server.runs.run.outcome import run_file
+from server.runs.run.scenario_reader import read_scenario
+from server.runs.run.scenario_writer import write_scenario
+from server.simulator.cluster.commands import CommandRefused
 
 
 @pytest.mark.parametrize(

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from server.cluster import CommandRefused, Simulation, events
-from server.language import complete, parse, print_command
-from server.run.run import Run
-from server.schema import ClusterState
-from server.sharing.links import read_link, scenario_of, shared_run, write_link
-from server.systems import SYSTEMS
+from server.observers.language import complete, parse, print_command
+from server.observers.schema import ClusterState
+from server.runs.run.run import Run
+from server.runs.sharing.links import read_link, scenario_of, shared_run, write_link
+from server.simulator.cluster import CommandRefused, Simulation, events
+from server.simulator.systems import SYSTEMS
 from tests.support.driving import happened
 from tests.support.runs import play, played_out, sentences
 from tests.support.wire_types import misfits

@@ -9,18 +9,18 @@ from typing import Any
 
 import pytest
 
-from server.language import parse_saved
-from server.lessons.blocks.block import Act
-from server.lessons.library import Library
-from server.lessons.play import LessonPlay
-from server.lessons.session import LearnerRecord
-from server.rooms.catalogue import Catalogue, ours
-from server.rooms.limits import RoomLimits
-from server.run.encoded import dumps
-from server.run.sampling import ENTRIES_DRAWN, KEYS_DRAWN
-from server.run.scenario import ScriptLine
-from server.run.start import Start
-from server.view.document import apply_patches
+from server.observers.language import parse_saved
+from server.observers.view.document import apply_patches
+from server.runs.run.encoded import dumps
+from server.runs.run.sampling import ENTRIES_DRAWN, KEYS_DRAWN
+from server.runs.run.scenario import ScriptLine
+from server.runs.run.start import Start
+from server.teaching.lessons.blocks.block import Act
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.play import LessonPlay
+from server.teaching.lessons.session import LearnerRecord
+from server.teaching.rooms.catalogue import Catalogue, ours
+from server.teaching.rooms.limits import RoomLimits
 from server.work import finish
 from tests.bench.walk import Walk
 from tests.support import small_lesson, tiers

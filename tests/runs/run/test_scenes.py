@@ -1,7 +1,7 @@
 """Tests of every scene in lessons/scenes: its expectations hold on several seeds, and its record matches.
 
-The records in tests/run/traces/<scene>.txt list each run's notable events, one per line. After a change that
-should affect them, run `python3 -m tests tests/run/test_scenes.py --rewrite` and review the diff.
+The records in tests/runs/run/traces/<scene>.txt list each run's notable events, one per line. After a change that
+should affect them, run `python3 -m tests tests/runs/run/test_scenes.py --rewrite` and review the diff.
 """
 
 from __future__ import annotations
@@ -13,11 +13,11 @@ from typing import Any
 
 import pytest
 
-from server.cluster import events
-from server.cluster.events import Event
-from server.language import print_command
-from server.run.run import Run
-from server.run.run_files import load_scenario
+from server.observers.language import print_command
+from server.runs.run.run import Run
+from server.runs.run.run_files import load_scenario
+from server.simulator.cluster import events
+from server.simulator.cluster.events import Event
 from tests.support import tiers
 from tests.support.runs import broken, played_out
 from tests.support.serving import ROOT
@@ -92,7 +92,7 @@ def test_scene_comes_true_as_on_record(path: Path, pytestconfig: pytest.Config) 
     happened = told(run)
     if pytestconfig.getoption("--rewrite"):
         record.write_text(happened, encoding="utf-8")
-    assert record.is_file(), "no record yet: python3 -m tests tests/run/test_scenes.py --rewrite"
+    assert record.is_file(), "no record yet: python3 -m tests tests/runs/run/test_scenes.py --rewrite"
     assert happened == record.read_text(encoding="utf-8")
 
 

@@ -13,13 +13,13 @@ from pathlib import Path
 import pytest
 
 from server.__main__ import main
-from server.guarantees import ledger
-from server.run import outcome, streamed_run
-from server.run.outcome import outcome_of, run_file
-from server.run.run import Run
-from server.run.run_files import load_scenario
-from server.run.scenario_reader import read_scenario
-from server.run.streamed_run import StreamedRun
+from server.observers.guarantees import ledger
+from server.runs.run import outcome, streamed_run
+from server.runs.run.outcome import outcome_of, run_file
+from server.runs.run.run import Run
+from server.runs.run.run_files import load_scenario
+from server.runs.run.scenario_reader import read_scenario
+from server.runs.run.streamed_run import StreamedRun
 from tests.bench.measure import megabytes_kept
 from tests.support.serving import ROOT
 

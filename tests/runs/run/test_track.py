@@ -11,17 +11,17 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from server.cluster import Settings
-from server.cluster.commands import Command, CommandRefused, Write
-from server.cluster.settings import SETTINGS
-from server.language import print_command
-from server.rooms.catalogue import ours
-from server.run.branches import TimedCommand
-from server.run.replay import play_again
-from server.run.run import Run
-from server.run.start import Start
-from server.run.stops import StopFrame
-from server.run.track import TrackFrame, find_write, track
+from server.observers.language import print_command
+from server.runs.run.branches import TimedCommand
+from server.runs.run.replay import play_again
+from server.runs.run.run import Run
+from server.runs.run.start import Start
+from server.runs.run.stops import StopFrame
+from server.runs.run.track import TrackFrame, find_write, track
+from server.simulator.cluster import Settings
+from server.simulator.cluster.commands import Command, CommandRefused, Write
+from server.simulator.cluster.settings import SETTINGS
+from server.teaching.rooms.catalogue import ours
 from server.work import finish
 from tests.support import random_runs
 from tests.support.real_rooms import fold, play, real_harness
@@ -251,14 +251,14 @@ def test_a_room_tracks_its_writes_and_says_why_it_cant() -> None:
 
 def test_a_write_too_late_to_replay_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
     """A write with too many events before it is refused before anything is replayed."""
-    monkeypatch.setattr("server.run.track.EVENTS_BEFORE_MAX", 100)
+    monkeypatch.setattr("server.runs.run.track.EVENTS_BEFORE_MAX", 100)
     with pytest.raises(CommandRefused, match="More than 100 events came before this write"):
         tracked((30, "write x 1"), until=31)
 
 
 def test_a_busy_run_is_followed_only_so_far(monkeypatch: pytest.MonkeyPatch) -> None:
     """If too much happens before the client has an answer, the track ends there and says so."""
-    monkeypatch.setattr("server.run.track.EVENTS_AFTER_MAX", 3)
+    monkeypatch.setattr("server.runs.run.track.EVENTS_AFTER_MAX", 3)
     found = tracked((1, "write x 1"))
     assert found["policies"][0]["says"] == (
         "With async, there's no OK: too much else happened to follow it any further."

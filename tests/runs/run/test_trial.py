@@ -2,12 +2,12 @@
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.cluster.settings import SECOND
-from server.run.branches import TimedCommand
-from server.run.rerun import Rerun
-from server.run.run import BATCH_STEPS, Run
-from server.run.trial import Budget, OverBudget, RunSnapshot, Trial
+from server.runs.run.branches import TimedCommand
+from server.runs.run.rerun import Rerun
+from server.runs.run.run import BATCH_STEPS, Run
+from server.runs.run.trial import Budget, OverBudget, RunSnapshot, Trial
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.settings import SECOND
 from server.work import finish
 
 

@@ -8,12 +8,12 @@ from typing import Any
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.playground.mode_table import table_of
-from server.rooms.catalogue import ours
-from server.rooms.first_runs import FIRST_COMPARISON, new_playground
-from server.run.comparison import Lanes
-from server.run.start import CALM, Start
+from server.runs.playground.mode_table import table_of
+from server.runs.run.comparison import Lanes
+from server.runs.run.start import CALM, Start
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms.catalogue import ours
+from server.teaching.rooms.first_runs import FIRST_COMPARISON, new_playground
 from tests.support import tiers
 from tests.support.comparison import THREE, lanes
 from tests.support.real_rooms import fold

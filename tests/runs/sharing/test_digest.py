@@ -7,16 +7,16 @@ from random import Random
 
 import pytest
 
-from server.cluster import CommandRefused
-from server.rooms.catalogue import ours
-from server.rooms.dispatcher import Dispatcher
-from server.rooms.limits import RoomLimits
-from server.rooms.registry import Rooms
-from server.rooms.requests import OpenRequest, PlaybackRequest
-from server.run.run import Run
-from server.sharing import digest, exchange, links
-from server.systems import SYSTEMS
-from server.web.stores.store import Store
+from server.hosts.web.stores.store import Store
+from server.runs.run.run import Run
+from server.runs.sharing import digest, exchange, links
+from server.simulator.cluster import CommandRefused
+from server.simulator.systems import SYSTEMS
+from server.teaching.rooms.catalogue import ours
+from server.teaching.rooms.dispatcher import Dispatcher
+from server.teaching.rooms.limits import RoomLimits
+from server.teaching.rooms.registry import Rooms
+from server.teaching.rooms.requests import OpenRequest, PlaybackRequest
 from server.work import finish
 from tests.support.random_lines import random_line
 from tests.support.rooms import FakeClock, FakeTimer, Harness

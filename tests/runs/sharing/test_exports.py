@@ -10,15 +10,15 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from server.cluster import Settings, events
-from server.cluster.commands import CommandRefused, DuplicateMessage
-from server.cluster.settings import SETTINGS
-from server.language import print_command
-from server.rooms.catalogue import ours
-from server.run.outcome import outcome_of
-from server.run.run import Run
-from server.run.scenario_reader import read_scenario
-from server.sharing import exports, mermaid, shiviz
+from server.observers.language import print_command
+from server.runs.run.outcome import outcome_of
+from server.runs.run.run import Run
+from server.runs.run.scenario_reader import read_scenario
+from server.runs.sharing import exports, mermaid, shiviz
+from server.simulator.cluster import Settings, events
+from server.simulator.cluster.commands import CommandRefused, DuplicateMessage
+from server.simulator.cluster.settings import SETTINGS
+from server.teaching.rooms.catalogue import ours
 from tests.support import random_runs, tiers
 from tests.support.exports import stamps, written
 

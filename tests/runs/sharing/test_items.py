@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from server.playground.recipes import VARIANTS
-from server.rooms.catalogue import ours
-from server.run.start import CALM, OWN, Start
-from server.sharing.exchange import as_item, open_link
+from server.runs.playground.recipes import VARIANTS
+from server.runs.run.start import CALM, OWN, Start
+from server.runs.sharing.exchange import as_item, open_link
+from server.teaching.rooms.catalogue import ours
 
 LINKED, _ = open_link("v=1&do=1000:kill+A&end=2000")
 

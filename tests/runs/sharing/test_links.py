@@ -11,20 +11,20 @@ import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from server.cluster.commands import CommandRefused
-from server.cluster.settings import LIMITS, SETTINGS, Settings, safety_switches
-from server.files.text import FILE_BYTES_MAX
-from server.language import parse, print_command, print_value
-from server.rooms.catalogue import ours
-from server.run.branches import TimedCommand
-from server.run.outcome import run_file
-from server.run.run import Run
-from server.run.run_files import load_scenario
-from server.run.scenario import Scenario
-from server.run.scenario_reader import LINES_MAX, read_scenario
-from server.run.scenario_writer import write_scenario
-from server.sharing import links as sharing
-from server.sharing.links import SharedRun, read_link, write_link
+from server.observers.language import parse, print_command, print_value
+from server.runs.run.branches import TimedCommand
+from server.runs.run.outcome import run_file
+from server.runs.run.run import Run
+from server.runs.run.run_files import load_scenario
+from server.runs.run.scenario import Scenario
+from server.runs.run.scenario_reader import LINES_MAX, read_scenario
+from server.runs.run.scenario_writer import write_scenario
+from server.runs.sharing import links as sharing
+from server.runs.sharing.links import SharedRun, read_link, write_link
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.settings import LIMITS, SETTINGS, Settings, safety_switches
+from server.simulator.files.text import FILE_BYTES_MAX
+from server.teaching.rooms.catalogue import ours
 from tests.support import random_runs, tiers
 from tests.support.serving import ROOT
 

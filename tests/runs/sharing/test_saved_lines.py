@@ -8,15 +8,15 @@ from urllib.parse import quote, unquote
 
 import pytest
 
-from server.cluster import CommandRefused
-from server.language import parse, print_command
-from server.rooms.requests import RestartRequest
-from server.run.branches import TimedCommand
-from server.run.run import Run
-from server.run.scenario_reader import read_scenario
-from server.run.start import OWN, Start
-from server.sharing import exchange, links
-from server.web.stores.store import Store
+from server.hosts.web.stores.store import Store
+from server.observers.language import parse, print_command
+from server.runs.run.branches import TimedCommand
+from server.runs.run.run import Run
+from server.runs.run.scenario_reader import read_scenario
+from server.runs.run.start import OWN, Start
+from server.runs.sharing import exchange, links
+from server.simulator.cluster import CommandRefused
+from server.teaching.rooms.requests import RestartRequest
 from tests.support.random_lines import random_ordinary_line
 from tests.support.real_rooms import opened_harness
 from tests.support.stores import put_command

@@ -9,14 +9,14 @@ from html.parser import HTMLParser
 
 import pytest
 
-from server.cluster.commands import Kill, Read, Write
-from server.cluster.phrases import assignment
-from server.explore.sweeps import results
-from server.explore.sweeps.command import play_one
-from server.explore.sweeps.sweep import read_sweep
-from server.files.spreadsheets import CsvFile
-from server.run.run import Run
-from server.sharing import replay
+from server.runs.explore.sweeps import results
+from server.runs.explore.sweeps.command import play_one
+from server.runs.explore.sweeps.sweep import read_sweep
+from server.runs.run.run import Run
+from server.runs.sharing import replay
+from server.simulator.cluster.commands import Kill, Read, Write
+from server.simulator.cluster.phrases import assignment
+from server.simulator.files.spreadsheets import CsvFile
 from tests.support.exports import stamps, written
 from tests.support.serving import ROOT
 

@@ -2,12 +2,12 @@
 
 import pytest
 
-from server.mechanisms.losses import prospect
-from server.playground.cures import find_cure
-from server.run.rerun import Rerun
-from server.run.retiming import Retiming
-from server.run.scenario_reader import read_scenario
-from server.why import outcomes
+from server.observers.mechanisms.losses import prospect
+from server.runs.playground.cures import find_cure
+from server.runs.run.rerun import Rerun
+from server.runs.run.retiming import Retiming
+from server.runs.run.scenario_reader import read_scenario
+from server.runs.why import outcomes
 from server.work import finish
 from tests.support.mechanism_examples import scripted
 from tests.support.presses import Visit, visit

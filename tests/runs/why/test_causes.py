@@ -5,8 +5,8 @@ import re
 import pytest
 
 from server import Cluster, CommandRefused
-from server.run.run import Run
-from server.why import explanation, search
+from server.runs.run.run import Run
+from server.runs.why import explanation, search
 from server.work import finish
 from tests.support.walks import played
 

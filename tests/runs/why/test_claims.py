@@ -4,15 +4,15 @@ from __future__ import annotations
 
 import pytest
 
-from server.captions.cues import cue_at
-from server.playground.cures import Cure, find_cure
-from server.playground.every_mode import EveryMode
-from server.playground.play import PlaygroundRun
-from server.playground.repairs import find_repair
-from server.run.scenario_reader import read_scenario
-from server.sharing.links import shared_run
-from server.why import previews
-from server.why.explanation import WhyQuestion, explain
+from server.observers.captions.cues import cue_at
+from server.runs.playground.cures import Cure, find_cure
+from server.runs.playground.every_mode import EveryMode
+from server.runs.playground.play import PlaygroundRun
+from server.runs.playground.repairs import find_repair
+from server.runs.run.scenario_reader import read_scenario
+from server.runs.sharing.links import shared_run
+from server.runs.why import previews
+from server.runs.why.explanation import WhyQuestion, explain
 from server.work import finish
 from tests.support import claims, walks
 

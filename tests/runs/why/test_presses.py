@@ -1,7 +1,7 @@
 """The words for the presses that everybody makes.
 
 `stories/` has the commonest sequences, with the simulator's events between our sentences. After an intended
-change, run `python3 -m tests tests/why/test_presses.py --rewrite` and read the diff.
+change, run `python3 -m tests tests/runs/why/test_presses.py --rewrite` and read the diff.
 """
 
 import re
@@ -9,9 +9,9 @@ from pathlib import Path
 
 import pytest
 
-from server.captions import status
-from server.captions.fetch import FetchMoments
-from server.mechanisms.gaps import Gap
+from server.observers.captions import status
+from server.observers.captions.fetch import FetchMoments
+from server.observers.mechanisms.gaps import Gap
 from tests.support.presses import SETUPS, visit
 
 COMMON_SETUPS = (

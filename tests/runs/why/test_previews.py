@@ -2,11 +2,11 @@
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.rooms.requests import PlaybackRequest, WithoutRequest
-from server.run.run import Run
-from server.sharing import exchange, links
-from server.why import previews
+from server.runs.run.run import Run
+from server.runs.sharing import exchange, links
+from server.runs.why import previews
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms.requests import PlaybackRequest, WithoutRequest
 from server.work import finish
 from tests.support.playground import Player
 

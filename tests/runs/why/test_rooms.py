@@ -2,9 +2,9 @@
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.rooms.requests import EnterRequest, RestartRequest, WithoutRequest
-from server.run.start import CALM
+from server.runs.run.start import CALM
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms.requests import EnterRequest, RestartRequest, WithoutRequest
 from server.work import finish
 from tests.support.playground import Player
 

@@ -5,9 +5,9 @@ from random import Random
 
 import pytest
 
-from server.cluster import CommandRefused
-from server.cluster.events import LeaderStepped, NodeKilled
-from server.cluster.settings import MILLISECOND, SECOND
+from server.simulator.cluster import CommandRefused
+from server.simulator.cluster.events import LeaderStepped, NodeKilled
+from server.simulator.cluster.settings import MILLISECOND, SECOND
 from tests.support.streaming import played, senders, times_us
 
 SYNC = {"patroni": "on", "synchronous_mode": True}

@@ -6,14 +6,14 @@ import pickle
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.cluster.limits import LIMITS
-from server.explore import POLICIES, play_seed
-from server.language.lines import parse
-from server.narration import describe
-from server.run.run import Run
-from server.schema import ClusterState
-from server.systems import SYSTEMS
+from server.observers.language.lines import parse
+from server.observers.narration import describe
+from server.observers.schema import ClusterState
+from server.runs.explore import POLICIES, play_seed
+from server.runs.run.run import Run
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.limits import LIMITS
+from server.simulator.systems import SYSTEMS
 from tests.support import tiers
 from tests.support.backlog import play
 from tests.support.wire_types import misfits

@@ -10,10 +10,10 @@ from typing import Any
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.cluster.events import MessageSent, OperationStarted
-from server.language import compile_expression
-from server.run.run import Run
+from server.observers.language import compile_expression
+from server.runs.run.run import Run
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.events import MessageSent, OperationStarted
 from tests.support.load_scripts import played
 
 

@@ -5,10 +5,10 @@ from random import Random
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.rooms.catalogue import ours
-from server.run.run import Run
-from server.schema import ClusterState
+from server.observers.schema import ClusterState
+from server.runs.run.run import Run
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms.catalogue import ours
 from tests.support import tiers
 from tests.support.binlog import play, shown
 from tests.support.runs import told

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from server.cluster.network import Network
+from server.simulator.cluster.network import Network
 from tests.support.mutations import mutation_test, returns
 from tests.support.real_rooms import real_harness
 from tests.support.runs import told

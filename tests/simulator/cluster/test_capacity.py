@@ -9,8 +9,9 @@ from typing import Any
 
 import pytest
 
-from server.cluster import Simulation, commands
-from server.cluster.events import (
+from server.runs.run.run import Run
+from server.simulator.cluster import Simulation, commands
+from server.simulator.cluster.events import (
     ElectionStarted,
     EntryApplied,
     LeaderStarted,
@@ -24,11 +25,10 @@ from server.cluster.events import (
     ReadAnswered,
     RequestRefused,
 )
-from server.cluster.inbox import Inbox
-from server.cluster.messages import ClientReply, ClientRequest
-from server.cluster.network import Envelope
-from server.cluster.protocols.votes.replica import RaftReplica
-from server.run.run import Run
+from server.simulator.cluster.inbox import Inbox
+from server.simulator.cluster.messages import ClientReply, ClientRequest
+from server.simulator.cluster.network import Envelope
+from server.simulator.cluster.protocols.votes.replica import RaftReplica
 from tests.support.driving import MS, SECOND, after, copy_of, happened, run_to, start, write
 from tests.support.mutations import mutation_test, returns
 

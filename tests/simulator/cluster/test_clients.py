@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from server.cluster import CommandRefused, Simulation, commands
-from server.cluster.client import READ_RETRIES
-from server.cluster.events import (
+from server.simulator.cluster import CommandRefused, Simulation, commands
+from server.simulator.cluster.client import READ_RETRIES
+from server.simulator.cluster.events import (
     EntryAppended,
     LeaderStarted,
     LoadChanged,
@@ -19,7 +19,7 @@ from server.cluster.events import (
     ReadAnswered,
     RequestRefused,
 )
-from server.cluster.messages import ClientReply
+from server.simulator.cluster.messages import ClientReply
 from tests.support.driving import MS, SECOND, after, copy_of, happened, run_to, start, write
 
 

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from server.cluster.clock import MachineClock
-from server.cluster.events import ElectionStarted, LogFlushed
-from server.cluster.protocols.votes.leader import RaftLeader
-from server.cluster.protocols.votes.replica import RaftReplica
-from server.cluster.settings import SECOND
-from server.run.run import Run
+from server.runs.run.run import Run
+from server.simulator.cluster.clock import MachineClock
+from server.simulator.cluster.events import ElectionStarted, LogFlushed
+from server.simulator.cluster.protocols.votes.leader import RaftLeader
+from server.simulator.cluster.protocols.votes.replica import RaftReplica
+from server.simulator.cluster.settings import SECOND
 from tests.support.runs import play
 
 

@@ -8,9 +8,11 @@ from functools import partial
 
 import pytest
 
-from server.cluster import LIMITS, CommandRefused, Settings, commands, handlers
-from server.cluster.commands import Command
-from server.cluster.events import (
+from server.observers.language import parse
+from server.observers.language.grammar import ROWS
+from server.simulator.cluster import LIMITS, CommandRefused, Settings, commands, handlers
+from server.simulator.cluster.commands import Command
+from server.simulator.cluster.events import (
     CommandAccepted,
     ElectionTimerSet,
     LeaderStarted,
@@ -20,11 +22,9 @@ from server.cluster.events import (
     RequestRefused,
     SettingChanged,
 )
-from server.cluster.handlers.targets import find_nodes
-from server.cluster.protocols import leader
-from server.cluster.settings import SETTINGS
-from server.language import parse
-from server.language.grammar import ROWS
+from server.simulator.cluster.handlers.targets import find_nodes
+from server.simulator.cluster.protocols import leader
+from server.simulator.cluster.settings import SETTINGS
 from tests.support.driving import MS, SECOND, after, copy_of, happened, run_to, start, write
 
 # --- every command -------------------------------------------------------------------------------

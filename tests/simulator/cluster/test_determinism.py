@@ -7,13 +7,13 @@ import sys
 
 import pytest
 
-from server.cluster import Simulation, commands
+from server.simulator.cluster import Simulation, commands
 from tests.support.driving import SECOND, after
 from tests.support.serving import ROOT
 
 STORY = """
 import sys
-from server.cluster import Settings, Simulation, commands
+from server.simulator.cluster import Settings, Simulation, commands
 run = Simulation(Settings(nodes=5, replication="quorum", reads="any"), int(sys.argv[1]))
 run.execute(commands.StartLoad("write", 90_000))
 run.execute(commands.StartLoad("read", 70_000, "2"))

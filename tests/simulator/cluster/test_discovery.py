@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from server.cluster import CommandRefused
+from server.simulator.cluster import CommandRefused
 from tests.support.runs import told
 from tests.support.staged_cluster import Staged
 

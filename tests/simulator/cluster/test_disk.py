@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from server.cluster import commands
-from server.cluster.events import LogFlushed, LogTruncated
-from server.cluster.protocols.votes.replica import RaftReplica
+from server.simulator.cluster import commands
+from server.simulator.cluster.events import LogFlushed, LogTruncated
+from server.simulator.cluster.protocols.votes.replica import RaftReplica
 from tests.support.driving import (
     MS,
     HandMachine,

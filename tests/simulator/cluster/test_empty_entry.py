@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from server.cluster import Simulation, commands
-from server.cluster.events import LeaderStarted, NodeAdmitted
-from server.explore import case, random_settings
+from server.runs.explore import case, random_settings
+from server.simulator.cluster import Simulation, commands
+from server.simulator.cluster.events import LeaderStarted, NodeAdmitted
 from tests.support.driving import SECOND, after, copy_of, run_to, start, write
 from tests.support.tiers import seeds
 

@@ -6,11 +6,11 @@ from dataclasses import replace
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.cluster.events import LeaderStepped
-from server.cluster.versions import UNCOUNTED
-from server.explore.case import PROFILES, play_seed
-from server.run.run import Run
+from server.runs.explore.case import PROFILES, play_seed
+from server.runs.run.run import Run
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.events import LeaderStepped
+from server.simulator.cluster.versions import UNCOUNTED
 from tests.support import tiers
 from tests.support.runs import play, told
 

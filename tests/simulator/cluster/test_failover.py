@@ -6,8 +6,8 @@ from functools import partial
 
 import pytest
 
-from server.cluster import CommandRefused, commands
-from server.cluster.events import (
+from server.simulator.cluster import CommandRefused, commands
+from server.simulator.cluster.events import (
     HandOverEnded,
     HandOverStarted,
     LeaderStarted,
@@ -17,7 +17,7 @@ from server.cluster.events import (
     OperationEnded,
     RequestRefused,
 )
-from server.cluster.replica import Replica
+from server.simulator.cluster.replica import Replica
 from tests.support.driving import SECOND, after, copy_of, happened, run_to, start, write
 from tests.support.mutations import mutation_test, returns
 

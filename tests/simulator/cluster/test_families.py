@@ -7,18 +7,18 @@ from dataclasses import replace
 
 import pytest
 
-from server.account.rules import Rules
-from server.captions.moments import Moments
-from server.cluster import Settings
-from server.cluster.events import Event
-from server.cluster.families import FAMILIES, Family, family_of, load_part
-from server.cluster.replica import Replica
-from server.guarantees import Judges
-from server.narration import Narrator
-from server.run.run import Run
-from server.systems import SYSTEMS
-from server.view.fold import Fold
-from server.view.state import StateProjection
+from server.observers.analysis.rules import Rules
+from server.observers.captions.moments import Moments
+from server.observers.guarantees import Judges
+from server.observers.narration import Narrator
+from server.observers.view.fold import Fold
+from server.observers.view.state import StateProjection
+from server.runs.run.run import Run
+from server.simulator.cluster import Settings
+from server.simulator.cluster.events import Event
+from server.simulator.cluster.families import FAMILIES, Family, family_of, load_part
+from server.simulator.cluster.replica import Replica
+from server.simulator.systems import SYSTEMS
 from tests.support.serving import ROOT
 
 PRESETS = {
@@ -35,8 +35,8 @@ ASKING = re.compile(
 )
 """Matches code that reads a setting that chooses the family, or compares a family's name."""
 MAY_ASK = {
-    "server/cluster/families.py": "it's the table",
-    "server/view/binlog.py": "it reads the style of its own IDs",
+    "server/simulator/cluster/families.py": "it's the table",
+    "server/observers/view/binlog.py": "it reads the style of its own IDs",
 }
 
 
@@ -50,7 +50,7 @@ def test_every_part_of_a_family_exists(family: Family) -> None:
     assert issubclass(load_part(family.account), Rules)
     if family.narration:
         assert all(issubclass(kind, Event) for kind in load_part(family.narration))
-    assert (ROOT / f"server/explore/families/{family.faults}.py").is_file()
+    assert (ROOT / f"server/runs/explore/families/{family.faults}.py").is_file()
     assert (ROOT / f"static/js/diagram/dialects/{family.dialect}.js").is_file()
 
 
@@ -86,7 +86,7 @@ def test_nothing_else_asks_which_family_it_is() -> None:
         f"{name}: {match[0]}"
         for path in paths
         if (name := path.relative_to(ROOT).as_posix()) not in MAY_ASK
-        and not name.startswith("server/cluster/protocols/")
+        and not name.startswith("server/simulator/cluster/protocols/")
         for match in ASKING.finditer(path.read_text("utf-8"))
     ]
     assert found == []

@@ -9,20 +9,20 @@ import textwrap
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.cluster.protocols.fetch import elections
-from server.cluster.protocols.fetch.controller import MetadataController
-from server.cluster.protocols.fetch.follower import Fetcher
-from server.cluster.protocols.fetch.leader import FetchLeader, FetchProgress
-from server.cluster.protocols.fetch.replica import FetchReplica
-from server.explore import POLICIES, play_seed
-from server.narration import describe
-from server.rooms.catalogue import ours
-from server.run.run import Run
-from server.run.scenario_reader import read_scenario
-from server.schema import ClusterState
-from server.sharing.exports import export
-from server.sharing.links import read_link, scenario_of
+from server.observers.narration import describe
+from server.observers.schema import ClusterState
+from server.runs.explore import POLICIES, play_seed
+from server.runs.run.run import Run
+from server.runs.run.scenario_reader import read_scenario
+from server.runs.sharing.exports import export
+from server.runs.sharing.links import read_link, scenario_of
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.protocols.fetch import elections
+from server.simulator.cluster.protocols.fetch.controller import MetadataController
+from server.simulator.cluster.protocols.fetch.follower import Fetcher
+from server.simulator.cluster.protocols.fetch.leader import FetchLeader, FetchProgress
+from server.simulator.cluster.protocols.fetch.replica import FetchReplica
+from server.teaching.rooms.catalogue import ours
 from tests.support import tiers
 from tests.support.runs import come_true
 from tests.support.wire_types import misfits

@@ -6,10 +6,10 @@ from typing import Any
 
 import pytest
 
-from server.cluster.commands import CommandRefused, Compute
-from server.language import parse, print_command
-from server.run.run import Run
-from server.run.scenario_reader import read_scenario
+from server.observers.language import parse, print_command
+from server.runs.run.run import Run
+from server.runs.run.scenario_reader import read_scenario
+from server.simulator.cluster.commands import CommandRefused, Compute
 
 STATEMENTS = "log-format: statements, failover: manual"
 

@@ -5,11 +5,11 @@ from random import Random
 import pytest
 
 from server import Cluster, CommandRefused
-from server.cluster import Settings, Simulation
-from server.cluster.candidacies import who_can_win
-from server.cluster.commands import Kill
-from server.run.run import Run
-from server.run.scenario_reader import read_settings
+from server.runs.run.run import Run
+from server.runs.run.scenario_reader import read_settings
+from server.simulator.cluster import Settings, Simulation
+from server.simulator.cluster.candidacies import who_can_win
+from server.simulator.cluster.commands import Kill
 from server.work import finish
 from tests.support import tiers
 from tests.support.given_logs import FIGURE_7, random_logs

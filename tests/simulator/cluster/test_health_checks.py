@@ -2,7 +2,7 @@
 
 import pytest
 
-from server.cluster import events
+from server.simulator.cluster import events
 from tests.support.walks import played
 
 FAMILIES = ("textbook", "postgresql", "patroni", "mysql", "mariadb", "kafka", "redis", "etcd")

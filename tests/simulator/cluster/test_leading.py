@@ -6,22 +6,22 @@ from typing import Any
 
 import pytest
 
-from server.cluster.events import (
+from server.simulator.cluster.events import (
     EntryAppended,
     LeaderStepped,
     RequestDeduplicated,
     RequestRefused,
     WriteAcknowledged,
 )
-from server.cluster.messages import (
+from server.simulator.cluster.messages import (
     ClientReply,
     ClientRequest,
     Members,
     TimeoutNow,
 )
-from server.cluster.protocols.leader import Leader
-from server.cluster.protocols.votes.leader import RaftLeader
-from server.cluster.protocols.votes.replica import RaftReplica
+from server.simulator.cluster.protocols.leader import Leader
+from server.simulator.cluster.protocols.votes.leader import RaftLeader
+from server.simulator.cluster.protocols.votes.replica import RaftReplica
 from tests.support.driving import (
     MS,
     SECOND,

@@ -8,9 +8,9 @@ from random import Random
 import pytest
 
 from server import Cluster, CommandRefused
-from server.cluster.given_logs import check_logs, logs_of, stated_terms
-from server.cluster.log_history import history_of, why_impossible
-from server.language.given_logs import read_logs
+from server.observers.language.given_logs import read_logs
+from server.simulator.cluster.given_logs import check_logs, logs_of, stated_terms
+from server.simulator.cluster.log_history import history_of, why_impossible
 from tests.support import tiers
 from tests.support.given_logs import FIGURE_7
 

@@ -5,12 +5,12 @@ from dataclasses import replace
 import pytest
 import yaml
 
-from server.cluster import CommandRefused, commands
-from server.explore import case
-from server.explore.families import PROFILES
-from server.language import parse
-from server.run.run import Run
-from server.run.scenario_reader import read_scenario
+from server.observers.language import parse
+from server.runs.explore import case
+from server.runs.explore.families import PROFILES
+from server.runs.run.run import Run
+from server.runs.run.scenario_reader import read_scenario
+from server.simulator.cluster import CommandRefused, commands
 from tests.support.runs import come_true
 
 SETUPS = {

@@ -6,8 +6,8 @@ import contextlib
 
 import pytest
 
-from server.cluster import CommandRefused, Simulation, commands
-from server.cluster.events import (
+from server.simulator.cluster import CommandRefused, Simulation, commands
+from server.simulator.cluster.events import (
     CommitAdvanced,
     ElectionTimerSet,
     LeaderStarted,
@@ -19,7 +19,7 @@ from server.cluster.events import (
     OperationEnded,
     WriteAcknowledged,
 )
-from server.cluster.messages import Members
+from server.simulator.cluster.messages import Members
 from tests.support.driving import SECOND, after, copy_of, happened, run_to, start, write
 
 

@@ -13,13 +13,13 @@ from typing import Any
 
 import pytest
 
-from server.cluster.messages import AppendEntries, RequestVote, Seen
-from server.cluster.protocols.follower import Follower
-from server.cluster.protocols.leader import Leader
-from server.cluster.protocols.votes.candidate import Candidate
-from server.cluster.protocols.votes.leader import RaftLeader
-from server.cluster.protocols.votes.replica import RaftReplica
-from server.explore import play_seed
+from server.runs.explore import play_seed
+from server.simulator.cluster.messages import AppendEntries, RequestVote, Seen
+from server.simulator.cluster.protocols.follower import Follower
+from server.simulator.cluster.protocols.leader import Leader
+from server.simulator.cluster.protocols.votes.candidate import Candidate
+from server.simulator.cluster.protocols.votes.leader import RaftLeader
+from server.simulator.cluster.protocols.votes.replica import RaftReplica
 
 pytestmark = pytest.mark.slow
 

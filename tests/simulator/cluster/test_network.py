@@ -6,8 +6,9 @@ from dataclasses import replace
 
 import pytest
 
-from server.cluster import LIMITS, CommandRefused, Simulation, commands, handlers, network
-from server.cluster.events import (
+from server.runs.run.run import Run
+from server.simulator.cluster import LIMITS, CommandRefused, Simulation, commands, handlers, network
+from server.simulator.cluster.events import (
     LeaderStarted,
     LimitReached,
     LinkChanged,
@@ -19,7 +20,6 @@ from server.cluster.events import (
     MessageSent,
     OperationEnded,
 )
-from server.run.run import Run
 from tests.support.driving import MS, SECOND, after, copy_of, happened, run_to, start, write
 
 

@@ -9,14 +9,14 @@ from random import Random
 
 import pytest
 
-from server.cluster import CommandRefused, events
-from server.cluster.settings import LIMITS, NODE_LETTERS
-from server.cluster.shards.spreading import even_replicas
-from server.guarantees.linearizability import check_history
-from server.guarantees.live import as_history
-from server.language.facts import replicas_of
-from server.lessons.limits import _outside
-from server.run.run import Run
+from server.observers.guarantees.linearizability import check_history
+from server.observers.guarantees.live import as_history
+from server.observers.language.facts import replicas_of
+from server.runs.run.run import Run
+from server.simulator.cluster import CommandRefused, events
+from server.simulator.cluster.settings import LIMITS, NODE_LETTERS
+from server.simulator.cluster.shards.spreading import even_replicas
+from server.teaching.lessons.limits import _outside
 from tests.support import tiers
 from tests.support.shards import QUICK, played, through_faults
 

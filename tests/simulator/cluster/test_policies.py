@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from server.cluster import Simulation, commands
-from server.cluster.acknowledge import Condition, SemiSync, condition_of
-from server.cluster.commands import CommandRefused
-from server.cluster.events import (
+from server.runs.run.run import Run
+from server.simulator.cluster import Simulation, commands
+from server.simulator.cluster.acknowledge import Condition, SemiSync, condition_of
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.events import (
     EntryAppended,
     EntryApplied,
     OperationEnded,
@@ -16,8 +17,7 @@ from server.cluster.events import (
     SettingChanged,
     WriteAcknowledged,
 )
-from server.cluster.protocols.standbys import Standbys
-from server.run.run import Run
+from server.simulator.cluster.protocols.standbys import Standbys
 from tests.support.driving import MS, SECOND, after, copy_of, happened, run_to, start, write
 from tests.support.mutations import mutation_test, returns
 

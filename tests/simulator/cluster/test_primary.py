@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from server.cluster import Simulation, commands
-from server.cluster.commands import CommandRefused
-from server.cluster.events import (
+from server.simulator.cluster import Simulation, commands
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.events import (
     EntryAppended,
     EntryApplied,
     LeaderStarted,
@@ -17,7 +17,7 @@ from server.cluster.events import (
     StandbyDiverged,
     WriteAcknowledged,
 )
-from server.cluster.protocols.primary.standby import Standby
+from server.simulator.cluster.protocols.primary.standby import Standby
 from tests.support.driving import SECOND, after, copy_of, happened, run_to, start, terms, write
 from tests.support.mutations import mutation_test, returns
 

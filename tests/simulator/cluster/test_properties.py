@@ -9,9 +9,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from server.cluster import CommandRefused, Settings, Simulation, commands
-from server.cluster.events import CommitAdvanced, LeaderStarted
-from server.view.state import StateProjection
+from server.observers.view.state import StateProjection
+from server.simulator.cluster import CommandRefused, Settings, Simulation, commands
+from server.simulator.cluster.events import CommitAdvanced, LeaderStarted
 from tests.support import random_runs, tiers
 
 pytestmark = pytest.mark.slow

@@ -8,14 +8,14 @@ from typing import Any
 
 import pytest
 
-from server.cluster import events
-from server.cluster.messages import LogEntry
-from server.cluster.protocols.leader import Leader
-from server.cluster.protocols.votes.leader import RaftLeader
-from server.cluster.protocols.votes.replica import RaftReplica
-from server.cluster.replica import Replica
-from server.explore import row_of
-from server.guarantees import as_history, check_history
+from server.observers.guarantees import as_history, check_history
+from server.runs.explore import row_of
+from server.simulator.cluster import events
+from server.simulator.cluster.messages import LogEntry
+from server.simulator.cluster.protocols.leader import Leader
+from server.simulator.cluster.protocols.votes.leader import RaftLeader
+from server.simulator.cluster.protocols.votes.replica import RaftReplica
+from server.simulator.cluster.replica import Replica
 from tests.support import tiers
 from tests.support.mutations import mutation_test, preceded_by, returns
 from tests.support.staged_cluster import Staged

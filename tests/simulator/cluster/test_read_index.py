@@ -5,10 +5,10 @@ from random import Random
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.cluster.settings import SECOND
-from server.run.run import Run
-from server.run.scenario import Scenario
+from server.runs.run.run import Run
+from server.runs.run.scenario import Scenario
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.settings import SECOND
 from tests.support import tiers
 
 FAULTS = (

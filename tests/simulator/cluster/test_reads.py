@@ -6,9 +6,9 @@ from functools import partial
 
 import pytest
 
-from server.cluster.events import LeaderStepped, SessionBroken
-from server.cluster.replica import Replica
-from server.run.run import Run
+from server.runs.run.run import Run
+from server.simulator.cluster.events import LeaderStepped, SessionBroken
+from server.simulator.cluster.replica import Replica
 from tests.support import tiers
 from tests.support.mutations import mutation_test, returns
 from tests.support.runs import play

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from server.cluster.events import ResyncStarted
+from server.simulator.cluster.events import ResyncStarted
 from tests.support.backlog import play
 
 WRITTEN = "write x 1; wait 1s"

@@ -2,11 +2,11 @@
 
 import pytest
 
-from server.cluster import CommandRefused
-from server.cluster.events import DiskFilled, LogRetained, ReplicationStopped
-from server.language import parse
-from server.run.run import Run
-from server.systems import SYSTEMS
+from server.observers.language import parse
+from server.runs.run.run import Run
+from server.simulator.cluster import CommandRefused
+from server.simulator.cluster.events import DiskFilled, LogRetained, ReplicationStopped
+from server.simulator.systems import SYSTEMS
 from tests.support.streaming import played, times_us
 
 FULL = "create slot B; kill B; load writes 100/s for 200ms; wait 300ms"

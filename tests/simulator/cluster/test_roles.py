@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from server.cluster.events import (
+from server.simulator.cluster.events import (
     CommitAdvanced,
     ElectionStarted,
     ElectionTimerSet,
@@ -17,7 +17,7 @@ from server.cluster.events import (
     VoteGranted,
     VoteRefused,
 )
-from server.cluster.messages import (
+from server.simulator.cluster.messages import (
     AppendEntries,
     AppendEntriesReply,
     ClientReply,
@@ -27,9 +27,9 @@ from server.cluster.messages import (
     RequestVoteReply,
     TimeoutNow,
 )
-from server.cluster.protocols.follower import Follower
-from server.cluster.protocols.votes.replica import RaftReplica
-from server.cluster.replica import Replica
+from server.simulator.cluster.protocols.follower import Follower
+from server.simulator.cluster.protocols.votes.replica import RaftReplica
+from server.simulator.cluster.replica import Replica
 from tests.support.driving import (
     MS,
     SECOND,

@@ -6,14 +6,14 @@ from random import Random
 
 import pytest
 
-from server.cluster import Simulation
-from server.cluster.client import Client
-from server.cluster.commands import CommandRefused
-from server.cluster.protocols.primary.streaming.primary import StreamingPrimary
-from server.cluster.settings import Settings
-from server.language import parse
-from server.run.run import Run
-from server.run.scenario_reader import read_scenario
+from server.observers.language import parse
+from server.runs.run.run import Run
+from server.runs.run.scenario_reader import read_scenario
+from server.simulator.cluster import Simulation
+from server.simulator.cluster.client import Client
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.protocols.primary.streaming.primary import StreamingPrimary
+from server.simulator.cluster.settings import Settings
 
 SLOW = "latency: 100ms, client-latency: 100ms, flush: 30ms, operation-timeout: 3s"
 

@@ -6,11 +6,11 @@ from dataclasses import replace
 
 import pytest
 
-from server.cluster.events import LeaderStarted
-from server.explore import case
-from server.explore.families import PROFILES
-from server.run.run import Run
-from server.systems import SYSTEMS
+from server.runs.explore import case
+from server.runs.explore.families import PROFILES
+from server.runs.run.run import Run
+from server.simulator.cluster.events import LeaderStarted
+from server.simulator.systems import SYSTEMS
 from tests.support import tiers
 from tests.support.runs import SECOND, play
 

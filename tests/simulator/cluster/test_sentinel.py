@@ -6,15 +6,15 @@ from typing import cast
 
 import pytest
 
-from server.cluster import Simulation
-from server.cluster.commands import Command
-from server.cluster.events import MessageSent, SentinelChanged
-from server.cluster.limits import SECOND
-from server.cluster.messages import Signal
-from server.cluster.protocols.backlog.messages import DownAnswer, DownQuestion, Hello
-from server.cluster.protocols.backlog.sentinel import Sentinel
-from server.language import Wait, parse
-from server.systems import SYSTEMS
+from server.observers.language import Wait, parse
+from server.simulator.cluster import Simulation
+from server.simulator.cluster.commands import Command
+from server.simulator.cluster.events import MessageSent, SentinelChanged
+from server.simulator.cluster.limits import SECOND
+from server.simulator.cluster.messages import Signal
+from server.simulator.cluster.protocols.backlog.messages import DownAnswer, DownQuestion, Hello
+from server.simulator.cluster.protocols.backlog.sentinel import Sentinel
+from server.simulator.systems import SYSTEMS
 from tests.support.backlog import play
 
 TIMERS = {"down-after-milliseconds": "2000", "failover-timeout": "6000"}

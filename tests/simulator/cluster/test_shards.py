@@ -6,17 +6,17 @@ from collections import Counter
 
 import pytest
 
-from server.cluster import CommandRefused, events
-from server.cluster.shards import resharding
-from server.cluster.shards.routing import Routing
-from server.cluster.shards.spreading import even_leaders, first_replicas
-from server.guarantees.linearizability import check_history
-from server.guarantees.live import as_history
-from server.language.facts import replicas_of
-from server.run.outcome import outcome_of
-from server.run.run import Run
-from server.sharing.links import read_link
-from server.sharing.mermaid import write_mermaid
+from server.observers.guarantees.linearizability import check_history
+from server.observers.guarantees.live import as_history
+from server.observers.language.facts import replicas_of
+from server.runs.run.outcome import outcome_of
+from server.runs.run.run import Run
+from server.runs.sharing.links import read_link
+from server.runs.sharing.mermaid import write_mermaid
+from server.simulator.cluster import CommandRefused, events
+from server.simulator.cluster.shards import resharding
+from server.simulator.cluster.shards.routing import Routing
+from server.simulator.cluster.shards.spreading import even_leaders, first_replicas
 from tests.support import tiers
 from tests.support.shards import QUICK, played, through_faults
 

@@ -7,16 +7,16 @@ from functools import partial
 
 import pytest
 
-from server.cluster import replica
-from server.cluster.events import LogTruncated, SnapshotInstalled
-from server.cluster.log import ReplicatedLog
-from server.cluster.messages import Members
-from server.cluster.protocols.follower import Follower
-from server.cluster.protocols.primary.standby import Standby
-from server.cluster.replica import Replica
-from server.cluster.settings import LIMITS
-from server.explore import POLICIES, case, play_seed
-from server.run.run import Run
+from server.runs.explore import POLICIES, case, play_seed
+from server.runs.run.run import Run
+from server.simulator.cluster import replica
+from server.simulator.cluster.events import LogTruncated, SnapshotInstalled
+from server.simulator.cluster.log import ReplicatedLog
+from server.simulator.cluster.messages import Members
+from server.simulator.cluster.protocols.follower import Follower
+from server.simulator.cluster.protocols.primary.standby import Standby
+from server.simulator.cluster.replica import Replica
+from server.simulator.cluster.settings import LIMITS
 from tests.support import tiers
 from tests.support.driving import append, entries, entry, replica_with
 from tests.support.mutations import mutation_test

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from server.cluster import Simulation, commands
-from server.cluster.events import (
+from server.simulator.cluster import Simulation, commands
+from server.simulator.cluster.events import (
     ElectionStarted,
     ElectionTimerSet,
     EntryReceived,

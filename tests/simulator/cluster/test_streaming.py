@@ -3,12 +3,12 @@
 import pytest
 import yaml
 
-from server.cluster import CommandRefused
-from server.cluster.events import LeaderKeyChanged, LeaderStepped, WriteAcknowledged
-from server.cluster.messages import AppendEntries, LogEntry
-from server.cluster.protocols.primary.agents.signals import KeyRequest
-from server.cluster.settings import LIMITS, MILLISECOND, SECOND
-from server.language import parse, print_command
+from server.observers.language import parse, print_command
+from server.simulator.cluster import CommandRefused
+from server.simulator.cluster.events import LeaderKeyChanged, LeaderStepped, WriteAcknowledged
+from server.simulator.cluster.messages import AppendEntries, LogEntry
+from server.simulator.cluster.protocols.primary.agents.signals import KeyRequest
+from server.simulator.cluster.settings import LIMITS, MILLISECOND, SECOND
 from tests.support.streaming import played, senders, times_us
 
 

@@ -6,12 +6,12 @@ from dataclasses import replace
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.cluster.settings import SAFETY_SWITCHES, SETTINGS
-from server.run.outcome import outcome_of
-from server.run.run import Run
-from server.run.run_files import load_scenario
-from server.run.scenario import Scenario
+from server.runs.run.outcome import outcome_of
+from server.runs.run.run import Run
+from server.runs.run.run_files import load_scenario
+from server.runs.run.scenario import Scenario
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.settings import SAFETY_SWITCHES, SETTINGS
 from tests.support import tiers
 from tests.support.serving import ROOT
 

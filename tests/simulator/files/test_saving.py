@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from server.__main__ import main
-from server.files.text import UnreadableFile, load_text
+from server.simulator.files.text import UnreadableFile, load_text
 
 
 @pytest.mark.parametrize("command", ["lessons new 32-other", "lessons translate de 31-mine.md"])

@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.files.text import decode, load_text
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.files.text import decode, load_text
 
 TEXT = "title: José’s “Größe” – 5 µs\nseed: 1\n"
 

@@ -11,17 +11,17 @@ import yaml
 from hypothesis import given
 from hypothesis import strategies as st
 
-from server.cluster.commands import CommandRefused, Write
-from server.explore.sweeps.sweep import read_sweep
-from server.files.yaml_reader import reading_yaml
-from server.lessons.fields import load
-from server.lessons.loader import read_lesson
-from server.run.run_files import load_scenario, write_recording
-from server.run.scenario import Scenario
-from server.run.scenario_reader import read_scenario, reading_scenario
-from server.run.scenario_writer import write_scenario
-from server.sharing.exchange import open_file, own_scenario
-from server.systems.versions import VERSION
+from server.runs.explore.sweeps.sweep import read_sweep
+from server.runs.run.run_files import load_scenario, write_recording
+from server.runs.run.scenario import Scenario
+from server.runs.run.scenario_reader import read_scenario, reading_scenario
+from server.runs.run.scenario_writer import write_scenario
+from server.runs.sharing.exchange import open_file, own_scenario
+from server.simulator.cluster.commands import CommandRefused, Write
+from server.simulator.files.yaml_reader import reading_yaml
+from server.simulator.systems.versions import VERSION
+from server.teaching.lessons.fields import load
+from server.teaching.lessons.loader import read_lesson
 from server.work import finish
 from tests.support.serving import ROOT
 from tests.support.small_lesson import SMALL

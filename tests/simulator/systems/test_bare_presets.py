@@ -5,9 +5,9 @@ from __future__ import annotations
 import json
 from pathlib import Path
 
-from server.cluster.families import FAMILIES
-from server.language.help import help_text
-from server.systems import SYSTEMS
+from server.observers.language.help import help_text
+from server.simulator.cluster.families import FAMILIES
+from server.simulator.systems import SYSTEMS
 from tests.support.bare_presets import PRODUCT_WORDS, bare_presets, play_randomly
 
 

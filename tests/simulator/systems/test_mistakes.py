@@ -8,10 +8,10 @@ from pathlib import Path
 
 import pytest
 
-from server.cluster import families
-from server.cluster.commands import CommandRefused
-from server.cluster.settings import SETTINGS, Setting, Settings, check_table
-from server.systems import loader
+from server.simulator.cluster import families
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.settings import SETTINGS, Setting, Settings, check_table
+from server.simulator.systems import loader
 
 
 def test_a_setting_needs_its_row_and_its_field() -> None:

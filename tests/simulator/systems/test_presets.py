@@ -5,18 +5,18 @@ from itertools import combinations
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.language import Expect, ExpectRefusal, complete
-from server.language.help import help_text
-from server.language.settings import read_setting
-from server.rooms.catalogue import ours
-from server.run.run import Run
-from server.run.scenario_reader import read_scenario
-from server.run.scenario_writer import write_scenario
-from server.sharing.links import read_link, scenario_of, shared_run, write_link
-from server.sharing.trace import write_trace
-from server.systems import SYSTEMS, TEXTBOOK
-from server.systems.wording import Wording
+from server.observers.language import Expect, ExpectRefusal, complete
+from server.observers.language.help import help_text
+from server.observers.language.settings import read_setting
+from server.runs.run.run import Run
+from server.runs.run.scenario_reader import read_scenario
+from server.runs.run.scenario_writer import write_scenario
+from server.runs.sharing.links import read_link, scenario_of, shared_run, write_link
+from server.runs.sharing.trace import write_trace
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.systems import SYSTEMS, TEXTBOOK
+from server.simulator.systems.wording import Wording
+from server.teaching.rooms.catalogue import ours
 
 PRESETS = [name for name in SYSTEMS if name != TEXTBOOK.name]
 STANDBYS = "synchronous_standby_names"

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.run.run import Run
-from server.run.scenario_reader import read_scenario
+from server.runs.run.run import Run
+from server.runs.run.scenario_reader import read_scenario
+from server.simulator.cluster.commands import CommandRefused
 
 SEMI_SYNC = "rpl_semi_sync_source_"
 WAITS = "kill B,C", "write x 1", "wait 15s", "expect last_write.pending"

@@ -10,12 +10,12 @@ from pathlib import Path
 
 import pytest
 
-from server.cluster import SETTINGS, CommandRefused, versions
-from server.run.run import Run
-from server.run.scenario_reader import read_scenario
-from server.run.scenario_writer import write_scenario
-from server.systems import SYSTEMS
-from server.systems.versions import VERSION, settings_in
+from server.runs.run.run import Run
+from server.runs.run.scenario_reader import read_scenario
+from server.runs.run.scenario_writer import write_scenario
+from server.simulator.cluster import SETTINGS, CommandRefused, versions
+from server.simulator.systems import SYSTEMS
+from server.simulator.systems.versions import VERSION, settings_in
 from tests.support.serving import ROOT
 
 CUT_OFF = "do=1000:write+x+1;3000:partition+A!B+C;12000:write+x+2+to+A;16000:heal&end=22000"
@@ -30,11 +30,11 @@ LINKS = [
 ]
 PLAY = """
 import json, sys
-from server.rooms.catalogue import ours
-from server.run.run import Run
-from server.run.scenario_reader import read_scenario
-from server.run.start import Start
-from server.sharing import links
+from server.teaching.rooms.catalogue import ours
+from server.runs.run.run import Run
+from server.runs.run.scenario_reader import read_scenario
+from server.runs.run.start import Start
+from server.runs.sharing import links
 
 def seen(run):
     run.play_script()
@@ -116,7 +116,7 @@ def test_each_version_keeps_its_defaults(version: int) -> None:
     """`defaults/<version>.json` has the textbook's defaults, and each system's where they differ.
 
     For a new setting or system, add its values to every file. Nothing else in them ever changes: to change a
-    default, raise the version as `server/cluster/versions.py` describes, and add a file."""
+    default, raise the version as `server/simulator/cluster/versions.py` describes, and add a file."""
     frozen = json.loads((ROOT / "tests" / "defaults" / f"{version}.json").read_text("utf-8"))
     for system in SYSTEMS:
         settings = settings_in(version, {"system": system})

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import re
 
-from server.lessons.records import Lesson
-from server.rooms.catalogue import ours
+from server.teaching.lessons.records import Lesson
+from server.teaching.rooms.catalogue import ours
 
 
 def shipped(name: str, kind: str = "lesson") -> Lesson:

@@ -22,11 +22,11 @@ if __name__ == "__main__":
     import flask
 
     from server.__main__ import main
-    from server.rooms import advancing
-    from server.rooms.limits import HallLimits
-    from server.web import app as web
-    from server.web import sockets
-    from server.web.static_files import StaticFiles
+    from server.hosts.web import app as web
+    from server.hosts.web import sockets
+    from server.hosts.web.static_files import StaticFiles
+    from server.teaching.rooms import advancing
+    from server.teaching.rooms.limits import HallLimits
 
     set_target, step = advancing.set_target, advancing.step
 

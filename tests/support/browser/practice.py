@@ -6,9 +6,9 @@ import re
 
 from playwright.sync_api import Page, expect
 
-from server.lessons.practice.answers import measured_question
-from server.lessons.practice.generation import OPTION_IDS
-from server.rooms.catalogue import ours
+from server.teaching.lessons.practice.answers import measured_question
+from server.teaching.lessons.practice.generation import OPTION_IDS
+from server.teaching.rooms.catalogue import ours
 from server.work import finish
 from tests.support.browser.learner import LONG_MS, Learner
 

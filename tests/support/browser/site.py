@@ -12,9 +12,9 @@ from urllib.parse import urlsplit
 
 from playwright.sync_api import Page
 
-from server.web.site import folder
-from server.web.site.addresses import relative
-from server.web.site.folder import Files
+from server.hosts.web.site import folder
+from server.hosts.web.site.addresses import relative
+from server.hosts.web.site.folder import Files
 
 BELOW = "a/b"
 

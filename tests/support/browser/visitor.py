@@ -13,8 +13,8 @@ from typing import Any
 import pytest
 from playwright.sync_api import FrameLocator, Locator, Page, WebSocket, expect
 
-from server.rooms.catalogue import ours
-from server.run.run import Run
+from server.runs.run.run import Run
+from server.teaching.rooms.catalogue import ours
 from tests.support.tiers import is_busy
 
 PATIENCE_MS = 30_000

@@ -17,19 +17,19 @@ from typing import Any
 import pytest
 
 from server.__main__ import main
-from server.homework import items
-from server.homework.results import QuestionTally
-from server.homework.storage import AnswerRow, StoredStudent
-from server.lectures.slides.lessons import LessonLayout
-from server.lessons.assessments import answer_key
-from server.lessons.library import Library
-from server.rooms.catalogue import Catalogue, ours
-from server.rooms.transfer import DAY_SECONDS
-from server.web import sweeping
-from server.web.app import create_app, open_rooms
-from server.web.site.pages import Pages
-from server.web.stores.homework_store import HomeworkStore
-from server.web.stores.store import Store
+from server.hosts.web import sweeping
+from server.hosts.web.app import create_app, open_rooms
+from server.hosts.web.site.pages import Pages
+from server.hosts.web.stores.homework_store import HomeworkStore
+from server.hosts.web.stores.store import Store
+from server.teaching.homework import items
+from server.teaching.homework.results import QuestionTally
+from server.teaching.homework.storage import AnswerRow, StoredStudent
+from server.teaching.lectures.slides.lessons import LessonLayout
+from server.teaching.lessons.assessments import answer_key
+from server.teaching.lessons.library import Library
+from server.teaching.rooms.catalogue import Catalogue, ours
+from server.teaching.rooms.transfer import DAY_SECONDS
 from server.work import finish
 from tests.support import small_lesson
 from tests.support.homework import Person, School, Student, Teacher

@@ -11,11 +11,11 @@ from random import Random
 import pytest
 
 from server.__main__ import main
-from server.lessons.library import Library
-from server.rooms.catalogue import Catalogue
-from server.rooms.transfer import DAY_SECONDS
-from server.web.app import create_app, open_rooms
-from server.web.stores.opening import open_store
+from server.hosts.web.app import create_app, open_rooms
+from server.hosts.web.stores.opening import open_store
+from server.teaching.lessons.library import Library
+from server.teaching.rooms.catalogue import Catalogue
+from server.teaching.rooms.transfer import DAY_SECONDS
 from tests.released.corpus import CORPORA, Corpus
 from tests.released.homework import LESSON, STUDENTS
 from tests.support.homework import Person, School, Student, Teacher
@@ -138,7 +138,7 @@ def test_invisible_characters_make_no_second_student(school: School) -> None:
 
 
 def test_the_first_students_can_be_asked_for_alone(school: School, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("server.homework.service.STUDENTS_PER_READ", 2)
+    monkeypatch.setattr("server.teaching.homework.service.STUDENTS_PER_READ", 2)
     teacher, seen = Teacher(school.app), []
     for _ in range(3):
         school.student(teacher)

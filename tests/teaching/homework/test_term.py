@@ -10,16 +10,16 @@ from typing import Any
 import pytest
 
 from server.__main__ import main
-from server.homework import items, topics
-from server.homework.opening import this_weeks
-from server.lessons.library import Library
-from server.lessons.practice.generation import OPTION_IDS
-from server.lessons.practice.kinds import PRACTICE_KINDS
-from server.rooms.catalogue import Catalogue
-from server.rooms.transfer import DAY_SECONDS
-from server.web.app import create_app, open_rooms
-from server.web.stores.homework_store import HomeworkStore
-from server.web.stores.opening import open_store
+from server.hosts.web.app import create_app, open_rooms
+from server.hosts.web.stores.homework_store import HomeworkStore
+from server.hosts.web.stores.opening import open_store
+from server.teaching.homework import items, topics
+from server.teaching.homework.opening import this_weeks
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.practice.generation import OPTION_IDS
+from server.teaching.lessons.practice.kinds import PRACTICE_KINDS
+from server.teaching.rooms.catalogue import Catalogue
+from server.teaching.rooms.transfer import DAY_SECONDS
 from tests.released.corpus import Corpus
 from tests.released.homework import STUDENTS
 from tests.support.homework import Person, School, Student, Teacher

@@ -9,8 +9,8 @@ from typing import Any
 
 import pytest
 
-from server.lab.stages import STAGES
-from server.lab.verdicts import LabCheck
+from server.teaching.lab.stages import STAGES
+from server.teaching.lab.verdicts import LabCheck
 from tests.support.lab_solutions import ORDINARY_PYTHON
 
 BRIEF = replace(STAGES[0], runs=1)
@@ -46,7 +46,7 @@ UNLOADABLE = {
     f"import numpy_for_replicas{HERE}": "No module named",
     f"x = 1\nwhile True: pass{HERE}": "The file seems to loop forever",
     f"name = input(){HERE}": "keyboard",
-    f"from server.guarantees import Judges{HERE}": "can't import the simulator",
+    f"from server.observers.guarantees import Judges{HERE}": "can't import the simulator",
 }
 
 

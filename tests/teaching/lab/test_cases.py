@@ -8,12 +8,12 @@ from dataclasses import replace
 
 import pytest
 
-from server.lab import worker
-from server.lab.checking import play, play_random
-from server.lab.program import LearnerProgram
-from server.lab.schema import LabCall, LabVerdict
-from server.lab.stages import STAGES
-from server.lab.verdicts import LabCheck
+from server.teaching.lab import worker
+from server.teaching.lab.checking import play, play_random
+from server.teaching.lab.program import LearnerProgram
+from server.teaching.lab.schema import LabCall, LabVerdict
+from server.teaching.lab.stages import STAGES
+from server.teaching.lab.verdicts import LabCheck
 from tests.support.lab_solutions import CASES
 from tests.support.tiers import cases
 from tests.support.wire_types import misfits

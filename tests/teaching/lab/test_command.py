@@ -9,9 +9,9 @@ from pathlib import Path
 import pytest
 
 from server.__main__ import main
-from server.lab import limits
-from server.lab.command import BROWSER_PYTHON
-from server.lab.stages import STAGES
+from server.teaching.lab import limits
+from server.teaching.lab.command import BROWSER_PYTHON
+from server.teaching.lab.stages import STAGES
 from tests.support.lab_solutions import CASES
 from tests.support.serving import ROOT
 

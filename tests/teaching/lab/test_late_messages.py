@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from server.lab.checking import play, play_random
-from server.lab.program import LearnerProgram
-from server.lab.stages import STAGES
+from server.teaching.lab.checking import play, play_random
+from server.teaching.lab.program import LearnerProgram
+from server.teaching.lab.stages import STAGES
 from tests.support import tiers
 from tests.support.lab_solutions import CASES, FETCHING, ONE_BY_ONE
 

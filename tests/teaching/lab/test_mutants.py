@@ -28,4 +28,7 @@ def test_a_mutant_without_a_reason_fails(solution: str) -> None:
     wrong = {name: text for name, text in every.items() if name not in right}
     assert [name for name, killer in killers(wrong, runs_of(last_stage)) if killer is None] == []
     counts = {"mutants": len(every), "failed": len(wrong), "passed": len(every) - len(wrong)}
-    assert tomllib.loads((ROOT / "tests/lab/survivors.toml").read_text("utf-8"))["counts"][solution] == counts
+    assert (
+        tomllib.loads((ROOT / "tests/teaching/lab/survivors.toml").read_text("utf-8"))["counts"][solution]
+        == counts
+    )

@@ -7,16 +7,16 @@ import re
 
 import pytest
 
-from server.cluster import SETTINGS, CommandRefused, Settings, Simulation
-from server.cluster.families import FAMILIES, LAB, PROTOCOLS
-from server.run.run import Run
-from server.run.scenario_reader import read_scenario
-from server.sharing import links
-from server.systems import SYSTEMS
+from server.runs.run.run import Run
+from server.runs.run.scenario_reader import read_scenario
+from server.runs.sharing import links
+from server.simulator.cluster import SETTINGS, CommandRefused, Settings, Simulation
+from server.simulator.cluster.families import FAMILIES, LAB, PROTOCOLS
+from server.simulator.systems import SYSTEMS
 from tests.support.serving import ROOT
 
-DATA_ONLY = {"server.lab.stages", "server.lab.limits"}
-OUR_PROGRAMS = "server.lab.peers.programs"
+DATA_ONLY = {"server.teaching.lab.stages", "server.teaching.lab.limits"}
+OUR_PROGRAMS = "server.teaching.lab.peers.programs"
 
 
 def lab_imports(text: str) -> set[str]:
@@ -37,27 +37,35 @@ def test_only_the_command_line_imports_more_than_the_labs_data() -> None:
         path.relative_to(ROOT).as_posix(): path.read_text("utf-8") for path in ROOT.glob("server/**/*.py")
     }
     outside = {
-        name: lab_imports(text) - DATA_ONLY for name, text in sources.items() if "server/lab/" not in name
+        name: lab_imports(text) - DATA_ONLY
+        for name, text in sources.items()
+        if "server/teaching/lab/" not in name
     }
     assert {name: found for name, found in outside.items() if found} == {
-        "server/__main__.py": {"server.lab.command"},
-        "server/web/app.py": {OUR_PROGRAMS},
+        "server/__main__.py": {"server.teaching.lab.command"},
+        "server/hosts/web/app.py": {OUR_PROGRAMS},
     }
     loaded = ("__init__.py", "node.py", "limits.py", "stages/__init__.py")
-    assert set().union(*(lab_imports(sources[f"server/lab/{name}"]) for name in loaded)) == {
-        "server.lab.node"
+    assert set().union(*(lab_imports(sources[f"server/teaching/lab/{name}"]) for name in loaded)) == {
+        "server.teaching.lab.node"
     }
     running = [name for name, text in sources.items() if re.search(r"(?<![\w.`])(exec|eval)\(", text)]
-    assert set(running) <= {"server/lab/program.py", "server/engine/archives.py"}
+    assert set(running) <= {"server/teaching/lab/program.py", "server/hosts/in_browser/archives.py"}
 
 
 def test_our_own_programs_run_without_the_code_that_compiles_a_learners() -> None:
-    imported = (lab_imports(path.read_text("utf-8")) for path in ROOT.glob("server/lab/peers/**/*.py"))
-    outside = {name for names in imported for name in names if not name.startswith("server.lab.peers")}
-    assert outside == {"server.lab.Request", "server.lab.node", "server.lab.limits"}
+    imported = (
+        lab_imports(path.read_text("utf-8")) for path in ROOT.glob("server/teaching/lab/peers/**/*.py")
+    )
+    outside = {
+        name for names in imported for name in names if not name.startswith("server.teaching.lab.peers")
+    }
+    assert outside == {"server.lab.Request", "server.teaching.lab.node", "server.teaching.lab.limits"}
 
 
-@pytest.mark.parametrize("program", ["lab", "mine.py", "server.lab.program", "class Replica(Node): pass"])
+@pytest.mark.parametrize(
+    "program", ["lab", "mine.py", "server.teaching.lab.program", "class Replica(Node): pass"]
+)
 def test_a_program_is_only_ever_one_of_our_names(program: str) -> None:
     with pytest.raises(CommandRefused, match="must be one of"):
         Run(settings={"protocol": "primary", "failover": "manual", "program": program})

@@ -9,13 +9,13 @@ from random import Random
 
 import pytest
 
-from server.cluster import SETTINGS, CommandRefused
-from server.lab.peers.programs import PROGRAMS, program_text
-from server.rooms.copies import RunCopy
-from server.run.outcome import outcome_of
-from server.run.run import Run
-from server.run.scenario_reader import read_scenario
-from server.schema import ClusterState
+from server.observers.schema import ClusterState
+from server.runs.run.outcome import outcome_of
+from server.runs.run.run import Run
+from server.runs.run.scenario_reader import read_scenario
+from server.simulator.cluster import SETTINGS, CommandRefused
+from server.teaching.lab.peers.programs import PROGRAMS, program_text
+from server.teaching.rooms.copies import RunCopy
 from tests.support.wire_types import misfits
 
 LEADERS, QUORUMS = "program: last-write-wins", "program: quorums"

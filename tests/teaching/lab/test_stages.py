@@ -9,16 +9,16 @@ from statistics import median
 
 import pytest
 
-from server.cluster import Simulation, commands
-from server.lab.checking import StageResult, check_stage, play, play_random
-from server.lab.faults import read_line, write_line
-from server.lab.harness import Harness, MessageFault, settings_for
-from server.lab.limits import TICK_US
-from server.lab.messages import NodeReport
-from server.lab.program import LearnerProgram
-from server.lab.search import in_order
-from server.lab.stages import REFERENCE, STAGES, LabStage, documents
-from server.lab.trial import LabTrial
+from server.simulator.cluster import Simulation, commands
+from server.teaching.lab.checking import StageResult, check_stage, play, play_random
+from server.teaching.lab.faults import read_line, write_line
+from server.teaching.lab.harness import Harness, MessageFault, settings_for
+from server.teaching.lab.limits import TICK_US
+from server.teaching.lab.messages import NodeReport
+from server.teaching.lab.program import LearnerProgram
+from server.teaching.lab.search import in_order
+from server.teaching.lab.stages import REFERENCE, STAGES, LabStage, documents
+from server.teaching.lab.trial import LabTrial
 from server.work import finish
 from tests.support.lab_solutions import RIGHT, WRONG
 from tests.support.serving import ROOT

@@ -8,8 +8,8 @@ from typing import Any
 
 import pytest
 
-from server.lab import worker
-from server.lab.stages import STAGES
+from server.teaching.lab import worker
+from server.teaching.lab.stages import STAGES
 from tests.support.lab_solutions import WRONG
 from tests.support.tiers import cases
 

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from server.lectures.documents import for_console
-from server.lectures.hall import Hall
-from server.lectures.order import read_order
-from server.lectures.slides import Decks
-from server.rooms.catalogue import ours
+from server.teaching.lectures.documents import for_console
+from server.teaching.lectures.hall import Hall
+from server.teaching.lectures.order import read_order
+from server.teaching.lectures.slides import Decks
+from server.teaching.rooms.catalogue import ours
 from server.work import finish
 from tests.support.slides import walked
 

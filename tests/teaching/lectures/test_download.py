@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.lectures import download
-from server.lectures.order import Entry, RunningOrder
-from server.lectures.slides import Decks, Item
-from server.rooms.catalogue import ours
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures import download
+from server.teaching.lectures.order import Entry, RunningOrder
+from server.teaching.lectures.slides import Decks, Item
+from server.teaching.rooms.catalogue import ours
 from server.work import finish
 
 END = Entry(Item("end", text="Bye"), title="The end", notes="Wave.")

@@ -7,11 +7,11 @@ from itertools import pairwise
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.lectures.figures import standard_figures
-from server.lectures.slides import Decks, Item
-from server.lectures.slides.scenarios import prediction_of
-from server.rooms.catalogue import ours
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures.figures import standard_figures
+from server.teaching.lectures.slides import Decks, Item
+from server.teaching.lectures.slides.scenarios import prediction_of
+from server.teaching.rooms.catalogue import ours
 from server.work import finish
 from tests.support.slides import recording_of
 

@@ -11,12 +11,12 @@ from hypothesis import given, settings
 
 from server import paths
 from server.__main__ import main
-from server.cluster.commands import CommandRefused
-from server.lectures.order import Entry, RunningOrder, parse_order, read_order, write_order
-from server.lectures.order_files import load_order
-from server.lectures.slides import Decks, Item
-from server.lessons.folders import has_running_order
-from server.rooms.catalogue import Catalogue, ours
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures.order import Entry, RunningOrder, parse_order, read_order, write_order
+from server.teaching.lectures.order_files import load_order
+from server.teaching.lectures.slides import Decks, Item
+from server.teaching.lessons.folders import has_running_order
+from server.teaching.rooms.catalogue import Catalogue, ours
 from server.work import finish
 from tests.support.running_orders import AWKWARD, MINE, with_lecture, words
 from tests.support.small_lesson import SMALL, library

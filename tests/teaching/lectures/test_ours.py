@@ -8,9 +8,9 @@ from pathlib import Path
 
 import pytest
 
-from server.lectures.order import read_order
-from server.lectures.slides import Decks, Slide
-from server.rooms.catalogue import ours
+from server.teaching.lectures.order import read_order
+from server.teaching.lectures.slides import Decks, Slide
+from server.teaching.rooms.catalogue import ours
 from server.work import finish
 from tests.support import small_lesson
 from tests.support.halls import Lecture

@@ -15,12 +15,12 @@ from hypothesis import strategies as st
 
 from server import paths
 from server.__main__ import main
-from server.cluster.commands import CommandRefused
-from server.lectures.editing import offered
-from server.lectures.order import Entry, RunningOrder, parse_order, read_order, write_order
-from server.lectures.slides import Decks, Item, Slide
-from server.lessons.library import Library
-from server.rooms.catalogue import Catalogue, ours
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures.editing import offered
+from server.teaching.lectures.order import Entry, RunningOrder, parse_order, read_order, write_order
+from server.teaching.lectures.slides import Decks, Item, Slide
+from server.teaching.lessons.library import Library
+from server.teaching.rooms.catalogue import Catalogue, ours
 from server.work import finish
 from tests.support.halls import Lecture
 from tests.support.images import with_images

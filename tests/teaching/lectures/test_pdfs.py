@@ -9,10 +9,10 @@ from pathlib import Path
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.lectures.check import check_lecture
-from server.lectures.order import parse_order, write_order
-from server.lectures.slides import pdfs
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures.check import check_lecture
+from server.teaching.lectures.order import parse_order, write_order
+from server.teaching.lectures.slides import pdfs
 from tests.support import small_lesson
 from tests.support.halls import Lecture
 from tests.support.serving import ROOT

@@ -11,19 +11,19 @@ from pathlib import Path
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.lectures.slides import Deck, Decks, Item, Slide, prose, public, recorder
-from server.lectures.slides.clips import Clip, ClipRecipe, Clips
-from server.lessons.blocks.declarations import Act
-from server.lessons.library import Library
-from server.lessons.play import LessonPlay
-from server.lessons.requests import start_of
-from server.rooms.catalogue import Catalogue, ours
-from server.run.comparison import AnyRun
-from server.run.run import Run
-from server.run.scenario_reader import read_scenario
-from server.sharing.exchange import check_link, open_link
-from server.sharing.links import read_link
+from server.runs.run.comparison import AnyRun
+from server.runs.run.run import Run
+from server.runs.run.scenario_reader import read_scenario
+from server.runs.sharing.exchange import check_link, open_link
+from server.runs.sharing.links import read_link
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures.slides import Deck, Decks, Item, Slide, prose, public, recorder
+from server.teaching.lectures.slides.clips import Clip, ClipRecipe, Clips
+from server.teaching.lessons.blocks.declarations import Act
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.play import LessonPlay
+from server.teaching.lessons.requests import start_of
+from server.teaching.rooms.catalogue import Catalogue, ours
 from server.work import finish
 from tests.support import small_lesson, tiers
 from tests.support.slides import end_of, pressed_through, recording_of

@@ -10,15 +10,15 @@ from pathlib import Path
 
 import pytest
 
-from server.lectures.hall import Hall
-from server.lectures.halls import _source
-from server.lectures.handout import handout
-from server.lectures.order import Entry, parse_order, read_order
-from server.lectures.slides import Deck, Decks, Item, Slide
-from server.lectures.slides.stepping import stepped_slide
-from server.lectures.table import EARLIER_SOURCES
-from server.lectures.votes import Round, Vote
-from server.rooms.catalogue import ours
+from server.teaching.lectures.hall import Hall
+from server.teaching.lectures.halls import _source
+from server.teaching.lectures.handout import handout
+from server.teaching.lectures.order import Entry, parse_order, read_order
+from server.teaching.lectures.slides import Deck, Decks, Item, Slide
+from server.teaching.lectures.slides.stepping import stepped_slide
+from server.teaching.lectures.table import EARLIER_SOURCES
+from server.teaching.lectures.votes import Round, Vote
+from server.teaching.rooms.catalogue import ours
 from server.work import finish
 from tests.support.halls import ORDER, Lecture
 from tests.support.slides import end_of, recording_of, walked

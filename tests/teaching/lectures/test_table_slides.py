@@ -6,14 +6,14 @@ from functools import cache
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.lectures import halls
-from server.lectures.addresses import presented
-from server.lectures.handout import handout, summary_of
-from server.lectures.order import Entry, parse_order, write_order
-from server.lectures.slides import Decks, Item, public
-from server.lectures.slides.schema import ModesPage, TablePage
-from server.rooms.catalogue import ours
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures import halls
+from server.teaching.lectures.addresses import presented
+from server.teaching.lectures.handout import handout, summary_of
+from server.teaching.lectures.order import Entry, parse_order, write_order
+from server.teaching.lectures.slides import Decks, Item, public
+from server.teaching.lectures.slides.schema import ModesPage, TablePage
+from server.teaching.rooms.catalogue import ours
 from server.work import finish
 from tests.support.halls import Lecture
 from tests.support.slides import recording_of, walked

@@ -6,9 +6,9 @@ from itertools import chain
 
 import pytest
 
-from server.lectures.slides import Decks, Item
-from server.playground.recipes import RECIPES, VARIANTS
-from server.rooms.catalogue import ours
+from server.runs.playground.recipes import RECIPES, VARIANTS
+from server.teaching.lectures.slides import Decks, Item
+from server.teaching.rooms.catalogue import ours
 from server.work import finish
 from tests.support import tiers
 from tests.support.slides import recording_of, walked

@@ -9,21 +9,21 @@ from pathlib import Path
 
 import pytest
 
-from server.cluster import commands
-from server.cluster.commands import CommandRefused
-from server.language.grammar import ROWS
-from server.language.imperatives import in_words
-from server.lectures.order_files import load_order
-from server.lectures.slides import Decks, Item
-from server.lectures.slides.scenarios import figure_of
-from server.playground.what_if import WhatIfRun
-from server.rooms.catalogue import ours
-from server.rooms.dispatcher import Dispatcher
-from server.rooms.requests import CommandRequest
-from server.run.scenario import Scenario
-from server.run.start import Start
-from server.sharing.links import read_link, shared_run
-from server.web.stores.store import Store
+from server.hosts.web.stores.store import Store
+from server.observers.language.grammar import ROWS
+from server.observers.language.imperatives import in_words
+from server.runs.playground.what_if import WhatIfRun
+from server.runs.run.scenario import Scenario
+from server.runs.run.start import Start
+from server.runs.sharing.links import read_link, shared_run
+from server.simulator.cluster import commands
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures.order_files import load_order
+from server.teaching.lectures.slides import Decks, Item
+from server.teaching.lectures.slides.scenarios import figure_of
+from server.teaching.rooms.catalogue import ours
+from server.teaching.rooms.dispatcher import Dispatcher
+from server.teaching.rooms.requests import CommandRequest
 from server.work import finish
 from tests.support import tiers
 from tests.support.real_rooms import opened_harness

@@ -9,18 +9,18 @@ from pathlib import Path
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.lessons.assessments import FORMS, PHASES, answer_key, describe_form, form_for
-from server.lessons.check.advice import check_advice, check_settings
-from server.lessons.check.command import check
-from server.lessons.check.guessing import shares_of
-from server.lessons.check.matching import check_matching
-from server.lessons.check.player import play_lesson
-from server.lessons.check.rules import check_text
-from server.lessons.library import Library
-from server.lessons.loader import read_lesson
-from server.lessons.records import Lesson
-from server.rooms.catalogue import ours
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lessons.assessments import FORMS, PHASES, answer_key, describe_form, form_for
+from server.teaching.lessons.check.advice import check_advice, check_settings
+from server.teaching.lessons.check.command import check
+from server.teaching.lessons.check.guessing import shares_of
+from server.teaching.lessons.check.matching import check_matching
+from server.teaching.lessons.check.player import play_lesson
+from server.teaching.lessons.check.rules import check_text
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.loader import read_lesson
+from server.teaching.lessons.records import Lesson
+from server.teaching.rooms.catalogue import ours
 from tests.support import tiers
 from tests.support.serving import ROOT
 

@@ -8,17 +8,17 @@ from typing import Any
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.cluster.settings import SECOND
-from server.explore import losses
-from server.lessons.cases.loader import load_case
-from server.lessons.cases.play import CaseRun, search_of
-from server.lessons.cases.records import DesignCase
-from server.lessons.cases.requests import CaseRequest
-from server.lessons.check.cases import check_case
-from server.lessons.library import Library
-from server.lessons.lookup import find_case
-from server.rooms.catalogue import ours
+from server.runs.explore import losses
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.settings import SECOND
+from server.teaching.lessons.cases.loader import load_case
+from server.teaching.lessons.cases.play import CaseRun, search_of
+from server.teaching.lessons.cases.records import DesignCase
+from server.teaching.lessons.cases.requests import CaseRequest
+from server.teaching.lessons.check.cases import check_case
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.lookup import find_case
+from server.teaching.rooms.catalogue import ours
 from tests.support.cases import PROBE_WITH_RUN, SMALL_CASE, finished, write_case
 from tests.support.web_client import browser_of
 

@@ -10,23 +10,23 @@ import pytest
 from flask.testing import FlaskClient
 
 from server import paths
-from server.cluster.commands import CommandRefused
-from server.lessons import documents
-from server.lessons.blocks.task import Task
-from server.lessons.check import challenges as attempts
-from server.lessons.check.challenges import SCHEDULES, check_impossible
-from server.lessons.check.player import Player, play_lesson
-from server.lessons.check.rules import BrokenRule, check_course, check_text
-from server.lessons.library import Library
-from server.lessons.limits import refusal
-from server.lessons.loader import read_lesson
-from server.lessons.play import LessonPlay
-from server.lessons.records import Lesson
-from server.rooms.catalogue import Catalogue, ours
-from server.rooms.registry import Rooms
-from server.run.start import Start
-from server.web import app as web
-from server.web.stores.store import Store
+from server.hosts.web import app as web
+from server.hosts.web.stores.store import Store
+from server.runs.run.start import Start
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lessons import documents
+from server.teaching.lessons.blocks.task import Task
+from server.teaching.lessons.check import challenges as attempts
+from server.teaching.lessons.check.challenges import SCHEDULES, check_impossible
+from server.teaching.lessons.check.player import Player, play_lesson
+from server.teaching.lessons.check.rules import BrokenRule, check_course, check_text
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.limits import refusal
+from server.teaching.lessons.loader import read_lesson
+from server.teaching.lessons.play import LessonPlay
+from server.teaching.lessons.records import Lesson
+from server.teaching.rooms.catalogue import Catalogue, ours
+from server.teaching.rooms.registry import Rooms
 from tests.support.lesson_rooms import say, shown
 from tests.support.real_rooms import real_harness
 from tests.support.rooms import FakeClock, Harness

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from server.lessons.check.player import play_lesson
+from server.teaching.lessons.check.player import play_lesson
 from tests.support import small_lesson
 
 STEP = """

@@ -10,11 +10,11 @@ from pathlib import Path
 import pytest
 
 from server.__main__ import main
-from server.lessons.check import command as checking
-from server.lessons.check.player import play_lesson
-from server.lessons.check.rules import BrokenRule, check_course, check_text
-from server.lessons.check.verdicts import Where, said_where
-from server.lessons.library import Library
+from server.teaching.lessons.check import command as checking
+from server.teaching.lessons.check.player import play_lesson
+from server.teaching.lessons.check.rules import BrokenRule, check_course, check_text
+from server.teaching.lessons.check.verdicts import Where, said_where
+from server.teaching.lessons.library import Library
 from tests.support.serving import ROOT
 from tests.support.small_lesson import MISCONCEPTIONS, PREDICT, QUIZ, RUN, SMALL, folder, library
 

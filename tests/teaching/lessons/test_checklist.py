@@ -6,12 +6,12 @@ from pathlib import Path
 
 import pytest
 
-from server.lessons.check.answers import written_faults
-from server.lessons.checklist import answer_minutes, checklist_of
-from server.lessons.library import Library
-from server.lessons.records import Lesson
-from server.lessons.translation import texts_of
-from server.rooms.catalogue import ours
+from server.teaching.lessons.check.answers import written_faults
+from server.teaching.lessons.checklist import answer_minutes, checklist_of
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.records import Lesson
+from server.teaching.lessons.translation import texts_of
+from server.teaching.rooms.catalogue import ours
 from tests.support.serving import ROOT
 from tests.support.small_lesson import folder
 

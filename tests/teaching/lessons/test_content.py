@@ -9,14 +9,14 @@ from dataclasses import replace
 
 import pytest
 
-from server.lessons.check.advice import check_advice, check_settings
-from server.lessons.check.player import play_lesson
-from server.lessons.check.rules import check_course, check_text
-from server.lessons.play import LessonPlay
-from server.lessons.records import Lesson
-from server.lessons.requests import start_of
-from server.rooms.catalogue import ours
-from server.run.start import Start
+from server.runs.run.start import Start
+from server.teaching.lessons.check.advice import check_advice, check_settings
+from server.teaching.lessons.check.player import play_lesson
+from server.teaching.lessons.check.rules import check_course, check_text
+from server.teaching.lessons.play import LessonPlay
+from server.teaching.lessons.records import Lesson
+from server.teaching.lessons.requests import start_of
+from server.teaching.rooms.catalogue import ours
 from tests.support import tiers
 
 LIBRARY = ours().library

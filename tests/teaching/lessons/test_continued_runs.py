@@ -5,11 +5,11 @@ from itertools import pairwise
 
 import pytest
 
-from server.cluster import CommandRefused
-from server.lessons.carry_over import carried_over
-from server.lessons.library import Library
-from server.lessons.requests import start_of
-from server.rooms.catalogue import ours
+from server.simulator.cluster import CommandRefused
+from server.teaching.lessons.carry_over import carried_over
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.requests import start_of
+from server.teaching.rooms.catalogue import ours
 from tests.support.lesson_moments import opened, send
 from tests.support.serving import ROOT
 

@@ -9,12 +9,12 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from server.cluster.commands import Command, Cut, Heal, Kill, Partition
-from server.lessons.blocks.sentences import Answers, Sentences
-from server.lessons.blocks.texts import Prose
-from server.lessons.records import Step
-from server.rooms.catalogue import ours
-from server.run.scenario import ScriptLine
+from server.runs.run.scenario import ScriptLine
+from server.simulator.cluster.commands import Command, Cut, Heal, Kill, Partition
+from server.teaching.lessons.blocks.sentences import Answers, Sentences
+from server.teaching.lessons.blocks.texts import Prose
+from server.teaching.lessons.records import Step
+from server.teaching.rooms.catalogue import ours
 
 LIBRARY = ours().library
 CUT = re.compile(r"cut (\w+ )?off|\blinks?\b|network|cables?\b|\bsplits?\b|the cut\b|(can't|reaches no) ")

@@ -8,19 +8,19 @@ from pathlib import Path
 
 import pytest
 
-from server.cluster import Simulation
-from server.cluster.commands import CommandRefused
-from server.cluster.events import OperationEnded, OperationStarted
-from server.language import parse
-from server.lessons.cases.documents import document
-from server.lessons.cases.loader import load_case
-from server.lessons.cases.play import CaseRun
-from server.lessons.cases.requests import CaseRequest
-from server.lessons.cases.schema import CaseDocument
-from server.lessons.check import command
-from server.lessons.check.cases import CaseCheck, check_case
-from server.lessons.library import Library
-from server.rooms.catalogue import ours
+from server.observers.language import parse
+from server.simulator.cluster import Simulation
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.events import OperationEnded, OperationStarted
+from server.teaching.lessons.cases.documents import document
+from server.teaching.lessons.cases.loader import load_case
+from server.teaching.lessons.cases.play import CaseRun
+from server.teaching.lessons.cases.requests import CaseRequest
+from server.teaching.lessons.cases.schema import CaseDocument
+from server.teaching.lessons.check import command
+from server.teaching.lessons.check.cases import CaseCheck, check_case
+from server.teaching.lessons.library import Library
+from server.teaching.rooms.catalogue import ours
 from tests.support.cases import SMALL_CASE, case_in, finished, write_case
 from tests.support.web_client import browser_of
 from tests.support.wire_types import misfits

@@ -7,13 +7,13 @@ from typing import Any
 
 import pytest
 
-from server.lectures.slides import Decks, Item
-from server.lessons.blocks.drag import Drag
-from server.lessons.check.player import play_lesson
-from server.lessons.fields import LessonError
-from server.lessons.library import Library
-from server.lessons.translation import texts_of, translated
-from server.rooms.catalogue import Catalogue, ours
+from server.teaching.lectures.slides import Decks, Item
+from server.teaching.lessons.blocks.drag import Drag
+from server.teaching.lessons.check.player import play_lesson
+from server.teaching.lessons.fields import LessonError
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.translation import texts_of, translated
+from server.teaching.rooms.catalogue import Catalogue, ours
 from server.work import finish
 from tests.support import small_lesson
 from tests.support.slides import pressed_through, recording_of

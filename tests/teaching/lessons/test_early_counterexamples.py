@@ -7,8 +7,8 @@ from typing import Any, NamedTuple
 import pytest
 
 from server import Cluster
-from server.lessons.translation import texts_of
-from server.rooms.catalogue import ours
+from server.teaching.lessons.translation import texts_of
+from server.teaching.rooms.catalogue import ours
 
 
 class Counterexample(NamedTuple):

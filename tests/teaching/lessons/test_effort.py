@@ -7,13 +7,13 @@ from pathlib import Path
 
 import pytest
 
-from server.lectures.check import check_lecture
-from server.lectures.slides import recorder
-from server.lessons.cases.loader import load_case
-from server.lessons.check import command, effort
-from server.lessons.check.cases import check_case
-from server.lessons.check.player import Player
-from server.run.run import Run
+from server.runs.run.run import Run
+from server.teaching.lectures.check import check_lecture
+from server.teaching.lectures.slides import recorder
+from server.teaching.lessons.cases.loader import load_case
+from server.teaching.lessons.check import command, effort
+from server.teaching.lessons.check.cases import check_case
+from server.teaching.lessons.check.player import Player
 from tests.support.cases import write_case
 from tests.support.small_lesson import SMALL, library
 

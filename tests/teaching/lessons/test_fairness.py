@@ -8,13 +8,13 @@ from pathlib import Path
 
 import pytest
 
-from server.lessons.check import command
-from server.lessons.check.fairness import unfair_questions
-from server.lessons.check.guessing import shares_of
-from server.lessons.check.rules import right_ids
-from server.lessons.check.settings import hidden_settings
-from server.lessons.premises import CHARACTERS_MAX, shown_premise
-from server.rooms.catalogue import ours
+from server.teaching.lessons.check import command
+from server.teaching.lessons.check.fairness import unfair_questions
+from server.teaching.lessons.check.guessing import shares_of
+from server.teaching.lessons.check.rules import right_ids
+from server.teaching.lessons.check.settings import hidden_settings
+from server.teaching.lessons.premises import CHARACTERS_MAX, shown_premise
+from server.teaching.rooms.catalogue import ours
 from tests.released.corpus import CORPORA
 from tests.support import small_lesson
 from tests.support.small_lesson import FRONT, INTERVIEW, PREDICT, QUIZ, RUN, SMALL
@@ -134,7 +134,7 @@ def test_the_check_prints_the_habits_of_a_folder(tmp_path: Path, monkeypatch: py
     steps = "".join(f"## more-{number}: More\n{each}" for number, each in enumerate(more))
     small_lesson.library(tmp_path, SMALL.replace("seed: [1, 2]", "seed: 1") + steps)
     monkeypatch.setattr(command, "folders", lambda extra: [tmp_path])
-    monkeypatch.setattr("server.lessons.check.guessing.QUESTIONS_MIN", 10)
+    monkeypatch.setattr("server.teaching.lessons.check.guessing.QUESTIONS_MIN", 10)
     out = io.StringIO()
     assert command.check([], tmp_path, out) == command.GREEN
     lines = [" ".join(line.split()) for line in out.getvalue().splitlines()]

@@ -8,14 +8,14 @@ from itertools import groupby
 
 import pytest
 
-from server.captions.cues import cue_at, pace, reading_ms
-from server.lessons.blocks.declarations import Act
-from server.lessons.blocks.run import Experiment
-from server.lessons.blocks.tries import Tries
-from server.lessons.check.player import Player
-from server.lessons.play import LessonPlay
-from server.lessons.records import Lesson, Step
-from server.rooms.catalogue import ours
+from server.observers.captions.cues import cue_at, pace, reading_ms
+from server.teaching.lessons.blocks.declarations import Act
+from server.teaching.lessons.blocks.run import Experiment
+from server.teaching.lessons.blocks.tries import Tries
+from server.teaching.lessons.check.player import Player
+from server.teaching.lessons.play import LessonPlay
+from server.teaching.lessons.records import Lesson, Step
+from server.teaching.rooms.catalogue import ours
 from tests.support.tiers import cases
 
 SILENCE_MS_MAX = 2_600

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from server.lessons.play import LessonPlay
-from server.lessons.requests import start_of
-from server.rooms.catalogue import ours
-from server.schema import ClusterState
+from server.observers.schema import ClusterState
+from server.teaching.lessons.play import LessonPlay
+from server.teaching.lessons.requests import start_of
+from server.teaching.rooms.catalogue import ours
 from tests.support.wire_types import misfits
 
 

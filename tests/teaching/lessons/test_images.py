@@ -10,12 +10,12 @@ import pytest
 
 from server import paths
 from server.__main__ import main
-from server.files.image_files import IMAGE_BYTES_MAX
-from server.lectures.slides import Decks, Item
-from server.lessons.check.shown import markdown_faults, plain_faults, unshown_parts
-from server.lessons.images import Images
-from server.lessons.library import Library
-from server.rooms.catalogue import Catalogue
+from server.simulator.files.image_files import IMAGE_BYTES_MAX
+from server.teaching.lectures.slides import Decks, Item
+from server.teaching.lessons.check.shown import markdown_faults, plain_faults, unshown_parts
+from server.teaching.lessons.images import Images
+from server.teaching.lessons.library import Library
+from server.teaching.rooms.catalogue import Catalogue
 from server.work import finish
 from tests.support.images import SVG, png, showing, with_images
 from tests.support.small_lesson import library

@@ -10,8 +10,8 @@ from typing import NamedTuple
 import pytest
 
 from server import Cluster
-from server.lessons.limits import refusal
-from server.rooms.catalogue import ours
+from server.teaching.lessons.limits import refusal
+from server.teaching.rooms.catalogue import ours
 from tests.support.serving import ROOT
 
 

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from server.web.stores.store import Store
+from server.hosts.web.stores.store import Store
 from tests.support.lesson_rooms import say, shown
 from tests.support.real_rooms import real_harness
 from tests.support.rooms import Harness

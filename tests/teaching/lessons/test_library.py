@@ -9,10 +9,10 @@ from pathlib import Path
 
 import pytest
 
-from server.lessons import documents
-from server.lessons.carry_over import cached_digests, digests_of
-from server.lessons.library import Library, watch
-from server.rooms.catalogue import ours
+from server.teaching.lessons import documents
+from server.teaching.lessons.carry_over import cached_digests, digests_of
+from server.teaching.lessons.library import Library, watch
+from server.teaching.rooms.catalogue import ours
 from server.work import finish
 from tests.support.serving import ROOT
 from tests.support.small_lesson import SMALL, folder

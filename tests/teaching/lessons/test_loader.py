@@ -7,16 +7,16 @@ from pathlib import Path
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.lessons import documents
-from server.lessons.blocks.questions import Question
-from server.lessons.blocks.run import Experiment
-from server.lessons.blocks.scene import Setup
-from server.lessons.blocks.task import Task
-from server.lessons.blocks.texts import Explain, Prose
-from server.lessons.fields import load
-from server.lessons.library import Library
-from server.lessons.loader import load_glossary, load_misconceptions
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lessons import documents
+from server.teaching.lessons.blocks.questions import Question
+from server.teaching.lessons.blocks.run import Experiment
+from server.teaching.lessons.blocks.scene import Setup
+from server.teaching.lessons.blocks.task import Task
+from server.teaching.lessons.blocks.texts import Explain, Prose
+from server.teaching.lessons.fields import load
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.loader import load_glossary, load_misconceptions
 from tests.support.small_lesson import DO, INTERVIEW, PREDICT, QUIZ, RUN, SMALL, folder, lesson, library
 
 

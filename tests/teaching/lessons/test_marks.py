@@ -7,16 +7,16 @@ from pathlib import Path
 
 import pytest
 
-from server.lectures.check import check_lecture
-from server.lectures.slides import Decks, Item
-from server.lessons.blocks.poster import Poster
-from server.lessons.check.marks import unintroduced_marks
-from server.lessons.check.player import Player
-from server.lessons.marks import MARKS, named_in
-from server.lessons.play import LessonPlay
-from server.lessons.requests import start_of
-from server.rooms.catalogue import Catalogue, ours
-from server.schema import ClusterState
+from server.observers.schema import ClusterState
+from server.teaching.lectures.check import check_lecture
+from server.teaching.lectures.slides import Decks, Item
+from server.teaching.lessons.blocks.poster import Poster
+from server.teaching.lessons.check.marks import unintroduced_marks
+from server.teaching.lessons.check.player import Player
+from server.teaching.lessons.marks import MARKS, named_in
+from server.teaching.lessons.play import LessonPlay
+from server.teaching.lessons.requests import start_of
+from server.teaching.rooms.catalogue import Catalogue, ours
 from server.work import finish
 from tests.support import small_lesson
 from tests.support.lesson_moments import opened

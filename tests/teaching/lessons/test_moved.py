@@ -8,15 +8,15 @@ from pathlib import Path
 
 import pytest
 
-from server.lectures.order import read_order
-from server.lectures.slides import Decks
-from server.lessons import documents
-from server.lessons.carry_over import carried_over
-from server.lessons.check.rules import check_course
-from server.lessons.fields import LessonError
-from server.lessons.library import Library
-from server.lessons.loader import read_lesson
-from server.rooms.catalogue import ours
+from server.teaching.lectures.order import read_order
+from server.teaching.lectures.slides import Decks
+from server.teaching.lessons import documents
+from server.teaching.lessons.carry_over import carried_over
+from server.teaching.lessons.check.rules import check_course
+from server.teaching.lessons.fields import LessonError
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.loader import read_lesson
+from server.teaching.rooms.catalogue import ours
 from server.work import finish
 from tests.support.serving import ROOT
 from tests.support.small_lesson import SMALL, folder

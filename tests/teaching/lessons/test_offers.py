@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.lessons.requests import LessonRequest, plan
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lessons.requests import LessonRequest, plan
 from tests.support.lesson_sessions import document, opened, play_on, says
 from tests.support.small_lesson import SMALL, library
 

@@ -7,15 +7,15 @@ from pathlib import Path
 
 import pytest
 
-from server.lectures.slides import Decks, Item
-from server.lessons.blocks.declarations import Act
-from server.lessons.check.advice import check_advice
-from server.lessons.check.player import Player
-from server.lessons.check.templates import OUTAGE
-from server.lessons.fields import LessonError
-from server.lessons.library import Library
-from server.lessons.loader import read_lesson
-from server.rooms.catalogue import Catalogue, ours
+from server.teaching.lectures.slides import Decks, Item
+from server.teaching.lessons.blocks.declarations import Act
+from server.teaching.lessons.check.advice import check_advice
+from server.teaching.lessons.check.player import Player
+from server.teaching.lessons.check.templates import OUTAGE
+from server.teaching.lessons.fields import LessonError
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.loader import read_lesson
+from server.teaching.rooms.catalogue import Catalogue, ours
 from server.work import finish
 from tests.support import small_lesson
 from tests.support.halls import Lecture, Screen

@@ -6,12 +6,12 @@ from pathlib import Path
 
 import pytest
 
-from server.language import compile_condition
-from server.lessons.check.player import play_lesson
-from server.lessons.check.rules import ADVICE
-from server.lessons.play import LessonPlay
-from server.rooms.catalogue import ours
-from server.run.start import Start
+from server.observers.language import compile_condition
+from server.runs.run.start import Start
+from server.teaching.lessons.check.player import play_lesson
+from server.teaching.lessons.check.rules import ADVICE
+from server.teaching.lessons.play import LessonPlay
+from server.teaching.rooms.catalogue import ours
 from tests.support import small_lesson
 from tests.support.small_lesson import FRONT, PREDICT
 

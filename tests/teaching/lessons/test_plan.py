@@ -13,20 +13,20 @@ import pytest
 from jinja2 import ChoiceLoader, DictLoader
 
 from server import paths
-from server.lectures.slides import Decks, Item
-from server.lessons.blocks import BLOCKS
-from server.lessons.blocks.block import Block
-from server.lessons.blocks.declarations import ScreenPart, Wall
-from server.lessons.blocks.texts import Prose
-from server.lessons.documents import page_plan
-from server.lessons.fields import Fields
-from server.lessons.library import Library
-from server.lessons.play import LessonPlay
-from server.lessons.records import Lesson, Step
-from server.lessons.screens import screens_of
-from server.rooms.catalogue import Catalogue, ours
-from server.run.start import Start
-from server.web.site.preludes import openings
+from server.hosts.web.site.preludes import openings
+from server.runs.run.start import Start
+from server.teaching.lectures.slides import Decks, Item
+from server.teaching.lessons.blocks import BLOCKS
+from server.teaching.lessons.blocks.block import Block
+from server.teaching.lessons.blocks.declarations import ScreenPart, Wall
+from server.teaching.lessons.blocks.texts import Prose
+from server.teaching.lessons.documents import page_plan
+from server.teaching.lessons.fields import Fields
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.play import LessonPlay
+from server.teaching.lessons.records import Lesson, Step
+from server.teaching.lessons.screens import screens_of
+from server.teaching.rooms.catalogue import Catalogue, ours
 from server.work import finish
 from tests.support import small_lesson
 from tests.support.slides import pressed_through

@@ -9,16 +9,16 @@ from hashlib import sha256
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.language import compile_condition
-from server.lectures.slides.lesson_runs import LessonRuns
-from server.lessons.practice.answers import MeasuredQuestion, measured_question
-from server.lessons.practice.generation import OPTION_IDS, hard_numbers, situation_of
-from server.lessons.practice.kinds import PRACTICE_KINDS, SEED_MAX, kinds_taught_by, read_set
-from server.lessons.premises import CHARACTERS_MAX
-from server.rooms import actions
-from server.rooms.catalogue import ours
-from server.web.stores.store import Store
+from server.hosts.web.stores.store import Store
+from server.observers.language import compile_condition
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures.slides.lesson_runs import LessonRuns
+from server.teaching.lessons.practice.answers import MeasuredQuestion, measured_question
+from server.teaching.lessons.practice.generation import OPTION_IDS, hard_numbers, situation_of
+from server.teaching.lessons.practice.kinds import PRACTICE_KINDS, SEED_MAX, kinds_taught_by, read_set
+from server.teaching.lessons.premises import CHARACTERS_MAX
+from server.teaching.rooms import actions
+from server.teaching.rooms.catalogue import ours
 from server.work import finish
 from tests.support import tiers
 from tests.support.lesson_rooms import say

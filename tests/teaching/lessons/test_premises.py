@@ -4,14 +4,14 @@ from pathlib import Path
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.lectures.slides.lesson_runs import LessonRuns
-from server.lessons.carry_over import digests_of
-from server.lessons.check.player import play_lesson
-from server.lessons.check.rules import ADVICE
-from server.lessons.play import LessonPlay
-from server.lessons.requests import LessonRequest, plan
-from server.run.start import Start
+from server.runs.run.start import Start
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures.slides.lesson_runs import LessonRuns
+from server.teaching.lessons.carry_over import digests_of
+from server.teaching.lessons.check.player import play_lesson
+from server.teaching.lessons.check.rules import ADVICE
+from server.teaching.lessons.play import LessonPlay
+from server.teaching.lessons.requests import LessonRequest, plan
 from server.work import finish
 from tests.support import small_lesson
 from tests.support.small_lesson import FRONT

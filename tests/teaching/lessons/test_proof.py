@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from server.lessons.library import Library
-from server.lessons.play import LessonPlay
-from server.lessons.requests import LessonRequest, plan, start_of
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.play import LessonPlay
+from server.teaching.lessons.requests import LessonRequest, plan, start_of
 from tests.support.lesson_sessions import at_the_bet, document, opened, play_on, question, says
 from tests.support.small_lesson import PREDICT, SMALL, library
 

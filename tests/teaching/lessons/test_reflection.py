@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from server.lectures.slides import Decks, Item, Slide
-from server.lessons.blocks.reflection import ASK
-from server.lessons.check.advice import check_advice
-from server.rooms.catalogue import Catalogue, ours
+from server.teaching.lectures.slides import Decks, Item, Slide
+from server.teaching.lessons.blocks.reflection import ASK
+from server.teaching.lessons.check.advice import check_advice
+from server.teaching.rooms.catalogue import Catalogue, ours
 from server.work import finish
 from tests.support import small_lesson
 from tests.support.slides import pressed_through

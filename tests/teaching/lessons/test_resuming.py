@@ -10,16 +10,16 @@ from typing import Any
 
 import pytest
 
-from server.lessons.blocks.questions import Question
-from server.lessons.carry_over import carried_over, digests_of
-from server.lessons.library import Library
-from server.lessons.records import Lesson
-from server.lessons.requests import LessonRequest, start_of
-from server.rooms.catalogue import Catalogue, ours
-from server.rooms.registry import Rooms
-from server.rooms.requests import PlaybackRequest
-from server.rooms.resuming import BEGUN_AGAIN, MOVED, UPDATED
-from server.web.stores.store import Store
+from server.hosts.web.stores.store import Store
+from server.teaching.lessons.blocks.questions import Question
+from server.teaching.lessons.carry_over import carried_over, digests_of
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.records import Lesson
+from server.teaching.lessons.requests import LessonRequest, start_of
+from server.teaching.rooms.catalogue import Catalogue, ours
+from server.teaching.rooms.registry import Rooms
+from server.teaching.rooms.requests import PlaybackRequest
+from server.teaching.rooms.resuming import BEGUN_AGAIN, MOVED, UPDATED
 from server.work import finish
 from tests.support.lesson_rooms import say, shown
 from tests.support.rooms import FakeClock, Harness

@@ -12,16 +12,16 @@ import pytest
 from flask_socketio import SocketIO, SocketIOTestClient
 
 from server import paths
-from server.api.messages import read_request
-from server.cluster.commands import CommandRefused
-from server.cluster.settings import LIMITS
-from server.lessons.library import Library
-from server.lessons.requests import LessonRequest
-from server.rooms import room
-from server.rooms.catalogue import Catalogue, ours
-from server.rooms.requests import PlaybackRequest
-from server.web import app as web
-from server.web.stores.store import Store
+from server.hosts.api.messages import read_request
+from server.hosts.web import app as web
+from server.hosts.web.stores.store import Store
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.settings import LIMITS
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.requests import LessonRequest
+from server.teaching.rooms import room
+from server.teaching.rooms.catalogue import Catalogue, ours
+from server.teaching.rooms.requests import PlaybackRequest
 from tests.support.lesson_rooms import say, shown
 from tests.support.real_rooms import real_harness
 from tests.support.rooms import Harness

@@ -9,19 +9,19 @@ from typing import Any
 
 import pytest
 
-from server.captions.cues import cue_at
-from server.lessons import documents, handout
-from server.lessons.check.advice import check_advice
-from server.lessons.check.player import Player, play_lesson
-from server.lessons.fields import LessonError
-from server.lessons.library import Library
-from server.lessons.play import LessonPlay
-from server.lessons.rehearsals import COPIED_FROM_EVENTS, Rehearsals
-from server.lessons.requests import LessonRequest, plan, start_of
-from server.lessons.results import sentence_result
-from server.lessons.translation import texts_of
-from server.rooms.catalogue import Catalogue, ours
-from server.schema import ClusterState
+from server.observers.captions.cues import cue_at
+from server.observers.schema import ClusterState
+from server.teaching.lessons import documents, handout
+from server.teaching.lessons.check.advice import check_advice
+from server.teaching.lessons.check.player import Player, play_lesson
+from server.teaching.lessons.fields import LessonError
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.play import LessonPlay
+from server.teaching.lessons.rehearsals import COPIED_FROM_EVENTS, Rehearsals
+from server.teaching.lessons.requests import LessonRequest, plan, start_of
+from server.teaching.lessons.results import sentence_result
+from server.teaching.lessons.translation import texts_of
+from server.teaching.rooms.catalogue import Catalogue, ours
 from tests.support.lesson_rooms import say, shown
 from tests.support.real_rooms import real_harness
 from tests.support.small_lesson import INTERVIEW, folder, lesson

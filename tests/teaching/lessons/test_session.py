@@ -6,13 +6,13 @@ from pathlib import Path
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.lessons import results
-from server.lessons.blocks.questions import Tolerance
-from server.lessons.carry_over import carried_over
-from server.lessons.loader import read_lesson
-from server.lessons.play import LessonPlay
-from server.lessons.requests import start_of
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lessons import results
+from server.teaching.lessons.blocks.questions import Tolerance
+from server.teaching.lessons.carry_over import carried_over
+from server.teaching.lessons.loader import read_lesson
+from server.teaching.lessons.play import LessonPlay
+from server.teaching.lessons.requests import start_of
 from tests.support.lesson_sessions import at_the_bet, document, opened, play_on, question
 from tests.support.small_lesson import INTERVIEW, PREDICT, RUN, SMALL, library
 

@@ -9,16 +9,16 @@ from pathlib import Path
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.language import Expect
-from server.lessons.library import Library
-from server.lessons.stories.cache import VOCABULARY
-from server.lessons.stories.film import Film, FilmPanel
-from server.lessons.stories.filming import filming
-from server.rooms.catalogue import ours
-from server.run.run import Run
-from server.sharing.links import read_link, scenario_of
-from server.systems import SYSTEMS
+from server.observers.language import Expect
+from server.runs.run.run import Run
+from server.runs.sharing.links import read_link, scenario_of
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.systems import SYSTEMS
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.stories.cache import VOCABULARY
+from server.teaching.lessons.stories.film import Film, FilmPanel
+from server.teaching.lessons.stories.filming import filming
+from server.teaching.rooms.catalogue import ours
 from server.work import finish
 from tests.support.serving import ROOT
 from tests.support.web_client import browser_of
@@ -158,7 +158,7 @@ def test_a_story_is_played_once_and_its_faults_are_explained(
     browser = browser_of(Library([tmp_path]))
     assert "<code>acks=all</code> <small>default" in browser.get("/systems").text
     with monkeypatch.context() as patch:
-        patch.delattr("server.lessons.stories.cache.filming")
+        patch.delattr("server.teaching.lessons.stories.cache.filming")
         assert browser.get("/systems/mine").status_code == 200
     assert browser.get("/systems/yours").status_code == 404
     for right, wrong, says in [

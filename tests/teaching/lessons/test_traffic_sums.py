@@ -2,9 +2,9 @@
 
 import pytest
 
-from server.rooms.catalogue import ours
-from server.view.meters import rounded
-from server.view.shortfalls import BEHIND_FROM
+from server.observers.view.meters import rounded
+from server.observers.view.shortfalls import BEHIND_FROM
+from server.teaching.rooms.catalogue import ours
 from tests.support import tiers
 from tests.support.lesson_moments import opened, send
 from tests.support.serving import ROOT

@@ -12,20 +12,28 @@ import pytest
 from flask.testing import FlaskClient
 
 from server import paths
-from server.api.messages import read_request
-from server.cluster.commands import CommandRefused
-from server.lessons import documents
-from server.lessons.blocks.block import TranslatedText
-from server.lessons.check import command as checking
-from server.lessons.check.player import Player
-from server.lessons.folders import OWN_FOLDERS
-from server.lessons.library import Library
-from server.lessons.loader import load_lesson
-from server.lessons.translation import digest, gaps, load_overlay, plain_texts, skeleton, texts_of, translated
-from server.rooms.catalogue import ours
-from server.web import app as web
-from server.web.app import open_rooms
-from server.web.stores.store import Store
+from server.hosts.api.messages import read_request
+from server.hosts.web import app as web
+from server.hosts.web.app import open_rooms
+from server.hosts.web.stores.store import Store
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lessons import documents
+from server.teaching.lessons.blocks.block import TranslatedText
+from server.teaching.lessons.check import command as checking
+from server.teaching.lessons.check.player import Player
+from server.teaching.lessons.folders import OWN_FOLDERS
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.loader import load_lesson
+from server.teaching.lessons.translation import (
+    digest,
+    gaps,
+    load_overlay,
+    plain_texts,
+    skeleton,
+    texts_of,
+    translated,
+)
+from server.teaching.rooms.catalogue import ours
 from tests.support.lesson_rooms import say, shown
 from tests.support.real_rooms import opened_harness
 from tests.support.rooms import Harness

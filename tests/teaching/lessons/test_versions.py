@@ -8,18 +8,18 @@ from pathlib import Path
 
 import pytest
 
-from server.cluster import CommandRefused, versions
-from server.lessons import results
-from server.lessons.blocks.declarations import Act
-from server.lessons.check import command as checking
-from server.lessons.check.advice import check_advice
-from server.lessons.check.player import play_lesson
-from server.lessons.check.rules import check_course, check_text
-from server.lessons.library import Library
-from server.lessons.play import LessonPlay
-from server.lessons.requests import start_of
-from server.lessons.translation import gaps
-from server.systems.versions import VERSION
+from server.simulator.cluster import CommandRefused, versions
+from server.simulator.systems.versions import VERSION
+from server.teaching.lessons import results
+from server.teaching.lessons.blocks.declarations import Act
+from server.teaching.lessons.check import command as checking
+from server.teaching.lessons.check.advice import check_advice
+from server.teaching.lessons.check.player import play_lesson
+from server.teaching.lessons.check.rules import check_course, check_text
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.play import LessonPlay
+from server.teaching.lessons.requests import start_of
+from server.teaching.lessons.translation import gaps
 from tests.support.serving import ROOT
 from tests.support.small_lesson import INTERVIEW, SMALL, folder, lesson, library
 from tests.support.web_client import browser_of
@@ -221,7 +221,7 @@ def test_every_run_has_the_defaults_of_the_lessons_version(
 ) -> None:
     """After a default has changed, each lesson keeps its own, whatever its scene's version is."""
     monkeypatch.setattr(versions, "EARLIER_DEFAULTS", {1: {"textbook": {"retries": 7}}})
-    monkeypatch.setattr("server.systems.versions.VERSION", 2)
+    monkeypatch.setattr("server.simulator.systems.versions.VERSION", 2)
 
     def retries(text: str) -> int:
         found = library(tmp_path, text)

@@ -6,13 +6,13 @@ from pathlib import Path
 
 import pytest
 
-from server.lectures.slides.lessons import LessonLayout
-from server.lessons.check.player import play_lesson
-from server.lessons.library import Library
-from server.lessons.play import LessonPlay
-from server.lessons.requests import start_of
-from server.rooms.catalogue import ours
-from server.schema import WhiteboardState
+from server.observers.schema import WhiteboardState
+from server.teaching.lectures.slides.lessons import LessonLayout
+from server.teaching.lessons.check.player import play_lesson
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.play import LessonPlay
+from server.teaching.lessons.requests import start_of
+from server.teaching.rooms.catalogue import ours
 
 LESSON = """---
 id: mine

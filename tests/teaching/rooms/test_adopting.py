@@ -7,11 +7,11 @@ from pathlib import Path
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.run.branches import TimedCommand
-from server.run.start import CALM, Start
-from server.sharing.links import SharedRun, shared_run, write_link
-from server.web.stores.store import Store
+from server.hosts.web.stores.store import Store
+from server.runs.run.branches import TimedCommand
+from server.runs.run.start import CALM, Start
+from server.runs.sharing.links import SharedRun, shared_run, write_link
+from server.simulator.cluster.commands import CommandRefused
 from server.work import finish
 from tests.support.real_rooms import branch, opened_harness, play
 from tests.support.rooms import Harness

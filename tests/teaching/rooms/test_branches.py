@@ -9,12 +9,12 @@ from random import Random
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.rooms.catalogue import ours
-from server.rooms.requests import PlaybackRequest
-from server.run.branches import BRANCHES_MAX
-from server.run.run import Run
-from server.web.stores.store import Store
+from server.hosts.web.stores.store import Store
+from server.runs.run.branches import BRANCHES_MAX
+from server.runs.run.run import Run
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms.catalogue import ours
+from server.teaching.rooms.requests import PlaybackRequest
 from server.work import finish
 from tests.support.real_rooms import branch, enter, fold, play, real_harness
 

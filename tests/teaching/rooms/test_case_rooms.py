@@ -8,14 +8,14 @@ from pathlib import Path
 import pytest
 
 from server import paths
-from server.cluster.commands import CommandRefused
-from server.lessons.cases.schema import CaseReport
-from server.lessons.library import Library
-from server.rooms.catalogue import Catalogue
-from server.rooms.checkpoints import RunCopy
-from server.rooms.registry import Rooms
-from server.sharing import exchange
-from server.web.stores.store import Store
+from server.hosts.web.stores.store import Store
+from server.runs.sharing import exchange
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lessons.cases.schema import CaseReport
+from server.teaching.lessons.library import Library
+from server.teaching.rooms.catalogue import Catalogue
+from server.teaching.rooms.checkpoints import RunCopy
+from server.teaching.rooms.registry import Rooms
 from server.work import finish
 from tests.support.cases import PROBE_WITH_RUN, ask, played, report, settled, write_case
 from tests.support.rooms import FakeClock, FakeTimer, Harness

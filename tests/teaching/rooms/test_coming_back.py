@@ -9,17 +9,17 @@ from typing import Any
 
 import pytest
 
-from server.cluster import CommandRefused
-from server.rooms.broadcast import LOADING
-from server.rooms.catalogue import ours
-from server.rooms.limits import RoomLimits
-from server.rooms.registry import Rooms
-from server.rooms.storage import StoredRoom
-from server.run.branches import Branch
-from server.run.replay import fast_forward, play_again
-from server.run.run import Run
-from server.run.start import Start
-from server.web.stores.store import Store
+from server.hosts.web.stores.store import Store
+from server.runs.run.branches import Branch
+from server.runs.run.replay import fast_forward, play_again
+from server.runs.run.run import Run
+from server.runs.run.start import Start
+from server.simulator.cluster import CommandRefused
+from server.teaching.rooms.broadcast import LOADING
+from server.teaching.rooms.catalogue import ours
+from server.teaching.rooms.limits import RoomLimits
+from server.teaching.rooms.registry import Rooms
+from server.teaching.rooms.storage import StoredRoom
 from server.work import finish
 from tests.support import tiers
 from tests.support.real_rooms import play, real_harness

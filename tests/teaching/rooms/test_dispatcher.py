@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections import Counter
 from typing import get_args
 
-from server.rooms.dispatcher import Dispatcher
-from server.rooms.requests import REQUESTS, Request
+from server.teaching.rooms.dispatcher import Dispatcher
+from server.teaching.rooms.requests import REQUESTS, Request
 from tests.support.rooms import MakeHarness
 
 

@@ -5,11 +5,11 @@ from random import Random
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.rooms.requests import BranchRequest, EnterRequest, MoveRequest
-from server.run.branches import BRANCHES_MAX, TimedCommand
-from server.run.rerun import figure_steps
-from server.run.run import Run
+from server.runs.run.branches import BRANCHES_MAX, TimedCommand
+from server.runs.run.rerun import figure_steps
+from server.runs.run.run import Run
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms.requests import BranchRequest, EnterRequest, MoveRequest
 from server.work import finish
 from tests.support.playground import Player
 

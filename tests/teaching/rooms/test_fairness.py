@@ -9,18 +9,18 @@ from pathlib import Path
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.lessons.fields import load
-from server.lessons.requests import LessonRequest
-from server.rooms.catalogue import Catalogue, ours
-from server.rooms.registry import Rooms
-from server.rooms.requests import BranchRequest
-from server.rooms.storage import StoreUnusable
-from server.run.comparison import AnyRun
-from server.run.run import Run
-from server.run.scenario_reader import WATCHED_MAX, read_scenario
-from server.run.start import Start
-from server.web.stores.store import Store
+from server.hosts.web.stores.store import Store
+from server.runs.run.comparison import AnyRun
+from server.runs.run.run import Run
+from server.runs.run.scenario_reader import WATCHED_MAX, read_scenario
+from server.runs.run.start import Start
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lessons.fields import load
+from server.teaching.lessons.requests import LessonRequest
+from server.teaching.rooms.catalogue import Catalogue, ours
+from server.teaching.rooms.registry import Rooms
+from server.teaching.rooms.requests import BranchRequest
+from server.teaching.rooms.storage import StoreUnusable
 from tests.support.rooms import FakeClock, FakeTimer, Harness, MakeHarness
 from tests.support.serving import ROOT
 from tests.support.small_lesson import SMALL, library

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from server.rooms import playback
-from server.rooms.hold import Hold
-from server.run.playable import Playable
+from server.runs.run.playable import Playable
+from server.teaching.rooms import playback
+from server.teaching.rooms.hold import Hold
 from tests.support.requests import opened, room, send
 
 

@@ -10,23 +10,23 @@ from typing import Any
 
 import pytest
 
-from server.cluster import CommandRefused, Settings, Simulation
-from server.cluster.events import Event
-from server.guarantees import Judges
-from server.language import parse
-from server.lessons.blocks.declarations import Act
-from server.lessons.play import LessonPlay
-from server.rooms import checkpoints
-from server.rooms.catalogue import ours
-from server.rooms.checkpoints import RunCopy
-from server.rooms.dispatcher import Dispatcher
-from server.rooms.registry import Rooms
-from server.rooms.requests import CommandRequest, PlaybackRequest, Request, RestartRequest
-from server.rooms.room import Room
-from server.run.comparison import Lanes
-from server.run.run import Run
-from server.run.start import Start
-from server.web.stores.store import Store
+from server.hosts.web.stores.store import Store
+from server.observers.guarantees import Judges
+from server.observers.language import parse
+from server.runs.run.comparison import Lanes
+from server.runs.run.run import Run
+from server.runs.run.start import Start
+from server.simulator.cluster import CommandRefused, Settings, Simulation
+from server.simulator.cluster.events import Event
+from server.teaching.lessons.blocks.declarations import Act
+from server.teaching.lessons.play import LessonPlay
+from server.teaching.rooms import checkpoints
+from server.teaching.rooms.catalogue import ours
+from server.teaching.rooms.checkpoints import RunCopy
+from server.teaching.rooms.dispatcher import Dispatcher
+from server.teaching.rooms.registry import Rooms
+from server.teaching.rooms.requests import CommandRequest, PlaybackRequest, Request, RestartRequest
+from server.teaching.rooms.room import Room
 from server.work import finish
 from tests.support import tiers
 from tests.support.real_rooms import branch, enter, fold, play, real_harness

@@ -9,16 +9,16 @@ from typing import Any
 
 import pytest
 
-from server.api.messages import read_request
-from server.cluster.commands import CommandRefused
-from server.engine.store import PageStore
-from server.rooms import memory
-from server.rooms.broadcast import NO_MEMORY
-from server.rooms.budget import GROWTH_BYTES, GROWTH_SHARE, LIGHT_SHARE, TOO_HEAVY
-from server.rooms.dispatcher import Dispatcher
-from server.rooms.limits import RoomLimits
-from server.rooms.room import Room
-from server.web.stores.store import Store
+from server.hosts.api.messages import read_request
+from server.hosts.in_browser.store import PageStore
+from server.hosts.web.stores.store import Store
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms import memory
+from server.teaching.rooms.broadcast import NO_MEMORY
+from server.teaching.rooms.budget import GROWTH_BYTES, GROWTH_SHARE, LIGHT_SHARE, TOO_HEAVY
+from server.teaching.rooms.dispatcher import Dispatcher
+from server.teaching.rooms.limits import RoomLimits
+from server.teaching.rooms.room import Room
 from server.work import finish
 from tests.support.real_rooms import real_harness
 from tests.support.rooms import FakeTimer, Harness

@@ -7,14 +7,14 @@ from random import Random
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.playground.play import PlaygroundRun
-from server.rooms.catalogue import complete, describe_language, ours
-from server.rooms.requests import RestartRequest
-from server.run.run import Run
-from server.run.scenario_reader import read_scenario
-from server.run.start import Start
-from server.web.stores.store import Store
+from server.hosts.web.stores.store import Store
+from server.runs.playground.play import PlaygroundRun
+from server.runs.run.run import Run
+from server.runs.run.scenario_reader import read_scenario
+from server.runs.run.start import Start
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms.catalogue import complete, describe_language, ours
+from server.teaching.rooms.requests import RestartRequest
 from tests.support import tiers
 from tests.support.real_rooms import real_harness
 from tests.support.rooms import FakeTimer

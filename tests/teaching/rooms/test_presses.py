@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from server.api.messages import read_request
-from server.cluster.commands import CommandRefused
-from server.rooms.dispatcher import Dispatcher
-from server.sharing.digest import digest_of
-from server.web.stores.store import Store
+from server.hosts.api.messages import read_request
+from server.hosts.web.stores.store import Store
+from server.runs.sharing.digest import digest_of
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms.dispatcher import Dispatcher
 from tests.support.requests import opened, room, send
 
 CUTS = ["cut A B", "cut A C"]

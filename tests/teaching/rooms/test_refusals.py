@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from server.language import LanguageError, parse
-from server.rooms.answers import refused
+from server.observers.language import LanguageError, parse
+from server.teaching.rooms.answers import refused
 
 
 @pytest.mark.parametrize(

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from server.rooms.catalogue import ours
-from server.rooms.registry import Rooms
-from server.rooms.requests import PlaybackRequest, PressRequest
-from server.run.replay import play_again
+from server.runs.run.replay import play_again
+from server.teaching.rooms.catalogue import ours
+from server.teaching.rooms.registry import Rooms
+from server.teaching.rooms.requests import PlaybackRequest, PressRequest
 from server.work import finish
 from tests.support.film import Film, filmed
 

@@ -7,14 +7,14 @@ from pathlib import Path
 
 import pytest
 
-from server.api.messages import read_request
-from server.cluster.commands import CommandRefused
-from server.cluster.settings import LIMITS
-from server.rooms import room
-from server.rooms.requests import PlaybackRequest, RestartRequest
-from server.rooms.storage import StoreUnusable
-from server.rooms.ticker import REST_SECONDS, TICK_SECONDS, rest_seconds
-from server.web.stores.store import Store
+from server.hosts.api.messages import read_request
+from server.hosts.web.stores.store import Store
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.settings import LIMITS
+from server.teaching.rooms import room
+from server.teaching.rooms.requests import PlaybackRequest, RestartRequest
+from server.teaching.rooms.storage import StoreUnusable
+from server.teaching.rooms.ticker import REST_SECONDS, TICK_SECONDS, rest_seconds
 from tests.support.rooms import BEAT_US, FakeClock, FakeTimer, Harness, MakeHarness
 
 

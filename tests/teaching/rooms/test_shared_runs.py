@@ -12,13 +12,13 @@ from typing import Any
 
 import pytest
 
-from server.lessons.library import Library
-from server.lessons.play import LessonPlay
-from server.lessons.position import LessonPosition
-from server.rooms.catalogue import Catalogue, ours
-from server.rooms.shared_play import SharedPlay
-from server.run.encoded import EncodedState
-from server.run.start import Start
+from server.runs.run.encoded import EncodedState
+from server.runs.run.start import Start
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.play import LessonPlay
+from server.teaching.lessons.position import LessonPosition
+from server.teaching.rooms.catalogue import Catalogue, ours
+from server.teaching.rooms.shared_play import SharedPlay
 from server.work import finish
 from tests.support import small_lesson, tiers
 from tests.support.classroom import LEARNERS, LIMITS, Classroom

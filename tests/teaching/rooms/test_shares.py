@@ -7,13 +7,13 @@ from typing import Any
 
 import pytest
 
-from server.rooms import checkpoints
-from server.rooms.copies import RunCopy, RunMoved
-from server.rooms.requests import PlaybackRequest
-from server.rooms.shares import SLOWED, Shares, fair_rate
-from server.run.run import Run
-from server.web.process.pausing import paused
-from server.web.process.scheduler import REQUEST_DEBT_SECONDS, Scheduler
+from server.hosts.web.process.pausing import paused
+from server.hosts.web.process.scheduler import REQUEST_DEBT_SECONDS, Scheduler
+from server.runs.run.run import Run
+from server.teaching.rooms import checkpoints
+from server.teaching.rooms.copies import RunCopy, RunMoved
+from server.teaching.rooms.requests import PlaybackRequest
+from server.teaching.rooms.shares import SLOWED, Shares, fair_rate
 from server.work import finish
 from tests.support.real_rooms import branch, play, real_harness
 from tests.support.rooms import FakeClock, FakeRun, FakeTimer, Harness, MakeHarness

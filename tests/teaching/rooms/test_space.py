@@ -6,12 +6,12 @@ from typing import Any
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.rooms import space
-from server.rooms.registry import Rooms
-from server.rooms.requests import BranchRequest, RestartRequest
-from server.run.start import Start
-from server.web.stores.store import Store
+from server.hosts.web.stores.store import Store
+from server.runs.run.start import Start
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms import space
+from server.teaching.rooms.registry import Rooms
+from server.teaching.rooms.requests import BranchRequest, RestartRequest
 from server.work import finish
 from tests.support.rooms import Harness, MakeHarness
 

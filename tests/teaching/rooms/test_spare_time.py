@@ -5,11 +5,11 @@ from __future__ import annotations
 import gc
 import weakref
 
-from server.rooms.limits import RoomLimits
-from server.rooms.registry import Rooms
-from server.rooms.requests import PlaybackRequest, RestartRequest
-from server.web.process.pausing import paused
-from server.web.stores.store import Store
+from server.hosts.web.process.pausing import paused
+from server.hosts.web.stores.store import Store
+from server.teaching.rooms.limits import RoomLimits
+from server.teaching.rooms.registry import Rooms
+from server.teaching.rooms.requests import PlaybackRequest, RestartRequest
 from tests.support.real_rooms import real_harness
 from tests.support.rooms import FakeCatalogue, FakeClock, FakeTimer, Harness
 

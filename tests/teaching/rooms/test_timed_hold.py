@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from server.rooms.catalogue import ours
-from server.rooms.registry import Rooms
-from server.rooms.requests import PlaybackRequest, RestartRequest
-from server.run.replay import play_again
-from server.run.start import CALM
-from server.web.stores.store import Store
+from server.hosts.web.stores.store import Store
+from server.runs.run.replay import play_again
+from server.runs.run.start import CALM
+from server.teaching.rooms.catalogue import ours
+from server.teaching.rooms.registry import Rooms
+from server.teaching.rooms.requests import PlaybackRequest, RestartRequest
 from server.work import finish
 from tests.support.rooms import FakeClock, Harness
 

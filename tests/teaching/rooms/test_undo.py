@@ -8,12 +8,12 @@ from typing import Any
 
 import pytest
 
-from server.cluster.commands import CommandRefused
-from server.language.given_logs import read_logs
-from server.rooms.catalogue import ours
-from server.rooms.undo import IN_LESSON, NOTHING, POINTS_MAX
-from server.run.branches import BRANCHES_MAX, Branches, TimedCommand
-from server.web.stores.store import Store
+from server.hosts.web.stores.store import Store
+from server.observers.language.given_logs import read_logs
+from server.runs.run.branches import BRANCHES_MAX, Branches, TimedCommand
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms.catalogue import ours
+from server.teaching.rooms.undo import IN_LESSON, NOTHING, POINTS_MAX
 from server.work import finish
 from tests.support.given_logs import FIGURE_7
 from tests.support.requests import opened, room, send

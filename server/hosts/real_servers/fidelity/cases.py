@@ -13,18 +13,24 @@ from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple
 
-from server.cluster.commands import Command, CommandRefused, SetSetting, refuse
-from server.cluster.settings import SECOND
-from server.files.text import load_text
-from server.language import Expect, ExpectRefusal, Expression, Wait, WaitUntil, parse_saved
-from server.real.cluster import GENERAL_SETTINGS, RealCluster
-from server.real.fidelity.defaults import Defaults, Unread
-from server.real.fidelity.outcomes import Invisible, Outcomes, Silent, real_outcomes, simulated_outcomes
-from server.real.problems import NotInstalled, ServerProblem, comes_true
-from server.run.run import END_US, Run
-from server.run.scenario import ScriptLine
-from server.run.scenario_reader import read_scenario
-from server.systems import System
+from server.hosts.real_servers.cluster import GENERAL_SETTINGS, RealCluster
+from server.hosts.real_servers.fidelity.defaults import Defaults, Unread
+from server.hosts.real_servers.fidelity.outcomes import (
+    Invisible,
+    Outcomes,
+    Silent,
+    real_outcomes,
+    simulated_outcomes,
+)
+from server.hosts.real_servers.problems import NotInstalled, ServerProblem, comes_true
+from server.observers.language import Expect, ExpectRefusal, Expression, Wait, WaitUntil, parse_saved
+from server.runs.run.run import END_US, Run
+from server.runs.run.scenario import ScriptLine
+from server.runs.run.scenario_reader import read_scenario
+from server.simulator.cluster.commands import Command, CommandRefused, SetSetting, refuse
+from server.simulator.cluster.settings import SECOND
+from server.simulator.files.text import load_text
+from server.simulator.systems import System
 
 EXTRA_SECONDS = 5.0
 """How much later than the simulator the servers may reach a state."""

@@ -13,15 +13,15 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from server import paths
-from server.cluster.commands import CommandRefused
-from server.files.console import INTERRUPTED
-from server.real.drivers import driver
-from server.real.problems import NotInstalled, ServerProblem
-from server.systems import loader
+from server.hosts.real_servers.drivers import driver
+from server.hosts.real_servers.problems import NotInstalled, ServerProblem
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.files.console import INTERRUPTED
+from server.simulator.systems import loader
 
 if TYPE_CHECKING:
-    from server.real.cluster import RealCluster
-    from server.real.fidelity.cases import ComparedRow, DrivenCase
+    from server.hosts.real_servers.cluster import RealCluster
+    from server.hosts.real_servers.fidelity.cases import ComparedRow, DrivenCase
 
 
 class _Tally(NamedTuple):
@@ -65,8 +65,8 @@ def case_files(preset: str, names: Sequence[str] = ()) -> list[Path]:
 
 def _compare(kind: type[RealCluster], names: Sequence[str], jobs: int, *, record: bool) -> int:
     # These need the libraries that `driver` has checked.
-    from server.real.fidelity.cases import DrivenCase, compare_defaults
-    from server.real.fidelity.defaults import real_defaults
+    from server.hosts.real_servers.fidelity.cases import DrivenCase, compare_defaults
+    from server.hosts.real_servers.fidelity.defaults import real_defaults
 
     system, today = loader.SYSTEMS[kind.preset()], time.strftime("%Y-%m-%d")
     files, version, tools = case_files(system.name, names), kind().version, _installed_tools(kind)

@@ -14,16 +14,16 @@ from contextlib import closing
 from functools import cache
 from typing import TYPE_CHECKING, NamedTuple
 
-from server.real.scratch import Scratch
-from server.systems import SYSTEMS
+from server.hosts.real_servers.scratch import Scratch
+from server.simulator.systems import SYSTEMS
 
 if TYPE_CHECKING:
-    from server.real.binlog import BinlogCluster
-    from server.real.cluster import RealCluster
-    from server.real.etcd import EtcdCluster
-    from server.real.kafka.driver import KafkaCluster
-    from server.real.postgresql import PostgresqlCluster
-    from server.real.redis import RedisCluster
+    from server.hosts.real_servers.binlog import BinlogCluster
+    from server.hosts.real_servers.cluster import RealCluster
+    from server.hosts.real_servers.etcd import EtcdCluster
+    from server.hosts.real_servers.kafka.driver import KafkaCluster
+    from server.hosts.real_servers.postgresql import PostgresqlCluster
+    from server.hosts.real_servers.redis import RedisCluster
 
 
 class Unread(NamedTuple):

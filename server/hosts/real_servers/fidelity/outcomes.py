@@ -8,22 +8,22 @@ from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple, NoReturn, cast
 
-from server.cluster import Simulation
-from server.cluster.actor_profiles import INDEX
-from server.cluster.commands import CommandRefused
-from server.cluster.functions import FunctionCall
-from server.cluster.messages import Address, NodeId
-from server.cluster.phrases import assignment
-from server.cluster.protocols.fetch.messages import CONTROLLER
-from server.cluster.protocols.votes.replica import RaftReplica
-from server.cluster.shards.routing import ROUTING_SETTINGS, Routing
-from server.guarantees import Judges
-from server.language import Expression
-from server.language.facts import Facts
-from server.real.cluster import RealCluster
-from server.real.problems import NotHere, Unanswered
-from server.run.run import Run
-from server.schema import ClusterState, by_name
+from server.hosts.real_servers.cluster import RealCluster
+from server.hosts.real_servers.problems import NotHere, Unanswered
+from server.observers.guarantees import Judges
+from server.observers.language import Expression
+from server.observers.language.facts import Facts
+from server.observers.schema import ClusterState, by_name
+from server.runs.run.run import Run
+from server.simulator.cluster import Simulation
+from server.simulator.cluster.actor_profiles import INDEX
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.functions import FunctionCall
+from server.simulator.cluster.messages import Address, NodeId
+from server.simulator.cluster.phrases import assignment
+from server.simulator.cluster.protocols.fetch.messages import CONTROLLER
+from server.simulator.cluster.protocols.votes.replica import RaftReplica
+from server.simulator.cluster.shards.routing import ROUTING_SETTINGS, Routing
 
 STORE = "store"
 SENTINEL = "a Sentinel"

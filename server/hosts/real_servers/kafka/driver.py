@@ -11,15 +11,15 @@ from collections.abc import Iterable, Mapping
 from pathlib import Path
 from typing import ClassVar, NamedTuple
 
-from server.cluster.commands import Command, SetSetting, refuse
-from server.cluster.messages import Address, NodeId
-from server.cluster.settings import MILLISECOND
-from server.real.clients import RealOperation
-from server.real.cluster import RealCluster
-from server.real.kafka import jars, protocol
-from server.real.kafka.protocol import Broker, KafkaRecord, PartitionMetadata
-from server.real.links import LOOPBACK, free_ports
-from server.real.problems import NotHere, Rejected, Unanswered, wait_for
+from server.hosts.real_servers.clients import RealOperation
+from server.hosts.real_servers.cluster import RealCluster
+from server.hosts.real_servers.kafka import jars, protocol
+from server.hosts.real_servers.kafka.protocol import Broker, KafkaRecord, PartitionMetadata
+from server.hosts.real_servers.links import LOOPBACK, free_ports
+from server.hosts.real_servers.problems import NotHere, Rejected, Unanswered, wait_for
+from server.simulator.cluster.commands import Command, SetSetting, refuse
+from server.simulator.cluster.messages import Address, NodeId
+from server.simulator.cluster.settings import MILLISECOND
 
 CONTROLLER = "controller"
 CONTROLLER_ID = 9

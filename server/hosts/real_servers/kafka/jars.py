@@ -8,8 +8,8 @@ import sys
 from contextlib import suppress
 from pathlib import Path
 
-from server.real.problems import NotInstalled
-from server.real.programs import cache_folder, find_program, program_version
+from server.hosts.real_servers.problems import NotInstalled
+from server.hosts.real_servers.programs import cache_folder, find_program, program_version
 
 VERSION = "4.1.1"
 JAVA_VERSION_MIN = 17

@@ -13,9 +13,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from io import BytesIO
 from typing import NamedTuple
 
-from server.real.checksum import crc32c
-from server.real.links import LOOPBACK
-from server.real.problems import PATIENCE_SECONDS, NotHere, Rejected, Unanswered
+from server.hosts.real_servers.checksum import crc32c
+from server.hosts.real_servers.links import LOOPBACK
+from server.hosts.real_servers.problems import PATIENCE_SECONDS, NotHere, Rejected, Unanswered
 
 TOPIC = "store"
 CONSUMER = -1

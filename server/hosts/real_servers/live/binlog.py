@@ -5,15 +5,15 @@ from __future__ import annotations
 from functools import partial
 from typing import Any
 
-from server.cluster import events
-from server.cluster.acknowledge import Condition
-from server.cluster.messages import Address, AppendEntries, AppendEntriesReply, LogEntry, NodeId
-from server.real.binlog import BinlogCluster
-from server.real.clients import RealOperation
-from server.real.live.journal import Journal, Report
-from server.real.live.mirror import MirroredNode
-from server.real.live.streams import MERGED, Passing, Stream
-from server.real.live.watcher import PollWatcher
+from server.hosts.real_servers.binlog import BinlogCluster
+from server.hosts.real_servers.clients import RealOperation
+from server.hosts.real_servers.live.journal import Journal, Report
+from server.hosts.real_servers.live.mirror import MirroredNode
+from server.hosts.real_servers.live.streams import MERGED, Passing, Stream
+from server.hosts.real_servers.live.watcher import PollWatcher
+from server.simulator.cluster import events
+from server.simulator.cluster.acknowledge import Condition
+from server.simulator.cluster.messages import Address, AppendEntries, AppendEntriesReply, LogEntry, NodeId
 
 SEMI_SYNC = b"\xef"
 """The first byte of a semi-sync acknowledgement, and of the header that asks for one."""

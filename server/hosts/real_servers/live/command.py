@@ -10,16 +10,16 @@ from contextlib import suppress
 from pathlib import Path
 from queue import Empty, SimpleQueue
 
-from server.cluster.commands import CommandRefused
-from server.cluster.phrases import timestamp
-from server.files.text import UnreadableFile, decode
-from server.language import Expect, ExpectRefusal, Wait, WaitUntil, parse
-from server.language.help import help_text
-from server.real.live.process import STOPPED, LiveCluster
-from server.run.recording import write_event
-from server.run.run import Run
-from server.run.run_files import write_recording
-from server.run.twin import COMPARE_US, SETTLE_US, Twin
+from server.hosts.real_servers.live.process import STOPPED, LiveCluster
+from server.observers.language import Expect, ExpectRefusal, Wait, WaitUntil, parse
+from server.observers.language.help import help_text
+from server.runs.run.recording import write_event
+from server.runs.run.run import Run
+from server.runs.run.run_files import write_recording
+from server.runs.run.twin import COMPARE_US, SETTLE_US, Twin
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.phrases import timestamp
+from server.simulator.files.text import UnreadableFile, decode
 
 TICK_SECONDS = 0.02
 ENDINGS = ("quit", "exit", "\\q")

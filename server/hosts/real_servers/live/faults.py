@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from functools import partial
 
-from server.cluster import events
-from server.cluster.commands import Command, Heal, Partition
-from server.cluster.messages import Address
-from server.cluster.settings import Settings
-from server.real.links import Pair
-from server.real.live.mirror import MirroredNode
-from server.real.live.watcher import PollWatcher
+from server.hosts.real_servers.links import Pair
+from server.hosts.real_servers.live.mirror import MirroredNode
+from server.hosts.real_servers.live.watcher import PollWatcher
+from server.simulator.cluster import events
+from server.simulator.cluster.commands import Command, Heal, Partition
+from server.simulator.cluster.messages import Address
+from server.simulator.cluster.settings import Settings
 
 
 class Faults:

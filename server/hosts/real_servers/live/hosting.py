@@ -7,12 +7,12 @@ import threading
 import time
 from dataclasses import dataclass
 
-from server.cluster.commands import CommandRefused
-from server.real.drivers import WATCHED
-from server.real.live.process import STOPPED, LiveCluster
-from server.rooms.catalogue import LIVE
-from server.rooms.registry import Rooms
-from server.systems import SYSTEMS
+from server.hosts.real_servers.drivers import WATCHED
+from server.hosts.real_servers.live.process import STOPPED, LiveCluster
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.systems import SYSTEMS
+from server.teaching.rooms.catalogue import LIVE
+from server.teaching.rooms.registry import Rooms
 
 CLUSTERS_MAX = 2
 UNWATCHED_SECONDS = 60.0

@@ -11,11 +11,11 @@ from collections import deque
 from collections.abc import Callable
 from operator import itemgetter
 
-from server.cluster import events
-from server.cluster.events import Event
-from server.cluster.messages import Address, Message
-from server.real.links import ProxyNetwork
-from server.run.recording import write_event, write_line
+from server.hosts.real_servers.links import ProxyNetwork
+from server.runs.run.recording import write_event, write_line
+from server.simulator.cluster import events
+from server.simulator.cluster.events import Event
+from server.simulator.cluster.messages import Address, Message
 
 Report = Callable[[], object]
 FLIGHT_US_MIN = 100

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from functools import partial
 
-from server.cluster.events import AssignmentChanged
-from server.cluster.messages import NodeId
-from server.real.kafka.driver import BrokerView, KafkaCluster
-from server.real.live.journal import Report
-from server.real.live.mirror import MirroredNode
-from server.real.live.watcher import PollWatcher
+from server.hosts.real_servers.kafka.driver import BrokerView, KafkaCluster
+from server.hosts.real_servers.live.journal import Report
+from server.hosts.real_servers.live.mirror import MirroredNode
+from server.hosts.real_servers.live.watcher import PollWatcher
+from server.simulator.cluster.events import AssignmentChanged
+from server.simulator.cluster.messages import NodeId
 
 
 class KafkaWatcher(PollWatcher):

@@ -8,12 +8,12 @@ import time
 from contextlib import suppress
 from dataclasses import replace
 
-from server.cluster.commands import CommandRefused, StartLoad, StopLoad
-from server.cluster.events import LoadChanged
-from server.cluster.load import FIRST_KEYS, check_load
-from server.cluster.settings import SECOND
-from server.real.clients import RealOperation
-from server.real.live.watcher import PollWatcher
+from server.hosts.real_servers.clients import RealOperation
+from server.hosts.real_servers.live.watcher import PollWatcher
+from server.simulator.cluster.commands import CommandRefused, StartLoad, StopLoad
+from server.simulator.cluster.events import LoadChanged
+from server.simulator.cluster.load import FIRST_KEYS, check_load
+from server.simulator.cluster.settings import SECOND
 
 BUSY_PER_SECOND = 40
 CATCH_UP_SECONDS = 0.1

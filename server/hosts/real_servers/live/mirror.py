@@ -8,12 +8,12 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 
-from server.cluster import events
-from server.cluster.messages import Address, LogEntry, Message, NodeId
-from server.narration.words import listed
-from server.real.clients import RealOperation
-from server.real.live.journal import Journal
-from server.run.recording import BeliefChanged
+from server.hosts.real_servers.clients import RealOperation
+from server.hosts.real_servers.live.journal import Journal
+from server.observers.narration.words import listed
+from server.runs.run.recording import BeliefChanged
+from server.simulator.cluster import events
+from server.simulator.cluster.messages import Address, LogEntry, Message, NodeId
 
 
 @dataclass(slots=True, eq=False)

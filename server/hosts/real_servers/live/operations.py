@@ -6,13 +6,13 @@ from dataclasses import dataclass
 from functools import partial
 from typing import TYPE_CHECKING
 
-from server.cluster import events
-from server.cluster.messages import ClientReply, ClientRequest, LogEntry
-from server.real.clients import RealOperation
-from server.real.live.mirror import MirroredNode
+from server.hosts.real_servers.clients import RealOperation
+from server.hosts.real_servers.live.mirror import MirroredNode
+from server.simulator.cluster import events
+from server.simulator.cluster.messages import ClientReply, ClientRequest, LogEntry
 
 if TYPE_CHECKING:
-    from server.real.live.watcher import PollWatcher
+    from server.hosts.real_servers.live.watcher import PollWatcher
 
 
 @dataclass(slots=True)

@@ -7,19 +7,19 @@ from bisect import bisect_right
 from functools import partial
 from pathlib import Path
 
-from server.cluster import commands
-from server.cluster.acknowledge import Condition, SenderRow
-from server.cluster.commands import Command
-from server.cluster.events import SemiSyncAdjusted, SendersChanged, StandbyDiverged
-from server.cluster.messages import Address, AppendEntriesReply, LogEntry, NodeId
-from server.real.clients import RealOperation
-from server.real.cluster import RealCluster
-from server.real.live.journal import Report
-from server.real.live.mirror import MirroredNode
-from server.real.live.streams import MERGED, Passing, Stream
-from server.real.live.wal import WalCommit, WalReader, newest_timeline
-from server.real.live.watcher import PollWatcher, appointment
-from server.real.postgresql import PostgresqlCluster, Row
+from server.hosts.real_servers.clients import RealOperation
+from server.hosts.real_servers.cluster import RealCluster
+from server.hosts.real_servers.live.journal import Report
+from server.hosts.real_servers.live.mirror import MirroredNode
+from server.hosts.real_servers.live.streams import MERGED, Passing, Stream
+from server.hosts.real_servers.live.wal import WalCommit, WalReader, newest_timeline
+from server.hosts.real_servers.live.watcher import PollWatcher, appointment
+from server.hosts.real_servers.postgresql import PostgresqlCluster, Row
+from server.simulator.cluster import commands
+from server.simulator.cluster.acknowledge import Condition, SenderRow
+from server.simulator.cluster.commands import Command
+from server.simulator.cluster.events import SemiSyncAdjusted, SendersChanged, StandbyDiverged
+from server.simulator.cluster.messages import Address, AppendEntriesReply, LogEntry, NodeId
 
 LAST_POSITION = 2**64 - 1
 SENDERS = """

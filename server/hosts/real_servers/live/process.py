@@ -11,12 +11,12 @@ from contextlib import suppress
 from queue import Queue
 
 from server import paths
-from server.cluster.commands import CommandRefused
-from server.language import print_command
-from server.real.drivers import DRIVERS, WATCHED, locate
-from server.real.problems import ServerProblem
-from server.run.recording import ServersStopped, read_command, read_line
-from server.run.run_files import begin_recording
+from server.hosts.real_servers.drivers import DRIVERS, WATCHED, locate
+from server.hosts.real_servers.problems import ServerProblem
+from server.observers.language import print_command
+from server.runs.run.recording import ServersStopped, read_command, read_line
+from server.runs.run.run_files import begin_recording
+from server.simulator.cluster.commands import CommandRefused
 
 EVENTS_MAX = 1_000_000
 """A real run can't be played again from its commands, so all its events stay in memory."""
@@ -38,7 +38,7 @@ class LiveCluster:
             locate(name)
         except ServerProblem as problem:
             raise CommandRefused(str(problem)) from None
-        command, environment = paths.child("server.real.live.session", name)
+        command, environment = paths.child("server.hosts.real_servers.live.session", name)
         self.process = subprocess.Popen(
             command,
             env={**environment, "PYTHONIOENCODING": "utf-8"},

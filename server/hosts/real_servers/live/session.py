@@ -1,4 +1,4 @@
-"""The process that runs one real cluster: `python -m server.real.live.session DRIVER`.
+"""The process that runs one real cluster: `python -m server.hosts.real_servers.live.session DRIVER`.
 
 It reads one command a line and writes a recording (`run/recording.py`). Between the events, `{"refusal": …}`
 answers each command, with null if it was carried out, and `{"problem": …}` says why the process ends early.
@@ -19,24 +19,24 @@ from itertools import cycle
 from queue import SimpleQueue
 from typing import NoReturn
 
-from server.cluster import commands, events
-from server.cluster.commands import Command, CommandRefused
-from server.cluster.settings import SETTINGS
-from server.real.clients import RealOperation
-from server.real.drivers import driver
-from server.real.live.faults import Faults
-from server.real.live.journal import Journal
-from server.real.live.load import RealLoad
-from server.real.live.watcher import PollWatcher
-from server.real.problems import ServerProblem
-from server.run.recording import FORMAT, ServersStarted, read_command, write_line
-from server.systems import SYSTEMS
+from server.hosts.real_servers.clients import RealOperation
+from server.hosts.real_servers.drivers import driver
+from server.hosts.real_servers.live.faults import Faults
+from server.hosts.real_servers.live.journal import Journal
+from server.hosts.real_servers.live.load import RealLoad
+from server.hosts.real_servers.live.watcher import PollWatcher
+from server.hosts.real_servers.problems import ServerProblem
+from server.runs.run.recording import FORMAT, ServersStarted, read_command, write_line
+from server.simulator.cluster import commands, events
+from server.simulator.cluster.commands import Command, CommandRefused
+from server.simulator.cluster.settings import SETTINGS
+from server.simulator.systems import SYSTEMS
 
 WATCHERS = {
-    "postgresql": "server.real.live.postgresql:PostgresqlWatcher",
-    "mariadb": "server.real.live.binlog:BinlogWatcher",
-    "mysql": "server.real.live.binlog:BinlogWatcher",
-    "kafka": "server.real.live.kafka:KafkaWatcher",
+    "postgresql": "server.hosts.real_servers.live.postgresql:PostgresqlWatcher",
+    "mariadb": "server.hosts.real_servers.live.binlog:BinlogWatcher",
+    "mysql": "server.hosts.real_servers.live.binlog:BinlogWatcher",
+    "kafka": "server.hosts.real_servers.live.kafka:KafkaWatcher",
 }
 """The watchers that see more than the general one, by preset."""
 PARAMETERS = {"postgresql": {"wal_retrieve_retry_interval": "200ms"}}

@@ -6,9 +6,9 @@ from abc import ABC, abstractmethod
 from collections import deque
 from functools import partial
 
-from server.cluster.events import MessageSent
-from server.cluster.messages import AppendEntries, AppendEntriesReply, NodeId
-from server.real.live.watcher import PollWatcher
+from server.hosts.real_servers.live.watcher import PollWatcher
+from server.simulator.cluster.events import MessageSent
+from server.simulator.cluster.messages import AppendEntries, AppendEntriesReply, NodeId
 
 BUSY_GAP_US = 25_000
 """Under heavy traffic, the messages of this much time are drawn as one."""

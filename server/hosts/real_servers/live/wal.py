@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import NamedTuple
 
-from server.real.checksum import crc32c
+from server.hosts.real_servers.checksum import crc32c
 
 SEGMENT_BYTES = 1 << 20
 """As the driver tells `initdb`."""

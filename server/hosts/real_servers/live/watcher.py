@@ -11,16 +11,16 @@ from contextlib import suppress
 from functools import partial
 from typing import ClassVar
 
-from server.cluster import commands
-from server.cluster.commands import Command, CommandRefused
-from server.cluster.messages import Address, LogEntry, NodeId
-from server.real.clients import RealOperation
-from server.real.cluster import RealCluster
-from server.real.links import StreamWatcher
-from server.real.live.journal import Journal, Report
-from server.real.live.mirror import Mirror, MirroredNode
-from server.real.live.operations import Exchanges
-from server.real.problems import ServerProblem
+from server.hosts.real_servers.clients import RealOperation
+from server.hosts.real_servers.cluster import RealCluster
+from server.hosts.real_servers.links import StreamWatcher
+from server.hosts.real_servers.live.journal import Journal, Report
+from server.hosts.real_servers.live.mirror import Mirror, MirroredNode
+from server.hosts.real_servers.live.operations import Exchanges
+from server.hosts.real_servers.problems import ServerProblem
+from server.simulator.cluster import commands
+from server.simulator.cluster.commands import Command, CommandRefused
+from server.simulator.cluster.messages import Address, LogEntry, NodeId
 
 POLL_SECONDS = 0.05
 TAKEOVER_US = 2_000_000

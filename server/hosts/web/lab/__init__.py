@@ -11,9 +11,9 @@ import flask
 from markupsafe import Markup, escape
 from werkzeug.exceptions import NotFound
 
-from server.web import pages, static_files
-from server.web.lab import sandbox
-from server.web.visitors import Visitors
+from server.hosts.web import pages, static_files
+from server.hosts.web.lab import sandbox
+from server.hosts.web.visitors import Visitors
 from server.work import SharedWork
 
 
@@ -22,7 +22,7 @@ def add_routes(app: flask.Flask, visitors: Visitors) -> None:
     packing: SharedWork[tuple[str, bytes]] | None = None
 
     def packed() -> tuple[str, bytes]:
-        from server.web.lab import program  # It isn't needed to start the server.
+        from server.hosts.web.lab import program  # It isn't needed to start the server.
 
         nonlocal packing
         if packing is None or packing.problem is not None:
@@ -30,7 +30,7 @@ def add_routes(app: flask.Flask, visitors: Visitors) -> None:
         return visitors.run_in_slices(packing.result())
 
     def python_files() -> dict[str, tuple[str, int]]:
-        from server.web.lab import program
+        from server.hosts.web.lab import program
 
         if (engine := app.config.get("ENGINE_FILES")) is not None:
             return {name: file for name, file in engine.items() if name != "exports.zip"}
@@ -39,7 +39,7 @@ def add_routes(app: flask.Flask, visitors: Visitors) -> None:
         return files | {program.NAME: (_path("lab_program", digest=digest), len(content))}
 
     def page(name: str | None = None, template: str = "lab.html", **values: object) -> flask.Response:
-        from server.lab import stages
+        from server.teaching.lab import stages
 
         documents = stages.documents()
         numbers = {key: each["number"] for each in documents for key in (each["id"], str(each["number"]))}

@@ -12,8 +12,8 @@ from importlib import metadata
 from zipfile import ZipFile, ZipInfo
 
 from server import paths
-from server.web import packing
-from server.web.site.interpreter import VENDORED, ZIPPED
+from server.hosts.web import packing
+from server.hosts.web.site.interpreter import VENDORED, ZIPPED
 from server.work import Work
 
 NAME = "program.zip"

@@ -14,9 +14,9 @@ from collections import deque
 from collections.abc import Callable
 from typing import Any
 
-from server.cluster.event_log import EventLog
-from server.rooms.slices import Slices
-from server.run.run import Run
+from server.runs.run.run import Run
+from server.simulator.cluster.event_log import EventLog
+from server.teaching.rooms.slices import Slices
 from server.work import Work
 
 YOUNG_SECONDS = 0.02
@@ -34,7 +34,7 @@ FREED_RUNS_MAX = 5_000
 which take about 0.1 MB."""
 FREED_PER_PAUSE = 1_000
 LARGE_FROM = 50
-GROWING = ("server.guarantees", "server.narration", "server.view")
+GROWING = ("server.observers.guarantees", "server.observers.narration", "server.observers.view")
 """The packages whose objects grow with a run."""
 NEVER = 2**31 - 1
 

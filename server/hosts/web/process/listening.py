@@ -18,8 +18,8 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import Any
 
-from server.web import reach
-from server.web.middleware import is_loopback
+from server.hosts.web import reach
+from server.hosts.web.middleware import is_loopback
 
 if sys.platform != "win32":
     import resource

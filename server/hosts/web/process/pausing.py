@@ -7,7 +7,7 @@ from contextvars import copy_context
 
 from greenlet import getcurrent, greenlet
 
-from server.rooms.slices import Pause
+from server.teaching.rooms.slices import Pause
 from server.work import Result, Work
 
 

@@ -12,9 +12,9 @@ from socket import SHUT_RDWR
 from typing import Any
 from weakref import WeakKeyDictionary
 
-from server.cluster.commands import CommandRefused
-from server.rooms.rate_limit import Bucket, Pace, Queue
-from server.rooms.shares import Shares
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms.rate_limit import Bucket, Pace, Queue
+from server.teaching.rooms.shares import Shares
 from server.work import Result, Work
 
 SLICE_SECONDS = 0.005

@@ -8,12 +8,12 @@ from collections.abc import Callable, Sequence
 from pathlib import Path
 
 from server import paths
-from server.files import console
-from server.rooms.catalogue import Catalogue, ours
-from server.web.site import engine_files, folder, scorm
-from server.web.site.folder import BuildFailed, Files
-from server.web.site.forwarders import forwarders
-from server.web.site.pages import Pages
+from server.hosts.web.site import engine_files, folder, scorm
+from server.hosts.web.site.folder import BuildFailed, Files
+from server.hosts.web.site.forwarders import forwarders
+from server.hosts.web.site.pages import Pages
+from server.simulator.files import console
+from server.teaching.rooms.catalogue import Catalogue, ours
 
 LOG_EVERY_SECONDS = 10
 POINTS = (

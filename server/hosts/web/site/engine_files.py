@@ -9,10 +9,10 @@ from collections.abc import Callable
 from pathlib import Path
 
 from server import paths
-from server.web import packing
-from server.web.site import interpreter, licences, npm_packages
-from server.web.site.folder import BuildFailed, Files
-from server.web.site.interpreter import ZIPPED
+from server.hosts.web import packing
+from server.hosts.web.site import interpreter, licences, npm_packages
+from server.hosts.web.site.folder import BuildFailed, Files
+from server.hosts.web.site.interpreter import ZIPPED
 
 PINNED = Path(__file__).parent / "npm"
 """Says which packages are fetched, with their checksums."""

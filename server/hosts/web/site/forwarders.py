@@ -8,11 +8,11 @@ import hashlib
 import re
 from base64 import b64encode
 
-from server.lessons.library import Library
-from server.web.shortcuts import SHORTCUTS
-from server.web.site.addresses import Address, relative
-from server.web.site.folder import Files
-from server.web.site.pages import HALL_PAGES
+from server.hosts.web.shortcuts import SHORTCUTS
+from server.hosts.web.site.addresses import Address, relative
+from server.hosts.web.site.folder import Files
+from server.hosts.web.site.pages import HALL_PAGES
+from server.teaching.lessons.library import Library
 
 SCRIPT = r"""
 const here = location.origin + location.pathname.replace(/\/(index\.html)?$/, "");

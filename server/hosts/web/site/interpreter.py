@@ -9,7 +9,7 @@ import gzip
 import json
 from pathlib import Path
 
-from server.web.site import licences
+from server.hosts.web.site import licences
 
 ZIPPED = ".bin"
 """Ends the files that the browser unzips, because not every host compresses. Some would unzip a `.gz`."""

@@ -68,7 +68,7 @@ BLANK_COPYRIGHT = re.compile(r"^Copyright \(c\) <year>.*\n+", re.MULTILINE)
 
 def notices(modules: Path) -> str:
     """Return the text of `LICENSES.txt`. `modules` is the folder of the pinned npm packages."""
-    from server.web import packing  # The installation imports this module before that one's libraries.
+    from server.hosts.web import packing  # The installation imports this module before that one's libraries.
 
     texts = {}
     for library in map(metadata.distribution, packing.LIBRARIES):

@@ -11,20 +11,20 @@ import flask
 from werkzeug.exceptions import HTTPException
 
 from server import paths
-from server.api import routes
-from server.lessons import images
-from server.lessons.documents import FOLDERS
-from server.rooms.catalogue import Catalogue
-from server.web import manual_pages
-from server.web.app import create_app, open_rooms
-from server.web.lab import sandbox
-from server.web.pages import OWN_FRAMES, content_policy
-from server.web.site import preludes
-from server.web.site.addresses import LINK, ORIGIN, PREFIX, Address, relative
-from server.web.site.engine_files import Listing, with_digest
-from server.web.site.folder import BuildFailed, Files
-from server.web.site.interpreter import VENDORED, ZIPPED, compressed
-from server.web.stores.store import Store
+from server.hosts.api import routes
+from server.hosts.web import manual_pages
+from server.hosts.web.app import create_app, open_rooms
+from server.hosts.web.lab import sandbox
+from server.hosts.web.pages import OWN_FRAMES, content_policy
+from server.hosts.web.site import preludes
+from server.hosts.web.site.addresses import LINK, ORIGIN, PREFIX, Address, relative
+from server.hosts.web.site.engine_files import Listing, with_digest
+from server.hosts.web.site.folder import BuildFailed, Files
+from server.hosts.web.site.interpreter import VENDORED, ZIPPED, compressed
+from server.hosts.web.stores.store import Store
+from server.teaching.lessons import images
+from server.teaching.lessons.documents import FOLDERS
+from server.teaching.rooms.catalogue import Catalogue
 
 HALL_PAGES: dict[str, tuple[str, dict[str, Any]]] = {
     "wall": ("wall.html", {"hall": ""}),

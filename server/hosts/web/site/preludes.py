@@ -6,12 +6,12 @@ import json
 from collections.abc import Sequence
 from typing import Any
 
-from server.engine import Engine
-from server.lessons.cases.records import DesignCase
-from server.lessons.documents import page_plan
-from server.lessons.library import Library
-from server.lessons.records import Lesson
-from server.rooms.catalogue import Catalogue
+from server.hosts.in_browser import Engine
+from server.teaching.lessons.cases.records import DesignCase
+from server.teaching.lessons.documents import page_plan
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.records import Lesson
+from server.teaching.rooms.catalogue import Catalogue
 
 SECONDS = 15
 """Long enough for the engine to arrive over a slow line."""

@@ -13,16 +13,16 @@ from tempfile import TemporaryDirectory
 from xml.etree.ElementTree import Element, SubElement, indent, tostring
 from zipfile import ZIP_DEFLATED, BadZipFile, ZipFile, ZipInfo
 
-from server.cluster.phrases import counted
-from server.engine.attempts import ENDING, points_of
-from server.lessons.library import Library
-from server.lessons.records import Lesson
-from server.rooms.catalogue import Catalogue
-from server.web.pages import content_policy
-from server.web.site.addresses import Address, relative
-from server.web.site.engine_files import Listing
-from server.web.site.folder import BuildFailed, Files, check_writable
-from server.web.site.pages import SERVERS_OWN, Pages
+from server.hosts.in_browser.attempts import ENDING, points_of
+from server.hosts.web.pages import content_policy
+from server.hosts.web.site.addresses import Address, relative
+from server.hosts.web.site.engine_files import Listing
+from server.hosts.web.site.folder import BuildFailed, Files, check_writable
+from server.hosts.web.site.pages import SERVERS_OWN, Pages
+from server.simulator.cluster.phrases import counted
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.records import Lesson
+from server.teaching.rooms.catalogue import Catalogue
 
 MANIFEST = "imsmanifest.xml"
 MARK = b"Made by follow-the-leader build --scorm"

@@ -11,12 +11,12 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from server import paths
-from server.cluster.phrases import counted
-from server.files import console
-from server.rooms.storage import StoreUnusable
-from server.web.stores import opening
-from server.web.stores.database import damaged
-from server.web.stores.sqlite import FILE, Sqlite, lock_folder
+from server.hosts.web.stores import opening
+from server.hosts.web.stores.database import damaged
+from server.hosts.web.stores.sqlite import FILE, Sqlite, lock_folder
+from server.simulator.cluster.phrases import counted
+from server.simulator.files import console
+from server.teaching.rooms.storage import StoreUnusable
 
 NOUNS = {
     "room": "room",

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import Any, NamedTuple, Protocol
 
-from server.rooms.storage import DAMAGED, Change, Statement, StoreUnusable
+from server.teaching.rooms.storage import DAMAGED, Change, Statement, StoreUnusable
 
 Row = tuple[Any, ...]
 

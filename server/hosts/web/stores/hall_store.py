@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 
-from server.lectures.storage import StoredAnswer, StoredHall
-from server.rooms.storage import Change
-from server.web.stores.database import Database, Row, inserts
+from server.hosts.web.stores.database import Database, Row, inserts
+from server.teaching.lectures.storage import StoredAnswer, StoredHall
+from server.teaching.rooms.storage import Change
 
 LISTED_MAX = 300
 """The most halls in a speaker's list."""

@@ -9,9 +9,9 @@ from __future__ import annotations
 import json
 from collections.abc import Sequence
 
-from server.homework.storage import AnswerRow, StoredHomework, StoredStudent, StoredVersion
-from server.rooms.storage import Statement
-from server.web.stores.database import Database, marks
+from server.hosts.web.stores.database import Database, marks
+from server.teaching.homework.storage import AnswerRow, StoredHomework, StoredStudent, StoredVersion
+from server.teaching.rooms.storage import Statement
 
 REPLACED_CHARACTERS = 10 * 65
 """A record remembers its last ten keys, to tell their browsers why they no longer work."""

@@ -15,12 +15,12 @@ from typing import Annotated, TypedDict
 import orjson
 from annotated_types import Interval, MaxLen
 
-from server.api.calls import Call
-from server.api.messages import read_message
-from server.cluster.commands import CommandRefused
-from server.rooms.requests import INTEGER_MAX
-from server.rooms.transfer import DAY_SECONDS
-from server.web.stores.database import Database
+from server.hosts.api.calls import Call
+from server.hosts.api.messages import read_message
+from server.hosts.web.stores.database import Database
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms.requests import INTEGER_MAX
+from server.teaching.rooms.transfer import DAY_SECONDS
 
 COPY_BYTES_MAX = 4 * 2**20
 """One visitor's copy. That's nearly all that a browser lets a site store."""

@@ -7,11 +7,11 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from server import paths
-from server.rooms.storage import StoreUnusable
-from server.web.stores.store import Store
+from server.hosts.web.stores.store import Store
+from server.teaching.rooms.storage import StoreUnusable
 
 if TYPE_CHECKING:
-    from server.web.stores.postgresql import Postgresql
+    from server.hosts.web.stores.postgresql import Postgresql
 
 
 def database_url(data: str | None, url: str | None) -> str | None:
@@ -41,7 +41,7 @@ def connect(url: str) -> Postgresql:
     # psycopg reads this when it's imported. Its default would stop all of eventlet's threads while it waits.
     os.environ["PSYCOPG_WAIT_FUNC"] = "wait_selector"
     try:
-        from server.web.stores.postgresql import Postgresql
+        from server.hosts.web.stores.postgresql import Postgresql
     except ImportError as problem:
         raise StoreUnusable(paths.missing_library(problem.name or "psycopg", "database")) from None
     return Postgresql(url)

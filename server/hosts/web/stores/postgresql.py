@@ -20,7 +20,9 @@ from psycopg import errors
 from psycopg.conninfo import conninfo_to_dict
 from psycopg_pool import ConnectionPool, PoolTimeout
 
-from server.rooms.storage import (
+from server.hosts.web.stores import migrations
+from server.hosts.web.stores.database import ROWS_PER_INSERT, Owner, Row, damaged
+from server.teaching.rooms.storage import (
     FULL,
     NEWER,
     ROW_BYTES,
@@ -30,8 +32,6 @@ from server.rooms.storage import (
     Statement,
     StoreUnusable,
 )
-from server.web.stores import migrations
-from server.web.stores.database import ROWS_PER_INSERT, Owner, Row, damaged
 
 CONNECTIONS_MAX = 10
 """Connections of one worker."""

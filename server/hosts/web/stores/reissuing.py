@@ -9,14 +9,14 @@ from contextlib import closing
 from pathlib import Path
 
 from server import paths
-from server.cluster.commands import CommandRefused
-from server.files import console
-from server.homework import codes
-from server.rooms.storage import StoreUnusable
-from server.web.stores import opening
-from server.web.stores.database import Database
-from server.web.stores.homework_store import HomeworkStore
-from server.web.stores.sqlite import FILE, Sqlite
+from server.hosts.web.stores import opening
+from server.hosts.web.stores.database import Database
+from server.hosts.web.stores.homework_store import HomeworkStore
+from server.hosts.web.stores.sqlite import FILE, Sqlite
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.files import console
+from server.teaching.homework import codes
+from server.teaching.rooms.storage import StoreUnusable
 
 
 def main(typed: str, data: str | None, url: str | None) -> int:

@@ -12,9 +12,9 @@ from pathlib import Path
 from threading import RLock
 from weakref import finalize
 
-from server.rooms.storage import FULL, NEWER, UNUSABLE, Displaced, Statement, StoreUnusable
-from server.web.stores import migrations
-from server.web.stores.database import Owner, Row, damaged
+from server.hosts.web.stores import migrations
+from server.hosts.web.stores.database import Owner, Row, damaged
+from server.teaching.rooms.storage import FULL, NEWER, UNUSABLE, Displaced, Statement, StoreUnusable
 
 FILE = "rooms.sqlite"
 OWN_FOLDER = "Stop that server, or use --data DIR to give this one its own folder."

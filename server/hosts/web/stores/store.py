@@ -8,12 +8,12 @@ from collections.abc import Callable, Sequence
 from dataclasses import fields
 from pathlib import Path
 
-from server.rooms.storage import ROW_BYTES, Change, Displaced, StoredRoom
-from server.run.branches import Branch, TimedCommand
-from server.run.start import Start
-from server.web.stores.database import Database, Owner, Row, damaged, inserts, marks
-from server.web.stores.hall_store import HallStore
-from server.web.stores.sqlite import Sqlite
+from server.hosts.web.stores.database import Database, Owner, Row, damaged, inserts, marks
+from server.hosts.web.stores.hall_store import HallStore
+from server.hosts.web.stores.sqlite import Sqlite
+from server.runs.run.branches import Branch, TimedCommand
+from server.runs.run.start import Start
+from server.teaching.rooms.storage import ROW_BYTES, Change, Displaced, StoredRoom
 
 _TRIAL_BYTES = 16 * 1024
 """The size of the row that tries out a database. It's too large for the space left in a page."""

@@ -9,7 +9,7 @@
 - `command.py`: prints the verdicts and returns the exit status.
 """
 
-from server.guarantees.histories.command import run_check
-from server.guarantees.histories.entries import HistoryError
+from server.observers.guarantees.histories.command import run_check
+from server.observers.guarantees.histories.entries import HistoryError
 
 __all__ = ["HistoryError", "run_check"]

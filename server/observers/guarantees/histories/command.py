@@ -8,12 +8,12 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import TextIO
 
-from server.cluster.phrases import counted
-from server.guarantees.histories.entries import HistoryError, value_text
-from server.guarantees.histories.formats import read_initial
-from server.guarantees.histories.hints import failed_write, likely_initial
-from server.guarantees.histories.operations import Pairs, read_history
-from server.guarantees.linearizability import HistoryOperation, KeyVerdict, check_history
+from server.observers.guarantees.histories.entries import HistoryError, value_text
+from server.observers.guarantees.histories.formats import read_initial
+from server.observers.guarantees.histories.hints import failed_write, likely_initial
+from server.observers.guarantees.histories.operations import Pairs, read_history
+from server.observers.guarantees.linearizability import HistoryOperation, KeyVerdict, check_history
+from server.simulator.cluster.phrases import counted
 
 LINEARIZABLE, NOT_LINEARIZABLE, NOT_JUDGED = 0, 1, 2
 """Exit statuses: every key is linearizable; a key isn't; the file can't be judged."""

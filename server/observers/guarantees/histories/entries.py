@@ -6,7 +6,7 @@ import math
 from dataclasses import dataclass
 from typing import Any
 
-from server.guarantees.histories.edn import EdnValue, canonical
+from server.observers.guarantees.histories.edn import EdnValue, canonical
 
 _TYPES = {word: word for word in ("invoke", "ok", "fail", "info")}
 _FUNCTIONS = {

@@ -8,9 +8,9 @@ from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import Any
 
-from server.files.text import UnreadableFile, load_text
-from server.guarantees.histories.edn import EdnError, EdnReader
-from server.guarantees.histories.entries import HistoryEntry, HistoryError, validate
+from server.observers.guarantees.histories.edn import EdnError, EdnReader
+from server.observers.guarantees.histories.entries import HistoryEntry, HistoryError, validate
+from server.simulator.files.text import UnreadableFile, load_text
 
 LINES_MAX = 1_000_000
 """The most starts and ends of operations in one file, however many lines each of them takes."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from math import inf
 
-from server.guarantees.linearizability import EXPLORED_LEAST, HistoryOperation, search_history
+from server.observers.guarantees.linearizability import EXPLORED_LEAST, HistoryOperation, search_history
 
 
 def failed_write(

@@ -8,10 +8,10 @@ from functools import lru_cache
 from pathlib import Path
 from typing import Any, Literal
 
-from server.guarantees.histories.edn import canonical
-from server.guarantees.histories.entries import HistoryEntry, HistoryError, shown, value_text
-from server.guarantees.histories.formats import read_entries
-from server.guarantees.linearizability import HistoryOperation
+from server.observers.guarantees.histories.edn import canonical
+from server.observers.guarantees.histories.entries import HistoryEntry, HistoryError, shown, value_text
+from server.observers.guarantees.histories.formats import read_entries
+from server.observers.guarantees.linearizability import HistoryOperation
 
 Pairs = Literal["keys", "values"]
 """The meaning of `[a, b]` in an operation without a key: key `a` has value `b`, or the pair is the value."""

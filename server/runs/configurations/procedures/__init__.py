@@ -1,6 +1,6 @@
 """The advice: a few procedures for each system, in the order that an operator would follow them.
 
-`tests/configurations/test_procedures.py` carries out each one as it's printed, on real servers with data.
+`tests/runs/configurations/test_procedures.py` carries out each one as it's printed, on real servers with data.
 
 We don't advise waiting for every follower, because one failure then stops writes. We don't advise flushing
 each of Kafka's records either, because we can't measure what that costs.
@@ -8,11 +8,11 @@ each of Kafka's records either, because we can't measure what that costs.
 
 from __future__ import annotations
 
-from server.configurations.procedures import kafka, mysql, patroni, postgresql, redis
-from server.configurations.procedures.procedure import Procedure
-from server.configurations.servers.postgresql import STANDBYS
-from server.systems import System
-from server.systems.parameters import Values
+from server.runs.configurations.procedures import kafka, mysql, patroni, postgresql, redis
+from server.runs.configurations.procedures.procedure import Procedure
+from server.runs.configurations.servers.postgresql import STANDBYS
+from server.simulator.systems import System
+from server.simulator.systems.parameters import Values
 
 
 def procedures_for(system: System, values: Values) -> tuple[Procedure, ...]:

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from server.configurations.procedures import rehearsal
-from server.configurations.procedures.procedure import (
+from server.runs.configurations.procedures import rehearsal
+from server.runs.configurations.procedures.procedure import (
     RESTORE_FILE,
     Edit,
     Procedure,
@@ -11,7 +11,7 @@ from server.configurations.procedures.procedure import (
     SomeSteps,
     StepPlace,
 )
-from server.configurations.servers.kafka import REPLICAS
+from server.runs.configurations.servers.kafka import REPLICAS
 
 _VERSIONS = "Kafka 4"
 _DESIGN = "Apache Kafka documentation, Design: Replication"

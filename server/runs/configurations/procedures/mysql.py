@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from server.configurations.procedures.procedure import (
+from server.runs.configurations.procedures.procedure import (
     RESTORE_FILE,
     Edit,
     Procedure,
@@ -12,8 +12,8 @@ from server.configurations.procedures.procedure import (
     SomeSteps,
     StepPlace,
 )
-from server.configurations.procedures.rehearsal import write_hangs
-from server.configurations.servers.mysql import LOAD_PLUGIN
+from server.runs.configurations.procedures.rehearsal import write_hangs
+from server.runs.configurations.servers.mysql import LOAD_PLUGIN
 
 _DAY_MS = 86_400_000
 _LONG_MS = 600_000

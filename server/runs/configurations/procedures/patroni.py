@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from server.configurations.procedures import rehearsal
-from server.configurations.procedures.postgresql import (
+from server.runs.configurations.procedures import rehearsal
+from server.runs.configurations.procedures.postgresql import (
     COMMIT,
     COMMITS_WAIT,
     CREATE_TABLE,
@@ -17,10 +17,16 @@ from server.configurations.procedures.postgresql import (
     WANTED,
     verdict,
 )
-from server.configurations.procedures.procedure import RESTORE_FILE, Edit, Procedure, ProcedureStep, StepPlace
-from server.configurations.servers.patroni import STRICT_STAR
-from server.configurations.servers.postgresql import STANDBYS, read_standbys
-from server.systems.parameters import Values
+from server.runs.configurations.procedures.procedure import (
+    RESTORE_FILE,
+    Edit,
+    Procedure,
+    ProcedureStep,
+    StepPlace,
+)
+from server.runs.configurations.servers.patroni import STRICT_STAR
+from server.runs.configurations.servers.postgresql import STANDBYS, read_standbys
+from server.simulator.systems.parameters import Values
 
 _VERSIONS = "Patroni 4.0 or 4.1, with PostgreSQL 13 or later"
 _MODES = "Patroni documentation, Replication modes"

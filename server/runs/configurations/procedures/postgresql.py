@@ -5,9 +5,15 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from server.configurations.procedures import rehearsal
-from server.configurations.procedures.procedure import RESTORE_FILE, Edit, Procedure, ProcedureStep, StepPlace
-from server.configurations.servers.postgresql import STANDBYS, read_standbys
+from server.runs.configurations.procedures import rehearsal
+from server.runs.configurations.procedures.procedure import (
+    RESTORE_FILE,
+    Edit,
+    Procedure,
+    ProcedureStep,
+    StepPlace,
+)
+from server.runs.configurations.servers.postgresql import STANDBYS, read_standbys
 
 _VERSIONS = "PostgreSQL 13 or later"
 _RELOAD = "SELECT pg_reload_conf();"

@@ -2,9 +2,15 @@
 
 from __future__ import annotations
 
-from server.configurations.procedures import rehearsal
-from server.configurations.procedures.procedure import RESTORE_FILE, Edit, Procedure, ProcedureStep, StepPlace
-from server.configurations.servers.redis import WAIT
+from server.runs.configurations.procedures import rehearsal
+from server.runs.configurations.procedures.procedure import (
+    RESTORE_FILE,
+    Edit,
+    Procedure,
+    ProcedureStep,
+    StepPlace,
+)
+from server.runs.configurations.servers.redis import WAIT
 
 _VERSIONS = "Redis 7.0 or later, without Redis Cluster"
 # A replica that has stopped answering still counts as online, so it has to confirm a message.

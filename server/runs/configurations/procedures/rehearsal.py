@@ -6,7 +6,7 @@ role's own setting. A restart and the fault itself show the effect of them all.
 
 from __future__ import annotations
 
-from server.configurations.procedures.procedure import ProcedureStep, SomeSteps, StepPlace
+from server.runs.configurations.procedures.procedure import ProcedureStep, SomeSteps, StepPlace
 
 RESTART_ALL = ProcedureStep(
     StepPlace.ALL,

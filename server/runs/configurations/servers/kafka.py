@@ -4,17 +4,17 @@ from __future__ import annotations
 
 import re
 
-from server.configurations import hazards
-from server.configurations.meaning import Harm, Meaning, Misspellings
-from server.configurations.pasted import UNFILLED
-from server.configurations.servers.kafka_nodes import DESCRIBE_TOPIC as DESCRIBE_TOPIC
-from server.configurations.servers.kafka_nodes import FLUSH as FLUSH
-from server.configurations.servers.kafka_nodes import REPLICAS as REPLICAS
-from server.configurations.servers.kafka_nodes import STORED, in_force
-from server.configurations.syntax import SettingLine, fault
-from server.narration.words import listed
-from server.systems import SYSTEMS
-from server.systems.parameters import AmountParameter
+from server.observers.narration.words import listed
+from server.runs.configurations import hazards
+from server.runs.configurations.meaning import Harm, Meaning, Misspellings
+from server.runs.configurations.pasted import UNFILLED
+from server.runs.configurations.servers.kafka_nodes import DESCRIBE_TOPIC as DESCRIBE_TOPIC
+from server.runs.configurations.servers.kafka_nodes import FLUSH as FLUSH
+from server.runs.configurations.servers.kafka_nodes import REPLICAS as REPLICAS
+from server.runs.configurations.servers.kafka_nodes import STORED, in_force
+from server.runs.configurations.syntax import SettingLine, fault
+from server.simulator.systems import SYSTEMS
+from server.simulator.systems.parameters import AmountParameter
 from server.work import Work
 
 PARAMETERS = {

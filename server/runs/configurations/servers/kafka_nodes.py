@@ -8,9 +8,9 @@ from __future__ import annotations
 
 import re
 
-from server.configurations.meaning import Meaning
-from server.configurations.syntax import SettingLine
-from server.systems import SYSTEMS
+from server.runs.configurations.meaning import Meaning
+from server.runs.configurations.syntax import SettingLine
+from server.simulator.systems import SYSTEMS
 
 BROKER, CONTROLLER, EVERY_NODE = "a broker's file", "a controller's file", "every node's file"
 STORED = "the cluster's metadata"

@@ -6,14 +6,14 @@ import re
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from server.configurations import hazards
-from server.configurations.meaning import Meaning, Misspellings
-from server.configurations.pasted import UNFILLED
-from server.configurations.servers.postgresql import BY_HAND
-from server.configurations.syntax import INCLUDE, SettingLine, fault
-from server.narration.words import listed
-from server.systems import SYSTEMS
-from server.systems.parameters import AmountParameter
+from server.observers.narration.words import listed
+from server.runs.configurations import hazards
+from server.runs.configurations.meaning import Meaning, Misspellings
+from server.runs.configurations.pasted import UNFILLED
+from server.runs.configurations.servers.postgresql import BY_HAND
+from server.runs.configurations.syntax import INCLUDE, SettingLine, fault
+from server.simulator.systems import SYSTEMS
+from server.simulator.systems.parameters import AmountParameter
 from server.work import Work
 
 LOAD_PLUGIN = "plugin_load_add"

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import re
 
-from server.configurations import hazards
-from server.configurations.meaning import Meaning, Misspellings
-from server.configurations.pasted import UNFILLED
-from server.configurations.servers import postgresql
-from server.configurations.servers.postgresql import SWITCHES, read_integer
-from server.configurations.syntax import SettingLine
-from server.systems.parameters import AmountParameter
+from server.runs.configurations import hazards
+from server.runs.configurations.meaning import Meaning, Misspellings
+from server.runs.configurations.pasted import UNFILLED
+from server.runs.configurations.servers import postgresql
+from server.runs.configurations.servers.postgresql import SWITCHES, read_integer
+from server.runs.configurations.syntax import SettingLine
+from server.simulator.systems.parameters import AmountParameter
 from server.work import Work
 
 DYNAMIC = "bootstrap.dcs"

@@ -5,13 +5,13 @@ from __future__ import annotations
 import re
 from typing import NamedTuple
 
-from server.configurations import hazards
-from server.configurations.meaning import Meaning, Misspellings
-from server.configurations.pasted import UNFILLED
-from server.configurations.syntax import INCLUDE, SettingLine
-from server.narration.words import listed
-from server.systems import SYSTEMS
-from server.systems.parameters import AmountParameter, BadValue, read_amount
+from server.observers.narration.words import listed
+from server.runs.configurations import hazards
+from server.runs.configurations.meaning import Meaning, Misspellings
+from server.runs.configurations.pasted import UNFILLED
+from server.runs.configurations.syntax import INCLUDE, SettingLine
+from server.simulator.systems import SYSTEMS
+from server.simulator.systems.parameters import AmountParameter, BadValue, read_amount
 from server.work import Work
 
 STANDBYS = "synchronous_standby_names"

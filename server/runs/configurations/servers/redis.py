@@ -6,13 +6,13 @@ import ipaddress
 import math
 import re
 
-from server.configurations import hazards
-from server.configurations.meaning import Meaning, Misspellings
-from server.configurations.pasted import UNFILLED
-from server.configurations.servers.redis_access import REPLICAS_LOG_IN, SENTINELS_LOG_IN, check_access
-from server.configurations.syntax import INCLUDE, SENTINEL, SettingLine, fault, redis_words
-from server.narration.words import listed
-from server.systems import SYSTEMS
+from server.observers.narration.words import listed
+from server.runs.configurations import hazards
+from server.runs.configurations.meaning import Meaning, Misspellings
+from server.runs.configurations.pasted import UNFILLED
+from server.runs.configurations.servers.redis_access import REPLICAS_LOG_IN, SENTINELS_LOG_IN, check_access
+from server.runs.configurations.syntax import INCLUDE, SENTINEL, SettingLine, fault, redis_words
+from server.simulator.systems import SYSTEMS
 from server.work import Work
 
 PARAMETERS = SYSTEMS["redis"].parameters

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from server.configurations.meaning import Harm, Meaning
-from server.configurations.syntax import SENTINEL, SettingLine, redis_words
+from server.runs.configurations.meaning import Harm, Meaning
+from server.runs.configurations.syntax import SENTINEL, SettingLine, redis_words
 from server.work import Work
 
 REPLICAS_LOG_IN = "replicas log in"

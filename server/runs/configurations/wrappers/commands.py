@@ -8,11 +8,11 @@ import shlex
 from dataclasses import dataclass, field
 from itertools import pairwise
 
-from server.configurations import syntax
-from server.configurations.meaning import UNTIL_RESTART
-from server.configurations.servers import kafka, kafka_nodes
-from server.configurations.syntax import MYSQL_SCOPE, PROGRAM_PATH, SETTING_COMMAND, SettingLine, fault
-from server.configurations.wrappers import scripts
+from server.runs.configurations import syntax
+from server.runs.configurations.meaning import UNTIL_RESTART
+from server.runs.configurations.servers import kafka, kafka_nodes
+from server.runs.configurations.syntax import MYSQL_SCOPE, PROGRAM_PATH, SETTING_COMMAND, SettingLine, fault
+from server.runs.configurations.wrappers import scripts
 from server.work import Work
 
 COMMAND_CHARACTERS_MAX = 4_000

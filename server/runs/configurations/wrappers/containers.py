@@ -8,11 +8,11 @@ from dataclasses import dataclass, field
 from itertools import pairwise
 from typing import NamedTuple
 
-from server.configurations import syntax
-from server.configurations.servers import kafka, postgresql
-from server.configurations.syntax import SettingLine
-from server.configurations.wrappers import redis
-from server.configurations.wrappers.source import OTHER_FILE, Source, names_a_replica, unmodelled
+from server.runs.configurations import syntax
+from server.runs.configurations.servers import kafka, postgresql
+from server.runs.configurations.syntax import SettingLine
+from server.runs.configurations.wrappers import redis
+from server.runs.configurations.wrappers.source import OTHER_FILE, Source, names_a_replica, unmodelled
 from server.work import Work
 
 VARIABLE = re.compile(

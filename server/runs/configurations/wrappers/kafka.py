@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from server.configurations.servers import kafka_nodes as nodes
-from server.configurations.wrappers.source import Source
+from server.runs.configurations.servers import kafka_nodes as nodes
+from server.runs.configurations.wrappers.source import Source
 
 _DECIDED = {
     nodes.MINIMUM,

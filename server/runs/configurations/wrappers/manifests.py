@@ -5,15 +5,15 @@ from __future__ import annotations
 import re
 from typing import Any
 
-from server.configurations import syntax
-from server.configurations.formats import FORMATS, recognize
-from server.configurations.pasted import UNFILLED
-from server.configurations.servers import kafka, kafka_nodes, patroni
-from server.configurations.syntax import SettingLine, flattened, line_of, merged
-from server.configurations.wrappers import containers
-from server.configurations.wrappers.containers import CommandWord, Container
-from server.configurations.wrappers.source import OTHER_FILE, VALUES, Source, names_a_replica, unmodelled
-from server.files.yaml_reader import Entries, Lines, as_written
+from server.runs.configurations import syntax
+from server.runs.configurations.formats import FORMATS, recognize
+from server.runs.configurations.pasted import UNFILLED
+from server.runs.configurations.servers import kafka, kafka_nodes, patroni
+from server.runs.configurations.syntax import SettingLine, flattened, line_of, merged
+from server.runs.configurations.wrappers import containers
+from server.runs.configurations.wrappers.containers import CommandWord, Container
+from server.runs.configurations.wrappers.source import OTHER_FILE, VALUES, Source, names_a_replica, unmodelled
+from server.simulator.files.yaml_reader import Entries, Lines, as_written
 from server.work import Work
 
 Finding = Work[None]

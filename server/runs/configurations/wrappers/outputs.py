@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import re
 
-from server.configurations.formats import recognize
-from server.configurations.servers import kafka, kafka_nodes
-from server.configurations.syntax import SettingLine
-from server.configurations.wrappers.source import Source
+from server.runs.configurations.formats import recognize
+from server.runs.configurations.servers import kafka, kafka_nodes
+from server.runs.configurations.syntax import SettingLine
+from server.runs.configurations.wrappers.source import Source
 from server.work import Work
 
 QUERY = "a query's result"

@@ -7,15 +7,15 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING
 
-from server.configurations import syntax
-from server.configurations.servers import redis
-from server.configurations.servers.redis_access import REPLICAS_LOG_IN, SENTINELS_LOG_IN
-from server.configurations.syntax import SENTINEL, SettingLine
-from server.configurations.wrappers.source import Source
+from server.runs.configurations import syntax
+from server.runs.configurations.servers import redis
+from server.runs.configurations.servers.redis_access import REPLICAS_LOG_IN, SENTINELS_LOG_IN
+from server.runs.configurations.syntax import SENTINEL, SettingLine
+from server.runs.configurations.wrappers.source import Source
 from server.work import Work
 
 if TYPE_CHECKING:
-    from server.configurations.wrappers.containers import CommandWord, Container
+    from server.runs.configurations.wrappers.containers import CommandWord, Container
 
 VARIABLES = "REDIS_(?:REPLICATION_MODE|AOF_ENABLED|RDB_POLICY(?:_DISABLED)?|EXTRA_FLAGS|SENTINEL_QUORUM)"
 """A pattern for variables that only a server has, and no client."""

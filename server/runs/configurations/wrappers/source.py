@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass, field
 
-from server.configurations.syntax import SettingLine
+from server.runs.configurations.syntax import SettingLine
 
 OPTIONS = ("options", "mysql", "mariadb")
 """The kinds that share one grammar."""

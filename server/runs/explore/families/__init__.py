@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from importlib import import_module
 
-from server.cluster import Settings
-from server.cluster.families import FAMILIES
-from server.explore.profile import Profile
-from server.explore.promises import COMMITTED, KEYS_IN_PLACE, MOVES_END, ORDERED, SESSION_PROMISES
+from server.runs.explore.profile import Profile
+from server.runs.explore.promises import COMMITTED, KEYS_IN_PLACE, MOVES_END, ORDERED, SESSION_PROMISES
+from server.simulator.cluster import Settings
+from server.simulator.cluster.families import FAMILIES
 
 PROFILES: dict[str, Profile] = {
     name: import_module(f"{__name__}.{family.faults}").PROFILE for name, family in FAMILIES.items()

@@ -9,15 +9,15 @@ from __future__ import annotations
 
 from random import Random
 
-from server.cluster import commands
-from server.cluster.actor_profiles import SENTINELS
-from server.cluster.families import FAMILIES
-from server.cluster.settings import SECOND
-from server.explore.profile import Profile
-from server.explore.promises import ALWAYS, PromiseRow
-from server.explore.random_faults import RandomFaults, Weighted
-from server.explore.random_settings import Choices, Values, pick, pick_each
-from server.explore.recovery import Recovery
+from server.runs.explore.profile import Profile
+from server.runs.explore.promises import ALWAYS, PromiseRow
+from server.runs.explore.random_faults import RandomFaults, Weighted
+from server.runs.explore.random_settings import Choices, Values, pick, pick_each
+from server.runs.explore.recovery import Recovery
+from server.simulator.cluster import commands
+from server.simulator.cluster.actor_profiles import SENTINELS
+from server.simulator.cluster.families import FAMILIES
+from server.simulator.cluster.settings import SECOND
 
 FROM_MEMORY = PromiseRow("memory", "the leader answers from memory, and WAIT undoes nothing", ALWAYS)
 

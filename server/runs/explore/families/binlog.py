@@ -15,18 +15,18 @@ from __future__ import annotations
 
 from random import Random
 
-from server.cluster import Settings, commands, events
-from server.cluster.protocols.primary.binlog.replica import BinlogReplica
-from server.cluster.replica import Replica
-from server.cluster.settings import MILLISECOND, NODE_LETTERS, SECOND
-from server.cluster.shards.placement import Placement
-from server.explore.families.primary import draw_primary_settings
-from server.explore.moves import Target
-from server.explore.profile import Profile
-from server.explore.promises import ALWAYS, DURABLE, MANUAL, PromiseRow
-from server.explore.random_faults import RandomFaults, Weighted
-from server.explore.random_settings import Choices, Values, pick, pick_each
-from server.explore.recovery import Recovery
+from server.runs.explore.families.primary import draw_primary_settings
+from server.runs.explore.moves import Target
+from server.runs.explore.profile import Profile
+from server.runs.explore.promises import ALWAYS, DURABLE, MANUAL, PromiseRow
+from server.runs.explore.random_faults import RandomFaults, Weighted
+from server.runs.explore.random_settings import Choices, Values, pick, pick_each
+from server.runs.explore.recovery import Recovery
+from server.simulator.cluster import Settings, commands, events
+from server.simulator.cluster.protocols.primary.binlog.replica import BinlogReplica
+from server.simulator.cluster.replica import Replica
+from server.simulator.cluster.settings import MILLISECOND, NODE_LETTERS, SECOND
+from server.simulator.cluster.shards.placement import Placement
 
 ERRANT = PromiseRow("errant", "replicas accept writes of their own", ALWAYS)
 ONE_SOURCE = PromiseRow(

@@ -12,15 +12,15 @@ from __future__ import annotations
 
 from random import Random
 
-from server.cluster import Settings, commands, events
-from server.cluster.families import FAMILIES
-from server.cluster.protocols.fetch.messages import CONTROLLER
-from server.cluster.settings import MILLISECOND, SECOND, safety_switches
-from server.explore.profile import Profile
-from server.explore.promises import ALWAYS, ASYNC, ORDERED, PROMOTED, RECEIVED, PromiseRow
-from server.explore.random_faults import RandomFaults, Weighted
-from server.explore.random_settings import Choices, Values, pick, pick_each
-from server.explore.recovery import Recovery
+from server.runs.explore.profile import Profile
+from server.runs.explore.promises import ALWAYS, ASYNC, ORDERED, PROMOTED, RECEIVED, PromiseRow
+from server.runs.explore.random_faults import RandomFaults, Weighted
+from server.runs.explore.random_settings import Choices, Values, pick, pick_each
+from server.runs.explore.recovery import Recovery
+from server.simulator.cluster import Settings, commands, events
+from server.simulator.cluster.families import FAMILIES
+from server.simulator.cluster.protocols.fetch.messages import CONTROLLER
+from server.simulator.cluster.settings import MILLISECOND, SECOND, safety_switches
 
 UNCLEAN = PromiseRow("unclean", "the controller may elect a replica that is out of sync", ALWAYS)
 IN_SYNC = PromiseRow("in-sync", "every replica in sync has all acknowledged writes", ORDERED)

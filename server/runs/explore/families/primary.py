@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from random import Random
 
-from server.cluster import commands
-from server.explore.profile import Profile
-from server.explore.random_faults import RandomFaults, Weighted
-from server.explore.random_settings import Values
-from server.explore.recovery import Recovery
+from server.runs.explore.profile import Profile
+from server.runs.explore.random_faults import RandomFaults, Weighted
+from server.runs.explore.random_settings import Values
+from server.runs.explore.recovery import Recovery
+from server.simulator.cluster import commands
 
 
 def draw_primary_settings(policy: str, random: Random, general: Values) -> Values:

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from random import Random
 
-from server.cluster import commands
-from server.cluster.acknowledge import COMMIT_LEVELS
-from server.cluster.settings import LIMITS, MILLISECOND, SECOND
-from server.explore.families.primary import PrimaryFaults, PrimaryRecovery, draw_primary_settings
-from server.explore.profile import Profile
-from server.explore.random_faults import Weighted
-from server.explore.random_settings import Choices, Values, pick_each
+from server.runs.explore.families.primary import PrimaryFaults, PrimaryRecovery, draw_primary_settings
+from server.runs.explore.profile import Profile
+from server.runs.explore.random_faults import Weighted
+from server.runs.explore.random_settings import Choices, Values, pick_each
+from server.simulator.cluster import commands
+from server.simulator.cluster.acknowledge import COMMIT_LEVELS
+from server.simulator.cluster.settings import LIMITS, MILLISECOND, SECOND
 
 STREAMING_SWITCHED: Choices = {
     "commit-level": COMMIT_LEVELS,

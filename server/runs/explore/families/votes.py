@@ -18,10 +18,8 @@ These are the reasons for the rows, with automatic failover at level `flushed` o
 
 from __future__ import annotations
 
-from server.cluster import Settings
-from server.cluster.settings import safety_switches
-from server.explore.profile import Profile
-from server.explore.promises import (
+from server.runs.explore.profile import Profile
+from server.runs.explore.promises import (
     ASYNC,
     COMMITTED,
     COMMITTED_FIRST,
@@ -33,6 +31,8 @@ from server.explore.promises import (
     PromiseRow,
     proves_reads,
 )
+from server.simulator.cluster import Settings
+from server.simulator.cluster.settings import safety_switches
 
 SEMI_SYNC = PromiseRow("semi-sync", "fewer nodes than a majority are enough", COMMITTED)
 MAJORITY = PromiseRow("semi-sync majority", "the leader and enough followers to make a majority", DURABLE)

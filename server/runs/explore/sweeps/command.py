@@ -12,12 +12,12 @@ from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
-from server.cluster.commands import CommandRefused
-from server.explore.sweeps import results
-from server.explore.sweeps.metrics import MeasuredRun, Sample
-from server.explore.sweeps.sweep import Sweep, load_sweep
-from server.files import console
-from server.run.scenario import Scenario
+from server.runs.explore.sweeps import results
+from server.runs.explore.sweeps.metrics import MeasuredRun, Sample
+from server.runs.explore.sweeps.sweep import Sweep, load_sweep
+from server.runs.run.scenario import Scenario
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.files import console
 from server.work import finish
 
 HELD, FAILED, BAD_FILE, INTERRUPTED = 0, 1, 2, 130

@@ -9,7 +9,7 @@ import re
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from server.cluster.commands import CommandRefused
+from server.simulator.cluster.commands import CommandRefused
 
 NAME = re.compile(r"[A-Za-z_]\w*(?:-[A-Za-z]+)*")
 NUMBER_MAX = 1e15

@@ -9,13 +9,13 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 
-from server.cluster.commands import CommandRefused
-from server.cluster.events import Event, LoadChanged, OperationEnded
-from server.cluster.settings import MILLISECOND
-from server.language import Expect, Expression, WaitUntil, compile_expression
-from server.language.vocabulary import TIME
-from server.run.run import END_US, Run
-from server.run.scenario import Scenario
+from server.observers.language import Expect, Expression, WaitUntil, compile_expression
+from server.observers.language.vocabulary import TIME
+from server.runs.run.run import END_US, Run
+from server.runs.run.scenario import Scenario
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.events import Event, LoadChanged, OperationEnded
+from server.simulator.cluster.settings import MILLISECOND
 from server.work import Work
 
 OPERATIONS_MAX = 300_000

@@ -6,9 +6,9 @@ from collections.abc import Sequence
 from statistics import fmean
 from typing import Any, TypedDict
 
-from server.explore.sweeps.metrics import Sample, heading
-from server.explore.sweeps.sweep import Sweep
-from server.files.spreadsheets import CsvFile
+from server.runs.explore.sweeps.metrics import Sample, heading
+from server.runs.explore.sweeps.sweep import Sweep
+from server.simulator.files.spreadsheets import CsvFile
 
 DECIMALS = 3
 

@@ -15,19 +15,25 @@ from itertools import product
 from pathlib import Path
 from typing import Any
 
-from server.cluster.commands import CommandRefused
-from server.cluster.settings import SETTINGS
-from server.explore.sweeps.formulas import NAME, Values, calculate, is_number
-from server.explore.sweeps.metrics import METRICS, USUAL_METRICS
-from server.files.text import load_text
-from server.files.yaml_reader import Entries, as_written, at_line_of, in_file
-from server.files.yaml_repairs import without_curly_quotes
-from server.language import LanguageError, compile_expression
-from server.language.vocabulary import NUMBER, TIME, TRUTH
-from server.language.words import check_number
-from server.run.scenario import Scenario
-from server.run.scenario_reader import building_scenario, check_seed, read_text, read_word, reading_fields
-from server.systems import PARAMETERS
+from server.observers.language import LanguageError, compile_expression
+from server.observers.language.vocabulary import NUMBER, TIME, TRUTH
+from server.observers.language.words import check_number
+from server.runs.explore.sweeps.formulas import NAME, Values, calculate, is_number
+from server.runs.explore.sweeps.metrics import METRICS, USUAL_METRICS
+from server.runs.run.scenario import Scenario
+from server.runs.run.scenario_reader import (
+    building_scenario,
+    check_seed,
+    read_text,
+    read_word,
+    reading_fields,
+)
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.settings import SETTINGS
+from server.simulator.files.text import load_text
+from server.simulator.files.yaml_reader import Entries, as_written, at_line_of, in_file
+from server.simulator.files.yaml_repairs import without_curly_quotes
+from server.simulator.systems import PARAMETERS
 from server.work import finish
 
 POINTS_MAX = 200

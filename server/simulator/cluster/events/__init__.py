@@ -13,17 +13,17 @@ The modules here group events by subject. Import them all from the package: `eve
 # ruff: noqa: F403, F405, I001
 from __future__ import annotations
 
-from server.cluster.events.base import Event as Event
-from server.cluster.events.run import *
-from server.cluster.events.machines import *
-from server.cluster.events.network import *
-from server.cluster.events.leadership import *
-from server.cluster.events.log import *
-from server.cluster.events.resharding import *
-from server.cluster.events.operations import *
-from server.cluster.events.regions import *
-from server.cluster.events.backlog import *
-from server.cluster.events.search_index import *
+from server.simulator.cluster.events.base import Event as Event
+from server.simulator.cluster.events.run import *
+from server.simulator.cluster.events.machines import *
+from server.simulator.cluster.events.network import *
+from server.simulator.cluster.events.leadership import *
+from server.simulator.cluster.events.log import *
+from server.simulator.cluster.events.resharding import *
+from server.simulator.cluster.events.operations import *
+from server.simulator.cluster.events.regions import *
+from server.simulator.cluster.events.backlog import *
+from server.simulator.cluster.events.search_index import *
 
 EVENT_TYPES: dict[str, type[Event]] = {kind.name: kind for kind in Event.__subclasses__()}
 """Every kind of event by name, for readers, tests and documentation."""

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from server.cluster.events.base import Event
-from server.cluster.events.machines import ActorStep
-from server.cluster.messages import Address, NodeId
+from server.simulator.cluster.events.base import Event
+from server.simulator.cluster.events.machines import ActorStep
+from server.simulator.cluster.messages import Address, NodeId
 
 
 @dataclass(slots=True)

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from server.cluster.acknowledge import Condition
-from server.cluster.events.base import Event
-from server.cluster.messages import NodeId
+from server.simulator.cluster.acknowledge import Condition
+from server.simulator.cluster.events.base import Event
+from server.simulator.cluster.messages import NodeId
 
 
 @dataclass(slots=True)

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from server.cluster.acknowledge import Condition, SenderRow
-from server.cluster.events.base import Event
-from server.cluster.messages import ClientId, NodeId
+from server.simulator.cluster.acknowledge import Condition, SenderRow
+from server.simulator.cluster.events.base import Event
+from server.simulator.cluster.messages import ClientId, NodeId
 
 
 @dataclass(slots=True)

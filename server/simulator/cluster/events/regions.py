@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from server.cluster.events.base import Event
-from server.cluster.messages import Address, NodeId
+from server.simulator.cluster.events.base import Event
+from server.simulator.cluster.messages import Address, NodeId
 
 
 @dataclass(slots=True)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from server.cluster.events.base import Event
+from server.simulator.cluster.events.base import Event
 
 
 @dataclass(slots=True)

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
-from server.cluster.commands import Command
-from server.cluster.events.base import Event
-from server.cluster.messages import ClientId, NodeId
-from server.cluster.versions import implied_settings
+from server.simulator.cluster.commands import Command
+from server.simulator.cluster.events.base import Event
+from server.simulator.cluster.messages import ClientId, NodeId
+from server.simulator.cluster.versions import implied_settings
 
 
 @dataclass(slots=True)

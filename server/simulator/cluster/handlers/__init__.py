@@ -11,9 +11,9 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
-from server.cluster import commands
-from server.cluster.commands import Command
-from server.cluster.handlers import (
+from server.simulator.cluster import commands
+from server.simulator.cluster.commands import Command
+from server.simulator.cluster.handlers import (
     failover,
     links,
     machines,
@@ -25,11 +25,11 @@ from server.cluster.handlers import (
     shards,
     streaming,
 )
-from server.cluster.protocols import replica_class
+from server.simulator.cluster.protocols import replica_class
 
 if TYPE_CHECKING:
-    from server.cluster.replica import Replica
-    from server.cluster.simulation import Simulation
+    from server.simulator.cluster.replica import Replica
+    from server.simulator.cluster.simulation import Simulation
 
 HANDLERS: dict[type[Command], Callable[[Simulation, Any], None]] = {
     commands.Write: operations.write,

@@ -6,23 +6,23 @@ from collections.abc import Mapping
 from itertools import combinations
 from typing import TYPE_CHECKING, NoReturn
 
-from server.cluster import commands
-from server.cluster.commands import Command, refuse
-from server.cluster.handlers.targets import (
+from server.simulator.cluster import commands
+from server.simulator.cluster.commands import Command, refuse
+from server.simulator.cluster.handlers.targets import (
     find_node,
     find_replica,
     in_shard,
 )
-from server.cluster.protocols.leader import Leader
-from server.cluster.protocols.primary.binlog.replica import BinlogReplica
-from server.cluster.protocols.primary.replica import PrimaryReplica
-from server.cluster.protocols.votes.replica import RaftReplica
-from server.cluster.shards.routing import no_such_shard
+from server.simulator.cluster.protocols.leader import Leader
+from server.simulator.cluster.protocols.primary.binlog.replica import BinlogReplica
+from server.simulator.cluster.protocols.primary.replica import PrimaryReplica
+from server.simulator.cluster.protocols.votes.replica import RaftReplica
+from server.simulator.cluster.shards.routing import no_such_shard
 
 if TYPE_CHECKING:
-    from server.cluster.replica import Replica
-    from server.cluster.shards.placement import Placement
-    from server.cluster.simulation import Simulation
+    from server.simulator.cluster.replica import Replica
+    from server.simulator.cluster.shards.placement import Placement
+    from server.simulator.cluster.simulation import Simulation
 
 
 def promote(simulation: Simulation, command: commands.Promote) -> None:

@@ -5,11 +5,11 @@ from __future__ import annotations
 from itertools import permutations
 from typing import TYPE_CHECKING
 
-from server.cluster import commands
-from server.cluster.commands import refuse, region_named
-from server.cluster.events import NetworkPartitioned
-from server.cluster.handlers.settings import use_settings
-from server.cluster.handlers.targets import (
+from server.simulator.cluster import commands
+from server.simulator.cluster.commands import refuse, region_named
+from server.simulator.cluster.events import NetworkPartitioned
+from server.simulator.cluster.handlers.settings import use_settings
+from server.simulator.cluster.handlers.targets import (
     describe_address,
     find_ends,
     find_link_group,
@@ -17,12 +17,12 @@ from server.cluster.handlers.targets import (
     find_region,
     has_link,
 )
-from server.cluster.messages import Address
-from server.cluster.phrases import capital
-from server.cluster.settings import check_value
+from server.simulator.cluster.messages import Address
+from server.simulator.cluster.phrases import capital
+from server.simulator.cluster.settings import check_value
 
 if TYPE_CHECKING:
-    from server.cluster.simulation import Simulation
+    from server.simulator.cluster.simulation import Simulation
 
 
 def cut(simulation: Simulation, command: commands.Cut) -> None:

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from server.cluster import commands
-from server.cluster.commands import refuse, region_named
-from server.cluster.events import RegionSwitched
-from server.cluster.handlers.membership import refuse_replacement
-from server.cluster.handlers.targets import (
+from server.simulator.cluster import commands
+from server.simulator.cluster.commands import refuse, region_named
+from server.simulator.cluster.events import RegionSwitched
+from server.simulator.cluster.handlers.membership import refuse_replacement
+from server.simulator.cluster.handlers.targets import (
     find_mortals,
     find_node,
     find_nodes,
@@ -16,11 +16,11 @@ from server.cluster.handlers.targets import (
     in_shard,
     listed_with_verb,
 )
-from server.cluster.maintenance import RollingRestart, Shutdown
+from server.simulator.cluster.maintenance import RollingRestart, Shutdown
 
 if TYPE_CHECKING:
-    from server.cluster.machine import Node
-    from server.cluster.simulation import Simulation
+    from server.simulator.cluster.machine import Node
+    from server.simulator.cluster.simulation import Simulation
 
 
 def _accept(

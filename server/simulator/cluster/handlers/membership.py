@@ -5,19 +5,19 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable
 from typing import TYPE_CHECKING
 
-from server.cluster import commands
-from server.cluster.commands import refuse
-from server.cluster.handlers.targets import (
+from server.simulator.cluster import commands
+from server.simulator.cluster.commands import refuse
+from server.simulator.cluster.handlers.targets import (
     find_node,
     in_shard,
 )
-from server.cluster.messages import without
-from server.cluster.settings import LIMITS, NODE_LETTERS
+from server.simulator.cluster.messages import without
+from server.simulator.cluster.settings import LIMITS, NODE_LETTERS
 
 if TYPE_CHECKING:
-    from server.cluster.machine import Node
-    from server.cluster.shards.placement import Placement
-    from server.cluster.simulation import Simulation
+    from server.simulator.cluster.machine import Node
+    from server.simulator.cluster.shards.placement import Placement
+    from server.simulator.cluster.simulation import Simulation
 
 
 def add_node(simulation: Simulation, command: commands.AddNode) -> None:

@@ -4,18 +4,18 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from server.cluster import commands
-from server.cluster.commands import refuse
-from server.cluster.handlers.targets import (
+from server.simulator.cluster import commands
+from server.simulator.cluster.commands import refuse
+from server.simulator.cluster.handlers.targets import (
     find_links,
 )
-from server.cluster.messages import MESSAGE_KINDS
-from server.cluster.settings import LIMITS
+from server.simulator.cluster.messages import MESSAGE_KINDS
+from server.simulator.cluster.settings import LIMITS
 
 if TYPE_CHECKING:
-    from server.cluster.machine import Node
-    from server.cluster.network import Envelope
-    from server.cluster.simulation import Simulation
+    from server.simulator.cluster.machine import Node
+    from server.simulator.cluster.network import Envelope
+    from server.simulator.cluster.simulation import Simulation
 
 
 def drop_next(simulation: Simulation, command: commands.DropNext) -> None:

@@ -4,20 +4,20 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from server.cluster import commands
-from server.cluster.commands import refuse
-from server.cluster.functions import INPUTS, FunctionCall
-from server.cluster.handlers.targets import (
+from server.simulator.cluster import commands
+from server.simulator.cluster.commands import refuse
+from server.simulator.cluster.functions import INPUTS, FunctionCall
+from server.simulator.cluster.handlers.targets import (
     find_client,
     find_holder,
     find_node,
 )
-from server.cluster.load import check_load
-from server.cluster.quoting import invisible_character
-from server.cluster.settings import LIMITS, NODE_LETTERS
+from server.simulator.cluster.load import check_load
+from server.simulator.cluster.quoting import invisible_character
+from server.simulator.cluster.settings import LIMITS, NODE_LETTERS
 
 if TYPE_CHECKING:
-    from server.cluster.simulation import Simulation
+    from server.simulator.cluster.simulation import Simulation
 
 
 def write(simulation: Simulation, command: commands.Write) -> None:

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from server.cluster import commands
-from server.cluster.commands import refuse
-from server.cluster.handlers.targets import find_ends, find_region
-from server.cluster.phrases import mention
-from server.cluster.settings import LIMITS
+from server.simulator.cluster import commands
+from server.simulator.cluster.commands import refuse
+from server.simulator.cluster.handlers.targets import find_ends, find_region
+from server.simulator.cluster.phrases import mention
+from server.simulator.cluster.settings import LIMITS
 
 if TYPE_CHECKING:
-    from server.cluster.simulation import Simulation
+    from server.simulator.cluster.simulation import Simulation
 
 
 def add_region(simulation: Simulation, command: commands.AddRegion) -> None:

@@ -4,18 +4,22 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from server.cluster import commands
-from server.cluster.commands import refuse
-from server.cluster.events import SettingChanged
-from server.cluster.handlers.membership import refuse_if_changing, refuse_if_rebalancing, refuse_if_resharding
-from server.cluster.handlers.targets import (
+from server.simulator.cluster import commands
+from server.simulator.cluster.commands import refuse
+from server.simulator.cluster.events import SettingChanged
+from server.simulator.cluster.handlers.membership import (
+    refuse_if_changing,
+    refuse_if_rebalancing,
+    refuse_if_resharding,
+)
+from server.simulator.cluster.handlers.targets import (
     find_node,
     find_nodes,
 )
-from server.cluster.settings import NODE_LETTERS, SETTINGS, Settings, check_value
+from server.simulator.cluster.settings import NODE_LETTERS, SETTINGS, Settings, check_value
 
 if TYPE_CHECKING:
-    from server.cluster.simulation import Simulation
+    from server.simulator.cluster.simulation import Simulation
 
 
 def set_setting(simulation: Simulation, command: commands.SetSetting) -> None:

@@ -4,15 +4,19 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from server.cluster import commands
-from server.cluster.commands import refuse
-from server.cluster.handlers.failover import hand_over
-from server.cluster.handlers.membership import refuse_if_changing, refuse_if_rebalancing, refuse_if_resharding
-from server.cluster.handlers.settings import refuse_if_keys_cannot_move, use_settings
-from server.cluster.settings import LIMITS, NODE_LETTERS
+from server.simulator.cluster import commands
+from server.simulator.cluster.commands import refuse
+from server.simulator.cluster.handlers.failover import hand_over
+from server.simulator.cluster.handlers.membership import (
+    refuse_if_changing,
+    refuse_if_rebalancing,
+    refuse_if_resharding,
+)
+from server.simulator.cluster.handlers.settings import refuse_if_keys_cannot_move, use_settings
+from server.simulator.cluster.settings import LIMITS, NODE_LETTERS
 
 if TYPE_CHECKING:
-    from server.cluster.simulation import Simulation
+    from server.simulator.cluster.simulation import Simulation
 
 
 def move_shard(simulation: Simulation, command: commands.MoveShard) -> None:

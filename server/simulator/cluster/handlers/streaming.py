@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from server.cluster import commands
-from server.cluster.commands import refuse
-from server.cluster.handlers.targets import describe_address, find_node
-from server.cluster.protocols.primary.streaming.replica import StreamingReplica
+from server.simulator.cluster import commands
+from server.simulator.cluster.commands import refuse
+from server.simulator.cluster.handlers.targets import describe_address, find_node
+from server.simulator.cluster.protocols.primary.streaming.replica import StreamingReplica
 
 if TYPE_CHECKING:
-    from server.cluster.simulation import Simulation
+    from server.simulator.cluster.simulation import Simulation
 
 
 def _find_server(simulation: Simulation, selector: str, feature: str) -> StreamingReplica:

@@ -6,17 +6,17 @@ from collections.abc import Iterable, Sequence
 from itertools import permutations
 from typing import TYPE_CHECKING
 
-from server.cluster.actor_profiles import ACTORS
-from server.cluster.actors import Actor
-from server.cluster.commands import refuse, region_named
-from server.cluster.messages import Address
-from server.cluster.phrases import capital, conjugated, mention, no_such_region
+from server.simulator.cluster.actor_profiles import ACTORS
+from server.simulator.cluster.actors import Actor
+from server.simulator.cluster.commands import refuse, region_named
+from server.simulator.cluster.messages import Address
+from server.simulator.cluster.phrases import capital, conjugated, mention, no_such_region
 
 if TYPE_CHECKING:
-    from server.cluster.client import Client
-    from server.cluster.machine import Node
-    from server.cluster.replica import Replica
-    from server.cluster.simulation import Simulation
+    from server.simulator.cluster.client import Client
+    from server.simulator.cluster.machine import Node
+    from server.simulator.cluster.replica import Replica
+    from server.simulator.cluster.simulation import Simulation
 
 
 ROLE_WORDS = ("leader", "followers", "freshest", "stalest")

@@ -5,9 +5,9 @@ leads. In `fetch`, followers ask for the log, and a controller decides. `cluster
 a run has.
 """
 
-from server.cluster import families
-from server.cluster.replica import Replica
-from server.cluster.settings import Settings
+from server.simulator.cluster import families
+from server.simulator.cluster.replica import Replica
+from server.simulator.cluster.settings import Settings
 
 PROTOCOLS: dict[str, type[Replica]] = {
     name: families.load_part(family.replica) for name, family in families.PROTOCOLS.items()

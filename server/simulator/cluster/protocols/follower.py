@@ -4,17 +4,17 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from server.cluster.events import EntryReceived, ReplicaRebuilt
-from server.cluster.messages import (
+from server.simulator.cluster.events import EntryReceived, ReplicaRebuilt
+from server.simulator.cluster.messages import (
     AppendEntries,
     AppendEntriesReply,
     InstallSnapshot,
     NodeId,
 )
-from server.cluster.role import Role
+from server.simulator.cluster.role import Role
 
 if TYPE_CHECKING:
-    from server.cluster.replica import Replica
+    from server.simulator.cluster.replica import Replica
 
 PROOFS_MAX = 32
 """Proofs of leadership that a follower keeps until it has caught up with them."""

@@ -9,8 +9,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from server.cluster.acknowledge import ACKNOWLEDGE_POLICIES
-from server.cluster.events import (
+from server.simulator.cluster.acknowledge import ACKNOWLEDGE_POLICIES
+from server.simulator.cluster.events import (
     EntryAppended,
     HandOverEnded,
     HandOverStarted,
@@ -19,9 +19,9 @@ from server.cluster.events import (
     RequestRefused,
     WriteAcknowledged,
 )
-from server.cluster.functions import FunctionCall
-from server.cluster.given_logs import NO_LOGS
-from server.cluster.messages import (
+from server.simulator.cluster.functions import FunctionCall
+from server.simulator.cluster.given_logs import NO_LOGS
+from server.simulator.cluster.messages import (
     Address,
     AppendEntries,
     AppendEntriesReply,
@@ -31,13 +31,13 @@ from server.cluster.messages import (
     NodeId,
     TimeoutNow,
 )
-from server.cluster.protocols.standbys import Standbys
-from server.cluster.role import LeaderRole, ReadSources
-from server.cluster.settings import LIMITS
+from server.simulator.cluster.protocols.standbys import Standbys
+from server.simulator.cluster.role import LeaderRole, ReadSources
+from server.simulator.cluster.settings import LIMITS
 
 if TYPE_CHECKING:
-    from server.cluster.replica import Replica
-    from server.cluster.simulation import Timer
+    from server.simulator.cluster.replica import Replica
+    from server.simulator.cluster.simulation import Timer
 
 
 class Progress:

@@ -13,14 +13,14 @@ from __future__ import annotations
 from collections import deque
 from typing import TYPE_CHECKING
 
-from server.cluster.acknowledge import Condition, SemiSync, condition_of
-from server.cluster.events import SemiSyncAdjusted
-from server.cluster.messages import NodeId
-from server.cluster.settings import MILLISECOND
+from server.simulator.cluster.acknowledge import Condition, SemiSync, condition_of
+from server.simulator.cluster.events import SemiSyncAdjusted
+from server.simulator.cluster.messages import NodeId
+from server.simulator.cluster.settings import MILLISECOND
 
 if TYPE_CHECKING:
-    from server.cluster.protocols.leader import Leader
-    from server.cluster.simulation import Timer
+    from server.simulator.cluster.protocols.leader import Leader
+    from server.simulator.cluster.simulation import Timer
 
 
 class Standbys:

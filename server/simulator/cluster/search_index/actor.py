@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, cast
 
-from server.cluster import commands
-from server.cluster.actor_profiles import INDEX
-from server.cluster.actors import Actor
-from server.cluster.commands import Command, refuse
-from server.cluster.events import IndexChanged, IndexConnected, IndexRebuilt
-from server.cluster.messages import Address, LogEntry, NodeId, Signal
-from server.cluster.search_index.decoding import DecodingPrimary
-from server.cluster.search_index.signals import (
+from server.simulator.cluster import commands
+from server.simulator.cluster.actor_profiles import INDEX
+from server.simulator.cluster.actors import Actor
+from server.simulator.cluster.commands import Command, refuse
+from server.simulator.cluster.events import IndexChanged, IndexConnected, IndexRebuilt
+from server.simulator.cluster.messages import Address, LogEntry, NodeId, Signal
+from server.simulator.cluster.search_index.decoding import DecodingPrimary
+from server.simulator.cluster.search_index.signals import (
     ConfirmPosition,
     DataCopy,
     DecodedChanges,
@@ -21,8 +21,8 @@ from server.cluster.search_index.signals import (
 )
 
 if TYPE_CHECKING:
-    from server.cluster.protocols.primary.streaming.replica import StreamingReplica
-    from server.cluster.simulation import Simulation
+    from server.simulator.cluster.protocols.primary.streaming.replica import StreamingReplica
+    from server.simulator.cluster.simulation import Simulation
 
 
 class SearchIndex(Actor):

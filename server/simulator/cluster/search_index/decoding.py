@@ -8,11 +8,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from server.cluster.actor_profiles import INDEX
-from server.cluster.messages import LogEntry, NodeId, Signal
-from server.cluster.protocols.primary.streaming.primary import StreamingPrimary
-from server.cluster.search_index.senders import IndexSenders
-from server.cluster.search_index.signals import (
+from server.simulator.cluster.actor_profiles import INDEX
+from server.simulator.cluster.messages import LogEntry, NodeId, Signal
+from server.simulator.cluster.protocols.primary.streaming.primary import StreamingPrimary
+from server.simulator.cluster.search_index.senders import IndexSenders
+from server.simulator.cluster.search_index.signals import (
     ConfirmPosition,
     DataCopy,
     DecodedChanges,
@@ -21,7 +21,7 @@ from server.cluster.search_index.signals import (
 )
 
 if TYPE_CHECKING:
-    from server.cluster.protocols.primary.streaming.replica import StreamingReplica
+    from server.simulator.cluster.protocols.primary.streaming.replica import StreamingReplica
 
 
 class DecodingPrimary(StreamingPrimary):

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from server.cluster.actor_profiles import INDEX
-from server.cluster.client import Client, Pending
-from server.cluster.messages import LogEntry, NodeId
-from server.cluster.search_index.signals import DualWrite
+from server.simulator.cluster.actor_profiles import INDEX
+from server.simulator.cluster.client import Client, Pending
+from server.simulator.cluster.messages import LogEntry, NodeId
+from server.simulator.cluster.search_index.signals import DualWrite
 
 
 class DualWriter(Client):

@@ -5,11 +5,11 @@
 
 from __future__ import annotations
 
-from server.cluster.acknowledge import Condition
-from server.cluster.actor_profiles import INDEX
-from server.cluster.messages import NodeId
-from server.cluster.protocols.leader import Leader, Progress
-from server.cluster.protocols.primary.streaming.senders import Senders
+from server.simulator.cluster.acknowledge import Condition
+from server.simulator.cluster.actor_profiles import INDEX
+from server.simulator.cluster.messages import NodeId
+from server.simulator.cluster.protocols.leader import Leader, Progress
+from server.simulator.cluster.protocols.primary.streaming.senders import Senders
 
 
 class IndexSenders(Senders):

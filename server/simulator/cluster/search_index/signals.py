@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from server.cluster.messages import LogEntry, Signal
-from server.cluster.phrases import counted
+from server.simulator.cluster.messages import LogEntry, Signal
+from server.simulator.cluster.phrases import counted
 
 
 @dataclass(frozen=True, slots=True)

@@ -7,13 +7,13 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from server.cluster.events import LogsGiven, NodeAdmitted, NodeDismissed
-from server.cluster.given_logs import Logs, logs_of, stated_terms, terms_of
-from server.cluster.messages import Members, NodeId, Seen
+from server.simulator.cluster.events import LogsGiven, NodeAdmitted, NodeDismissed
+from server.simulator.cluster.given_logs import Logs, logs_of, stated_terms, terms_of
+from server.simulator.cluster.messages import Members, NodeId, Seen
 
 if TYPE_CHECKING:
-    from server.cluster.replica import Replica
-    from server.cluster.simulation import Simulation
+    from server.simulator.cluster.replica import Replica
+    from server.simulator.cluster.simulation import Simulation
 
 
 class Placement:

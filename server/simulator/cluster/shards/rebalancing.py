@@ -14,14 +14,14 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING, NamedTuple
 
-from server.cluster.messages import NodeId
-from server.cluster.protocols.leader import Leader
-from server.cluster.shards.resharding import CHECKS_PER_HEARTBEAT
-from server.cluster.shards.spreading import even_leaders, replica_moves
+from server.simulator.cluster.messages import NodeId
+from server.simulator.cluster.protocols.leader import Leader
+from server.simulator.cluster.shards.resharding import CHECKS_PER_HEARTBEAT
+from server.simulator.cluster.shards.spreading import even_leaders, replica_moves
 
 if TYPE_CHECKING:
-    from server.cluster.shards.placement import Placement
-    from server.cluster.simulation import Simulation
+    from server.simulator.cluster.shards.placement import Placement
+    from server.simulator.cluster.simulation import Simulation
 
 
 class ReplicaMove(NamedTuple):

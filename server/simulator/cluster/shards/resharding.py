@@ -19,15 +19,15 @@ from functools import partial
 from itertools import filterfalse, product
 from typing import TYPE_CHECKING
 
-from server.cluster.events import KeysMoved, ReshardingEnded, ReshardingStarted
-from server.cluster.messages import ImportKeys, Seen
-from server.cluster.protocols.leader import Leader
-from server.cluster.role import Role
-from server.cluster.shards.routing import Routing
+from server.simulator.cluster.events import KeysMoved, ReshardingEnded, ReshardingStarted
+from server.simulator.cluster.messages import ImportKeys, Seen
+from server.simulator.cluster.protocols.leader import Leader
+from server.simulator.cluster.role import Role
+from server.simulator.cluster.shards.routing import Routing
 
 if TYPE_CHECKING:
-    from server.cluster.replica import Replica
-    from server.cluster.simulation import Simulation
+    from server.simulator.cluster.replica import Replica
+    from server.simulator.cluster.simulation import Simulation
 
 CHECKS_PER_HEARTBEAT = 4
 """How often the router looks at how far the moves have come."""

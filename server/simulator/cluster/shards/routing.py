@@ -9,7 +9,7 @@ from functools import lru_cache
 from string import ascii_lowercase
 from typing import Any, NamedTuple
 
-from server.cluster.quoting import alphabetical
+from server.simulator.cluster.quoting import alphabetical
 
 RING_POINTS = 200
 """The default number of points per shard. With only one, some shards get three times their share."""

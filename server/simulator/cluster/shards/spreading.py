@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 
-from server.cluster.messages import NodeId
+from server.simulator.cluster.messages import NodeId
 
 
 def first_replicas(shards: int, nodes: Sequence[NodeId], factor: int) -> list[tuple[NodeId, ...]]:

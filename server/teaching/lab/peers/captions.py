@@ -5,27 +5,27 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any, NamedTuple
 
-from server.account.account import Account
-from server.captions.base import Topic
-from server.captions.cues import chained, make_cue
-from server.captions.moments import Moments
-from server.captions.status import Status, of_operation
-from server.captions.summary import Summarizer
-from server.cluster import events
-from server.cluster.events import Event
-from server.cluster.limits import MILLISECOND
-from server.cluster.messages import ClientReply, ClientRequest, NodeId
-from server.cluster.phrases import mention
-from server.guarantees import Finding
-from server.guarantees.findings import value_text
-from server.lab.peers.narration import ok_words, read_words
-from server.lab.peers.peer import NOTHING
-from server.lab.peers.records import PeerMessage, VersionOffered
-from server.narration import Telling
-from server.narration.client_names import Naming, Sentence, spellings
-from server.narration.operation_words import ending, request_of
-from server.narration.words import listed
-from server.schema import ClusterState, Operation
+from server.observers.analysis.account import Account
+from server.observers.captions.base import Topic
+from server.observers.captions.cues import chained, make_cue
+from server.observers.captions.moments import Moments
+from server.observers.captions.status import Status, of_operation
+from server.observers.captions.summary import Summarizer
+from server.observers.guarantees import Finding
+from server.observers.guarantees.findings import value_text
+from server.observers.narration import Telling
+from server.observers.narration.client_names import Naming, Sentence, spellings
+from server.observers.narration.operation_words import ending, request_of
+from server.observers.narration.words import listed
+from server.observers.schema import ClusterState, Operation
+from server.simulator.cluster import events
+from server.simulator.cluster.events import Event
+from server.simulator.cluster.limits import MILLISECOND
+from server.simulator.cluster.messages import ClientReply, ClientRequest, NodeId
+from server.simulator.cluster.phrases import mention
+from server.teaching.lab.peers.narration import ok_words, read_words
+from server.teaching.lab.peers.peer import NOTHING
+from server.teaching.lab.peers.records import PeerMessage, VersionOffered
 
 HOLD_US = 10 * MILLISECOND
 """The virtual time of a caption that no message ends. It's over before the next tick of a program."""

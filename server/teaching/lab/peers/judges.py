@@ -12,14 +12,14 @@ from __future__ import annotations
 from collections import defaultdict
 from dataclasses import dataclass
 
-from server.cluster import events
-from server.guarantees import Finding, Judges, Life, Verdict
-from server.guarantees.findings import value_text
-from server.guarantees.linearizability import EXPLORED_MAX, KeyVerdict, check_key
-from server.guarantees.live import as_history
-from server.guarantees.reads import ReadJudgement
-from server.lab.peers.peer import NOTHING, Version
-from server.lab.peers.records import VersionOffered, time_of
+from server.observers.guarantees import Finding, Judges, Life, Verdict
+from server.observers.guarantees.findings import value_text
+from server.observers.guarantees.linearizability import EXPLORED_MAX, KeyVerdict, check_key
+from server.observers.guarantees.live import as_history
+from server.observers.guarantees.reads import ReadJudgement
+from server.simulator.cluster import events
+from server.teaching.lab.peers.peer import NOTHING, Version
+from server.teaching.lab.peers.records import VersionOffered, time_of
 
 SEARCHED_AT_ONCE_MAX = 40
 """A key with more operations is only searched for a linearizable order on request."""

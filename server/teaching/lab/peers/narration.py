@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from server.cluster import events
-from server.cluster.events import Event
-from server.guarantees.findings import value_text
-from server.lab.peers.peer import NOTHING
-from server.lab.peers.records import VersionOffered, stamped, time_of
-from server.narration.memory import Memory
-from server.narration.replication import Teller
-from server.narration.words import Telling, bad, good, info, listed
+from server.observers.guarantees.findings import value_text
+from server.observers.narration.memory import Memory
+from server.observers.narration.replication import Teller
+from server.observers.narration.words import Telling, bad, good, info, listed
+from server.simulator.cluster import events
+from server.simulator.cluster.events import Event
+from server.teaching.lab.peers.peer import NOTHING
+from server.teaching.lab.peers.records import VersionOffered, stamped, time_of
 
 
 def offer_words(event: VersionOffered) -> str:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from server.lab.node import Node, Request
+from server.teaching.lab.node import Node, Request
 
 
 class Version(NamedTuple):

@@ -5,10 +5,10 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
-from server.cluster.events import Remark
-from server.cluster.messages import NodeId, Signal
-from server.cluster.phrases import assignment, entry_label, mention, timestamp
-from server.lab.peers.peer import NOTHING, Version
+from server.simulator.cluster.events import Remark
+from server.simulator.cluster.messages import NodeId, Signal
+from server.simulator.cluster.phrases import assignment, entry_label, mention, timestamp
+from server.teaching.lab.peers.peer import NOTHING, Version
 
 
 def time_of(version: Version) -> str:

@@ -5,22 +5,22 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from server.cluster import commands, events
-from server.cluster.commands import Command, refuse
-from server.cluster.limits import MILLISECOND
-from server.cluster.messages import Address, ClientReply, ClientRequest, Message, NodeId, Signal
-from server.cluster.replica import Replica
-from server.cluster.role import ReadSources, Role
-from server.cluster.settings import Settings
-from server.lab.limits import TICK_US
-from server.lab.node import Request
-from server.lab.peers.narration import offer_words
-from server.lab.peers.peer import NOTHING, Version
-from server.lab.peers.programs import PROGRAMS
-from server.lab.peers.records import AnswerCounted, PeerMessage, VersionOffered
+from server.simulator.cluster import commands, events
+from server.simulator.cluster.commands import Command, refuse
+from server.simulator.cluster.limits import MILLISECOND
+from server.simulator.cluster.messages import Address, ClientReply, ClientRequest, Message, NodeId, Signal
+from server.simulator.cluster.replica import Replica
+from server.simulator.cluster.role import ReadSources, Role
+from server.simulator.cluster.settings import Settings
+from server.teaching.lab.limits import TICK_US
+from server.teaching.lab.node import Request
+from server.teaching.lab.peers.narration import offer_words
+from server.teaching.lab.peers.peer import NOTHING, Version
+from server.teaching.lab.peers.programs import PROGRAMS
+from server.teaching.lab.peers.records import AnswerCounted, PeerMessage, VersionOffered
 
 if TYPE_CHECKING:
-    from server.cluster.machine import Node
+    from server.simulator.cluster.machine import Node
 
 _ALLOWED = (
     commands.Write, commands.Read, commands.CompareAndSet, commands.CancelOperation, commands.Kill,

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from server.cluster import events
-from server.lab.peers.peer import NOTHING, Version
-from server.lab.peers.records import AnswerCounted, PeerMessage, VersionOffered
-from server.view.document import Document
-from server.view.fold import Fold, on
+from server.observers.view.document import Document
+from server.observers.view.fold import Fold, on
+from server.simulator.cluster import events
+from server.teaching.lab.peers.peer import NOTHING, Version
+from server.teaching.lab.peers.records import AnswerCounted, PeerMessage, VersionOffered
 
 
 class PeerFold(Fold):

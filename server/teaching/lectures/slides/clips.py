@@ -8,9 +8,9 @@ from collections.abc import Callable, Hashable, Mapping
 from dataclasses import dataclass, field, fields, is_dataclass
 from typing import Any
 
-from server.cluster.commands import CommandRefused
-from server.lectures.slides.recorder import ClipSpan
-from server.run.scenario import ScriptLine
+from server.runs.run.scenario import ScriptLine
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures.slides.recorder import ClipSpan
 from server.work import BoundedCache, SharedWork, Work
 
 KEPT_BYTES_MAX = 48 * 1024 * 1024

@@ -8,12 +8,16 @@ from dataclasses import dataclass, field, replace
 from itertools import groupby, pairwise
 from typing import Any, Literal, NamedTuple, cast
 
-from server.cluster.commands import CommandRefused
-from server.language import parse_saved
-from server.lectures.slides.clips import Clip, ClipRecipe, Clips
-from server.lectures.slides.histories import offer_history
-from server.lectures.slides.recorder import ClipSpan, Part
-from server.lectures.slides.schema import (
+from server.observers.language import parse_saved
+from server.runs.playground.what_if import FAULTS, moment_before
+from server.runs.run.scenario_writer import write_scenario
+from server.runs.run.start import OWN, Start
+from server.runs.sharing.links import SharedRun, scenario_of, write_link
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures.slides.clips import Clip, ClipRecipe, Clips
+from server.teaching.lectures.slides.histories import offer_history
+from server.teaching.lectures.slides.recorder import ClipSpan, Part
+from server.teaching.lectures.slides.schema import (
     Slide,
     SlideKind,
     SlideNote,
@@ -22,11 +26,7 @@ from server.lectures.slides.schema import (
     SlideRun,
     SlideSpeaker,
 )
-from server.lessons.blocks.declarations import Paper
-from server.playground.what_if import FAULTS, moment_before
-from server.run.scenario_writer import write_scenario
-from server.run.start import OWN, Start
-from server.sharing.links import SharedRun, scenario_of, write_link
+from server.teaching.lessons.blocks.declarations import Paper
 from server.work import Work
 
 SKIP = "Skip to the result"

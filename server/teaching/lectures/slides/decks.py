@@ -8,33 +8,33 @@ from dataclasses import replace
 from functools import partial
 from typing import Any, NamedTuple
 
-from server.cluster.commands import CommandRefused
-from server.lectures.slides import own
-from server.lectures.slides.clips import Clips, fingerprint
-from server.lectures.slides.deck import Deck, Draft
-from server.lectures.slides.items import Item
-from server.lectures.slides.lessons import LessonLayout
-from server.lectures.slides.minutes import Length, length_of, minutes_of
-from server.lectures.slides.mode_table import check_votes, table_deck
-from server.lectures.slides.pdfs import PdfPages, pdf_deck
-from server.lectures.slides.recipes import recipe_drafts, variant_of
-from server.lectures.slides.scenarios import FigureRun, figure_of, prediction_of, scenario_drafts
-from server.lectures.slides.stories import story_drafts
-from server.lessons.lookup import BrokenFile, NoSuchPage, find_story
-from server.lessons.records import Lesson, Step
-from server.lessons.stories.cache import VOCABULARY
-from server.lessons.stories.story import SystemsStory
-from server.narration.words import listed
-from server.playground.mode_table import RECIPE, Table, table_of
-from server.rooms.catalogue import Catalogue
-from server.run.comparison import AnyRun, Lanes
-from server.run.run import Run
-from server.run.scenario import Scenario
-from server.run.scenario_reader import read_settings
-from server.run.start import Start
-from server.sharing import links
-from server.sharing.exchange import own_scenario
-from server.systems import SYSTEMS
+from server.observers.narration.words import listed
+from server.runs.playground.mode_table import RECIPE, Table, table_of
+from server.runs.run.comparison import AnyRun, Lanes
+from server.runs.run.run import Run
+from server.runs.run.scenario import Scenario
+from server.runs.run.scenario_reader import read_settings
+from server.runs.run.start import Start
+from server.runs.sharing import links
+from server.runs.sharing.exchange import own_scenario
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.systems import SYSTEMS
+from server.teaching.lectures.slides import own
+from server.teaching.lectures.slides.clips import Clips, fingerprint
+from server.teaching.lectures.slides.deck import Deck, Draft
+from server.teaching.lectures.slides.items import Item
+from server.teaching.lectures.slides.lessons import LessonLayout
+from server.teaching.lectures.slides.minutes import Length, length_of, minutes_of
+from server.teaching.lectures.slides.mode_table import check_votes, table_deck
+from server.teaching.lectures.slides.pdfs import PdfPages, pdf_deck
+from server.teaching.lectures.slides.recipes import recipe_drafts, variant_of
+from server.teaching.lectures.slides.scenarios import FigureRun, figure_of, prediction_of, scenario_drafts
+from server.teaching.lectures.slides.stories import story_drafts
+from server.teaching.lessons.lookup import BrokenFile, NoSuchPage, find_story
+from server.teaching.lessons.records import Lesson, Step
+from server.teaching.lessons.stories.cache import VOCABULARY
+from server.teaching.lessons.stories.story import SystemsStory
+from server.teaching.rooms.catalogue import Catalogue
 from server.work import Work
 
 COMPARED = ("power-failure", "async,quorum,sync")

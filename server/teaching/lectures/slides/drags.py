@@ -10,20 +10,20 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
-from server.cluster.commands import CommandRefused
-from server.language import compile_expression
-from server.lectures.slides.clips import Clip, ClipRecipe, Clips
-from server.lectures.slides.deck import Draft, Shot
-from server.lectures.slides.histories import history_of
-from server.lectures.slides.lesson_runs import LessonRuns
-from server.lectures.slides.prose import paragraph
-from server.lectures.slides.recorder import Recorder, packed
-from server.lectures.slides.schema import DragResult, DragTrack, SlideQuestion
-from server.lessons.blocks.drag import Drag, X
-from server.lessons.premises import shown_premise
-from server.lessons.records import Step
-from server.lessons.results import sentence_result
-from server.sharing.links import SharedRun, shared_run
+from server.observers.language import compile_expression
+from server.runs.sharing.links import SharedRun, shared_run
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures.slides.clips import Clip, ClipRecipe, Clips
+from server.teaching.lectures.slides.deck import Draft, Shot
+from server.teaching.lectures.slides.histories import history_of
+from server.teaching.lectures.slides.lesson_runs import LessonRuns
+from server.teaching.lectures.slides.prose import paragraph
+from server.teaching.lectures.slides.recorder import Recorder, packed
+from server.teaching.lectures.slides.schema import DragResult, DragTrack, SlideQuestion
+from server.teaching.lessons.blocks.drag import Drag, X
+from server.teaching.lessons.premises import shown_premise
+from server.teaching.lessons.records import Step
+from server.teaching.lessons.results import sentence_result
 from server.work import Work
 
 NOT_AS_EXPECTED = "This run didn't go as the lesson expects."

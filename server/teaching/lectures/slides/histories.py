@@ -6,13 +6,13 @@ from copy import deepcopy
 from functools import partial
 from typing import Any
 
-from server.lectures.slides.clips import Clip, ClipRecipe, Clips, fingerprint
-from server.lectures.slides.recorder import ClipSpan, Packed, packed, skip, steps_until
-from server.playground.play import PlaygroundRun
-from server.run.frames import StepFrame
-from server.run.rerun import figure_steps
-from server.run.run import Run
-from server.sharing.links import SharedRun, scenario_of
+from server.runs.playground.play import PlaygroundRun
+from server.runs.run.frames import StepFrame
+from server.runs.run.rerun import figure_steps
+from server.runs.run.run import Run
+from server.runs.sharing.links import SharedRun, scenario_of
+from server.teaching.lectures.slides.clips import Clip, ClipRecipe, Clips, fingerprint
+from server.teaching.lectures.slides.recorder import ClipSpan, Packed, packed, skip, steps_until
 from server.work import Work
 
 STEPS_MAX = 10_000

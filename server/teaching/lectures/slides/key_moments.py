@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Container, Sequence
 from typing import NamedTuple
 
-from server.captions.cues import Cue, remaining
-from server.run.frames import StepFrame
-from server.view.document import Patch
+from server.observers.captions.cues import Cue, remaining
+from server.observers.view.document import Patch
+from server.runs.run.frames import StepFrame
 
 MOMENTS_MAX = 6
 MOMENTS_WANTED = 3

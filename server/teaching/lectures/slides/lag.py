@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from server.language.facts import Facts
-from server.lectures.slides.schema import SlideLag
+from server.observers.language.facts import Facts
+from server.teaching.lectures.slides.schema import SlideLag
 
 CHARTS = frozenset({"chart:behind", "chart:lag"})
 """The targets of a `focus` block that need the samples."""

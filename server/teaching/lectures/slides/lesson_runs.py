@@ -6,19 +6,19 @@ from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 from itertools import chain, takewhile
 
-from server.lectures.slides.clips import Clip, ClipRecipe, fingerprint
-from server.lectures.slides.key_moments import key_moments
-from server.lectures.slides.lag import CHARTS, LagSampler
-from server.lectures.slides.recorder import EXACT_STEPS_MAX, Recorder, skip, steps_until
-from server.lessons.blocks.declarations import Act
-from server.lessons.blocks.questions import Option, Question
-from server.lessons.library import Library, scenes_of
-from server.lessons.opening import refutation
-from server.lessons.play import SETTLE_US, LessonPlay
-from server.lessons.records import Lesson, Step
-from server.lessons.rehearsals import Rehearsals
-from server.lessons.requests import start_of
-from server.lessons.results import sentence_result
+from server.teaching.lectures.slides.clips import Clip, ClipRecipe, fingerprint
+from server.teaching.lectures.slides.key_moments import key_moments
+from server.teaching.lectures.slides.lag import CHARTS, LagSampler
+from server.teaching.lectures.slides.recorder import EXACT_STEPS_MAX, Recorder, skip, steps_until
+from server.teaching.lessons.blocks.declarations import Act
+from server.teaching.lessons.blocks.questions import Option, Question
+from server.teaching.lessons.library import Library, scenes_of
+from server.teaching.lessons.opening import refutation
+from server.teaching.lessons.play import SETTLE_US, LessonPlay
+from server.teaching.lessons.records import Lesson, Step
+from server.teaching.lessons.rehearsals import Rehearsals
+from server.teaching.lessons.requests import start_of
+from server.teaching.lessons.results import sentence_result
 from server.work import Work
 
 

@@ -7,23 +7,23 @@ from collections.abc import Callable, Iterable, Sequence
 from functools import partial
 from typing import Any
 
-from server.lectures.slides import prose
-from server.lectures.slides.clips import ClipRecipe, Clips
-from server.lectures.slides.deck import SKIP, Draft, Shot
-from server.lectures.slides.drags import drag_drafts
-from server.lectures.slides.lesson_runs import LessonRuns
-from server.lectures.slides.questions import Asked, why_not
-from server.lectures.slides.schema import SlideNote, SlideQuestion
-from server.lessons.blocks.block import Block
-from server.lessons.blocks.declarations import Paper
-from server.lessons.blocks.drag import Drag
-from server.lessons.blocks.focus import SPACE_TIME
-from server.lessons.blocks.questions import Option, Question
-from server.lessons.blocks.sentences import Sentence
-from server.lessons.blocks.texts import Explain
-from server.lessons.library import Library
-from server.lessons.premises import shown_premise
-from server.lessons.records import Lesson, Step
+from server.teaching.lectures.slides import prose
+from server.teaching.lectures.slides.clips import ClipRecipe, Clips
+from server.teaching.lectures.slides.deck import SKIP, Draft, Shot
+from server.teaching.lectures.slides.drags import drag_drafts
+from server.teaching.lectures.slides.lesson_runs import LessonRuns
+from server.teaching.lectures.slides.questions import Asked, why_not
+from server.teaching.lectures.slides.schema import SlideNote, SlideQuestion
+from server.teaching.lessons.blocks.block import Block
+from server.teaching.lessons.blocks.declarations import Paper
+from server.teaching.lessons.blocks.drag import Drag
+from server.teaching.lessons.blocks.focus import SPACE_TIME
+from server.teaching.lessons.blocks.questions import Option, Question
+from server.teaching.lessons.blocks.sentences import Sentence
+from server.teaching.lessons.blocks.texts import Explain
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.premises import shown_premise
+from server.teaching.lessons.records import Lesson, Step
 from server.work import Work
 
 DISCUSS = "Explain it to your neighbour."

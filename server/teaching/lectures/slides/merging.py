@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from server.run.frames import StepFrame
-from server.view.document import Patch
+from server.observers.view.document import Patch
+from server.runs.run.frames import StepFrame
 from server.work import Work
 
 _REPLACED: dict[Any, Any] = {}

@@ -6,15 +6,15 @@ import re
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from server.lectures.slides.deck import Deck
-from server.lectures.slides.schema import Slide
-from server.lectures.slides.stepping import stepped_slide
-from server.lessons.blocks.block import Block
-from server.lessons.blocks.drag import Drag
-from server.lessons.blocks.questions import Question
-from server.lessons.blocks.sentences import Sentences
-from server.lessons.blocks.tries import Tries
-from server.lessons.records import Step
+from server.teaching.lectures.slides.deck import Deck
+from server.teaching.lectures.slides.schema import Slide
+from server.teaching.lectures.slides.stepping import stepped_slide
+from server.teaching.lessons.blocks.block import Block
+from server.teaching.lessons.blocks.drag import Drag
+from server.teaching.lessons.blocks.questions import Question
+from server.teaching.lessons.blocks.sentences import Sentences
+from server.teaching.lessons.blocks.tries import Tries
+from server.teaching.lessons.records import Step
 from server.work import Work
 
 STEP_MINUTES = 1

@@ -10,16 +10,16 @@ from functools import partial
 from itertools import accumulate, groupby, pairwise
 from typing import Any
 
-from server.cluster.commands import CommandRefused
-from server.cluster.phrases import listed
-from server.lectures.slides import prose
-from server.lectures.slides.clips import Clip, ClipRecipe, Clips
-from server.lectures.slides.deck import SKIP, Deck, Draft, Shot
-from server.lectures.slides.recorder import Part, Recorder, packed, skip, steps_until
-from server.lectures.slides.schema import SlideBeat, SlideQuestion
-from server.playground.mode_table import Row, RowPlay, Table, TableState
-from server.run.frames import StepFrame
-from server.systems.loader import TEXTBOOK
+from server.runs.playground.mode_table import Row, RowPlay, Table, TableState
+from server.runs.run.frames import StepFrame
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.phrases import listed
+from server.simulator.systems.loader import TEXTBOOK
+from server.teaching.lectures.slides import prose
+from server.teaching.lectures.slides.clips import Clip, ClipRecipe, Clips
+from server.teaching.lectures.slides.deck import SKIP, Deck, Draft, Shot
+from server.teaching.lectures.slides.recorder import Part, Recorder, packed, skip, steps_until
+from server.teaching.lectures.slides.schema import SlideBeat, SlideQuestion
 from server.work import Work
 
 MOMENTS = frozenset({

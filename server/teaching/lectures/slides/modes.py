@@ -8,16 +8,16 @@ from collections.abc import Hashable
 from dataclasses import replace
 from functools import partial
 
-from server.cluster.commands import CommandRefused
-from server.lectures.slides import prose
-from server.lectures.slides.clips import Clip, ClipRecipe, Clips, fingerprint
-from server.lectures.slides.deck import Draft, Shot
-from server.lectures.slides.recorder import ClipSpan, Side, packed, skip, steps_until
-from server.lectures.slides.schema import ModesPage
-from server.playground.every_mode import EveryMode
-from server.run.run import Run
-from server.run.scenario import Scenario
-from server.sharing.links import shared_run
+from server.runs.playground.every_mode import EveryMode
+from server.runs.run.run import Run
+from server.runs.run.scenario import Scenario
+from server.runs.sharing.links import shared_run
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures.slides import prose
+from server.teaching.lectures.slides.clips import Clip, ClipRecipe, Clips, fingerprint
+from server.teaching.lectures.slides.deck import Draft, Shot
+from server.teaching.lectures.slides.recorder import ClipSpan, Side, packed, skip, steps_until
+from server.teaching.lectures.slides.schema import ModesPage
 from server.work import Work
 
 KEY = "Each orange bar is a write, as tall as its wait, and × one without an OK. Blue ticks are stale reads."

@@ -7,13 +7,13 @@ from typing import Any, NamedTuple
 
 from markdown_it.tree import SyntaxTreeNode
 
-from server.cluster.commands import CommandRefused
-from server.lectures.slides import prose
-from server.lectures.slides.deck import Draft
-from server.lectures.slides.items import Item
-from server.lectures.slides.schema import SlideQuestion
-from server.lessons.images import Images
-from server.lessons.markdown import parsed
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures.slides import prose
+from server.teaching.lectures.slides.deck import Draft
+from server.teaching.lectures.slides.items import Item
+from server.teaching.lectures.slides.schema import SlideQuestion
+from server.teaching.lessons.images import Images
+from server.teaching.lessons.markdown import parsed
 
 KINDS = ("slide", "poll")
 SLIDES_MAX = 30
@@ -51,7 +51,7 @@ def drafts_of(item: Item, images: Images) -> list[Draft]:
 
 def faults_of(item: Item, images: Images, *, is_named: bool = False) -> list[str]:
     """Return a sentence about each part of an item that the wall can't show. It can be presented even so."""
-    from server.lessons.check.shown import markdown_faults, plain_faults  # Not needed at the start.
+    from server.teaching.lessons.check.shown import markdown_faults, plain_faults  # Not needed at the start.
 
     if item.kind == "slide":
         faults = list(markdown_faults(item.text, images, is_named=is_named))

@@ -6,11 +6,11 @@ import re
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from server.lectures.slides.clips import Clips
-from server.lectures.slides.deck import Deck, Draft
-from server.lectures.slides.items import Item
-from server.lectures.slides.schema import PdfFile, PdfPage
-from server.lessons.fields import Fields
+from server.teaching.lectures.slides.clips import Clips
+from server.teaching.lectures.slides.deck import Deck, Draft
+from server.teaching.lectures.slides.items import Item
+from server.teaching.lectures.slides.schema import PdfFile, PdfPage
+from server.teaching.lessons.fields import Fields
 
 PAGES_MAX = 1_000
 """Pages of one file, and of all the files in a lecture."""

@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from markdown_it.tree import SyntaxTreeNode
 
-from server.lessons.markdown import parsed, rendered
+from server.teaching.lessons.markdown import parsed, rendered
 
 
 class Space(NamedTuple):

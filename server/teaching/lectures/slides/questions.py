@@ -7,13 +7,13 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Any
 
-from server.lectures.slides import prose
-from server.lectures.slides.clips import ClipRecipe, Clips
-from server.lectures.slides.deck import SKIP, Draft, Shot
-from server.lectures.slides.prose import BESIDE_OPTIONS_MAX, paragraph
-from server.lectures.slides.schema import SlideNote, SlideQuestion
-from server.lessons import results
-from server.lessons.blocks.questions import Option, Question
+from server.teaching.lectures.slides import prose
+from server.teaching.lectures.slides.clips import ClipRecipe, Clips
+from server.teaching.lectures.slides.deck import SKIP, Draft, Shot
+from server.teaching.lectures.slides.prose import BESIDE_OPTIONS_MAX, paragraph
+from server.teaching.lectures.slides.schema import SlideNote, SlideQuestion
+from server.teaching.lessons import results
+from server.teaching.lessons.blocks.questions import Option, Question
 from server.work import Work
 
 NO_MATCH = "This run matches none of the answers."

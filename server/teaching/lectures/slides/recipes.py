@@ -5,19 +5,19 @@ from __future__ import annotations
 from functools import partial
 from typing import Any, cast
 
-from server.cluster.commands import CommandRefused
-from server.cluster.settings import SECOND
-from server.lectures.slides import prose
-from server.lectures.slides.clips import Clip, ClipRecipe, Clips
-from server.lectures.slides.deck import SKIP, Draft, Shot
-from server.lectures.slides.items import Item
-from server.lectures.slides.recorder import ClipSpan, Recorder, skip, steps_until
-from server.playground.play import PlaygroundRun
-from server.playground.recipes import RECIPES, Variant, recipe_named
-from server.rooms.catalogue import Catalogue
-from server.rooms.first_runs import new_playground
-from server.run.start import Start
-from server.systems import TEXTBOOK, system_named
+from server.runs.playground.play import PlaygroundRun
+from server.runs.playground.recipes import RECIPES, Variant, recipe_named
+from server.runs.run.start import Start
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.settings import SECOND
+from server.simulator.systems import TEXTBOOK, system_named
+from server.teaching.lectures.slides import prose
+from server.teaching.lectures.slides.clips import Clip, ClipRecipe, Clips
+from server.teaching.lectures.slides.deck import SKIP, Draft, Shot
+from server.teaching.lectures.slides.items import Item
+from server.teaching.lectures.slides.recorder import ClipSpan, Recorder, skip, steps_until
+from server.teaching.rooms.catalogue import Catalogue
+from server.teaching.rooms.first_runs import new_playground
 from server.work import Work
 
 PRESSES_MAX = 12

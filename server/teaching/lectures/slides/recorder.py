@@ -11,18 +11,18 @@ from dataclasses import dataclass, replace
 from itertools import accumulate, groupby, pairwise
 from typing import Any, Literal, NamedTuple
 
-from server.captions.cues import cue_at
-from server.captions.pacing import playback_cue, playback_rate
-from server.cluster.commands import CommandRefused
-from server.lectures.slides.key_moments import KeyMoment
-from server.lectures.slides.lag import LagSampler
-from server.lectures.slides.merging import merged
-from server.lectures.slides.schema import SlideBeat
-from server.run.comparison import AnyRun
-from server.run.frames import StepFrame
-from server.run.run import Run
-from server.sharing.links import SharedRun, shared_run
-from server.sharing.pieces import json_pieces
+from server.observers.captions.cues import cue_at
+from server.observers.captions.pacing import playback_cue, playback_rate
+from server.runs.run.comparison import AnyRun
+from server.runs.run.frames import StepFrame
+from server.runs.run.run import Run
+from server.runs.sharing.links import SharedRun, shared_run
+from server.runs.sharing.pieces import json_pieces
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures.slides.key_moments import KeyMoment
+from server.teaching.lectures.slides.lag import LagSampler
+from server.teaching.lectures.slides.merging import merged
+from server.teaching.lectures.slides.schema import SlideBeat
 from server.work import Work
 
 Part = Literal["before", "playing", "after", "stepped"]

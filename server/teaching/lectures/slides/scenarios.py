@@ -7,25 +7,25 @@ from dataclasses import replace
 from functools import lru_cache, partial
 from typing import Any, NamedTuple
 
-from server.cluster.commands import Command, CommandRefused
-from server.language.imperatives import in_words
-from server.language.settings import read_setting
-from server.lectures.slides import prose
-from server.lectures.slides.clips import Clip, ClipRecipe, Clips
-from server.lectures.slides.deck import SKIP, Draft, Shot
-from server.lectures.slides.modes import mode_drafts
-from server.lectures.slides.questions import Asked
-from server.lectures.slides.recorder import ClipSpan, Recorder, skip, steps_until
-from server.lessons.blocks.declarations import Paper
-from server.lessons.blocks.focus import Focus
-from server.lessons.blocks.questions import Question
-from server.lessons.fields import Fields, load
-from server.lessons.marks import named_in
-from server.lessons.measures import Gauge
-from server.run.comparison import AnyRun, Lanes
-from server.run.run import Run
-from server.run.scenario import Scenario
-from server.view.lookups import demand_of
+from server.observers.language.imperatives import in_words
+from server.observers.language.settings import read_setting
+from server.observers.view.lookups import demand_of
+from server.runs.run.comparison import AnyRun, Lanes
+from server.runs.run.run import Run
+from server.runs.run.scenario import Scenario
+from server.simulator.cluster.commands import Command, CommandRefused
+from server.teaching.lectures.slides import prose
+from server.teaching.lectures.slides.clips import Clip, ClipRecipe, Clips
+from server.teaching.lectures.slides.deck import SKIP, Draft, Shot
+from server.teaching.lectures.slides.modes import mode_drafts
+from server.teaching.lectures.slides.questions import Asked
+from server.teaching.lectures.slides.recorder import ClipSpan, Recorder, skip, steps_until
+from server.teaching.lessons.blocks.declarations import Paper
+from server.teaching.lessons.blocks.focus import Focus
+from server.teaching.lessons.blocks.questions import Question
+from server.teaching.lessons.fields import Fields, load
+from server.teaching.lessons.marks import named_in
+from server.teaching.lessons.measures import Gauge
 from server.work import Work
 
 STEP = "run"

@@ -7,10 +7,10 @@ from __future__ import annotations
 
 from typing import Literal, NotRequired, TypedDict
 
-from server.lessons.schema import Callout
-from server.playground.every_mode import ModeRow
-from server.playground.mode_table import TableState
-from server.run.frames import StartFrame, State, StepFrame
+from server.runs.playground.every_mode import ModeRow
+from server.runs.playground.mode_table import TableState
+from server.runs.run.frames import StartFrame, State, StepFrame
+from server.teaching.lessons.schema import Callout
 
 SlideKind = Literal["poster", "words", "ask", "run", "result", "playground", "join", "end", "pdf"]
 

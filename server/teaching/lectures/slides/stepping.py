@@ -6,9 +6,9 @@ slide's id names the first press here; `â€¦/moment/1` is where it rests, and `â€
 
 from __future__ import annotations
 
-from server.lectures.slides.deck import MOMENT, SKIP, Deck
-from server.lectures.slides.prose import paragraph
-from server.lectures.slides.schema import Slide
+from server.teaching.lectures.slides.deck import MOMENT, SKIP, Deck
+from server.teaching.lectures.slides.prose import paragraph
+from server.teaching.lectures.slides.schema import Slide
 from server.work import Work
 
 

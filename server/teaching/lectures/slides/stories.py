@@ -7,17 +7,17 @@ from collections.abc import Iterator
 from dataclasses import replace
 from functools import partial
 
-from server.cluster.commands import CommandRefused
-from server.lectures.slides import prose
-from server.lectures.slides.clips import Clip, ClipRecipe, Clips, fingerprint
-from server.lectures.slides.deck import SKIP, Draft, Shot
-from server.lectures.slides.recorder import ClipSpan, Side, packed
-from server.lessons.stories.cache import VOCABULARY
-from server.lessons.stories.film import Film
-from server.lessons.stories.filming import REST_MS, filming
-from server.lessons.stories.findings import TOPICS
-from server.lessons.stories.story import SystemsStory
-from server.sharing.links import read_link
+from server.runs.sharing.links import read_link
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures.slides import prose
+from server.teaching.lectures.slides.clips import Clip, ClipRecipe, Clips, fingerprint
+from server.teaching.lectures.slides.deck import SKIP, Draft, Shot
+from server.teaching.lectures.slides.recorder import ClipSpan, Side, packed
+from server.teaching.lessons.stories.cache import VOCABULARY
+from server.teaching.lessons.stories.film import Film
+from server.teaching.lessons.stories.filming import REST_MS, filming
+from server.teaching.lessons.stories.findings import TOPICS
+from server.teaching.lessons.stories.story import SystemsStory
 from server.work import Work
 
 LAST_PRESS_MS_MIN = 2_000

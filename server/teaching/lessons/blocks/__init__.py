@@ -7,27 +7,27 @@ Conditions are stored as text that is known to compile. Each session compiles it
 the like keep state. Times are in microseconds of virtual time.
 """
 
-from server.lessons.blocks.block import Block
-from server.lessons.blocks.code import ProgramCode
-from server.lessons.blocks.decision import Decision
-from server.lessons.blocks.drag import Drag
-from server.lessons.blocks.focus import Focus
-from server.lessons.blocks.follow_ups import FollowUps
-from server.lessons.blocks.note import Note
-from server.lessons.blocks.poster import Poster
-from server.lessons.blocks.questions import Question
-from server.lessons.blocks.reflection import Reflection
-from server.lessons.blocks.report import Report
-from server.lessons.blocks.rubric import Rubric
-from server.lessons.blocks.run import Experiment
-from server.lessons.blocks.scene import Setup
-from server.lessons.blocks.sentences import Sentences
-from server.lessons.blocks.task import Task
-from server.lessons.blocks.texts import Explain, Senior
-from server.lessons.blocks.track import Track
-from server.lessons.blocks.tries import Tries
-from server.lessons.blocks.whiteboard import Whiteboard
-from server.lessons.blocks.your_system import YourSystem
+from server.teaching.lessons.blocks.block import Block
+from server.teaching.lessons.blocks.code import ProgramCode
+from server.teaching.lessons.blocks.decision import Decision
+from server.teaching.lessons.blocks.drag import Drag
+from server.teaching.lessons.blocks.focus import Focus
+from server.teaching.lessons.blocks.follow_ups import FollowUps
+from server.teaching.lessons.blocks.note import Note
+from server.teaching.lessons.blocks.poster import Poster
+from server.teaching.lessons.blocks.questions import Question
+from server.teaching.lessons.blocks.reflection import Reflection
+from server.teaching.lessons.blocks.report import Report
+from server.teaching.lessons.blocks.rubric import Rubric
+from server.teaching.lessons.blocks.run import Experiment
+from server.teaching.lessons.blocks.scene import Setup
+from server.teaching.lessons.blocks.sentences import Sentences
+from server.teaching.lessons.blocks.task import Task
+from server.teaching.lessons.blocks.texts import Explain, Senior
+from server.teaching.lessons.blocks.track import Track
+from server.teaching.lessons.blocks.tries import Tries
+from server.teaching.lessons.blocks.whiteboard import Whiteboard
+from server.teaching.lessons.blocks.your_system import YourSystem
 
 LESSON: dict[str, type[Block]] = {
     "scene": Setup,

@@ -6,12 +6,12 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, fields, replace
 from typing import TYPE_CHECKING, Any, ClassVar, Self
 
-from server.lessons.blocks.declarations import Act, Paper, ScreenPart, Wall
-from server.lessons.fields import Fields
+from server.teaching.lessons.blocks.declarations import Act, Paper, ScreenPart, Wall
+from server.teaching.lessons.fields import Fields
 
 if TYPE_CHECKING:
-    from server.lessons.blocks.scene import Setup
-    from server.lessons.records import Lesson, Step
+    from server.teaching.lessons.blocks.scene import Setup
+    from server.teaching.lessons.records import Lesson, Step
 
 WRITTEN = (
     "answer", "ask", "detail", "goal", "happened", "heading", "hints", "html", "if_high", "if_low", "means",

@@ -5,10 +5,10 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Self
 
-from server.cluster.settings import SETTINGS
-from server.lessons.blocks.block import Reading
-from server.lessons.blocks.declarations import Wall
-from server.lessons.fields import Fields
+from server.simulator.cluster.settings import SETTINGS
+from server.teaching.lessons.blocks.block import Reading
+from server.teaching.lessons.blocks.declarations import Wall
+from server.teaching.lessons.fields import Fields
 
 
 @dataclass(frozen=True, slots=True)

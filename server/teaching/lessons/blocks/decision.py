@@ -6,11 +6,11 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, Self
 
-from server.lessons.blocks.declarations import Wall
-from server.lessons.blocks.scene import Setup
-from server.lessons.blocks.sentences import Sentence, read_measured
-from server.lessons.blocks.tries import Tries
-from server.lessons.fields import Fields
+from server.teaching.lessons.blocks.declarations import Wall
+from server.teaching.lessons.blocks.scene import Setup
+from server.teaching.lessons.blocks.sentences import Sentence, read_measured
+from server.teaching.lessons.blocks.tries import Tries
+from server.teaching.lessons.fields import Fields
 
 
 @dataclass(frozen=True, slots=True)

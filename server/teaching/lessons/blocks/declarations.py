@@ -6,15 +6,15 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Literal, NamedTuple, Protocol
 
-from server.lessons.fields import Commands
-from server.lessons.schema import ScreenNeed
+from server.teaching.lessons.fields import Commands
+from server.teaching.lessons.schema import ScreenNeed
 
 if TYPE_CHECKING:
-    from server.lessons.blocks.drag import Drag
-    from server.lessons.blocks.questions import Question
-    from server.lessons.blocks.sentences import Sentence
-    from server.lessons.blocks.texts import Explain
-    from server.lessons.records import Lesson, Step
+    from server.teaching.lessons.blocks.drag import Drag
+    from server.teaching.lessons.blocks.questions import Question
+    from server.teaching.lessons.blocks.sentences import Sentence
+    from server.teaching.lessons.blocks.texts import Explain
+    from server.teaching.lessons.records import Lesson, Step
 
 Paper = Literal["text", "question", "lines", "answer", "key", "nothing"]
 """How slides are printed. `text` is always there. So is a `question`, but its results count as answers. An

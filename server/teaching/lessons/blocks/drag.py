@@ -7,21 +7,21 @@ from copy import copy
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any, NamedTuple, Self
 
-from server.files.yaml_reader import as_written
-from server.language import compile_expression
-from server.language.vocabulary import NUMBER, TIME
-from server.lessons.blocks.block import Block, Translate
-from server.lessons.blocks.declarations import Act, ScreenPart, Wall
-from server.lessons.blocks.focus import Focus
-from server.lessons.blocks.questions import Question
-from server.lessons.blocks.scene import Setup
-from server.lessons.blocks.sentences import Answers, Sentence, read_measured
-from server.lessons.fields import Fields, Place
+from server.observers.language import compile_expression
+from server.observers.language.vocabulary import NUMBER, TIME
+from server.simulator.files.yaml_reader import as_written
+from server.teaching.lessons.blocks.block import Block, Translate
+from server.teaching.lessons.blocks.declarations import Act, ScreenPart, Wall
+from server.teaching.lessons.blocks.focus import Focus
+from server.teaching.lessons.blocks.questions import Question
+from server.teaching.lessons.blocks.scene import Setup
+from server.teaching.lessons.blocks.sentences import Answers, Sentence, read_measured
+from server.teaching.lessons.fields import Fields, Place
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from server.lessons.records import Lesson, Step
+    from server.teaching.lessons.records import Lesson, Step
 
 X = "{x}"
 VALUES_MAX = 16

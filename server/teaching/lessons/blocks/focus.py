@@ -5,12 +5,12 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Self
 
-from server.lessons.blocks.block import Reading
-from server.lessons.blocks.declarations import Wall
-from server.lessons.fields import Fields, Place
+from server.teaching.lessons.blocks.block import Reading
+from server.teaching.lessons.blocks.declarations import Wall
+from server.teaching.lessons.fields import Fields, Place
 
 if TYPE_CHECKING:
-    from server.lessons.records import Lesson, Step
+    from server.teaching.lessons.records import Lesson, Step
 
 SUBJECTS = (
     "keys",

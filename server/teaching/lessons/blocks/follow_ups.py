@@ -5,9 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import Self
 
-from server.lessons.blocks.block import Block, Translate, translated_fields
-from server.lessons.blocks.declarations import ScreenPart, Wall
-from server.lessons.fields import Fields
+from server.teaching.lessons.blocks.block import Block, Translate, translated_fields
+from server.teaching.lessons.blocks.declarations import ScreenPart, Wall
+from server.teaching.lessons.fields import Fields
 
 
 @dataclass(frozen=True, slots=True)

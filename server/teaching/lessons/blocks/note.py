@@ -5,9 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import Any, Self
 
-from server.lessons.blocks.block import Block, Reading, Translate, translated_fields
-from server.lessons.blocks.declarations import Wall
-from server.lessons.fields import Fields
+from server.teaching.lessons.blocks.block import Block, Reading, Translate, translated_fields
+from server.teaching.lessons.blocks.declarations import Wall
+from server.teaching.lessons.fields import Fields
 
 LABELS = {
     "say": "Say", "ask": "Ask", "watch_for": "Watch for", "if_low": "If few are right",

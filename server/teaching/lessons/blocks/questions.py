@@ -6,15 +6,22 @@ import re
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any, NamedTuple, Self
 
-from server.language import Match, compile_match
-from server.language.vocabulary import NUMBER, TEXT, TIME, Kind
-from server.lessons.blocks.block import Block, Translate
-from server.lessons.blocks.declarations import ScreenPart, Wall
-from server.lessons.blocks.scene import Setup, opening
-from server.lessons.fields import IDENTIFIER, Fields, Place, as_saved, check_condition, check_expression
+from server.observers.language import Match, compile_match
+from server.observers.language.vocabulary import NUMBER, TEXT, TIME, Kind
+from server.teaching.lessons.blocks.block import Block, Translate
+from server.teaching.lessons.blocks.declarations import ScreenPart, Wall
+from server.teaching.lessons.blocks.scene import Setup, opening
+from server.teaching.lessons.fields import (
+    IDENTIFIER,
+    Fields,
+    Place,
+    as_saved,
+    check_condition,
+    check_expression,
+)
 
 if TYPE_CHECKING:
-    from server.lessons.records import Lesson, Step
+    from server.teaching.lessons.records import Lesson, Step
 
 CHOICES = ("one", "many", "number", "order")
 MEASURE_FORMS = ("probe", "change", "most", "least", "lasted", "first", "values", "answers")

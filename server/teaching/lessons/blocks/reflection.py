@@ -5,9 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Self
 
-from server.lessons.blocks.block import Reading
-from server.lessons.blocks.declarations import Wall
-from server.lessons.fields import Fields
+from server.teaching.lessons.blocks.block import Reading
+from server.teaching.lessons.blocks.declarations import Wall
+from server.teaching.lessons.fields import Fields
 
 ASK = "Why did that happen?"
 

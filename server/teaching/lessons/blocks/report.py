@@ -6,11 +6,11 @@ import re
 from dataclasses import dataclass, replace
 from typing import Any, Self
 
-from server.lessons.blocks.block import Block, Translate
-from server.lessons.blocks.declarations import Wall
-from server.lessons.blocks.texts import Written
-from server.lessons.fields import Fields
-from server.lessons.markdown import render
+from server.teaching.lessons.blocks.block import Block, Translate
+from server.teaching.lessons.blocks.declarations import Wall
+from server.teaching.lessons.blocks.texts import Written
+from server.teaching.lessons.fields import Fields
+from server.teaching.lessons.markdown import render
 
 
 @dataclass(frozen=True, slots=True)

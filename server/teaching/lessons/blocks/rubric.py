@@ -5,9 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import NotRequired, Self, TypedDict
 
-from server.lessons.blocks.block import Block, Reading, Translate
-from server.lessons.blocks.declarations import Wall
-from server.lessons.fields import Fields
+from server.teaching.lessons.blocks.block import Block, Reading, Translate
+from server.teaching.lessons.blocks.declarations import Wall
+from server.teaching.lessons.fields import Fields
 
 
 class Point(TypedDict):

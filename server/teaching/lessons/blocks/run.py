@@ -5,13 +5,13 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Self
 
-from server.lessons.blocks.block import Block, Translate
-from server.lessons.blocks.declarations import Act, ScreenPart, Wall
-from server.lessons.blocks.scene import Setup, opening
-from server.lessons.fields import Commands, Fields, Place, joined
+from server.teaching.lessons.blocks.block import Block, Translate
+from server.teaching.lessons.blocks.declarations import Act, ScreenPart, Wall
+from server.teaching.lessons.blocks.scene import Setup, opening
+from server.teaching.lessons.fields import Commands, Fields, Place, joined
 
 if TYPE_CHECKING:
-    from server.lessons.records import Lesson, Step
+    from server.teaching.lessons.records import Lesson, Step
 
 
 @dataclass(frozen=True, slots=True)

@@ -5,14 +5,14 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, Self
 
-from server.lessons.blocks.block import Reading
-from server.lessons.blocks.declarations import Wall
-from server.lessons.fields import Commands, Fields, Place
-from server.run.frames import SPEED_MAX, SPEED_MIN
-from server.run.scenario_reader import GIVEN
+from server.runs.run.frames import SPEED_MAX, SPEED_MIN
+from server.runs.run.scenario_reader import GIVEN
+from server.teaching.lessons.blocks.block import Reading
+from server.teaching.lessons.blocks.declarations import Wall
+from server.teaching.lessons.fields import Commands, Fields, Place
 
 if TYPE_CHECKING:
-    from server.lessons.records import Lesson, Step
+    from server.teaching.lessons.records import Lesson, Step
 
 
 @dataclass(frozen=True, slots=True)

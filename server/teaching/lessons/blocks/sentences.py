@@ -6,15 +6,15 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any, ClassVar, Self
 
-from server.lessons.blocks.block import Block, Translate
-from server.lessons.blocks.declarations import Act, Paper, ScreenPart, Wall
-from server.lessons.blocks.focus import SPACE_TIME, SUBJECTS
-from server.lessons.blocks.scene import Setup, opening
-from server.lessons.blocks.sketch import Sketch
-from server.lessons.blocks.table import Table, read_table, translated_table
-from server.lessons.fields import Commands, Fields, as_saved, check_expression, script_line
-from server.lessons.marks import NAMED_BY_SENTENCE, named_in
-from server.lessons.measured import VALUE
+from server.teaching.lessons.blocks.block import Block, Translate
+from server.teaching.lessons.blocks.declarations import Act, Paper, ScreenPart, Wall
+from server.teaching.lessons.blocks.focus import SPACE_TIME, SUBJECTS
+from server.teaching.lessons.blocks.scene import Setup, opening
+from server.teaching.lessons.blocks.sketch import Sketch
+from server.teaching.lessons.blocks.table import Table, read_table, translated_table
+from server.teaching.lessons.fields import Commands, Fields, as_saved, check_expression, script_line
+from server.teaching.lessons.marks import NAMED_BY_SENTENCE, named_in
+from server.teaching.lessons.measured import VALUE
 
 MARKS = ("logs", "terms", "lag", "votes", "promises", "leaders", *SUBJECTS, *NAMED_BY_SENTENCE)
 """The marks that the diagram can show for a sentence."""

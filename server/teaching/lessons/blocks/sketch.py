@@ -5,12 +5,12 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import Self
 
-from server.lessons.blocks.block import Translate
-from server.lessons.blocks.focus import SPACE_TIME
-from server.lessons.blocks.table import Table, read_table, translated_table
-from server.lessons.blocks.whiteboard import read_callout, read_figure_callout, translated_callouts
-from server.lessons.fields import Fields
-from server.lessons.schema import Callout
+from server.teaching.lessons.blocks.block import Translate
+from server.teaching.lessons.blocks.focus import SPACE_TIME
+from server.teaching.lessons.blocks.table import Table, read_table, translated_table
+from server.teaching.lessons.blocks.whiteboard import read_callout, read_figure_callout, translated_callouts
+from server.teaching.lessons.fields import Fields
+from server.teaching.lessons.schema import Callout
 
 
 @dataclass(frozen=True, slots=True)

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from server.files.yaml_reader import as_written
-from server.lessons.blocks.block import Translate
-from server.lessons.fields import Fields
+from server.simulator.files.yaml_reader import as_written
+from server.teaching.lessons.blocks.block import Translate
+from server.teaching.lessons.fields import Fields
 
 Table = tuple[tuple[str, ...], ...]
 """Rows of plain texts. The first row is the header."""

@@ -5,11 +5,11 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import Any, Self
 
-from server.cluster.commands import Write
-from server.language import Directive
-from server.lessons.blocks.block import Block, Translate
-from server.lessons.blocks.declarations import Act, ScreenPart, Wall
-from server.lessons.fields import Commands, Fields
+from server.observers.language import Directive
+from server.simulator.cluster.commands import Write
+from server.teaching.lessons.blocks.block import Block, Translate
+from server.teaching.lessons.blocks.declarations import Act, ScreenPart, Wall
+from server.teaching.lessons.fields import Commands, Fields
 
 CLAUSE_KINDS = ("now", "ever", "always", "held", "order")
 HINTS_MAX = 3

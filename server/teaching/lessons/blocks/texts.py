@@ -5,13 +5,13 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any, Self
 
-from server.lessons.blocks.block import Block, Reading, Translate, TranslatedText
-from server.lessons.blocks.declarations import ScreenPart, Wall
-from server.lessons.fields import Fields, Place
-from server.lessons.markdown import render
+from server.teaching.lessons.blocks.block import Block, Reading, Translate, TranslatedText
+from server.teaching.lessons.blocks.declarations import ScreenPart, Wall
+from server.teaching.lessons.fields import Fields, Place
+from server.teaching.lessons.markdown import render
 
 if TYPE_CHECKING:
-    from server.lessons.records import Lesson, Step
+    from server.teaching.lessons.records import Lesson, Step
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,16 +6,16 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Self
 
-from server.language import Expect
-from server.lessons.blocks.block import Block, Translate
-from server.lessons.blocks.declarations import Act, ScreenPart, Wall
-from server.lessons.blocks.scene import Setup
-from server.lessons.blocks.sentences import Answers, Sentence, read_measured
-from server.lessons.fields import Commands, Fields, Place, joined
-from server.run.scenario import ScriptLine
+from server.observers.language import Expect
+from server.runs.run.scenario import ScriptLine
+from server.teaching.lessons.blocks.block import Block, Translate
+from server.teaching.lessons.blocks.declarations import Act, ScreenPart, Wall
+from server.teaching.lessons.blocks.scene import Setup
+from server.teaching.lessons.blocks.sentences import Answers, Sentence, read_measured
+from server.teaching.lessons.fields import Commands, Fields, Place, joined
 
 if TYPE_CHECKING:
-    from server.lessons.records import Lesson, Step
+    from server.teaching.lessons.records import Lesson, Step
 
 
 @dataclass(frozen=True, slots=True)

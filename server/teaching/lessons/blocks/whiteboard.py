@@ -6,13 +6,13 @@ import re
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any, Self
 
-from server.lessons.blocks.block import Reading, Translate
-from server.lessons.blocks.declarations import Wall
-from server.lessons.fields import Fields, Place
-from server.lessons.schema import Callout
+from server.teaching.lessons.blocks.block import Reading, Translate
+from server.teaching.lessons.blocks.declarations import Wall
+from server.teaching.lessons.fields import Fields, Place
+from server.teaching.lessons.schema import Callout
 
 if TYPE_CHECKING:
-    from server.lessons.records import Lesson, Step
+    from server.teaching.lessons.records import Lesson, Step
 
 _PLACE = re.compile(
     r"(writes|reads)(:[A-Z])?|copies|votes|silence|lost|clients|shard:\d|node:[A-Z]|link:[A-Z]-[A-Z]"

@@ -6,11 +6,11 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from typing import Self
 
-from server.lessons.blocks.declarations import ScreenPart, Wall
-from server.lessons.blocks.scene import Setup
-from server.lessons.blocks.sentences import Answers, Sentence, read_sentence
-from server.lessons.fields import Fields
-from server.systems import SYSTEMS
+from server.simulator.systems import SYSTEMS
+from server.teaching.lessons.blocks.declarations import ScreenPart, Wall
+from server.teaching.lessons.blocks.scene import Setup
+from server.teaching.lessons.blocks.sentences import Answers, Sentence, read_sentence
+from server.teaching.lessons.fields import Fields
 
 SCENE = "three-nodes"
 """The scene that these runs begin with. The lesson's own has settings that a real system may not have."""

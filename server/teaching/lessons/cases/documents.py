@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from server.cluster.commands import PlaceInRegion
-from server.lessons.cases.records import STAGES, Choice, DesignCase, Skill
-from server.lessons.cases.schema import CaseChoice, CaseDocument, CaseSkill
-from server.lessons.documents import FOLDERS
-from server.lessons.library import Library
+from server.simulator.cluster.commands import PlaceInRegion
+from server.teaching.lessons.cases.records import STAGES, Choice, DesignCase, Skill
+from server.teaching.lessons.cases.schema import CaseChoice, CaseDocument, CaseSkill
+from server.teaching.lessons.documents import FOLDERS
+from server.teaching.lessons.library import Library
 
 QUESTIONS_MAX = 6
 """How many facts a candidate may ask for."""

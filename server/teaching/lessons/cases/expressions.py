@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from server.language import Expression
-from server.language.evaluation import Part, Run
-from server.language.expressions import ExpressionReader, Name
-from server.language.vocabulary import CALLS, FACTS, Kind
-from server.language.words import LanguageError, Token
-from server.lessons.cases.tally import TALLIED
+from server.observers.language import Expression
+from server.observers.language.evaluation import Part, Run
+from server.observers.language.expressions import ExpressionReader, Name
+from server.observers.language.vocabulary import CALLS, FACTS, Kind
+from server.observers.language.words import LanguageError, Token
+from server.teaching.lessons.cases.tally import TALLIED
 
 RESERVED = frozenset(
     {*FACTS, *CALLS, *TALLIED, "none", "true", "false", "on", "off", "and", "or", "not", "in"}

@@ -9,12 +9,14 @@ from functools import partial
 from math import prod
 from pathlib import Path
 
-from server.cluster.commands import CommandRefused
-from server.cluster.settings import LIMITS, SECOND
-from server.language import Expect, Wait, WaitUntil, parse_saved, read_time
-from server.language.vocabulary import NUMBER, TIME, Kind
-from server.lessons.cases.expressions import RESERVED, CaseExpression, compile_for_case
-from server.lessons.cases.records import (
+from server.observers.language import Expect, Wait, WaitUntil, parse_saved, read_time
+from server.observers.language.vocabulary import NUMBER, TIME, Kind
+from server.runs.run.scenario import ScriptLine
+from server.runs.run.scenario_reader import SEED_MAX
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.settings import LIMITS, SECOND
+from server.teaching.lessons.cases.expressions import RESERVED, CaseExpression, compile_for_case
+from server.teaching.lessons.cases.records import (
     STAGES,
     CaseStep,
     Choice,
@@ -33,13 +35,11 @@ from server.lessons.cases.records import (
     TextVariant,
     Today,
 )
-from server.lessons.cases.search import worst_name
-from server.lessons.cases.tally import KINDS
-from server.lessons.fields import IDENTIFIER, Fields, Place, load
-from server.lessons.loader import read_text, version_of
-from server.lessons.measured import expressions
-from server.run.scenario import ScriptLine
-from server.run.scenario_reader import SEED_MAX
+from server.teaching.lessons.cases.search import worst_name
+from server.teaching.lessons.cases.tally import KINDS
+from server.teaching.lessons.fields import IDENTIFIER, Fields, Place, load
+from server.teaching.lessons.loader import read_text, version_of
+from server.teaching.lessons.measured import expressions
 
 DESIGNS_MAX = 500
 """The most designs that the choices of a case may allow, because the check plays them all."""

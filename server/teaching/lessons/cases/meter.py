@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from server.cluster import events
-from server.view.document import Patch
-from server.view.traffic import SAMPLE_US, Meter
+from server.observers.view.document import Patch
+from server.observers.view.traffic import SAMPLE_US, Meter
+from server.simulator.cluster import events
 
 READING_US = SAMPLE_US // 20
 

@@ -11,23 +11,23 @@ from dataclasses import asdict, replace
 from functools import partial
 from typing import Any
 
-from server.cluster import Simulation
-from server.cluster.commands import CommandRefused, StartLoad
-from server.cluster.events import Event
-from server.cluster.settings import SECOND
-from server.language import Directive, Expect, Wait, WaitUntil, parse
-from server.lessons.cases.meter import EarlyMeter
-from server.lessons.cases.records import CaseStep, Design, DesignCase, Probe
-from server.lessons.cases.reports import Fault, Reporter, scale
-from server.lessons.cases.requests import CaseRequest
-from server.lessons.cases.schema import CaseReport, CaseResult
-from server.lessons.cases.search import CaseTrial, DesignSearch, trials_of
-from server.lessons.cases.tally import CaseFacts, StepTally
-from server.lessons.fields import Place
-from server.run.frames import ScriptFrame
-from server.run.run import BATCH_STEPS, END_US, Run
-from server.run.scenario import Scenario, ScriptLine
-from server.run.script_player import ScriptPlayer
+from server.observers.language import Directive, Expect, Wait, WaitUntil, parse
+from server.runs.run.frames import ScriptFrame
+from server.runs.run.run import BATCH_STEPS, END_US, Run
+from server.runs.run.scenario import Scenario, ScriptLine
+from server.runs.run.script_player import ScriptPlayer
+from server.simulator.cluster import Simulation
+from server.simulator.cluster.commands import CommandRefused, StartLoad
+from server.simulator.cluster.events import Event
+from server.simulator.cluster.settings import SECOND
+from server.teaching.lessons.cases.meter import EarlyMeter
+from server.teaching.lessons.cases.records import CaseStep, Design, DesignCase, Probe
+from server.teaching.lessons.cases.reports import Fault, Reporter, scale
+from server.teaching.lessons.cases.requests import CaseRequest
+from server.teaching.lessons.cases.schema import CaseReport, CaseResult
+from server.teaching.lessons.cases.search import CaseTrial, DesignSearch, trials_of
+from server.teaching.lessons.cases.tally import CaseFacts, StepTally
+from server.teaching.lessons.fields import Place
 
 ONE_WRITE = ("write x 1", "wait until not last_write.pending")
 """The commands that are played while the candidate chooses, to show who has a write when it's confirmed."""

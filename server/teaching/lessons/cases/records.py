@@ -8,10 +8,10 @@ from itertools import product
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from server.cluster.commands import CommandRefused
-from server.lessons.cases.expressions import CaseExpression
-from server.lessons.fields import Place
-from server.run.scenario import ScriptLine
+from server.runs.run.scenario import ScriptLine
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lessons.cases.expressions import CaseExpression
+from server.teaching.lessons.fields import Place
 
 Design = dict[str, str]
 """The id of an option, by the id of its choice."""

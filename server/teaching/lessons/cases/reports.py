@@ -6,18 +6,26 @@ from collections import Counter
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from server.cluster.commands import CommandRefused
-from server.cluster.phrases import capital, counted, number, to_two_digits
-from server.language import read_time
-from server.language.vocabulary import TIME, Kind
-from server.lessons.cases import schema
-from server.lessons.cases.expressions import CaseExpression
-from server.lessons.cases.records import CaseStep, DesignCase, Estimate, Figure, NamedFault, Probe, Text
-from server.lessons.cases.search import DesignSearch
-from server.lessons.cases.tally import CaseFacts, Extrapolated
-from server.lessons.fields import Place
-from server.lessons.measured import filled
-from server.lessons.measures import format_value
+from server.observers.language import read_time
+from server.observers.language.vocabulary import TIME, Kind
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.phrases import capital, counted, number, to_two_digits
+from server.teaching.lessons.cases import schema
+from server.teaching.lessons.cases.expressions import CaseExpression
+from server.teaching.lessons.cases.records import (
+    CaseStep,
+    DesignCase,
+    Estimate,
+    Figure,
+    NamedFault,
+    Probe,
+    Text,
+)
+from server.teaching.lessons.cases.search import DesignSearch
+from server.teaching.lessons.cases.tally import CaseFacts, Extrapolated
+from server.teaching.lessons.fields import Place
+from server.teaching.lessons.measured import filled
+from server.teaching.lessons.measures import format_value
 
 PROBES_PER_SKILL = 2
 """How many probes of one skill are asked before any skill gets more."""

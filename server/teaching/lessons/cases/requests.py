@@ -7,7 +7,7 @@ from typing import Annotated
 
 from annotated_types import Interval, MaxLen
 
-from server.lessons.cases.schema import CasePart
+from server.teaching.lessons.cases.schema import CasePart
 
 Name = Annotated[str, MaxLen(60)]
 

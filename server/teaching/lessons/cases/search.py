@@ -11,15 +11,15 @@ from dataclasses import dataclass, field, replace
 from itertools import product
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from server.lessons.cases.records import CaseStep, Design, DesignCase, Figure
-from server.lessons.cases.requests import CaseRequest
-from server.lessons.cases.schema import CaseBreach, CaseResult
-from server.lessons.cases.tally import ChoiceFacts
-from server.lessons.fields import Place
-from server.run.run import END_US
+from server.runs.run.run import END_US
+from server.teaching.lessons.cases.records import CaseStep, Design, DesignCase, Figure
+from server.teaching.lessons.cases.requests import CaseRequest
+from server.teaching.lessons.cases.schema import CaseBreach, CaseResult
+from server.teaching.lessons.cases.tally import ChoiceFacts
+from server.teaching.lessons.fields import Place
 
 if TYPE_CHECKING:
-    from server.lessons.cases.play import CaseRun
+    from server.teaching.lessons.cases.play import CaseRun
 
 EVENTS_MAX = 30_000
 """The most events in one trial. A longer one is given up, and counts for nothing."""

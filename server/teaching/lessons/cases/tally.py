@@ -5,15 +5,15 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 
-from server.cluster import Simulation
-from server.cluster.events import Event, OperationEnded, OperationStarted, WriteAcknowledged
-from server.cluster.phrases import to_two_digits
-from server.cluster.settings import SECOND
-from server.guarantees import Judges
-from server.guarantees.traffic import Waits
-from server.language.facts import Facts
-from server.language.vocabulary import NUMBER, TIME, Kind
-from server.schema import ClusterState
+from server.observers.guarantees import Judges
+from server.observers.guarantees.traffic import Waits
+from server.observers.language.facts import Facts
+from server.observers.language.vocabulary import NUMBER, TIME, Kind
+from server.observers.schema import ClusterState
+from server.simulator.cluster import Simulation
+from server.simulator.cluster.events import Event, OperationEnded, OperationStarted, WriteAcknowledged
+from server.simulator.cluster.phrases import to_two_digits
+from server.simulator.cluster.settings import SECOND
 
 KINDS = ("writes", "reads")
 

@@ -8,17 +8,17 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from server.lessons.blocks.texts import Prose
-from server.lessons.check.answers import written_faults
-from server.lessons.check.fairness import unfair_questions
-from server.lessons.check.marks import unintroduced_marks
-from server.lessons.check.rules import ADVICE, BrokenRule
-from server.lessons.check.settings import hidden_settings
-from server.lessons.check.shown import unshown_parts
-from server.lessons.legacy import LEGACY_SETTINGS, LEGACY_WRITTEN
-from server.lessons.library import Library
-from server.lessons.markdown import mistyped_steps
-from server.lessons.records import Lesson
+from server.teaching.lessons.blocks.texts import Prose
+from server.teaching.lessons.check.answers import written_faults
+from server.teaching.lessons.check.fairness import unfair_questions
+from server.teaching.lessons.check.marks import unintroduced_marks
+from server.teaching.lessons.check.rules import ADVICE, BrokenRule
+from server.teaching.lessons.check.settings import hidden_settings
+from server.teaching.lessons.check.shown import unshown_parts
+from server.teaching.lessons.legacy import LEGACY_SETTINGS, LEGACY_WRITTEN
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.markdown import mistyped_steps
+from server.teaching.lessons.records import Lesson
 
 _OUTAGE_BLOCKS = {
     "run": "watch it happen",

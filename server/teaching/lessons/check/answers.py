@@ -1,6 +1,6 @@
 """Checks that an interview answer is complete, can be said in time, and can be watched.
 
-Like those in `server.lessons.check.advice`, these rules are warnings for authors and errors in our own files.
+Like those in `server.teaching.lessons.check.advice`, these rules are warnings for authors and errors in our own files.
 """
 
 from __future__ import annotations
@@ -8,12 +8,12 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 
-from server.cluster.phrases import counted
-from server.lessons.blocks.sentences import Sentence
-from server.lessons.measured import VALUE, filled
-from server.lessons.play import LessonPlay
-from server.lessons.records import Lesson
-from server.lessons.timing import NEEDED_SECONDS_MAX, SHOWN_SECONDS
+from server.simulator.cluster.phrases import counted
+from server.teaching.lessons.blocks.sentences import Sentence
+from server.teaching.lessons.measured import VALUE, filled
+from server.teaching.lessons.play import LessonPlay
+from server.teaching.lessons.records import Lesson
+from server.teaching.lessons.timing import NEEDED_SECONDS_MAX, SHOWN_SECONDS
 
 PARAGRAPH_WORDS_MAX = 200
 """The most words that can be said calmly in the 90 s that a question gets."""

@@ -6,16 +6,16 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 from typing import TextIO
 
-from server.cluster import phrases
-from server.cluster.commands import CommandRefused
-from server.lessons.cases.play import CaseRun, search_of
-from server.lessons.cases.records import Design, DesignCase
-from server.lessons.cases.requests import CaseRequest
-from server.lessons.cases.schema import CaseOutcome, CasePart
-from server.lessons.check.effort import events_foreseen
-from server.lessons.check.translating import counted, mark_of
-from server.lessons.fields import Place
-from server.lessons.library import Library
+from server.simulator.cluster import phrases
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lessons.cases.play import CaseRun, search_of
+from server.teaching.lessons.cases.records import Design, DesignCase
+from server.teaching.lessons.cases.requests import CaseRequest
+from server.teaching.lessons.cases.schema import CaseOutcome, CasePart
+from server.teaching.lessons.check.effort import events_foreseen
+from server.teaching.lessons.check.translating import counted, mark_of
+from server.teaching.lessons.fields import Place
+from server.teaching.lessons.library import Library
 
 EVENTS_MAX = 200_000
 """The most events in one run. More would keep a candidate waiting after a reload."""

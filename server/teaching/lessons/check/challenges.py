@@ -10,21 +10,21 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any
 
-from server.cluster.commands import Command, CommandRefused
-from server.cluster.events import Event
-from server.explore import disturb
-from server.language import Wait, WaitUntil, print_command
-from server.lessons.blocks.run import Experiment
-from server.lessons.blocks.task import Task
-from server.lessons.check.verdicts import WHERE
-from server.lessons.clauses import TaskWatch
-from server.lessons.fields import Commands
-from server.lessons.play import LessonPlay
-from server.lessons.records import Step
-from server.run.recorded_source import UNCHANGEABLE, RecordedSource
+from server.observers.language import Wait, WaitUntil, print_command
+from server.runs.explore import disturb
+from server.runs.run.recorded_source import UNCHANGEABLE, RecordedSource
+from server.simulator.cluster.commands import Command, CommandRefused
+from server.simulator.cluster.events import Event
+from server.teaching.lessons.blocks.run import Experiment
+from server.teaching.lessons.blocks.task import Task
+from server.teaching.lessons.check.verdicts import WHERE
+from server.teaching.lessons.clauses import TaskWatch
+from server.teaching.lessons.fields import Commands
+from server.teaching.lessons.play import LessonPlay
+from server.teaching.lessons.records import Step
 
 if TYPE_CHECKING:
-    from server.lessons.check.player import Player
+    from server.teaching.lessons.check.player import Player
 
 SCHEDULES = 16
 """The number of runs with random faults on each seed."""

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from server.language.facts import Facts, replicas_of
-from server.lessons.records import Step
-from server.schema import by_name
+from server.observers.language.facts import Facts, replicas_of
+from server.observers.schema import by_name
+from server.teaching.lessons.records import Step
 
 _LAG_CHARTS = ("chart:behind", "chart:lag")
 _LOAD_CHARTS = {

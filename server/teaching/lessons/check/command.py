@@ -13,18 +13,19 @@ from pathlib import Path
 from typing import TextIO
 
 from server import paths
-from server.cluster.commands import CommandRefused
-from server.cluster.phrases import capital
-from server.files.saving import save_text
-from server.lessons.cases.loader import load_case
-from server.lessons.check.advice import check_advice, check_settings, check_shown
-from server.lessons.check.cases import check_case
-from server.lessons.check.guessing import LEAD_MAX, shares_of
-from server.lessons.check.matching import check_matching
-from server.lessons.check.player import Player, play_lesson
-from server.lessons.check.rules import BrokenRule, check_course, check_text, rules_of
-from server.lessons.check.templates import LESSON, STARTERS
-from server.lessons.check.translating import (
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.phrases import capital
+from server.simulator.files.saving import save_text
+from server.simulator.systems.versions import VERSION
+from server.teaching.lessons.cases.loader import load_case
+from server.teaching.lessons.check.advice import check_advice, check_settings, check_shown
+from server.teaching.lessons.check.cases import check_case
+from server.teaching.lessons.check.guessing import LEAD_MAX, shares_of
+from server.teaching.lessons.check.matching import check_matching
+from server.teaching.lessons.check.player import Player, play_lesson
+from server.teaching.lessons.check.rules import BrokenRule, check_course, check_text, rules_of
+from server.teaching.lessons.check.templates import LESSON, STARTERS
+from server.teaching.lessons.check.translating import (
     check_overlay,
     check_overlay_file,
     counted,
@@ -33,8 +34,8 @@ from server.lessons.check.translating import (
     mark_of,
     translate,
 )
-from server.lessons.fields import IDENTIFIER
-from server.lessons.folders import (
+from server.teaching.lessons.fields import IDENTIFIER
+from server.teaching.lessons.folders import (
     folder_of,
     has_running_order,
     has_script,
@@ -43,17 +44,16 @@ from server.lessons.folders import (
     is_lecture,
     is_shipped,
 )
-from server.lessons.legacy import LEGACY_WRITTEN
-from server.lessons.library import Library, scenes_of
-from server.lessons.loader import load_lesson
-from server.lessons.records import Lesson
-from server.systems.versions import VERSION
+from server.teaching.lessons.legacy import LEGACY_WRITTEN
+from server.teaching.lessons.library import Library, scenes_of
+from server.teaching.lessons.loader import load_lesson
+from server.teaching.lessons.records import Lesson
 
 GREEN, RED, BAD_USE = 0, 1, 2
 """Exit codes."""
 
 CheckLecture = Callable[[Library, Path, TextIO, bool], tuple[int, int]]
-"""`server.lectures.check.check_lecture`. It's passed in, because lectures are built on this package."""
+"""`server.teaching.lectures.check.check_lecture`. It's passed in, because lectures are built on this package."""
 
 
 def main(

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from server.cluster import Simulation
-from server.lessons.library import Library
-from server.lessons.play import LessonPlay
-from server.lessons.records import Lesson, Step
-from server.run.run import Run
-from server.run.start import Start
+from server.runs.run.run import Run
+from server.runs.run.start import Start
+from server.simulator.cluster import Simulation
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.play import LessonPlay
+from server.teaching.lessons.records import Lesson, Step
 
 RUN_EVENTS_MAX = 500_000
 """The most events in one run of a lesson. A room can't go back to a later moment."""

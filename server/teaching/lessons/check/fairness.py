@@ -1,6 +1,6 @@
 """Checks that a question has its premise in view, and that nothing but understanding gives its answer away.
 
-Like those in `server.lessons.check.advice`, these rules are warnings for authors and errors in our own files.
+Like those in `server.teaching.lessons.check.advice`, these rules are warnings for authors and errors in our own files.
 """
 
 from __future__ import annotations
@@ -9,12 +9,12 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from server.lessons.blocks.decision import Decision
-from server.lessons.blocks.questions import Question
-from server.lessons.blocks.tries import Tries
-from server.lessons.check.rules import LONGER_MAX, right_ids
-from server.lessons.premises import CHARACTERS_MAX, whole_premise
-from server.lessons.records import Lesson, Step
+from server.teaching.lessons.blocks.decision import Decision
+from server.teaching.lessons.blocks.questions import Question
+from server.teaching.lessons.blocks.tries import Tries
+from server.teaching.lessons.check.rules import LONGER_MAX, right_ids
+from server.teaching.lessons.premises import CHARACTERS_MAX, whole_premise
+from server.teaching.lessons.records import Lesson, Step
 
 Fault = tuple[int, str]
 """A line, and what's wrong there."""

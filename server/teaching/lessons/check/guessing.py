@@ -6,8 +6,8 @@ from collections.abc import Callable, Iterable, Sequence
 from statistics import fmean
 from typing import NamedTuple
 
-from server.lessons.check.fairness import MultipleChoice, choices_of
-from server.lessons.records import Lesson
+from server.teaching.lessons.check.fairness import MultipleChoice, choices_of
+from server.teaching.lessons.records import Lesson
 
 LEAD_MAX = 0.1
 """How far a habit's share of right answers may be above chance."""

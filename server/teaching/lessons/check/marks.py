@@ -5,10 +5,10 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from server.cluster.actor_profiles import profile_of
-from server.lessons.marks import MARKS, named_in, told_by_step
-from server.lessons.records import Lesson, Step
-from server.schema import ClusterState
+from server.observers.schema import ClusterState
+from server.simulator.cluster.actor_profiles import profile_of
+from server.teaching.lessons.marks import MARKS, named_in, told_by_step
+from server.teaching.lessons.records import Lesson, Step
 
 
 def unintroduced_marks(lesson: Lesson) -> Iterator[tuple[int, str]]:

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from server.lessons.assessments import FORMS, answer_key
-from server.lessons.check.rules import ADVICE, UNPLAYABLE, BrokenRule
-from server.lessons.library import Library
-from server.lessons.records import Lesson
+from server.teaching.lessons.assessments import FORMS, answer_key
+from server.teaching.lessons.check.rules import ADVICE, UNPLAYABLE, BrokenRule
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.records import Lesson
 
 
 def check_matching(library: Library, form: Lesson) -> Iterator[BrokenRule]:

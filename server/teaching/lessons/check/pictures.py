@@ -10,10 +10,10 @@ from __future__ import annotations
 import re
 from itertools import takewhile
 
-from server.lessons.blocks.declarations import Act
-from server.lessons.blocks.run import Experiment
-from server.lessons.records import Lesson, Step
-from server.schema import ClusterState
+from server.observers.schema import ClusterState
+from server.teaching.lessons.blocks.declarations import Act
+from server.teaching.lessons.blocks.run import Experiment
+from server.teaching.lessons.records import Lesson, Step
 
 _CONDITION = re.compile(r"(latency|loss|place|set(?! shards)) ")
 _FAULT_OR_WRITE = re.compile(r"(write|cas|compute|delete|kill|wipe|shutdown|pause|cut|partition|isolate) ")

@@ -10,31 +10,37 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any
 
-from server.cluster.commands import CommandRefused
-from server.language import Directive
-from server.language.facts import Facts
-from server.lessons import results
-from server.lessons.blocks.declarations import Act
-from server.lessons.blocks.questions import Option, Question
-from server.lessons.blocks.sentences import Sentence, Sentences
-from server.lessons.blocks.task import Nudge, Task
-from server.lessons.blocks.whiteboard import Whiteboard
-from server.lessons.check.answers import count_claim, played_claims
-from server.lessons.check.challenges import check_impossible, check_par
-from server.lessons.check.charts import chart_of, has_curve, remedy
-from server.lessons.check.effort import BoundedPlay, Effort, TooLong
-from server.lessons.check.marks import strangers
-from server.lessons.check.pictures import conditions, first_run, is_untouched, unpictured, unplayed_premise
-from server.lessons.check.rules import ADVICE, BrokenRule
-from server.lessons.check.verdicts import LINGER_US, WHERE, Outcome, Where, said_where, verdicts
-from server.lessons.fields import Commands
-from server.lessons.library import Library
-from server.lessons.limits import locked, refusal
-from server.lessons.opening import END
-from server.lessons.play import SETTLE_US, LessonPlay
-from server.lessons.records import Lesson, Step
-from server.lessons.whiteboard import has_place
-from server.run.start import Start
+from server.observers.language import Directive
+from server.observers.language.facts import Facts
+from server.runs.run.start import Start
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lessons import results
+from server.teaching.lessons.blocks.declarations import Act
+from server.teaching.lessons.blocks.questions import Option, Question
+from server.teaching.lessons.blocks.sentences import Sentence, Sentences
+from server.teaching.lessons.blocks.task import Nudge, Task
+from server.teaching.lessons.blocks.whiteboard import Whiteboard
+from server.teaching.lessons.check.answers import count_claim, played_claims
+from server.teaching.lessons.check.challenges import check_impossible, check_par
+from server.teaching.lessons.check.charts import chart_of, has_curve, remedy
+from server.teaching.lessons.check.effort import BoundedPlay, Effort, TooLong
+from server.teaching.lessons.check.marks import strangers
+from server.teaching.lessons.check.pictures import (
+    conditions,
+    first_run,
+    is_untouched,
+    unpictured,
+    unplayed_premise,
+)
+from server.teaching.lessons.check.rules import ADVICE, BrokenRule
+from server.teaching.lessons.check.verdicts import LINGER_US, WHERE, Outcome, Where, said_where, verdicts
+from server.teaching.lessons.fields import Commands
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.limits import locked, refusal
+from server.teaching.lessons.opening import END
+from server.teaching.lessons.play import SETTLE_US, LessonPlay
+from server.teaching.lessons.records import Lesson, Step
+from server.teaching.lessons.whiteboard import has_place
 
 IDLE_US = 60_000_000
 """How long to wait before concluding that doing nothing doesn't reach a goal."""

@@ -6,16 +6,16 @@ import re
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
-from server.lessons.blocks.drag import Drag
-from server.lessons.blocks.questions import Question
-from server.lessons.blocks.task import Task
-from server.lessons.blocks.texts import Explain, Prose
-from server.lessons.blocks.tries import Tries
-from server.lessons.folders import folder_of
-from server.lessons.legacy import LEGACY_NAMES
-from server.lessons.library import Library, scenes_of
-from server.lessons.moved import MOVED
-from server.lessons.records import Lesson
+from server.teaching.lessons.blocks.drag import Drag
+from server.teaching.lessons.blocks.questions import Question
+from server.teaching.lessons.blocks.task import Task
+from server.teaching.lessons.blocks.texts import Explain, Prose
+from server.teaching.lessons.blocks.tries import Tries
+from server.teaching.lessons.folders import folder_of
+from server.teaching.lessons.legacy import LEGACY_NAMES
+from server.teaching.lessons.library import Library, scenes_of
+from server.teaching.lessons.moved import MOVED
+from server.teaching.lessons.records import Lesson
 
 WORDS_MAX = 120
 """The most words of prose in a step."""
@@ -47,7 +47,7 @@ RULES = {
     8: "A scene has few enough nodes to be readable on a projector.",
 }
 """The rules that are errors in everybody's files, by number. Never add to them or tighten them: new rules go
-into `server.lessons.check.advice`."""
+into `server.teaching.lessons.check.advice`."""
 UNPLAYABLE = 0
 ADVICE = 9
 

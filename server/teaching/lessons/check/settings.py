@@ -1,7 +1,7 @@
 """Checks that a prediction names each setting that decides it, if the learner has reason to expect another.
 
 Learners assume that a cluster behaves like those before it, so a silent change marks a fair answer wrong.
-Like those in `server.lessons.check.advice`, this rule is a warning for authors and an error in our own files.
+Like those in `server.teaching.lessons.check.advice`, this rule is a warning for authors and an error in our own files.
 """
 
 from __future__ import annotations
@@ -10,12 +10,12 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from server.lessons.blocks.declarations import Act
-from server.lessons.blocks.questions import Question
-from server.lessons.library import Library, scenes_of
-from server.lessons.opening import open_place
-from server.lessons.premises import shown_premise, text_above
-from server.lessons.records import Lesson, Step
+from server.teaching.lessons.blocks.declarations import Act
+from server.teaching.lessons.blocks.questions import Question
+from server.teaching.lessons.library import Library, scenes_of
+from server.teaching.lessons.opening import open_place
+from server.teaching.lessons.premises import shown_premise, text_above
+from server.teaching.lessons.records import Lesson, Step
 
 
 class Unseen(NamedTuple):

@@ -6,13 +6,13 @@ import re
 from collections.abc import Iterator
 from contextlib import suppress
 
-from server.cluster.commands import CommandRefused
-from server.lessons.images import Images, images_in
-from server.lessons.library import Library
-from server.lessons.loader import read_text
-from server.lessons.markdown import parsed, render
-from server.lessons.records import Lesson
-from server.lessons.translation import texts_of
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lessons.images import Images, images_in
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.loader import read_text
+from server.teaching.lessons.markdown import parsed, render
+from server.teaching.lessons.records import Lesson
+from server.teaching.lessons.translation import texts_of
 
 _CODE = re.compile(r"(`+).+?\1|\\\$", re.DOTALL)
 _MATHS = re.compile(r"\$\$[^$]+\$\$|\$(?![\s{])[^$]*[^\s$]\$(?!\d)")

@@ -11,17 +11,17 @@ from pathlib import Path
 from typing import TextIO
 
 from server import paths
-from server.cluster import phrases
-from server.cluster.commands import CommandRefused
-from server.files.saving import save_text
-from server.lessons.check.player import Player
-from server.lessons.check.rules import check_text
-from server.lessons.check.shown import unshown_parts
-from server.lessons.folders import OWN_FOLDERS
-from server.lessons.library import Library
-from server.lessons.loader import load_lesson
-from server.lessons.records import Lesson
-from server.lessons.translation import (
+from server.simulator.cluster import phrases
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.files.saving import save_text
+from server.teaching.lessons.check.player import Player
+from server.teaching.lessons.check.rules import check_text
+from server.teaching.lessons.check.shown import unshown_parts
+from server.teaching.lessons.folders import OWN_FOLDERS
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.loader import load_lesson
+from server.teaching.lessons.records import Lesson
+from server.teaching.lessons.translation import (
     BASE,
     LOCALE,
     Gaps,

@@ -9,8 +9,8 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 
-from server.lessons.blocks.questions import Question
-from server.lessons.records import Lesson
+from server.teaching.lessons.blocks.questions import Question
+from server.teaching.lessons.records import Lesson
 
 WHERE = "{where}"
 """A placeholder in messages for the seeds on which a fault was found."""

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from typing import Any, NamedTuple
 
-from server.lessons import results
-from server.lessons.blocks.questions import Question
-from server.lessons.library import Library
-from server.lessons.play import LessonPlay
-from server.lessons.practice.generation import practice_lesson
-from server.lessons.practice.kinds import read_set
-from server.lessons.premises import whole_premise
-from server.lessons.records import Lesson
-from server.lessons.requests import start_of
+from server.teaching.lessons import results
+from server.teaching.lessons.blocks.questions import Question
+from server.teaching.lessons.library import Library
+from server.teaching.lessons.play import LessonPlay
+from server.teaching.lessons.practice.generation import practice_lesson
+from server.teaching.lessons.practice.kinds import read_set
+from server.teaching.lessons.premises import whole_premise
+from server.teaching.lessons.records import Lesson
+from server.teaching.lessons.requests import start_of
 from server.work import Work
 
 

@@ -12,10 +12,10 @@ from itertools import islice
 from pkgutil import resolve_name
 from typing import Any
 
-from server.lessons.loader import read_lesson
-from server.lessons.practice.kinds import SEED_MAX, PracticeKind, PracticeSet
-from server.lessons.practice.situation import Draws, PracticeSituation
-from server.lessons.records import Lesson
+from server.teaching.lessons.loader import read_lesson
+from server.teaching.lessons.practice.kinds import SEED_MAX, PracticeKind, PracticeSet
+from server.teaching.lessons.practice.situation import Draws, PracticeSituation
+from server.teaching.lessons.records import Lesson
 
 OPTION_IDS = "abcd"
 SCENE = "three-nodes"
@@ -36,7 +36,7 @@ def situation_of(kind: PracticeKind, seed: int) -> PracticeSituation:
     neither an option's position nor its text says whether it's right."""
     draws = Draws(f"{kind.id}/{seed}")
     position = draws.choice(range(len(OPTION_IDS)))
-    situations = resolve_name(f"server.lessons.practice.{kind.generator}")(draws)
+    situations = resolve_name(f"server.teaching.lessons.practice.{kind.generator}")(draws)
     found: PracticeSituation = next(each for each in situations if each.expected == position)
     return found
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from typing import NamedTuple
 
-from server.cluster.commands import CommandRefused
+from server.simulator.cluster.commands import CommandRefused
 
 SEED_MAX = 500
 """The questions of a kind are numbered from 1 to this, so that a test can run every one."""

@@ -6,9 +6,9 @@ from collections.abc import Iterator
 from itertools import product, takewhile
 from typing import Any
 
-from server.cluster.phrases import counted
-from server.lessons.practice.situation import NODES, DrawnOption, Draws, PracticeSituation
-from server.narration.words import listed
+from server.observers.narration.words import listed
+from server.simulator.cluster.phrases import counted
+from server.teaching.lessons.practice.situation import NODES, DrawnOption, Draws, PracticeSituation
 
 Logs = dict[str, list[int]]
 """The term of each entry, by node."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from server.lessons.practice.situation import DrawnOption, Draws, PracticeSituation, time_text
+from server.teaching.lessons.practice.situation import DrawnOption, Draws, PracticeSituation, time_text
 
 WRITTEN_MS = {2: 0, 3: 1000, 4: 2000}
 """When each value is written. Before that, x is 1."""

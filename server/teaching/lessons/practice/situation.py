@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from hashlib import sha256
 from typing import Any, NamedTuple, TypeVar
 
-from server.cluster.phrases import duration
+from server.simulator.cluster.phrases import duration
 
 T = TypeVar("T")
 NODES = "ABCDE"

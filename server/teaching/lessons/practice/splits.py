@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from server.cluster.phrases import conjugated, counted
-from server.lessons.practice.situation import DrawnOption, Draws, PracticeSituation
-from server.narration.words import listed
+from server.observers.narration.words import listed
+from server.simulator.cluster.phrases import conjugated, counted
+from server.teaching.lessons.practice.situation import DrawnOption, Draws, PracticeSituation
 
 RULE = (
     "A side can write if it has a `leader`, and that leader can reach the nodes that an `OK` waits for. "

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
-from server.cluster.phrases import conjugated, counted
-from server.lessons.practice.situation import NODES, DrawnOption, Draws, PracticeSituation, time_text
-from server.narration.words import listed
+from server.observers.narration.words import listed
+from server.simulator.cluster.phrases import conjugated, counted
+from server.teaching.lessons.practice.situation import NODES, DrawnOption, Draws, PracticeSituation, time_text
 
 NEVER_MS = 4000
 """The client gives up after this long, which is longer than any round trip."""

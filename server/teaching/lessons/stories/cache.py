@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import replace
 
-from server.cluster.commands import CommandRefused
-from server.lessons.lookup import BrokenFile
-from server.lessons.stories.film import Film
-from server.lessons.stories.filming import filming
-from server.lessons.stories.story import SystemsStory
+from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lessons.lookup import BrokenFile
+from server.teaching.lessons.stories.film import Film
+from server.teaching.lessons.stories.filming import filming
+from server.teaching.lessons.stories.story import SystemsStory
 from server.work import SharedWork, Work, finish
 
 VOCABULARY = "vocabulary"

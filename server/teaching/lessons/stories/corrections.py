@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from pathlib import Path
 
-from server.lessons.fields import Fields, load
-from server.lessons.loader import read_text
+from server.teaching.lessons.fields import Fields, load
+from server.teaching.lessons.loader import read_text
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,12 +8,14 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from itertools import groupby, pairwise
 
-from server.captions.pacing import FLIGHT_SHOWN_US, WAITING_RATE
-from server.cluster import events
-from server.cluster.commands import CommandRefused
-from server.cluster.phrases import outside_data
-from server.lessons.stories import findings
-from server.lessons.stories.film import (
+from server.observers.captions.pacing import FLIGHT_SHOWN_US, WAITING_RATE
+from server.runs.run.run import Run
+from server.runs.sharing.links import shared_run, write_link
+from server.simulator.cluster import events
+from server.simulator.cluster.commands import CommandRefused
+from server.simulator.cluster.phrases import outside_data
+from server.teaching.lessons.stories import findings
+from server.teaching.lessons.stories.film import (
     Film,
     FilmBar,
     FilmBeat,
@@ -23,11 +25,9 @@ from server.lessons.stories.film import (
     FilmMoment,
     FilmPanel,
 )
-from server.lessons.stories.findings import COLUMNS, NOTICEABLE_US, TOPICS, RunObserver, label
-from server.lessons.stories.sketch import sketch
-from server.lessons.stories.story import StoryPanel, SystemsStory
-from server.run.run import Run
-from server.sharing.links import shared_run, write_link
+from server.teaching.lessons.stories.findings import COLUMNS, NOTICEABLE_US, TOPICS, RunObserver, label
+from server.teaching.lessons.stories.sketch import sketch
+from server.teaching.lessons.stories.story import StoryPanel, SystemsStory
 from server.work import Work
 
 REST_MS = 1_500

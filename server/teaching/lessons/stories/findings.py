@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import NamedTuple, cast
 
-from server.cluster import events
-from server.cluster.commands import Rewind
-from server.cluster.phrases import assignment, duration, spelled
-from server.lessons.stories.film import FilmLabel, Mood
-from server.narration.words import listed
-from server.run.run import Run
-from server.schema import ActorState, EntryState, Operation, ReplicaState
+from server.observers.narration.words import listed
+from server.observers.schema import ActorState, EntryState, Operation, ReplicaState
+from server.runs.run.run import Run
+from server.simulator.cluster import events
+from server.simulator.cluster.commands import Rewind
+from server.simulator.cluster.phrases import assignment, duration, spelled
+from server.teaching.lessons.stories.film import FilmLabel, Mood
 
 FIRST = "A"
 """The node that leads at the start of every run."""

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from server.cluster.families import family_of
-from server.cluster.phrases import capital
-from server.lessons.stories.film import FilmBox, FilmCell, FilmLink, FilmNode, FilmSketch
-from server.lessons.stories.findings import FIRST, RunObserver, label, summary
-from server.narration.words import listed
+from server.observers.narration.words import listed
+from server.simulator.cluster.families import family_of
+from server.simulator.cluster.phrases import capital
+from server.teaching.lessons.stories.film import FilmBox, FilmCell, FilmLink, FilmNode, FilmSketch
+from server.teaching.lessons.stories.findings import FIRST, RunObserver, label, summary
 
 
 def sketch(seen: RunObserver, has_boxes: bool) -> FilmSketch:

@@ -5,14 +5,14 @@ from __future__ import annotations
 from dataclasses import dataclass
 from pathlib import Path
 
-from server.cluster.commands import SetSetting
-from server.language import parse_saved
-from server.lessons.fields import Fields, load
-from server.lessons.loader import read_text
-from server.lessons.stories.findings import COLUMNS, TOPICS
-from server.run.scenario import Scenario, ScriptLine
-from server.run.scenario_reader import read_settings
-from server.systems import System, system_named, system_of
+from server.observers.language import parse_saved
+from server.runs.run.scenario import Scenario, ScriptLine
+from server.runs.run.scenario_reader import read_settings
+from server.simulator.cluster.commands import SetSetting
+from server.simulator.systems import System, system_named, system_of
+from server.teaching.lessons.fields import Fields, load
+from server.teaching.lessons.loader import read_text
+from server.teaching.lessons.stories.findings import COLUMNS, TOPICS
 
 
 @dataclass(frozen=True, slots=True)

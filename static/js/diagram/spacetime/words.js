@@ -28,7 +28,7 @@ const RESIGNATIONS = {
   "no key": "it has lost its key",
 };
 
-/** Return a long key or value without its middle, as `abbreviated` in `server/cluster/phrases.py` does. @param {string} text */
+/** Return a long key or value without its middle, as `abbreviated` in `server/simulator/cluster/phrases.py` does. @param {string} text */
 function abbreviated(text) {
   const letters = [...text];
   return letters.length <= 16 ? text : letters.toSpliced(8, letters.length - 13, "…").join("");

@@ -3,7 +3,7 @@ import { make } from "../../core/dom.js";
 
 const LINE_OPTIONS = { node: "Node", skip: "Skip" };
 const ORDER_OPTIONS = { "index-first": "(index, term)", "term-first": "(term, index)" };
-/** The same as in `server/language/typed_logs.py`. */
+/** The same as in `server/observers/language/typed_logs.py`. */
 const ORDER = "order";
 
 /** @param {string} key @param {string} label @param {Record<string, string>} options @param {string | null} chosen */

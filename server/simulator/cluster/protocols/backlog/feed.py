@@ -6,10 +6,10 @@ from dataclasses import dataclass
 from functools import partial
 from typing import TYPE_CHECKING
 
-from server.cluster.events import ReplicasCounted, ResyncStarted
-from server.cluster.limits import BACKLOG_ENTRY_BYTES, MILLISECOND, SECOND
-from server.cluster.messages import LogEntry, NodeId
-from server.cluster.protocols.backlog.messages import (
+from server.simulator.cluster.events import ReplicasCounted, ResyncStarted
+from server.simulator.cluster.limits import BACKLOG_ENTRY_BYTES, MILLISECOND, SECOND
+from server.simulator.cluster.messages import LogEntry, NodeId
+from server.simulator.cluster.protocols.backlog.messages import (
     ConnectionReset,
     OffsetReport,
     Psync,
@@ -18,7 +18,7 @@ from server.cluster.protocols.backlog.messages import (
 )
 
 if TYPE_CHECKING:
-    from server.cluster.protocols.backlog.replica import BacklogReplica
+    from server.simulator.cluster.protocols.backlog.replica import BacklogReplica
 
 RETRANSMIT_US = 200 * MILLISECOND
 """The shortest time after which TCP sends lost bytes again."""

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from server.cluster.messages import InstallSnapshot, LogEntry, NodeId, Signal
-from server.cluster.phrases import counted
+from server.simulator.cluster.messages import InstallSnapshot, LogEntry, NodeId, Signal
+from server.simulator.cluster.phrases import counted
 
 NO_OFFSET = -1
 """A replica's offset after a start without a replication ID. It ranks below any other."""

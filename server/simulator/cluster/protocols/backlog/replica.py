@@ -5,14 +5,14 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING
 
-from server.cluster.actor_profiles import SENTINELS
-from server.cluster.actors import ActorFactory
-from server.cluster.events import LeaderStarted, LogTruncated
-from server.cluster.limits import BACKLOG_ENTRY_BYTES, LIMITS, MILLISECOND, NODE_LETTERS, SECOND
-from server.cluster.log import recyclable_index
-from server.cluster.messages import Address, InstallSnapshot, Message, NodeId, Signal
-from server.cluster.protocols.backlog.feed import Downstream, Feed
-from server.cluster.protocols.backlog.messages import (
+from server.simulator.cluster.actor_profiles import SENTINELS
+from server.simulator.cluster.actors import ActorFactory
+from server.simulator.cluster.events import LeaderStarted, LogTruncated
+from server.simulator.cluster.limits import BACKLOG_ENTRY_BYTES, LIMITS, MILLISECOND, NODE_LETTERS, SECOND
+from server.simulator.cluster.log import recyclable_index
+from server.simulator.cluster.messages import Address, InstallSnapshot, Message, NodeId, Signal
+from server.simulator.cluster.protocols.backlog.feed import Downstream, Feed
+from server.simulator.cluster.protocols.backlog.messages import (
     NO_OFFSET,
     ConnectionReset,
     Hello,
@@ -23,14 +23,14 @@ from server.cluster.protocols.backlog.messages import (
     Resync,
     StreamedWrites,
 )
-from server.cluster.protocols.backlog.roles import Copier, Master
-from server.cluster.protocols.backlog.sentinel import Sentinel
-from server.cluster.replica import Replica
-from server.cluster.role import Role
-from server.cluster.settings import Settings
+from server.simulator.cluster.protocols.backlog.roles import Copier, Master
+from server.simulator.cluster.protocols.backlog.sentinel import Sentinel
+from server.simulator.cluster.replica import Replica
+from server.simulator.cluster.role import Role
+from server.simulator.cluster.settings import Settings
 
 if TYPE_CHECKING:
-    from server.cluster.machine import Node
+    from server.simulator.cluster.machine import Node
 
 SAVE_POINTS: dict[str, tuple[tuple[int, int], ...]] = {
     "none": (),

@@ -8,28 +8,28 @@ from dataclasses import dataclass
 from functools import partial
 from typing import TYPE_CHECKING
 
-from server.cluster.acknowledge import WaitCommand, wait_of
-from server.cluster.events import (
+from server.simulator.cluster.acknowledge import WaitCommand, wait_of
+from server.simulator.cluster.events import (
     EntryAppended,
     EntryReceived,
     LeaderStarted,
     MasterLinkChanged,
     WriteAcknowledged,
 )
-from server.cluster.limits import LIMITS
-from server.cluster.messages import Address, ClientReply, ClientRequest, LogEntry, Members, NodeId
-from server.cluster.protocols.backlog.messages import (
+from server.simulator.cluster.limits import LIMITS
+from server.simulator.cluster.messages import Address, ClientReply, ClientRequest, LogEntry, Members, NodeId
+from server.simulator.cluster.protocols.backlog.messages import (
     ConnectionReset,
     OffsetReport,
     Psync,
     Resync,
     StreamedWrites,
 )
-from server.cluster.role import LeaderRole, ReadSources, Role
+from server.simulator.cluster.role import LeaderRole, ReadSources, Role
 
 if TYPE_CHECKING:
-    from server.cluster.messages import InstallSnapshot
-    from server.cluster.protocols.backlog.replica import BacklogReplica
+    from server.simulator.cluster.messages import InstallSnapshot
+    from server.simulator.cluster.protocols.backlog.replica import BacklogReplica
 
 
 @dataclass(slots=True, eq=False)

@@ -11,17 +11,23 @@ from dataclasses import dataclass, field
 from functools import partial
 from typing import TYPE_CHECKING, cast
 
-from server.cluster.actor_profiles import SENTINELS, sentinel_votes_needed
-from server.cluster.actors import Actor
-from server.cluster.commands import Command, ForceFailover, refuse
-from server.cluster.events import SentinelChanged
-from server.cluster.limits import MILLISECOND, SECOND
-from server.cluster.messages import Address, NodeId, Signal
-from server.cluster.protocols.backlog.messages import DownAnswer, DownQuestion, Hello, Pong, ReplicaOf
+from server.simulator.cluster.actor_profiles import SENTINELS, sentinel_votes_needed
+from server.simulator.cluster.actors import Actor
+from server.simulator.cluster.commands import Command, ForceFailover, refuse
+from server.simulator.cluster.events import SentinelChanged
+from server.simulator.cluster.limits import MILLISECOND, SECOND
+from server.simulator.cluster.messages import Address, NodeId, Signal
+from server.simulator.cluster.protocols.backlog.messages import (
+    DownAnswer,
+    DownQuestion,
+    Hello,
+    Pong,
+    ReplicaOf,
+)
 
 if TYPE_CHECKING:
-    from server.cluster.protocols.backlog.replica import BacklogReplica
-    from server.cluster.simulation import Simulation
+    from server.simulator.cluster.protocols.backlog.replica import BacklogReplica
+    from server.simulator.cluster.simulation import Simulation
 
 STEP_US = 100 * MILLISECOND
 """About how often a Sentinel looks at a master that's down (`hz`)."""

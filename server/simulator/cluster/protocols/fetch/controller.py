@@ -5,13 +5,13 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING
 
-from server.cluster import commands
-from server.cluster.actors import Actor
-from server.cluster.commands import Command, CommandRefused
-from server.cluster.events import AssignmentChanged, RegistrationChanged
-from server.cluster.messages import NodeId, Signal, without
-from server.cluster.protocols.fetch import elections
-from server.cluster.protocols.fetch.messages import (
+from server.simulator.cluster import commands
+from server.simulator.cluster.actors import Actor
+from server.simulator.cluster.commands import Command, CommandRefused
+from server.simulator.cluster.events import AssignmentChanged, RegistrationChanged
+from server.simulator.cluster.messages import NodeId, Signal, without
+from server.simulator.cluster.protocols.fetch import elections
+from server.simulator.cluster.protocols.fetch.messages import (
     CONTROLLER,
     AlterInSync,
     Assignment,
@@ -20,11 +20,11 @@ from server.cluster.protocols.fetch.messages import (
     Registration,
     ShutdownRequest,
 )
-from server.cluster.settings import CLIENT_CHOOSES, SECOND
-from server.cluster.shards.routing import ROUTING_SETTINGS
+from server.simulator.cluster.settings import CLIENT_CHOOSES, SECOND
+from server.simulator.cluster.shards.routing import ROUTING_SETTINGS
 
 if TYPE_CHECKING:
-    from server.cluster.simulation import Simulation, Timer
+    from server.simulator.cluster.simulation import Simulation, Timer
 
 REVIEW_US = 300 * SECOND
 """How often it looks for preferred and unclean elections (`leader.imbalance.check.interval.seconds`,

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Container
 
-from server.cluster.messages import NodeId, without
-from server.cluster.protocols.fetch.messages import Assignment
-from server.cluster.settings import Settings
+from server.simulator.cluster.messages import NodeId, without
+from server.simulator.cluster.protocols.fetch.messages import Assignment
+from server.simulator.cluster.settings import Settings
 
 
 def tracks_eligible(settings: Settings) -> bool:

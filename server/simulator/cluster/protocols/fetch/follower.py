@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from server.cluster.events import EntryReceived, RequestRefused
-from server.cluster.messages import Address, ClientReply, ClientRequest, NodeId
-from server.cluster.protocols.fetch.messages import Fetch, Records
-from server.cluster.role import ReadSources, Role
-from server.cluster.settings import SECOND
+from server.simulator.cluster.events import EntryReceived, RequestRefused
+from server.simulator.cluster.messages import Address, ClientReply, ClientRequest, NodeId
+from server.simulator.cluster.protocols.fetch.messages import Fetch, Records
+from server.simulator.cluster.role import ReadSources, Role
+from server.simulator.cluster.settings import SECOND
 
 if TYPE_CHECKING:
-    from server.cluster.protocols.fetch.replica import FetchReplica
-    from server.cluster.simulation import Timer
+    from server.simulator.cluster.protocols.fetch.replica import FetchReplica
+    from server.simulator.cluster.simulation import Timer
 
 BACKOFF_US = SECOND
 """The pause before a refused or lost request is sent again (`replica.fetch.backoff.ms`)."""

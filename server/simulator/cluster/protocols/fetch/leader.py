@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from functools import partial
 from typing import TYPE_CHECKING
 
-from server.cluster.events import (
+from server.simulator.cluster.events import (
     EntryAppended,
     InSyncLearned,
     LeaderStarted,
@@ -14,15 +14,21 @@ from server.cluster.events import (
     RequestRefused,
     WriteAcknowledged,
 )
-from server.cluster.messages import Address, ClientReply, ClientRequest, LogEntry, NodeId
-from server.cluster.protocols.fetch.follower import BACKOFF_US
-from server.cluster.protocols.fetch.messages import CONTROLLER, AlterInSync, Fetch, Records, Registration
-from server.cluster.role import LeaderRole
-from server.cluster.settings import LIMITS
+from server.simulator.cluster.messages import Address, ClientReply, ClientRequest, LogEntry, NodeId
+from server.simulator.cluster.protocols.fetch.follower import BACKOFF_US
+from server.simulator.cluster.protocols.fetch.messages import (
+    CONTROLLER,
+    AlterInSync,
+    Fetch,
+    Records,
+    Registration,
+)
+from server.simulator.cluster.role import LeaderRole
+from server.simulator.cluster.settings import LIMITS
 
 if TYPE_CHECKING:
-    from server.cluster.protocols.fetch.replica import FetchReplica
-    from server.cluster.simulation import Timer
+    from server.simulator.cluster.protocols.fetch.replica import FetchReplica
+    from server.simulator.cluster.simulation import Timer
 
 
 @dataclass(slots=True)

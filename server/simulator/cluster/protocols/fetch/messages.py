@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from server.cluster.messages import InstallSnapshot, LogEntry, NodeId, Signal
+from server.simulator.cluster.messages import InstallSnapshot, LogEntry, NodeId, Signal
 
 CONTROLLER = "controller"
 """The controller's address."""

@@ -5,12 +5,12 @@ from __future__ import annotations
 from bisect import bisect_right
 from typing import TYPE_CHECKING
 
-from server.cluster.actors import Actor
-from server.cluster.messages import Address, NodeId, Signal
-from server.cluster.protocols.fetch.controller import MetadataController
-from server.cluster.protocols.fetch.follower import Fetcher
-from server.cluster.protocols.fetch.leader import FetchLeader
-from server.cluster.protocols.fetch.messages import (
+from server.simulator.cluster.actors import Actor
+from server.simulator.cluster.messages import Address, NodeId, Signal
+from server.simulator.cluster.protocols.fetch.controller import MetadataController
+from server.simulator.cluster.protocols.fetch.follower import Fetcher
+from server.simulator.cluster.protocols.fetch.leader import FetchLeader
+from server.simulator.cluster.protocols.fetch.messages import (
     CONTROLLER,
     Assignment,
     Fetch,
@@ -20,11 +20,11 @@ from server.cluster.protocols.fetch.messages import (
     Registration,
     ShutdownRequest,
 )
-from server.cluster.replica import Replica
-from server.cluster.settings import SECOND, Settings
+from server.simulator.cluster.replica import Replica
+from server.simulator.cluster.settings import SECOND, Settings
 
 if TYPE_CHECKING:
-    from server.cluster.machine import Node
+    from server.simulator.cluster.machine import Node
 
 SHUTDOWN_TIMEOUT_US = 300 * SECOND
 """How long a controlled shutdown waits for the controller (`BrokerServer.shutdown`)."""

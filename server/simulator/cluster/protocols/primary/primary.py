@@ -4,12 +4,19 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from server.cluster.events import WaitCancelled
-from server.cluster.messages import Address, ClientReply, ClientRequest, LogEntry, Members, TimedEntry
-from server.cluster.protocols.leader import Leader, OwnPolicy, Progress
+from server.simulator.cluster.events import WaitCancelled
+from server.simulator.cluster.messages import (
+    Address,
+    ClientReply,
+    ClientRequest,
+    LogEntry,
+    Members,
+    TimedEntry,
+)
+from server.simulator.cluster.protocols.leader import Leader, OwnPolicy, Progress
 
 if TYPE_CHECKING:
-    from server.cluster.replica import Replica
+    from server.simulator.cluster.replica import Replica
 
 
 class Primary(Leader):

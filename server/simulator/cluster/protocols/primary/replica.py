@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from server.cluster.log import ReplicatedLog
-from server.cluster.messages import (
+from server.simulator.cluster.log import ReplicatedLog
+from server.simulator.cluster.messages import (
     AppendEntries,
     AppendEntriesReply,
     InstallSnapshot,
@@ -13,12 +13,12 @@ from server.cluster.messages import (
     NodeMessage,
     TimeoutNow,
 )
-from server.cluster.protocols.primary.primary import Primary
-from server.cluster.protocols.primary.standby import Standby
-from server.cluster.replica import Replica
+from server.simulator.cluster.protocols.primary.primary import Primary
+from server.simulator.cluster.protocols.primary.standby import Standby
+from server.simulator.cluster.replica import Replica
 
 if TYPE_CHECKING:
-    from server.cluster.machine import Node
+    from server.simulator.cluster.machine import Node
 
 
 class PrimaryReplica(Replica):

@@ -4,13 +4,20 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from server.cluster.events import StandbyDiverged
-from server.cluster.messages import Address, AppendEntries, ClientRequest, InstallSnapshot, NodeId, TimedEntry
-from server.cluster.protocols.follower import Follower
+from server.simulator.cluster.events import StandbyDiverged
+from server.simulator.cluster.messages import (
+    Address,
+    AppendEntries,
+    ClientRequest,
+    InstallSnapshot,
+    NodeId,
+    TimedEntry,
+)
+from server.simulator.cluster.protocols.follower import Follower
 
 if TYPE_CHECKING:
-    from server.cluster.protocols.primary.replica import PrimaryReplica
-    from server.cluster.simulation import Timer
+    from server.simulator.cluster.protocols.primary.replica import PrimaryReplica
+    from server.simulator.cluster.simulation import Timer
 
 
 class Standby(Follower):

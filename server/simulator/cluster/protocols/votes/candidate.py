@@ -4,14 +4,20 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from server.cluster.events import ElectionStarted, ElectionTimerSet, VoteCounted
-from server.cluster.messages import AppendEntries, InstallSnapshot, NodeId, RequestVote, RequestVoteReply
-from server.cluster.role import Role
+from server.simulator.cluster.events import ElectionStarted, ElectionTimerSet, VoteCounted
+from server.simulator.cluster.messages import (
+    AppendEntries,
+    InstallSnapshot,
+    NodeId,
+    RequestVote,
+    RequestVoteReply,
+)
+from server.simulator.cluster.role import Role
 
 if TYPE_CHECKING:
-    from server.cluster.clock import SpeedChange
-    from server.cluster.protocols.votes.replica import RaftReplica
-    from server.cluster.simulation import Timer
+    from server.simulator.cluster.clock import SpeedChange
+    from server.simulator.cluster.protocols.votes.replica import RaftReplica
+    from server.simulator.cluster.simulation import Timer
 
 
 class Candidate(Role):

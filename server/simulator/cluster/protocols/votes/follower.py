@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from server.cluster.events import ElectionTimerSet, PreVoteEnded, PreVoteStarted
-from server.cluster.messages import NodeId, RequestVote, RequestVoteReply
-from server.cluster.protocols.follower import Follower
+from server.simulator.cluster.events import ElectionTimerSet, PreVoteEnded, PreVoteStarted
+from server.simulator.cluster.messages import NodeId, RequestVote, RequestVoteReply
+from server.simulator.cluster.protocols.follower import Follower
 
 if TYPE_CHECKING:
-    from server.cluster.clock import SpeedChange
-    from server.cluster.protocols.votes.replica import RaftReplica
-    from server.cluster.simulation import Timer
+    from server.simulator.cluster.clock import SpeedChange
+    from server.simulator.cluster.protocols.votes.replica import RaftReplica
+    from server.simulator.cluster.simulation import Timer
 
 
 class RaftFollower(Follower):

@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
-from server.cluster.messages import AppendEntriesReply, LogEntry, Members, NodeId, TimeoutNow
-from server.cluster.protocols.leader import Leader, Progress
-from server.cluster.settings import LIMITS
+from server.simulator.cluster.messages import AppendEntriesReply, LogEntry, Members, NodeId, TimeoutNow
+from server.simulator.cluster.protocols.leader import Leader, Progress
+from server.simulator.cluster.settings import LIMITS
 
 if TYPE_CHECKING:
-    from server.cluster.clock import SpeedChange
-    from server.cluster.protocols.votes.replica import RaftReplica
-    from server.cluster.role import ReadSources
+    from server.simulator.cluster.clock import SpeedChange
+    from server.simulator.cluster.protocols.votes.replica import RaftReplica
+    from server.simulator.cluster.role import ReadSources
 
 
 class RaftLeader(Leader):

@@ -10,12 +10,12 @@ from dataclasses import dataclass
 from functools import partial
 from typing import TYPE_CHECKING
 
-from server.cluster.messages import NodeId, Signal
-from server.cluster.protocols.votes.leader import RaftLeader
-from server.cluster.settings import LIMITS
+from server.simulator.cluster.messages import NodeId, Signal
+from server.simulator.cluster.protocols.votes.leader import RaftLeader
+from server.simulator.cluster.settings import LIMITS
 
 if TYPE_CHECKING:
-    from server.cluster.protocols.votes.replica import RaftReplica
+    from server.simulator.cluster.protocols.votes.replica import RaftReplica
 
 RETRY_HEARTBEATS = 5
 """How long a follower waits before it asks again: 500 ms in etcd (`readIndexRetryTime`)."""

@@ -6,8 +6,14 @@ from collections.abc import Sequence
 from functools import partial
 from typing import TYPE_CHECKING
 
-from server.cluster.events import EntryReceived, PreVoteAnswered, PromotionDeferred, VoteGranted, VoteRefused
-from server.cluster.messages import (
+from server.simulator.cluster.events import (
+    EntryReceived,
+    PreVoteAnswered,
+    PromotionDeferred,
+    VoteGranted,
+    VoteRefused,
+)
+from server.simulator.cluster.messages import (
     Address,
     AppendEntries,
     AppendEntriesReply,
@@ -22,16 +28,16 @@ from server.cluster.messages import (
     Signal,
     TimeoutNow,
 )
-from server.cluster.protocols.votes.candidate import Candidate
-from server.cluster.protocols.votes.follower import RaftFollower
-from server.cluster.protocols.votes.leader import RaftLeader
-from server.cluster.protocols.votes.read_index import FollowerReads
-from server.cluster.replica import Replica
+from server.simulator.cluster.protocols.votes.candidate import Candidate
+from server.simulator.cluster.protocols.votes.follower import RaftFollower
+from server.simulator.cluster.protocols.votes.leader import RaftLeader
+from server.simulator.cluster.protocols.votes.read_index import FollowerReads
+from server.simulator.cluster.replica import Replica
 
 if TYPE_CHECKING:
-    from server.cluster.clock import SpeedChange
-    from server.cluster.machine import Node
-    from server.cluster.role import ReadSources
+    from server.simulator.cluster.clock import SpeedChange
+    from server.simulator.cluster.machine import Node
+    from server.simulator.cluster.role import ReadSources
 
 VoteMessage = RequestVote | RequestVoteReply
 SOMEBODY = "?"

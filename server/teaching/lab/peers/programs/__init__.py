@@ -3,9 +3,9 @@
 from functools import cache
 from inspect import getsource
 
-from server.lab.peers.peer import Peer
-from server.lab.peers.programs.last_write_wins import LastWriteWins
-from server.lab.peers.programs.quorums import Quorums
+from server.teaching.lab.peers.peer import Peer
+from server.teaching.lab.peers.programs.last_write_wins import LastWriteWins
+from server.teaching.lab.peers.programs.quorums import Quorums
 
 PROGRAMS: dict[str, type[Peer]] = {"last-write-wins": LastWriteWins, "quorums": Quorums}
 

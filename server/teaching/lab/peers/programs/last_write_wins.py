@@ -1,7 +1,7 @@
 """Several leaders, with last-write-wins."""
 
 from server.lab import Request
-from server.lab.peers.peer import Peer, Version
+from server.teaching.lab.peers.peer import Peer, Version
 
 
 class LastWriteWins(Peer):

@@ -1,7 +1,7 @@
 """No leader: quorums, with read repair."""
 
 from server.lab import Request
-from server.lab.peers.peer import Peer, Version
+from server.teaching.lab.peers.peer import Peer, Version
 
 
 class Quorums(Peer):

@@ -11,22 +11,22 @@ from collections.abc import Callable
 from functools import partial
 from typing import TYPE_CHECKING
 
-from server.cluster.events import AgentDecided, KeyDeclined
-from server.cluster.limits import SECOND, WRITE_BYTES
-from server.cluster.messages import Address, NodeId, Signal
-from server.cluster.protocols.primary.agents.signals import (
+from server.simulator.cluster.events import AgentDecided, KeyDeclined
+from server.simulator.cluster.limits import SECOND, WRITE_BYTES
+from server.simulator.cluster.messages import Address, NodeId, Signal
+from server.simulator.cluster.protocols.primary.agents.signals import (
     FailsafeRequest,
     KeyAnswer,
     KeyRequest,
     PositionAnswer,
     PositionRequest,
 )
-from server.cluster.protocols.primary.agents.store import CoordinationStore
-from server.cluster.protocols.primary.streaming.primary import StreamingPrimary
+from server.simulator.cluster.protocols.primary.agents.store import CoordinationStore
+from server.simulator.cluster.protocols.primary.streaming.primary import StreamingPrimary
 
 if TYPE_CHECKING:
-    from server.cluster.protocols.primary.agents.replica import ManagedReplica
-    from server.cluster.simulation import Timer
+    from server.simulator.cluster.protocols.primary.agents.replica import ManagedReplica
+    from server.simulator.cluster.simulation import Timer
 
 RETRY_US = SECOND
 """The pause before an unanswered request to the store is repeated."""

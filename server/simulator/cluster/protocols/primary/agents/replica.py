@@ -4,21 +4,21 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from server.cluster.actors import ActorFactory
-from server.cluster.events import AgentDecided
-from server.cluster.messages import Address, Message, NodeId, NodeMessage, Signal, TimeoutNow
-from server.cluster.protocols.primary.agents.agent import Agent
-from server.cluster.protocols.primary.agents.signals import PositionAnswer, PositionRequest
-from server.cluster.protocols.primary.agents.store import CoordinationStore
-from server.cluster.protocols.primary.agents.synchronous import SyncChoice, is_willing
-from server.cluster.protocols.primary.agents.watchdog import Watchdog
-from server.cluster.protocols.primary.standby import Standby
-from server.cluster.protocols.primary.streaming.replica import StreamingReplica
-from server.cluster.settings import Settings
+from server.simulator.cluster.actors import ActorFactory
+from server.simulator.cluster.events import AgentDecided
+from server.simulator.cluster.messages import Address, Message, NodeId, NodeMessage, Signal, TimeoutNow
+from server.simulator.cluster.protocols.primary.agents.agent import Agent
+from server.simulator.cluster.protocols.primary.agents.signals import PositionAnswer, PositionRequest
+from server.simulator.cluster.protocols.primary.agents.store import CoordinationStore
+from server.simulator.cluster.protocols.primary.agents.synchronous import SyncChoice, is_willing
+from server.simulator.cluster.protocols.primary.agents.watchdog import Watchdog
+from server.simulator.cluster.protocols.primary.standby import Standby
+from server.simulator.cluster.protocols.primary.streaming.replica import StreamingReplica
+from server.simulator.cluster.settings import Settings
 
 if TYPE_CHECKING:
-    from server.cluster.machine import Node
-    from server.cluster.replica import Replica
+    from server.simulator.cluster.machine import Node
+    from server.simulator.cluster.replica import Replica
 
 
 class ManagedReplica(StreamingReplica):

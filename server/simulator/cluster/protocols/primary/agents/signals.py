@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
-from server.cluster.messages import NodeId, Signal
+from server.simulator.cluster.messages import NodeId, Signal
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,8 +6,8 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING
 
-from server.cluster.actors import Actor
-from server.cluster.commands import (
+from server.simulator.cluster.actors import Actor
+from server.simulator.cluster.commands import (
     Command,
     CommandRefused,
     Promote,
@@ -16,14 +16,14 @@ from server.cluster.commands import (
     SetSetting,
     Switchover,
 )
-from server.cluster.events import LeaderKeyChanged, SyncStandbyNoted
-from server.cluster.handlers.targets import find_node
-from server.cluster.messages import NodeId, Signal
-from server.cluster.protocols.primary.agents.signals import KeyAnswer, KeyRequest
-from server.cluster.protocols.primary.agents.synchronous import MANAGED_SETTINGS
+from server.simulator.cluster.events import LeaderKeyChanged, SyncStandbyNoted
+from server.simulator.cluster.handlers.targets import find_node
+from server.simulator.cluster.messages import NodeId, Signal
+from server.simulator.cluster.protocols.primary.agents.signals import KeyAnswer, KeyRequest
+from server.simulator.cluster.protocols.primary.agents.synchronous import MANAGED_SETTINGS
 
 if TYPE_CHECKING:
-    from server.cluster.simulation import Simulation, Timer
+    from server.simulator.cluster.simulation import Simulation, Timer
 
 
 class CoordinationStore(Actor):

@@ -9,14 +9,14 @@ from __future__ import annotations
 from collections.abc import Container
 from typing import TYPE_CHECKING, Any
 
-from server.cluster.events import AgentDecided, SettingChanged
-from server.cluster.messages import NodeId
-from server.cluster.protocols.primary.streaming.primary import StreamingPrimary
-from server.cluster.settings import SETTINGS
+from server.simulator.cluster.events import AgentDecided, SettingChanged
+from server.simulator.cluster.messages import NodeId
+from server.simulator.cluster.protocols.primary.streaming.primary import StreamingPrimary
+from server.simulator.cluster.settings import SETTINGS
 
 if TYPE_CHECKING:
-    from server.cluster.machine import Node
-    from server.cluster.protocols.primary.agents.replica import ManagedReplica
+    from server.simulator.cluster.machine import Node
+    from server.simulator.cluster.protocols.primary.agents.replica import ManagedReplica
 
 MANAGED_SETTINGS = ("replication", "semi-sync-nodes", "semi-sync-order", "semi-sync-followers")
 """The settings that stand for `synchronous_standby_names`."""

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from server.cluster.events import AgentDecided
-from server.cluster.limits import SECOND
+from server.simulator.cluster.events import AgentDecided
+from server.simulator.cluster.limits import SECOND
 
 if TYPE_CHECKING:
-    from server.cluster.protocols.primary.agents.replica import ManagedReplica
-    from server.cluster.simulation import Timer
+    from server.simulator.cluster.protocols.primary.agents.replica import ManagedReplica
+    from server.simulator.cluster.simulation import Timer
 
 SAFETY_MARGIN_US = 5 * SECOND
 """How long before the leader key expires the machine is reset (`safety_margin`)."""

@@ -9,11 +9,11 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING
 
-from server.cluster.events import ApplierBlocked, ApplierFellBack
+from server.simulator.cluster.events import ApplierBlocked, ApplierFellBack
 
 if TYPE_CHECKING:
-    from server.cluster.protocols.primary.binlog.replica import BinlogReplica
-    from server.cluster.simulation import Timer
+    from server.simulator.cluster.protocols.primary.binlog.replica import BinlogReplica
+    from server.simulator.cluster.simulation import Timer
 
 
 class ApplierWait:

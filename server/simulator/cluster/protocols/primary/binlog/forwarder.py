@@ -8,11 +8,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from server.cluster.messages import AppendEntries, AppendEntriesReply, NodeId
+from server.simulator.cluster.messages import AppendEntries, AppendEntriesReply, NodeId
 
 if TYPE_CHECKING:
-    from server.cluster.protocols.primary.binlog.replica import BinlogReplica
-    from server.cluster.simulation import Timer
+    from server.simulator.cluster.protocols.primary.binlog.replica import BinlogReplica
+    from server.simulator.cluster.simulation import Timer
 
 
 class Forwarder:

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from server.cluster.functions import Computed, first_result, is_call
-from server.cluster.messages import LogEntry, Signal, TimedEntry
+from server.simulator.cluster.functions import Computed, first_result, is_call
+from server.simulator.cluster.messages import LogEntry, Signal, TimedEntry
 
 
 class RowChange(TimedEntry):

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from server.cluster.events import RelayLogAwaited, ReplicationStopped
-from server.cluster.messages import (
+from server.simulator.cluster.events import RelayLogAwaited, ReplicationStopped
+from server.simulator.cluster.messages import (
     Address,
     AppendEntries,
     AppendEntriesReply,
@@ -13,11 +13,11 @@ from server.cluster.messages import (
     InstallSnapshot,
     NodeId,
 )
-from server.cluster.protocols.primary.binlog.forwarder import Forwarder
-from server.cluster.protocols.primary.standby import Standby
+from server.simulator.cluster.protocols.primary.binlog.forwarder import Forwarder
+from server.simulator.cluster.protocols.primary.standby import Standby
 
 if TYPE_CHECKING:
-    from server.cluster.protocols.primary.binlog.replica import BinlogReplica
+    from server.simulator.cluster.protocols.primary.binlog.replica import BinlogReplica
 
 
 class RelayFollower(Standby):

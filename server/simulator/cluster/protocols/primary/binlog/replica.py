@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, NamedTuple
 
-from server.cluster.events import ErrantWritten, ReplicationStarted, SettingChanged, StoreRebuilt
-from server.cluster.functions import FunctionCall
-from server.cluster.limits import SECOND
-from server.cluster.messages import (
+from server.simulator.cluster.events import ErrantWritten, ReplicationStarted, SettingChanged, StoreRebuilt
+from server.simulator.cluster.functions import FunctionCall
+from server.simulator.cluster.limits import SECOND
+from server.simulator.cluster.messages import (
     Address,
     ClientReply,
     ClientRequest,
@@ -16,14 +16,14 @@ from server.cluster.messages import (
     NodeId,
     Signal,
 )
-from server.cluster.protocols.primary.binlog.applier import ApplierWait
-from server.cluster.protocols.primary.binlog.messages import DumpRequest, RowChange
-from server.cluster.protocols.primary.binlog.relay import RelayFollower
-from server.cluster.protocols.primary.binlog.source import BinlogSource
-from server.cluster.protocols.primary.replica import PrimaryReplica
+from server.simulator.cluster.protocols.primary.binlog.applier import ApplierWait
+from server.simulator.cluster.protocols.primary.binlog.messages import DumpRequest, RowChange
+from server.simulator.cluster.protocols.primary.binlog.relay import RelayFollower
+from server.simulator.cluster.protocols.primary.binlog.source import BinlogSource
+from server.simulator.cluster.protocols.primary.replica import PrimaryReplica
 
 if TYPE_CHECKING:
-    from server.cluster.machine import Node
+    from server.simulator.cluster.machine import Node
 
 SHUTDOWN_WAIT_US = 8 * SECOND
 """How long a shutdown leaves the replicas connected for a waiting commit, as measured on MySQL 8.4."""

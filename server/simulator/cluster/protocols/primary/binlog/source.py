@@ -5,15 +5,15 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
-from server.cluster.acknowledge import Condition, SemiSync
-from server.cluster.messages import Address, AppendEntriesReply, ClientRequest, LogEntry, NodeId
-from server.cluster.protocols.leader import Progress
-from server.cluster.protocols.primary.binlog.messages import RowChange
-from server.cluster.protocols.primary.primary import Primary
-from server.cluster.protocols.standbys import Standbys
+from server.simulator.cluster.acknowledge import Condition, SemiSync
+from server.simulator.cluster.messages import Address, AppendEntriesReply, ClientRequest, LogEntry, NodeId
+from server.simulator.cluster.protocols.leader import Progress
+from server.simulator.cluster.protocols.primary.binlog.messages import RowChange
+from server.simulator.cluster.protocols.primary.primary import Primary
+from server.simulator.cluster.protocols.standbys import Standbys
 
 if TYPE_CHECKING:
-    from server.cluster.protocols.primary.binlog.replica import BinlogReplica
+    from server.simulator.cluster.protocols.primary.binlog.replica import BinlogReplica
 
 
 class WaitSettings(NamedTuple):

@@ -9,17 +9,17 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from server.cluster.acknowledge import COMMIT_LEVELS, LOCAL_LEVELS, Condition
-from server.cluster.events import DiskFilled, RequestDeduplicated, SenderFailed, WriteBlocked
-from server.cluster.messages import Address, AppendEntriesReply, ClientRequest, NodeId
-from server.cluster.protocols.leader import Progress
-from server.cluster.protocols.primary.primary import Primary
-from server.cluster.protocols.primary.streaming.senders import Senders
-from server.cluster.protocols.primary.streaming.signals import CloseConnection, LogRecycled
-from server.cluster.settings import LIMITS
+from server.simulator.cluster.acknowledge import COMMIT_LEVELS, LOCAL_LEVELS, Condition
+from server.simulator.cluster.events import DiskFilled, RequestDeduplicated, SenderFailed, WriteBlocked
+from server.simulator.cluster.messages import Address, AppendEntriesReply, ClientRequest, NodeId
+from server.simulator.cluster.protocols.leader import Progress
+from server.simulator.cluster.protocols.primary.primary import Primary
+from server.simulator.cluster.protocols.primary.streaming.senders import Senders
+from server.simulator.cluster.protocols.primary.streaming.signals import CloseConnection, LogRecycled
+from server.simulator.cluster.settings import LIMITS
 
 if TYPE_CHECKING:
-    from server.cluster.protocols.primary.streaming.replica import StreamingReplica
+    from server.simulator.cluster.protocols.primary.streaming.replica import StreamingReplica
 
 
 @dataclass(slots=True)

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from server.cluster.messages import AppendEntriesReply, NodeId
-from server.cluster.protocols.leader import Progress
-from server.cluster.protocols.primary.streaming.primary import StreamingPrimary
-from server.cluster.protocols.primary.streaming.senders import CascadedSenders
+from server.simulator.cluster.messages import AppendEntriesReply, NodeId
+from server.simulator.cluster.protocols.leader import Progress
+from server.simulator.cluster.protocols.primary.streaming.primary import StreamingPrimary
+from server.simulator.cluster.protocols.primary.streaming.senders import CascadedSenders
 
 if TYPE_CHECKING:
-    from server.cluster.protocols.primary.streaming.standby import StreamingStandby
+    from server.simulator.cluster.protocols.primary.streaming.standby import StreamingStandby
 
 
 class Relay(StreamingPrimary):

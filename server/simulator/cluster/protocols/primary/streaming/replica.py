@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from server.cluster.actor_profiles import INDEX
-from server.cluster.actors import ActorFactory
-from server.cluster.commands import refuse
-from server.cluster.events import EntryApplied, EntryRevealed
-from server.cluster.log import ReplicatedLog
-from server.cluster.messages import (
+from server.simulator.cluster.actor_profiles import INDEX
+from server.simulator.cluster.actors import ActorFactory
+from server.simulator.cluster.commands import refuse
+from server.simulator.cluster.events import EntryApplied, EntryRevealed
+from server.simulator.cluster.log import ReplicatedLog
+from server.simulator.cluster.messages import (
     Address,
     AppendEntriesReply,
     ClientRequest,
@@ -18,19 +18,23 @@ from server.cluster.messages import (
     NodeMessage,
     Signal,
 )
-from server.cluster.protocols.primary.replica import PrimaryReplica
-from server.cluster.protocols.primary.streaming.primary import StreamingPrimary
-from server.cluster.protocols.primary.streaming.retention import Retention
-from server.cluster.protocols.primary.streaming.signals import CloseConnection, LogRecycled, StartReplication
-from server.cluster.protocols.primary.streaming.standby import StreamingStandby
-from server.cluster.search_index.actor import SearchIndex
-from server.cluster.search_index.decoding import DecodingPrimary
-from server.cluster.settings import Settings
+from server.simulator.cluster.protocols.primary.replica import PrimaryReplica
+from server.simulator.cluster.protocols.primary.streaming.primary import StreamingPrimary
+from server.simulator.cluster.protocols.primary.streaming.retention import Retention
+from server.simulator.cluster.protocols.primary.streaming.signals import (
+    CloseConnection,
+    LogRecycled,
+    StartReplication,
+)
+from server.simulator.cluster.protocols.primary.streaming.standby import StreamingStandby
+from server.simulator.cluster.search_index.actor import SearchIndex
+from server.simulator.cluster.search_index.decoding import DecodingPrimary
+from server.simulator.cluster.settings import Settings
 
 if TYPE_CHECKING:
-    from server.cluster.machine import Node
-    from server.cluster.replica import Replica
-    from server.cluster.simulation import Timer
+    from server.simulator.cluster.machine import Node
+    from server.simulator.cluster.replica import Replica
+    from server.simulator.cluster.simulation import Timer
 
 
 class StreamingReplica(PrimaryReplica):

@@ -8,11 +8,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from server.cluster.events import LogRetained
-from server.cluster.messages import NodeId
+from server.simulator.cluster.events import LogRetained
+from server.simulator.cluster.messages import NodeId
 
 if TYPE_CHECKING:
-    from server.cluster.protocols.primary.streaming.replica import StreamingReplica
+    from server.simulator.cluster.protocols.primary.streaming.replica import StreamingReplica
 
 
 class Retention:

@@ -9,15 +9,15 @@ from dataclasses import dataclass
 from functools import partial
 from typing import TYPE_CHECKING
 
-from server.cluster.acknowledge import Condition, SenderRow
-from server.cluster.events import SendersChanged
-from server.cluster.messages import AppendEntriesReply, NodeId
-from server.cluster.protocols.primary.streaming.signals import CloseConnection
-from server.cluster.protocols.standbys import Standbys
+from server.simulator.cluster.acknowledge import Condition, SenderRow
+from server.simulator.cluster.events import SendersChanged
+from server.simulator.cluster.messages import AppendEntriesReply, NodeId
+from server.simulator.cluster.protocols.primary.streaming.signals import CloseConnection
+from server.simulator.cluster.protocols.standbys import Standbys
 
 if TYPE_CHECKING:
-    from server.cluster.protocols.leader import Leader, Progress
-    from server.cluster.simulation import Timer
+    from server.simulator.cluster.protocols.leader import Leader, Progress
+    from server.simulator.cluster.simulation import Timer
 
 
 @dataclass(slots=True)

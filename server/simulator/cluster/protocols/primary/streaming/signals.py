@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
-from server.cluster.messages import Signal
+from server.simulator.cluster.messages import Signal
 
 
 @dataclass(frozen=True, slots=True)

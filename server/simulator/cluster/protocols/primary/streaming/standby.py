@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from server.cluster.events import ReplicationStarted, ReplicationStopped, StandbyReplaying
-from server.cluster.messages import AppendEntries, InstallSnapshot, NodeId
-from server.cluster.protocols.primary.standby import Standby
-from server.cluster.protocols.primary.streaming.relay import Relay
-from server.cluster.protocols.primary.streaming.signals import CloseConnection, StartReplication
+from server.simulator.cluster.events import ReplicationStarted, ReplicationStopped, StandbyReplaying
+from server.simulator.cluster.messages import AppendEntries, InstallSnapshot, NodeId
+from server.simulator.cluster.protocols.primary.standby import Standby
+from server.simulator.cluster.protocols.primary.streaming.relay import Relay
+from server.simulator.cluster.protocols.primary.streaming.signals import CloseConnection, StartReplication
 
 if TYPE_CHECKING:
-    from server.cluster.protocols.primary.streaming.replica import StreamingReplica
-    from server.cluster.simulation import Timer
+    from server.simulator.cluster.protocols.primary.streaming.replica import StreamingReplica
+    from server.simulator.cluster.simulation import Timer
 
 
 class StreamingStandby(Standby):
