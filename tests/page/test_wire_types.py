@@ -13,7 +13,7 @@ from server.hosts.web.homework_views import ACTIONS
 from server.observers import schema as document
 from server.observers.guarantees import schema as ledger
 from server.observers.language import typed_logs
-from server.observers.schema import ClusterState
+from server.observers.schema.cluster import ClusterState
 from server.runs.configurations import schema as configurations
 from server.runs.explore.sweeps import results
 from server.runs.playground import cures, elections, every_mode, mode_table

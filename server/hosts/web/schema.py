@@ -9,7 +9,7 @@ from typing import Annotated, Any, Literal, NotRequired, TypedDict
 
 from server.hosts.web.search_index import SearchEntry
 from server.observers.language.typed_logs import LogsPreview, TypedLogs
-from server.observers.schema import Setting
+from server.observers.schema.replicas import Setting
 from server.runs.configurations.schema import FaultRow, Setup, SetupAdvice
 from server.runs.explore.sweeps.results import Spread
 from server.runs.playground.cures import CureFrame

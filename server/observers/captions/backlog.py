@@ -12,7 +12,7 @@ from server.observers.narration import backlog
 from server.observers.narration.client_names import Sentence
 from server.observers.narration.operation_words import noun_of, some, verb_for
 from server.observers.narration.words import Telling, info
-from server.observers.schema import Operation
+from server.observers.schema.operations import Operation
 from server.simulator.cluster import events
 from server.simulator.cluster.events import Event
 from server.simulator.cluster.messages import ClientReply

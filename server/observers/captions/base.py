@@ -8,7 +8,9 @@ from typing import Any, NamedTuple
 from server.observers.analysis.account import Account
 from server.observers.captions.cues import FIRST, Cue, chained, end_us, make_cue, remaining
 from server.observers.narration.client_names import Sentence, spellings
-from server.observers.schema import ClusterState, MessageState, ReplicaState
+from server.observers.schema.cluster import ClusterState
+from server.observers.schema.operations import MessageState
+from server.observers.schema.replicas import ReplicaState
 from server.observers.view.lookups import replica_of
 from server.simulator.cluster.events import Event
 

@@ -13,7 +13,7 @@ from server.observers.narration.client_names import Sentence
 from server.observers.narration.fetch import ERRORS, decision, watermark_truncation
 from server.observers.narration.operation_words import noun_of
 from server.observers.narration.words import entry_text, listed
-from server.observers.schema import Operation
+from server.observers.schema.operations import Operation
 from server.simulator.cluster import events
 from server.simulator.cluster.events import Event
 from server.simulator.cluster.messages import ClientReply

@@ -32,7 +32,7 @@ from server.observers.narration import maintenance, reasons
 from server.observers.narration.operation_words import noun_of, results_of, some, verb_for, writes_of
 from server.observers.narration.regions import cut_off, switch
 from server.observers.narration.words import opening
-from server.observers.schema import ClusterState
+from server.observers.schema.cluster import ClusterState
 from server.simulator.cluster import events
 from server.simulator.cluster.commands import TimeOut
 from server.simulator.cluster.events import Event

@@ -22,7 +22,8 @@ from server.observers.narration.operation_words import (
     writes_of,
 )
 from server.observers.narration.standbys import ANSWERS
-from server.observers.schema import ClusterState, Operation
+from server.observers.schema.cluster import ClusterState
+from server.observers.schema.operations import Operation
 from server.observers.view.lookups import is_asked
 from server.simulator.cluster import events
 from server.simulator.cluster.acknowledge import policy_and_level

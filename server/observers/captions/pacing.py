@@ -11,7 +11,7 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from server.observers.captions.cues import Cue, cue_at, pace
-from server.observers.schema import ClusterState
+from server.observers.schema.cluster import ClusterState
 from server.observers.view.lookups import is_asked, replica_of
 from server.simulator.cluster import events
 from server.simulator.cluster.events import Event

@@ -24,7 +24,8 @@ from server.observers.narration.operation_words import (
     verb_for,
 )
 from server.observers.narration.words import listed, opening
-from server.observers.schema import ClusterState, Operation
+from server.observers.schema.cluster import ClusterState
+from server.observers.schema.operations import Operation
 from server.simulator.cluster import events
 from server.simulator.cluster.phrases import assignment, capital, counted, mention, plural
 

@@ -13,7 +13,7 @@ from server.observers.narration.agents import DEMOTIONS, decision, key_sentence
 from server.observers.narration.client_names import Sentence
 from server.observers.narration.search_index import index_news
 from server.observers.narration.words import labels
-from server.observers.schema import Operation
+from server.observers.schema.operations import Operation
 from server.observers.view.lookups import replica_of
 from server.simulator.cluster import events
 from server.simulator.cluster.actor_profiles import INDEX

@@ -16,7 +16,7 @@ from server.observers.narration.client_names import Naming, Sentence, spellings
 from server.observers.narration.operation_words import some, verb_for
 from server.observers.narration.regions import cut_off, switch
 from server.observers.narration.words import named
-from server.observers.schema import ClusterState
+from server.observers.schema.cluster import ClusterState
 from server.simulator.cluster import commands, events
 from server.simulator.cluster.events import Event
 from server.simulator.cluster.phrases import capital

@@ -14,15 +14,10 @@ from operator import itemgetter
 from typing import Any
 
 from server.observers.guarantees import Judges
-from server.observers.schema import (
-    ClientState,
-    ClusterState,
-    LinkState,
-    NodeState,
-    Operation,
-    RegionState,
-    ReplicaState,
-)
+from server.observers.schema.cluster import ClusterState
+from server.observers.schema.nodes import LinkState, NodeState, RegionState
+from server.observers.schema.operations import ClientState, Operation
+from server.observers.schema.replicas import ReplicaState
 from server.simulator.cluster.actor_profiles import ACTORS
 from server.simulator.cluster.commands import CommandRefused
 from server.simulator.cluster.phrases import no_such_region

@@ -11,7 +11,8 @@ from dataclasses import dataclass
 from typing import Any
 
 from server.observers.language.facts import Facts
-from server.observers.schema import Operation, by_name
+from server.observers.schema.cluster import by_name
+from server.observers.schema.operations import Operation
 from server.simulator.cluster.settings import SETTINGS
 
 # --- kinds of values -----------------------------------------------------------------------------

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from server.observers.schema import ActorState, ActorStatus
+from server.observers.schema.nodes import ActorState, ActorStatus
 from server.observers.view.document import StateDocument
 from server.observers.view.fold import Fold, on
 from server.simulator.cluster import events

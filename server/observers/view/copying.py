@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from server.observers.mechanisms.context import Context
 from server.observers.mechanisms.gaps import stoppage
-from server.observers.schema import ClusterState
+from server.observers.schema.cluster import ClusterState
 
 
 def is_stranded(state: ClusterState, node: str, shard: int, run: Context) -> bool:

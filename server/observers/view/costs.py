@@ -14,7 +14,8 @@ from server.observers.analysis.account import Account
 from server.observers.analysis.fallbacks import Fallback
 from server.observers.guarantees import Finding, Judges
 from server.observers.guarantees.traffic import Waits
-from server.observers.schema import ClusterState, CostFigures, CostsState, FaultKind, MergedBins
+from server.observers.schema.cluster import ClusterState
+from server.observers.schema.costs import CostFigures, CostsState, FaultKind, MergedBins
 from server.observers.view.document import Patch
 from server.observers.view.state import StateProjection
 from server.simulator.cluster import events

@@ -9,15 +9,8 @@ from typing import Any
 from server.observers.analysis.account import Account
 from server.observers.language import print_command
 from server.observers.narration.words import listed
-from server.observers.schema import (
-    ClusterState,
-    DemandState,
-    GuideState,
-    MeterState,
-    OfferState,
-    TrafficSample,
-    by_name,
-)
+from server.observers.schema.cluster import ClusterState, by_name
+from server.observers.schema.traffic import DemandState, GuideState, MeterState, OfferState, TrafficSample
 from server.observers.view.diagnosis import diagnosis
 from server.observers.view.meters import (
     OVERDUE_US,

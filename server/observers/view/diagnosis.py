@@ -7,7 +7,8 @@ from __future__ import annotations
 
 from server.observers.analysis.account import Account
 from server.observers.narration.words import listed
-from server.observers.schema import ClusterState, DemandState, GuideState
+from server.observers.schema.cluster import ClusterState
+from server.observers.schema.traffic import DemandState, GuideState
 from server.observers.view.remedies import last_resort
 from server.observers.view.shortfalls import Shortfall, idle_follower
 from server.simulator.cluster.phrases import capital

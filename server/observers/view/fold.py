@@ -7,7 +7,8 @@ from functools import cache
 from typing import Any, TypeVar, cast
 
 from server.observers.language.facts import replicas_of
-from server.observers.schema import ClusterState, ReplicaState
+from server.observers.schema.cluster import ClusterState
+from server.observers.schema.replicas import ReplicaState
 from server.observers.view.document import StateDocument
 from server.simulator.cluster.events import Event
 

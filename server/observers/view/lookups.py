@@ -3,7 +3,10 @@
 from __future__ import annotations
 
 from server.observers.analysis.answers import AwaitedFollowers
-from server.observers.schema import AwaitedState, ClusterState, DemandState, ReplicaState
+from server.observers.schema.cluster import ClusterState
+from server.observers.schema.operations import AwaitedState
+from server.observers.schema.replicas import ReplicaState
+from server.observers.schema.traffic import DemandState
 from server.simulator.cluster import events
 from server.simulator.cluster.settings import SECOND
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from server.observers.schema import MeterState, OutcomeRates, TrafficSample
+from server.observers.schema.traffic import MeterState, OutcomeRates, TrafficSample
 from server.observers.view.shortfalls import OperationKind
 from server.simulator.cluster.phrases import number
 from server.simulator.cluster.settings import SECOND

@@ -10,7 +10,8 @@ from collections.abc import Iterable
 
 from server.observers.analysis.account import Account
 from server.observers.narration.words import listed
-from server.observers.schema import ClusterState, OfferState
+from server.observers.schema.cluster import ClusterState
+from server.observers.schema.traffic import OfferState
 from server.simulator.cluster import events
 
 WARNING = ", which may lose writes"

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from server.observers.schema import ActorStatus, ClusterState
+from server.observers.schema.cluster import ClusterState
+from server.observers.schema.nodes import ActorStatus
 from server.observers.view.actors import show_statuses
 from server.observers.view.fold import Fold, on
 from server.simulator.cluster import events

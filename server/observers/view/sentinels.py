@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import math
 
-from server.observers.schema import ActorStatus, ClusterState
+from server.observers.schema.cluster import ClusterState
+from server.observers.schema.nodes import ActorStatus
 from server.simulator.cluster.actor_profiles import sentinel_votes_needed
 from server.simulator.cluster.phrases import EXACT, duration
 

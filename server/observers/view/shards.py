@@ -9,7 +9,8 @@ from operator import itemgetter
 from typing import NamedTuple
 
 from server.observers.language.facts import key_count, replicas_of
-from server.observers.schema import ClusterState, KeyMoves, ReshardingState, ShardState
+from server.observers.schema.cluster import ClusterState
+from server.observers.schema.shards import KeyMoves, ReshardingState, ShardState
 from server.observers.view.lookups import is_heavy_traffic
 from server.simulator.cluster import events
 from server.simulator.cluster.events import Event

@@ -15,7 +15,8 @@ from server.observers.language.facts import replicas_of
 from server.observers.mechanisms.context import Context
 from server.observers.mechanisms.waits import held_by
 from server.observers.narration.words import listed
-from server.observers.schema import ClusterState, OfferState, TrafficSample, TrafficState
+from server.observers.schema.cluster import ClusterState
+from server.observers.schema.traffic import OfferState, TrafficSample, TrafficState
 from server.observers.view.lookups import is_cut
 from server.observers.view.remedies import (
     has_uncopied_ok,

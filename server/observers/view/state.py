@@ -10,7 +10,8 @@ from __future__ import annotations
 from typing import Any, cast
 
 from server.observers.analysis.account import Account
-from server.observers.schema import ClusterState, RunFacts
+from server.observers.schema.cluster import ClusterState
+from server.observers.schema.run import RunFacts
 from server.observers.view.actors import ActorFold
 from server.observers.view.document import Document, Patch, StateDocument
 from server.observers.view.fold import Fold, Handler

@@ -15,14 +15,14 @@ from math import ceil
 from typing import Any, TypeVar
 
 from server.observers.guarantees import Finding, Judges
-from server.observers.schema import (
+from server.observers.schema.cluster import by_name
+from server.observers.schema.traffic import (
     FlowState,
     OutcomeRates,
     RefusalState,
     TrafficSample,
     TrafficState,
     UnconfirmedState,
-    by_name,
 )
 from server.observers.view.demand import NOTED, Demand
 from server.observers.view.document import Patch

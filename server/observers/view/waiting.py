@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from server.observers.analysis.account import CHANGES_WAITS, Account
-from server.observers.schema import AwaitedState
+from server.observers.schema.operations import AwaitedState
 from server.observers.view.document import Document, StateDocument
 from server.observers.view.fold import Fold
 from server.observers.view.lookups import awaited_state

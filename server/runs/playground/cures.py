@@ -14,7 +14,7 @@ from server.observers.mechanisms.context import Context
 from server.observers.mechanisms.gaps import old_upstream
 from server.observers.narration import reasons
 from server.observers.narration.words import listed, opening
-from server.observers.schema import OfferState
+from server.observers.schema.traffic import OfferState
 from server.observers.view.document import Patch
 from server.runs.playground import sentences
 from server.runs.playground.play import PlaygroundRun

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from itertools import pairwise
 from typing import Any
 
-from server.observers.schema import CostCut, CostsState
+from server.observers.schema.costs import CostCut, CostsState
 from server.observers.view.costs import BIN_US
 from server.simulator.cluster.settings import SECOND
 

@@ -8,7 +8,7 @@ from dataclasses import replace
 from typing import Any, TypedDict
 
 from server.observers.language import parse
-from server.observers.schema import CostBin, CostFigures, CostsState
+from server.observers.schema.costs import CostBin, CostFigures, CostsState
 from server.runs.playground.cuts import Cuts
 from server.runs.playground.mode_verdict import summary
 from server.runs.run.rerun import Rerun

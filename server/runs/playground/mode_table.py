@@ -14,7 +14,7 @@ from functools import cache
 from pathlib import Path
 from typing import Any, Literal, TypedDict, cast
 
-from server.observers.schema import Operation
+from server.observers.schema.operations import Operation
 from server.runs.run.comparison import Lanes
 from server.runs.run.run import Run
 from server.runs.run.scenario_reader import building_scenario, read_settings

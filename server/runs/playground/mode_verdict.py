@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from math import inf
 
-from server.observers.schema import CostFigures
+from server.observers.schema.costs import CostFigures
 from server.observers.view.costs import LONGER_STOP_US
 from server.simulator.cluster.phrases import counted, duration, listed, number, to_two_digits
 

@@ -10,7 +10,8 @@ from server.observers.analysis.waits import Trend
 from server.observers.guarantees import Life
 from server.observers.mechanisms.context import Context
 from server.observers.mechanisms.waits import concession, held_by, rule, stopped_watermark, wait_of
-from server.observers.schema import ClusterState, WaitNotice
+from server.observers.schema.cluster import ClusterState
+from server.observers.schema.playground import WaitNotice
 from server.simulator.cluster.phrases import duration, to_two_digits
 
 

@@ -11,7 +11,8 @@ from server.observers.guarantees import Finding
 from server.observers.language import Expect, parse
 from server.observers.mechanisms.context import Context
 from server.observers.narration.client_names import YOU, fits_roles
-from server.observers.schema import GuideState, OfferState, RecipeState
+from server.observers.schema.playground import RecipeState
+from server.observers.schema.traffic import GuideState, OfferState
 from server.observers.view.document import Patch
 from server.observers.view.lookups import demand_of
 from server.observers.view.remedies import offer, promotion

@@ -11,7 +11,7 @@ from server.observers.language import print_command
 from server.observers.language.imperatives import in_full_words
 from server.observers.language.lines import parse_saved
 from server.observers.narration.operation_words import writes_of
-from server.observers.schema import OfferState
+from server.observers.schema.traffic import OfferState
 from server.runs.playground.promises import OUTAGES, candidates
 from server.runs.playground.results import Result
 from server.runs.run.run import Run

@@ -17,7 +17,7 @@ from server.observers.mechanisms.survivals import survival
 from server.observers.narration import reasons
 from server.observers.narration.operation_words import writes_of
 from server.observers.narration.words import listed, opening
-from server.observers.schema import ResultState
+from server.observers.schema.playground import ResultState
 from server.observers.view.lookups import demand_of
 from server.runs.playground import sentences
 from server.runs.playground.promises import HEADLINES, LESSONS, OUTAGES, TITLES

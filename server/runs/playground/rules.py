@@ -15,7 +15,8 @@ from typing import Any
 from server.observers.analysis.account import Account
 from server.observers.language import print_command
 from server.observers.language.facts import Facts
-from server.observers.schema import ClusterState, DemandState, GuideState, OfferState
+from server.observers.schema.cluster import ClusterState
+from server.observers.schema.traffic import DemandState, GuideState, OfferState
 from server.observers.view.demand import Demand
 from server.observers.view.diagnosis import trouble
 from server.observers.view.remedies import more_followers, offer, repair

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Annotated, Any, NotRequired, TypedDict
 
-from server.observers.schema import OfferState
+from server.observers.schema.traffic import OfferState
 
 SPEED_MIN = 0.05
 SPEED_MAX = 20.0

@@ -10,7 +10,8 @@ from pathlib import Path
 from typing import Any, TextIO
 
 from server.observers.language.facts import replicas_of
-from server.observers.schema import ClusterState, Operation, by_name
+from server.observers.schema.cluster import ClusterState, by_name
+from server.observers.schema.operations import Operation
 from server.observers.view.lookups import replica_of
 from server.runs.run.frames import StepFrame
 from server.runs.run.recorded_source import RecordedSource

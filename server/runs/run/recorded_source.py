@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from typing import NoReturn
 
 from server.observers.narration import Telling
-from server.observers.schema import ClusterState
+from server.observers.schema.cluster import ClusterState
 from server.observers.view.document import Patch
 from server.observers.view.lookups import is_cut
 from server.observers.view.state import StateProjection

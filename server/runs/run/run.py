@@ -20,7 +20,7 @@ from server.observers.language import (
     parse,
     print_command,
 )
-from server.observers.schema import ClusterState
+from server.observers.schema.cluster import ClusterState
 from server.observers.view.abridged import abridged
 from server.observers.view.state import blank_state
 from server.runs.run.branches import TimedCommand

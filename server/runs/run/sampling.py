@@ -13,7 +13,7 @@ from collections.abc import Sequence
 from itertools import islice
 from typing import Any, Literal, cast
 
-from server.observers.schema import ClusterState
+from server.observers.schema.cluster import ClusterState
 from server.observers.view.document import Document, Patch
 from server.observers.view.state import StateProjection
 from server.runs.run.frames import StepFrame

@@ -12,7 +12,8 @@ from typing import NamedTuple
 
 from server.observers.guarantees import Finding
 from server.observers.language import parse, print_command, print_time
-from server.observers.schema import NodeState, Operation
+from server.observers.schema.nodes import NodeState
+from server.observers.schema.operations import Operation
 from server.observers.view.document import Patch
 from server.observers.view.state import StateProjection
 from server.runs.run.recording import Recording

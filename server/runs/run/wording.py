@@ -5,7 +5,8 @@ from __future__ import annotations
 from typing import Any
 
 from server.observers.guarantees import Finding, Judges, labels
-from server.observers.schema import ClusterState, ConfigurationState
+from server.observers.schema.cluster import ClusterState
+from server.observers.schema.run import ConfigurationState
 from server.simulator.systems import System
 from server.simulator.systems.wording import Wording
 

@@ -13,7 +13,7 @@ from server.observers.language.imperatives import in_full_words, is_one_deed
 from server.observers.mechanisms.catalogue import Mechanism
 from server.observers.mechanisms.diagnoses import SENTENCES_MAX
 from server.observers.mechanisms.waits import wait_of
-from server.observers.schema import OfferState
+from server.observers.schema.traffic import OfferState
 from server.runs.playground.notices import has_write_traffic, notice
 from server.runs.playground.play import PlaygroundRun
 from server.runs.playground.results import Result

@@ -13,7 +13,7 @@ from server.observers.language import print_command
 from server.observers.mechanisms.context import Context
 from server.observers.mechanisms.waits import had, replay_word, stopped_watermark, wait_of
 from server.observers.narration.words import listed, named
-from server.observers.schema import OfferState
+from server.observers.schema.traffic import OfferState
 from server.observers.view.remedies import offer, repair
 from server.runs.run.rerun import Rerun
 from server.runs.run.trial import Budget, Trial

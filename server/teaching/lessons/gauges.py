@@ -6,16 +6,16 @@ from functools import lru_cache
 from typing import Literal
 
 from server.observers.guarantees.traffic import Traffic
-from server.observers.schema import (
+from server.observers.schema.cluster import ClusterState
+from server.observers.schema.gauges import (
     AnsweredState,
-    ClusterState,
     GaugesState,
     LeaseState,
     LoadPointState,
     RingKeyState,
     RingPointState,
-    TrafficSample,
 )
+from server.observers.schema.traffic import TrafficSample
 from server.observers.view.document import Patch
 from server.observers.view.traffic import SAMPLE_US
 from server.runs.run.run import Run

@@ -8,7 +8,7 @@ from typing import Any
 from server.observers.language import Expression, compile_condition, compile_expression
 from server.observers.language.facts import Facts
 from server.observers.language.vocabulary import NODE, TIME, TRUTH, Kind
-from server.observers.schema import Operation
+from server.observers.schema.operations import Operation
 from server.simulator.cluster.commands import CommandRefused
 from server.simulator.cluster.phrases import duration, number
 from server.teaching.lessons.blocks.questions import Excerpt, Option, Question

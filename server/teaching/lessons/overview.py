@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from server.observers.schema import WhiteboardState
+from server.observers.schema.gauges import WhiteboardState
 from server.teaching.lessons.blocks.whiteboard import Whiteboard
 from server.teaching.lessons.library import Library
 from server.teaching.lessons.play import LessonPlay

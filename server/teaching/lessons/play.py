@@ -15,7 +15,7 @@ from typing import Any
 from server.observers.captions.cues import Cue
 from server.observers.guarantees import Finding
 from server.observers.language import parse_saved, print_command
-from server.observers.schema import PastResults
+from server.observers.schema.playground import PastResults
 from server.observers.view.document import Patch
 from server.runs.run.run import END_US
 from server.runs.run.sampled_run import SampledRun

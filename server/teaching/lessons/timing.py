@@ -15,7 +15,7 @@ from typing import NamedTuple
 
 from server.observers.captions.cues import Cue, cue_at, reading_ms, remaining
 from server.observers.captions.pacing import WAITING_RATE, Pace, Pacer
-from server.observers.schema import ClusterState
+from server.observers.schema.cluster import ClusterState
 from server.runs.run.scenario import ScriptLine
 from server.simulator.cluster import events
 from server.simulator.cluster.settings import SECOND

@@ -5,7 +5,8 @@ from __future__ import annotations
 import re
 from typing import NamedTuple
 
-from server.observers.schema import ArrowKind, ClusterState, WhiteboardArrow, WhiteboardNode, WhiteboardState
+from server.observers.schema.cluster import ClusterState
+from server.observers.schema.gauges import ArrowKind, WhiteboardArrow, WhiteboardNode, WhiteboardState
 from server.observers.view.document import Patch
 from server.runs.run.run import Run
 from server.simulator.cluster import events

@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from server.observers.schema import OfferState
+from server.observers.schema.traffic import OfferState
 from server.runs.playground.play import PlaygroundRun
 from server.runs.playground.repairs import find_rescue
 from server.runs.run.playable import Playable

@@ -2,7 +2,7 @@
 
 import pytest
 
-from server.observers.schema import ClusterState
+from server.observers.schema.cluster import ClusterState
 from server.runs.run.run import Run
 from server.runs.run.scenario_reader import read_scenario
 from server.simulator.cluster.commands import CommandRefused

@@ -8,7 +8,7 @@ from statistics import median_low
 
 import pytest
 
-from server.observers.schema import CostsState
+from server.observers.schema.costs import CostsState
 from server.observers.view import costs
 from server.observers.view.costs import Period
 from server.runs.playground import every_mode

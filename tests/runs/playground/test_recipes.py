@@ -6,7 +6,7 @@ import re
 
 import pytest
 
-from server.observers.schema import ClusterState
+from server.observers.schema.cluster import ClusterState
 from server.runs.playground.recipes import RECIPES, VARIANTS, recipe_named
 from server.simulator.systems import SYSTEMS
 from server.teaching.rooms.catalogue import ours

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from server.observers.language import complete, parse, print_command
-from server.observers.schema import ClusterState
+from server.observers.schema.cluster import ClusterState
 from server.runs.run.run import Run
 from server.runs.sharing.links import read_link, scenario_of, shared_run, write_link
 from server.simulator.cluster import CommandRefused, Simulation, events

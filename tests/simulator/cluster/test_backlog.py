@@ -8,7 +8,7 @@ import pytest
 
 from server.observers.language.lines import parse
 from server.observers.narration import describe
-from server.observers.schema import ClusterState
+from server.observers.schema.cluster import ClusterState
 from server.runs.explore import POLICIES, play_seed
 from server.runs.run.run import Run
 from server.simulator.cluster.commands import CommandRefused

@@ -5,7 +5,7 @@ from random import Random
 
 import pytest
 
-from server.observers.schema import ClusterState
+from server.observers.schema.cluster import ClusterState
 from server.runs.run.run import Run
 from server.simulator.cluster.commands import CommandRefused
 from server.teaching.rooms.catalogue import ours

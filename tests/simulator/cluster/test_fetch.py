@@ -10,7 +10,7 @@ import textwrap
 import pytest
 
 from server.observers.narration import describe
-from server.observers.schema import ClusterState
+from server.observers.schema.cluster import ClusterState
 from server.runs.explore import POLICIES, play_seed
 from server.runs.run.run import Run
 from server.runs.run.scenario_reader import read_scenario

@@ -9,7 +9,7 @@ from random import Random
 
 import pytest
 
-from server.observers.schema import ClusterState
+from server.observers.schema.cluster import ClusterState
 from server.runs.run.outcome import outcome_of
 from server.runs.run.run import Run
 from server.runs.run.scenario_reader import read_scenario

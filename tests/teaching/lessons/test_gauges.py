@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from server.observers.schema import ClusterState
+from server.observers.schema.cluster import ClusterState
 from server.teaching.lessons.play import LessonPlay
 from server.teaching.lessons.requests import start_of
 from server.teaching.rooms.catalogue import ours

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from server.observers.schema import ClusterState
+from server.observers.schema.cluster import ClusterState
 from server.teaching.lectures.check import check_lecture
 from server.teaching.lectures.slides import Decks, Item
 from server.teaching.lessons.blocks.poster import Poster

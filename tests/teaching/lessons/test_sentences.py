@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from server.observers.captions.cues import cue_at
-from server.observers.schema import ClusterState
+from server.observers.schema.cluster import ClusterState
 from server.teaching.lessons import documents, handout
 from server.teaching.lessons.check.advice import check_advice
 from server.teaching.lessons.check.player import Player, play_lesson

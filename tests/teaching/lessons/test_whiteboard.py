@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from server.observers.schema import WhiteboardState
+from server.observers.schema.gauges import WhiteboardState
 from server.teaching.lectures.slides.lessons import LessonLayout
 from server.teaching.lessons.check.player import play_lesson
 from server.teaching.lessons.library import Library

@@ -13,7 +13,7 @@ from server.hosts.real_servers.problems import NotHere, Unanswered
 from server.observers.guarantees import Judges
 from server.observers.language import Expression
 from server.observers.language.facts import Facts
-from server.observers.schema import ClusterState, by_name
+from server.observers.schema.cluster import ClusterState, by_name
 from server.runs.run.run import Run
 from server.simulator.cluster import Simulation
 from server.simulator.cluster.actor_profiles import INDEX

@@ -17,7 +17,8 @@ from server.observers.narration import Telling
 from server.observers.narration.client_names import Naming, Sentence, spellings
 from server.observers.narration.operation_words import ending, request_of
 from server.observers.narration.words import listed
-from server.observers.schema import ClusterState, Operation
+from server.observers.schema.cluster import ClusterState
+from server.observers.schema.operations import Operation
 from server.simulator.cluster import events
 from server.simulator.cluster.events import Event
 from server.simulator.cluster.limits import MILLISECOND

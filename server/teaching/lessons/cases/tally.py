@@ -9,7 +9,7 @@ from server.observers.guarantees import Judges
 from server.observers.guarantees.traffic import Waits
 from server.observers.language.facts import Facts
 from server.observers.language.vocabulary import NUMBER, TIME, Kind
-from server.observers.schema import ClusterState
+from server.observers.schema.cluster import ClusterState
 from server.simulator.cluster import Simulation
 from server.simulator.cluster.events import Event, OperationEnded, OperationStarted, WriteAcknowledged
 from server.simulator.cluster.phrases import to_two_digits

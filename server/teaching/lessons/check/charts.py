@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from server.observers.language.facts import Facts, replicas_of
-from server.observers.schema import by_name
+from server.observers.schema.cluster import by_name
 from server.teaching.lessons.records import Step
 
 _LAG_CHARTS = ("chart:behind", "chart:lag")

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from server.observers.schema import ClusterState
+from server.observers.schema.cluster import ClusterState
 from server.simulator.cluster.actor_profiles import profile_of
 from server.teaching.lessons.marks import MARKS, named_in, told_by_step
 from server.teaching.lessons.records import Lesson, Step

@@ -10,7 +10,7 @@ from __future__ import annotations
 import re
 from itertools import takewhile
 
-from server.observers.schema import ClusterState
+from server.observers.schema.cluster import ClusterState
 from server.teaching.lessons.blocks.declarations import Act
 from server.teaching.lessons.blocks.run import Experiment
 from server.teaching.lessons.records import Lesson, Step

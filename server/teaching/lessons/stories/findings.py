@@ -6,7 +6,9 @@ from collections.abc import Callable
 from typing import NamedTuple, cast
 
 from server.observers.narration.words import listed
-from server.observers.schema import ActorState, EntryState, Operation, ReplicaState
+from server.observers.schema.nodes import ActorState
+from server.observers.schema.operations import Operation
+from server.observers.schema.replicas import EntryState, ReplicaState
 from server.runs.run.run import Run
 from server.simulator.cluster import events
 from server.simulator.cluster.commands import Rewind
