@@ -54,8 +54,8 @@ ALIASES = {"default": "ci"}
 HALVES = ("quick", "rest")
 """They divide the tests of `ci` between them."""
 CORE = (
-    "account", "api", "captions", "cluster", "guarantees", "language", "mechanisms", "narration", "page",
-    "playground", "run", "view", "why", "lessons/test_whiteboard.py", "lectures/test_try_this.py",
+    "simulator/cluster", "observers", "runs/playground", "runs/run", "runs/why", "hosts/api", "page",
+    "teaching/lessons/test_whiteboard.py", "teaching/lectures/test_try_this.py",
 )  # fmt: skip
 QUICK_PATHS = {"Python": [f"tests/{name}" for name in CORE], "browser": ["tests/browser/test_main_job.py"]}
 """`quick` has the unit tests of the folders and files in `CORE`, and one file of browser tests."""

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import json
+from importlib import import_module
+from pkgutil import iter_modules
 from typing import is_typeddict
 
 import pytest
@@ -10,7 +12,7 @@ import pytest
 from server.hosts.web import schema as answers
 from server.hosts.web import search_index
 from server.hosts.web.homework_views import ACTIONS
-from server.observers import schema as document
+from server.observers import schema
 from server.observers.guarantees import schema as ledger
 from server.observers.language import typed_logs
 from server.observers.schema.cluster import ClusterState
@@ -59,9 +61,10 @@ CALLED = {
     "RestartRequest": "StartOptions",
 }
 """Types with a different name in the page, because the browser already uses some of the names."""
+STATE = [import_module(each.name) for each in iter_modules(schema.__path__, f"{schema.__name__}.")]
 MODULES = (
     answers, configurations, results, search_index,
-    document, frames, moves, stops, track, verdict, shown, assessments, film, room_answers, cures, cases,
+    *STATE, frames, moves, stops, track, verdict, shown, assessments, film, room_answers, cures, cases,
     waits, slides, halls, homework, explanation, typed_logs, elections, ledger, lab, every_mode, mode_table,
 )  # fmt: skip
 KINDS = {

@@ -40,15 +40,34 @@ CONTRACT = {
     "cluster.shards.routing",
 }  # fmt: skip
 """The core modules that `READERS` may import."""
-READERS = ("guarantees", "account", "narration", "language")
+READERS = ("guarantees", "analysis", "narration", "language")
 """Layers that only observe a run, so they may import the core's contract but not its actors."""
 
 
-def layers(top: str = "server") -> list[str]:
-    """Return the layers of a folder from top to bottom, as its map in docs/architecture.md lists them."""
+def map_of(top: str) -> str:
+    """Return a folder's map in docs/architecture.md."""
     text = (ROOT / "docs/architecture.md").read_text("utf-8")
-    block = text[text.index(f"\n{top}/\n") :].split("\n```", 1)[0]
-    return re.findall(r"^  (\w+)(?:/|\.py) ", block, re.MULTILINE)
+    return text[text.index(f"\n{top}/\n") :].split("\n```", 1)[0]
+
+
+def layers(top: str) -> list[str]:
+    """Return the folders and modules directly in a folder from top to bottom, as its map lists them."""
+    return re.findall(r"^  (\w+)(?:/|\.py)", map_of(top), re.MULTILINE)
+
+
+@cache
+def server_parts() -> list[str]:
+    """Return the server's parts from top to bottom, by dotted names such as `hosts.web` or `work`."""
+    found, tier = [], ""
+    for indent, name, ending in re.findall(r"^( +)(\w+)(/|\.py)", map_of("server"), re.MULTILINE):
+        if len(indent) == 2:
+            tier = f"{name}." if ending == "/" else ""
+        if len(indent) > 2 or not tier:
+            found.append(tier + name)
+    return found
+
+
+TIERS = ["hosts", "teaching", "runs", "observers", "simulator"]
 
 
 ONLY_IN: dict[str, set[str]] = {
@@ -70,24 +89,24 @@ ONLY_IN: dict[str, set[str]] = {
     "webencodings": {"files/text.py"},
     "prometheus_client": {"web"},
     "sqlite3": {"web"},
-    "secrets": {"web", "engine"},
-    "socket": {"web", "real"},
-    "time": {"web", "engine", "explore", "real"},
+    "secrets": {"web", "in_browser"},
+    "socket": {"web", "real_servers"},
+    "time": {"web", "in_browser", "explore", "real_servers"},
     "random": {"cluster", "explore", "lab"},
-    "threading": {"rooms", "real", "web/stores/sqlite.py"},
-    "urllib": {"sharing", "engine", "lessons/images.py", "web/site/addresses.py"},
+    "threading": {"rooms", "real_servers", "web/stores/sqlite.py"},
+    "urllib": {"sharing", "in_browser", "lessons/images.py", "web/site/addresses.py"},
     "datetime": set(),
     "uuid": set(),
-    "asyncio": {"real"},
-    "psutil": {"real"},
-    "psycopg": {"real", "web/stores/postgresql.py"},
+    "asyncio": {"real_servers"},
+    "psutil": {"real_servers"},
+    "psycopg": {"real_servers", "web/stores/postgresql.py"},
     "subprocess": {
         "lab/command.py",
         "web/process/browser.py",
         "web/process/reloader.py",
         "web/packing.py",
         "web/site/npm_packages.py",
-        "real",
+        "real_servers",
         "bundle",
     },
     "requests": set(),
@@ -95,9 +114,15 @@ ONLY_IN: dict[str, set[str]] = {
 """Restricted modules, such as sockets, clocks and randomness, and the parts or files that may import them."""
 
 
+def within_tier(path: Path) -> Path:
+    """Return a file's path below its tier's folder, or below `server/` if it's in no tier."""
+    first, *rest = path.relative_to(SERVER).parts
+    return Path(*rest) if first in TIERS else Path(first, *rest)
+
+
 def part(path: Path) -> str:
-    """Return the part of the server that a file belongs to."""
-    return path.relative_to(SERVER).parts[0].removesuffix(".py")
+    """Return the part of the server that a file belongs to, without its tier."""
+    return within_tier(path).parts[0].removesuffix(".py")
 
 
 @cache
@@ -157,24 +182,36 @@ def sources(*endings: str) -> list[Path]:
 # --- arrows and bans -----------------------------------------------------------------------------
 
 
+def dotted_part(module: str) -> str:
+    """Return the part that a module of the server is in, as `server_parts` names it."""
+    names = module.split(".")[1:]
+    return ".".join(names[: 2 if names[0] in TIERS else 1])
+
+
+def module_of(path: Path) -> str:
+    return ".".join(path.relative_to(ROOT).with_suffix("").parts)
+
+
 def test_the_map_names_every_folder() -> None:
-    """The manual's map lists exactly the folders and modules in `server/`."""
-    found = {part(path) for path in server_files()} - {"__init__"}
-    assert found == set(layers())
+    """`server/` has a folder for each tier, and the manual's map lists exactly their folders and modules."""
+    assert [name for name in layers("server") if (SERVER / name).is_dir()] == TIERS
+    found = {dotted_part(module_of(path)) for path in server_files() if part(path) != "__init__"}
+    assert found == set(server_parts())
 
 
 def test_imports_go_only_down_the_map() -> None:
-    """A layer never imports from a layer above it, and readers import only the core's contract."""
-    order = layers()
+    """A part never imports from a part above it, and readers import only the core's contract."""
+    order = server_parts()
     faults = []
     for path in server_files():
         for module in imports(path):
-            name = module.removeprefix("server.")
-            if module == name or part(path) == "__init__":
+            if not module.startswith("server.") or path == SERVER / "__init__.py" or module == "server.lab":
                 continue
-            top = name.split(".")[0]
-            is_upward = order.index(top) < order.index(part(path))
-            is_peeking = part(path) in READERS and top == "cluster" and name not in CONTRACT
+            is_upward = order.index(dotted_part(module)) < order.index(dotted_part(module_of(path)))
+            is_core = dotted_part(module) == "simulator.cluster"
+            is_peeking = (
+                part(path) in READERS and is_core and module.partition("simulator.")[2] not in CONTRACT
+            )
             if is_upward or is_peeking:
                 faults.append(f"{path.relative_to(SERVER)} imports {module}")
     assert faults == []
@@ -186,7 +223,7 @@ def test_special_modules_stay_where_they_belong() -> None:
     for path in server_files():
         for module in imports(path):
             top = module.split(".")[0]
-            if top in ONLY_IN and not ONLY_IN[top] & {part(path), path.relative_to(SERVER).as_posix()}:
+            if top in ONLY_IN and not ONLY_IN[top] & {part(path), within_tier(path).as_posix()}:
                 faults.append(f"{path.relative_to(SERVER)} imports {top}")
     assert faults == []
 
@@ -243,7 +280,8 @@ OTHER_TESTS = {"browser", "gallery", "page", "project"}
 
 def test_tests_mirror_the_packages() -> None:
     """Every package of the server has a folder of tests, and every test file is in an agreed folder."""
-    packages = {path.parent.name for path in SERVER.glob("*/__init__.py")}
+    packages = {path.parent.relative_to(SERVER).as_posix() for path in SERVER.glob("*/*/__init__.py")}
+    packages.remove("observers/schema")  # It has only types, which `tests/page/test_wire_types.py` checks.
     files = [path for path in sources(".py") if path.name.startswith("test_")]
     assert {path.parent for path in files} == {TESTS / name for name in packages | OTHER_TESTS}
 
@@ -386,7 +424,7 @@ def test_text_is_never_markup() -> None:
     assert faults == []
 
 
-EXPLAINERS = ("account", "captions", "guarantees", "mechanisms", "narration", "playground", "why")
+EXPLAINERS = ("analysis", "captions", "guarantees", "mechanisms", "narration", "playground", "why")
 EDITS = {
     "startswith",
     "endswith",
@@ -419,7 +457,7 @@ def word_edits(nodes: list[ast.AST]) -> Iterator[int]:
 def test_no_code_reads_the_words_of_our_sentences() -> None:
     """Choose a clause by its role, or pass the word that differs. Histories are other people's text."""
     paths = [path for path in server_files() if part(path) in EXPLAINERS and "histories" not in path.parts]
-    paths.append(SERVER / "language/imperatives.py")
+    paths.append(SERVER / "observers/language/imperatives.py")
     faults = [f"{path.name}:{line}" for path in paths for line in word_edits(syntax(path))]
     faults += [path.name for path in SCRIPTS.rglob("*.js") if SCRIPT_EDIT.search(path.read_text("utf-8"))]
     assert faults == []

@@ -30,7 +30,9 @@ CheckedRun = tuple[LabStage, str | int]
 
 def right_mutants(solution: str) -> list[str]:
     """Return the names of the mutants that have a reason to survive."""
-    groups = tomllib.loads((Path(__file__).parents[1] / "lab/survivors.toml").read_text("utf-8"))["right"]
+    groups = tomllib.loads((Path(__file__).parents[1] / "teaching/lab/survivors.toml").read_text("utf-8"))[
+        "right"
+    ]
     return [name for each in groups if solution in each["of"] and each["because"] for name in each["mutants"]]
 
 

@@ -150,7 +150,8 @@ class Replica(Node):
 
 RIGHT = {"ours": STAGES[-1].solution, "fetching": FETCHING, "one by one": ONE_BY_ONE}
 CASES = {
-    path.stem: path.read_text("utf-8") for path in sorted(Path(__file__).parents[1].glob("lab/cases/*.txt"))
+    path.stem: path.read_text("utf-8")
+    for path in sorted(Path(__file__).parents[1].glob("teaching/lab/cases/*.txt"))
 }
 """Whole files in a learner's style, right and wrong."""
 

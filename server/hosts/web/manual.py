@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 import flask
 from werkzeug.exceptions import NotFound
 
@@ -33,8 +35,11 @@ def add_routes(app: flask.Flask, visitors: Visitors) -> None:
     def manual_source(name: str) -> flask.Response:
         from server.hosts.web import manual_pages
 
-        file = manual_pages.sources().get(name)
-        if file is None:
+        sources = manual_pages.sources()
+        if (file := sources.get(name)) is None:
+            for moved in sources:  # A saved link may name the file without its tier.
+                if re.sub(r"^server/\w+/", "server/", moved) == name:
+                    flask.abort(flask.redirect(flask.url_for("manual_source", name=moved), 301))
             raise NotFound("The manual doesn't link to that file.")
         return page(visitors, "manual_source.html", file=file, text=manual_pages.source_text(file))
 

@@ -40,17 +40,16 @@ LIBRARIES = {
 FOR_EXPORTS = ("jinja2", "markupsafe")
 SOURCE_LIBRARIES = [name for name, package in LIBRARIES.items() if package not in FOR_EXPORTS]
 NOT_PACKED = (
-    "web",
-    "homework",
-    "scripting.py",
-    "real",
     "__main__.py",
-    "static",
-    "templates",
-    "tests",
-    "files/svg.py",
+    "hosts/real_servers",
+    "hosts/scripting.py",
+    "hosts/web",
+    "simulator/files/svg.py",
+    "teaching/homework",
 )
 """The parts of our package that the engine never imports."""
+INSTALLED_FOLDERS = ("static", "templates", "tests")
+"""Folders beside the package in a checkout, but inside it once it's installed."""
 IMPORT = re.compile(rb"^ *(?:from|import) ([\w.]+)", re.MULTILINE)
 _COMPILE_SECONDS_MAX = 900
 _SCRIPT = """
@@ -144,7 +143,7 @@ def _own_files() -> Iterator[tuple[str, bytes]]:
     for path in sorted(package.rglob("*")):
         name = path.relative_to(package).as_posix()
         if path.suffix in (".py", ".toml") and not f"{name}/".startswith(
-            tuple(f"{each}/" for each in NOT_PACKED)
+            tuple(f"{each}/" for each in (*NOT_PACKED, *INSTALLED_FOLDERS))
         ):
             yield f"server/{name}", path.read_bytes()
 

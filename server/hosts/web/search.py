@@ -35,7 +35,7 @@ class SearchData:
 
     def current(self) -> Work[bytes]:
         """Return the index, from memory or the cache folder if none of its sources has changed."""
-        self._program = self._program or _digest([Path(__file__).parents[1]], "**/*.py", "**/*.toml")
+        self._program = self._program or _digest([Path(server.__file__).parent], "**/*.py", "**/*.toml")
         yield
         sources = _digest([paths.folder("docs"), *self._service.library.folders], *LESSON_FILES)
         templates = _digest([paths.folder("templates")], "*.html")

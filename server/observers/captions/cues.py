@@ -6,7 +6,7 @@ from collections.abc import Iterable, Sequence
 from typing import Any
 
 Cue = dict[str, Any]
-"""One caption, as `MomentState` in `schema.py` describes it."""
+"""One caption, as `MomentState` in `schema/run.py` describes it."""
 
 PACE_MAX = 20.0
 """How fast quiet time may pass."""

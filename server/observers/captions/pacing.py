@@ -18,7 +18,7 @@ from server.simulator.cluster.events import Event
 from server.simulator.cluster.protocols.votes.read_index import ReadIndexReply, ReadIndexRequest
 
 Pace = dict[str, Any]
-"""A stretch of time with one speed, and those that follow it: see `PaceState` in `schema.py`."""
+"""A stretch of time with one speed, and those that follow it: see `PaceState` in `schema/run.py`."""
 
 FLIGHT_SHOWN_US = 600_000
 """How long a message with news is on the screen, roughly."""

@@ -45,7 +45,7 @@ class Summarizer:
         self._account = account
         self.news = News(self._account)
         self.summary: dict[str, Any] | None = None
-        """As `SummaryState` in `schema.py` describes it. It's the same object until it changes."""
+        """As `SummaryState` in `schema/run.py` describes it. It's the same object until it changes."""
         self.changed_us = 0
         self._told = Status("")
         """The narration of the event that's the news."""

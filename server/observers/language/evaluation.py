@@ -1,6 +1,6 @@
 """Evaluation of expressions: the closures they're made of, and the memory of `ever`, `always` and `held`.
 
-The parser (`server.observers.language.expressions`) resolves names and kinds; the code here runs after every event.
+The parser (`expressions.py`) resolves names and kinds; the code here runs after every event.
 A value that doesn't exist yet is `None`. It equals only `none`, it's neither less nor greater than anything,
 and arithmetic with it gives `None`. So waiting for something that hasn't started is no error.
 """

@@ -1,1 +1,1 @@
-"""The visible state of a run, folded from its events. `server/observers/schema.py` has its types."""
+"""The visible state of a run, folded from its events. `schema/` has its types."""

@@ -1,4 +1,4 @@
-"""Looks things up in the visible state, whose types are in `schema.py`."""
+"""Looks things up in the visible state, whose types are in `schema/`."""
 
 from __future__ import annotations
 

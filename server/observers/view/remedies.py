@@ -1,7 +1,8 @@
 """The buttons that undo a fault under traffic.
 
 A node is only brought back if it would copy the present leader, or lead again with its whole log. A replaced
-PostgreSQL primary, for example, would start as a second one. `tests/observers/view/test_offers.py` follows each offer.
+PostgreSQL primary, for example, would start as a second one.
+`tests/observers/view/test_offers.py` follows each offer.
 """
 
 from __future__ import annotations

@@ -15,7 +15,7 @@ SPEED_MAX = 20.0
 Patches = Annotated[list[Any], "Patch[]"]
 """Changes of the visible state. (The text is what the page's types call it.)"""
 State = Annotated[Mapping[str, Any], "ClusterState"]
-"""The visible state, as `schema.py` describes it."""
+"""The visible state, as `observers/schema/` describes it."""
 Lesson = Annotated[dict[str, Any], "LessonState"]
 """A learner's progress, as `lessons/schema.py` describes it."""
 CaseReport = Annotated[Mapping[str, Any], "CaseReport"]

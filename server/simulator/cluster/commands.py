@@ -1,6 +1,6 @@
 """Commands that a person can give a running cluster: one record for each.
 
-These are values, not text: `server.observers.language` turns a line into one of them and back. A selector names nodes
+These are values, not text: `language/` turns a line into one of them and back. A selector names nodes
 by letter (`B`) or by role (`leader`, `followers`, `freshest`, `stalest`) and is resolved when the command is
 carried out. A link end is a node's letter or a client's number. Either may also be a region: `region West`.
 """

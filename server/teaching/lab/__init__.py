@@ -13,7 +13,3 @@
 A learner's code never runs on the server, which may import only `stages` and `peers`. The learner's family
 isn't in the table that settings choose from, so no link, file or command can name it.
 """
-
-from server.teaching.lab.node import Entry, Node, Request
-
-__all__ = ["Entry", "Node", "Request"]

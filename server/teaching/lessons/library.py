@@ -164,7 +164,7 @@ class Library:
 
     @cached_property
     def lecture_files(self) -> dict[str, Path]:
-        """The running orders by id. `server.teaching.lectures` reads them, because they depend on everything else."""
+        """The running orders by id. `lectures/` reads them, because they depend on everything else."""
         return self._all(LECTURES)
 
     @cached_property

@@ -1,7 +1,7 @@
 """Reads lesson files, and the tables of misconceptions and terms.
 
 Blocks check their references to each other. References to scenes, misconceptions and other lessons are
-checked in `server.teaching.lessons.library` and `server.teaching.lessons.check.rules`. Refuse only what can't be played: a rule
+checked in `library.py` and `check/rules.py`. Refuse only what can't be played: a rule
 about how to write belongs in `server.teaching.lessons.check.advice`.
 """
 

@@ -561,6 +561,608 @@ interface SearchEntry {
   language?: string;
 }
 
+/** The visible state at one moment. */
+interface ClusterState {
+  run: RunFacts;
+  real?: RealState;
+  /** In the twin of a real run, once there has been one. */
+  differences?: DifferenceState[];
+  settings: Record<string, string | number | boolean>;
+  nodes: Record<string, NodeState>;
+  leader_key?: LeaderKeyState;
+  sentinels?: Record<string, SentinelState>;
+  /** The newest entry whose write had a function. */
+  computed?: ComputedState;
+  /** Only in a run that starts from given logs. */
+  given?: GivenLogsState;
+  quorums?: QuorumGroups;
+  search_index?: SearchIndexState;
+  /** True during a rolling restart. */
+  rolling?: boolean;
+  /** By address. */
+  actors: Record<string, ActorState>;
+  /** The addresses of `actors`. */
+  others: string[];
+  /** By shard. */
+  majorities: MajorityState[];
+  /** By shard; empty if there's no controller. */
+  assignments: AssignmentState[];
+  /** The name of the next new node; `None` when all names are taken. No name is ever used twice. */
+  next_node: string | null;
+  /** By shard: the node that leads it. Another node with the role `leader` was replaced and hasn't noticed. */
+  leaders: (string | null)[];
+  /** By shard: the newest term that has had a leader, or 0. */
+  led_terms: number[];
+  /** The shards in use. Empty as long as the run has had only one. */
+  shards: ShardState[];
+  resharding: ReshardingState | null;
+  /** By direction, `A>B`; only those that differ from the settings. */
+  links: Record<string, LinkState>;
+  /** The groups of a partitioned network. */
+  groups: string[][] | null;
+  /** In the order in which they were named. Only in a run that has any. */
+  regions?: RegionState[];
+  clients: Record<string, ClientState>;
+  operations: Record<string, Operation>;
+  /** How many requests have been refused or got no answer, once one has. It covers the whole run. */
+  failed_count?: number;
+  /** The same for stale reads. */
+  stale_count?: number;
+  messages: Record<string, MessageState>;
+  /** `None` until there has been heavy traffic. */
+  traffic: TrafficState | null;
+  /** From the first request on. */
+  costs?: CostsState;
+  verdicts: Record<string, Verdict>;
+  /** The last command. */
+  command: string | null;
+  result?: ResultState | null;
+  /** Only in a playground. */
+  wait?: WaitNotice | null;
+  /** Only in a playground: the first write that doesn't belong to its set-up or to a scenario's story. */
+  first_own_write?: number;
+  recipe?: RecipeState | null;
+  whiteboard?: WhiteboardState;
+  /** Only in a lesson: the result that a later step shows beside the cluster. */
+  earlier?: ClusterState;
+  /** Only in a sentence that continues another. */
+  past?: PastResults;
+  /** Only in a lesson that has a gauge. */
+  gauges?: GaugesState;
+  /** Only in a run in real time, where it sets the speed of playback instead of `moment`. */
+  pace?: PaceState;
+  /** Only for a sentence of an interview answer, where it sets the speed instead of `pace` and `moment`. */
+  timing?: PaceState;
+  /** The newest key moment. It may already be over. */
+  moment: MomentState | null;
+  /** The narrator's sentence between key moments, from the first leader on. */
+  summary?: SummaryState;
+}
+
+/** The outcomes that clients got in a tenth of a second. A count of 0 is left out. */
+interface CostBin {
+  /** When the first one came. */
+  at_us: number;
+  ok?: number;
+  /** The longest that one of these writes waited for its OK. */
+  wait_us?: number;
+  /** How many of them were lost later. */
+  lost?: number;
+  /** Writes that were sent then, and were refused or timed out. */
+  failed?: number;
+  stale?: number;
+}
+
+/** The start of a long run, in at most 300 wider bins. Losses have bins of their own. */
+interface MergedBins {
+  width_us: number;
+  bins: Record<string, CostBin>;
+}
+
+/** A stretch of over 2 s in which clients wanted an OK, and got none. It may still be growing. */
+interface CostStop {
+  from_us: number;
+  until_us: number;
+}
+
+/** A stretch in which a node or the network had a fault. */
+interface CostFault {
+  from_us: number;
+  until_us: number | null;
+  kind: "down" | "network" | "slow";
+  label: string;
+}
+
+/** The counts for the requests that were sent from some moment on. */
+interface CostFigures {
+  from_us: number;
+  mode: string;
+  ok: number;
+  /** The median wait of the writes that got an OK, to within 1%. */
+  wait_us: number | null;
+  /** The median of all writes that were sent while there was no fault; `None` if most got no OK. */
+  healthy_wait_us?: number | null;
+  /** The same for the fault in which writes waited longest. Each is left out if it has no writes. */
+  fault_wait_us?: number | null;
+  /** How many writes of that fault got an OK, if most got none. */
+  fault_ok?: number;
+  mean_wait_us?: number;
+  /** These two are of the healthy writes that got an OK or, without `healthy_wait_us`, of all that did. */
+  p95_wait_us?: number;
+  /** The OKs that a leader gave while it had fallen back to fewer copies. */
+  fallback_ok?: number;
+  /** How many of those it gave while no other node had the write. */
+  uncopied?: number;
+  failed: number;
+  /** Writes that ask for no OK. */
+  unasked: number;
+  lost: number;
+  stopped_us: number;
+  reads: number;
+  stale: number;
+  failovers: number;
+}
+
+/** A stretch in which a leader settled for fewer copies, because some timed out or were out of sync. */
+interface CostFallback {
+  from_us: number;
+  until_us: number | null;
+  label: string;
+}
+
+/** A stretch of a long run that its rows leave out. Everything after it comes that much earlier. */
+interface CostCut {
+  at_us: number;
+  length_us: number;
+}
+
+/** The outcomes of all requests, along time. */
+interface CostsState {
+  /** Up to 1,200 of the newest that aren't empty, by their tenth of a second. */
+  bins: Record<string, CostBin>;
+  merged?: MergedBins;
+  stops: CostStop[];
+  /** The traffic's present wait for an OK. Once the time is past `until_us`, it's a stop that goes on. */
+  unanswered?: CostStop | null;
+  /** From the first stop on: by how much a run's stops must outlast another's to count as longer. */
+  longer_stop_us?: number;
+  faults: CostFault[];
+  /** One for each of the last changes of the replication mode, by `from_us`. */
+  periods: Record<string, CostFigures>;
+  total: CostFigures;
+  fallbacks?: CostFallback[];
+  /** True if the cluster has several replication modes to compare. */
+  has_modes?: boolean;
+  cuts?: CostCut[];
+}
+
+/** A leader's lease, from its last renewal to its end. */
+interface LeaseState {
+  from_us: number;
+  until_us: number;
+}
+
+/** A shard's point on the ring of consistent hashing. */
+interface RingPointState {
+  /** From 0 to 1, clockwise. */
+  position: number;
+  shard: number;
+}
+
+/** A key on that ring, with the shard that logged it last. */
+interface RingKeyState {
+  position: number;
+  shard: number;
+  has_moved: boolean;
+}
+
+/** The load at one moment. Rates are requests a second. */
+interface LoadPointState {
+  at_us: number;
+  offered: number;
+  /** Averaged over the last 2.5 s. */
+  served: number;
+  /** The most requests that wait at any node. */
+  queued: number;
+}
+
+/** The requests that were answered since the load last changed, from which `throughput` is worked out. */
+interface AnsweredState {
+  since_us: number;
+  reads: number;
+  writes: number;
+}
+
+/** The measurements that only lessons draw. */
+interface GaugesState {
+  leases: Record<string, LeaseState>;
+  /** The first outage so far: when the leader failed, that was noticed, the next one started and said OK. */
+  outage_us: number[];
+  ring_points: RingPointState[];
+  ring_keys: Record<string, RingKeyState>;
+  /** Two points a second under heavy traffic, oldest first. */
+  load: LoadPointState[];
+  /** Only in a run that draws its load. */
+  answered?: AnsweredState;
+}
+
+/** A path that was taken. Each end is a node, or `clients`. */
+interface WhiteboardArrow {
+  kind: "writes" | "copies" | "reads" | "votes" | "silence" | "lost";
+  source: string;
+  target: string;
+}
+
+/** A node at the end of the stretch that's drawn. */
+interface WhiteboardNode {
+  state: "up" | "dead" | "paused";
+  is_fenced: boolean;
+  is_leader: boolean;
+  shards: number[];
+  /** The same for nodes on one side of a partition. */
+  side: number;
+}
+
+/** The picture to redraw, in a lesson or an interview answer that has one. */
+interface WhiteboardState {
+  nodes: Record<string, WhiteboardNode>;
+  arrows: WhiteboardArrow[];
+}
+
+/** An actor's current view or activity, in a few words. */
+interface ActorStatus {
+  says: string;
+  /** True if the cluster is waiting for it to act. */
+  is_needed: boolean;
+  /** For a box that `says` doesn't fit. */
+  brief?: string;
+  /** The nodes of which `says` is true. */
+  marked?: string[];
+  /** The nodes or clients that it talks to, unless that's every node. */
+  ends?: string[];
+  /** Its status in each shard, if it has one for each. The fields above are the first's. */
+  by_shard?: ActorStatus[];
+}
+
+/** A command that only some actors take. */
+interface ActorMenuItem {
+  label: string;
+  commands: string[];
+  about: string;
+}
+
+/** An actor that is neither a node nor a client. `ActorProfile` explains all but the last two fields. */
+interface ActorState {
+  name: string;
+  title: string;
+  group: string;
+  is_mortal: boolean;
+  chooses_leaders: boolean;
+  has_card: boolean;
+  menu: ActorMenuItem[];
+  kill_about: string;
+  state: "up" | "dead";
+  status: ActorStatus;
+}
+
+/** The number of a shard's voters, and how many of them are a majority. */
+interface MajorityState {
+  voters: number;
+  needed: number;
+}
+
+/** One Sentinel. */
+interface SentinelState {
+  state: "up" | "dead";
+  master: string;
+  opinion: "ok" | "silent" | "sdown" | "odown";
+  /** Its last step in a failover that it's running. */
+  failover: "asks" | "elected" | "forced" | "selects" | null;
+}
+
+/** The countdown to the reset of a leader's machine, which its agent keeps starting again. */
+interface WatchdogState {
+  until_us: number;
+  has_fired: boolean;
+}
+
+/** One machine. */
+interface NodeState {
+  state: "up" | "dead" | "paused";
+  /** Set during and after a clean shutdown, and after the loss of its disk, until it starts again. */
+  condition?: "stopping" | "stopped" | "wiped";
+  /** Set while it counts down, and from a reset until the machine starts again. */
+  watchdog?: WatchdogState;
+  /** True if nobody accepts its messages. */
+  fenced: boolean;
+  /** Only the settings that differ from the cluster's. */
+  settings: Record<string, string | number | boolean>;
+  /** Messages that have arrived and wait because the machine is busy. */
+  queue: number;
+  /** How much of the last 2.5 s it was at work; 0 if its capacity has no limit. */
+  busy_percent: number;
+  /** The part of `busy_percent` that went into writes. The rest went into reads. */
+  write_percent: number;
+  /** Clients' requests in its queue when it was last measured. */
+  requests_waiting: number;
+  /** True if it's so busy that requests will soon have to wait long. */
+  strained: boolean;
+  /** Requests it has refused because too many were waiting. */
+  refused: number;
+  /** By shard; `None` for a shard that isn't placed on this machine. */
+  replicas: (Replica | null)[];
+}
+
+/** One direction between two addresses. */
+interface LinkState {
+  cut: boolean;
+  latency_us: number | null;
+  loss_percent: number;
+}
+
+/** The one-way latency to another region. */
+interface DistanceState {
+  region: string;
+  latency_us: number;
+}
+
+/** A named place. */
+interface RegionState {
+  name: string;
+  /** The addresses of its nodes, clients and other actors. */
+  members: string[];
+  /** Only those that were set. To other regions, the settings apply. */
+  latencies: DistanceState[];
+  /** `dark` if it has nodes and all are dead; `paused` if none runs and some are paused. */
+  state: "up" | "dark" | "paused";
+  /** True if all its links to the other nodes are cut, unless it's a partition's last side. */
+  is_cut_off: boolean;
+}
+
+/** Microseconds between two background operations; `None` while there are none. */
+interface Load {
+  write: number | null;
+  read: number | null;
+}
+
+/** One client. */
+interface ClientState {
+  /** By shard: the node it believes to be the leader. */
+  knows: (string | null)[];
+  /** By shard: how long it took to find the newest leader; `None` until it has. */
+  noticed_us: (number | null)[];
+  /** By shard: when its last lookup of the leader's name expires. */
+  cached_until_us: (number | null)[];
+  load: Load;
+  /** The kinds of its traffic that are too fast to draw request by request. */
+  flows?: ("write" | "read")[];
+  /** By kind: the command that last gave it steady background traffic. */
+  load_commands: Record<string, string>;
+  /** Its newest operation. */
+  last: number | null;
+}
+
+/** The followers that a write still waits for. */
+interface AwaitedFollowers {
+  /** How many of them; greater than the number of `nodes` if the OK can never come. */
+  more: number;
+  /** The followers that may confirm it and haven't. */
+  nodes: string[];
+  /** Why some of `nodes` can't: `dead`, `paused`, `fenced`, `cut off` or `not replicating`. */
+  troubles: Record<string, string>;
+}
+
+/** A client's write or read, and its outcome. */
+interface Operation {
+  id: number;
+  shard: number;
+  client: string;
+  kind: "write" | "read" | "cas" | "delete";
+  key: string;
+  value: string | null;
+  expected: string | null;
+  target: string;
+  attempts: number;
+  called_us: number;
+  returned_us: number | null;
+  outcome: "pending" | "ok" | "failed" | "unknown";
+  result: string | null;
+  version: number;
+  /** The node that answered. */
+  node: string | null;
+  index: number | null;
+  term: number | null;
+  /** When the OK was sent. It may never have reached the client. */
+  acknowledged_us: number | null;
+  lost: boolean;
+  lost_because: string | null;
+  stale: boolean | null;
+  staleness: string | null;
+  /** Its own acknowledge policy; `null` for the cluster's. */
+  replication: string | null;
+  /** True if it's background traffic and not the result of a single command. */
+  background: boolean;
+  /** The followers that keep its OK waiting; only set for the newest few pending writes. */
+  waits_for: AwaitedFollowers | null;
+  /** How its key chose one of several shards. Background traffic and reads from a killed node have none. */
+  routing?: KeyRouting;
+  /** The replication mode under which it got its OK, if the mode has been changed since. */
+  ok_under?: string;
+  /** The last node that sent its client on to the leader, unless it's background traffic. */
+  redirected_by?: string;
+  /** For the newest write, once the node that said OK has died: the new leader, which has it. */
+  survived_on?: string;
+  /** True if `value` names a function, such as `uuid()`. */
+  is_call?: boolean;
+  /** For such a write, once it's in a log: its entry's label. */
+  logged?: string;
+}
+
+/** A message in flight, or just dropped. */
+interface MessageState {
+  id: number;
+  shard: number;
+  /** The lane of the leader or candidate that sent it, or that it answers, when it was sent. */
+  lane: number | null;
+  kind: "append" | "heartbeat" | "reply" | "vote-request" | "vote" | "hand-over" | "read-index" | "keys" | "fetch" | "records" | "alter" | "metadata" | "connect" | "close" | "lease" | "position" | "changes" | "error" | "write" | "read" | "cas" | "delete" | "cancel" | "ok" | "refused";
+  source: string;
+  target: string;
+  sent_us: number;
+  arrives_us: number;
+  label: string;
+  term: number | null;
+  /** How many entries it brings that its target neither has nor is about to get. For an answer: how many it's the first to confirm. */
+  count: number;
+  operation: number | null;
+  /** If it carries several entries: the first one's label. */
+  first?: string;
+  /** How many entries follow that one. */
+  more?: number;
+  /** If it carries entries to a node: the last one's index. */
+  last_index?: number;
+  /** If it's the first to confirm some entries to a leader: the last one's index. */
+  confirms_index?: number;
+  /** The writes that it carries, or is the first to confirm. A follower confirms its whole log to a new leader, so writes of earlier terms don't count as confirmed. */
+  operations?: number[];
+  /** If it refuses a client's request: the outcome, as `ClientReply` names it. */
+  refusal?: string;
+  /** True for the request and the answers of a pre-vote. */
+  is_trial?: boolean;
+  /** If it carries a snapshot: the last entry in it. */
+  snapshot_index?: number;
+  /** The value that an OK to a read brings. */
+  value?: string;
+  /** The index of the entry that set that value. */
+  version?: number;
+  /** For a read with a session token: the index of the entry that it waits for. */
+  token?: number;
+  /** For a message that only one protocol knows: true if an idle cluster sends it, too. */
+  routine?: boolean;
+  success: boolean | null;
+  /** True if its link was already cut. It's then lost after half of its time. */
+  is_sent_into_cut?: boolean;
+  dropped_us: number | null;
+  reason: "loss" | "cut" | "dead" | "fenced" | "asked" | "dark" | null;
+}
+
+/** The controller's record of one shard. */
+interface AssignmentState {
+  leader: string | null;
+  term: number;
+  /** In the order in which elections try them. */
+  replicas: string[];
+  in_sync: string[];
+  /** Replicas that are out of sync but have every committed entry. */
+  eligible: string[];
+}
+
+/** A broken promise or a near miss, as the playground's card shows it. */
+interface ResultState {
+  /** The event at which it happened. */
+  id: number;
+  kind: string;
+  title: string;
+  says: string;
+  is_broken: boolean;
+  /** When its story begins. */
+  from_us: number;
+  at_us: number;
+  lesson: string;
+  /** After a near miss: the recipe that doesn't miss. */
+  recipe: string | null;
+  /** The operations that it speaks of. */
+  operations: number[];
+  /** The kind of command whose timing decided it, if a visitor can drag that. */
+  handle: "crash" | "split" | "read" | null;
+}
+
+/** The present step of an item under *Try this*. */
+interface RecipeState {
+  id: string;
+  title: string;
+  /** Counted from 1. */
+  step: number;
+  steps: number;
+  says: string;
+  /** The verb whose button is to be pressed now. */
+  press: string | null;
+  /** The verb, client and node of the next press. */
+  aim: Record<string, string> | null;
+  /** True if time stops until the press. */
+  holds: boolean;
+  /** True if the cluster is no longer set up for this step. */
+  is_missed: boolean;
+}
+
+/** One node's answer to a candidate. */
+interface VoteState {
+  is_granted: boolean;
+  /** A few words, with the candidate's side first: `last term 3 < 6`. */
+  why: string;
+}
+
+/** The facts that stand beside whole logs. */
+interface GivenLogsState {
+  /** The node that last asked for votes. */
+  candidate: string | null;
+  /** True if that was a pre-vote. */
+  is_trial: boolean;
+  /** The answers to it so far, by voter. */
+  votes: Record<string, VoteState>;
+  /** The newest leader's next index for each follower. */
+  next: Record<string, number>;
+  /** How many of its given entries each node has never discarded. */
+  kept: Record<string, number>;
+}
+
+/** The news that writes are slow or hang, or that their OKs mean less than they did. */
+interface WaitNotice {
+  /** A few words for the bar and the card, such as `Writes are slow`. */
+  title: string;
+  says: string;
+  /** The card's sentence: the rule behind it, or its consequence. May be empty. */
+  detail: string;
+  /** The write that *Why?* explains. */
+  operation: number | null;
+  /** True if writes get no OK. */
+  is_stopped: boolean;
+}
+
+/** The results of a run's earlier sentences, which the picture no longer marks. */
+interface PastResults {
+  reads: number[];
+  losses: number[];
+  /** As in the traffic's `lost`. */
+  lost_by_node: Record<string, number>;
+}
+
+/** A real server's view of the cluster. */
+interface BeliefState {
+  says: string;
+  /** The facts that it hasn't noticed; empty if it's right. */
+  truth: string;
+}
+
+/** The real servers behind a run, and how much their watcher can see. */
+interface RealState {
+  server: string;
+  /** True until the servers stop; false in a recording. */
+  is_live: boolean;
+  seen: string[];
+  inferred: string[];
+  unseen: string[];
+  beliefs: Record<string, BeliefState>;
+}
+
+/** One question that real servers and their simulated twin answer differently. */
+interface DifferenceState {
+  about: string;
+  real: string;
+  simulated: string;
+  actor: string | null;
+  expectation: string | null;
+}
+
 /** The inside of an entry whose write had a function. */
 interface ComputedState {
   operation: number;
@@ -802,57 +1404,6 @@ interface InfoState {
   sync_partial_ok: number;
 }
 
-/** An actor's current view or activity, in a few words. */
-interface ActorStatus {
-  says: string;
-  /** True if the cluster is waiting for it to act. */
-  is_needed: boolean;
-  /** For a box that `says` doesn't fit. */
-  brief?: string;
-  /** The nodes of which `says` is true. */
-  marked?: string[];
-  /** The nodes or clients that it talks to, unless that's every node. */
-  ends?: string[];
-  /** Its status in each shard, if it has one for each. The fields above are the first's. */
-  by_shard?: ActorStatus[];
-}
-
-/** A command that only some actors take. */
-interface ActorMenuItem {
-  label: string;
-  commands: string[];
-  about: string;
-}
-
-/** An actor that is neither a node nor a client. `ActorProfile` explains all but the last two fields. */
-interface ActorState {
-  name: string;
-  title: string;
-  group: string;
-  is_mortal: boolean;
-  chooses_leaders: boolean;
-  has_card: boolean;
-  menu: ActorMenuItem[];
-  kill_about: string;
-  state: "up" | "dead";
-  status: ActorStatus;
-}
-
-/** The number of a shard's voters, and how many of them are a majority. */
-interface MajorityState {
-  voters: number;
-  needed: number;
-}
-
-/** One Sentinel. */
-interface SentinelState {
-  state: "up" | "dead";
-  master: string;
-  opinion: "ok" | "silent" | "sdown" | "odown";
-  /** Its last step in a failover that it's running. */
-  failover: "asks" | "elected" | "forced" | "selects" | null;
-}
-
 /** The followers of which some must have a write before its leader answers OK. */
 interface ConditionState {
   /** How many of them. */
@@ -860,189 +1411,144 @@ interface ConditionState {
   nodes: string[];
 }
 
-/** The countdown to the reset of a leader's machine, which its agent keeps starting again. */
-interface WatchdogState {
-  until_us: number;
-  has_fired: boolean;
-}
-
-/** One machine. */
-interface NodeState {
-  state: "up" | "dead" | "paused";
-  /** Set during and after a clean shutdown, and after the loss of its disk, until it starts again. */
-  condition?: "stopping" | "stopped" | "wiped";
-  /** Set while it counts down, and from a reset until the machine starts again. */
-  watchdog?: WatchdogState;
-  /** True if nobody accepts its messages. */
-  fenced: boolean;
-  /** Only the settings that differ from the cluster's. */
-  settings: Record<string, string | number | boolean>;
-  /** Messages that have arrived and wait because the machine is busy. */
-  queue: number;
-  /** How much of the last 2.5 s it was at work; 0 if its capacity has no limit. */
-  busy_percent: number;
-  /** The part of `busy_percent` that went into writes. The rest went into reads. */
-  write_percent: number;
-  /** Clients' requests in its queue when it was last measured. */
-  requests_waiting: number;
-  /** True if it's so busy that requests will soon have to wait long. */
-  strained: boolean;
-  /** Requests it has refused because too many were waiting. */
-  refused: number;
-  /** By shard; `None` for a shard that isn't placed on this machine. */
-  replicas: (Replica | null)[];
-}
-
-/** One direction between two addresses. */
-interface LinkState {
-  cut: boolean;
-  latency_us: number | null;
-  loss_percent: number;
-}
-
-/** The one-way latency to another region. */
-interface DistanceState {
-  region: string;
-  latency_us: number;
-}
-
-/** A named place. */
-interface RegionState {
-  name: string;
-  /** The addresses of its nodes, clients and other actors. */
-  members: string[];
-  /** Only those that were set. To other regions, the settings apply. */
-  latencies: DistanceState[];
-  /** `dark` if it has nodes and all are dead; `paused` if none runs and some are paused. */
-  state: "up" | "dark" | "paused";
-  /** True if all its links to the other nodes are cut, unless it's a partition's last side. */
-  is_cut_off: boolean;
-}
-
-/** Microseconds between two background operations; `None` while there are none. */
-interface Load {
-  write: number | null;
-  read: number | null;
-}
-
-/** One client. */
-interface ClientState {
-  /** By shard: the node it believes to be the leader. */
-  knows: (string | null)[];
-  /** By shard: how long it took to find the newest leader; `None` until it has. */
-  noticed_us: (number | null)[];
-  /** By shard: when its last lookup of the leader's name expires. */
-  cached_until_us: (number | null)[];
-  load: Load;
-  /** The kinds of its traffic that are too fast to draw request by request. */
-  flows?: ("write" | "read")[];
-  /** By kind: the command that last gave it steady background traffic. */
-  load_commands: Record<string, string>;
-  /** Its newest operation. */
-  last: number | null;
-}
-
-/** The followers that a write still waits for. */
-interface AwaitedFollowers {
-  /** How many of them; greater than the number of `nodes` if the OK can never come. */
-  more: number;
-  /** The followers that may confirm it and haven't. */
-  nodes: string[];
-  /** Why some of `nodes` can't: `dead`, `paused`, `fenced`, `cut off` or `not replicating`. */
-  troubles: Record<string, string>;
-}
-
-/** A client's write or read, and its outcome. */
-interface Operation {
-  id: number;
-  shard: number;
-  client: string;
-  kind: "write" | "read" | "cas" | "delete";
-  key: string;
-  value: string | null;
-  expected: string | null;
-  target: string;
-  attempts: number;
-  called_us: number;
-  returned_us: number | null;
-  outcome: "pending" | "ok" | "failed" | "unknown";
-  result: string | null;
-  version: number;
-  /** The node that answered. */
-  node: string | null;
-  index: number | null;
-  term: number | null;
-  /** When the OK was sent. It may never have reached the client. */
-  acknowledged_us: number | null;
-  lost: boolean;
-  lost_because: string | null;
-  stale: boolean | null;
-  staleness: string | null;
-  /** Its own acknowledge policy; `null` for the cluster's. */
-  replication: string | null;
-  /** True if it's background traffic and not the result of a single command. */
-  background: boolean;
-  /** The followers that keep its OK waiting; only set for the newest few pending writes. */
-  waits_for: AwaitedFollowers | null;
-  /** How its key chose one of several shards. Background traffic and reads from a killed node have none. */
-  routing?: KeyRouting;
-  /** The replication mode under which it got its OK, if the mode has been changed since. */
-  ok_under?: string;
-  /** The last node that sent its client on to the leader, unless it's background traffic. */
-  redirected_by?: string;
-  /** For the newest write, once the node that said OK has died: the new leader, which has it. */
-  survived_on?: string;
-  /** True if `value` names a function, such as `uuid()`. */
-  is_call?: boolean;
-  /** For such a write, once it's in a log: its entry's label. */
-  logged?: string;
-}
-
-/** A message in flight, or just dropped. */
-interface MessageState {
-  id: number;
-  shard: number;
-  /** The lane of the leader or candidate that sent it, or that it answers, when it was sent. */
-  lane: number | null;
-  kind: "append" | "heartbeat" | "reply" | "vote-request" | "vote" | "hand-over" | "read-index" | "keys" | "fetch" | "records" | "alter" | "metadata" | "connect" | "close" | "lease" | "position" | "changes" | "error" | "write" | "read" | "cas" | "delete" | "cancel" | "ok" | "refused";
-  source: string;
-  target: string;
-  sent_us: number;
-  arrives_us: number;
+/** The judges' verdict on one promise. */
+interface Verdict {
+  /** False if it was broken; `None` if nothing has happened yet that could break it. */
+  held: boolean | null;
+  title: string;
+  says: string;
+  /** If broken: a version of `says` short enough to fit next to the title. */
+  brief: string;
+  /** The promise in plain words, such as `Reads are fresh`. */
   label: string;
-  term: number | null;
-  /** How many entries it brings that its target neither has nor is about to get. For an answer: how many it's the first to confirm. */
-  count: number;
+  /** If broken, and always for `durable`: a few words that stand alone, such as `1 write lost`. */
+  headline: string;
+}
+
+/** The settings, in the terms of the system that the cluster imitates. */
+interface ConfigurationState {
+  /** By the parameter's real name. */
+  values: Record<string, string | null>;
+  /** The same as configuration files. */
+  text: string;
+}
+
+/** The identity of a run. */
+interface RunFacts {
+  system: string;
+  seed: number;
+  /** How the page draws and labels this family of replication. */
+  dialect: string;
+  /** The safety switches that are off. */
+  modified: string[];
+  /** The names of the clients that have one: `Ann`, `the shop`, or `you` for the only one in use. */
+  names?: Record<string, string>;
+  /** True in our own lessons, which draw a real system's machinery only where it's the subject. */
+  is_shipped?: boolean;
+  /** Under a preset: the system's name, as people write it. */
+  title?: string;
+  /** Under a preset: the system's words, by the textbook word that each replaces. */
+  words?: Record<string, string>;
+  /** Under a preset: its names for actions, views and columns, by the key that its dialect looks up. */
+  labels?: Record<string, string>;
+  /** Under a preset: false if the system doesn't number its leaders. */
+  has_terms?: boolean;
+  /** Under a preset: the commands that the system doesn't have. */
+  impossible?: string[];
+  /** Under a preset: for `all` nodes, and for each node that has settings of its own. */
+  configuration?: Record<string, ConfigurationState>;
+}
+
+/** A cue: the caption for one stretch of a key moment, and how fast time passes during it. */
+interface MomentState {
+  /** The event that it began with. */
+  sequence: number;
+  /** The shard that it's about; `None` if it's about a whole machine. */
+  shard: number | null;
+  text: string;
+  /** The same with the clients' names instead of their numbers, if that differs. */
+  named?: string;
+  tone: "info" | "good" | "bad" | "vote";
+  /** Nodes and clients: one for what happens there, two or more for the messages between them. */
+  place: string[];
+  /** The address of whoever acts in it, or of one of them; `None` if it's about nobody in particular. */
+  actor: string | null;
+  from_us: number;
+  /** It's over then, even if nothing else happens. */
+  until_us: number;
+  /** Virtual seconds per real second, at normal speed. */
+  rate: number;
+  /** The cue that follows, if it's already known. */
+  then: MomentState | null;
+}
+
+/** The last thing that a person or a script did, and what has come of it. */
+interface SummaryState {
+  /** The event that made it true. */
+  sequence: number;
+  /** The write that it's about. */
   operation: number | null;
-  /** If it carries several entries: the first one's label. */
-  first?: string;
-  /** How many entries follow that one. */
-  more?: number;
-  /** If it carries entries to a node: the last one's index. */
-  last_index?: number;
-  /** If it's the first to confirm some entries to a leader: the last one's index. */
-  confirms_index?: number;
-  /** The writes that it carries, or is the first to confirm. A follower confirms its whole log to a new leader, so writes of earlier terms don't count as confirmed. */
-  operations?: number[];
-  /** If it refuses a client's request: the outcome, as `ClientReply` names it. */
-  refusal?: string;
-  /** True for the request and the answers of a pre-vote. */
-  is_trial?: boolean;
-  /** If it carries a snapshot: the last entry in it. */
-  snapshot_index?: number;
-  /** The value that an OK to a read brings. */
-  value?: string;
-  /** The index of the entry that set that value. */
-  version?: number;
-  /** For a read with a session token: the index of the entry that it waits for. */
-  token?: number;
-  /** For a message that only one protocol knows: true if an idle cluster sends it, too. */
-  routine?: boolean;
-  success: boolean | null;
-  /** True if its link was already cut. It's then lost after half of its time. */
-  is_sent_into_cut?: boolean;
-  dropped_us: number | null;
-  reason: "loss" | "cut" | "dead" | "fenced" | "asked" | "dark" | null;
+  /** The newest of the lost writes that it speaks of, or else the operation whose progress it tells. */
+  operations: number[];
+  text: string;
+  /** The same with the clients' names instead of their numbers, if that differs. */
+  named?: string;
+  tone: "info" | "good" | "bad" | "vote";
+  /** True if the last command was neither an operation nor a fault, so news of heavy load matters more. */
+  is_aside: boolean;
+}
+
+/** A stretch of time that playback passes at one speed. */
+interface PaceState {
+  from_us: number;
+  until_us: number;
+  /** Virtual seconds per real second, at normal speed. */
+  rate: number;
+  then: PaceState | null;
+}
+
+/** The traffic and keys of one shard. Rates are operations a second, averaged over 2.5 s. */
+interface ShardState {
+  rate: number;
+  /** The key that's asked for most. */
+  top_key: string | null;
+  top_rate: number;
+  /** True if it gets clearly more than its share. */
+  is_hot: boolean;
+  /** How many keys have a value here. */
+  keys: number;
+  /** How many keys came from other shards in the latest resharding. */
+  arrived: number;
+  /** The start of its range, if keys are sharded by range. */
+  first_key: string | null;
+  /** A key that belongs here, for *Write*. A single shard has none. */
+  example_key?: string;
+}
+
+/** The rule that was in force when an operation began. */
+interface KeyRouting {
+  sharding: string;
+  shards: number;
+  /** Its key's place on the ring, from 0 to 1. */
+  position: number;
+}
+
+/** The keys that have gone from one shard to another. */
+interface KeyMoves {
+  source: number;
+  target: number;
+  count: number;
+}
+
+/** The latest change of the routing. */
+interface ReshardingState {
+  shards_before: number;
+  /** How many keys have arrived in another shard. */
+  moved: number;
+  /** How many keys there were when it ended; 0 until then. */
+  keys: number;
+  is_done: boolean;
+  moves?: KeyMoves[];
 }
 
 /** Operations of one kind per second, as their clients saw them over the last 2.5 s. A retry isn't a new operation. Those that were started and haven't ended add to `waiting`. */
@@ -1179,512 +1685,6 @@ interface TrafficState {
   demand: DemandState | null;
   /** The commands that bring back the settings from before a command gave the nodes a capacity. */
   restore: string[];
-}
-
-/** The outcomes that clients got in a tenth of a second. A count of 0 is left out. */
-interface CostBin {
-  /** When the first one came. */
-  at_us: number;
-  ok?: number;
-  /** The longest that one of these writes waited for its OK. */
-  wait_us?: number;
-  /** How many of them were lost later. */
-  lost?: number;
-  /** Writes that were sent then, and were refused or timed out. */
-  failed?: number;
-  stale?: number;
-}
-
-/** The start of a long run, in at most 300 wider bins. Losses have bins of their own. */
-interface MergedBins {
-  width_us: number;
-  bins: Record<string, CostBin>;
-}
-
-/** A stretch of over 2 s in which clients wanted an OK, and got none. It may still be growing. */
-interface CostStop {
-  from_us: number;
-  until_us: number;
-}
-
-/** A stretch in which a node or the network had a fault. */
-interface CostFault {
-  from_us: number;
-  until_us: number | null;
-  kind: "down" | "network" | "slow";
-  label: string;
-}
-
-/** The counts for the requests that were sent from some moment on. */
-interface CostFigures {
-  from_us: number;
-  mode: string;
-  ok: number;
-  /** The median wait of the writes that got an OK, to within 1%. */
-  wait_us: number | null;
-  /** The median of all writes that were sent while there was no fault; `None` if most got no OK. */
-  healthy_wait_us?: number | null;
-  /** The same for the fault in which writes waited longest. Each is left out if it has no writes. */
-  fault_wait_us?: number | null;
-  /** How many writes of that fault got an OK, if most got none. */
-  fault_ok?: number;
-  mean_wait_us?: number;
-  /** These two are of the healthy writes that got an OK or, without `healthy_wait_us`, of all that did. */
-  p95_wait_us?: number;
-  /** The OKs that a leader gave while it had fallen back to fewer copies. */
-  fallback_ok?: number;
-  /** How many of those it gave while no other node had the write. */
-  uncopied?: number;
-  failed: number;
-  /** Writes that ask for no OK. */
-  unasked: number;
-  lost: number;
-  stopped_us: number;
-  reads: number;
-  stale: number;
-  failovers: number;
-}
-
-/** A stretch in which a leader settled for fewer copies, because some timed out or were out of sync. */
-interface CostFallback {
-  from_us: number;
-  until_us: number | null;
-  label: string;
-}
-
-/** A stretch of a long run that its rows leave out. Everything after it comes that much earlier. */
-interface CostCut {
-  at_us: number;
-  length_us: number;
-}
-
-/** The outcomes of all requests, along time. */
-interface CostsState {
-  /** Up to 1,200 of the newest that aren't empty, by their tenth of a second. */
-  bins: Record<string, CostBin>;
-  merged?: MergedBins;
-  stops: CostStop[];
-  /** The traffic's present wait for an OK. Once the time is past `until_us`, it's a stop that goes on. */
-  unanswered?: CostStop | null;
-  /** From the first stop on: by how much a run's stops must outlast another's to count as longer. */
-  longer_stop_us?: number;
-  faults: CostFault[];
-  /** One for each of the last changes of the replication mode, by `from_us`. */
-  periods: Record<string, CostFigures>;
-  total: CostFigures;
-  fallbacks?: CostFallback[];
-  /** True if the cluster has several replication modes to compare. */
-  has_modes?: boolean;
-  cuts?: CostCut[];
-}
-
-/** The judges' verdict on one promise. */
-interface Verdict {
-  /** False if it was broken; `None` if nothing has happened yet that could break it. */
-  held: boolean | null;
-  title: string;
-  says: string;
-  /** If broken: a version of `says` short enough to fit next to the title. */
-  brief: string;
-  /** The promise in plain words, such as `Reads are fresh`. */
-  label: string;
-  /** If broken, and always for `durable`: a few words that stand alone, such as `1 write lost`. */
-  headline: string;
-}
-
-/** The settings, in the terms of the system that the cluster imitates. */
-interface ConfigurationState {
-  /** By the parameter's real name. */
-  values: Record<string, string | null>;
-  /** The same as configuration files. */
-  text: string;
-}
-
-/** The identity of a run. */
-interface RunFacts {
-  system: string;
-  seed: number;
-  /** How the page draws and labels this family of replication. */
-  dialect: string;
-  /** The safety switches that are off. */
-  modified: string[];
-  /** The names of the clients that have one: `Ann`, `the shop`, or `you` for the only one in use. */
-  names?: Record<string, string>;
-  /** True in our own lessons, which draw a real system's machinery only where it's the subject. */
-  is_shipped?: boolean;
-  /** Under a preset: the system's name, as people write it. */
-  title?: string;
-  /** Under a preset: the system's words, by the textbook word that each replaces. */
-  words?: Record<string, string>;
-  /** Under a preset: its names for actions, views and columns, by the key that its dialect looks up. */
-  labels?: Record<string, string>;
-  /** Under a preset: false if the system doesn't number its leaders. */
-  has_terms?: boolean;
-  /** Under a preset: the commands that the system doesn't have. */
-  impossible?: string[];
-  /** Under a preset: for `all` nodes, and for each node that has settings of its own. */
-  configuration?: Record<string, ConfigurationState>;
-}
-
-/** A cue: the caption for one stretch of a key moment, and how fast time passes during it. */
-interface MomentState {
-  /** The event that it began with. */
-  sequence: number;
-  /** The shard that it's about; `None` if it's about a whole machine. */
-  shard: number | null;
-  text: string;
-  /** The same with the clients' names instead of their numbers, if that differs. */
-  named?: string;
-  tone: "info" | "good" | "bad" | "vote";
-  /** Nodes and clients: one for what happens there, two or more for the messages between them. */
-  place: string[];
-  /** The address of whoever acts in it, or of one of them; `None` if it's about nobody in particular. */
-  actor: string | null;
-  from_us: number;
-  /** It's over then, even if nothing else happens. */
-  until_us: number;
-  /** Virtual seconds per real second, at normal speed. */
-  rate: number;
-  /** The cue that follows, if it's already known. */
-  then: MomentState | null;
-}
-
-/** The last thing that a person or a script did, and what has come of it. */
-interface SummaryState {
-  /** The event that made it true. */
-  sequence: number;
-  /** The write that it's about. */
-  operation: number | null;
-  /** The newest of the lost writes that it speaks of, or else the operation whose progress it tells. */
-  operations: number[];
-  text: string;
-  /** The same with the clients' names instead of their numbers, if that differs. */
-  named?: string;
-  tone: "info" | "good" | "bad" | "vote";
-  /** True if the last command was neither an operation nor a fault, so news of heavy load matters more. */
-  is_aside: boolean;
-}
-
-/** A stretch of time that playback passes at one speed. */
-interface PaceState {
-  from_us: number;
-  until_us: number;
-  /** Virtual seconds per real second, at normal speed. */
-  rate: number;
-  then: PaceState | null;
-}
-
-/** A leader's lease, from its last renewal to its end. */
-interface LeaseState {
-  from_us: number;
-  until_us: number;
-}
-
-/** A shard's point on the ring of consistent hashing. */
-interface RingPointState {
-  /** From 0 to 1, clockwise. */
-  position: number;
-  shard: number;
-}
-
-/** A key on that ring, with the shard that logged it last. */
-interface RingKeyState {
-  position: number;
-  shard: number;
-  has_moved: boolean;
-}
-
-/** The load at one moment. Rates are requests a second. */
-interface LoadPointState {
-  at_us: number;
-  offered: number;
-  /** Averaged over the last 2.5 s. */
-  served: number;
-  /** The most requests that wait at any node. */
-  queued: number;
-}
-
-/** The requests that were answered since the load last changed, from which `throughput` is worked out. */
-interface AnsweredState {
-  since_us: number;
-  reads: number;
-  writes: number;
-}
-
-/** The measurements that only lessons draw. */
-interface GaugesState {
-  leases: Record<string, LeaseState>;
-  /** The first outage so far: when the leader failed, that was noticed, the next one started and said OK. */
-  outage_us: number[];
-  ring_points: RingPointState[];
-  ring_keys: Record<string, RingKeyState>;
-  /** Two points a second under heavy traffic, oldest first. */
-  load: LoadPointState[];
-  /** Only in a run that draws its load. */
-  answered?: AnsweredState;
-}
-
-/** A path that was taken. Each end is a node, or `clients`. */
-interface WhiteboardArrow {
-  kind: "writes" | "copies" | "reads" | "votes" | "silence" | "lost";
-  source: string;
-  target: string;
-}
-
-/** A node at the end of the stretch that's drawn. */
-interface WhiteboardNode {
-  state: "up" | "dead" | "paused";
-  is_fenced: boolean;
-  is_leader: boolean;
-  shards: number[];
-  /** The same for nodes on one side of a partition. */
-  side: number;
-}
-
-/** The picture to redraw, in a lesson or an interview answer that has one. */
-interface WhiteboardState {
-  nodes: Record<string, WhiteboardNode>;
-  arrows: WhiteboardArrow[];
-}
-
-/** The traffic and keys of one shard. Rates are operations a second, averaged over 2.5 s. */
-interface ShardState {
-  rate: number;
-  /** The key that's asked for most. */
-  top_key: string | null;
-  top_rate: number;
-  /** True if it gets clearly more than its share. */
-  is_hot: boolean;
-  /** How many keys have a value here. */
-  keys: number;
-  /** How many keys came from other shards in the latest resharding. */
-  arrived: number;
-  /** The start of its range, if keys are sharded by range. */
-  first_key: string | null;
-  /** A key that belongs here, for *Write*. A single shard has none. */
-  example_key?: string;
-}
-
-/** The rule that was in force when an operation began. */
-interface KeyRouting {
-  sharding: string;
-  shards: number;
-  /** Its key's place on the ring, from 0 to 1. */
-  position: number;
-}
-
-/** The keys that have gone from one shard to another. */
-interface KeyMoves {
-  source: number;
-  target: number;
-  count: number;
-}
-
-/** The latest change of the routing. */
-interface ReshardingState {
-  shards_before: number;
-  /** How many keys have arrived in another shard. */
-  moved: number;
-  /** How many keys there were when it ended; 0 until then. */
-  keys: number;
-  is_done: boolean;
-  moves?: KeyMoves[];
-}
-
-/** A real server's view of the cluster. */
-interface BeliefState {
-  says: string;
-  /** The facts that it hasn't noticed; empty if it's right. */
-  truth: string;
-}
-
-/** The real servers behind a run, and how much their watcher can see. */
-interface RealState {
-  server: string;
-  /** True until the servers stop; false in a recording. */
-  is_live: boolean;
-  seen: string[];
-  inferred: string[];
-  unseen: string[];
-  beliefs: Record<string, BeliefState>;
-}
-
-/** One question that real servers and their simulated twin answer differently. */
-interface DifferenceState {
-  about: string;
-  real: string;
-  simulated: string;
-  actor: string | null;
-  expectation: string | null;
-}
-
-/** The controller's record of one shard. */
-interface AssignmentState {
-  leader: string | null;
-  term: number;
-  /** In the order in which elections try them. */
-  replicas: string[];
-  in_sync: string[];
-  /** Replicas that are out of sync but have every committed entry. */
-  eligible: string[];
-}
-
-/** A broken promise or a near miss, as the playground's card shows it. */
-interface ResultState {
-  /** The event at which it happened. */
-  id: number;
-  kind: string;
-  title: string;
-  says: string;
-  is_broken: boolean;
-  /** When its story begins. */
-  from_us: number;
-  at_us: number;
-  lesson: string;
-  /** After a near miss: the recipe that doesn't miss. */
-  recipe: string | null;
-  /** The operations that it speaks of. */
-  operations: number[];
-  /** The kind of command whose timing decided it, if a visitor can drag that. */
-  handle: "crash" | "split" | "read" | null;
-}
-
-/** The present step of an item under *Try this*. */
-interface RecipeState {
-  id: string;
-  title: string;
-  /** Counted from 1. */
-  step: number;
-  steps: number;
-  says: string;
-  /** The verb whose button is to be pressed now. */
-  press: string | null;
-  /** The verb, client and node of the next press. */
-  aim: Record<string, string> | null;
-  /** True if time stops until the press. */
-  holds: boolean;
-  /** True if the cluster is no longer set up for this step. */
-  is_missed: boolean;
-}
-
-/** One node's answer to a candidate. */
-interface VoteState {
-  is_granted: boolean;
-  /** A few words, with the candidate's side first: `last term 3 < 6`. */
-  why: string;
-}
-
-/** The facts that stand beside whole logs. */
-interface GivenLogsState {
-  /** The node that last asked for votes. */
-  candidate: string | null;
-  /** True if that was a pre-vote. */
-  is_trial: boolean;
-  /** The answers to it so far, by voter. */
-  votes: Record<string, VoteState>;
-  /** The newest leader's next index for each follower. */
-  next: Record<string, number>;
-  /** How many of its given entries each node has never discarded. */
-  kept: Record<string, number>;
-}
-
-/** The news that writes are slow or hang, or that their OKs mean less than they did. */
-interface WaitNotice {
-  /** A few words for the bar and the card, such as `Writes are slow`. */
-  title: string;
-  says: string;
-  /** The card's sentence: the rule behind it, or its consequence. May be empty. */
-  detail: string;
-  /** The write that *Why?* explains. */
-  operation: number | null;
-  /** True if writes get no OK. */
-  is_stopped: boolean;
-}
-
-/** The results of a run's earlier sentences, which the picture no longer marks. */
-interface PastResults {
-  reads: number[];
-  losses: number[];
-  /** As in the traffic's `lost`. */
-  lost_by_node: Record<string, number>;
-}
-
-/** The visible state at one moment. */
-interface ClusterState {
-  run: RunFacts;
-  real?: RealState;
-  /** In the twin of a real run, once there has been one. */
-  differences?: DifferenceState[];
-  settings: Record<string, string | number | boolean>;
-  nodes: Record<string, NodeState>;
-  leader_key?: LeaderKeyState;
-  sentinels?: Record<string, SentinelState>;
-  /** The newest entry whose write had a function. */
-  computed?: ComputedState;
-  /** Only in a run that starts from given logs. */
-  given?: GivenLogsState;
-  quorums?: QuorumGroups;
-  search_index?: SearchIndexState;
-  /** True during a rolling restart. */
-  rolling?: boolean;
-  /** By address. */
-  actors: Record<string, ActorState>;
-  /** The addresses of `actors`. */
-  others: string[];
-  /** By shard. */
-  majorities: MajorityState[];
-  /** By shard; empty if there's no controller. */
-  assignments: AssignmentState[];
-  /** The name of the next new node; `None` when all names are taken. No name is ever used twice. */
-  next_node: string | null;
-  /** By shard: the node that leads it. Another node with the role `leader` was replaced and hasn't noticed. */
-  leaders: (string | null)[];
-  /** By shard: the newest term that has had a leader, or 0. */
-  led_terms: number[];
-  /** The shards in use. Empty as long as the run has had only one. */
-  shards: ShardState[];
-  resharding: ReshardingState | null;
-  /** By direction, `A>B`; only those that differ from the settings. */
-  links: Record<string, LinkState>;
-  /** The groups of a partitioned network. */
-  groups: string[][] | null;
-  /** In the order in which they were named. Only in a run that has any. */
-  regions?: RegionState[];
-  clients: Record<string, ClientState>;
-  operations: Record<string, Operation>;
-  /** How many requests have been refused or got no answer, once one has. It covers the whole run. */
-  failed_count?: number;
-  /** The same for stale reads. */
-  stale_count?: number;
-  messages: Record<string, MessageState>;
-  /** `None` until there has been heavy traffic. */
-  traffic: TrafficState | null;
-  /** From the first request on. */
-  costs?: CostsState;
-  verdicts: Record<string, Verdict>;
-  /** The last command. */
-  command: string | null;
-  result?: ResultState | null;
-  /** Only in a playground. */
-  wait?: WaitNotice | null;
-  /** Only in a playground: the first write that doesn't belong to its set-up or to a scenario's story. */
-  first_own_write?: number;
-  recipe?: RecipeState | null;
-  whiteboard?: WhiteboardState;
-  /** Only in a lesson: the result that a later step shows beside the cluster. */
-  earlier?: ClusterState;
-  /** Only in a sentence that continues another. */
-  past?: PastResults;
-  /** Only in a lesson that has a gauge. */
-  gauges?: GaugesState;
-  /** Only in a run in real time, where it sets the speed of playback instead of `moment`. */
-  pace?: PaceState;
-  /** Only for a sentence of an interview answer, where it sets the speed instead of `pace` and `moment`. */
-  timing?: PaceState;
-  /** The newest key moment. It may already be over. */
-  moment: MomentState | null;
-  /** The narrator's sentence between key moments, from the first leader on. */
-  summary?: SummaryState;
 }
 
 /** One event and its changes to the visible state. In a sampled run, those since the step before. */

@@ -128,3 +128,12 @@ def test_the_collector_ends_the_pause_of_the_start(monkeypatch: pytest.MonkeyPat
     with pytest.raises(SystemExit):
         collector.Collector(Slices(lambda: 0.0, 1.0), sys.exit, bool).collect()
     assert gc.isenabled()
+
+
+def test_the_growing_packages_are_those_of_a_runs_observers() -> None:
+    """A name that no longer matches would free a long run all at once, and nothing else would fail."""
+    run = played(STARTS["textbook"])
+    modules = [type(each).__module__ for each in (run.judges, run.narrator, run.projection)]
+    assert [next(filter(each.startswith, collector.GROWING), None) for each in modules] == [
+        *collector.GROWING
+    ]

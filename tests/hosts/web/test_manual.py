@@ -95,6 +95,11 @@ def test_a_former_page_shows_its_successor(browser: FlaskClient) -> None:
     assert b'data-former="a-vote" href="../manual/presenting.html#votes-by-phone"' in built
 
 
+def test_a_saved_link_to_a_source_file_leads_into_its_tier(browser: FlaskClient) -> None:
+    moved = browser.get("/manual/source/server/cluster/log")
+    assert moved.location == "/manual/source/server/simulator/cluster/log"
+
+
 def test_a_link_to_a_source_file_shows_that_file(browser: FlaskClient) -> None:
     files = re.findall(r"\]\(\.\./(.+?)\)", (ROOT / "docs/architecture.md").read_text("utf-8"))
     links = [each for each in targets(browser.get("/manual/architecture").text) if "/source/" in each]

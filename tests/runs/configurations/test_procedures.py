@@ -510,6 +510,6 @@ def test_every_procedure_has_a_case_and_a_row_in_the_manual() -> None:
         (kind, each) for kind, form in FORMATS.items() for each in procedures_for(form.system, form.settings)
     ]
     assert {(kind, each.name) for kind, each in every} == {tuple(case.split()[:2]) for case in CASES}
-    manual = (Path(__file__).parents[2] / "docs/configuration.md").read_text("utf-8")
+    manual = (Path(__file__).parents[3] / "docs/configuration.md").read_text("utf-8")
     rows = re.findall(r"(?m)^\| (\w+) \| \d\. (.+?) \|", manual)
     assert rows == [(FORMATS[kind].server, each.title) for kind, each in every]

@@ -12,7 +12,7 @@ from server.work import finish
 from tests.support.playground import Player, follow_recipe, link_of, opened
 from tests.support.slides import walked
 
-MANUAL = Path(__file__).parents[2] / "docs" / "extending.md"
+MANUAL = Path(__file__).parents[3] / "docs" / "extending.md"
 ID, TITLE = "outlive-a-follower", "Outlive a follower"
 
 

@@ -1,6 +1,6 @@
 """Tests of every scene in lessons/scenes: its expectations hold on several seeds, and its record matches.
 
-The records in tests/runs/run/traces/<scene>.txt list each run's notable events, one per line. After a change that
+The records in traces/<scene>.txt list each run's notable events, one per line. After a change that
 should affect them, run `python3 -m tests tests/runs/run/test_scenes.py --rewrite` and review the diff.
 """
 

@@ -67,7 +67,7 @@ def changed_copy(folder: Path, *changes: tuple[str, str, str]) -> Path:
     shutil.copy(ROOT / "pyproject.toml", folder)
     (folder / "lessons").mkdir()
     for name, old, new in changes:
-        path = folder / "server" / "cluster" / name
+        path = folder / "server/simulator/cluster" / name
         text = path.read_text("utf-8")
         assert text.count(old) == 1, old
         path.write_text(text.replace(old, new), "utf-8")

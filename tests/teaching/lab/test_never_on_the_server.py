@@ -26,9 +26,9 @@ def lab_imports(text: str) -> set[str]:
         if isinstance(item, ast.Import):
             found |= {each.name for each in item.names}
         elif isinstance(item, ast.ImportFrom):
-            is_package = item.module in ("server", "server.lab")
+            is_package = item.module in ("server", "server.lab", "server.teaching", "server.teaching.lab")
             found |= {f"{item.module}.{each.name}" if is_package else str(item.module) for each in item.names}
-    return {name for name in found if re.match(r"server\.lab\b", name)}
+    return {name for name in found if re.match(r"server\.(teaching\.)?lab\b", name)}
 
 
 def test_only_the_command_line_imports_more_than_the_labs_data() -> None:
@@ -42,13 +42,14 @@ def test_only_the_command_line_imports_more_than_the_labs_data() -> None:
         if "server/teaching/lab/" not in name
     }
     assert {name: found for name, found in outside.items() if found} == {
+        "server/lab.py": {"server.teaching.lab.node"},
         "server/__main__.py": {"server.teaching.lab.command"},
         "server/hosts/web/app.py": {OUR_PROGRAMS},
     }
     loaded = ("__init__.py", "node.py", "limits.py", "stages/__init__.py")
-    assert set().union(*(lab_imports(sources[f"server/teaching/lab/{name}"]) for name in loaded)) == {
-        "server.teaching.lab.node"
-    }
+    assert (
+        not set().union(*(lab_imports(sources[f"server/teaching/lab/{name}"]) for name in loaded)) - DATA_ONLY
+    )
     running = [name for name, text in sources.items() if re.search(r"(?<![\w.`])(exec|eval)\(", text)]
     assert set(running) <= {"server/teaching/lab/program.py", "server/hosts/in_browser/archives.py"}
 

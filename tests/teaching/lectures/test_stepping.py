@@ -23,7 +23,7 @@ from server.work import finish
 from tests.support.halls import ORDER, Lecture
 from tests.support.slides import end_of, recording_of, walked
 
-RELEASED = Path(__file__).parents[1] / "released"
+RELEASED = Path(__file__).parents[2] / "released"
 
 
 @cache

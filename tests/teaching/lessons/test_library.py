@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import subprocess
 import sys
+from importlib.util import find_spec
 from operator import attrgetter, itemgetter
 from pathlib import Path
 
@@ -119,8 +120,11 @@ def test_the_list_of_lessons_imports_no_rare_feature() -> None:
         "assert browser_of(ours().library).get('/lessons').status_code == 200; print(*sys.modules)"
     )
     loaded = subprocess.check_output([sys.executable, "-c", program], cwd=ROOT, text=True).split()
-    rare = ("configurations", "engine", "explore", "lessons.check", "real.cluster", "web.site")
-    assert not {f"server.{name}" for name in rare}.intersection(loaded)
+    rare = (
+        "runs.configurations", "runs.explore", "teaching.lessons.check", "hosts.in_browser",
+        "hosts.real_servers.cluster", "hosts.web.site",
+    )  # fmt: skip
+    assert not {find_spec(f"server.{name}").name for name in rare}.intersection(loaded)
 
 
 def test_the_rest_is_read_later_and_logged(lazy: Library, caplog: pytest.LogCaptureFixture) -> None:

@@ -1,6 +1,6 @@
 """The advice: a few procedures for each system, in the order that an operator would follow them.
 
-`tests/runs/configurations/test_procedures.py` carries out each one as it's printed, on real servers with data.
+The test file `test_procedures.py` carries out each one as it's printed, on real servers with data.
 
 We don't advise waiting for every follower, because one failure then stops writes. We don't advise flushing
 each of Kafka's records either, because we can't measure what that costs.

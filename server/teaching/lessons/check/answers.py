@@ -1,6 +1,6 @@
 """Checks that an interview answer is complete, can be said in time, and can be watched.
 
-Like those in `server.teaching.lessons.check.advice`, these rules are warnings for authors and errors in our own files.
+Like those in `advice.py`, these rules are warnings for authors and errors in our own files.
 """
 
 from __future__ import annotations

@@ -53,7 +53,7 @@ GREEN, RED, BAD_USE = 0, 1, 2
 """Exit codes."""
 
 CheckLecture = Callable[[Library, Path, TextIO, bool], tuple[int, int]]
-"""`server.teaching.lectures.check.check_lecture`. It's passed in, because lectures are built on this package."""
+"""`lectures.check.check_lecture`. It's passed in, because lectures are built on this package."""
 
 
 def main(

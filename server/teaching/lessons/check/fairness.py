@@ -1,6 +1,6 @@
 """Checks that a question has its premise in view, and that nothing but understanding gives its answer away.
 
-Like those in `server.teaching.lessons.check.advice`, these rules are warnings for authors and errors in our own files.
+Like those in `advice.py`, these rules are warnings for authors and errors in our own files.
 """
 
 from __future__ import annotations

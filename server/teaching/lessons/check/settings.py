@@ -1,7 +1,7 @@
 """Checks that a prediction names each setting that decides it, if the learner has reason to expect another.
 
 Learners assume that a cluster behaves like those before it, so a silent change marks a fair answer wrong.
-Like those in `server.teaching.lessons.check.advice`, this rule is a warning for authors and an error in our own files.
+Like those in `advice.py`, this rule is a warning for authors and an error in our own files.
 """
 
 from __future__ import annotations
