@@ -124,9 +124,9 @@ def _present_steps(library: Library, lesson: Lesson, steps: list[str], known: Co
 
 def _unchanged(now: dict[str, str], lesson: Lesson, stored: Mapping[str, Any]) -> set[str]:
     """Return the questions and items that are still measured the way they were for this record."""
-    if "values" not in stored:  # Only c73e251 left this out, and its simulator played runs differently.
+    if "values" not in stored:  # Only the first release left this out, and it played runs differently.
         return set()
-    # 2c5d221 stored no digests. Its sentences had no `number` or `heading`, so those mean a rewrite.
+    # The second release stored no digests. Its sentences had no `number` or `heading`: those mean a rewrite.
     rewritten = {f"item:{item.id}" for step in lesson.steps for item in step.sentences if item.number}
     if any(item.heading for item in lesson.said):
         rewritten |= {f"item:{item.id}" for item in lesson.said}

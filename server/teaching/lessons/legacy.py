@@ -1,7 +1,8 @@
 """Reads lesson files of earlier releases as they were meant.
 
-The simulator of c73e251 differed in two ways. Its files have no `version`, but neither have those of 2c5d221.
-They can be told apart only if they have something that 2c5d221 refused, or began as one of our lessons.
+The first release's simulator differed in two ways. Its files have no `version`, but neither have those of
+the second. They can be told apart only if they have something that the second refused, or began as one of
+our lessons.
 """
 
 from __future__ import annotations
@@ -12,7 +13,7 @@ from server.simulator.cluster.phrases import conjugated, plural
 from server.teaching.lessons.records import Lesson
 
 LEGACY_SETTINGS: dict[str, str | int | bool] = {"quorum-check": False, "empty-entry": "when-needed"}
-"""The settings under which the simulator behaves as it did in c73e251."""
+"""The settings under which the simulator behaves as it did in the first release."""
 LEGACY_WRITTEN = "`quorum-check: off` and `empty-entry: when-needed`"
 LEGACY_NAMES = frozenset(
     {

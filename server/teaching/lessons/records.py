@@ -132,7 +132,7 @@ class Lesson:
     has_version: bool = False
     """True if its file names the version."""
     is_legacy: bool = False
-    """True if it was written for c73e251, and is played with that release's behaviour."""
+    """True if it was written for the first release, and is played with its behaviour."""
     topic: str | None = None
     """The heading under which an interview question is listed."""
     is_first: bool = False

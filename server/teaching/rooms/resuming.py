@@ -92,7 +92,7 @@ def kept_in(stored: StoredRoom) -> dict[str, dict[str, Any]]:
     start = stored.start
     if start.lesson is None or start.lesson in start.kept:
         return start.kept
-    # Releases up to 2c5d221 stored no bookmark, but the commands tell the learner's answers and step.
+    # The first two releases stored no bookmark, but the commands tell the learner's answers and step.
     record, step = LearnerRecord(start.memory), start.step
     branches = Branches(stored.branches, stored.branch)
     branches.own |= {number: list(commands) for number, commands in stored.commands.items()}

@@ -53,7 +53,7 @@ class Measure:
 
     @property
     def sentence(self) -> str:
-        """`means`, sure to show the value. In c73e251 it was a label that came after the value."""
+        """`means`, sure to show the value. In the first release, it was a label that came after the value."""
         if self.means is None or "{x}" in self.means or self.form == "order":
             return self.means or ""
         return f"Measured: {'{x} against {y}' if self.versus else '{x}'}. {self.means}"

@@ -211,7 +211,7 @@ def _sorted_out(findings: list[BrokenRule], *, is_strict: bool) -> tuple[list[Br
 
 
 def _passes_as_legacy(library: Library, lesson: Lesson) -> bool:
-    """Return whether a lesson could be c73e251's, and its claims hold under that release's behaviour."""
+    """Return whether a lesson could be the first release's, and its claims hold under that behaviour."""
     if lesson.has_version or lesson.is_legacy or is_shipped(lesson.path):
         return False
     return not _has_errors(play_lesson(library, replace(lesson, is_legacy=True))[1])
