@@ -1,4 +1,7 @@
-"""The states that have a reference picture. Each is at rest, at a moment that no clock decides."""
+"""The states that have a reference picture. Each is at rest, at a moment that no clock decides.
+
+To hold a new state still, use a link with `look`, or `pause` the page. If it passes through other pictures
+first, give `ready` a selector that only the last one matches."""
 
 from __future__ import annotations
 

@@ -1,7 +1,18 @@
 """Tries to refute what the page claims about a run, each claim by a control.
 
 The controls read fields, never words. They play the run again, or a copy of it, and look at the simulator's
-own nodes and operations. `python -m tests.support.claims 5` prints what five walks in each cluster find.
+own nodes and operations.
+
+    these are the causes      it doesn't happen without all of them, and each group is enough
+    the OK waited for this    that was the last thing that the OK needed
+    no fault was needed       it also happens without the faults and settings
+    this cures it             it does better than changing nothing and waiting as long
+    nothing prevents this     no mode does, and nor does one more node
+    it waits for B            bringing back another node doesn't end the wait
+    this is so now            the simulator's nodes and writes still agree
+    this mode is quicker      the mean and the 95th percentile agree
+
+`python -m tests.support.claims 5` prints what five walks in each cluster find.
 """
 
 from __future__ import annotations

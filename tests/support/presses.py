@@ -4,6 +4,7 @@ A sequence is written as `write @ok, kill leader`. The mark says when the next p
 that's after things have settled.
 
 `python -m tests.support.presses 3 kafka` prints one run for each pattern of words, the commonest first.
+Read them: the checks can find a false sentence, but not a useless one.
 """
 
 from __future__ import annotations

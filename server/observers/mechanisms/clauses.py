@@ -1,7 +1,8 @@
 """The record from which every explanation is built.
 
 Code chooses and joins clauses by their roles, and tests check them by their fields. Neither reads the text,
-so a sentence can be reworded without changing anything else.
+so a sentence can be reworded without changing anything else. Only a preset's vocabulary reads the words,
+and the page, which hides a note that the sentence in view already contains.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""Finds the setting that prevents a result, by replaying the run's commands under each candidate."""
+"""Finds the setting that prevents a result, by replaying the run's commands under each candidate.
+
+A candidate counts if its replay keeps the promise, and can still take a new write. For an outage, one more
+node is a candidate too. One that gives up a promise is tried last, and is never the main button. If a waiting
+write gets its OK anyway, a candidate has to halve that wait, and give nothing up."""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Plays a run with one of its commands at another time, for a person who drags that command."""
+"""Plays a run with one of its commands at another time, for a person who drags that command.
+
+The other commands keep their times, so it can be dragged past them. But a repair of the dragged fault is
+pushed along, and a split at the very moment of a crash moves with it. A command that no longer works is left
+out."""
 
 from __future__ import annotations
 
