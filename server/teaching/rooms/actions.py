@@ -75,7 +75,7 @@ class Actions:
             playback = room.playback
             match request.action:
                 case "play":
-                    room.release()
+                    advancing.release(room)
                 case "pause":
                     playback.pause(room.run)
                 case "step":
@@ -221,9 +221,10 @@ class Actions:
         if left is not None:
             room.branches.own[room.branches.shown] = resuming.left_commands(left)
             room.take_run(run, room.branches, room.number)
-        room.skip_opening()
+        advancing.skip_opening(room)
         self._saver.space.check_command(room, *texts)
-        growth_bytes += sum(command_bytes(each.text) for each in room.give(texts, self._longer_slice()))
+        given = advancing.give(room, texts, self._longer_slice())
+        growth_bytes += sum(command_bytes(each.text) for each in given)
         # Lessons and cases have their own ways back, and real servers have none.
         if (
             old.start.lesson is None

@@ -3,9 +3,14 @@
 from __future__ import annotations
 
 import math
+from collections.abc import Sequence
 
 from server.observers.captions.cues import cue_at
-from server.runs.playground.play import PlaygroundRun
+from server.runs.playground.play import PlaygroundRun, RecipeRun
+from server.runs.run.branches import TimedCommand
+from server.runs.run.calm import settle
+from server.runs.run.run import Run
+from server.runs.run.start import CALM
 from server.simulator.cluster.commands import CommandRefused
 from server.teaching.rooms import restoring
 from server.teaching.rooms.room import MICROSECONDS, Room, within_time_limit_us
@@ -90,6 +95,38 @@ def idle_seconds(room: Room) -> float:
     if (next_us := run.next_at_us()) is None:
         return room.limits.steady_seconds
     return min(room.limits.steady_seconds, (next_us - playback.target_us) / playback.speed / MICROSECONDS)
+
+
+def skip_opening(room: Room) -> None:
+    """Advance a new run to where it's first shown. A calm start has already done its write by then."""
+    run = room.run
+    if room.start.scenario == CALM and isinstance(run, Run):
+        settle(run)
+        room.playback.told_at_us = run.now_us
+    elif isinstance(run, RecipeRun) and room.start.recipe is None:  # A link shows its setup.
+        run.set_up()
+        room.playback.told_at_us = run.now_us
+        if run.awaits_delivery:
+            room.playback.pause_until_command()
+
+
+def give(room: Room, texts: Sequence[str], time_slice: Slice) -> list[TimedCommand]:
+    """Carry out commands at one instant. If they're meant for a recipe's next step, advance to that first.
+
+    Raises `CommandRefused`, after the commands before the refused one."""
+    if texts and isinstance(room.run, RecipeRun):
+        room.check_ready()
+        room.run.catch_up(texts[0], time_slice.is_over)
+    return [room.command(text, time_slice) for text in texts]
+
+
+def release(room: Room) -> None:
+    """Resume the run, even if a hold or a recipe has made the run wait for a press."""
+    for hold in room.playback.active_holds(room.run):
+        hold.release(room.run)
+    if room.playback.resumes_on_command and isinstance(room.run, RecipeRun):
+        room.run.release()
+    room.play()
 
 
 def step(room: Room, time_slice: Slice) -> None:

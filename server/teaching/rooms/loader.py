@@ -12,7 +12,7 @@ from server.runs.run.replay import play_again
 from server.runs.run.start import Start
 from server.simulator.cluster.commands import CommandRefused
 from server.teaching.lessons.cases.play import CaseRun
-from server.teaching.rooms import resuming
+from server.teaching.rooms import advancing, resuming
 from server.teaching.rooms.catalogue import Catalogue
 from server.teaching.rooms.checkpoints import CachedRun, Checkpoint, still_to_give
 from server.teaching.rooms.leases import Lease
@@ -70,7 +70,7 @@ class RoomLoader:
         start = first_start or self.first_start
         room = Room(lease.name, start, self._catalogue.start_run(start), self.limits, wall=wall, seen_at=wall)
         room.number, room.notice, room.is_stand_in = self.take_number(), problem, problem is not None
-        room.skip_opening()
+        advancing.skip_opening(room)
         room.lease = lease
         if problem is None:
             self._saver.space.used_bytes += start_bytes(start)

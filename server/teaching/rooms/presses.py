@@ -10,6 +10,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from server.simulator.cluster.commands import CommandRefused
+from server.teaching.rooms import advancing
 from server.teaching.rooms.actions import Actions
 from server.teaching.rooms.broadcast import Delivery
 from server.teaching.rooms.checkpoints import still_to_give
@@ -119,7 +120,7 @@ class Presses:
             self._saver.space.check_command(room, *texts)
             point, count = room.undo_point(f"“{first_command(texts) or 'try'}”", press), room.commands_count
             try:
-                accepted = room.give(texts, self._slices.begin(self._table.limits.command_seconds))
+                accepted = advancing.give(room, texts, self._slices.begin(self._table.limits.command_seconds))
             except CommandRefused:
                 if room.commands_count > count:
                     self._roll_back(room, point)

@@ -6,20 +6,17 @@ moves, `advancing.py` turns wall time into virtual time, and `broadcast.py` buil
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from dataclasses import dataclass, field, replace
 from typing import cast
 
 from server.runs.playground.every_mode import EveryMode
-from server.runs.playground.play import RecipeRun
 from server.runs.run.branches import Branches, TimedCommand
-from server.runs.run.calm import settle
 from server.runs.run.comparison import AnyRun, canonical_line
 from server.runs.run.frames import BranchFrame, Preview, UndoFrame
 from server.runs.run.moves import KeptDrag
 from server.runs.run.playable import Playable
-from server.runs.run.run import Run
-from server.runs.run.start import CALM, Start
+from server.runs.run.start import Start
 from server.simulator.cluster.commands import CommandRefused
 from server.simulator.cluster.settings import LIMITS as RUN_LIMITS
 from server.teaching.rooms.broadcast import Broadcaster, Tab
@@ -143,17 +140,6 @@ class Room:
         """Return whether it has had no tab for longer than a reload takes. Its clock is stopped meanwhile."""
         return not self.tabs and abs(wall - self.seen_at) >= self.limits.idle_pause_seconds
 
-    def skip_opening(self) -> None:
-        """Take a new run to where it's first shown. A calm start has already done its write by then."""
-        if self.start.scenario == CALM and isinstance(self.run, Run):
-            settle(self.run)
-            self.playback.told_at_us = self.run.now_us
-        elif isinstance(self.run, RecipeRun) and self.start.recipe is None:  # A link shows its setup.
-            self.run.set_up()
-            self.playback.told_at_us = self.run.now_us
-            if self.run.awaits_delivery:
-                self.playback.pause_until_command()
-
     def reset_target(self) -> None:
         """Give up the virtual time that the run has yet to cover."""
         self.playback.target_us = float(self.run.now_us)
@@ -228,11 +214,7 @@ class Room:
         if self.is_over:
             raise CommandRefused(self.notice or "This run is over. Start a new run to continue.")
 
-    def give(self, texts: Sequence[str], time_slice: Slice) -> list[TimedCommand]:
-        """Carry out commands at one instant. Raises `CommandRefused`, after those before the refused one."""
-        return [self.command(text, time_slice, may_skip=place == 0) for place, text in enumerate(texts)]
-
-    def command(self, text: str, time_slice: Slice, *, may_skip: bool = True) -> TimedCommand:
+    def command(self, text: str, time_slice: Slice) -> TimedCommand:
         """Carry out a command now. Raises `CommandRefused`, in which case nothing has changed."""
         self.check_ready()
         if self.commands_count >= self.limits.commands_max:
@@ -240,8 +222,6 @@ class Room:
                 f"This run has reached the limit of {self.limits.commands_max:,} commands. Start a new run "
                 "to continue."
             )
-        if may_skip and isinstance(self.run, RecipeRun):
-            self.run.catch_up(text, time_slice.is_over)
         self._finish_moment(time_slice)
         at_us, moment = self.run.now_us, pacing_cue(self)
         self.with_run(lambda run: run.command(text))
@@ -268,14 +248,6 @@ class Room:
         """Start or resume the run."""
         self.check_ready()
         self.playback.playing, self.playback.resumes_on_command, self.notice = True, False, None
-
-    def release(self) -> None:
-        """Resume the run, even if a recipe or a hold has made it wait for a press."""
-        for hold in self.playback.active_holds(self.run):
-            hold.release(self.run)
-        if self.playback.resumes_on_command and isinstance(self.run, RecipeRun):
-            self.run.release()
-        self.play()
 
     def undo_point(self, what: str, press: int | None = None) -> UndoPoint:
         """Return the point to which *Undo* returns if the visitor now does something."""
