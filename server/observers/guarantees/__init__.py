@@ -22,21 +22,17 @@ from server.observers.guarantees.findings import Finding, Verdict
 from server.observers.guarantees.histories import HistoryError, run_check
 from server.observers.guarantees.judges import Judges
 from server.observers.guarantees.ledger import Life
-from server.observers.guarantees.linearizability import HistoryOperation, KeyVerdict, check_history, check_key
+from server.observers.guarantees.linearizability import HistoryOperation, check_history
 from server.observers.guarantees.live import as_history
-from server.observers.guarantees.reads import ReadJudgement
 
 __all__ = [
     "Finding",
     "HistoryError",
     "HistoryOperation",
     "Judges",
-    "KeyVerdict",
     "Life",
-    "ReadJudgement",
     "Verdict",
     "as_history",
     "check_history",
-    "check_key",
     "run_check",
 ]

@@ -6,9 +6,9 @@ import warnings
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from server.simulator.cluster.phrases import assignment, counted, duration, mention, timestamp
+from server.simulator.cluster.phrases import assignment, duration, mention, timestamp
 
-__all__ = ["Finding", "Promise", "Verdict", "counted", "seconds", "value_text"]
+__all__ = ["Finding", "Promise", "Verdict", "seconds", "value_text"]
 
 PARTLY_CHECKED = (
     "No violation was found, but this run is so long that each operation was only compared with recent ones."

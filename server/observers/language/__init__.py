@@ -15,7 +15,7 @@ Traceback (most recent call last):
 server.observers.language.words.LanguageError: 'leeder' isn't a node. ... Did you mean leader?
 """
 
-from server.observers.language.evaluation import Expression, Watch
+from server.observers.language.evaluation import Expression
 from server.observers.language.expressions import compile_condition, compile_expression
 from server.observers.language.grammar import Directive, Expect, ExpectRefusal, Wait, WaitUntil, grammar
 from server.observers.language.help import help_text, main
@@ -29,7 +29,7 @@ from server.observers.language.lines import (
 )
 from server.observers.language.matches import Match, compile_match
 from server.observers.language.settings import print_value, read_setting
-from server.observers.language.words import LanguageError, evened, print_time, read_time
+from server.observers.language.words import LanguageError, print_time, read_time
 
 __all__ = [
     "Completion",
@@ -41,12 +41,10 @@ __all__ = [
     "Match",
     "Wait",
     "WaitUntil",
-    "Watch",
     "compile_condition",
     "compile_expression",
     "compile_match",
     "complete",
-    "evened",
     "grammar",
     "help_text",
     "main",

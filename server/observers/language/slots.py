@@ -17,7 +17,6 @@ from server.observers.language.cursor import Cursor, Values, wrong
 from server.observers.language.ends import (
     ONE,
     read_client,
-    read_end,
     read_groups,
     read_letter,
     read_links,
@@ -36,15 +35,12 @@ from server.observers.language.expressions import ExpressionReader
 from server.observers.language.settings import (
     StaticSetting,
     print_replication,
-    print_value,
     read_change,
     read_replication,
-    read_setting,
     read_value_of,
     show_setting,
 )
 from server.observers.language.texts import (
-    RESERVED,
     read_assigned_key,
     read_expected,
     read_key,
@@ -62,16 +58,9 @@ from server.simulator.cluster.quoting import quoted
 from server.simulator.cluster.settings import LIMITS, SETTINGS
 
 __all__ = [
-    "RESERVED",
     "SLOTS",
     "Slot",
-    "Values",
-    "one",
     "print_rate",
-    "print_value",
-    "read_end",
-    "read_setting",
-    "show_end",
 ]
 
 

@@ -12,7 +12,7 @@ from server.simulator.cluster.phrases import DATA, EXACT, capital, counted, dura
 from server.simulator.cluster.settings import SETTINGS
 
 __all__ = [
-    "CHARACTERS_MAX", "Telling", "bad", "capital", "counted", "entry_text", "good", "info", "joined",
+    "Telling", "bad", "counted", "entry_text", "good", "info", "joined",
     "labels", "listed", "named", "opening", "value_of", "vote", "with_more",
 ]  # fmt: skip
 

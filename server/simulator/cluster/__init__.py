@@ -21,6 +21,6 @@ time and the trace of `events`.
 
 from server.simulator.cluster.commands import CommandRefused
 from server.simulator.cluster.settings import LIMITS, SETTINGS, Settings
-from server.simulator.cluster.simulation import Simulation, Snapshot
+from server.simulator.cluster.simulation import Simulation
 
-__all__ = ["LIMITS", "SETTINGS", "CommandRefused", "Settings", "Simulation", "Snapshot"]
+__all__ = ["LIMITS", "SETTINGS", "CommandRefused", "Settings", "Simulation"]

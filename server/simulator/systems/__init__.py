@@ -8,10 +8,9 @@ from server.simulator.systems.loader import (
     PARAMETERS,
     SYSTEMS,
     TEXTBOOK,
-    settings_of,
     system_named,
     system_of,
 )
 from server.simulator.systems.system import System
 
-__all__ = ["PARAMETERS", "SYSTEMS", "TEXTBOOK", "System", "settings_of", "system_named", "system_of"]
+__all__ = ["PARAMETERS", "SYSTEMS", "TEXTBOOK", "System", "system_named", "system_of"]

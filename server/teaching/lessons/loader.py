@@ -20,7 +20,7 @@ from server.simulator.systems.versions import FIRST_VERSION, read_version
 from server.teaching.lessons.blocks import BLOCKS
 from server.teaching.lessons.blocks.block import Block
 from server.teaching.lessons.blocks.texts import Prose
-from server.teaching.lessons.fields import Fields, LessonError, Place, load
+from server.teaching.lessons.fields import Fields, Place, load
 from server.teaching.lessons.legacy import looks_legacy
 from server.teaching.lessons.markdown import RawStep, front_matter, mistyped_steps, split
 from server.teaching.lessons.records import Lesson, Misconception, Step, Term
@@ -233,4 +233,4 @@ def load_glossary(path: Path) -> dict[str, Term]:
     return found
 
 
-__all__ = ["LessonError", "load_glossary", "load_lesson", "load_misconceptions", "read_lesson"]
+__all__ = ["load_glossary", "load_lesson", "load_misconceptions", "read_lesson"]
