@@ -66,7 +66,7 @@ def test_no_double_press_deletes_a_homework(campus: Campus) -> None:
     expect(dialog).to_be_visible()
     teacher.keyboard.press("Escape")
     for _ in range(2):
-        expect(dialog).to_have_count(0)
+        expect(teacher.locator("dialog.confirm")).to_have_count(0)  # Until then, the button is still busy.
         delete.press("Enter")
         teacher.keyboard.press("Enter")
     assert teacher.request.get(link).ok

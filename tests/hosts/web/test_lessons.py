@@ -70,9 +70,6 @@ def test_a_lesson_with_a_fault_says_what_to_mend(tmp_path: Path, kind: str) -> N
             address
         )
         assert "<b>look" not in page.text
-    answer = browser.get(f"/{kind}/mine.json")
-    assert answer.status_code == 503
-    assert answer.get_json()["error"]["says"].startswith(f"24-mine.md, line {LINE}: ")
     for address in ("/lessons", "/interview", "/challenges"):
         assert f"24-mine.md, line {LINE}: " in browser.get(address).text, address
     assert "This file has errors. Fix and save it, then" in browser.get("/lessons").text

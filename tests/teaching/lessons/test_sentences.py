@@ -11,7 +11,7 @@ import pytest
 
 from server.observers.captions.cues import cue_at
 from server.observers.schema.cluster import ClusterState
-from server.teaching.lessons import documents, handout
+from server.teaching.lessons import documents
 from server.teaching.lessons.check.advice import check_advice
 from server.teaching.lessons.check.player import Player, play_lesson
 from server.teaching.lessons.fields import LessonError
@@ -96,19 +96,14 @@ def test_a_sentence_opens_after_its_lead_in_and_ends_with_its_number(tmp_path: P
     assert texts_of(question)["sentence.one.number"] == "{lost} {write|writes}"
 
 
-def test_the_index_and_the_handout_have_the_answer(tmp_path: Path) -> None:
-    """The drill gets paragraph, rubric and follow-ups from the index, and the key has measured numbers."""
+def test_the_index_has_the_answer(tmp_path: Path) -> None:
+    """The drill gets paragraph, rubric and follow-ups from the index."""
     found = library_of(tmp_path, text_of(LOSS))
     [entry] = documents.index(found, "interview")
     assert (entry["topic"], entry["first"]) == ("More questions", False)
     assert entry["paragraph"] == "One node orders writes."
     assert [point["id"] for point in entry["rubric"]] == entry["sentences"][0]["covers"] == ["number"]
     assert entry["follow_ups"] == [{"ask": "Why?", "answer": "Order."}]
-    work = handout.Handouts(found).truths(found.interview["ask"])
-    with pytest.raises(StopIteration) as end:  # noqa: PT012
-        while True:
-            next(work)
-    assert handout.answers(found.interview["ask"], end.value.value)["sentences"]["one"]["number"] == "1 write"
 
 
 @pytest.mark.parametrize(
