@@ -68,8 +68,8 @@ def test_quick_and_rest_divide_the_tests_of_ci_between_them():
 
     quick, rest, whole = map(selected, ("quick", "rest", "ci"))
     assert sorted(quick + rest) == sorted(whole)
-    assert {each.split("/")[1] for each in quick} == {"view", "browser"}
-    assert {each.split("/")[1] for each in rest} == {"view", "files"}
+    assert {each.split("/")[1] for each in quick} == {"observers", "browser"}
+    assert {each.split("/")[1] for each in rest} == {"observers", "simulator"}
 
 
 @pytest.mark.parametrize(
