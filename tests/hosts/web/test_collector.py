@@ -121,6 +121,20 @@ def test_there_is_a_full_collection_when_rooms_need_one(monkeypatch: pytest.Monk
     assert generations == [1, 1, 2, 1]
 
 
+def test_many_finished_runs_cause_only_one_full_collection(monkeypatch: pytest.MonkeyPatch) -> None:
+    """The count starts again afterwards, or the server would stall at every later check."""
+    generations, turns = [], iter(range(3))
+    for name in ("freeze", "set_threshold"):
+        monkeypatch.setattr(gc, name, lambda *_: None)
+    monkeypatch.setattr(gc, "collect", lambda generation=2: generations.append(generation))
+    monkeypatch.setattr(collector, "FULL_EVERY", 1)
+    own = collector.Collector(Slices(lambda: 0.0, 1.0), lambda _: next(turns), lambda: False)
+    own._freed_count = collector.FREED_RUNS_MAX
+    with pytest.raises(StopIteration):
+        own.collect()
+    assert generations == [1, 2, 1, 1]
+
+
 def test_the_collector_ends_the_pause_of_the_start(monkeypatch: pytest.MonkeyPatch) -> None:
     """`serve` turns Python's collector off for its imports, as the fixture has here."""
     for name in ("freeze", "set_threshold"):

@@ -57,6 +57,21 @@ def test_a_replay_skips_commands_that_are_omitted_or_refused() -> None:
         trial.give("restart A")
 
 
+def test_event_numbers_stop_counting_at_the_first_omitted_command() -> None:
+    """From there on, the same number means another event, so a command waits for the end of its instant."""
+    run, trial, control = Run(is_drawn=False), new_trial(), new_trial()
+    run.command("write x 1")
+    run.command("kill C")
+    while run.now_us == 0 or run.next_at_us() != run.now_us:  # Find an instant with several events.
+        assert run.now_us < 10 * SECOND
+        run.step()
+    write, kill = run.commands
+    crash = TimedCommand(run.now_us, "kill A", after=run.event_count - 1)
+    finish(trial.replay_all([write, kill, crash, TimedCommand(run.now_us, "restart C")], without={1, 3}))
+    finish(control.replay_all([write, TimedCommand(crash.at_us, crash.text)]))
+    assert trial.run.simulation.trace == control.run.simulation.trace
+
+
 @pytest.mark.parametrize("every_us", [None, SECOND])
 def test_playing_stops_once_the_condition_holds(every_us: int | None) -> None:
     trial = RunSnapshot(leaderless_run()).trial(Budget())

@@ -186,6 +186,18 @@ def test_a_shared_run_plays_without_decoding_its_state(pace: str, monkeypatch: p
     assert len(decoded) == 0
 
 
+@pytest.mark.parametrize(
+    ("event", "fields"),
+    [("ledger", {}), ("evidence", {"promise": "durable"}), ("why", {"sequence": 1}), ("share", {})],
+)
+def test_a_shared_run_answers_queries_that_need_its_cluster(event: str, fields: dict[str, Any]) -> None:
+    school = Classroom()
+    at_the_bet(school)
+    assert isinstance(school.run("bob"), SharedPlay)
+    answer = school.send("bob", event, **fields)
+    assert answer["ok"], answer
+
+
 def test_a_shared_run_plays_although_its_visitor_is_in_debt() -> None:
     school = Classroom()
     at_the_bet(school)
