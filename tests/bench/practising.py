@@ -12,11 +12,13 @@ from functools import partial
 from statistics import median
 from time import process_time
 
+from server.hosts.web import app as web
+from server.hosts.web.app import open_rooms
+from server.hosts.web.stores.store import Store
 from server.teaching.lessons.practice.answers import measured_question
 from server.teaching.lessons.practice.kinds import PRACTICE_KINDS
 from server.teaching.rooms.catalogue import ours
 from server.work import finish
-from tests.support.web_client import browser_of
 
 from .report import Row
 
@@ -31,8 +33,9 @@ def _processor_ms(action: Callable[[], object]) -> float:
 
 def practice() -> list[Row]:
     """Measure generating a question, rendering its page and playing its runs, beside a lesson's page."""
-    library = ours().library
-    client = browser_of(library)
+    catalogue = ours()
+    library = catalogue.library
+    client = web.create_app(open_rooms(Store(None), catalogue), catalogue).test_client()
 
     def fetch(path: str) -> None:
         assert client.get(path).status_code == 200

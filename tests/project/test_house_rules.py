@@ -298,6 +298,12 @@ def test_no_test_module_is_imported() -> None:
     assert faults == []
 
 
+def test_the_benchmark_imports_nothing_else_from_the_tests() -> None:
+    """It's installed without them, so `follow-the-leader bench` would fail outside a checkout."""
+    files = sorted((TESTS / "bench").glob("*.py"))
+    assert [path.name for path in files if any(each.startswith("tests") for each in imports(path))] == []
+
+
 # --- size and words ------------------------------------------------------------------------------
 
 
