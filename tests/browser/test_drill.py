@@ -45,8 +45,8 @@ def test_an_answer_can_be_said_and_is_heard_beside_the_paragraph(make_context: M
     and it's gone when the next question starts."""
     page = make_context(permissions=["microphone"]).new_page()
     page.add_init_script(LISTEN)
-    sent: list[str] = []
-    page.on("request", lambda request: sent.append(request.url) if request.method != "GET" else None)
+    sent = []
+    page.on("request", lambda request: sent.append(request) if request.method != "GET" else None)
     take_question(page)
     page.keyboard.press("Alt+r")
     expect(page.get_by_role("button", name="Stop")).to_be_visible()
@@ -71,7 +71,10 @@ def test_an_answer_can_be_said_and_is_heard_beside_the_paragraph(make_context: M
     page.get_by_role("button", name="Next question").press("Enter")
     expect(page.get_by_role("button", name="Record")).to_be_visible()
     expect(player).to_have_count(0)
-    assert sent == []
+    # Only the copy of the progress goes to the server. Half a second of sound would be several times larger.
+    assert [
+        each.url for each in sent if not each.url.endswith("/mirror") or len(each.post_data or "") > 1000
+    ] == []
 
 
 @pytest.mark.parametrize(

@@ -173,6 +173,7 @@ def test_a_late_answer_over_long_polling(server: Server, device: Devices) -> Non
     late.page.evaluate("socket.close()")
     expect(late.offline).to_contain_text("No connection")
     late.option(1).tap()
+    expect(late.offline).to_contain_text("Your answer is kept")
     late.page.close()
     expect(console.next).to_have_text("Show the split")
     console.press()

@@ -165,6 +165,7 @@ def test_a_corrected_file_replaces_the_old_one_on_a_phone(page: Page, axe: str) 
     expect(page.get_by_label("Kind")).to_be_focused()
     expect(page.locator("#add-place")).to_contain_text("It goes after page 4 of talk.pdf.")
     page.locator("#entries summary").click()
+    expect(page.get_by_role("button", name="Choose the file")).to_have_count(0)  # The stored file is read.
     page.evaluate(axe)
     assert page.evaluate(VIOLATIONS) == sight.lost_in_forced_colors(page) == []
     assert page.evaluate("document.documentElement.scrollWidth") <= 390
