@@ -22,7 +22,9 @@ def witness_status(state, address):
 
 @pytest.fixture
 def cluster(monkeypatch):
-    profile = ActorProfile("witness", "the witness", "Witness", "view.actors:witness_status", is_mortal=True)
+    profile = ActorProfile(
+        "witness", "the witness", "Witness", "observers.view.actors:witness_status", is_mortal=True
+    )
     monkeypatch.setitem(ACTORS, "witness", profile)
     monkeypatch.setattr(actors, "witness_status", witness_status, raising=False)
     monkeypatch.setattr(RaftReplica, "actors", staticmethod(lambda settings: (Witness,)))
