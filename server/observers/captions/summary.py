@@ -70,7 +70,7 @@ class Summarizer:
             and account.command == commands.StopLoad()
         ):
             undone = account.newest(events.SettingChanged)
-            if undone and (undone.setting, undone.at_us) == ("capacity", news.event.at_us):
+            if undone and (undone.setting, undone.value, undone.at_us) == ("capacity", 0, news.event.at_us):
                 return Status(
                     "The traffic has stopped. Its settings are undone, apart from those that you chose."
                 )
@@ -100,8 +100,10 @@ class Summarizer:
                 return f"{found.old} died without saying OK to {found.write.noun}."
             if _condition(last) == "dead" and self._account.vacancy():
                 # Those that died earlier are part of the reason why nobody leads.
-                dead = (name for name, node in self._state["nodes"].items() if node["state"] == "dead")
-                names = sorted({*names, *dead})
+                account = self._account
+                stops = (account.newest(events.NodeKilled, name) for name in account.placed[0])
+                dead = (each for each in stops if each and account.state(each.node) == "dead")
+                names = sorted({*names, *(each.node for each in dead if _condition(each) == "dead")})
             return (
                 f"{capital(some(names, f'{len(names)} nodes'))} {verb_for('are', names)} {_condition(last)}."
             )

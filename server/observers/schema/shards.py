@@ -14,6 +14,8 @@ class ShardState(TypedDict):
     top_rate: float
     is_hot: bool
     """True if it gets clearly more than its share."""
+    hot_key: NotRequired[str]
+    """In a hot shard, the `top_key` if it's clearly ahead of the shard's other keys."""
     keys: int
     """How many keys have a value here."""
     arrived: int

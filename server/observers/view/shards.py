@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict, deque
 from functools import lru_cache
+from heapq import nlargest
 from math import inf
 from operator import itemgetter
 from typing import NamedTuple
@@ -28,11 +29,18 @@ _NAMES = "ann bob cy dee eve fay gus hal ivy jo kim lee max ned oli pat quin ray
 
 
 class Requests(NamedTuple):
-    """How many operations a shard has had, and how many of them were for its busiest key."""
+    """How many operations a shard has had, and how many of them were for its two busiest keys."""
 
     total: int = 0
     top_key: str | None = None
     top_count: int = 0
+    second_count: int = 0
+
+    @classmethod
+    def of(cls, counts: dict[str, int]) -> Requests:
+        """Add up the operations on each key of a shard."""
+        top, *second = nlargest(2, counts.items(), key=itemgetter(1))
+        return cls(sum(counts.values()), *top, second[0][1] if second else 0)
 
 
 class ShardSurvey:
@@ -123,10 +131,7 @@ class ShardSurvey:
             for (shard, key), times in measure.items():
                 keys = by_shard[shard]
                 keys[key] = keys.get(key, 0) + times
-        return {
-            shard: Requests(sum(keys.values()), *max(keys.items(), key=itemgetter(1)))
-            for shard, keys in by_shard.items()
-        }
+        return {shard: Requests.of(keys) for shard, keys in by_shard.items()}
 
     def _shard(self, shard: int, requests: Requests, hot_from: float) -> ShardState:
         seconds = max(1, len(self._requests)) * MEASURE_US / SECOND
@@ -141,6 +146,12 @@ class ShardSurvey:
             "arrived": self._arrived[shard],
             "first_key": starts[shard] if shard < len(starts) else None,
         }
+        if (
+            requests.top_key
+            and shown["is_hot"]
+            and _hot_from([requests.top_count, requests.second_count]) < inf
+        ):
+            shown["hot_key"] = requests.top_key
         if routing.shards > 1 and (key := example_keys(routing).get(shard)):
             shown["example_key"] = key
         return shown

@@ -1515,6 +1515,8 @@ interface ShardState {
   top_rate: number;
   /** True if it gets clearly more than its share. */
   is_hot: boolean;
+  /** In a hot shard, the `top_key` if it's clearly ahead of the shard's other keys. */
+  hot_key?: string;
   /** How many keys have a value here. */
   keys: number;
   /** How many keys came from other shards in the latest resharding. */

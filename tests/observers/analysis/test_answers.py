@@ -61,6 +61,25 @@ def test_the_sentence(cluster, script, says):
 
 
 @pytest.mark.parametrize(
+    ("script", "settings", "begins"),
+    [
+        ("kill C; 3; kill A; 0.1", {}, "A and C are dead."),
+        ("shutdown C; 3; kill A; 0.1", {}, "A is dead."),
+        ("kill F; 3; kill A; 0.1", {"nodes": 6, "shards": 2, "replication-factor": 3}, "A is dead."),
+    ],
+)
+def test_only_the_shards_killed_nodes_are_called_dead_with_its_leader(script, settings, begins):
+    assert (
+        played("textbook", script, failover="manual", **settings).state["summary"]["text"].startswith(begins)
+    )
+
+
+def test_a_capacity_that_you_set_as_the_traffic_stops_undoes_nothing():
+    run = played("textbook", "load writes 5/s; 2; set capacity 7/s; load stop")
+    assert run.state["summary"]["text"] == "The traffic has stopped."
+
+
+@pytest.mark.parametrize(
     ("cluster", "script", "kind", "says"),
     [
         ("textbook", "write x 2; 3; read x from B; 2; kill A; 20", "survived", "before A died"),

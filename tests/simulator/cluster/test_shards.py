@@ -185,6 +185,16 @@ def test_a_hot_key_makes_a_hot_shard() -> None:
     run.advance(run.now_us + 3_000_000)
     (hot,) = [each for each in run.state["shards"] if each["is_hot"]]
     assert (hot["top_key"], hot["top_rate"]) == ("z", pytest.approx(50, rel=0.1))
+    assert hot["hot_key"] == "z"
+
+
+def test_a_shard_that_is_hot_from_several_keys_names_none() -> None:
+    loads = ("load reads 50/s on ann", "load reads 50/s on bob by 2")
+    run = played(f"nodes: 2, shards: 2, replication-factor: 1, sharding: range, {QUICK}", *loads, "wait 3s")
+    assert [(each["is_hot"], each.get("hot_key")) for each in run.state["shards"]] == [
+        (True, None),
+        (False, None),
+    ]
 
 
 # --- resharding ------------------------------------------------------------------------------------

@@ -31,13 +31,15 @@ export function routingWords({ key, shard, routing }) {
 
 /** Say what matters most about a shard, longest version first. @param {ClusterState} state @param {Layout} layout @param {number} shard */
 function factsOf(state, layout, shard) {
-  const { rate, is_hot, top_key, keys, arrived } = state.shards[shard];
+  const { rate, is_hot, hot_key, keys, arrived } = state.shards[shard];
   if (isStopped(state, shard)) return ["no leader"];
   if (layout.logs === "work") {
     const amount = perSecond(rate);
     if (!is_hot && !hasShardRows(layout)) return []; // The columns below it have the figure.
-    const hotKey = `hot key ${spelled(top_key ?? "")}`;
-    return is_hot ? [`${amount}, ${hotKey}`, hotKey, `${amount}, hot`, `▲ ${amount}`] : [amount];
+    if (!is_hot) return [amount];
+    const hotKey =
+      hot_key === undefined ? [] : [`${amount}, hot key ${spelled(hot_key)}`, `hot key ${spelled(hot_key)}`];
+    return [...hotKey, `${amount}, hot`, `▲ ${amount}`];
   }
   const { in_sync: inSync, replicas } = state.assignments?.[shard] ?? {};
   if (inSync && inSync.length < replicas.length)

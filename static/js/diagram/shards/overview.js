@@ -408,8 +408,8 @@ function drawBar(
 ) {
   const hasLoad = Object.values(clients).some(({ load }) => load.write !== null || load.read !== null);
   const field = hasLoad && resharding?.is_done !== false ? "rate" : "keys";
-  const { [field]: amount, top_rate, arrived, is_hot } = shards[shard];
-  const marked = field === "keys" ? Math.min(arrived, amount) : is_hot ? top_rate : 0;
+  const { [field]: amount, top_rate, arrived, is_hot, hot_key } = shards[shard];
+  const marked = field === "keys" ? Math.min(arrived, amount) : hot_key === undefined ? 0 : top_rate;
   const scale = (hasTwoLines ? 26 : isNarrow ? 0 : 50) / Math.max(10, ...shards.map((each) => each[field]));
   const height = isDense ? 10 : 14;
   const place = hasTwoLines

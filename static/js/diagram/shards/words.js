@@ -67,8 +67,8 @@ export function headline(state, isLargePrint) {
   const percent = (/** @type {number} */ share) => `${Math.round(100 * share)}%`;
   if (resharding?.is_done === false) return `Moving keys: ${number(resharding.moved)} so far.`;
   const hottest = shards.reduce((one, other) => (other.top_rate > one.top_rate ? other : one));
-  if (hottest.is_hot && hottest.top_rate > hottest.rate / 4)
-    return `The key ${spelled(hottest.top_key ?? "")} alone gets ${percent(hottest.top_rate / sum("rate"))} of all requests.`;
+  if (hottest.hot_key !== undefined && hottest.top_rate > hottest.rate / 4)
+    return `The key ${spelled(hottest.hot_key)} alone gets ${percent(hottest.top_rate / sum("rate"))} of all requests.`;
   if (resharding !== null && resharding.keys > 0)
     return `Finished: ${number(resharding.moved)} of ${counted(resharding.keys, "key")} had to move (${percent(resharding.moved / resharding.keys)}).`;
   if (isLargePrint) return ""; // Nobody in a hall can select one.
