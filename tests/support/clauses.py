@@ -101,19 +101,6 @@ def _bar(it):
     return it.each(lambda node: it.field("reason", e.KeyDeclined, node=node) == it.reason)
 
 
-@check("progress")
-def _progress(it):
-    if it.reason in ("empty", "resync"):
-        is_full = it.field("reason", e.ResyncStarted, replica=it.node) in ("behind", "history")
-        return is_full and (it.last_index(it.node) == 0) == (it.reason == "empty")
-    applied = {each.machine.name: each.applied_index for each in it.simulation.replicas(it.shard)}
-    if it.reason == "unapplied":
-        return applied[it.node] < it.last_index(it.node)
-    if it.reason != "behind" and any(applied[node] < it.last_index(node) for node in it.nodes):
-        return False
-    return it.each(lambda node: (it.last_index(node) < it.last_index(it.other)) == (it.reason == "behind"))
-
-
 @check("spread")
 def _spread(it):
     leaders = [it.simulation.leader(shard) for shard in range(it.settings.shards)]
@@ -189,6 +176,12 @@ def _is_catching_up(it, node):
     return it.reason in [each.name for each in returns]
 
 
+def _has_another_leader(it, node):
+    if it.reason == "switched":
+        return it.began(it.field("leader", e.LeaderRecognised, node=node)) > it.began(it.other)
+    return it.leads(node) and (it.began(node) > it.began(it.other)) == (it.reason == "newer")
+
+
 def _link(it, node, name):
     return str(it.field(name, e.LinkChanged, source=it.other, target=node) or "")
 
@@ -203,19 +196,8 @@ CHECKS |= {
     "gap/follower-down": _lag(lambda it, node: it.state(node) != "up"),
     "gap/unsent-copy": _lack(_was_unsent),
     "gap/partition": _lack(_is_cut_off),
-    "gap/split-brain": _lag(
-        lambda it, node: it.leads(node) and (it.began(node) > it.began(it.other)) == (it.reason == "newer")
-    ),
-    "gap/diverged-log": _lag(lambda it, node: it.field("primary", e.StandbyDiverged, node=node) == it.reason),
-    "gap/log-recycled": _lag(
-        lambda it, node: it.field("reason", e.ReplicationStopped, node=node) == "purged"
-    ),
-    "gap/apply-error": _lag(lambda it, node: it.field("entry", e.ReplicationStopped, node=node)),
-    "gap/follower-left-behind": _lack(
-        lambda it, node: it.field("leader", e.LeaderRecognised, node=node) == it.reason != it.other
-    ),
+    "gap/split-brain": _lag(_has_another_leader),
     "gap/high-watermark": _lag(_is_above_watermark),
-    "gap/blocked-applier": _lag(lambda it, node: it.has(node) and it.last(e.ApplierBlocked, node=node)),
     "gap/apply-lag": _lag(_is_unapplied),
     "gap/catch-up": _lack(_is_catching_up),
     "gap/message-loss": _lack(lambda it, node: _link(it, node, "loss_percent") == it.reason),
@@ -465,7 +447,6 @@ CHECKS |= {
     ),
     "prospect": lambda it: {*it.nodes} <= it.holders and it.other not in it.holders,
     "written/nondeterministic-statement": lambda it: it.setting("log-format") != "rows",
-    "written/blocked-applier": lambda it: any(it.last(e.ApplierBlocked, node=node) for node in it.holders),
     "written/apply-lag": lambda it: (
         it.holders == {*it.members}
         and any(it.last(e.SettingChanged, setting=name) for name in ("apply", "apply-delay"))
@@ -520,7 +501,6 @@ def _has_votes(it):
 
 CHECKS |= {
     "former-leader": _vacant(lambda it: it.last(e.LeaderStarted, node=it.node) and not it.leads(it.node)),
-    "vacancy/slot-fills-disk": _vacant(lambda it: it.last(e.DiskFilled, node=it.other)),
     "vacancy/total-outage": _vacant(lambda it: not it.running),
     "vacancy/disruptive-node": _vacant(
         lambda it: it.last(e.LeaderStepped, was="leader", reason="higher term")
@@ -700,11 +680,6 @@ CHECKS |= {
             it.last(e.LeaderStarted, node=node) and not it.leads(node, NOW) for node in _returned(it)
         )
     ),
-    "aftermath/follower-left-behind": _kept(
-        lambda it: any(
-            it.field("leader", e.LeaderRecognised, at=NOW, node=node) != it.other for node in _returned(it)
-        )
-    ),
     "aftermath/catch-up": _kept(_returned),
     "aftermath/short-outage": _kept(lambda it: _then(it, e.NodeRestarted, e.NodeResumed, node=it.other)),
     "aftermath/follower-down": _kept(_follower_down),
@@ -716,6 +691,107 @@ CHECKS |= {
         lambda it: isinstance(it.event.command, commands.Cut | commands.Partition | commands.Heal)
     ),
 }
+
+# --- situations: `other` leads ---
+
+
+def _replica(it, node):
+    return it.simulation.nodes[node].replicas[it.shard]
+
+
+def _has_forked(it, node):
+    if it.field("primary", e.StandbyDiverged, node=node) == it.other:
+        return True
+    own, leading = _replica(it, node).log, _replica(it, it.other).log
+    return own.entries[-1] not in leading.entries
+
+
+def _is_left_behind(it, node):
+    known = it.last(e.LeaderRecognised, e.LeaderStarted, node=node)
+    return (getattr(known, "leader", None) or "") == it.reason != it.other
+
+
+def _catches_up(it):
+    """The follower has been away, and the simulator's record agrees on how it has caught up so far."""
+    kinds = e.NodeRestarted, e.NodeResumed, e.LeaderRecognised, e.ReplicationStarted, e.LogTruncated
+    if not (it.last(*kinds, node=it.node) or it.last(e.LinkHealed)):
+        return False
+    if it.reason == "resync":
+        return it.field("reason", e.ResyncStarted, replica=it.node) in ("behind", "history")
+    if it.reason == "behind":
+        replica = _replica(it, it.node)
+        return replica.applied_index < it.last_index(it.other) or replica.log.last_term != it.field(
+            "term", e.LeaderStarted
+        )
+    return it.reason == "log" or it.last(e.SnapshotInstalled, node=it.node)
+
+
+def _waited_for_leader(it):
+    if it.operation is None:
+        return it.leader == it.node and it.last(e.LoadChanged) and it.began(it.node) != 0
+    called, ended = it.own(e.OperationStarted), it.own(e.OperationEnded)
+    return ended.outcome == "ok" and it.last(
+        e.LeaderStarted, after=called.sequence, at=ended.sequence, node=it.node
+    )
+
+
+def _fills_disk(is_by_slot):
+    def test(it):
+        retention = _replica(it, it.node).retention
+        return it.last(e.DiskFilled, node=it.node) and is_by_slot == any(
+            index is not None and it.last_index(it.node) - index > it.setting("keep-log", it.node)
+            for index in retention.slots.values()
+        )
+
+    return test
+
+
+def _each(test):
+    return lambda it: it.each(lambda node: test(it, node))
+
+
+CHECKS |= {
+    "situation/apply-error": _each(lambda it, node: it.field("entry", e.ReplicationStopped, node=node)),
+    "situation/blocked-applier": _each(lambda it, node: it.last(e.ApplierBlocked, node=node)),
+    "situation/diverged-log": _each(_has_forked),
+    "situation/log-recycled": _each(
+        lambda it, node: it.field("reason", e.ReplicationStopped, node=node) == "purged"
+    ),
+    "situation/follower-left-behind": _each(_is_left_behind),
+    "situation/other-state": _each(
+        lambda it, node: it.last(e.NodeFenced if it.reason == "fenced" else e.RebuildStarted, node=node)
+    ),
+    "situation/slot-fills-disk": _fills_disk(True),
+    "situation/log-fills-disk": _fills_disk(False),
+    "situation/waiting-promotion": lambda it: (
+        it.last(e.RelayLogAwaited, e.PromotionDeferred, node=it.node) and not it.leads(it.node)
+    ),
+    "situation/catch-up": _catches_up,
+    "situation/failover-wait": _waited_for_leader,
+    "situation/leader-discovery": lambda it: (
+        it.own(e.OperationStarted).target == it.node
+        and it.own(e.OperationEnded).node == it.other
+        and (not it.reason or it.own(e.RequestRefused, node=it.node))
+    ),
+    "situation/compared-writes": lambda it: (
+        not it.own(e.OperationRetried) and it.own(e.OperationEnded).outcome == "ok"
+    ),
+    "none-missed": lambda it: it.each(
+        lambda node: (
+            not any(
+                each.entry.key and each.entry in _missed(it)
+                for each in it.all(e.EntryReceived, after=it.at, at=NOW, node=node)
+            )
+        )
+    ),
+    "loss/apply-error": _lost(lambda it: it.field("entry", e.ReplicationStopped, node=it.other)),
+}
+
+
+def _missed(it):
+    """Return the entries that a leader had logged before the clause's event."""
+    return [each.entry for each in it.all(e.EntryAppended)]
+
 
 # --- single events: a mechanism has to be about the kind of event that it explains ---
 
@@ -739,9 +815,6 @@ CHECKS |= {
         it.last(e.NodeMeasured, at=NOW, strained=True)
         or it.event.interval_us < it.setting("apply", it.leader, NOW)
     ),
-    "event/diverged-log": _event(e.StandbyDiverged),
-    "event/log-recycled": _event(e.ReplicationStopped, reason="purged"),
-    "event/apply-error": lambda it: it.is_event(e.ReplicationStopped) and it.event.entry,
     "event/unfenced-write": lambda it: (
         it.is_event(e.LogTruncated) and not it.setting("fencing", it.event.node)
     ),

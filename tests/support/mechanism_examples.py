@@ -138,7 +138,7 @@ EXAMPLES = [
         "wait 2s; pause A; wait until leader == B; wait 2s; write k 2 "
         "by 2 to B; wait 12s; pause B; wait 45s; "
         "resume A; wait 40s; resume B; wait 40s",
-        "erases k=2, which got an OK",
+        "rewind B, which erases k=2 despite the OK",
         {**PATRONI, "nodes": 2},
     ),
     Example(
@@ -292,6 +292,18 @@ EXAMPLES = [
     ),
     Example("partition", "postgresql", "wait 1s; cut client 1 A", "renews the leader key", PATRONI),
     Example("nothing-to-heal", "mysql", "kill B; heal", "No link was cut.*B is dead"),
+    Example("log-fills-disk", "postgresql", "load writes 4/s; wait 6s", "wal_keep_size", {"disk-size": 12}),
+    Example(
+        "waiting-promotion",
+        "mysql",
+        "set apply 4s on B; write a 1; wait 1s; kill A; promote B; wait 1s",
+        "a=1 got an OK, but B only has it in its relay log",
+    ),
+    Example(
+        "failover-wait", "raft", "load writes 9/s; wait 2s; kill A; wait 9s", "to notice that A was gone"
+    ),
+    Example("leader-discovery", "textbook", "write x 1 to B; wait 3s", "B turned x=1 away"),
+    Example("other-state", "textbook", "fence C; write x 1; wait 3s", "C is fenced"),
     Example("catch-up", "mariadb", "kill C; wait 1s; switchover B; wait 3s; restart C; wait 2s", "B became"),
     Example("follower-down", "kafka", "wait 1s; kill B", "^(?!.*says OK).*no answer", {"acks": "0"}),
     Example("quorum-commit", "raft", "write x 1; wait 1s", "once (2 of .*|. and .) had", {"nodes": 5}),
@@ -313,7 +325,7 @@ EXAMPLES = [
     Example(
         "asynchronous-replication",
         "mariadb",
-        "wait 1s; cut B C; switchover B; wait 9s; write x 1; wait 9s",
+        "wait 1s; cut B C; switchover B; wait 9s; write x 1 to B; wait 9s",
         "by way of A",
     ),
     Example(
@@ -330,7 +342,7 @@ EXAMPLES = [
         "catch-up",
         "mysql",
         "wait 1s; kill A; promote B; write x 1; wait 1s; rejoin C; wait 1s",
-        "that's now B.*copied x=1",
+        "that's now B.*only had to copy those",
     ),
     Example(
         "setting", "postgresql", 'kill A; set synchronous_standby_names "FIRST 1 (b)"', "confirmation from B"

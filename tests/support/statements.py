@@ -15,6 +15,7 @@ from server.runs.run.run import Run
 from server.simulator.cluster import Simulation, events
 from server.simulator.cluster.candidacies import who_can_win
 from server.simulator.cluster.commands import SetSetting, Write
+from server.simulator.cluster.phrases import duration
 from server.work import finish
 from tests.support.truth import holders
 
@@ -533,6 +534,61 @@ def is_there_to_do_it(run, *nodes):
 def has_or_lacks_it_without_an_ok(run, node, verb, label):
     has_ok = any(_oks(run, label, each) for each in run.simulation.nodes)
     return not has_ok and (node in _holders(run, label)) == (verb == "has")
+
+
+# --- situations and measured results ---
+
+
+def _wait(run: Run, label: str) -> str:
+    write = _started(run, label)
+    ended = next(each for each in _past(run, events.OperationEnded) if each.operation == write.operation)
+    return duration(ended.at_us - write.at_us) if ended.outcome == "ok" else ""
+
+
+@claim(r"(?:The|Your) OK took ([\d.]+ \w+)", ("summary",))
+def took_that_long(run, time):
+    return _wait(run, _last_write(run)) == time
+
+
+@claim(
+    rf"{NODE} refused {WRITE}, because it (?:no longer leads|isn't the leader)\.(?: {NODE} took it)?",
+    ("summary",),
+)
+def has_refused(run, node, label, taker):
+    refusals = _past(run, events.RequestRefused)
+    is_refused = any(
+        (each.node, each.operation) == (node, _started(run, label).operation) for each in refusals
+    )
+    return is_refused and (taker is None or _oks(run, label, taker))
+
+
+@claim(
+    rf"{NODES} (?:still follows? {NODE}, the old leader|(?:is|are)n't pointed at [A-I] yet), so", ("summary",)
+)
+def follows_no_leader(run, nodes, old):
+    return all(run.state["nodes"][node]["replicas"][0]["leader"] == old for node in _names(nodes))
+
+
+@claim(rf"can't copy {NODE}: (?:it has|they have) {WRITE}", ("summary",))
+def lacks_the_fork(run, leader, label):
+    return leader not in _holders(run, label)
+
+
+@claim(rf"{NODE} caught up from", ("summary",))
+def has_caught_up(run, node):
+    since = _past(run, events.CommandAccepted)[-1].sequence
+    earlier = (each for each in _past(run, events.EntryAppended) if each.sequence < since and each.entry.key)
+    kept = [
+        each
+        for each in [*earlier][-1:]
+        if not run.account.loads and run.simulation.leader().name in _holders(run, each.entry.label)
+    ]
+    return all(node in _holders(run, each.entry.label) for each in kept)
+
+
+@claim(rf"{NODE} is stranded without words", ("diagram",))
+def the_words_know_what_is_drawn(run, node):
+    return False
 
 
 # --- the past, and its order ---

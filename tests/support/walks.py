@@ -14,6 +14,7 @@ from dataclasses import replace
 from random import Random
 
 from server.observers.captions.cues import cue_at
+from server.observers.mechanisms.situations import ranking
 from server.runs.playground.cures import find_cure
 from server.runs.playground.play import PlaygroundRun
 from server.runs.playground.repairs import find_repair
@@ -21,6 +22,7 @@ from server.runs.run.calm import settle
 from server.runs.run.scenario_reader import read_settings
 from server.runs.run.start import CALM, Start
 from server.runs.why.explanation import WhyQuestion, explain
+from server.runs.why.outcomes import context
 from server.simulator.cluster.commands import CommandRefused
 from server.simulator.cluster.settings import SETTINGS
 from server.simulator.systems import SYSTEMS
@@ -174,6 +176,21 @@ def _drawn(run: PlaygroundRun) -> Iterator[Statement]:
             )
 
 
+def _stranded(run: PlaygroundRun) -> Iterator[Statement]:
+    """Name each follower that the diagram marks as getting no writes, without a fault or a situation."""
+    account, leader = run.account, run.account.leader()
+    if leader is None or account.is_sharded or account.state(leader) != "up" or account.rivals():
+        return
+    for node in account.running(0):
+        is_marked = run.state["nodes"][node]["replicas"][0].get("is_stranded")
+        if (
+            is_marked
+            and not account.trouble(leader, node)
+            and not ranking.of_followers(context(run), [node], leader)
+        ):
+            yield Statement("diagram", f"{node} is stranded without words.")
+
+
 def watch(run: PlaygroundRun, time_us: int) -> Iterator[Statement]:
     """Let time pass, and yield whatever the page says, while the run is at that moment."""
     until_us, seen = run.now_us + time_us, set()
@@ -221,6 +238,7 @@ def statements(run: PlaygroundRun, cluster: str, draw: Random, is_harsh: bool = 
         yield from watch(run, draw.choice(_WAITS_US))
         yield from (each._replace(has_settled=True) for each in _shown(run))
         yield from (Statement("false clause", each) for each in false_explanations(run))
+        yield from _stranded(run)
         if number == asks_at:
             yield from _answers(run)
 

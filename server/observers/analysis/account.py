@@ -15,6 +15,7 @@ from server.observers.analysis.answers import (
 )
 from server.observers.analysis.fallbacks import Fallbacks
 from server.observers.analysis.history import History
+from server.observers.analysis.measures import Measures
 from server.observers.analysis.rules import Rules
 from server.observers.analysis.timeline import KEPT, KEPT_IF_ASKED, Timeline
 from server.observers.analysis.waits import Waits
@@ -35,6 +36,7 @@ CHANGES_WAITS = frozenset({
     events.ReplicationStopped, events.ReplicationStarted, events.LogTruncated, events.SnapshotInstalled,
     events.AssignmentChanged, events.KeyDeclined, events.SyncStandbyNoted, *events.ACTOR_STEPS,
     events.PreVoteStarted, events.ElectionStarted, events.AgentDecided, events.PreVoteEnded, events.LogsGiven,
+    events.RelayLogAwaited, events.PromotionDeferred,
 })  # fmt: skip
 """The rare events after which a write or a shard may wait for something else than before."""
 _STOPS = frozenset({events.NodeKilled, events.NodePaused, events.NodeRemoved, events.LeaderStepped})
@@ -52,6 +54,7 @@ class Account(History):
         self.timeline = Timeline()
         self.fallbacks = Fallbacks()
         self.waits = Waits()
+        self.measures = Measures()
         self.asked: dict[int, None] = {}
         """The pending operations that a command started, rather than background traffic."""
         self.last_operation: int | None = None
@@ -300,6 +303,8 @@ class Account(History):
         if not self.running(shard):
             running = tuple(node for node in self.cluster.machines if self.state(node) == "up")
             return Vacancy("nobody runs", tuple(self.placed[shard]), bystanders=running)
+        if promotion := self.promotion(shard):
+            return Vacancy("promotion", (promotion.node,))
         return self.rules.vacancy(shard)
 
     def rivals(self, shard: int = 0) -> list[NodeId]:

@@ -41,9 +41,10 @@ VacancyReason = Literal[
     "nobody runs", "manual", "no majority", "no safe replica", "no controller", "no store", "agents paused",
     "not synchronous", "unfit", "too few sentinels", "sentinels apart", "sentinels resting", "old leader",
     "election", "elections fail", "hand-over", "controller", "agents", "sentinels", "by hand", "candidate",
-    "tie",
+    "tie", "promotion",
 ]  # fmt: skip
 _PASSING = (
+    "promotion",
     "election",
     "candidate",
     "tie",
@@ -117,6 +118,8 @@ class Takeover(NamedTuple):
     """True if it had stood for election before, without winning."""
     was_vacant: bool = False
     """True if nobody led just before."""
+    noticed_us: int = 0
+    """When the old leader was given up on, or the operator chose this one; 0 if neither had to happen."""
 
 
 class Obstacle(NamedTuple):

@@ -66,14 +66,18 @@ class History:
         """The controller's record of each shard before and after it last chose a leader."""
         self.candidacies_us: dict[tuple[NodeId, int], int] = {}
         """When each replica first stood for election after it last heard from a leader."""
+        self.timeouts_us: dict[tuple[NodeId, int], int] = {}
+        """The same for its first request for votes, which may be a pre-vote."""
         self.ordered_elections: dict[int, int] = {}
         """By shard: the event of the last election that a leader or an operator's `rebalance` asked for."""
         self.timed_out: events.ElectionStarted | events.PreVoteStarted | None = None
         """The last election or pre-vote that `timeout` started."""
         self._polling: set[tuple[NodeId, int]] = set()
         """The replicas whose pre-vote will end with an event, because no timer repeats it."""
-        self.has_key_expired = False
-        """True if the leader key last became free by expiring."""
+        self.key_freed: events.LeaderKeyChanged | None = None
+        """The event at which the leader key last expired, or was released."""
+        self.loads: dict[tuple[str, str], int | None] = {}
+        """The interval of background traffic, by client and kind."""
         self.demotions: dict[tuple[NodeId, int], int] = {}
         """The event at which a command last made each replica step down."""
         self.step_downs: dict[tuple[NodeId, int], events.LeaderStepped] = {}
@@ -133,6 +137,38 @@ class History:
         """Return whether an erased replica still waits for a leader's data. It can't vote until then."""
         kinds = events.RebuildStarted, events.SnapshotInstalled, events.LeaderRecognised, events.LeaderStarted
         return isinstance(self.newest_of(kinds, node, shard), events.RebuildStarted)
+
+    def promotion(self, shard: int) -> events.RelayLogAwaited | events.PromotionDeferred | None:
+        """Return the event at which a promoted node began to wait, if it still does."""
+        waits = self.newest(events.RelayLogAwaited) or self.newest(events.PromotionDeferred, None, shard)
+        if waits is None:
+            return None
+        kinds = type(waits), events.LeaderStarted, events.NodeKilled, _CALLED_OFF_BY[type(waits)]
+        return waits if self.newest_of(kinds, waits.node, shard) is waits else None
+
+    def shared_index(self, node: NodeId, other: NodeId, shard: int) -> int:
+        """Return the last entry of a node's log that another node's log has too."""
+        logs, replica = self.cluster.shard(shard), self.replica(node, shard)
+        index = min(replica.last_index, logs.replica(other).last_index)
+        while (record := logs.entry_at(replica, index)) and not logs.holds(logs.replica(other), record):
+            index -= 1
+        return index
+
+    def has_forked(self, node: NodeId, leader: NodeId, shard: int) -> bool:
+        """Return whether a standby needs a rewind to copy a leader. It only notices once it connects."""
+        last_index = self.replica(node, shard).last_index
+        return self.family.rewinds_offline and self.shared_index(node, leader, shard) < last_index
+
+    def fullest_slot(self, node: NodeId) -> tuple[Address, int] | None:
+        """Return the owner of the slot that keeps most of a node's log, and how many entries that is."""
+        retained = self.newest(events.LogRetained, node)
+        slots = [(index, name) for name, index in (retained.slots if retained else ()) if index is not None]
+        return (min(slots)[1], self.replica(node).last_index - min(slots)[0]) if slots else None
+
+    @property
+    def has_write_traffic(self) -> bool:
+        """True if any client writes in the background."""
+        return any(us for (_, kind), us in self.loads.items() if kind == "write")
 
     def setting(self, name: str, node: NodeId = "") -> Any:
         """Return the value of a setting for the cluster, or on one node."""
@@ -291,6 +327,8 @@ class History:
             self._polling.discard(replica)
         else:
             self._polling.add(replica)
+        if self.timeouts_us.get(replica, -1) <= self.heard_us.get(replica, -1):
+            self.timeouts_us[replica] = event.at_us
         if isinstance(event, events.ElectionStarted):
             if self.candidacies_us.get(replica, -1) <= self.heard_us.get(replica, -1):
                 self.candidacies_us[replica] = event.at_us
@@ -307,6 +345,7 @@ class History:
             case events.LeaderStarted(node=node, shard=shard):
                 self.candidacy_counts[shard] = 0
                 self.candidacies_us = {key: us for key, us in self.candidacies_us.items() if key[1] != shard}
+                self.timeouts_us = {key: us for key, us in self.timeouts_us.items() if key[1] != shard}
                 self.step_downs.pop((node, shard), None)
                 self.semi_sync.pop((node, shard), None)
             case events.SemiSyncAdjusted():
@@ -318,7 +357,7 @@ class History:
                         self.ordered_elections[shard] = event.sequence
                 self.assignments[shard] = event
             case events.LeaderKeyChanged(until_us=None):
-                self.has_key_expired = event.reason == "expired"
+                self.key_freed = event
             case events.InSyncLearned():
                 self.in_sync[event.node, event.shard] = event
 
@@ -340,6 +379,8 @@ class History:
             case events.SettingChanged(node=None):
                 self.family = family_of({**self.settings, **event.values})
                 self.is_sharded |= bool(event.values.get("replication-factor"))
+            case events.LoadChanged():
+                self.loads[event.client, event.operation_kind] = event.interval_us
             case events.NodeFenced():
                 self.fenced.add(event.node)
             case events.NodeRestarted():
@@ -367,6 +408,10 @@ class History:
         self.is_sharded |= len(self.placed) > 1
 
 
+_CALLED_OFF_BY: dict[type[Event], type[Event]] = {
+    events.RelayLogAwaited: events.ReplicationStarted,
+    events.PromotionDeferred: events.TermAdvanced,
+}
 _OF_CANDIDACY = (
     events.PreVoteStarted, events.PreVoteEnded, events.ElectionStarted, events.LeaderStarted,
     events.LeaderStepped, events.NodeKilled,

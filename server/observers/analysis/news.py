@@ -34,9 +34,10 @@ _LATE_EFFECTS = frozenset({
 """Events that are news although they come some time after the command behind them."""
 NEWSWORTHY = frozenset({
     events.CommandAccepted, events.RegionSwitched, events.MessageDropped, events.NodeAdded, *CHANGES_WAITS,
-    events.VoteGranted, *_OF_OPERATION, *_OF_COPIES, *_OF_MACHINE, *_LATE_EFFECTS,
+    events.VoteGranted, *_OF_OPERATION, *_OF_COPIES, *_OF_MACHINE, *_LATE_EFFECTS, events.ApplierBlocked,
+    events.ApplierFellBack, events.ResyncStarted, events.LoadChanged,
 })  # fmt: skip
-"""The events that can change the news without a finding, unless it `awaits_effect`."""
+_WHILE_APPLYING = NEWSWORTHY | {events.EntryApplied}
 
 
 class News:
@@ -57,6 +58,8 @@ class News:
         """True if the next narrated event says what the last command did."""
         self.is_aside = False
         """True if the last command was neither an operation nor a fault."""
+        self.kinds = NEWSWORTHY
+        """The events that can change the news without a finding, unless it `awaits_effect`."""
         self._command: events.CommandAccepted | None = None
         self._unsent: int | None = None
         """The last write, while its copies wait at the leader."""
@@ -70,8 +73,23 @@ class News:
     def observe(self, event: Any, findings: Sequence[Finding], is_narrated: bool) -> bool:
         """Take in an event after the account and the judges. Return whether the news may have changed."""
         kind, has_losses = type(event), bool(findings) and self._note_losses(findings)
+        account, measures = self._account, self._account.measures
         if kind in _OF_OPERATION:
-            return self._follows(event) or has_losses
+            has_result = False
+            if kind is events.OperationStarted:
+                measures.start(event, account)
+            elif kind is events.OperationEnded:
+                has_result = measures.end(event, account)
+            elif self.kinds is _WHILE_APPLYING:
+                has_result = self._note_progress(event)
+            return self._follows(event) or has_losses or has_result
+        if kind is events.EntryApplied and not (self.awaits_effect or has_losses):
+            return self._note_progress(event) or account.promotion(event.shard) is not None
+        if kind is events.LoadChanged:
+            measures.review_traffic(account)
+        elif kind in CHANGES_WAITS:
+            measures.review(event, account)
+            self._watch_appliers()
         if kind in _OF_COPIES:
             before, write = self._unsent, self._account.operations.get(self._account.last_write or 0)
             self._unsent = write.operation if write and self._account.unsent_at(write) else None
@@ -87,6 +105,17 @@ class News:
         else:
             self._on_cluster(event, is_narrated)
         return True
+
+    def _note_progress(self, event: Event) -> bool:
+        """Return whether a follower has just caught up."""
+        if has_caught_up := self._account.measures.progress(event, self._account):
+            self._watch_appliers()
+        return has_caught_up
+
+    def _watch_appliers(self) -> None:
+        """Follow each applied entry only while the news depends on it, because there are so many."""
+        is_watched = self._account.measures.is_catching_up or self._account.promotion(0)
+        self.kinds = _WHILE_APPLYING if is_watched else NEWSWORTHY
 
     def _on_command(self, event: events.CommandAccepted, is_narrated: bool) -> None:
         before, command = self._command, event.command
@@ -151,6 +180,9 @@ class News:
                 self.subject = "cluster"
         elif kind in _OF_MACHINE or (isinstance(event, events.ActorStep) and event.new_state):
             self._set_action([*(each for each in self.action if self._goes_with(each, event)), event])
+        elif kind is events.LeaderStarted and event.how == "resumed" and self.leaders:
+            self._note_leaders()
+            self._recall_losses(event.node)
         elif kind in _OF_LEADERS:
             if not self.leaders or getattr(event, "how", "") in ("initial", "resumed"):
                 self._note_leaders()
@@ -189,6 +221,16 @@ class News:
         return not (
             is_failover and isinstance(event, events.AgentDecided) and event.reason in ("sync", "alone")
         )
+
+    def _recall_losses(self, leader: NodeId) -> None:
+        """Make the writes that a leader lost in its crash the news again, now that it leads without them."""
+        account = self._account
+        if self.lost or (killed := account.newest(events.NodeKilled, leader)) is None:
+            return
+        for number, loss in account.judges.ledger.losses.items():
+            is_own = loss.node == leader and loss.dropped and loss.dropped.gone_us == killed.at_us
+            if is_own and number in account.judges.lost:
+                self.lost[number] = None
 
     def _note_losses(self, findings: Sequence[Finding]) -> bool:
         """Return whether any acknowledged write was lost, or has turned up again."""

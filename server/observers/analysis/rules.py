@@ -194,15 +194,18 @@ class Rules:
         history, node, shard = self.history, event.node, event.shard
         election = history.newest(events.ElectionStarted, node, shard)
         if event.how != "elected" or election is None:
-            return Takeover(node, old, _HOW.get(event.how, "unseen"))
+            promotion = history.promotion(shard) or event
+            noticed_us = promotion.at_us if event.how == "promoted" else 0
+            return Takeover(node, old, _HOW.get(event.how, "unseen"), noticed_us=noticed_us)
         counts = len(event.votes), len(history.full_members(shard))
         if election.sequence == history.ordered_elections.get(shard):
             return Takeover(node, old, "handed over", 0, *counts)
         if history.was_timed_out(election):
             return Takeover(node, old, "timed out", 0, *counts)
-        first_us = history.candidacies_us.get((node, shard), election.at_us)
+        is_retry = history.candidacies_us.get((node, shard), election.at_us) < election.at_us
+        first_us = history.timeouts_us.get((node, shard), election.at_us)
         silence_us = first_us - history.heard_us.get((node, shard), first_us)
-        return Takeover(node, old, "silence", max(0, silence_us), *counts, first_us < election.at_us)
+        return Takeover(node, old, "silence", max(0, silence_us), *counts, is_retry, noticed_us=first_us)
 
 
 class PrimaryRules(Rules):
@@ -235,8 +238,9 @@ class UpstreamRules(PrimaryRules):
     has_upstreams = True
 
     def _follows_another(self, leader: NodeId, follower: NodeId) -> bool:
-        known = self.history.newest(events.LeaderRecognised, follower)
-        return known is not None and known.leader != leader
+        # A leader that has been rewound is pointed at no node.
+        known = self.history.newest_of((events.LeaderRecognised, events.LeaderStarted), follower)
+        return known is not None and getattr(known, "leader", follower) != leader
 
 
 class StreamingRules(UpstreamRules):
@@ -301,8 +305,9 @@ class StreamingRules(UpstreamRules):
     def takeover(self, event: events.LeaderStarted, old: NodeId | None) -> Takeover:
         if event.how != "took key":
             return super().takeover(event, old)
-        if self.history.has_key_expired:
-            return Takeover(event.node, old, "key expired", self.history.setting("key-lifetime"))
+        if (freed := self.history.key_freed) and freed.reason == "expired":
+            lifetime_us = self.history.setting("key-lifetime")
+            return Takeover(event.node, old, "key expired", lifetime_us, noticed_us=freed.at_us)
         return Takeover(event.node, old, "key released")
 
 
@@ -362,7 +367,8 @@ class FetchRules(Rules):
         if event.node not in (*before.in_sync, *before.eligible):
             return Takeover(event.node, old, "unclean")
         if decision.reason == "silent":
-            return Takeover(event.node, before.leader, "session", history.setting("session-timeout"))
+            timeout_us = history.setting("session-timeout")
+            return Takeover(event.node, before.leader, "session", timeout_us, noticed_us=decision.at_us)
         planned: dict[str, TakeoverReason] = {"shutdown": "shutdown", "preferred": "preferred"}
         return Takeover(event.node, old, planned.get(decision.reason, "returned"))
 
@@ -410,7 +416,9 @@ class BacklogRules(UpstreamRules):
         forced = self.history.newest(events.SentinelChanged, "forced")
         if elected is None or (forced is not None and forced.sequence > elected.sequence):
             return Takeover(event.node, old, "forced")
-        return Takeover(event.node, elected.master, "sentinels", self.history.setting("down-after"))
+        agreed = self.history.newest(events.SentinelChanged, "odown") or elected
+        timeout_us = self.history.setting("down-after")
+        return Takeover(event.node, elected.master, "sentinels", timeout_us, noticed_us=agreed.at_us)
 
 
 _GIVING_UP = ("not elected", "no replica", "times out")

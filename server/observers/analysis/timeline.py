@@ -28,7 +28,9 @@ KEPT = frozenset({
     events.InSyncLearned, events.NodeRemoved, events.ShutdownStarted,
 })  # fmt: skip
 OF_MACHINES = (events.NodeKilled, events.NodePaused, events.NodeRestarted, events.NodeResumed)
-KEPT_IF_ASKED = frozenset({events.WriteAcknowledged, events.ReadDeferred, events.OperationRetried})
+KEPT_IF_ASKED = frozenset({
+    events.WriteAcknowledged, events.ReadDeferred, events.OperationRetried, events.RequestRefused,
+})  # fmt: skip
 """These are only kept for an operation that a command started."""
 
 

@@ -22,9 +22,11 @@ if TYPE_CHECKING:
     from server.observers.analysis.answers import Trouble
 
 Stage = Literal[
-    "search", "client", "queue", "lock", "delay", "network", "disk", "replay", "outage", "timeout"
-]
-"""`search` is the time to reach the leader, `client` the client's link, and `delay` our `send-delay`."""
+    "search", "client", "queue", "lock", "delay", "network", "disk", "replay", "outage", "timeout",
+    "detection", "operator", "election", "promotion", "discovery", "write",
+]  # fmt: skip
+"""`search` is the time to reach the leader, `client` the client's link, and `delay` our `send-delay`. The
+second row has the steps of a failover."""
 Cause = tuple[Stage, NodeId]
 Mark = tuple[int | None, Stage, NodeId]
 """The time at which a stage ends, or None if it hasn't."""

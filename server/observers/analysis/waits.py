@@ -28,6 +28,7 @@ SAMPLES_PER_SHARD = 5
 SAMPLES_KEPT = 15
 FOLLOWED_MAX = 12
 WAITS_KEPT = 60
+OWN_WAITS_KEPT = 2
 PATIENCE_US = 60 * SECOND
 """After this long, a write that's still pending makes room for another."""
 NEVER_US = 2**62
@@ -63,6 +64,8 @@ class Waits:
         """From when until when each node last couldn't confirm writes, and why."""
         self.grounds: BoundedCache[int, Grounds] = BoundedCache(WAITS_KEPT)
         """The grounds for the OK of each write that was followed."""
+        self.own: BoundedCache[int, Wait] = BoundedCache(OWN_WAITS_KEPT)
+        """The waits of the newest writes that a command started, slow or not."""
         self._slow: BoundedCache[int, Wait] = BoundedCache(WAITS_KEPT)
         self._trails: dict[int, Trail] = {}
         self._sampled: set[int] = set()
@@ -186,6 +189,8 @@ class Waits:
                 self._slow.put(write.operation, wait)
             if write.operation in self._sampled:
                 self.samples.append(write)
+            elif write.operation == account.last_write and (wait := split(trail, account, event.at_us)):
+                self.own.put(write.operation, wait)
             self._drop(write.operation)
             self._update(event.at_us, account)
             return True

@@ -6,10 +6,11 @@ from collections.abc import Sequence
 from typing import Any
 
 from server.observers.analysis.account import Account
-from server.observers.analysis.news import NEWSWORTHY, News
+from server.observers.analysis.news import News
 from server.observers.analysis.subject import orphan
-from server.observers.captions.status import Status, of_cluster, of_losses, of_operation
+from server.observers.captions.status import Status, after_event, of_cluster, of_losses, of_operation
 from server.observers.guarantees import Finding
+from server.observers.mechanisms.context import Context
 from server.observers.mechanisms.gaps import unsent_copies
 from server.observers.narration import Telling, reasons
 from server.observers.narration.client_names import Naming, Sentence, spellings
@@ -20,7 +21,7 @@ from server.observers.schema.cluster import ClusterState
 from server.simulator.cluster import commands, events
 from server.simulator.cluster.events import Event
 from server.simulator.cluster.phrases import capital
-from server.simulator.systems.wording import Wording
+from server.simulator.systems import System
 
 OPERATIONS_MAX = 4
 """Under load, one crash can lose hundreds of writes."""
@@ -39,9 +40,9 @@ _PLANNED = {"shutdown": "shut down", "rebuild": "being rebuilt"}
 class Summarizer:
     """Keeps the summary of one run. It must see every event after `StateProjection` and the judges have."""
 
-    def __init__(self, state: ClusterState, wording: Wording, account: Account) -> None:
+    def __init__(self, state: ClusterState, system: System, account: Account) -> None:
         self._state = state
-        self._wording = wording
+        self._system = system
         self._account = account
         self.news = News(self._account)
         self.summary: dict[str, Any] | None = None
@@ -53,17 +54,17 @@ class Summarizer:
     def observe(self, event: Event, findings: Sequence[Finding], telling: Telling | None) -> bool:
         """Take in an event, what the judges found and its narration. Return whether `summary` changed."""
         news = self.news
-        is_relevant = findings or type(event) in NEWSWORTHY or news.awaits_effect
+        is_relevant = findings or type(event) in news.kinds or news.awaits_effect
         if not is_relevant or not news.observe(event, findings, telling is not None):
             return False
         if news.event is event and telling is not None:
             self._told = Status(telling.plain, telling.tone)
         return self._update(event)
 
-    def _status(self) -> Status | None:
+    def _status(self, run: Context) -> Status | None:
         account, news = self._account, self.news
         if news.lost:
-            return of_losses(account, news)
+            return of_losses(run, news)
         if (
             news.subject == "event"
             and isinstance(news.event, events.LoadChanged)
@@ -76,10 +77,10 @@ class Summarizer:
                 )
             return Status("The traffic has stopped.")
         if news.subject == "event":
-            return self._told
+            return after_event(run, news.event, self._told)
         if (number := news.operation) is not None:
-            return of_operation(account, self._state, number)
-        return of_cluster(account, self._state, news, self._action(news.action) if news.action else "")
+            return of_operation(run, self._state, number)
+        return of_cluster(run, self._state, news, self._action(news.action) if news.action else "")
 
     def _action(self, action: Sequence[Any]) -> Sentence:
         """Say what the last fault or repair was."""
@@ -115,15 +116,17 @@ class Summarizer:
         return f"{count} links are cut." if is_one_of_several else _link_action(last.command)
 
     def _update(self, event: Event) -> bool:
-        if (status := self._status()) is None:
+        if (status := self._status(Context(self._account, self._system, event.at_us))) is None:
             return False
         texts = spellings(status.sentence, self._state["run"].get("names", {}))
-        summary = {field: self._wording.say(text) for field, text in texts.items()} | {
+        summary = {field: self._system.wording.say(text) for field, text in texts.items()} | {
             "tone": status.tone,
             "operation": status.operation,
             "operations": [*filter(None, self.news.lost or [self.news.operation])][-OPERATIONS_MAX:],
             "is_aside": self.news.is_aside and not self.news.lost,
         }
+        if status.is_result:
+            summary["is_result"] = True
         if self.summary == summary | {"sequence": self.summary and self.summary["sequence"]}:
             return False
         self.summary, self.changed_us = summary | {"sequence": event.sequence}, event.at_us

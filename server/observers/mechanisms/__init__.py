@@ -5,5 +5,6 @@ why is there no leader? A mechanism is a function there that recognises its case
 it with the run's own nodes, times and settings. The first one that answers wins, so the special cases come
 first. `diagnoses.py` joins the answers for *Why?* and the card.
 
+`situations/` has the states and measured results whose wordings for all three places are in one module.
 The shorter wordings of an OK, a missing copy, a loss and a survival are beside their mechanisms, too.
 """

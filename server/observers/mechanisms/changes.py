@@ -10,8 +10,9 @@ from server.observers.mechanisms.context import Context
 from server.observers.mechanisms.faults import OLD_LEADER_RETURNS, catching_up
 from server.observers.mechanisms.losses import DELETED_RELAY_LOG, WATERMARK_TRUNCATION
 from server.observers.mechanisms.obstacles import OVERLOAD
-from server.observers.narration.operation_words import verb_for, writes_of
-from server.observers.narration.words import entry_text, labels, listed, named
+from server.observers.mechanisms.upstreams import acts_as_leader, old_upstream
+from server.observers.narration.operation_words import verb_for
+from server.observers.narration.words import labels, listed, named
 from server.simulator.cluster import commands, events
 from server.simulator.cluster.events import Event
 from server.simulator.cluster.phrases import EXACT, counted, duration
@@ -154,55 +155,6 @@ def _load_replicated(run: Context, event: Event) -> Story | None:
 # --- logs that part ways ---
 
 
-@EVENT.answered_by(gaps.DIVERGED)
-def _diverged(run: Context, event: Event) -> Story | None:
-    if not isinstance(event, events.StandbyDiverged):
-        return None
-    node, primary = event.node, event.primary
-    own = run.account.writes_from(node, event.index, event.shard)
-    acknowledged = [each.noun for each in own if each.is_acknowledged]
-    extra = writes_of([each.noun for each in own]) if own else "entries"
-    first = f"{node} had logged {extra}, which {primary} never got."
-    second = f"Their logs fork there, and {node} can't follow {primary} until its own branch is cut off."
-    if not acknowledged:
-        return story(first, second)
-    repair = "rebuild" if "rewind" in run.system.impossible else "rewind"
-    return story(
-        first, second, f"A {repair} does that, so it erases {writes_of(acknowledged)}, which got an OK."
-    )
-
-
-@EVENT.answered_by(gaps.LOG_RECYCLED)
-def _recycled(run: Context, event: Event) -> Story | None:
-    if not isinstance(event, events.ReplicationStopped) or event.reason != "purged":
-        return None
-    node, leader = event.node, run.account.leader(run.shard) or "The leader"
-    if run.timeline.last(events.DiskErased, node=node):
-        return story(
-            f"{node} lost its disk, and needs the log from its very beginning, which {leader} no longer has."
-        )
-    kept = run.with_name(f"its newest {counted(run.account.setting('keep-log'), 'entry')}", "keep-log")
-    return story(
-        f"{leader} only keeps {kept}, and {node} fell further behind than that.",
-        f"{node} can't skip the missing part, so it needs a whole new copy.",
-    )
-
-
-@EVENT.answered_by(gaps.APPLY_ERROR)
-def _apply_error(run: Context, event: Event) -> Story | None:
-    if not isinstance(event, events.ReplicationStopped) or event.entry is None:
-        return None
-    errant = run.timeline.last(events.ErrantWritten, before=event.sequence, node=event.node)
-    first = f"{event.node}'s data no longer matched its leader's."
-    if errant is not None:
-        first = f"{event.node} had accepted {entry_text(errant.entry)} by itself, although it was a follower."
-    return story(
-        first,
-        f"So {entry_text(event.entry)} didn't fit when it arrived ({event.reason}), "
-        f"and {event.node} stopped rather than guess.",
-    )
-
-
 @EVENT.answered_by(
     Mechanism("unfenced-write", "a write without fencing", "interview/lease-not-enough", ("fencing",))
 )
@@ -341,7 +293,7 @@ def _handing_over(run: Context, event: Event) -> Story | None:
     first = f"A switchover must lose nothing, so {node} waits until {successor} confirms its whole log."
     if away := run.out_of_reach(node, [successor]):
         return story(first, f"That can't happen while {away}.")
-    if gaps.acts_as_leader(run, successor) or gaps.old_upstream(run, successor, node):
+    if acts_as_leader(run, successor) or old_upstream(run, successor, node):
         return story(first, f"That can't happen, because {successor} doesn't follow {node}.")
     if delay_us := run.delay_us(node, successor):
         return story(
@@ -380,7 +332,7 @@ def _repointed(run: Context, event: Event) -> Story | None:
     if leader is None or leader != run.account.leader(run.shard) or not run.account.rules.has_upstreams:
         return None
     pointed = f"{node} only copies the node that it's pointed at, and that's now {leader}."
-    return story(pointed, outlook=catching_up(run, leader, [node], event.at_us))
+    return story(pointed, catching_up(run, leader, [node], event.cause or event.sequence))
 
 
 def _copying(run: Context, node: str, leader: str) -> str:

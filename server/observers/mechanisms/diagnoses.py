@@ -18,7 +18,7 @@ from server.observers.mechanisms.changes import EVENT
 from server.observers.mechanisms.clauses import Clause, declare
 from server.observers.mechanisms.context import Context
 from server.observers.mechanisms.faults import AFTERMATH, DISCARD, RIVALS, Aftermath
-from server.observers.mechanisms.gaps import APPLY_LAG, GAP, LAG, UNSENT_COPY, Gap, added_wait, upstream
+from server.observers.mechanisms.gaps import APPLY_LAG, GAP, LAG, UNSENT_COPY, Gap, added_wait
 from server.observers.mechanisms.losses import (
     CONFLICT,
     FAILOVER_LOSS,
@@ -40,8 +40,11 @@ from server.observers.mechanisms.obstacles import (
 from server.observers.mechanisms.peers import PEER_CHANGE
 from server.observers.mechanisms.reads import READ, lost_write, missed_write
 from server.observers.mechanisms.settings import SETTING
+from server.observers.mechanisms.situations import failover_wait, full_disk, ranking
+from server.observers.mechanisms.situations.situation import Situation, Subject
 from server.observers.mechanisms.survivals import survival
 from server.observers.mechanisms.takeovers import NEW_LEADER, USUAL_TAKEOVERS, NewLeader
+from server.observers.mechanisms.upstreams import upstream
 from server.observers.mechanisms.vacancies import FORMER_LEADER, TOTAL_OUTAGE, VACANCY
 from server.observers.mechanisms.waits import SLOW, rule, wait_of
 from server.observers.mechanisms.writes import WRITTEN
@@ -85,12 +88,23 @@ def _holding(run: Context, text: str, write: Life, nodes: Sequence[str]) -> Clau
 
 def _gaps(run: Context, gap: Gap) -> list[Diagnosis]:
     """Return why each node lacks a write, lasting reasons first. Nodes with the same one share a sentence."""
+    situations = ranking.of_gap(run, gap.nodes, gap.source, gap.write, gap.sequence)
+    told = {node for each in situations for node in each.subject.nodes}
     groups: dict[tuple[Mechanism, str], list[str]] = {}
     for node in gap.nodes:
-        if found := GAP.ask(run, gap._replace(nodes=(node,))):
+        if node not in told and (found := GAP.ask(run, gap._replace(nodes=(node,)))):
             groups.setdefault((found.mechanism, found.story.clauses[0].reason), []).append(node)
     together = (GAP.ask(run, gap._replace(nodes=tuple(nodes))) for nodes in groups.values())
-    return sorted(filter(None, together), key=lambda each: each.mechanism in (UNSENT_COPY, LAG))
+    others = sorted(filter(None, together), key=lambda each: each.mechanism in (UNSENT_COPY, LAG))
+    return [*(_as_gap(each, gap._replace(nodes=each.subject.nodes)) for each in situations), *others]
+
+
+def _as_gap(situation: Situation, gap: Gap) -> Diagnosis:
+    """Return a situation in one sentence, as the reason why some nodes lack a write or don't show it."""
+    at, (mechanism, told) = situation.subject, situation.long
+    result = at.unseen if gap.copy else f"{gap.write.noun} never reached {at.either('it', 'them')}"
+    clause = replace(told.clauses[0], text=f"{situation.card}, so {result}.", role="gap")
+    return Diagnosis(mechanism, story(clause, *told.of("outlook"), repair=told.repair))
 
 
 # --- operations ---
@@ -108,7 +122,7 @@ def of_operation(run: Context, operation: Life) -> Diagnosis | None:
     elif operation.outcome != "ok":
         found = _of_obstacle(run, operation)
     else:
-        found = _of_write(run, operation) if operation.is_mutation else _of_read(run, operation)
+        found = _of_measured_write(run, operation) if operation.is_mutation else _of_read(run, operation)
     if found is None or found.mechanism in (UNSENT_COPY, UNKNOWN_OUTCOME):
         return found
     return _joined(found, wait) if (wait := _added_wait(run, operation)) else found
@@ -261,6 +275,29 @@ def _how_lost(run: Context, write: Life, loss: Loss) -> Diagnosis | None:
     return _joined(ok, gap, takeover)
 
 
+def _of_measured_write(run: Context, write: Life) -> Diagnosis | None:
+    """Return the story of a write that got its OK, beginning with its measured result if it has one."""
+    found = _of_write(run, write)
+    if (result := ranking.of_write(run, write)) is None:
+        wait = wait_of(run, write) if run.account.lacking(write) else None
+        # A node that still lacks the write isn't the one that it waited for, so that story needs this first.
+        slow = SLOW.ask(run, wait) if wait and not wait.is_given_up else None
+        return _joined(slow.story.clauses[0], found) if slow and found else found
+    if started := failover_wait.takeover_during(run, write):
+        return with_takeover(run, result, started)
+    if result.bars:  # A comparison: the rule behind this OK comes first.
+        return _joined(found if result.subject.nodes else of_ok(run, write), *result.long.story.clauses)
+    return _joined(result.long, found if found and not found.mechanism.is_ordinary else None)
+
+
+def with_takeover(run: Context, wait: Situation, started: events.LeaderStarted) -> Diagnosis:
+    """Return the parts of a wait for a leader, and then how that leader took over."""
+    takeover = of_takeover(run, started)
+    how = takeover.story.without("departure", "outlook") if takeover else []
+    parts, *aside = wait.long.story.clauses
+    return Diagnosis(wait.long.mechanism, story(*[parts, *how[:1], *aside, *how[1:]][:SENTENCES_MAX]))
+
+
 def _of_write(run: Context, write: Life) -> Diagnosis | None:
     ok = of_ok(run, write)
     if not write.records or not run.account.family.has_log:
@@ -269,6 +306,8 @@ def _of_write(run: Context, write: Life) -> Diagnosis | None:
         return special
     record, lacking = write.records[-1], run.account.lacking(write)
     leader = run.account.leader(run.shard)
+    if troubles := [each for each in ranking.around_write(run, write) if each.subject.node not in lacking]:
+        return troubles[0].long
     source = record.created_by if leader is None or leader in lacking else leader
     if lacking:
         gaps = _gaps(run, Gap(tuple(lacking), write, source, NOW, run.now_us))
@@ -303,9 +342,8 @@ def _of_read(run: Context, read: Life) -> Diagnosis | None:
     if (found := READ.ask(run, read)) is not None or missed is None or judgement is None:
         return _joined(resent(run, read, node), found)
     at = read.returned_sequence or NOW
-    gap = GAP.ask(
-        run, Gap((node,), missed, judgement.leader or missed.confirmed_by or "", at, judgement.answered_us)
-    )
+    source = judgement.leader or missed.confirmed_by or ""
+    gap = next(iter(_gaps(run, Gap((node,), missed, source, at, judgement.answered_us))), None)
     returned = f"the read returned {value_text(read.key, read.result)}, which is out of date."
     answered = f"{node} answered from its own copy without asking the leader, so {returned}"
     short = ""
@@ -339,6 +377,8 @@ def _of_obstacle(run: Context, operation: Life) -> Diagnosis | None:
     if obstacle.reason == "disk" and run.account.unsent_at(operation):
         wait = run.account.wait(obstacle.node, operation.records[-1].entry, run.shard)
         obstacle = Obstacle("waiting", obstacle.node, wait=wait) if wait else obstacle
+    if stopped := full_disk.find(run, Subject((obstacle.node,), obstacle.node)):
+        return stopped.long
     asked = Unanswered(operation, obstacle)
     found = UNANSWERED.ask(run, asked)
     if found is None or found.mechanism is not BLOCKED_WRITE or obstacle.wait is None:
@@ -377,8 +417,9 @@ def _without_leader(run: Context, operation: Life, node: str) -> Diagnosis | Non
 
 def of_vacancy(run: Context) -> Diagnosis | None:
     """Return why a shard has no leader; None if it has one."""
-    vacancy = run.account.vacancy(run.shard)
-    return VACANCY.ask(run, vacancy) if vacancy else None
+    if (vacancy := run.account.vacancy(run.shard)) is None:
+        return None
+    return found.long if (found := ranking.of_vacancy(run)) else VACANCY.ask(run, vacancy)
 
 
 def of_takeover(run: Context, started: events.LeaderStarted) -> Diagnosis | None:
@@ -389,7 +430,7 @@ def of_takeover(run: Context, started: events.LeaderStarted) -> Diagnosis | None
 
 def with_own_write(run: Context, leadership: Diagnosis) -> Diagnosis:
     """Return the story of a vacancy or a takeover, retold as that of the write whose fate it decides."""
-    if (found := orphan(run.account)) is None:
+    if (found := orphan(run.account)) is None or (not found.successor and ranking.of_vacancy(run)):
         return leadership
     write, told = found.write, leadership.story.without("outlook")
     first = of_ok(run, write) if write.is_acknowledged else _of_obstacle(run, write)
@@ -479,5 +520,7 @@ def of_action(run: Context, action: Sequence[Event]) -> Diagnosis | None:
 def of_event(run: Context, event: Event) -> Diagnosis | None:
     """Return the mechanism behind any other event."""
     run = replace(run, shard=getattr(event, "shard", 0))
+    if found := ranking.of_event(run, event):
+        return found.long
     question = EVENT if run.account.family.has_log else PEER_CHANGE
     return SETTING.ask(run, event) or question.ask(run, event)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from typing import NamedTuple
 
 from server.observers.analysis.timeline import NOW
@@ -10,6 +11,9 @@ from server.observers.mechanisms import gaps, leaders
 from server.observers.mechanisms.catalogue import Mechanism, Question, Story, story
 from server.observers.mechanisms.clauses import Clause, declare
 from server.observers.mechanisms.context import Context
+from server.observers.mechanisms.situations import catch_up, ranking
+from server.observers.mechanisms.situations.situation import Subject
+from server.observers.mechanisms.upstreams import acts_as_leader
 from server.observers.narration.operation_words import verb_for
 from server.observers.narration.words import all_named, labels, listed
 from server.simulator.cluster import commands, events
@@ -53,7 +57,7 @@ ABOUT_THE_LEADER = (FROZEN_LEADER, FAILURE_TIMEOUT, gaps.PARTITION)
 ABOUT_FOLLOWERS = (gaps.CATCH_UP, gaps.FOLLOWER_DOWN, gaps.PARTITION)
 CLEAN_SHUTDOWN = Mechanism("clean-shutdown", "a clean shutdown", "interview/walk-through-failover")
 OLD_LEADER_RETURNS = Mechanism("old-leader-returns", "the old leader's return", "lessons/old-leader-returns")
-DISCARD, PROGRESS = declare("discard", "effect"), declare("progress", "reason")
+DISCARD, NONE_MISSED = declare("discard", "effect"), declare("none-missed", "effect")
 _WATCHED_BY = {"controller": "the controller", "agents": "the store", "sentinels": "the Sentinels"}
 
 
@@ -237,8 +241,8 @@ def _old_leader_back(run: Context, now: Aftermath) -> Story | None:
     first = f"{leader} was {chosen} while {old} was away."
     if started.how == "kept":
         first = f"The Sentinels never accepted the promotion of {old}, and stayed with {leader}."
-    if trouble := _not_copying(run, old, leader):
-        return story(first, trouble)
+    if ranking.of_followers(run, [old], leader) or run.is_apart(leader, old):
+        return story(first, catching_up(run, leader, [old], now.action[0].sequence))
     learned = {
         "controller": f"The controller told {old} who leads now",
         "agents": f"{old}'s agent found the leader key taken",
@@ -248,51 +252,25 @@ def _old_leader_back(run: Context, now: Aftermath) -> Story | None:
         learned = f"{old} has been pointed at {leader} by hand"
     follows = run.account.newest(events.LeaderRecognised, old, run.shard)
     if follows is None or follows.leader != leader:
-        if run.chooser == "manual" and not run.account.family.has_elections:
-            return story(first, f"{old} has come back as a follower, but has yet to be pointed at {leader}.")
         return story(first, f"{old} has come back as a follower, and hasn't heard from {leader} yet.")
     since, dropped = now.action[0].sequence, None
     cut = run.timeline.last(events.LogTruncated, since, node=old, shard=run.shard)
     if cut is not None and cut.reason == "conflict":
         text = f"It discarded {labels(cut.entries)}, which {leader} doesn't have."
         dropped = run.clause(DISCARD, text, old, other=leader, sequence=cut.sequence)
-    elif resync := _awaited_resync(run, old, leader, now.action[0].at_us):
-        dropped = Clause(resync)
+    elif progress := catch_up.find(run, Subject((old,), leader)):
+        dropped = progress.long.story.clauses[0]
     if run.account.cluster.shard_count > 1:
         until = "the preferred leader is elected again" if run.chooser == "controller" else "you rebalance"
         spread = f"{leader} keeps the lead until it fails or {until}, so {leaders.spread(run)}."
         if run.chooser == "controller" and run.account.assignments[run.shard].replicas[0] != old:
             spread = f"{leaders.spread(run)}."
-        return story(first, dropped or catching_up(run, leader, [old], now.action[0].at_us), spread)
+        return story(first, dropped or catching_up(run, leader, [old], since), spread)
     stepped = run.timeline.last(events.LeaderStepped, node=old, shard=run.shard, was="leader")
     if started.how != "kept" and stepped and led.sequence < stepped.sequence < now.action[0].sequence:
         first = f"{leaders.departure(run, old)}, and {leader} was {chosen} in its place."
         return story(first, f"So {old} has come back as a follower, and now copies {leader}.", dropped)
     return story(first, f"{learned}, so it became a follower instead of leading again.", dropped)
-
-
-def _not_copying(run: Context, node: NodeId, leader: NodeId) -> str:
-    """Say why a running follower gets nothing from the leader; empty if it does."""
-    if isinstance(stopped := gaps.stoppage(run, node), events.StandbyDiverged):
-        return f"{node} can't copy {leader} until it's rewound, because their logs have diverged."
-    if stopped is not None:
-        return f"{node} has stopped replicating ({getattr(stopped, 'reason', '')}), and needs a rebuild."
-    if old := gaps.old_upstream(run, node, leader):
-        return (
-            f"{node} still follows {old}, the old leader, "
-            f"and gets nothing from {leader} until it's pointed there."
-        )
-    if run.is_apart(leader, node):
-        return f"{node} can't catch up, because its link to {leader} is cut."
-    return ""
-
-
-@AFTERMATH.answered_by(gaps.LEFT_BEHIND)
-def _back_with_old_upstream(run: Context, now: Aftermath) -> Story | None:
-    for node in _returned(run, now):
-        if gaps.old_upstream(run, node, now.leader):
-            return story(_not_copying(run, node, now.leader))
-    return None
 
 
 @AFTERMATH.answered_by(gaps.CATCH_UP)
@@ -325,7 +303,7 @@ def _follower_back(run: Context, now: Aftermath) -> Story | None:
             first = (
                 f"{leader} took over after {node} had begun to shut down, so {node} is back as a follower."
             )
-    progress = catching_up(run, leader, nodes, now.action[0].at_us)
+    progress = catching_up(run, leader, nodes, now.action[0].sequence)
     return story(first, progress, _still_apart(run, leader, nodes))
 
 
@@ -336,46 +314,17 @@ def _took_over_meanwhile(run: Context, now: Aftermath, node: NodeId) -> bool:
     return bool(run.out_of_reach(now.leader, [node], started.sequence))
 
 
-def catching_up(run: Context, leader: NodeId, nodes: list[NodeId], back_us: int) -> str:
-    """Say how far some followers have caught up since they came back, or why one can't."""
-    for node in nodes:
-        if trouble := _not_copying(run, node, leader):
-            return trouble
-    for node in nodes:
-        own = run.account.replica(node, run.shard)
-        count = run.account.replica(leader, run.shard).last_index - own.last_index
-        if (unapplied := own.last_index - own.applied_index) > max(count, 0):
-            text = f"{node} has copied {counted(unapplied, 'entry')} that it still has to apply."
-            return run.cite(PROGRESS, text, node, other=leader, reason="unapplied")
-        if count > 0:
-            behind = f"{node} is still {counted(count, 'entry')} behind, and will get the rest from {leader}."
-            resync = _awaited_resync(run, node, leader, back_us)
-            return resync or run.cite(PROGRESS, behind, node, other=leader, reason="behind")
-    for node in nodes:
-        records = (each for each in run.account.replica(node, run.shard).log.values() if node in each.copies)
-        late = [each.entry for each in records if each.created_us < back_us <= each.copies[node].received_us]
-        if writes := [each for each in late if each.key is not None]:
-            copied = f"{node} has since copied {labels(writes)}, and is up to date."
-            return run.cite(PROGRESS, copied, node, other=leader)
-    copies = (run.timeline.last(events.SnapshotInstalled, node=node, shard=run.shard) for node in nodes)
-    if copy := next((each for each in copies if each and each.at_us >= back_us), None):
-        copied = f"{copy.node} has since taken a whole new copy of {copy.leader}'s data, and is up to date."
-        return run.cite(PROGRESS, copied, copy.node, other=leader)
-    unchanged = f"{listed(nodes)} had missed no write, and {verb_for('are', nodes)} up to date."
-    return run.cite(PROGRESS, unchanged, *nodes, other=leader)
-
-
-def _awaited_resync(run: Context, node: NodeId, leader: NodeId, back_us: int) -> str:
-    """Say that a follower is waiting for the full resync that its leader has granted; empty if it isn't."""
-    resync = run.timeline.last(events.ResyncStarted, node=leader, replica=node)
-    if resync is None or resync.reason == "backlog" or resync.at_us < back_us:
-        return ""
-    if run.timeline.last(events.SnapshotInstalled, resync.sequence, node=node):
-        return ""
-    is_empty = not run.account.replica(node, run.shard).last_index
-    back = "came back empty" if is_empty else f"can't continue from {leader}'s backlog"
-    text = f"{node} {back}, and is waiting for a full resync from {leader}."
-    return run.cite(PROGRESS, text, node, other=leader, reason="empty" if is_empty else "resync")
+def catching_up(run: Context, leader: NodeId, nodes: list[NodeId], since: int) -> Clause:
+    """Say how some followers have caught up since an event, or why one can't."""
+    if troubles := ranking.of_followers(run, nodes, leader):
+        return replace(troubles[0].long.story.clauses[0], text=f"{troubles[0].card}.")
+    if apart := next((node for node in nodes if run.is_apart(leader, node)), None):
+        return Clause(f"{apart} can't catch up, because its link to {leader} is cut.")
+    if found := ranking.of_return(run, nodes, leader, since):
+        return found.long.story.clauses[0]
+    return run.clause(
+        NONE_MISSED, f"{listed(nodes)} had missed no write.", *nodes, other=leader, sequence=since
+    )
 
 
 @AFTERMATH.answered_by(
@@ -412,9 +361,9 @@ def _follower_down(run: Context, now: Aftermath) -> Story | None:
         shutdown = run.account.newest(events.ShutdownStarted, node)
         if run.state_at(node, at) == "dead":
             first = f"{node} was already down"
-        elif gaps.acts_as_leader(run, node, at):
+        elif acts_as_leader(run, node, at):
             first = f"{node} still acted as a leader, but {leader} had already replaced it"
-        elif is_clean and shutdown and gaps.acts_as_leader(run, node, shutdown.sequence):
+        elif is_clean and shutdown and acts_as_leader(run, node, shutdown.sequence):
             first = f"{node} stepped down during its shutdown"
         else:
             continue

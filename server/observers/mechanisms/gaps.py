@@ -16,8 +16,15 @@ from server.observers.mechanisms.acknowledgements import left_isr
 from server.observers.mechanisms.catalogue import Mechanism, Question, Story, story
 from server.observers.mechanisms.clauses import Clause
 from server.observers.mechanisms.context import Context, be
+from server.observers.mechanisms.situations import catch_up
+from server.observers.mechanisms.upstreams import (
+    acts_as_leader,
+    has_replaced,
+    old_upstream,
+    upstream,
+)
 from server.observers.narration.operation_words import writes_of
-from server.observers.narration.words import entry_text, listed, opening
+from server.observers.narration.words import listed, opening
 from server.simulator.cluster import events
 from server.simulator.cluster.messages import NodeId
 from server.simulator.cluster.phrases import EXACT, duration
@@ -94,14 +101,10 @@ OVERDUE_TRIPS = 20
 """A copy that's late by this many trips over its link is no longer just on its way."""
 
 SPLIT_BRAIN = Mechanism("split-brain", "split brain", "lessons/split-brain")
-DIVERGED = Mechanism("diverged-log", "diverged logs", "lessons/old-leader-returns", ("auto-rewind",))
-LOG_RECYCLED = Mechanism("log-recycled", "a follower that fell off the log", "lessons/new-replica")
-APPLY_ERROR = Mechanism("apply-error", "replication stopped by a conflict", "interview/statement-or-row")
 APPLY_LAG = Mechanism("apply-lag", "apply lag", "interview/diagnose-lag")
-LEFT_BEHIND = Mechanism("follower-left-behind", "a follower left behind", "interview/pros-and-cons")
 FOLLOWER_DOWN = Mechanism("follower-down", "a failed node", "lessons/the-log", is_ordinary=True)
 PARTITION = Mechanism("partition", "a network partition", "lessons/partitions", is_ordinary=True)
-CATCH_UP = Mechanism("catch-up", "catch-up recovery", "lessons/the-log", is_ordinary=True)
+CATCH_UP = catch_up.KIND.mechanism
 MESSAGE_LOSS = Mechanism("message-loss", "lost messages", "lessons/dead-or-quiet", is_ordinary=True)
 LAG = Mechanism("lag", "replication lag", "lessons/lag", is_ordinary=True)
 
@@ -149,7 +152,7 @@ def _never_sent(run: Context, gap: Gap) -> Story | None:
 @GAP.answered_by(PARTITION)
 def _cut_off(run: Context, gap: Gap) -> Story | None:
     node, source = gap.node, gap.source
-    if gap.copy or not run.is_apart(source, node, gap.sequence) or stoppage(run, node, gap.sequence):
+    if gap.copy or not run.is_apart(source, node, gap.sequence):
         return None
     logged = gap.write.records[-1].created_sequence if gap.write.records else gap.sequence
     cut = run.timeline.first(events.LinkCut, logged, gap.sequence, source=source, target=node)
@@ -168,18 +171,11 @@ def _cut_off(run: Context, gap: Gap) -> Story | None:
     return story(f"{gap.lack}, because nothing from {_them(gap)} {gets} through to {source}.", reason="mute")
 
 
-def _has_replaced(run: Context, node: NodeId, gap: Gap) -> bool:
-    """Return whether a node had taken over later than the gap's source."""
-    starts = run.timeline.all(events.LeaderStarted, before=gap.sequence, shard=run.shard)
-    order = [each.node for each in starts if each.node in (node, gap.source) and each.how != "resumed"]
-    return order[-1:] == [node]
-
-
 @GAP.answered_by(SPLIT_BRAIN)
 def _leads_too(run: Context, gap: Gap) -> Story | None:
     if gap.node == gap.source or not acts_as_leader(run, gap.node, gap.sequence):
         return None
-    if _has_replaced(run, gap.node, gap):
+    if has_replaced(run, gap.node, gap.source, gap.sequence):
         says = f"{gap.lack}, because {gap.names} took over and stopped copying {gap.source}."
         return story(says, reason="newer")
     leads = gap.verb("still acts", "still act", "still acted")
@@ -190,79 +186,12 @@ def _leads_too(run: Context, gap: Gap) -> Story | None:
     )
 
 
-def acts_as_leader(run: Context, node: NodeId, sequence: int = NOW) -> bool:
-    """Return whether a node took itself for a leader just before an event."""
-    if sequence == NOW:
-        return run.account.replica(node, run.shard).is_leader
-    started = run.timeline.last(events.LeaderStarted, before=sequence, node=node, shard=run.shard)
-    if started is None:
-        return False
-    stepped = run.timeline.first(events.LeaderStepped, started.sequence, sequence, node=node, shard=run.shard)
-    return not stepped and not run.timeline.first(events.NodeKilled, started.sequence, sequence, node=node)
-
-
-def stoppage(run: Context, node: NodeId, sequence: int = NOW) -> events.Event | None:
-    """Return the event at which a follower stopped copying, unless it has started again."""
-    kinds = events.StandbyDiverged, events.ReplicationStopped, events.ReplicationStarted
-    repairs = events.LeaderRecognised, events.LogTruncated, events.SnapshotInstalled
-    last = run.timeline.last_of((*kinds, *repairs), sequence, node=node)
-    return last if isinstance(last, events.StandbyDiverged | events.ReplicationStopped) else None
-
-
-@GAP.answered_by(DIVERGED)
-def _diverged(run: Context, gap: Gap) -> Story | None:
-    if not isinstance(stopped := stoppage(run, gap.node, gap.sequence), events.StandbyDiverged):
+@GAP.answered_by(SPLIT_BRAIN)
+def _switched(run: Context, gap: Gap) -> Story | None:
+    newer = None if gap.copy else old_upstream(run, gap.node, gap.source, gap.sequence)
+    if newer is None or not has_replaced(run, newer, gap.source, gap.sequence):
         return None
-    return story(
-        f"{gap.lack}: {gap.names} stopped copying {stopped.primary}, because their logs had diverged.",
-        outlook=f"{_stays(gap)} behind until you rewind or rebuild {gap.names}.",
-        repair=tuple(f"rewind {node}" for node in gap.nodes),
-        reason=stopped.primary,
-    )
-
-
-@GAP.answered_by(LOG_RECYCLED)
-def _recycled(run: Context, gap: Gap) -> Story | None:
-    stopped = stoppage(run, gap.node, gap.sequence)
-    if not isinstance(stopped, events.ReplicationStopped) or stopped.reason != "purged":
-        return None
-    return story(
-        f"{gap.lack}: {gap.source} had already deleted the older entries that {gap.names} needed first.",
-        outlook=f"{_stays(gap)} behind until you rebuild {gap.names}.",
-        repair=tuple(f"rebuild {node}" for node in gap.nodes),
-    )
-
-
-@GAP.answered_by(APPLY_ERROR)
-def _apply_error(run: Context, gap: Gap) -> Story | None:
-    if not isinstance(stopped := stoppage(run, gap.node, gap.sequence), events.ReplicationStopped):
-        return None
-    entry = entry_text(stopped.entry) if stopped.entry else "an entry"
-    return story(
-        f"{gap.node} stopped replicating when {entry} conflicted with its own data ({stopped.reason}).",
-        outlook=f"It applies nothing more until you rebuild {gap.node}.",
-        repair=(f"rebuild {gap.node}",),
-        reason=gap.node,  # Each node's own data is another reason.
-    )
-
-
-def upstream(run: Context, node: NodeId, sequence: int = NOW) -> NodeId | None:
-    """Return the node that a follower was pointed at; None where the leader opens the connections."""
-    if not run.account.rules.has_upstreams:
-        return None
-    known = run.timeline.last(events.LeaderRecognised, before=sequence, node=node)
-    if known is None and sequence == NOW:
-        known = run.account.newest(events.LeaderRecognised, node)
-    return known.leader if known else None
-
-
-def old_upstream(run: Context, node: NodeId, leader: NodeId, sequence: int = NOW) -> NodeId | None:
-    """Return the node that a follower was still pointed at, unless that has the leader's writes."""
-    source = upstream(run, node, sequence)
-    if source is None or source in (leader, node):
-        return None
-    is_relay = not run.condition(source, sequence) and not acts_as_leader(run, source, sequence)
-    return None if is_relay else source
+    return story(f"{gap.lack}, because {gap.names} switched to {newer}, the newer leader.", reason="switched")
 
 
 def link_use(run: Context, leader: NodeId, ends: list[NodeId]) -> str:
@@ -271,32 +200,6 @@ def link_use(run: Context, leader: NodeId, ends: list[NodeId]) -> str:
         if upstream(run, node) == other and not acts_as_leader(run, node):
             return f"{node} is pointed at {other}, not at {leader}, so it gets any writes over that link."
     return f"Replication doesn't use the link between {listed(ends)}, because neither copies from the other."
-
-
-@GAP.answered_by(LEFT_BEHIND)
-def _left_behind(run: Context, gap: Gap) -> Story | None:
-    if gap.copy or (old := old_upstream(run, gap.node, gap.source, gap.sequence)) is None:
-        return None
-    if _has_replaced(run, old, gap):
-        return story(f"{gap.lack}, because {gap.names} switched to {old}, the newer leader.", reason=old)
-    follows = gap.verb("still follows", "still follow", "still followed")
-    says = f"{gap.names} {follows} {old}, the old leader, so {gap.write.noun} never reached {_them(gap)}."
-    if run.chooser != "manual":
-        return story(
-            says, reason=old
-        )  # An agent or a Sentinel points it at the new leader as soon as it can.
-    return story(
-        says,
-        outlook=(
-            f"That isn't lag: waiting won't help until you point {gap.names} at {gap.source} with rejoin."
-        ),
-        repair=tuple(f"rejoin {node}" for node in gap.nodes),
-        reason=old,
-    )
-
-
-def _stays(gap: Gap) -> str:
-    return "It stays" if len(gap.nodes) == 1 else "They stay"
 
 
 def _them(gap: Gap) -> str:
@@ -325,33 +228,6 @@ def _above_watermark(run: Context, gap: Gap) -> Story | None:
     if late:
         return story(f"{had}, and {listed(late)} hadn't fetched it yet.", reason="unfetched")
     return story(f"{had}, which hadn't passed it yet.")
-
-
-BLOCKED_APPLIER = Mechanism(
-    "blocked-applier", "a replica that waits for its own semi-sync", "interview/semi-sync-loss"
-)
-
-
-def blocked_applier(run: Context, node: NodeId, sequence: int = NOW) -> Story | None:
-    """Tell why a follower's applier waited for a confirmation just before an event, if it did."""
-    blocked = run.timeline.last(events.ApplierBlocked, before=sequence, node=node)
-    if blocked is None or run.setting_at("replication", node, sequence) != "semi-sync":
-        return None
-    ends = events.ApplierFellBack, events.NodeKilled, events.LeaderStarted
-    if any(run.timeline.first(kind, blocked.sequence, sequence, node=node) for kind in ends):
-        return None
-    name = run.switch("replication")
-    return story(
-        f"{name} was on at {node} too, "
-        "so its applier began to wait for a follower of its own, and it has none.",
-        outlook=f"{node} receives writes, but applies none for up to {run.time('semi-sync-timeout', node)}.",
-        repair=(f"set {name} {'OFF' if run.name_of('replication') else 'async'} on {node}",),
-    )
-
-
-@GAP.answered_by(BLOCKED_APPLIER)
-def _blocked(run: Context, gap: Gap) -> Story | None:
-    return blocked_applier(run, gap.node, gap.sequence) if gap.copy else None
 
 
 @GAP.answered_by(APPLY_LAG)

@@ -239,11 +239,7 @@ def _can_confirm(run: Context, leader: NodeId, node: NodeId) -> bool:
     """Return whether a follower can confirm a new write. Its log may diverge before it notices."""
     if run.account.rules.trouble(leader, node, run.shard):
         return False
-    if node not in run.account.placed[run.shard] or not run.account.family.rewinds_offline:
-        return True
-    logs, replica = run.account.cluster.shard(run.shard), run.account.replica(node, run.shard)
-    last = replica.log.get(replica.last_index)
-    return last is None or logs.holds(logs.replica(leader), last)
+    return node not in run.account.placed[run.shard] or not run.account.has_forked(node, leader, run.shard)
 
 
 def _new_wait(run: Context, leader: NodeId, condition: Condition) -> str:

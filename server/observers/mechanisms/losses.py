@@ -20,6 +20,8 @@ from server.observers.mechanisms.clauses import Clause, declare
 from server.observers.mechanisms.context import Context
 from server.observers.mechanisms.gaps import SPLIT_BRAIN
 from server.observers.mechanisms.leaders import watched_master
+from server.observers.mechanisms.situations import stopped_applier
+from server.observers.mechanisms.situations.situation import Subject
 from server.observers.mechanisms.takeovers import PRIORITY, UNCLEAN_ELECTION
 from server.observers.narration.operation_words import verb_for, writes_of
 from server.observers.narration.words import listed, opening
@@ -285,6 +287,13 @@ def _not_on_disk(run: Context, lost: Lost) -> Story | None:
             had, Clause("Each of them crashed before it was on disk, so no copy is left.", short=rule)
         )
     ok, fate = lost.told_plainly()
+    if (
+        run.setting_at("commit-level", lost.loss.node, lost.write.called_sequence) == "memory"
+        and len(copies) == 1
+    ):
+        ok = ok.continued(
+            f", because {run.switch('commit-level')} was off" if run.name_of("commit-level") else ""
+        )
     return story(ok, replace(fate, short="" if dropped.was_ignored else rule))
 
 
@@ -306,6 +315,23 @@ def _truncated(run: Context, lost: Lost) -> Story | None:
 
 
 DELETED_RELAY_LOG = Mechanism("deleted-relay-log", "a deleted relay log", "interview/semi-sync-loss")
+
+
+@WHOLE_LOSS.answered_by(stopped_applier.KIND.mechanism)
+def _had_stopped_applying(run: Context, lost: Lost) -> Story | None:
+    dropped, leader = lost.loss.dropped, lost.loss.leader
+    cut = dropped and run.timeline.last(
+        events.LogTruncated, node=leader, at_us=dropped.gone_us, reason="unapplied"
+    )
+    if not cut or not (
+        found := stopped_applier.find(run, Subject((leader,), lost.loss.node, None, cut.sequence))
+    ):
+        return None
+    return story(
+        lost.told_plainly()[0],
+        found.long.story.clauses[0].text,
+        f"So {lost.write.noun} never left its relay log, and {leader} took over without it.",
+    )
 
 
 @WHOLE_LOSS.answered_by(DELETED_RELAY_LOG)

@@ -12,7 +12,8 @@ from server.observers.mechanisms.acknowledgements import LEADERLESS, left_isr
 from server.observers.mechanisms.catalogue import Mechanism, Question, Story, story
 from server.observers.mechanisms.clauses import Clause, declare
 from server.observers.mechanisms.context import Context
-from server.observers.mechanisms.gaps import acts_as_leader
+from server.observers.mechanisms.upstreams import acts_as_leader
+from server.observers.mechanisms.waits import minimum_in_sync
 from server.observers.narration import reasons
 from server.observers.narration.operation_words import verb_for
 from server.observers.narration.words import all_named, listed, opening
@@ -210,7 +211,7 @@ def _too_few_in_sync(run: Context, asked: Unanswered) -> Story | None:
     ):
         return None
     left = left_isr(run, node, asked.sequence)
-    minimum = f"{run.switch('min-in-sync')} is {run.account.setting('min-in-sync')}"
+    minimum = f"{run.switch('min-in-sync')} is {minimum_in_sync(run)}"
     return story(
         f"{left}." if left else "",
         f"{minimum}, so {node} wouldn't confirm {noun} with fewer copies than that.",

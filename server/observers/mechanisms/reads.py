@@ -9,7 +9,7 @@ from server.observers.mechanisms.acknowledgements import LEADERLESS
 from server.observers.mechanisms.catalogue import Mechanism, Question, Story, story
 from server.observers.mechanisms.clauses import Clause
 from server.observers.mechanisms.context import Context
-from server.observers.mechanisms.gaps import acts_as_leader
+from server.observers.mechanisms.upstreams import acts_as_leader
 from server.observers.narration.words import listed, opening
 from server.simulator.cluster import events
 from server.simulator.cluster.phrases import counted, duration, mention

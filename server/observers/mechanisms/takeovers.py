@@ -12,7 +12,7 @@ from server.observers.mechanisms.acknowledgements import ERRANT_WRITE
 from server.observers.mechanisms.catalogue import Mechanism, Question, Story, story
 from server.observers.mechanisms.clauses import Clause
 from server.observers.mechanisms.context import Context
-from server.observers.mechanisms.gaps import old_upstream
+from server.observers.mechanisms.upstreams import old_upstream
 from server.observers.narration.operation_words import verb_for
 from server.observers.narration.words import entry_text, listed
 from server.simulator.cluster import events
@@ -282,8 +282,7 @@ def _held_up(run: Context, new: NewLeader, voters: list[str]) -> str:
     last = run.timeline.last_of((events.LinkHealed, events.NodeRestarted, events.NodeResumed), span[1])
     if last is None or last.sequence < span[0]:
         return ""
-    first = run.timeline.first(events.ElectionStarted, *span, node=new.how.node, shard=run.shard)
-    silence_began_us = (first or new.started).at_us - new.how.waited_us
+    silence_began_us = (new.how.noticed_us or new.started.at_us) - new.how.waited_us
     if last.at_us <= silence_began_us + run.account.setting("election-timeout-max"):
         return ""
     away = run.out_of_reach(new.how.node, voters, last.cause or last.sequence)

@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import replace
 
 from server.observers.analysis.answers import Vacancy
-from server.observers.analysis.timeline import NOW
 from server.observers.mechanisms import leaders, takeovers
 from server.observers.mechanisms.catalogue import Mechanism, Question, Story, story
 from server.observers.mechanisms.clauses import Clause, declare
@@ -13,7 +12,7 @@ from server.observers.mechanisms.context import Context
 from server.observers.mechanisms.losses import gone_everywhere
 from server.observers.narration import reasons
 from server.observers.narration.operation_words import verb_for
-from server.observers.narration.words import listed, named
+from server.observers.narration.words import listed
 from server.simulator.cluster import events
 from server.simulator.cluster.phrases import counted
 
@@ -53,25 +52,6 @@ def _former_leader(run: Context) -> Clause:
     if last and (last, run.shard) not in run.account.step_downs:
         return run.clause(FORMER_LEADER, f"{last} was the leader.", last, reason="stopped")
     return _departure(run)
-
-
-@VACANCY.answered_by(
-    Mechanism("slot-fills-disk", "a slot that fills the disk", "lessons/new-replica", ("slot-limit",))
-)
-def _disk_full(run: Context, vacancy: Vacancy) -> Story | None:
-    last = _last_leader(run)
-    retained = run.account.newest(events.LogRetained, last)
-    if (
-        not run.timeline.last(events.DiskFilled, _since(run), node=last)
-        or retained is None
-        or not retained.slots
-    ):
-        return None
-    standby = min(retained.slots, key=lambda slot: NOW if slot[1] is None else slot[1])[0]
-    return story(
-        f"{named(standby)}'s slot made {last} keep every entry that {named(standby)} hadn't received.",
-        f"So {last}'s log grew until its disk was full, and {last} had to stop.",
-    )
 
 
 @VACANCY.answered_by(TOTAL_OUTAGE)

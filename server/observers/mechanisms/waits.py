@@ -140,12 +140,18 @@ def concession(run: Context, fallback: Fallback) -> tuple[str, str]:
     return title, says
 
 
+def minimum_in_sync(run: Context) -> str:
+    """Return `2`, or `3, capped at the 2 replicas`: Kafka has capped the minimum since 3.7."""
+    minimum, size = run.account.setting("min-in-sync"), len(run.account.placed[run.shard])
+    return f"{minimum}, capped at the {counted(size, 'replica')}" if minimum > size else str(minimum)
+
+
 def stopped_watermark(run: Context) -> str:
     """Say that too few are in sync for readers to see new writes; empty if they can."""
     view = run.account.in_sync.get((run.account.leader(run.shard) or "", run.shard))
     if view is None or not view.is_frozen:
         return ""
-    minimum = f"{run.switch('min-in-sync')} ({run.account.setting('min-in-sync')})"
+    minimum = f"{run.switch('min-in-sync')} ({minimum_in_sync(run)})"
     only = f"Only {listed(view.in_sync)} {conjugated(len(view.in_sync), 'are')} in the ISR"
     return f"{only}, fewer than {minimum}, so the high watermark has stopped."
 

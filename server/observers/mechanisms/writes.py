@@ -6,7 +6,7 @@ from server.observers.guarantees import Life
 from server.observers.mechanisms.catalogue import Mechanism, Question, Story, story
 from server.observers.mechanisms.clauses import Clause
 from server.observers.mechanisms.context import Context
-from server.observers.mechanisms.gaps import APPLY_LAG, BLOCKED_APPLIER, HIGH_WATERMARK, blocked_applier
+from server.observers.mechanisms.gaps import APPLY_LAG, HIGH_WATERMARK
 from server.observers.mechanisms.waits import stopped_watermark
 from server.observers.narration.words import entry_text, named
 from server.simulator.cluster import events
@@ -31,12 +31,6 @@ def _different_results(run: Context, write: Life) -> Story | None:
         f"The log carries the statement {write.noun}, not its result, so each node ran it again.",
         f"Its value depends on where and when it runs, so the nodes now hold {len(values)} different ones.",
     )
-
-
-@WRITTEN.answered_by(BLOCKED_APPLIER)
-def _not_applied(run: Context, write: Life) -> Story | None:
-    blocked = (blocked_applier(run, node) for node in run.account.having(write))
-    return next(filter(None, blocked), None)
 
 
 @WRITTEN.answered_by(HIGH_WATERMARK)

@@ -32,8 +32,6 @@ class Memory(Account):
         """When a caption last told of trouble with one of them."""
         self.strained: dict[str, bool] = {}
         """By node: true if the last caption about its workload was a warning."""
-        self.loads: dict[tuple[str, str], int | None] = {}
-        """The interval of background traffic, by client and kind."""
         self.is_traffic_heavy = False
         """True if a client sends more than an eye can follow."""
         self.regions: list[str] = []
@@ -113,7 +111,6 @@ class Memory(Account):
             case events.RegionRemoved():
                 self.regions.remove(event.region)
             case events.LoadChanged():
-                self.loads[event.client, event.operation_kind] = event.interval_us
                 rate = sum(SECOND / each for each in self.loads.values() if each is not None)
                 self.is_traffic_heavy = rate > _HEAVY_ABOVE_PER_SECOND
 

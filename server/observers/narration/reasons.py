@@ -32,6 +32,7 @@ _VACANCIES = {
     "hand-over": "{none} yet: {needs} [hasn't|hadn't] taken over",
     "no majority": "{none}, and no node [can|could] reach the {needed} votes it takes to elect one",
     "old leader": "{none} in the newest term: a majority still [follows|followed] {needs}",
+    "promotion": "{none} yet: {needs} [has|had] been promoted, but [isn't|wasn't] ready",
     "controller": "{none} until the controller picks one",
     "no controller": "{none}: no running node [can|could] reach the controller",
     "no safe replica": "{none}: the controller [waits|waited] for {needs}, as the others may lack entries",
@@ -189,6 +190,8 @@ def obstacle(found: Obstacle | None, operation: Life) -> str:
         return no_leader(found.vacancy, is_past=is_past)
     if found.reason == "waiting" and found.wait and found.wait.is_for_itself:
         return _tensed(_OWN_FOLLOWER, is_past).format(found.node)
+    if (found.reason, found.detail) == ("deposed", "no majority"):
+        return f"no majority answered {found.node}, and it stepped down"
     if (found.reason, found.detail) == ("unreachable", "cut off"):
         return _tensed(f"the request [can't|couldn't] reach {found.node}", is_past)
     template = _OBSTACLES.get(found.reason) or _DETAILS.get(found.detail, "{node} [refuses|refused] it")

@@ -67,10 +67,8 @@ def _retained(memory: Memory, event: events.LogRetained) -> Telling | None:
 
 
 def _filled(memory: Memory, event: events.DiskFilled) -> Telling:
-    slots = [(index, name) for name, index in memory.slots.get(event.node, {}).items() if index is not None]
-    index, standby = min(slots, default=(0, ""))
-    held = memory.replica(event.node).last_index - index
-    is_held = standby and held > int(memory.settings["keep-log"])
+    standby, held = memory.fullest_slot(event.node) or ("", 0)
+    is_held = held > int(memory.settings["keep-log"])
     why = f"The slot for {named(standby)} holds {held} of its {event.size} MB." if is_held else ""
     return bad(with_more(f"{event.node}'s disk is full, so it can't write its log and stops.", why))
 

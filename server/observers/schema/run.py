@@ -95,6 +95,8 @@ class SummaryState(TypedDict):
     tone: Literal["info", "good", "bad", "vote"]
     is_aside: bool
     """True if the last command was neither an operation nor a fault, so news of heavy load matters more."""
+    is_result: NotRequired[bool]
+    """True if it tells a measured result or a node's trouble, which a notice about waits mustn't hide."""
 
 
 class PaceState(TypedDict):

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from server.observers.mechanisms.context import Context
-from server.observers.mechanisms.gaps import stoppage
+from server.observers.mechanisms.upstreams import stoppage
 from server.observers.schema.cluster import ClusterState
 
 

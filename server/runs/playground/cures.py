@@ -15,7 +15,7 @@ from server.observers.guarantees import Finding, Life
 from server.observers.language import parse, print_command
 from server.observers.language.imperatives import in_full_words
 from server.observers.mechanisms.context import Context
-from server.observers.mechanisms.gaps import old_upstream
+from server.observers.mechanisms.upstreams import old_upstream
 from server.observers.narration import reasons
 from server.observers.narration.words import listed, opening
 from server.observers.schema.traffic import OfferState
@@ -176,7 +176,8 @@ def _settings_to_try(run: PlaygroundRun, result: Result, changed: set[str]) -> l
     first = run.scenario.first_settings
     off = [name for name in SAFETY_SWITCHES if name in changed or not first.value(name)]
     switches = [CandidateCure(f"{listed(off)} on", dict.fromkeys(off, True))] if off else []
-    kind = "stopped_follower" if result.repair else result.kind
+    is_disk_full = not {"keep-log", "slot-limit"}.isdisjoint(result.cured_by)
+    kind = "stopped_follower" if result.repair else "full_disk" if is_disk_full else result.kind
     fitting = [each for each in candidates(run.scenario.system, kind) if each.fits(run.scenario)]
     fitting.sort(key=lambda each: not each.touches(run.system, result.cured_by))
     return [*switches, *(each.named_for(run.system, run.simulation.settings) for each in fitting)]

@@ -24,7 +24,8 @@ def notice(run: Context, has_traffic: bool) -> WaitNotice | None:
     """Return the notice about the own write if that was the last command, or else about the traffic."""
     account = run.account
     own = own_write(account)
-    is_own = own is not None and own.called_sequence > account.command_sequence
+    # A write that a repair has released is the result of that repair.
+    is_own = own is not None and (own.returned_sequence or own.called_sequence) > account.command_sequence
     found = _of_own_write(run, own) if own and (is_own or own.outcome == "pending") else None
     trend = account.waits.trend
     if trend and account.leader(trend.example.write.shard) == trend.example.leader:
@@ -53,12 +54,15 @@ def _of_own_write(run: Context, write: Life) -> WaitNotice | None:
     if write.outcome == "ok":
         if _has_led_to_fallback(run, wait):
             return None
-        says = f"The OK took {duration(wait.total_us)}, because it waited for {cause}."
+        which = "" if write.operation == run.account.last_operation else f" for {write.noun}"
+        says = f"The OK{which} took {duration(wait.total_us)}, because it waited for {cause}."
         return _notice("A write was slow", says, detail, write.operation)
     obstacle = run.account.obstacle(write)
     # The summary and the card already tell of a write that has failed, or can't succeed.
     if write.outcome != "pending" or (obstacle and obstacle.is_stuck):
         return None
+    if all(stage == "outage" for stage, _ in wait.causes):
+        return None  # Those nodes are back, or it would be stuck, so the OK is about to come.
     if wait.is_given_up or wait.total_us < run.account.waits.scale.overdue_us:
         return None
     detail = stopped_watermark(replace(run, shard=write.shard)) or detail

@@ -226,6 +226,7 @@ def _follower_repairs(run: Run, shard: int, starts: dict[str, str]) -> Iterator[
             start = [starts[node]] if node in starts else []
             yield [*start, f"rejoin {node}"]
             yield [f"rewind {node}", *start]
+            yield [f"rewind {node}", *start, f"rejoin {node}"]
             yield [f"rebuild {node}"]
 
 

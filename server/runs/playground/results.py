@@ -183,6 +183,10 @@ class Results(PartOfRun):
         """The events to take in next. A write whose client gave up may still be saved."""
         return _WHILE_UNANSWERED if self.shown and self.shown.kind == "unanswered" else WATCHED
 
+    @property
+    def _context(self) -> Context:
+        return Context(self.run.account, self.run.system, self.run.now_us)
+
     def frame(self) -> ResultState | None:
         """Return the result that's shown, in the system's words."""
         shown, say = self.shown, self.run.system.wording.say
@@ -248,7 +252,7 @@ class Results(PartOfRun):
         account, write = self.run.account, unanswered.operations[-1]
         if account.obstacle(write) is None or write.shard not in account.placed:
             return  # It was too long ago.
-        if (says := sentences.without_ok(account, write)) != unanswered.says:
+        if (says := sentences.without_ok(self._context, write)) != unanswered.says:
             self.show(replace(unanswered, says=says, title=SAVED if sentences.is_saved(write) else None))
 
     def make(self, kind: str, says: str, event: events.Event, *operations: Life) -> Result:
@@ -288,7 +292,9 @@ class Results(PartOfRun):
     def _is_news(self, result: Result) -> bool:
         """Return whether a result should replace the one that's shown."""
         shown = self.shown
-        if result.rank == 2 and shown and shown.kind in LOSSES:
+        # A lost write breaks several other promises too, long after the card has told of the loss.
+        is_echo = any(each.operation in self.run.judges.lost for each in result.operations[:-1])
+        if result.rank == 2 and (is_echo or (shown and shown.kind in LOSSES)):
             return False
         write = own_write(self.run.account)
         if result.kind in _EARLY_SIGNS and write and write.outcome == "pending" and write.records:
@@ -388,7 +394,7 @@ class Results(PartOfRun):
         if obstacle is not None and (obstacle.reason == "unasked" or obstacle.detail == "failed"):
             return None
         kind = "refused" if write.outcome == "failed" else "unanswered"
-        result = self.make(kind, sentences.without_ok(self.run.account, write), event, write)
+        result = self.make(kind, sentences.without_ok(self._context, write), event, write)
         return replace(result, title=SAVED) if sentences.is_saved(write) else result
 
     # --- what's going on ---
@@ -419,7 +425,7 @@ class Results(PartOfRun):
         if write.outcome != "pending" or not write.records:
             return None
         if (leader := write.records[-1].created_by) != account.leader(write.shard):
-            return replace(shown, says=sentences.without_ok(account, write))
+            return replace(shown, says=sentences.without_ok(self._context, write))
         return replace(shown, says=f"{leader} has {write.noun}, and its OK is no longer held up.")
 
     def _waiting(self, event: events.Event) -> Result | None:
@@ -432,7 +438,7 @@ class Results(PartOfRun):
                     says = f"{opening(write.noun)} has to wait. {reasons.vacancy_rule(vacancy)}"
                     return self.make("waiting", says, event, write)
             elif obstacle.wait is not None and obstacle.is_stuck:
-                return self.make("waiting", sentences.without_ok(account, write), event, write)
+                return self.make("waiting", sentences.without_ok(self._context, write), event, write)
         return None
 
     def _vacancy(self, event: events.Event) -> Result | None:

@@ -5,10 +5,14 @@ A result stays on the card while the run goes on, so what happened is in the pas
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from server.observers.analysis.account import Account
 from server.observers.analysis.answers import AwaitedFollowers
 from server.observers.guarantees import Judges, Life
 from server.observers.guarantees.findings import value_text
+from server.observers.mechanisms.context import Context
+from server.observers.mechanisms.situations import ranking
 from server.observers.narration import reasons
 from server.observers.narration.operation_words import some, verb_for
 from server.observers.narration.waiting import missing
@@ -21,8 +25,13 @@ def lost_with_it(others: int) -> str:
     return f" {counted(others, 'other write')} went with it." if others else ""
 
 
-def without_ok(account: Account, write: Life) -> str:
-    """Say why a write has no OK."""
+def without_ok(run: Context, write: Life) -> str:
+    """Say why a write has no OK, and which situation is behind that."""
+    found = ranking.in_the_way(replace(run, shard=write.shard), write)
+    return " ".join([_without_ok(run.account, write), *(f"{each.card}." for each in found[:1])])
+
+
+def _without_ok(account: Account, write: Life) -> str:
     obstacle = account.obstacle(write)
     because = reasons.obstacle(obstacle, write)
     why = because and f", because {because}"
@@ -74,6 +83,8 @@ def recovery(account: Account, write: Life) -> str:
     says = f"If you change nothing, {write.noun} gets its OK after about {waited}"
     if (grounds := account.confirmations.get(write.operation)) is None:
         return f"{says}."
+    if not grounds.followers and grounds.reason == "policy":
+        return f"{says}, from {grounds.node}."
     if not grounds.followers:
         return f"{says}, when {grounds.node} stops waiting for a copy."
     if account.setting("agent-sync"):

@@ -8,7 +8,6 @@ from contextlib import contextmanager
 from typing import Any, Protocol, cast
 
 from server.observers.analysis.account import CHANGES_WAITS, Account
-from server.observers.analysis.news import NEWSWORTHY
 from server.observers.analysis.wait_parts import Scale
 from server.observers.analysis.waits import WHILE_FOLLOWING
 from server.observers.captions.cues import Cue
@@ -125,7 +124,7 @@ class Pipeline:
         self._moment: Cue | None = None
         plain_words = self.system.plain_words if self._explains_jargon else {}
         self._caption_glossary, self._summary_glossary = Glossary(plain_words), Glossary(plain_words)
-        self.summarizer: Summarizer = load_part(family.summary)(self.state, self._wording, self.account)
+        self.summarizer: Summarizer = load_part(family.summary)(self.state, self.system, self.account)
         simulated = self.simulation if isinstance(self.simulation, Simulation) else None
         self.demand = self._demand_class(self.state, simulated, self.system, self.account)
         self.meter = self._meter_class(self.projection, self.judges, self.demand)
@@ -380,7 +379,7 @@ class Pipeline:
         self.moments.observe(event, findings)
         if self.moments.cue is not self._moment or self.pacer is not None or self._added_to is None:
             patches += self._changed_caption(event)
-        is_relevant = findings or kind in NEWSWORTHY or summarizer.news.awaits_effect
+        is_relevant = findings or kind in summarizer.news.kinds or summarizer.news.awaits_effect
         if is_relevant and summarizer.observe(event, findings, telling):
             summary = summarizer.summary and self._summary_glossary.explained(summarizer.summary)
             patches.append(self.projection.amend(["summary"], summary))

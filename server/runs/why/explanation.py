@@ -21,10 +21,10 @@ from server.runs.run.branches import TimedCommand
 from server.runs.run.rerun import Rerun
 from server.runs.run.run import Run
 from server.runs.run.trial import OverBudget
-from server.runs.why import outcomes
+from server.runs.why import advice, outcomes
 from server.runs.why.outcomes import AskedOutcome
 from server.runs.why.search import EVENTS_MAX, Replays
-from server.runs.why.waits import WaitBar, bars, tested_remedy
+from server.runs.why.waits import WaitBar, bars, drawn, tested_remedy
 from server.simulator.cluster import commands, events
 from server.simulator.cluster.commands import CommandRefused
 from server.simulator.cluster.phrases import capital, conjugated, counted, duration, sentences_of
@@ -108,7 +108,7 @@ class Explanation:
     def frame(self, *, can_branch: bool) -> WhyFrame:
         """Return what a page shows."""
         mechanism: MechanismFrame | None = None
-        if (known := self.mechanism) is not None and known.name:
+        if (known := self.mechanism) is not None:
             mechanism = {"id": known.id, "name": known.name, "lesson": known.lesson}
         return {
             "says": self.says, "causes": self.causes, "is_proven": self.is_proven,
@@ -148,7 +148,11 @@ def explain(run: Run, question: WhyQuestion, own: OwnCommands = None) -> Work[Ex
             outcome = _outcome(original, question)
             tested_us = max([settled_us, *(each.at_us for each in given)])
             outcome = replace(outcome, until_us=min(outcome.until_us, tested_us))
-            answer = _with_bars(original, (yield from _proven(replays, original, outcome, own, card)))
+            if not (yield from advice.works(replays, outcome, until_us)):
+                outcome = advice.left_out(outcome)
+            answer = _with_bars(
+                original, outcome, (yield from _proven(replays, original, outcome, own, card))
+            )
             write = original.judges.life(outcome.operation or 0)
             # A remedy is for the present, and only the playground has a button for it.
             if write and write.is_mutation and run.state.get("wait") and len(given) == len(run.commands):
@@ -166,13 +170,17 @@ def _as_the_page_asks(run: Run, question: WhyQuestion) -> WhyQuestion:
     else:
         found = notice(outcomes.context(run), has_write_traffic(run.state))
     operation = found["operation"] if found else None
-    if operation and (operation in summary["operations"] or not summary["operations"]):
+    if operation and (
+        operation in summary["operations"] or not (summary["operations"] or "is_result" in summary)
+    ):
         return WhyQuestion(operation=operation)
     return question
 
 
-def _with_bars(run: Run, answer: Explanation) -> Explanation:
+def _with_bars(run: Run, outcome: AskedOutcome, answer: Explanation) -> Explanation:
     write, context = run.judges.life(answer.operation or 0), outcomes.context(run)
+    if outcome.bars:
+        return replace(answer, bars=[drawn(context, each) for each in outcome.bars])
     wait = wait_of(context, write) if write and write.operation not in run.judges.lost else None
     return replace(answer, bars=bars(context, wait)) if wait else answer
 
@@ -240,7 +248,7 @@ def _proven(
         from_us=replays.given[omitted[0]].at_us if omitted else 0,
         until_us=outcome.until_us if outcome.sequence is None else max(outcome.until_us, run.now_us),
         operation=outcome.operation,
-        mechanism=outcome.diagnosis.mechanism if outcome.diagnosis else None,
+        mechanism=outcome.mechanism,
     )
 
 
@@ -352,10 +360,10 @@ def _unproven(
     )
     if run.feed is None and is_current:
         with suppress(OverBudget):
-            if (outcome := _outcome(run, question)).diagnosis is not None:
-                says, mechanism = " ".join([unproven, *outcome.told(run)]), outcome.diagnosis.mechanism
+            if (outcome := advice.left_out(_outcome(run, question))).diagnosis is not None:
+                says, mechanism = " ".join([unproven, *outcome.told(run)]), outcome.mechanism
                 answer = Explanation(says, is_proven=False, operation=outcome.operation, mechanism=mechanism)
-                return _with_bars(run, answer)
+                return _with_bars(run, outcome, answer)
     event = None if question.sequence is None else run.event(question.sequence)
     operation = question.operation or (None if event is None else outcomes.operation_in(run, event))
     says = run.system.wording.say(" ".join([*_history(run, given, until_us), unproven]))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass, replace
 
 from server.observers.analysis.answers import Vacancy
@@ -11,11 +11,13 @@ from server.observers.analysis.subject import orphan
 from server.observers.guarantees import Life
 from server.observers.language import compile_condition, parse
 from server.observers.mechanisms import diagnoses
-from server.observers.mechanisms.catalogue import Diagnosis
+from server.observers.mechanisms.catalogue import Diagnosis, Mechanism
 from server.observers.mechanisms.clauses import Clause
 from server.observers.mechanisms.context import Context
 from server.observers.mechanisms.faults import ABOUT_FOLLOWERS, ABOUT_THE_LEADER
 from server.observers.mechanisms.leaders import is_backed
+from server.observers.mechanisms.situations import ranking
+from server.observers.mechanisms.situations.situation import Bar, Situation
 from server.observers.mechanisms.waits import wait_of
 from server.observers.narration import reasons
 from server.runs.run.rerun import Rerun
@@ -55,8 +57,15 @@ class AskedOutcome:
     """The shard to name, if the question was about the whole cluster."""
     presumes_traffic: bool = False
     """True if the traffic is no cause, although the write wouldn't exist without it."""
+    bars: Sequence[Bar] = ()
+    """The waits that its situation draws."""
     effect: str = "led to this"
     """Ends the sentence that names two causes, each of which is enough by itself."""
+
+    @property
+    def mechanism(self) -> Mechanism | None:
+        """The mechanism behind it, unless that's too plain to have a name."""
+        return self.diagnosis.mechanism if self.diagnosis and self.diagnosis.mechanism.name else None
 
     def clauses(self, on_card: Collection[str] = ()) -> list[Clause]:
         """Return the clauses to tell. If the card has any of them, return others from the longer story."""
@@ -93,7 +102,11 @@ def of_news(run: Run) -> AskedOutcome:
     if (operation := run.judges.life(number or 0)) is not None:
         return of_operation(run, operation)
     if news.subject == "event" and news.event is not None:
-        return of_event(run, news.event)
+        found = ranking.after_event(context(run), news.event)
+        is_later = found and found.card and not ranking.of_event(context(run), news.event)
+        return _of_trouble(run, found) if found and is_later else of_event(run, news.event)
+    if (outcome := _of_situation(run)) is not None:
+        return outcome
     shards, newest = range(account.cluster.shard_count), account.leadership.newest
     troubled = [each for each in shards if account.vacancy(each) or account.rivals(each)]
     changed = [each for each in shards if _has_new_leader(run, each)]
@@ -102,10 +115,38 @@ def of_news(run: Run) -> AskedOutcome:
         outcome = of_leadership(run, shard)
         return replace(outcome, shard=shard) if len(shards) > 1 else _with_own_write(run, outcome)
     action = of_event(run, news.action[-1])
-    found = {each: told for each in shards if (told := diagnoses.of_action(context(run, each), news.action))}
+    told = {each: it for each in shards if (it := diagnoses.of_action(context(run, each), news.action))}
     # One shard's follower is another's leader, and what happened to a leader matters more.
-    shard = min(found, key=lambda each: found[each].mechanism in ABOUT_FOLLOWERS, default=0)
-    return _of_aftermath(run, replace(action, diagnosis=found.get(shard)), shard)
+    shard = min(told, key=lambda each: told[each].mechanism in ABOUT_FOLLOWERS, default=0)
+    return _of_aftermath(run, replace(action, diagnosis=told.get(shard)), shard)
+
+
+def _of_situation(run: Run) -> AskedOutcome | None:
+    """Return the stop of the writes that the summary tells, or the trouble of a follower that's back."""
+    account = run.account
+    if account.is_sharded or account.rivals() or not (found := ranking.of_cluster(context(run))):
+        return None
+    if promotion := account.promotion(0):
+        return of_event(run, promotion)
+    if found[0].bars and (stop := account.measures.stop):
+        diagnosis = diagnoses.with_takeover(context(run), found[0], stop.started)
+        return replace(_of_takeover(run, stop.started), diagnosis=diagnosis, bars=found[0].bars)
+    moved = {getattr(each, "node", "") for each in run.summarizer.news.action}
+    trouble = next((each for each in found if each.card and moved.intersection(each.subject.nodes)), None)
+    return _of_trouble(run, trouble) if trouble and account.leader() else None
+
+
+def _of_trouble(run: Run, trouble: Situation) -> AskedOutcome:
+    """Return the outcome that some followers are in a situation."""
+    mechanism, nodes = trouble.long.mechanism, trouble.subject.nodes
+
+    def happens(other: Rerun) -> bool:
+        found = ranking.of_followers(
+            context(other), {*nodes} & {*other.account.placed[0]}, other.account.leader() or ""
+        )
+        return other.account.leader() is not None and any(each.long.mechanism is mechanism for each in found)
+
+    return AskedOutcome(trouble.long, happens, run.now_us)
 
 
 def of_vacancy_after(run: Run, event: Event) -> AskedOutcome | None:
@@ -296,6 +337,9 @@ def of_operation(run: Run, operation: Life) -> AskedOutcome:
     fate, lacking = _fate(run, operation), {}
     if fate != "lost" and diagnoses.of_slowness(context(run, operation.shard), operation):
         return _of_slow_write(run, operation, diagnosis)
+    result = ranking.of_write(context(run, operation.shard), operation)
+    if result and result.long.mechanism.name:
+        return _of_delayed_write(run, operation, diagnosis, result)
     is_kept = operation.is_acknowledged and fate != "lost"
     is_traffic = run.account.timeline.last(events.OperationStarted, operation=operation.operation) is None
     if is_kept and operation.records:
@@ -321,7 +365,22 @@ def of_operation(run: Run, operation: Life) -> AskedOutcome:
         operation=operation.operation,
         reason=_reason(run, operation),
         presumes_traffic=is_traffic and (is_kept or bool(run.account.awaited(operation))),
+        bars=result.bars if result else (),
     )
+
+
+def _of_delayed_write(run: Run, write: Life, diagnosis: Diagnosis | None, result: Situation) -> AskedOutcome:
+    """Return the outcome that a write had to wait for a leader, or to look for it."""
+
+    def happens(other: Rerun) -> bool:
+        own = other.counterpart(write)
+        found = own and ranking.of_write(context(other, own.shard), own)
+        return own is not None and (
+            own.outcome != "ok" or bool(found and found.long.mechanism is result.long.mechanism)
+        )
+
+    outcome = AskedOutcome(diagnosis, happens, run.now_us, write.called_us, operation=write.operation)
+    return replace(outcome, bars=result.bars, presumes_traffic=True)
 
 
 def _of_slow_write(run: Run, write: Life, diagnosis: Diagnosis | None) -> AskedOutcome:

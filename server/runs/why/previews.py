@@ -14,6 +14,7 @@ from server.observers.guarantees.findings import value_text
 from server.observers.language import parse
 from server.observers.language.grammar import commands_with
 from server.observers.language.imperatives import gerund, in_full_words, is_one_deed, third_person
+from server.observers.mechanisms.situations import ranking
 from server.observers.narration.words import listed
 from server.runs.run.branches import TimedCommand
 from server.runs.run.calm import FIRST_WRITE
@@ -23,7 +24,7 @@ from server.runs.run.run import Run
 from server.runs.run.trial import Budget, OverBudget, Trial
 from server.runs.sharing.links import SharedRun, scenario_of
 from server.runs.why.explanation import with_names
-from server.runs.why.outcomes import GRACE_US, is_stale
+from server.runs.why.outcomes import GRACE_US, context, is_stale
 from server.simulator.cluster import commands as c
 from server.simulator.cluster.phrases import counted, duration
 from server.work import Work
@@ -121,7 +122,8 @@ def _outcome(run: Run, old_leaders: Leaders, since_us: int, last_us: int) -> tup
         if each.replication == "nobody":
             continue  # It asked for no answer, so no fault is to blame for that.
         obstacle = account.obstacle(each) if each.outcome == "pending" else None
-        if each.outcome in ("failed", "unknown") or (obstacle and obstacle.is_stuck):
+        is_overdue = obstacle and run.now_us - each.called_us > account.waits.scale.overdue_us
+        if each.outcome in ("failed", "unknown") or (obstacle and obstacle.is_stuck) or is_overdue:
             return _fate(run, each), [each]
     leaders = _leaders(run)
     ended = [each for each in asked if each.outcome == "ok" and each.called_us >= since_us]
@@ -260,6 +262,8 @@ def _leadership(run: Run, old_leaders: Leaders) -> str:
     if len(leaders) > 1:
         count = sum(old != new for old, new in zip(old_leaders, leaders, strict=False))
         return f"the leader changes in {counted(count, 'shard')}" if count else "every shard keeps its leader"
+    if run.account.promotion(0) and (promotion := ranking.of_vacancy(context(run))):
+        return promotion.card
     if (leader := leaders[0]) is None:
         return "the cluster is left without a leader"
     if rivals := run.account.rivals():

@@ -11,6 +11,7 @@ from server.observers.analysis.wait_parts import Part, Wait
 from server.observers.guarantees import Life
 from server.observers.language import print_command
 from server.observers.mechanisms.context import Context
+from server.observers.mechanisms.situations.situation import Bar
 from server.observers.mechanisms.waits import had, replay_word, stopped_watermark, wait_of
 from server.observers.narration.words import listed, named
 from server.observers.schema.traffic import OfferState
@@ -45,31 +46,41 @@ class WaitBar(TypedDict):
     segments: list[WaitSegment]
 
 
+def drawn(run: Context, bar: Bar) -> WaitBar:
+    """Return a situation's bar as a page shows it."""
+    return {"name": bar.name, "says": run.system.wording.say(bar.says), "segments": _segments(run, bar.parts)}
+
+
+def _segments(run: Context, parts: Iterable[Part], leader: str = "") -> list[WaitSegment]:
+    return [
+        {"stage": stage, "label": _label(run, stage, node, leader), "time_us": us}
+        for stage, node, us in parts
+    ]
+
+
+def _label(run: Context, stage: str, node: str, leader: str) -> str:
+    label = {
+        "search": "reaching the leader", "client": "client's link", "lock": "locked key",
+        "delay": "send-delay", "network": f"link to {node}", "replay": f"{node}'s {replay_word(run)}",
+        "outage": f"{node} unavailable", "timeout": f"until {leader or 'the leader'} gave up",
+        "detection": "noticing", "operator": "until your promotion", "election": f"electing {node}",
+        "promotion": f"{node} taking over", "discovery": f"finding {node}", "write": "the write itself",
+    }.get(stage, f"{node}'s {stage}")  # fmt: skip
+    return run.system.wording.say(label)
+
+
 def bars(run: Context, wait: Wait) -> list[WaitBar]:
     """Return the bar of a write's wait, and then one for each follower."""
-    say, write, leader = run.system.wording.say, wait.write, wait.leader
-
-    def segments(parts: Iterable[Part]) -> list[WaitSegment]:
-        return [
-            {"stage": stage, "label": say(label(stage, node)), "time_us": us} for stage, node, us in parts
-        ]
-
-    def label(stage: str, node: str) -> str:
-        return {
-            "search": "reaching the leader", "client": "client's link", "lock": "locked key",
-            "delay": "send-delay", "network": f"link to {node}", "replay": f"{node}'s {replay_word(run)}",
-            "outage": f"{node} unavailable", "timeout": f"until {leader} gave up",
-        }.get(stage, f"{node}'s {stage}")  # fmt: skip
-
+    write, leader = wait.write, wait.leader
     says = f"{'has' if write.outcome == 'pending' else 'had'} no OK after {duration(wait.total_us)}"
     if write.outcome == "ok":
         holders = listed(sorted([leader, *copies_at_ok(write)]))
         says = f"got its OK after {duration(wait.total_us)}, with the write on {holders}"
-    found: list[WaitBar] = [{"name": "Client", "says": says, "segments": segments(wait.parts)}]
+    found: list[WaitBar] = [{"name": "Client", "says": says, "segments": _segments(run, wait.parts, leader)}]
     absent = sorted(node for stage, node in wait.causes if stage == "outage")
     for segment in found[0]["segments"]:
         if segment["stage"] == "outage" and len(absent) > 1:  # The client waits for each of them alike.
-            segment["label"] = label("outage", listed(absent))
+            segment["label"] = _label(run, "outage", listed(absent), leader)
     for lane in wait.lanes:
         says = "hadn't confirmed it" if write.outcome != "pending" else "hasn't confirmed it"
         if lane.ready_us is not None:
@@ -77,7 +88,7 @@ def bars(run: Context, wait: Wait) -> list[WaitBar]:
             if sum(each.time_us for each in lane.parts) > lane.ready_us + run.account.waits.scale.slow_us:
                 says += f", and then had to tell {leader}"  # That's why its bar goes on for longer.
         says += "" if lane.counts else " (not waited for)"
-        found.append({"name": lane.node, "says": says, "segments": segments(lane.parts)})
+        found.append({"name": lane.node, "says": says, "segments": _segments(run, lane.parts, leader)})
     return found
 
 

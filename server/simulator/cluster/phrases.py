@@ -78,6 +78,12 @@ def counted(count: int, noun: str) -> str:
     return f"{count:,} {plural(count, noun)}"
 
 
+def in_words(count: int) -> str:
+    """Return `three` for 3. A count above nine keeps its digits."""
+    words = ("no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine")
+    return words[count] if count < len(words) else f"{count:,}"
+
+
 def conjugated(count: int, verb: str) -> str:
     """Return the form of a verb that fits this many subjects: `is` or `are`, `fetches` or `fetch`."""
     return verb if count != 1 else _VERBS.get(verb) or plural(2, verb)

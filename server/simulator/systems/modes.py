@@ -89,6 +89,12 @@ def settings_behind(system: System, *names: str) -> set[str]:
     return {each for name, known in parameters.items() for each in (known.settings if known else [name])}
 
 
+def mode_settings(system: System) -> set[str]:
+    """Return the general settings that a change of mode can touch."""
+    names = {name for mode in (*MODES.get(system.name, ()), *PATRONI_MODES) for name in mode.values}
+    return settings_behind(system, *names)
+
+
 def mode_name(system: System, settings: Values) -> str:
     """Return the name of the mode that some settings amount to, even if it isn't one of `MODES`."""
     if not system.parameters or system.name not in MODES:

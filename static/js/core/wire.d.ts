@@ -1496,6 +1496,8 @@ interface SummaryState {
   tone: "info" | "good" | "bad" | "vote";
   /** True if the last command was neither an operation nor a fault, so news of heavy load matters more. */
   is_aside: boolean;
+  /** True if it tells a measured result or a node's trouble, which a notice about waits mustn't hide. */
+  is_result?: boolean;
 }
 
 /** A stretch of time that playback passes at one speed. */

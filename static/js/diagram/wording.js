@@ -82,7 +82,7 @@ export function earlierMode({ run, settings }, writes) {
  */
 export function waitSentenceOf({ summary, traffic, wait }, look) {
   if (!wait) return "";
-  if (summary?.operations.includes(wait.operation ?? 0))
+  if (summary?.operations.includes(wait.operation ?? 0) || (summary?.is_result && !summary.operations.length))
     return wait.is_stopped ? wait.says : `${sentenceOf(summary, look)} ${wait.says}`;
   const hasOtherCause = (traffic?.demand?.cause ?? "slow-writes") !== "slow-writes";
   return hasOtherCause || summary?.operations.length ? "" : wait.says;

@@ -14,7 +14,8 @@ from tests.support.mechanism_examples import EXAMPLES, MOMENTS
 def test_a_run_gets_its_mechanism(example):
     cluster = Cluster(example.system, **example.settings).do(example.script.split("; "))
     answer = cluster.why()
-    assert answer.mechanism.id == example.mechanism
+    mechanism = CATALOGUE[example.mechanism]
+    assert answer.mechanism == (mechanism if mechanism.name else None)
     assert re.search(example.says, answer.says)
     sentences = re.split(r"(?<=\.) ", answer.says)
     assert len(sentences) <= 4
@@ -23,7 +24,7 @@ def test_a_run_gets_its_mechanism(example):
 
 def test_every_mechanism_has_an_example():
     shown = {each.mechanism for each in EXAMPLES} | {each.mechanism for each in MOMENTS}
-    assert shown == CATALOGUE.keys()
+    assert shown == CATALOGUE.keys() - {"compared-writes"}  # It only adds to another's story.
 
 
 def test_every_named_mechanism_links_to_a_page_that_exists():

@@ -6,9 +6,10 @@ import pytest
 
 from server.observers.analysis.rules import StreamingRules
 from server.observers.analysis.timeline import Timeline
-from server.observers.mechanisms import gaps, leaders
+from server.observers.mechanisms import leaders
 from server.observers.mechanisms.clauses import KINDS
 from server.observers.mechanisms.context import Context
+from server.observers.mechanisms.situations import left_behind
 from server.runs.playground.cures import find_cure
 from server.runs.why import outcomes
 from server.runs.why.explanation import WhyQuestion, explain
@@ -197,8 +198,8 @@ def _in_the_timeline(kind, field, value):
         ),
         (
             "two delays",
-            lambda patch: patch.setattr(gaps, "old_upstream", lambda *_: "C"),
-            "gap/follower-left",
+            lambda patch: patch.setattr(left_behind, "old_upstream", lambda *_: "C"),
+            "situation/follower-left",
         ),
         (
             "timeline marker",

@@ -170,7 +170,8 @@ def test_hanging_writes_are_never_green(script):
     assert "waiting for B to replay" in notice["says"]
     assert "at remote_apply, an OK waits until B has replayed" in notice["detail"]
     assert notice["detail"] in why.says
-    assert follow(run, why.remedy) is None
+    after = follow(run, why.remedy)
+    assert after["says"].startswith("The OK took 6 s") if "write x 1" in script else after is None
 
 
 def test_one_shards_oks_dont_hide_anothers_hanging_writes():

@@ -131,7 +131,9 @@ def test_why_explains_the_missing_leader_while_the_timers_run(cluster: str) -> N
 
 def test_a_delay_on_an_idle_link_isnt_called_lag() -> None:
     run = walks.played("textbook", "kill B; 1; latency A B 3s; 1")
-    assert finish(explain(run, WhyQuestion())).mechanism.id == "idle-link"
+    answer = finish(explain(run, WhyQuestion()))
+    assert "makes no difference while B is dead" in answer.says
+    assert answer.mechanism is None
 
 
 def test_a_shard_whose_leader_is_frozen_isnt_said_to_be_well() -> None:

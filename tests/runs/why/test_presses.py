@@ -99,7 +99,7 @@ def test_the_checks_catch_a_wrong_sentence(monkeypatch, owner, lies, name, claim
         ("redis: kill leader, restart, write", "B took over and stopped copying A"),
         ("redis: kill leader, kill follower, kill leader", "Each of them crashed"),
         ("redis: promote, write, write, kill leader, restart", "stayed with A"),
-        ("redis-waits: kill leader @soon, write", " ms, once C had it"),
+        ("redis-waits: kill leader @soon, write", "30 s to notice that A was gone"),
         ("etcd: shut down, restart", "took over after A had begun to shut down"),
         ("mysql: shut down, write, read follower", "x=2, isn't in any node's"),
         ("etcd: split, read follower, kill follower", "A had received the read of x, but died"),

@@ -47,7 +47,7 @@ def test_the_controller_also_rebalances_unasked():
 def test_a_follower_that_is_still_applying_is_not_up_to_date():
     script = "kill C; load writes 4/s by 2; 9; load stop; set capacity 2/s; restart C; 3"
     one = Visit("async", played("textbook", script))
-    assert "that it still has to apply" in one.mechanism()
+    assert "C has yet to get and apply" in one.mechanism()
     assert one.faults == []
 
 

@@ -13,6 +13,7 @@ from server.observers.captions.status import Status, of_operation
 from server.observers.captions.summary import Summarizer
 from server.observers.guarantees import Finding
 from server.observers.guarantees.findings import value_text
+from server.observers.mechanisms.context import Context
 from server.observers.narration import Telling
 from server.observers.narration.client_names import Naming, Sentence, spellings
 from server.observers.narration.operation_words import ending, request_of
@@ -187,7 +188,10 @@ class PeerSummarizer(Summarizer):
             self._told = (
                 written
                 if is_written
-                else of_operation(self._account, self._state, event.operation) or written
+                else of_operation(
+                    Context(self._account, self._system, event.at_us), self._state, event.operation
+                )
+                or written
             )
         elif telling is not None and not isinstance(event, events.WriteAcknowledged | events.ReadAnswered):
             if self._told.tone == "bad" and isinstance(event, VersionOffered) and not event.is_stored:

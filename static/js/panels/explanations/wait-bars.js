@@ -1,13 +1,13 @@
-/** One write's wait as a bar of its parts, above each follower's progress on the same scale. */
+/** A wait as a bar of its parts, with each follower's progress or another write's wait on the same scale. */
 import { make } from "../../core/dom.js";
 import { duration } from "../../core/phrases.js";
 
 /** A shorter part has no room for its label, and isn't worth one. */
 const NAMED_SHARE = 0.05;
 
-/** @param {WaitBar[]} bars the client's comes first */
+/** @param {WaitBar[]} bars */
 export function waitBars(bars) {
-  const totalUs = bars[0].segments.reduce((sum, { time_us }) => sum + time_us, 0);
+  const totalUs = Math.max(...bars.map(({ segments }) => segments.reduce((sum, each) => sum + each.time_us, 0)));
   return make("ul.wait-bars", { ariaLabel: "Where the time went" }, ...bars.map((bar) => row(bar, totalUs)));
 }
 

@@ -41,6 +41,7 @@ export function lineOf(state, cue, tellsLoad, look) {
   if (text) {
     const tone = notice.is_stopped ? "bad" : "warning";
     if (summary?.operations.length) return { ...summary, text, tone, operation };
+    if (summary?.is_result && !notice.is_stopped) return { ...summary, text, tone };
     return { text, tone, load: notice.title, operation };
   }
   if (cue === null && demand)
