@@ -398,7 +398,7 @@ stale-standby item:start stale-promotion
 stale-standby item:mode no-candidate
 empty-master run:down sentinel-failover
 empty-master item:start empty-master
-explain-leader-follower run:five quorum-commit
+explain-leader-follower run:five leader-discovery
 keep-consistent run:at-once apply-lag
 handle-failover run:crash failover-loss
 pros-and-cons item:complexity follower-left-behind

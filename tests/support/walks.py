@@ -179,7 +179,9 @@ def _drawn(run: PlaygroundRun) -> Iterator[Statement]:
 def _stranded(run: PlaygroundRun) -> Iterator[Statement]:
     """Name each follower that the diagram marks as getting no writes, without a fault or a situation."""
     account, leader = run.account, run.account.leader()
-    if leader is None or account.is_sharded or account.state(leader) != "up" or account.rivals():
+    if leader is None or account.is_sharded or not account.family.has_log:
+        return
+    if account.state(leader) != "up" or account.rivals():
         return
     for node in account.running(0):
         is_marked = run.state["nodes"][node]["replicas"][0].get("is_stranded")

@@ -18,7 +18,7 @@ from server.observers.mechanisms.changes import EVENT
 from server.observers.mechanisms.clauses import Clause, declare
 from server.observers.mechanisms.context import Context
 from server.observers.mechanisms.faults import AFTERMATH, DISCARD, RIVALS, Aftermath
-from server.observers.mechanisms.gaps import APPLY_LAG, GAP, LAG, UNSENT_COPY, Gap, added_wait
+from server.observers.mechanisms.gaps import APPLY_LAG, GAP, LAG, SPLIT_BRAIN, UNSENT_COPY, Gap, added_wait
 from server.observers.mechanisms.losses import (
     CONFLICT,
     FAILOVER_LOSS,
@@ -95,8 +95,9 @@ def _gaps(run: Context, gap: Gap) -> list[Diagnosis]:
         if node not in told and (found := GAP.ask(run, gap._replace(nodes=(node,)))):
             groups.setdefault((found.mechanism, found.story.clauses[0].reason), []).append(node)
     together = (GAP.ask(run, gap._replace(nodes=tuple(nodes))) for nodes in groups.values())
-    others = sorted(filter(None, together), key=lambda each: each.mechanism in (UNSENT_COPY, LAG))
-    return [*(_as_gap(each, gap._replace(nodes=each.subject.nodes)) for each in situations), *others]
+    lasting = (_as_gap(each, gap._replace(nodes=each.subject.nodes)) for each in situations)
+    ranks = {SPLIT_BRAIN: -1, UNSENT_COPY: 1, LAG: 1}
+    return sorted([*lasting, *filter(None, together)], key=lambda each: ranks.get(each.mechanism, 0))
 
 
 def _as_gap(situation: Situation, gap: Gap) -> Diagnosis:
@@ -295,7 +296,9 @@ def with_takeover(run: Context, wait: Situation, started: events.LeaderStarted) 
     takeover = of_takeover(run, started)
     how = takeover.story.without("departure", "outlook") if takeover else []
     parts, *aside = wait.long.story.clauses
-    return Diagnosis(wait.long.mechanism, story(*[parts, *how[:1], *aside, *how[1:]][:SENTENCES_MAX]))
+    is_crash = run.account.takeovers[started.sequence].noticed_us
+    named = takeover if takeover and not (is_crash and takeover.mechanism in USUAL_TAKEOVERS) else wait.long
+    return Diagnosis(named.mechanism, story(*[parts, *how[:1], *aside, *how[1:]][:SENTENCES_MAX]))
 
 
 def _of_write(run: Context, write: Life) -> Diagnosis | None:

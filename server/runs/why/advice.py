@@ -27,7 +27,9 @@ def works(replays: Replays, outcome: AskedOutcome, until_us: int) -> Work[bool]:
     copy = yield from replays.played_without((), until_us)
     trial, account = Trial(copy, Budget(EVENTS_MAX)), copy.account
     with suppress(CommandRefused):  # This includes `OverBudget`.
-        trial.give(*outcome.diagnosis.story.repair, print_command(Write(PROBE_KEY, "1", "1", told[0].other)))
+        trial.give(*outcome.diagnosis.story.repair)
+        yield from trial.play_to(until_us + SECOND)
+        trial.give(print_command(Write(PROBE_KEY, "1", "1", told[0].other)))
         replicas = [account.replica(node) for node in told[0].nodes]
         return (
             yield from trial.until(lambda: all(PROBE_KEY in each.store for each in replicas), PATIENCE_US)

@@ -22,6 +22,8 @@ def refusal(run: Context, write: Life) -> str:
     has_led = run.timeline.last(
         events.LeaderStarted, -1, refused.sequence, node=refused.node, shard=run.shard
     )
+    if not has_led and getattr(run.account.command, "to", None) != refused.node:
+        return ""  # A client that's looking for the leader tries any node.
     why = "no longer leads" if has_led else "isn't the leader"
     return f"{refused.node} refused {write.noun}, because it {why}"
 
