@@ -117,7 +117,7 @@ class DemandState(TypedDict):
     offered: float
     """Requests a second."""
     served: float | None
-    """Requests a second that were answered or `stored`; `None` just after a change."""
+    """Requests a second that get through, as the `meters` count them; `None` just after a change."""
     shares: dict[str, str]
     """For each kind that's sent, how many of the newest sample got through: `2 of 4 writes`."""
     meters: dict[str, MeterState]

@@ -16,6 +16,7 @@ from server.observers.view.meters import (
     OVERDUE_US,
     measured_meter,
     new_rate_meter,
+    served_rate,
     share_words,
     stopped_meter,
 )
@@ -116,24 +117,23 @@ class Demand:
         loads = [load for (client, kind), load in self._loads.items() if self._is_running(client, kind)]
         is_hot = any(load.key or load.hot_percent > 100 * HOT_SHARE for load in loads)
         add_shard, spread = self._add_shard(loads), self._spread_keys(loads)
-        served, shortfall = None, stoppage(state, self.account, kinds)
+        is_measured, shortfall = False, stoppage(state, self.account, kinds)
         failures = {kind: self._failure(kind) for kind in kinds}
         is_stopped = shortfall is not None
         if shortfall is not None:
             failures[kinds[0]] = "are refused" if shortfall.cause == "refused" else "are waiting"
         if sample is not None and not self._is_moving and self._has_settled(sample):
-            self._is_settled = True
+            is_measured = self._is_settled = True
             top_key, top_count = keys.most_common(1)[0] if keys else ("", 0)
             share = top_count / (keys.total() or 1)
             measures = Measures(
                 state, sample, offered, top_key, share, len(keys), add_shard, spread, self.account
             )
-            served = round(measures.rate("answered") + measures.rate("stored"), 1)
             failures = {kind: words or self._delay(kind, measures) for kind, words in failures.items()}
             if shortfall is None and any(failures.values()):
                 shortfall = explain(measures)
                 if shortfall and shortfall.cause == "slow" and sample["at_us"] < self._recovered_us:
-                    served, shortfall, self._is_settled = None, None, False
+                    is_measured, shortfall, self._is_settled = False, None, False
         short = [kind for kind in kinds if failures[kind]]
         newest = self._samples[-1] if self._samples else None
         shares = {str(kind): share_words(kind, newest[kind], kind in short) for kind in kinds if newest}
@@ -141,6 +141,7 @@ class Demand:
             str(kind): self._meter(kind, rates[kind], failures[kind], is_stopped and kind == kinds[0])
             for kind in kinds
         }
+        served = served_rate(sample, meters) if sample and is_measured else None
         has_own_verdict = shortfall is not None and shortfall.cause == "no-leader"
         demand: DemandState = {
             "offered": offered, "served": served, "shares": shares, "meters": meters, "short": short,

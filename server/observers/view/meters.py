@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from server.observers.schema.traffic import MeterState, OutcomeRates, TrafficSample
-from server.observers.view.shortfalls import OperationKind
+from server.observers.view.shortfalls import KINDS, OperationKind
 from server.simulator.cluster.phrases import number
 from server.simulator.cluster.settings import SECOND
 
@@ -58,6 +58,16 @@ def measured_meter(
     if is_short and through >= sent > 0:
         says = [f"Some {kind}s {failure}", f"{kind.title()}s {failure}"]
     return {"says": says, "share": round(share, 2), "is_short": is_short}
+
+
+def served_rate(sample: TrafficSample, meters: dict[str, MeterState]) -> float:
+    """Return the total of the counts that settled meters show: those sent, if all of them get through."""
+    total = 0.0
+    for kind in KINDS:
+        through = sample[kind]["answered"] + sample[kind]["stored"]
+        if kind in meters:
+            total += through if meters[kind]["is_short"] or not through else sample[kind]["started"]
+    return round(total, 1)
 
 
 def share_words(kind: OperationKind, rates: OutcomeRates, is_short: bool) -> str:

@@ -175,8 +175,8 @@ RECIPES: list[Recipe] = []
 VARIANTS: dict[str, Variant] = {}
 PAGE_RECIPES: dict[str, dict[str, Any]] = {}
 """The recipes as a page gets them. It only needs the setups of those with traffic."""
-RESTORED: dict[str, None] = {}
-"""The names of the settings that those change, beginning with the capacity."""
+RESTORED: dict[str, None] = {"capacity": None, "key-order": None}
+"""The names of the settings that those and their offers change, beginning with the capacity."""
 
 
 def add_recipe(path: Path) -> None:

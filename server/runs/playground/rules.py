@@ -23,7 +23,7 @@ from server.observers.view.remedies import more_followers, offer, repair
 from server.observers.view.shortfalls import Shortfall, readers
 from server.runs.playground.recipes import RESTORED, TRY_LINE, Rule, condition, recipe_named
 from server.simulator.cluster import events
-from server.simulator.cluster.commands import CommandRefused, SetSetting, StartLoad
+from server.simulator.cluster.commands import AddShard, CommandRefused, SetSetting, StartLoad
 from server.simulator.cluster.settings import SECOND
 
 NOTHING = "nothing"
@@ -65,7 +65,7 @@ class PlaygroundDemand(Demand):
             self._chosen_us = ()
         if isinstance(command, SetSetting) and command.setting != "capacity":
             self._chosen_us += ((command.setting, event.at_us),)
-        elif isinstance(command, StartLoad):  # The settings of this instant came with the traffic.
+        elif isinstance(command, (StartLoad, AddShard)):  # This instant's settings came with the traffic.
             self._chosen_us = tuple(each for each in self._chosen_us if each[1] < event.at_us)
         return super().observe(event)
 
@@ -80,6 +80,10 @@ class PlaygroundDemand(Demand):
 
     def _add_shard(self, loads: list[StartLoad]) -> OfferState:
         found = super()._add_shard(loads)
+        # A few random keys can fall two to one, and fill one of the shards. This isn't part of the recipe's
+        # setup, because stored rooms play that again.
+        if self.recipe_id and found["commands"] and self._state["settings"]["key-order"] == "random":
+            found["commands"].insert(0, "set key-order by-shard")
         if found["settings"] and self.recipe_id:  # It goes on in the new run.
             found["commands"].insert(0, TRY_LINE + self.recipe_id)
         return found

@@ -1647,7 +1647,7 @@ interface DemandState {
   story?: string;
   /** Requests a second. */
   offered: number;
-  /** Requests a second that were answered or `stored`; `None` just after a change. */
+  /** Requests a second that get through, as the `meters` count them; `None` just after a change. */
   served: number | null;
   /** For each kind that's sent, how many of the newest sample got through: `2 of 4 writes`. */
   shares: Record<string, string>;

@@ -223,6 +223,17 @@ def test_by_shard_gives_each_shard_its_exact_share(hot, rates) -> None:
     assert [each["rate"] for each in run.state["shards"]] == rates
 
 
+@pytest.mark.parametrize("capacity", [20, 50])
+def test_the_total_is_the_meters_figure_although_requests_arrive_at_random(capacity) -> None:
+    settings = STEADY | {"arrivals": "poisson", "capacity": capacity, "queue": 8}
+    run = played("load writes 30/s", "wait 7s", **settings)
+    for _ in range(20):
+        run.advance(run.now_us + 500_000)
+        demand = run.state["traffic"]["demand"]
+        figure = demand["meters"]["write"]["says"][-1].removeprefix("All ").split()[0]
+        assert figure == "Writes" or float(figure) == pytest.approx(demand["served"], abs=0.5)
+
+
 def test_each_leader_has_its_own_pile() -> None:
     layout = {"nodes": 4, "shards": 2, "replication-factor": 2, "placement": "even", "key-order": "by-shard"}
     lines = "load writes 8/s", "wait 3s", "kill B", "wait 1s", "kill D", "wait 2s"

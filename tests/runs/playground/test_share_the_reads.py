@@ -132,6 +132,26 @@ def test_the_backlog_of_a_new_shard_is_no_reason_for_another():
     assert {demand(play(run, seconds=0.5))["cause"] for _ in range(20)} == {None}
 
 
+@tiers.each_seed(range(1, 6), by_day=1)
+def test_two_shards_get_even_halves_and_the_ending_lasts(seed):
+    writing = ("load stop", "load writes 30/s by 2")
+    run = play(playground(seed=seed), *sharing_commands(), *writing, seconds=6.5)
+    play(run, *demand(run)["guide"]["action"]["commands"], seconds=10)
+    for _ in range(20):
+        shown = demand(play(run, seconds=0.5))
+        assert (shown["served"], shown["meters"]["write"]["says"][-1]) == (30, "30 of 30 writes/s")
+        assert (shown["says"], shown["guide"]["is_last"]) == ("All the writes get through.", True)
+        assert [(round(each["rate"]), each["is_hot"]) for each in run.state["shards"]] == [(15, False)] * 2
+        assert {round(each["write"]) for each in run.state["traffic"]["work"].values()} == {15}
+    play(run, *run.state["traffic"]["restore"], "load stop", seconds=0)
+    assert run.state["settings"]["key-order"] == "random"
+
+
+@pytest.mark.parametrize("lines", [["try nothing"], ["set key-order in-turn"]], ids=["no-recipe", "chosen"])
+def test_a_new_shard_leaves_your_own_traffic_alone(lines):
+    assert demand(sharing(*lines, seconds=1))["offers"][0]["commands"] == ["add shard"]
+
+
 @pytest.mark.slow
 def test_the_modes_differ_in_share_the_reads_too():
     totals = []
