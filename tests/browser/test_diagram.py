@@ -261,7 +261,7 @@ def test_fast_traffic_flows_and_a_visitors_own_write_stays_a_message(visitor: Vi
     visitor.play()
     expect(page.locator(".diagram .flow.read")).to_have_count(1)
     expect(page.locator(".rate-meter.reads")).to_contain_text("reads a second")
-    expect(page.locator(".work[data-log=A] .spent.reads")).to_have_text("60 reads")
+    expect(page.locator(".work[data-log=A] .spent.reads")).to_have_text("60 reads/s")
     expect(page.locator(".message.read:visible")).to_have_count(0)
     visitor.hold()
     visitor.write("x", "7")

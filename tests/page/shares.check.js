@@ -38,6 +38,13 @@ test("the figures are the counts, whatever the dials say", () => {
   }
 });
 
+test("a follower that does more writes than its leader shows a rate, and says why", () => {
+  const diagram = draw(STEPS.at(-1)[0]);
+  assert.deepEqual(wordsIn(diagram, "[data-log=C] .spent.writes"), ["20 writes/s"]);
+  assert.match(wordsIn(diagram, ".pile[data-node=C] text").join(), /^\d+ to catch up$/);
+  assert.doesNotMatch(wordsIn(diagram, ".pile[data-node=B] text").join(), /catch up/);
+});
+
 test("regular traffic's figures hold still", { skip: !isRegular }, () => {
   for (const views of STEPS) {
     const figures = views.map((view) =>

@@ -14,7 +14,10 @@ from tests.support.serving import ROOT
 from tests.support.tiers import seeds
 from tests.support.traffic import SECOND, play, playground, sharing_commands
 
-STEPS = [[], ["set reads round-robin"], ["add D"], ["kill C"], ["load stop", "load writes 30/s by 2"]]
+STEPS = [
+    [], ["set reads round-robin"], ["add D"], ["kill C"], ["load stop", "load writes 30/s by 2"],
+    ["restart C", "load writes 10/s by 2"],
+]  # fmt: skip
 KINDS = {events.EntryApplied: "writes", events.ReadAnswered: "reads", events.RequestRefused: "refused"}
 WINDOW_SECONDS = 2.5
 

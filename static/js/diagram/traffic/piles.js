@@ -4,6 +4,7 @@ import { replicaOf } from "../../core/state.js";
 import { columnOf } from "../layout/layout.js";
 import { nextTo } from "../layout/placer.js";
 import { clamp, Keyed, set, shape } from "../svg.js";
+import { servedBy } from "./rates.js";
 
 /** @import { Layout } from "../layout/layout.js" */
 /** @import { Space } from "../layout/space.js" */
@@ -63,15 +64,22 @@ export class Piles {
           ...nextTo(column, ["below", "above"], 2, 1),
           ...nextTo(box, ["above"], 2, 1),
         ];
+        const wordings = [`${number(count)} behind`, number(count)];
+        if (isCatchingUp(state, node, count)) wordings.unshift(`${number(count)} to catch up`);
         // A stack's head has the number.
-        space.offer(words, {
-          kind: "lag",
-          wordings: logs === "work" ? [`${number(count)} behind`, number(count)] : [],
-          anchors,
-        });
+        space.offer(words, { kind: "lag", wordings: logs === "work" ? wordings : [], anchors });
       },
     );
   }
+}
+
+/**
+ * Return whether a backlog is why a follower does more writes than its leader. Under a second's worth is just lag.
+ * @param {ClusterState} state @param {string} node @param {number} backlog
+ */
+function isCatchingUp(state, node, backlog) {
+  const [own, leader] = [node, state.leaders[0] ?? node].map((each) => servedBy(state, each).write);
+  return own >= leader + 1 && backlog > leader;
 }
 
 /** Return how many of the entries that the leader has applied a follower hasn't. @param {ClusterState} state @param {string} node */

@@ -121,7 +121,9 @@ function drawShares({ levels, shares }, served, tank, unit, space) {
     const level = { ...tank, y, height };
     show(levels[place], height > 0);
     set(levels[place], level);
-    const wordings = rate === 0 ? [] : [shareWords(rate, kind), number(rate)];
+    // Without its unit, a rate looks like the number of writes that the node holds.
+    const words = shareWords(rate, kind);
+    const wordings = rate === 0 ? [] : [`${words}/s`, words, perSecond(rate), number(rate)];
     const isInside = height >= NAMED_FROM;
     set(shares[place], { class: `spent ${kind}s${isInside ? " within" : ""}` });
     // The topmost share may have its figure in the empty part above it.
@@ -131,7 +133,7 @@ function drawShares({ levels, shares }, served, tank, unit, space) {
         ...nextTo(level, ["right", "aboveRight"], 10),
         ...(place === 0 ? nextTo(tank, ["below"], 4, 1) : []),
       ];
-      return space.offer(shares[place], { kind: "count", wordings: wordings.slice(0, 1), size: 12, anchors });
+      return space.offer(shares[place], { kind: "count", wordings: wordings.slice(0, 2), size: 12, anchors });
     }
     write(
       shares[place],
