@@ -128,6 +128,8 @@ export class Finder {
     const hasUnknown = parts.some(({ hits, isFiller }) => hits.size === 0 && !isFiller);
     const isWeak = leading.length === 0 && ranked.length > 0 && (hasUnknown || !isGood(ranked[0]));
     const shown = varied(all).slice(0, isWeak ? WEAK_RESULTS_MAX : RESULTS_MAX);
+    // Pages for hosts and contributors go last only after the cut, so that a host still finds them.
+    if (!this.isInManual) shown.sort((one, other) => isTechnical(one) - isTechnical(other));
     const marked = parts.filter(({ isFiller }) => !isFiller || parts.length === 1);
     const stems = new Set(
       marked.flatMap(({ readings }) => [...readings[0].stem.split(" "), ...readings.map(({ stem }) => stem)]),
@@ -314,6 +316,9 @@ export class Finder {
 
 /** @param {Candidate} one @param {Candidate} other */
 const byScore = (one, other) => other.score - one.score;
+
+/** @param {{ entry: SearchEntry }} result */
+const isTechnical = ({ entry }) => Number(entry.kind === "technical");
 
 /** @param {Part[]} parts */
 const totalRarity = (parts) => parts.reduce((sum, { rarity }) => sum + rarity, 0);
