@@ -177,13 +177,14 @@ def test_the_better_score_is_kept_when_progress_is_taken_along(learner: Learner,
 
 
 def test_they_are_found_from_the_lessons(learner: Learner) -> None:
-    """The header of the lessons page links to the challenges, and the page still fits on a phone."""
+    """*Practice* leads from the lessons to the challenges, and the page still fits on a phone."""
     page = learner.page
     page.goto("/lessons")
-    link = page.get_by_role("navigation", name="Learn").get_by_role("link", name="Challenges")
+    link = page.get_by_role("navigation", name="Learn").get_by_role("link", name="Practice")
     link.click()
+    page.get_by_role("link", name="Challenges").click()
     expect(page.get_by_role("heading", level=1)).to_have_text("Challenges")
-    expect(link).to_have_attribute("aria-current", "page")
+    expect(link).to_have_attribute("aria-current", "true")
     page.set_viewport_size({"width": 360, "height": 844})
     assert sideways(page) <= 0
 

@@ -47,8 +47,9 @@ def test_the_header_fits_a_phone(make_context: MakeContext, width: int, paths: l
         page.get_by_role("button", name="Menu", exact=True).tap()
         expect(page.get_by_role("button", name="Dark theme")).to_be_visible()
         assert page.evaluate(TOP) == [], path
-    page.get_by_role("link", name="Experiments").tap()
-    expect(page).to_have_url("/experiments")
+    page.get_by_role("link", name="Practice", exact=True).tap()
+    page.get_by_role("link", name="Challenges").tap()
+    expect(page).to_have_url("/challenges")
 
 
 def test_the_fullest_header_fits_a_laptop(make_context: MakeContext) -> None:
@@ -65,12 +66,9 @@ def test_the_fullest_header_fits_a_laptop(make_context: MakeContext) -> None:
         assert page.evaluate(TOP) == [], width
     page.get_by_role("button", name="Menu", exact=True).press("Enter")
     page.keyboard.press("Tab")
-    menu = page.get_by_role("navigation", name="All pages")
+    menu = page.get_by_role("navigation", name="Site")
     expect(menu.get_by_role("link", name="Lessons")).to_be_focused()
     expect(menu.get_by_role("link", name="Manual")).to_be_in_viewport()
-    expect(menu.get_by_role("link", name="Real servers")).to_have_count(0)
-    menu.get_by_text("Real systems").press("Enter")
-    expect(menu.get_by_role("link", name="Real servers")).to_be_visible()
 
 
 def test_practice_leads_to_given_logs(page: Page) -> None:

@@ -37,7 +37,8 @@ def test_words_and_mistakes_on_a_phone(make_context: MakeContext) -> None:
     expect(page.locator("#sketch")).to_contain_text("timeline 2")
     assert sideways(page) <= 0
     page.get_by_role("button", name="Menu", exact=True).click()
-    page.get_by_role("link", name="Mistakes", exact=True).click()
+    page.get_by_role("link", name="Questions and cases").click()
+    page.get_by_role("link", name="common mistakes").click()
     page.get_by_role("link", name="A mistake reaches every copy").click()
     expect(page).to_have_url("/play")
     expect(page.locator("#main")).to_contain_text("A mistake reaches every copy")

@@ -104,7 +104,7 @@ def _digest(folders: list[Path], *patterns: str) -> str:
 
 
 def _menu() -> list[tuple[str, str, str]]:
-    """Return the path, name and description of each page in the menu."""
+    """Return the path, name and description of each page that the navigation names."""
     template = flask.current_app.jinja_env.get_template("navigation.html")
     menu = vars(template.make_module({"request": flask.request}))
 
@@ -112,5 +112,5 @@ def _menu() -> list[tuple[str, str, str]]:
         endpoint, name = menu["named"].get(page, (page, None))
         return flask.url_for(endpoint, name=name).removeprefix(flask.url_for("home"))
 
-    sections = [*menu["sections"].values(), menu["systems"], menu["help"]]
-    return [(path(page), name, about) for pages in sections for page, (name, about) in pages.items()]
+    sections = [*menu["sections"].values(), menu["more"], menu["further"]]
+    return [(path(page), name, about) for pages in sections for page, (name, about, *_) in pages.items()]

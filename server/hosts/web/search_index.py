@@ -16,6 +16,7 @@ from server.hosts.web import manual_pages, search_answers
 from server.hosts.web.manual_pages import ManualPage
 from server.runs.configurations.formats import FORMATS
 from server.simulator.systems import SYSTEMS, TEXTBOOK
+from server.teaching.lab.stages import STAGES
 from server.teaching.lectures.figures import standard_figures
 from server.teaching.lectures.order import RunningOrder
 from server.teaching.lessons.documents import FOLDERS
@@ -67,7 +68,7 @@ def entries(
     experiments: Mapping[str, str],
     lectures: Mapping[str, RunningOrder],
 ) -> Iterator[SearchEntry]:
-    """Yield all entries. `pages` has the path, name and description of each page in the menu."""
+    """Yield all entries. `pages` has the path, name and description of the navigation's pages."""
     found = chain(
         _pages(pages), _teaching(library), _practice(library, experiments, lectures), _reference(library)
     )
@@ -153,6 +154,9 @@ def _practice(
     for kind in PRACTICE_KINDS.values():
         address, names = f"practice/{kind.id}", "practice exercise"
         yield SearchEntry(kind="practice", address=address, title=kind.title, text=kind.about, names=names)
+    for stage in STAGES:
+        title = f"Stage {stage.number}: {stage.title}"
+        yield SearchEntry(kind="lab", address=f"lab/{stage.id}", title=title, text=stage.passes_if)
     for name, title in experiments.items():
         yield SearchEntry(kind="experiment", address=f"experiments/{name}", title=title, names=name)
     for name, lecture in lectures.items():

@@ -26,6 +26,7 @@ export const KINDS = {
   lecture: ["Lecture", 0.8, "activity"],
   story: ["Same failure", 0.8, "activity"],
   practice: ["Practice", 0.7, "activity"],
+  lab: ["Lab", 0.65, "activity"],
   step: ["Step", 0.65, "activity"],
   figure: ["Figure for a lecture", 0.55, "activity"],
   scenario: ["Scenario", 0.65, "activity"],

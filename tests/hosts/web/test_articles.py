@@ -155,8 +155,8 @@ def test_a_wrong_options_reason_joins_the_text_if_it_introduces_a_term(tmp_path:
 
 
 def test_pages_describe_themselves(client: FlaskClient) -> None:
-    menu = client.get("/").text.partition('class="all-pages"')[2].partition("</nav>")[0]
-    paths = ["/", "/lessons/lag", "/lessons/failover", *re.findall(r'href="([^"]+)"', menu)]
+    named = (each for each in client.get("/search.json").get_json()["entries"] if each["kind"] == "page")
+    paths = ["/", "/lessons/lag", "/lessons/failover", *(f"/{each['address']}" for each in named)]
     pages = {path: client.get(path, follow_redirects=True).text for path in paths}
     assert len({tag(html, "description") for html in pages.values()}) == len(paths) > 20
 

@@ -7,7 +7,6 @@ import re
 import pytest
 from flask.testing import FlaskClient
 
-from server.hosts.api.routes import WRITTEN
 from server.hosts.web.app import create_app
 from server.teaching.lessons.library import Library
 from server.teaching.rooms.catalogue import Catalogue, ours
@@ -36,21 +35,21 @@ def browser(harness: Harness, library: Library) -> FlaskClient:
         ("/lessons/lag", "Learn", None),
         ("/lessons/lag/print", "Learn", None),
         ("/practice", "Learn", "Practice"),
-        ("/challenges", "Learn", "Challenges"),
+        ("/challenges", "Learn", "Practice"),
         ("/challenges/nowhere", "Learn", None),
-        ("/experiments", "Learn", "Experiments"),
-        ("/lab/fence", "Learn", "Lab"),
+        ("/experiments", "Learn", "Practice"),
+        ("/lab/fence", "Learn", "Practice"),
         ("/glossary", "Learn", "Glossary"),
         ("/interview/write-heavy", "Interview", None),
-        ("/systems", None, "Same failure"),
-        ("/systems/vocabulary", None, "Vocabulary"),
-        ("/systems/configuration", None, "Your configuration"),
+        ("/systems", None, None),
+        ("/systems/vocabulary", "Learn", "Glossary"),
+        ("/systems/configuration", None, None),
         ("/systems/mistakes", "Interview", None),
         ("/compare", "Playground", None),
         ("/compare/own", "Playground", None),
         ("/outages", "Learn", "Outages"),
         ("/interview/sheet", "Interview", None),
-        ("/real", None, "Real servers"),
+        ("/real", None, None),
         ("/teach", "Teach", None),
     ],
 )
@@ -65,22 +64,23 @@ def test_a_page_marks_its_place(
     assert marked.findall(row) == ([tab] if tab else [])
 
 
-def test_the_menu_leads_to_every_page(browser: FlaskClient) -> None:
-    """Every page that needs no name or code is in the menu, which is the same wherever it's opened."""
-
+def test_the_menu_is_short_and_the_same_on_every_page(browser: FlaskClient) -> None:
     def menu(path: str) -> list[str]:
         found = re.search(r'<nav class="all-pages".*?</nav>', browser.get(path).text, re.DOTALL)
         assert found, path
         return re.findall(r'href="([^"]+)"', found[0])
 
     links = menu("/")
-    rules = [rule for rule in browser.application.url_map.iter_rules() if rule.endpoint in WRITTEN]
-    pages = {rule.rule for rule in rules if not rule.arguments and "." not in rule.rule}
-    assert pages - set(links) == {"/", "/embed", "/learn", "/playground"}
+    assert len(links) <= 14
     assert "/manual" in links
     for path in [*links, "/lessons/lag", "/lessons/lag/print", "/interview/cases/comments", "/nowhere"]:
         assert menu(path) == links, path
         assert path == "/nowhere" or browser.get(path).status_code == 200, path
+
+
+def test_the_home_page_links_only_to_the_three_uses_and_the_playground(browser: FlaskClient) -> None:
+    below_header = browser.get("/").text.partition("</header>")[2]
+    assert set(re.findall(r'<a [^>]*href="/(\w*)', below_header)) == {"lessons", "interview", "teach", "play"}
 
 
 def test_the_headers_words_are_addresses_too(browser: FlaskClient) -> None:

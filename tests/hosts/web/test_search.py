@@ -101,6 +101,8 @@ NOTHING = [
     "日本語",
     "z" * 5000,
 ]
+ALSO_TECHNICAL = ["monitor", "draw it", "nginx", "architecture"]
+"""These match pages for hosts or contributors."""
 SOME_PAGES = (
     "glossary",
     "manual/systems",
@@ -143,6 +145,8 @@ def entries(browser: FlaskClient) -> Entries:
 def found(entries: Entries) -> dict[str, Any]:
     """Return the finder's answer to every query of this file."""
     queries = [
+        *(each["title"] for each in entries if each["kind"] == "page"),
+        *ALSO_TECHNICAL,
         *SEARCHES,
         *UNSEEN,
         *FIRSTS,
@@ -205,6 +209,22 @@ def test_a_question_without_an_answer_has_no_good_match(found: dict[str, Any]) -
 def test_teaching_comes_before_hosting_except_in_the_manual(found: dict[str, Any]) -> None:
     assert not any(each.startswith("manual/") for each in found["backup"]["addresses"][:3])
     assert any(each.startswith("manual/") for each in found["backup"]["inManual"][:3])
+
+
+def test_pages_for_hosts_and_contributors_come_last_but_are_found(
+    found: dict[str, Any], entries: Entries
+) -> None:
+    technical = {each["address"] for each in entries if each["kind"] == "technical"}
+    for query, answer in found.items():
+        are_technical = [each in technical for each in answer["addresses"]]
+        assert are_technical == sorted(are_technical), query
+        assert any(are_technical) or query not in ALSO_TECHNICAL, query
+    assert found["monitor"]["inManual"][0] in technical
+
+
+def test_a_page_is_among_the_first_three_for_its_name(found: dict[str, Any], entries: Entries) -> None:
+    pages = {each["title"]: each["address"] for each in entries if each["kind"] == "page"}
+    assert [name for name, address in pages.items() if address not in found[name]["addresses"][:3]] == []
 
 
 def test_typos_synonyms_and_beginnings_are_understood(found: dict[str, Any]) -> None:
