@@ -50,9 +50,7 @@ def test_on_a_server(unwatched: Page, server: Server, tmp_path: Path) -> None:
 
 def test_from_plain_files(unwatched: Page, tmp_path: Path) -> None:
     """The lab uses the engine's Python, and its links still lead somewhere after the address has changed."""
-    files = site_files(
-        [], wanted=lambda path: path.startswith("lab") or path in ("manual", "glossary", "practice")
-    )
+    files = site_files([], wanted=lambda path: path.startswith("lab") or path in ("manual", "glossary"))
     assert len([name for name in files if "pyodide.wasm" in name]) == 1
     with hosted(files, tmp_path) as host:
         lab = LabPage(unwatched).open(host.address("/lab"))
