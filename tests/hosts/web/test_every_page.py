@@ -13,7 +13,8 @@ import pytest
 
 from server.hosts.api.routes import WRITTEN
 from server.hosts.web import manual_pages
-from server.hosts.web.site.pages import Pages
+from server.hosts.web.site.interpreter import ZIPPED
+from server.hosts.web.site.pages import SEARCH_INDEX, Pages
 from server.teaching.rooms.catalogue import ours
 from tests.support.web_client import browser_of
 
@@ -78,4 +79,4 @@ def test_a_site_has_the_same_pages_within_reach(served: Site, monkeypatch: pytes
     names = (each for each in files if re.fullmatch(r"[^.]+\.html", each) and each != "lab/sandbox.html")
     pages = {path_of(name): files[name].decode() for name in names}
     assert set(pages) == set(served.pages)
-    assert out_of_reach(Site(pages, gzip.decompress(files["search.json.gz"]))) == set()
+    assert out_of_reach(Site(pages, gzip.decompress(files[SEARCH_INDEX + ZIPPED]))) == set()
