@@ -112,9 +112,12 @@ class PlaygroundRun(Run):
     def is_own_write_stuck(self) -> bool:
         """True if the card says that the person's write hangs, and it has come as far as it can."""
         shown = self.card.shown
-        if shown is None or shown.kind != "waiting" or shown.operations[-1].operation != self.own_write:
+        if shown is None or shown.kind != "waiting" or self.own_write is None:
             return False
-        write, clients = shown.operations[-1], self.state["clients"].values()
+        write, clients = self.account.operations.get(self.own_write), self.state["clients"].values()
+        # A double click sends the same write twice, and the card stays with the first.
+        if write is None or write.outcome != "pending" or write.noun != shown.operations[-1].noun:
+            return False
         if any(each["load"]["write"] or each["load"]["read"] for each in clients) or not self.script.is_done:
             return False
         if (

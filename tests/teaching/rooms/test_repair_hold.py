@@ -50,6 +50,18 @@ def test_traffic_goes_on(first: str) -> None:
     assert outcome(film) == "unknown"
 
 
+@pytest.mark.parametrize("second", ["write x 2", "write x 3"])
+@pytest.mark.parametrize("gap_ms", [0, 100, 400])
+def test_a_double_click_is_held_too(second: str, gap_ms: int) -> None:
+    film = Film("sync", "quick")
+    finish(film.rooms.presses.press("tab", PressRequest("1", ["kill C", "write x 2"], awaits_repairs=True)))
+    film.wait(gap_ms)
+    film.rooms.presses.give("tab", [second])
+    assert outcome(film) == "pending"
+    film.press("repair")
+    assert outcome(film) == "ok"
+
+
 def test_steady_playback_has_none() -> None:
     film = Film("sync", "quick")
     film.rooms.actions.playback("tab", PlaybackRequest("steady"))
