@@ -75,6 +75,9 @@ class PresetParameter(TypedDict):
     examples: list[str]
     meanings: dict[str, str]
     """The plain words for each value. `*` is any other value."""
+    plain_control: str
+    """The control at the top of *More settings* that it fills, or empty."""
+    offers: dict[str, str]
     needs: str
     """The parameter that switches on the tool that this one belongs to, or empty if it's the system's own."""
     per_node: bool
@@ -110,6 +113,7 @@ class Preset(TypedDict):
     defaults: dict[str, Setting]
     """A new playground's settings, except for those that the system fixes or has a parameter for."""
     parameters: list[PresetParameter]
+    hidden_controls: list[str]
     not_modelled: list[str]
     sources: list[str]
     compared: ComparedServer | None

@@ -55,7 +55,6 @@ from server.simulator.systems.versions import FIRST_VERSION, VERSION, settings_i
 LINK_CHARACTERS_MAX = 4_000
 """The longest link that's written or read. Browsers, chats and mail programs truncate longer ones."""
 
-SETTINGS_NAMED = 4
 """Settings that a description lists by name."""
 
 FIELDS = ("v", "system", "seed", "set", "do", "end", "look", "digest", "recipe")
@@ -377,15 +376,11 @@ def describe(shared: SharedRun) -> str:
     off = [
         name for name in SAFETY_SWITCHES if shared.settings.get(name) is False or f"set {name} off" in texts
     ]
-    named = [(name, value) for name, value in shared.settings.items() if name not in off]
-    parts = [] if shared.system == TEXTBOOK.name else [f"system {shared.system}"]
-    parts.append(f"seed {shared.seed}")
-    parts += [f"{name} {print_value(name, value)}" for name, value in named[:SETTINGS_NAMED]]
-    if len(named) > SETTINGS_NAMED:
-        parts.append(counted(len(named) - SETTINGS_NAMED, "more setting"))
     count = len(shared.commands)
-    parts.append(counted(count, "command") if count else "no commands")
-    sentence = f"This link has {', '.join(parts[:-1])} and {parts[-1]}"
+    # It names no seed or settings: most of those are the playground's own, and nobody chose them.
+    sentence = f"This link has {counted(count, 'command') if count else 'no commands'}"
     if count:
         sentence += f" over {timestamp(shared.end_us)}"
+    if shared.system != TEXTBOOK.name:
+        sentence += f" in {system_named(shared.system).title}"
     return f"{sentence}{'; the run is modified: ' + ', '.join(off) + ' off' if off else ''}."

@@ -94,6 +94,10 @@ class Parameter(ABC):
     """True if it comes first on the page. A tool's parameter does so only while that tool is on."""
     meanings: Mapping[str, str] = field(default_factory=dict)
     """For the main setting: the plain words that its menu puts before each value. `*` is any other value."""
+    plain_control: str = ""
+    """The control at the top of *More settings* that it fills: `failover-timeout` or `keep-log`."""
+    offers: Mapping[str, str] = field(default_factory=dict)
+    """The values that this control offers, each with its plain words."""
 
     @abstractmethod
     def to_settings(self, text: str) -> dict[str, Value]:

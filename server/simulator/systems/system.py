@@ -84,6 +84,8 @@ class System:
     """The settings that make the cluster this system, apart from those that parameters choose."""
     fixed: Sequence[str] = ()
     """Settings that the system has no way to change."""
+    hidden_controls: Sequence[str] = ()
+    """The controls at the top of *More settings* whose subject isn't modelled: `discovery` or `keep-log`."""
     impossible: Mapping[str, str] = field(default_factory=dict)
     """Commands that the system doesn't have, each with its refusal: `promote`, or `as` for `write … as`."""
     parameters: Mapping[str, Parameter] = field(default_factory=dict)
@@ -300,6 +302,8 @@ class System:
                 "initial": each.initial or each.default,
                 "unit": getattr(each, "unit", ""),
                 "meanings": each.meanings,
+                "plain_control": each.plain_control,
+                "offers": each.offers,
                 "needs": self.files[each.file].switch,
                 "examples": each.examples,
                 "per_node": all(SETTINGS[name].per_node for name in each.settings),

@@ -121,6 +121,9 @@ interface PresetParameter {
   examples: string[];
   /** The plain words for each value. `*` is any other value. */
   meanings: Record<string, string>;
+  /** The control at the top of *More settings* that it fills, or empty. */
+  plain_control: string;
+  offers: Record<string, string>;
   /** The parameter that switches on the tool that this one belongs to, or empty if it's the system's own. */
   needs: string;
   per_node: boolean;
@@ -155,6 +158,7 @@ interface Preset {
   /** A new playground's settings, except for those that the system fixes or has a parameter for. */
   defaults: Record<string, string | number | boolean>;
   parameters: PresetParameter[];
+  hidden_controls: string[];
   not_modelled: string[];
   sources: string[];
   compared: ComparedServer | null;

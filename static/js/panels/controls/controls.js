@@ -11,6 +11,7 @@ import { chooseSystem } from "../system/menu.js";
 import { loadPanel } from "../system/panel.js";
 import { Details } from "./details.js";
 import { offer } from "./fields.js";
+import { drawKeepWriting } from "./keep-writing.js";
 import { NodeCount } from "./node-count.js";
 import { Operations } from "./operations.js";
 import { ProgramPanel } from "./program.js";
@@ -69,7 +70,7 @@ export class Controls {
     const reveal = () => {
       if (location.hash !== "#switches") return;
       this.showSettings(true);
-      byId("switches").toggleAttribute("open", true);
+      for (const id of ["advanced", "switches"]) document.getElementById(id)?.toggleAttribute("open", true);
       byId("switches").scrollIntoView({ block: "start" });
       byId("switches").querySelector("summary")?.focus({ preventScroll: true });
     };
@@ -85,7 +86,7 @@ export class Controls {
   /** Open or close the drawer. @param {boolean} isOpen */
   showSettings(isOpen) {
     if (isOpen && SHARES_COLUMN) document.dispatchEvent(new CustomEvent("column:settings"));
-    if (isOpen) this.#settings ??= new Settings(this.page, (...texts) => void this.#set(...texts));
+    if (isOpen) this.#settings ??= new Settings(this.page, (...texts) => this.#set(...texts));
     byId("settings").hidden = !isOpen;
     byId("more-settings").ariaExpanded = String(isOpen);
     byId("main").classList.toggle("with-settings", isOpen);
@@ -125,6 +126,7 @@ export class Controls {
     drawChoices(page, state);
     drawReads(state);
     drawShardCount(page, page.store.whole ?? state);
+    drawKeepWriting(page, page.store.whole ?? state);
     this.#program?.draw(state);
     this.operations.draw();
     this.verbs.draw(state);

@@ -38,6 +38,10 @@ export function fill(select, options, value) {
   if (select.value !== value) select.value = value;
 }
 
+/** Return the options for a setting's usual values, and its current one. @param {number[]} usual @param {number} current @param {(value: number) => string} words */
+export const numberOptions = (usual, current, words) =>
+  [...new Set([...usual, current])].sort((a, b) => a - b).map((value) => [String(value), words(value)]);
+
 /**
  * Hide a control if a lesson keeps its command for later, and lock it if a challenge forbids it.
  * @param {Page} page @param {HTMLElement} control @param {string} command

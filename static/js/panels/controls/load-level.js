@@ -9,8 +9,8 @@ import { KINDS, stopCommands } from "../../core/traffic.js";
 export const LOAD_KEY = "y";
 /** Return the number of keys that spreads traffic evenly over the shards. */
 export const manyKeys = () => Number(byId("load").dataset.manyKeys);
-/** Writes and reads a second, each. An overload has only writes. */
-const RATES = { gentle: 0.5, busy: 8, overload: 120 };
+/** Writes and reads a second, each. Steady traffic and an overload have only writes. @type {Record<string, number>} */
+const RATES = { gentle: 0.5, steady: 2, busy: 8, overload: 120 };
 /** The capacity at which busy traffic takes most of a leader's time. */
 const BUSY_CAPACITY = 20;
 
@@ -35,15 +35,22 @@ export function loadCommands(state, level) {
     ...(isBusy && !settings.capacity ? [`set capacity ${BUSY_CAPACITY}/s`, "set outstanding none"] : []),
     ...(isSpread && Number(settings.keys) < manyKeys() ? [`set keys ${manyKeys()}`] : []),
   ];
-  const traffic = `${RATES[isBusy ? "busy" : "gentle"]}/s${isSpread ? "" : ` on ${LOAD_KEY}`} by ${client}`;
+  const traffic = `${RATES[level]}/s${isSpread ? "" : ` on ${LOAD_KEY}`} by ${client}`;
   return [...ifFree(wanted), ...KINDS.map((kind) => `load ${kind}s ${traffic}`)];
 }
+
+/** Return the commands behind *Keep writing*. A system's client for reads, such as a consumer, mustn't write. @param {ClusterState} state */
+export const steadyWrites = (state) =>
+  loadCommands(state, "steady")
+    .filter((line) => !line.startsWith("load reads"))
+    .map((line) => (state.run.labels?.reader ? line.replace(/ by \d$/, " by 1") : line));
 
 /** Show the run's level of load. @param {ClusterState} state */
 export function showLoadLevel(state) {
   const intervals = Object.values(state.clients).flatMap(({ load }) => KINDS.map((kind) => load[kind]));
   const rate = Math.max(...intervals.map((us) => 1e6 / (us ?? Infinity)));
-  const level = rate === 0 ? "off" : rate <= 2 ? "gentle" : rate <= BUSY_CAPACITY ? "busy" : "overload";
+  const level =
+    rate === 0 ? "off" : rate <= RATES.steady ? "gentle" : rate <= BUSY_CAPACITY ? "busy" : "overload";
   for (const radio of byId("load").querySelectorAll("input")) radio.checked = radio.value === level;
   const { capacity } = state.settings;
   const limit = capacity

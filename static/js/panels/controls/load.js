@@ -59,18 +59,6 @@ export function showLoad(page) {
       (route) => send(() => [`set reads ${route}`]),
     ),
     ...[..."12345"].map((client) => makeOwnRoute(client, send)),
-    makeList(
-      "find a new leader by",
-      "set discovery names",
-      [
-        ["redirects", "redirects"],
-        ["names", "a cached name"],
-        ["proxy", "a proxy"],
-        ["connections", "connections"],
-      ],
-      ({ settings }) => String(settings.discovery),
-      (way) => send(() => [`set discovery ${way}`]),
-    ),
     limit("number of keys", "keys", [1, 3, 30, manyKeys(), 1000]),
     limit("capacity of a node", "capacity", CAPACITIES, "/s"),
     limit("room in its queue", "queue", [0, 5, 10, 20, 50, 500]),

@@ -7,7 +7,7 @@ import { field, fill, list, offer, readRoutes } from "./fields.js";
 import { NUMBER, Requests } from "./requests.js";
 
 /** A button's label with more characters may take two lines. */
-const LONG_LABEL = 22;
+const LONG_LABEL = 14;
 /** @param {string} verb */
 const buttonOf = (verb) => /** @type {HTMLElement} */ (document.querySelector(`[data-verb=${verb}]`));
 /** @param {string} id */
@@ -29,9 +29,10 @@ export class Operations {
       buttonOf(verb).addEventListener("click", () => this.#send(verb));
       byId(`${verb}-options`).addEventListener("click", () => this.#showOptionsOf(verb));
     }
-    form.addEventListener("toggle", () => {
-      if (form.matches(":popover-open")) placeBeside(form, buttonOf(form.dataset.shows ?? "write"));
-    });
+    for (const part of [form, byId("rare-writes")])
+      part.addEventListener("toggle", () => {
+        if (form.matches(":popover-open")) placeBeside(form, buttonOf(form.dataset.shows ?? "write"));
+      });
     form.addEventListener("submit", (event) => {
       event.preventDefault();
       void this.#send(form.dataset.shows ?? "write");
@@ -144,6 +145,9 @@ function fillRoutes(state, look) {
   const { clients, nodes, settings } = state;
   const names = Object.keys(nodes).map((node) => [node, node]);
   const usual = String(settings.reads);
+  // Unless reads are pinned, another node would answer for a dead one.
+  const canAsk = (/** @type {string[]} */ [node]) =>
+    nodes[node].state !== "dead" || settings["pinned-reads"] || programOf(state);
   const others = ["leader", "any"].filter((route) => route !== usual);
   const words = wordsOf(state);
   const routes = readRoutes(words);
@@ -151,7 +155,11 @@ function fillRoutes(state, look) {
   const options = {
     clients: Object.keys(clients).map((client) => [client, numberedLabel(state, look, client)]),
     "write-to": [["", programOf(state) ? routes.leader : `the ${words.leader} it knows`], ...names],
-    reads: [["", routes[usual] ?? usual], ...others.map((route) => [route, routes[route]]), ...names],
+    reads: [
+      ["", routes[usual] ?? usual],
+      ...others.map((route) => [route, routes[route]]),
+      ...names.filter(canAsk),
+    ],
   };
   for (const [id, all] of Object.entries(options)) {
     const chosen = list(id).value;

@@ -1,10 +1,12 @@
-/** The top of *More settings*: what differs from this system's defaults, or else what a search has found. */
+/** The list in *More settings*: what differs from this system's defaults, or else what a search has found. */
 import { request } from "../../core/connection.js";
 import { byId, make, makeButton, setText } from "../../core/dom.js";
 import { counted } from "../../core/phrases.js";
-import { loadPresets } from "../system/menu.js";
+import { programOf } from "../../core/state.js";
+import { CALM } from "../../core/store.js";
+import { loadPresets, toolsInUse } from "../system/menu.js";
 import { field, fill } from "./fields.js";
-import { restartWith } from "./restart.js";
+import { firstRunOf, restartWith } from "./restart.js";
 import { isFromRecipe, recipeOf, setCommand, settingsOf } from "./setting-values.js";
 
 /** @import { SettingNow } from "./setting-values.js" */
@@ -28,11 +30,16 @@ export class SettingList {
   /** @type {Record<string, RecipeRow>} */
   #recipes = {};
   #drawn = "";
+  /** The settings that the person has changed. @type {SettingNow[]} */
+  #own = [];
 
   /** @param {Page} page */
   constructor(page) {
     this.page = page;
-    this.#search.addEventListener("input", () => this.draw());
+    this.#search.addEventListener("input", () => {
+      byId("advanced").toggleAttribute("open", this.#search.value.trim() !== "");
+      this.draw();
+    });
     this.#load().catch(() =>
       setText(byId("setting-count"), "Couldn’t load the defaults. Reload the page to try again."),
     );
@@ -63,14 +70,18 @@ export class SettingList {
     const isSearch = words.length > 0;
     const matches = (/** @type {string} */ text) => words.every((word) => text.toLowerCase().includes(word));
     const all = [...settingsOf(state, preset, this.#table), { ...LOSS, value: `${loss}%` }];
-    const listed = all.filter(({ name, value, usual }) => (isSearch ? matches(name) : value !== usual));
+    const changes = all.filter(({ value, usual }) => value !== usual);
     // A recipe or heavy traffic brings a dozen settings with it, which would bury a person's own.
-    const brought = (isSearch ? [] : listed).filter((each) =>
+    const isBrought = (/** @type {SettingNow} */ each) =>
       recipe
         ? isFromRecipe(each, recipe, state)
-        : !each.node && restore.some((line) => line.startsWith(`set ${each.name} `)),
-    );
-    const own = listed.filter((each) => !brought.includes(each));
+        : !each.node && restore.some((line) => line.startsWith(`set ${each.name} `));
+    this.#own = changes.filter((each) => !isBrought(each));
+    const brought = isSearch ? [] : changes.filter(isBrought);
+    const found = all
+      .filter(({ name, says }) => matches(`${name} ${says}`))
+      .sort((a, b) => Number(matches(b.name)) - Number(matches(a.name)));
+    const own = isSearch ? found : this.#own;
     const focused = byId("setting-list").querySelector("li :focus");
     byId("own-settings").replaceChildren(...own.map((each) => this.#makeRow(each, isSearch)));
     byId("traffic-settings").replaceChildren(...brought.map((each) => this.#makeRow(each, false)));
@@ -80,9 +91,28 @@ export class SettingList {
     byId("for-traffic").hidden = brought.length === 0;
     const count = own.length === 0 ? "No settings" : counted(own.length, "setting");
     const changed = brought.length > 0 ? "changed by hand" : "changed from the defaults";
-    setText(byId("setting-count"), `${count} ${isSearch ? "with that name" : changed}`);
-    for (const group of byId("settings").querySelectorAll(":scope > .group:not(#setting-list)"))
+    setText(byId("setting-count"), `${count} ${isSearch ? "found" : changed}`);
+    for (const group of byId("settings").querySelectorAll(".group:not(#setting-list), #plain-controls > *"))
       group.classList.toggle("unmatched", !matches(group.textContent ?? ""));
+  }
+
+  /**
+   * Start a new cluster with other values for some settings. It keeps the person's own choices, but not those of a
+   * scenario or a link.
+   * @param {Record<string, SettingValue>} changes
+   */
+  async restart(changes) {
+    const { newest, whole, start } = this.page.store;
+    const own =
+      start.scenario === CALM ? this.#own.filter(({ name, node }) => !node && name !== LOSS.name) : [];
+    const isGeneral = (/** @type {string} */ name) => !(name in (whole?.run.configuration?.all.values ?? {}));
+    const kept = own.map(({ name, value }) => [name, isGeneral(name) ? whole?.settings[name] : value]);
+    const { scenario, settings } = firstRunOf(newest);
+    const tools = await toolsInUse(this.page);
+    return this.page.restart({
+      scenario,
+      settings: { ...settings, ...tools, ...Object.fromEntries(kept), ...changes },
+    });
   }
 
   /** @param {SettingNow} setting @param {boolean} isExplained */
@@ -125,6 +155,8 @@ export class SettingList {
     if (name === LOSS.name) return this.page.send(`loss all ${value}`);
     if (!isFixed) return this.page.send(setCommand(setting, value));
     const typed = /^\d+$/.test(value) ? Number(value) : value;
+    if (this.page.store.start.scenario === CALM && !programOf(this.page.store.whole))
+      return this.restart({ [name]: typed });
     const isDropped = value === usual && name in this.page.store.start.settings;
     return restartWith(this.page, { [name]: isDropped ? undefined : typed });
   }

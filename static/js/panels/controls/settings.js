@@ -4,19 +4,18 @@ import { duration, EXACT } from "../../core/phrases.js";
 import { majority, programOf } from "../../core/state.js";
 import { CALM } from "../../core/store.js";
 import { dialectOf } from "../../core/vocabulary.js";
-import { fill, list, onChange } from "./fields.js";
+import { fill, list, numberOptions, onChange } from "./fields.js";
 import { loadCommands, showLoadLevel } from "./load-level.js";
 import { layoutCommands, LAYOUTS } from "../menus/regions.js";
+import { loadPresets } from "../system/menu.js";
 import { showLoad } from "./load.js";
+import { drawPlainControls } from "./plain-controls.js";
 import { restartWith } from "./restart.js";
 import { showNode } from "./selected-node.js";
 import { SettingList } from "./setting-list.js";
 import { showSharding } from "./sharding.js";
 import { showSwitches } from "./switches.js";
 
-const LATENCIES_US = [20_000, 100_000, 300_000, 600_000, 1_500_000];
-/** For a run in real time: within a data centre, between zones, across a continent, between two, and worse. */
-const REAL_LATENCIES_US = [300, 1000, 30_000, 100_000, 1_000_000];
 const SEND_DELAYS_US = [0, 100_000, 500_000, 3_000_000];
 const REAL_SEND_DELAYS_US = [0, 1000, 2000, 100_000];
 const LOSSES = [0, 5, 20, 50];
@@ -24,13 +23,21 @@ const LOSSES = [0, 5, 20, 50];
 const CLOCKS = [50, 80, 100, 125];
 
 export class Settings {
+  /** @type {Preset[]} */
+  #presets = [];
+
   /** @param {Page} page @param {(...commands: string[]) => void} set sends a control's commands */
   constructor(page, set) {
     this.page = page;
-    this.list = document.getElementById("setting-list") && new SettingList(page);
+    this.list = document.getElementById("setting-list") ? new SettingList(page) : undefined;
     const { store } = page;
+    // Only the playground has the list. Elsewhere, a new cluster would end a lesson.
+    this.actions = { set, restart: this.list?.restart.bind(this.list) };
+    void loadPresets(page).then((presets) => {
+      this.#presets = presets;
+      if (store.state) this.draw(store.state);
+    });
     onChange("load", (level) => store.state && set(...loadCommands(store.state, level)));
-    onChange("latency", (us) => set(`set latency ${Number(us) / 1000}ms`));
     onChange("send-delay", (us) => set(`set send-delay ${Number(us) / 1000}ms`));
     onChange("loss", (percent) => set(`loss all ${percent}%`));
     onChange("regions", (layout) => store.whole && set(...layoutCommands(store.whole, layout)));
@@ -58,6 +65,8 @@ export class Settings {
     // Followers that fetch have a safety switch of their own, so their presets show the switches too.
     byId("switches").parentElement?.classList.toggle("shared", dialectOf(state).fetches === true);
     this.list?.draw();
+    const preset = this.#presets.find(({ name }) => name === state.run.system);
+    if (preset) drawPlainControls(state, preset, this.actions);
     showLoadLevel(state);
     drawNetwork(state);
     const node = this.page.subject();
@@ -75,22 +84,11 @@ function whenOpened(id, fillSection) {
 
 /** Offer the usual values of a setting, and its current one. @param {string} id @param {number[]} usual @param {number} current @param {(value: number) => string} words */
 function fillNumbers(id, usual, current, words) {
-  const values = [...new Set([...usual, current])].sort((a, b) => a - b);
-  fill(
-    list(id),
-    values.map((value) => [String(value), words(value)]),
-    String(current),
-  );
+  fill(list(id), numberOptions(usual, current, words), String(current));
 }
 
 /** @param {ClusterState} state */
 function drawNetwork(state) {
-  fillNumbers(
-    "latency",
-    state.pace ? REAL_LATENCIES_US : LATENCIES_US,
-    Number(state.settings.latency),
-    (us) => duration(us, EXACT),
-  );
   byId("sending").hidden = Boolean(programOf(state));
   const delaysUs = state.pace ? REAL_SEND_DELAYS_US : SEND_DELAYS_US;
   fillNumbers("send-delay", delaysUs, Number(state.settings["send-delay"]), (us) =>

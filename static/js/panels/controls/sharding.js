@@ -1,5 +1,6 @@
 /** Controls for shards: how many there are, how keys find theirs, and a new run on more machines. */
 import { block, byId, make, makeButton, setText } from "../../core/dom.js";
+import { CALM } from "../../core/store.js";
 import { KINDS } from "../../core/traffic.js";
 import { fill } from "./fields.js";
 import { LOAD_KEY, manyKeys } from "./load-level.js";
@@ -118,7 +119,8 @@ function makeStart(page) {
   form.addEventListener("submit", (event) => {
     event.preventDefault();
     const chosen = [...new FormData(form)].map(([name, value]) => [name, Number(value)]);
-    void page.restart({ settings: { ...Object.fromEntries(chosen), placement: "even", keys: manyKeys() } });
+    const settings = { ...Object.fromEntries(chosen), placement: "even", keys: manyKeys() };
+    void page.restart({ scenario: CALM, settings });
   });
   return form;
 }

@@ -46,7 +46,7 @@ const RULES = {
       rows: ["the changed row", "The leader works a function out, and followers store its result."],
       statements: [
         "the statement",
-        "Every node works a function out again. Choose uuid() under Write’s arrow, and see.",
+        "Every node works a function out again. Choose the function uuid() under Write’s arrow, and see.",
       ],
       mixed: ["the statement, if it’s safe", "Unsafe functions such as uuid() travel as rows."],
     },
@@ -95,12 +95,13 @@ async function fetchSwitches(page) {
     const response = await request("language.json");
     if (!response.ok) throw new Error(response.statusText);
     const { settings } = await response.json();
-    host.replaceChildren(
-      ...settings.filter((row) => row.kind === "switch").map((row) => makeSwitch(page, row)),
-    );
+    // The playground's search finds the switches that defend no promise.
+    const isPlayground = document.body.dataset.page === "play";
+    const rows = settings.filter((row) => row.kind === "switch" && (row.defends || !isPlayground));
+    host.replaceChildren(...rows.map((row) => makeSwitch(page, row)));
     draw(page);
     // On other pages, starting a scenario would end a lesson or the tour.
-    if (document.body.dataset.page === "play") void offerDisasters(page, host);
+    if (isPlayground) void offerDisasters(page, host);
   } catch {
     host.replaceChildren(make("p.hint", "Couldn’t load the switches. Reload the page to try again."));
   }

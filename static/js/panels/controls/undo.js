@@ -1,6 +1,7 @@
 /** *Undo* and *Start over*. The server knows what can be taken back. */
 import { announce } from "../../core/announcer.js";
 import { block, byId } from "../../core/dom.js";
+import { CALM } from "../../core/store.js";
 import { toolsInUse } from "../system/menu.js";
 import { firstRunOf } from "./restart.js";
 
@@ -33,13 +34,16 @@ export class Undo {
     if (page.report(await page.connection.undo())) announce(`Undid ${what}.`);
   }
 
-  /** Start a calm cluster of the same system or program. A lesson has its own scene to return to. */
+  /** Start a calm cluster of the same system or program, and of the size that it began with. A lesson has its own scene to return to. */
   async startOver() {
     const { page } = this;
     if (page.store.lesson !== null) return byId("restore").click();
     const state = page.store.newest;
     const { scenario, settings } = firstRunOf(state);
     const tools = state?.run.words && (await toolsInUse(page));
-    await page.restart({ scenario, settings: { ...settings, ...tools } });
+    // A ready-made scenario's number of nodes isn't the person's choice.
+    const isOwn = [CALM, "own"].includes(page.store.start.scenario ?? "");
+    const nodes = isOwn && Number(state?.settings.nodes) > 1 && { nodes: Number(state?.settings.nodes) };
+    await page.restart({ scenario, settings: { ...settings, ...tools, ...nodes } });
   }
 }

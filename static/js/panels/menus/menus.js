@@ -146,8 +146,8 @@ function clientActions(client, state, { stage }) {
 /** @param {string} client @returns {Action[]} */
 function loadActions(client) {
   return [
-    { label: "Write steadily", commands: [`load writes 2/s by ${client}`], about: "two writes a second" },
-    { label: "Read steadily", commands: [`load reads 2/s by ${client}`], about: "two reads a second" },
+    { label: "Keep writing", commands: [`load writes 2/s by ${client}`], about: "two writes a second" },
+    { label: "Keep reading", commands: [`load reads 2/s by ${client}`], about: "two reads a second" },
     { label: "Stop the load", commands: [`load stop by ${client}`] },
   ];
 }

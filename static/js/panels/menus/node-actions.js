@@ -41,7 +41,7 @@ export function nodeActions(store, node) {
       ? sends("resume", "Resume", `resume ${node}`)
       : sends("pause", "Pause", `pause ${node}`, "freezes without noticing"),
     { kind: "isolate", ...separation(state, node) },
-    { label: "Slow", more: slowActions(node, others, state) },
+    ...slowActions(node, others, state),
     ...planned,
   ];
   if (hasEquals) return actions;
@@ -174,21 +174,38 @@ export function usualLatencyUs({ regions, settings, clients }, source, target) {
   return between?.latency_us ?? Number(settings[source in clients ? "client-latency" : "latency"]);
 }
 
-/** @param {string} node @param {string[]} others @param {ClusterState} state @returns {Action[]} */
+/** Return the ways to slow a node down and, once it's slow, the way back. @param {string} node @param {string[]} others @param {ClusterState} state @returns {Action[]} */
 function slowActions(node, others, state) {
-  const usualOf = (/** @type {string} */ name) => `${Number(state.settings[name]) / 1000}ms`;
-  const links = (/** @type {(us: number) => number} */ change) =>
-    others.map((other) => `latency ${node} ${other} ${change(usualLatencyUs(state, node, other)) / 1000}ms`);
-  const usual = ["flush", "apply"].map((name) => `set ${name} ${usualOf(name)} on ${node}`);
-  const latencyUs = Number(state.settings.latency);
+  const { settings, links, nodes } = state;
+  const usualUs = (/** @type {string} */ other) => usualLatencyUs(state, node, other);
+  const slowLinks = others.filter((other) => (links[`${node}>${other}`]?.latency_us ?? 0) > usualUs(other));
+  const slowParts = ["flush", "apply"].filter(
+    (name) => Number(nodes[node].settings[name]) > Number(settings[name]),
+  );
+  const slow = {
+    kind: "speed",
+    label: "Make it slow",
+    commands: others.map((other) => `latency ${node} ${other} ${slowed(state, usualUs(other)) / 1000}ms`),
+    about: `${duration(slowed(state, Number(settings.latency)), EXACT)}${state.regions ? " or more" : ""} to every other ${wordsOf(state).node}`,
+  };
+  // A healed link follows the network's delay again, but healing would also end a cut or a loss.
+  const restored = (/** @type {string} */ other) =>
+    [links[`${node}>${other}`], links[`${other}>${node}`]].some((link) => link?.cut || link?.loss_percent)
+      ? `latency ${node} ${other} ${usualUs(other) / 1000}ms`
+      : `heal ${node} ${other}`;
+  const normal = {
+    // A slow node's neighbours have one slow link each, which doesn't make them slow.
+    kind: slowParts.length > 0 || 2 * slowLinks.length > others.length ? "speed" : "slow",
+    label: "Normal speed",
+    commands: [
+      ...slowLinks.map(restored),
+      ...slowParts.map((name) => `set ${name} ${Number(settings[name]) / 1000}ms on ${node}`),
+    ],
+  };
   return [
-    {
-      label: "Slow network",
-      commands: links((us) => slowed(state, us)),
-      about: `${duration(slowed(state, latencyUs), EXACT)}${state.regions ? " or more" : ""} to every other node`,
-    },
+    ...(slowLinks.length < others.length ? [slow] : []),
+    ...(normal.commands.length > 0 ? [normal] : []),
     sends("slow", "Slow disk", `set flush 1s on ${node}`, "a flush takes 1 s"),
     sends("slow", "Slow to apply", `set apply 1s on ${node}`, "takes 1 s to apply each entry"),
-    { label: "Normal speed", commands: [...links((us) => us), ...usual] },
   ];
 }

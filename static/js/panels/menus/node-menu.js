@@ -2,7 +2,9 @@
 import { quoted, spelled } from "../../core/phrases.js";
 
 /** The kinds of action that come first. Repairs are only offered when a node needs them. */
-const COMMON = "read why kill isolate promote restart resume rewind-and-restart rewind rejoin".split(" ");
+const COMMON = "read why kill isolate speed promote restart resume rewind-and-restart rewind rejoin".split(
+  " ",
+);
 /** A menu this short is shown whole. */
 const WHOLE_MAX = 5;
 

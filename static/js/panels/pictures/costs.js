@@ -1,4 +1,4 @@
-/** Turns the playground's timeline into the chart of what clients got, while there's traffic. The timeline's own slider lies over it. */
+/** Turns the playground's timeline into the chart of what clients got, once there's traffic. The timeline's own slider lies over it. */
 import { byId } from "../../core/dom.js";
 import { allBins, isGuided } from "../../core/traffic.js";
 import { Chart } from "../../diagram/charts/chart.js";
@@ -13,6 +13,8 @@ export class Costs {
   #root = byId("costs");
   #slider = /** @type {HTMLInputElement} */ (byId("scrub"));
   #drawn = "";
+  /** The last run that had traffic. Its chart is the result, so it stays when the traffic stops. */
+  #trafficRun = -1;
 
   /** @param {Page} page */
   constructor(page) {
@@ -26,7 +28,8 @@ export class Costs {
     const { store } = this.page;
     const { newest, nowUs, run, sequence, isPlaying } = store;
     const hasTraffic = Object.values(newest?.clients ?? {}).some(({ load }) => load.write || load.read);
-    const isShown = hasTraffic || isGuided(newest);
+    if (hasTraffic) this.#trafficRun = run;
+    const isShown = this.#trafficRun === run || isGuided(newest);
     if (this.#root.hidden === isShown) {
       this.#root.hidden = !isShown;
       this.#root.closest(".bar")?.classList.toggle("charted", isShown);

@@ -52,8 +52,8 @@ class SystemPanel {
     if (preset === undefined) return;
     this.#parameters = new Parameters(this.page, preset);
     this.#groups = [this.#parameters.element, this.#view, makeSources(preset)];
-    byId("cluster-hints").before(this.#parameters.element, this.#view);
-    byId("settings").append(this.#groups[2]);
+    byId("background-load").before(this.#parameters.element, this.#view);
+    (document.getElementById("advanced") ?? byId("settings")).append(this.#groups[2]);
     if (!skinOf(state)?.feedsIndex) return;
     this.#groups.push(this.#indexChoice.group);
     this.#view.before(this.#indexChoice.group);

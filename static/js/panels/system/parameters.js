@@ -106,7 +106,9 @@ export class Parameters {
       const meanings = field === offered[0] ? parameter.meanings : {};
       for (const option of input.querySelectorAll("option")) {
         const meaning = meanings[option.value] ?? meanings["*"];
-        setText(option, meaning ? `${meaning}: ${option.value || "empty"}` : shown(option.value));
+        // After its meaning, a single letter would look like a word that's cut off.
+        const written = /^[a-z]$/.test(option.value) ? "" : `: ${option.value || "empty"}`;
+        setText(option, meaning ? meaning + written : shown(option.value));
       }
       if (value !== field.value) input.value = field.value = value;
       input.disabled = scope.value !== "all" && !parameter.per_node;
