@@ -171,10 +171,10 @@ def test_background_load_is_somebody_elses(quiet: Visitor) -> None:
     quiet.go_at("5")
     quiet.play()
     quiet.settings()
-    quiet.radio("Background load", "Gentle").check()
+    quiet.radio("Traffic", "Gentle").check()
     expect(quiet.page.locator("#load-hint")).to_contain_text("Client 2")
     expect(quiet.cells("C").filter(has_text=re.compile(r"y=\d")).first).to_be_visible()
-    quiet.radio("Background load", "Off").check()
+    quiet.radio("Traffic", "Off").check()
     expect(quiet.page.locator("#load-hint")).to_contain_text("No background traffic")
     operations = quiet.state()["operations"].values()
     assert {(operation["client"], operation["key"]) for operation in operations} == {("2", "y")}

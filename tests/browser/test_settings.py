@@ -1,12 +1,69 @@
-"""More settings: what differs from the defaults, the way back, and the search."""
+"""More settings: the plain controls, what differs from the defaults, the way back, and the search."""
 
 from __future__ import annotations
 
+import pytest
 from playwright.sync_api import expect
 
 from server.runs.playground.recipes import VARIANTS
 from server.simulator.systems import SYSTEMS
-from tests.support.browser.visitor import Visitor
+from tests.support.browser.visitor import WHOLE, Visitor
+
+PLAIN_CONTROLS = {
+    "textbook": ["Nodes to", "Traffic", "Network delay", "Failover timeout", "find the leader", "Log kept"],
+    "postgresql": ["Nodes to", "Traffic", "Network delay", "find the primary", "wal_keep_size"],
+    "patroni": ["Nodes to", "Traffic", "Network delay", "ttl", "find the primary", "wal_keep_size"],
+    "mysql": ["Nodes to", "Traffic", "Network delay", "find the source", "Log kept"],
+    "mariadb": ["Nodes to", "Traffic", "Network delay", "find the primary", "Log kept"],
+    "kafka": ["Brokers to", "Traffic", "Network delay", "broker.session.timeout.ms"],
+    "raft": ["Members to", "Traffic", "Network delay", "election-timeout", "find the leader", "Log kept"],
+    "redis": ["Nodes to", "Traffic", "Network delay", "down-after-milliseconds", "repl-backlog-size"],
+}
+
+
+@pytest.mark.parametrize("system", PLAIN_CONTROLS)
+def test_it_opens_on_plain_controls_whose_values_all_work(visitor: Visitor, system: str) -> None:
+    page = visitor.page
+    page.set_viewport_size({"width": 1280, "height": 585})
+    settings = {"system": "postgresql", "patroni": "on"} if system == "patroni" else {"system": system}
+    visitor.request("restart", scenario="calm-start", settings=settings)
+    visitor.press("More settings")
+    rows = page.locator("#plain-controls > :visible")
+    expect(rows).to_have_count(len(PLAIN_CONTROLS[system]))
+    expect(rows).to_contain_text(PLAIN_CONTROLS[system])
+    expect(rows.last).to_be_in_viewport(ratio=WHOLE)
+    expect(page.locator("#advanced .group:visible")).to_have_count(0)
+    for select in rows.locator("select").all():
+        values = select.evaluate("select => [...select.options].map(({ value }) => value)")
+        for value in (*values, values[0]):
+            select.select_option(value)
+            visitor.settle()
+            expect(select).to_have_value(value)
+    assert all(answer["ok"] for answer in visitor.wire.answers)
+
+
+def test_five_nodes_keep_the_aids_and_survive_start_over(visitor: Visitor) -> None:
+    page, before = visitor.page, visitor.state()["settings"]
+    visitor.radio("Replication", "Sync").check()
+    visitor.settings()
+    changed = page.locator("#own-settings label")
+    expect(changed).to_have_text(["replication"])
+    page.get_by_label("Nodes to start with").select_option("5")
+    expect(changed).to_have_text(["nodes", "replication"])
+    visitor.press("Start over")
+    expect(changed).to_have_text(["nodes"])
+    assert visitor.state()["settings"] == before | {"nodes": 5}
+
+
+def test_the_search_reads_descriptions_and_puts_names_first(visitor: Visitor) -> None:
+    visitor.press("More settings")
+    search, found = visitor.page.locator("#find-setting"), visitor.page.locator("#own-settings label")
+    search.fill("snapshot")
+    expect(found).to_have_text(["keep-log"])
+    search.fill("latency")
+    expect(found).to_have_text(["latency", "client-latency", "jitter"])
+    search.fill("seed")
+    expect(visitor.page.get_by_role("heading", name="Marks and chance")).to_be_visible()
 
 
 def test_each_changed_setting_is_listed_with_its_way_back(visitor: Visitor) -> None:

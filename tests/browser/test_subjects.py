@@ -132,6 +132,7 @@ def test_write_takes_a_function_and_its_entry_opens(visitor: Visitor) -> None:
     page = visitor.page
     visitor.command("set log-format statements")
     page.locator("#write-options").click()
+    page.get_by_text("Functions and conditions").click()
     page.locator("#function").select_option("uuid()")
     page.locator("#send-operation").click()
     expect(figure(page, r"carries a statement: SET x = uuid\(\)")).to_be_visible(timeout=LONG_MS)

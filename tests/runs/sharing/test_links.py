@@ -146,6 +146,11 @@ def test_a_link_carries_switched_off_rules(switch: str) -> None:
     assert f"the run is modified: {switch} off" in sharing.describe(shared)
 
 
+def test_a_links_description_names_no_seed_or_settings() -> None:
+    shared = read_link("v=1&system=postgresql&set=healthy-reads:on&do=1000:kill+A&end=4000")
+    assert sharing.describe(shared) == "This link has 1 command over 4.00 s in PostgreSQL."
+
+
 REFUSED = {
     "": "it's empty",
     "sead=7": "there's no field 'sead'",

@@ -39,6 +39,19 @@ def test_every_case_can_be_read():
 
 
 @pytest.mark.parametrize("name", PRESETS)
+def test_a_plain_control_offers_its_first_value_and_only_valid_ones(name):
+    system = SYSTEMS[name]
+    assert set(system.hidden_controls) <= {"discovery", "keep-log"}
+    for each in filter(lambda each: each.plain_control, system.parameters.values()):
+        assert each.plain_control in ("failover-timeout", "keep-log")
+        assert (each.initial or each.default) in each.offers
+        tool = system.files[each.file].switch
+        for value in each.offers:
+            settings = system.configure({each.name: value} | ({tool: "on"} if tool else {}))
+            assert system.values(settings)[each.name] == value
+
+
+@pytest.mark.parametrize("name", PRESETS)
 def test_a_preset_gives_its_defaults_back_and_names_its_sources(name):
     system = SYSTEMS[name]
     parameters = system.parameters.values()

@@ -276,7 +276,7 @@ class Visitor:
         return self.page.locator("#operations")
 
     def settings(self) -> Locator:
-        """Open the drawer behind More settings with its everyday groups, and return it."""
+        """Open the drawer behind More settings with Advanced and its everyday groups, and return it."""
         drawer = self.page.locator("#settings")
         if not drawer.is_visible():
             self.page.locator("#more-settings").click()

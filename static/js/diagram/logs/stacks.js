@@ -32,6 +32,8 @@ import {
 
 /** The rows have made room once a write has come this part of its way. */
 const SLIDE_PART = 0.4;
+/** The width of "x=2 lost", which may stand in any gap that it fits. */
+const SHORT_NOTE_WIDTH = 52;
 const WORDS_FONT = `600 11px ${SANS}`;
 
 export class Stacks {
@@ -152,6 +154,9 @@ export class Stacks {
     const label = fitLabel(told?.label ?? "", 70, WORDS_FONT);
     // Beside the entry that replaced the write, a bare "lost" would seem to mean that entry.
     const isReplaced = cells[node ?? ""]?.entry?.kind === "write" && !cells[node ?? ""].isLost;
+    // The placer only keeps a label off the next column's cells, and not off the column.
+    const lossRoom =
+      node && node in nodes ? Math.max(roomBeside(layout, node) - 12, SHORT_NOTE_WIDTH) : Infinity;
     space.offer(figure.note, {
       kind: "fate",
       wordings: fate === "lost" ? [`${label} is lost`, isReplaced ? `${label} lost` : "lost"] : [fate, "✓"],
@@ -160,7 +165,7 @@ export class Stacks {
         ...(first ? nextTo(first, ["left"], 4, 2) : []),
       ],
       widthMax:
-        first && survived_on ? Math.max(roomBeside(layout, survived_on), first.x - band.x - 8) : Infinity,
+        first && survived_on ? Math.max(roomBeside(layout, survived_on), first.x - band.x - 8) : lossRoom,
       origin: { x: 0, y },
     });
   }

@@ -74,15 +74,14 @@ function repairs(state, node) {
       },
     ];
   if (condition !== "up") return [];
-  if (skin.rewindsOffline && replicaOf(state, node).stopped)
+  const { stopped, leader: source } = replicaOf(state, node);
+  if ((skin.rewindsOffline && stopped) || (stopped === "purged" && source === leader))
     return [{ kind: "rebuild", label: "Rebuild", commands: [`rebuild ${node}`] }];
   return [
     apart(state, node).extra > 0 && !state.run.impossible?.includes("rewind")
       ? { kind: "rewind", label: "Rewind", commands: [`rewind ${node}`] }
       : [],
-    replicaOf(state, node).leader === leader && !replicaOf(state, node).stopped
-      ? []
-      : { kind: "rejoin", label: "Rejoin", commands: [`rejoin ${node}`] },
+    source === leader && !stopped ? [] : { kind: "rejoin", label: "Rejoin", commands: [`rejoin ${node}`] },
   ].flat();
 }
 

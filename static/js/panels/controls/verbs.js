@@ -39,7 +39,9 @@ export class Verbs {
         (event) => event.detail === 2 && event.stopImmediatePropagation(),
         true,
       );
-    addEventListener("resize", () => page.store.state && this.#drawRepairs(page.store.state));
+    const refit = () => page.store.state && this.#drawRepairs(page.store.state);
+    addEventListener("resize", refit);
+    byId("verbs").addEventListener("input", refit);
     const split = byId("split");
     split.addEventListener("click", () => this.#act(networkAction(page), split));
     byId("split-options").addEventListener("click", () => chooseSides(page, byId("split-options")));
@@ -73,7 +75,9 @@ export class Verbs {
     const host = byId("repairs");
     const all = furtherVerbs(page, state, destruction(page));
     const hadFocus = host.contains(document.activeElement);
-    const labels = `${innerWidth} ${all.map(({ label }) => label)}`;
+    // A long label on *Write* or *Read* leaves the repairs less room.
+    const others = [...byId("verbs").querySelectorAll(".long")].map(({ textContent }) => textContent.length);
+    const labels = `${innerWidth} ${others} ${all.map(({ label }) => label)}`;
     const isNew = host.dataset.for !== labels;
     host.dataset.for = labels;
     this.#showRepairs(all, isNew ? all.length : this.#repairs.length, isNew);

@@ -185,7 +185,9 @@ function slowActions(node, others, state) {
   const slow = {
     kind: "speed",
     label: "Make it slow",
-    commands: others.map((other) => `latency ${node} ${other} ${slowed(state, usualUs(other)) / 1000}ms`),
+    commands: (state.regions ? others : ["others"]).map(
+      (other) => `latency ${node} ${other} ${slowed(state, usualUs(other)) / 1000}ms`,
+    ),
     about: `${duration(slowed(state, Number(settings.latency)), EXACT)}${state.regions ? " or more" : ""} to every other ${wordsOf(state).node}`,
   };
   // A healed link follows the network's delay again, but healing would also end a cut or a loss.
