@@ -43,8 +43,8 @@ def test_kafkas_producer_keeps_writing(page: Page) -> None:
     assert [name for name, each in visitor.state()["clients"].items() if each["load"]["write"]] == ["1"]
 
 
-@pytest.mark.parametrize("system", ["textbook", "postgresql", "mysql"])
-def test_a_follower_can_be_away_for_too_long(page: Page, system: str) -> None:
+@pytest.mark.parametrize("system", ["postgresql", "mysql"])
+def test_a_follower_that_was_away_for_too_long_needs_a_rebuild(page: Page, system: str) -> None:
     visitor = Visitor(page).open(f"/play?system={system}")
     visitor.press("More settings")
     page.locator("#plain-keep-log select").select_option(label="10 writes")
@@ -54,10 +54,7 @@ def test_a_follower_can_be_away_for_too_long(page: Page, system: str) -> None:
     expect(visitor.client("2")).to_be_visible()
     until(page, lambda: int(page.locator("#scrub").get_attribute("max") or 0) > 30_000_000)
     visitor.do("restart")
-    if system == "textbook":
-        expect(visitor.events("snapshot").first).to_be_visible()
-    else:
-        expect(visitor.verb("rebuild")).to_have_text("Rebuild C")
+    expect(visitor.verb("rebuild")).to_have_text("Rebuild C")
 
 
 def test_two_presses_slow_a_follower_and_two_restore_it(visitor: Visitor) -> None:
@@ -86,15 +83,9 @@ def test_long_labels_leave_room_for_the_repairs(page: Page) -> None:
     assert page.evaluate(CUT_OFF) == []
 
 
-@pytest.mark.parametrize(("width", "height"), [(360, 640), (390, 664), (430, 840), (820, 1100)])
-def test_the_home_pages_note_on_heartbeats_covers_nothing(page: Page, width: int, height: int) -> None:
-    page.set_viewport_size({"width": width, "height": height})
-    visitor = Visitor(page).open("/")
-    visitor.see()
-    note, client, node = (
-        each.bounding_box()
-        for each in (page.locator(".heartbeats"), visitor.client("1").locator(".grip"), visitor.node("B"))
-    )
-    assert note and client and node
-    assert client["y"] + client["height"] <= note["y"] + 1
-    assert note["y"] + note["height"] <= node["y"]
+def test_a_phones_note_on_heartbeats_is_off_the_picture(page: Page) -> None:
+    page.set_viewport_size({"width": 390, "height": 664})
+    Visitor(page).open("/")
+    expect(page.locator(".stage .heartbeats")).to_be_hidden()
+    for part in ("#turn .heartbeats", "#next"):
+        expect(page.locator(part)).to_be_in_viewport(ratio=WHOLE)

@@ -97,6 +97,17 @@ test("a phone has room for a slow link's label beside a copy that waits, and for
   assert.ok(wordsIn(drawerFor(PHONE)(RUNS.failover[1]), ".cell .label").includes("city=Oslo"));
 });
 
+test("a long key's loss ends before the next column", () => {
+  for (let width = 560; width <= 900; width += 4) {
+    const { space, layout } = drawerFor([width, 369])(RUNS["long loss"].at(-1));
+    const label = space.placed.find(({ kind }) => kind === "fate");
+    assert.ok(
+      label.x + label.width <= layout.nodes.B.x - layout.chip.width / 2 - 7,
+      `${width}: ${label.text}`,
+    );
+  }
+});
+
 test("a slow copy stays on its wire, and dies where it is", () => {
   const [before, cut, after] = RUNS["slow link"].slice(-3).map((view) => {
     const diagram = drawerFor(LAPTOP)({ ...view, isMoving: true });

@@ -21,6 +21,7 @@ CROWDING = ["latency A B 2s", "write city Oslo", "write order_status cancelled",
 SCRIPTS = {
     "slow link": ("textbook", "latency A B 2s; write x 2; 0.4; 0.3; 0.3; 1; 0.7; cut A B; 0.1"),
     "failover": ("textbook", "write city Oslo; 0.7; kill A; 3; 0.4; 0.4; 0.4; 5; restart A; 2"),
+    "long loss": ("textbook", "write shopping_cart 12345; 0.7; kill A; 12"),
     "promotion": ("postgresql", "kill A; 1; promote B; 1; write x 2 to B; 120"),
     "stale": ("textbook", "latency A C 2s; write x 2; 1; read x from C; 0.45; 5; read y from B; 2"),
     "leader read": ("textbook", "read x by 2 from A; 0.45"),

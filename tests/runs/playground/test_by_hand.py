@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from server.runs.run.start import CALM, Start
+from server.simulator.cluster.events import SnapshotInstalled
 from server.simulator.systems import SYSTEMS
 from server.teaching.rooms.catalogue import ours
 from server.teaching.rooms.first_runs import new_playground
@@ -141,6 +142,15 @@ def test_a_healthy_wait_gets_its_replica() -> None:
     player = Player(system="redis")
     player.give("write x 2 as WAIT 1 1000", "until not last_write.pending")
     assert player.run.evaluate("last_write.ok and last_write.latency < 4ms")
+
+
+@pytest.mark.parametrize("system", ["textbook", "raft"])
+def test_with_the_shortest_log_15_seconds_away_need_a_snapshot(system: str) -> None:
+    run = ours().start_run(new_playground(Start(scenario=CALM, settings={"system": system})))
+    for line in ("set keep-log 10", "keep writing on y by 2", "kill C", "restart C"):
+        run.command(line)
+        run.advance(run.now_us + (15_000_000 if line == "kill C" else 3_000_000))
+    assert any(isinstance(run.event(each), SnapshotInstalled) for each in range(run.event_count))
 
 
 def test_stored_rooms_get_no_wait() -> None:
