@@ -74,7 +74,8 @@ def test_manual_failover_waits_for_a_person(quiet: Visitor) -> None:
     quiet.page.keyboard.press("3")
     expect(quiet.page.locator("#inspector-title")).to_contain_text("Node C")
     expect(quiet.verb("promote")).to_have_text("Promote B")
-    quiet.press("Promote")
+    quiet.node("C").locator(".grip").press("Enter")
+    quiet.pick("Promote")
     quiet.play()
     expect(quiet.node("C").locator(".crown")).to_be_visible()
     expect(quiet.node("C")).to_contain_text("Leader")
@@ -122,8 +123,8 @@ test_a_lost_write_is_red_and_explained = journeys.test_a_lost_write_is_red_and_e
 def test_a_partition_has_two_sides(quiet: Visitor) -> None:
     """A partition shows which side has a majority, and disappears when it's healed."""
     quiet.command("set quorum-check off")
-    quiet.settings()
-    quiet.press("Isolate")
+    quiet.node("A").locator(".grip").press("Enter")
+    quiet.pick("Isolate")
     regions = quiet.page.locator(".network-side:visible")
     expect(regions).to_have_text(["no majority", "majority"])
     quiet.play()

@@ -42,7 +42,7 @@ def test_a_step_hides_what_it_keeps_for_later(page: Page) -> None:
 
 
 def test_a_menu_leaves_out_what_is_kept(page: Page) -> None:
-    """A node's menu and the inspector offer only the actions that the step allows."""
+    """A node's menu and the drawer offer only what the step allows."""
     visitor = Visitor(page).open("/lessons/controls?step=move")
     expect(page.locator(".step[data-step=move]")).to_be_visible()
     page.locator('#diagram .grip[data-id="C"]').press("Enter")
@@ -51,7 +51,6 @@ def test_a_menu_leaves_out_what_is_kept(page: Page) -> None:
     )
     page.keyboard.press("Escape")
     drawer = visitor.settings()
-    expect(drawer.locator("#inspector-actions").get_by_role("button")).to_have_text(["Switch over"])
     drawer.locator("#load-more summary").click()
     expect(drawer.locator("select:visible")).to_have_count(1)
     expect(drawer.get_by_label("reads go to").first).to_be_enabled()

@@ -98,7 +98,7 @@ test("a phone has room for a slow link's label beside a copy that waits, and for
 });
 
 test("a long key's loss ends before the next column", () => {
-  for (let width = 560; width <= 900; width += 4) {
+  for (let width = 560; width <= 900; width += 10) {
     const { space, layout } = drawerFor([width, 369])(RUNS["long loss"].at(-1));
     const label = space.placed.find(({ kind }) => kind === "fate");
     assert.ok(

@@ -70,7 +70,7 @@ export class Settings {
     showLoadLevel(state);
     drawNetwork(state);
     const node = this.page.subject();
-    showNode(this.page, state, node);
+    showNode(state, node);
     const clock = Number(state.nodes[node ?? ""]?.settings.clock ?? state.settings.clock);
     fillNumbers("clock", CLOCKS, clock, (percent) => `${percent} %`);
   }
