@@ -34,7 +34,7 @@ def test_a_nodes_menu_starts_with_a_read(visitor: Visitor) -> None:
     grip = visitor.node("C").locator(".grip")
     grip.press("Enter")
     labels = page.get_by_role("menuitem").locator("span").filter(has_not_text="Why?")
-    expect(labels).to_have_text(["Read x from C", "Kill", "Isolate", "Promote", "More…"])
+    expect(labels).to_have_text(["Read x from C", "Kill", "Isolate", "Make it slow", "Promote", "More…"])
     page.keyboard.press("Enter")
     expect(visitor.client("1")).to_contain_text("x is 1")
     grip.press("Enter")

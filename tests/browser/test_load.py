@@ -84,7 +84,7 @@ def test_one_client_gets_its_own_route(quiet: Visitor) -> None:
     page.get_by_text("Rates, capacity and balancing").click()
     answered = len(quiet.wire.answers_to("press"))
     page.get_by_label("client 2’s go to").select_option("nearest")
-    page.get_by_label("find a new leader by").select_option("proxy")
+    page.get_by_label("Clients find the leader by").select_option("proxy")
     expect(page.get_by_label("client 1’s go to")).to_be_hidden()
     until(page, lambda: len(quiet.wire.answers_to("press")) >= answered + 2)
     state = quiet.state()
