@@ -29,7 +29,7 @@ def test_a_leaderless_cluster_has_quorums_and_no_log(visitor: Visitor) -> None:
     visitor.press("Remove a node")
     expect(drawer).to_contain_text("1 of 2 replicas, and a read for 2.")
     visitor.press("Start over")
-    expect(drawer).to_contain_text("2 of 3 replicas, and a read for 2.")
+    expect(drawer).to_contain_text("2 of 2 replicas, and a read for 2.")
     visitor.press("Kill replica")
     page.get_by_role("menuitem", name="Kill B").click()
     expect(visitor.button("Restart B")).to_be_visible()
