@@ -7,7 +7,9 @@ const NAMED_SHARE = 0.05;
 
 /** @param {WaitBar[]} bars */
 export function waitBars(bars) {
-  const totalUs = Math.max(...bars.map(({ segments }) => segments.reduce((sum, each) => sum + each.time_us, 0)));
+  const totalUs = Math.max(
+    ...bars.map(({ segments }) => segments.reduce((sum, each) => sum + each.time_us, 0)),
+  );
   return make("ul.wait-bars", { ariaLabel: "Where the time went" }, ...bars.map((bar) => row(bar, totalUs)));
 }
 
