@@ -16,7 +16,9 @@ function cluster(sides, links = {}) {
   for (const one of groups ?? [])
     for (const other of groups)
       if (one !== other) for (const a of one) for (const b of other) links[`${a}>${b}`] = CUT;
-  const nodes = Object.fromEntries([..."ABCD"].map((node) => [node, { state: "up", replicas: [{}] }]));
+  const nodes = Object.fromEntries(
+    [..."ABCD"].map((node) => [node, { state: "up", settings: {}, replicas: [{}] }]),
+  );
   return { nodes, clients: { 1: {}, 2: {} }, others: [], leaders: ["A"], settings: {}, groups, links };
 }
 

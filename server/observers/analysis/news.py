@@ -83,8 +83,10 @@ class News:
             elif self.kinds is _WHILE_APPLYING:
                 has_result = self._note_progress(event)
             return self._follows(event) or has_losses or has_result
-        if kind is events.EntryApplied and not (self.awaits_effect or has_losses):
-            return self._note_progress(event) or account.promotion(event.shard) is not None
+        if kind is events.EntryApplied:
+            has_moved_on = self._note_progress(event) or account.promotion(event.shard) is not None
+            if not (self.awaits_effect or findings):
+                return has_moved_on
         if kind is events.LoadChanged:
             measures.review_traffic(account)
         elif kind in CHANGES_WAITS:
