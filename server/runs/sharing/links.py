@@ -55,8 +55,6 @@ from server.simulator.systems.versions import FIRST_VERSION, VERSION, settings_i
 LINK_CHARACTERS_MAX = 4_000
 """The longest link that's written or read. Browsers, chats and mail programs truncate longer ones."""
 
-"""Settings that a description lists by name."""
-
 FIELDS = ("v", "system", "seed", "set", "do", "end", "look", "digest", "recipe")
 _IGNORED = re.compile(r"utm_\w+|fbclid|gclid|picture")
 """Fields that trackers add, and one that only the page reads."""

@@ -119,7 +119,7 @@ class Pages:
         """Yield the pages that no link may lead to."""
         languages = self._library.languages()
         yield from map(Address, ["", "join", "manual", "interview/drill", "interview/sheet", *HALL_PAGES])
-        yield from map(Address, ["experiments", "lab", "real"])
+        yield from map(Address, ["experiments", "lab", "real", "teach/homework"])
         yield from (
             Address(f"manual/{name}") for name in sorted({*manual_pages.names(), *manual_pages.redirects()})
         )
