@@ -49,6 +49,7 @@ await vendor("lab/codemirror", EDITOR);
 // Our modules import this one directly, so the type checker reads it too.
 await vendor("d3-scale", `export { scaleLinear, scaleLog } from "d3-scale";`, { banner: "// @ts-nocheck" });
 await vendor("gifenc", `export { GIFEncoder } from "gifenc/src/index.js";`);
+await vendor("sortable", `export { default as Sortable } from "sortablejs";`);
 await vendor("slides/png", `export { encode } from "fast-png";`);
 await vendor("slides/jspdf", `export { jsPDF } from "jspdf";`);
 await vendor(
