@@ -62,7 +62,7 @@ const SHEETS = {
   "js/dock/dock.js": "css/panels/panels.css",
   "js/wall/pictures/print.js": "css/wall/pictures.css",
   "js/pdf/missing.js": "css/pdf/pdf.css",
-  "js/teach/preview.js": "css/wall/wall.css",
+  "js/teach/item-view.js": "css/wall/wall.css",
 };
 const OWN_ADDRESS = /new URL\("([^"]+)", import\.meta\.url\)/g;
 

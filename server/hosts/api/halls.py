@@ -133,13 +133,12 @@ def open_order(service: Service, call: Call) -> Work[Reply]:
 
 
 def preview(service: Service, call: Call) -> Work[Reply]:
-    """Return the wall's slides for a running order of one slide, poll or step."""
+    """Return the slides and length of a running order's only item. With `ahead`, nobody waits for them."""
     try:
-        written = order.parse_order(decode(call.body, order.CALLED))
-        slides = yield from service.host.in_slices(editing.previewed(written, service.decks))
+        work = editing.previewed(order.parse_order(decode(call.body, order.CALLED)), service.decks)
+        return data_reply((yield from service.host.in_slices(work, is_prefetch="ahead" in call.query)))
     except CommandRefused as problem:
         return order_refusal(problem)
-    return data_reply({"ok": True, "slides": slides})
 
 
 def all_slides(service: Service, call: Call) -> Work[Reply]:
@@ -153,18 +152,6 @@ def all_slides(service: Service, call: Call) -> Work[Reply]:
     except BrokenFile as problem:
         return refusal(problem.fault)
     return data_reply({"ok": True, "title": asked.order.title, "parts": parts})
-
-
-def length(service: Service, call: Call) -> Work[Reply]:
-    """Return the minutes that a running order's runs, words and votes take."""
-    minutes = 0.0
-    try:
-        for entry in order.parse_order(decode(call.body, order.CALLED)).entries:
-            work = service.decks.length(entry.item)
-            minutes += (yield from service.host.in_slices(work, is_prefetch=True)).minutes
-    except CommandRefused as problem:
-        return order_refusal(problem)
-    return data_reply({"ok": True, "minutes": minutes})
 
 
 def order_refusal(problem: CommandRefused | NoSuchPage) -> Reply:

@@ -301,13 +301,6 @@ class DescribedItem(TypedDict):
     warnings: NotRequired[list[str]]
 
 
-class OrderLength(TypedDict):
-    """How long a running order's runs, words and votes take."""
-
-    ok: Literal[True]
-    minutes: float
-
-
 class OpenedOrder(TypedDict):
     """A running order for the editor."""
 
@@ -330,6 +323,10 @@ class PreviewedSlides(TypedDict):
 
     ok: Literal[True]
     slides: list[Slide]
+    cover: str
+    """The id of the slide that says most about it."""
+    minutes: float
+    """How long its runs, words and votes take."""
 
 
 class PrintedOrder(TypedDict):
@@ -399,8 +396,7 @@ ANSWERS: dict[str, object] = {
     "hall/*/outline.json": HallOutline,
     "embed/slides.json*": FramedSlides | Refused,
     "teach/order.json": OpenedOrder | Refused,
-    "teach/length.json": OrderLength | Refused,
-    "teach/preview.json": PreviewedSlides | Refused,
+    "teach/preview.json*": PreviewedSlides | Refused,
     "teach/slides.json": DownloadedSlides | Refused,
     "teach/new/print*": PrintedOrder | Refused,
     "practice/*/print*": PrintedOrder | Refused,

@@ -18,7 +18,7 @@ def parts_of(order: RunningOrder, decks: Decks) -> Work[list[DownloadedPart]]:
     parts: list[DownloadedPart] = []
     for entry in order.entries:
         try:
-            slides, problem = (yield from _slides(entry.item, decks)), None
+            slides, problem = (yield from slides_of(entry.item, decks)), None
         except CommandRefused as refusal:
             slides, problem = [], str(refusal)
         parts.append({"title": entry.title, "notes": entry.notes, "slides": slides, "problem": problem})
@@ -27,7 +27,7 @@ def parts_of(order: RunningOrder, decks: Decks) -> Work[list[DownloadedPart]]:
     return parts
 
 
-def _slides(item: Item, decks: Decks) -> Work[list[Slide]]:
+def slides_of(item: Item, decks: Decks) -> Work[list[Slide]]:
     """Press *Next* from an item's first slide to its last."""
     deck = yield from decks.deck(item)
     slides = [(yield from stepped_slide(deck, deck.first))]

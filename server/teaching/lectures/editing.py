@@ -10,14 +10,17 @@ from server.runs.playground.mode_table import RECIPE, table_of
 from server.runs.playground.recipes import RECIPES
 from server.simulator.cluster.commands import CommandRefused
 from server.simulator.systems import SYSTEMS, TEXTBOOK
+from server.teaching.lectures.download import slides_of
 from server.teaching.lectures.figures import standard_figures
 from server.teaching.lectures.order import Describe, Entry, RunningOrder, fields_of, write_order
-from server.teaching.lectures.slides import Decks, Slide, own, public
+from server.teaching.lectures.slides import Decks, own, public
+from server.teaching.lectures.slides.decks import MINUTES
+from server.teaching.lectures.slides.minutes import minutes_of
 from server.teaching.lessons.answers import answer_of
 from server.teaching.lessons.blocks.tries import Tries
 from server.teaching.lessons.images import Images
 from server.teaching.lessons.library import Library
-from server.teaching.lessons.practice.kinds import CLASS_NUMBERS, PRACTICE_KINDS, set_of
+from server.teaching.lessons.practice.kinds import CLASS_NUMBERS, PRACTICE_KINDS
 from server.teaching.lessons.records import Lesson, Step
 from server.teaching.lessons.stories.cache import VOCABULARY
 from server.work import Work
@@ -33,7 +36,7 @@ def offered(library: Library) -> dict[str, list[dict[str, Any]]]:
         for name, each in standard_figures(library).items()
     }
     rows = [{"id": row.id, "title": row.title} for row in table_of(TEXTBOOK.name).rows]
-    return {
+    offers: dict[str, list[dict[str, Any]]] = {
         "lesson": [_with_steps(each) for each in (*library.lessons.values(), *library.outages.values())],
         "question": [_with_steps(each) for each in library.interview.values()],
         "practice": [
@@ -58,14 +61,17 @@ def offered(library: Library) -> dict[str, list[dict[str, Any]]]:
             {"id": name, "title": each.title} for name, each in library.stories.items() if name != VOCABULARY
         ],
     }
+    return {kind: [{"minutes": MINUTES.get(kind)} | each for each in offers[kind]] for kind in offers}
 
 
 def _with_steps(lesson: Lesson) -> dict[str, Any]:
     steps = [
         {"id": step.id, "title": step.title, "has_vote": _has_vote(step), "terms": _terms(step)}
+        | {"minutes": minutes_of([step])}
         for step in lesson.steps
     ]
-    return {"id": lesson.id, "title": lesson.question or lesson.title, "steps": steps}
+    title, minutes = lesson.question or lesson.title, minutes_of(lesson.steps)
+    return {"id": lesson.id, "title": title, "terms": lesson.title, "minutes": minutes, "steps": steps}
 
 
 def _terms(step: Step) -> str:
@@ -110,18 +116,16 @@ def _described(entry: Entry, describe: Describe, images: Images | None) -> dict[
     }
 
 
-def previewed(order: RunningOrder, decks: Decks) -> Work[list[Slide]]:
-    """Return the slides of a running order's only slide or poll, or the cover of its only step.
-
-    A practice question's answer follows its cover. Raises `CommandRefused`."""
-    item = order.entries[0].item if len(order.entries) == 1 else None
-    if item is None or (item.kind not in own.KINDS and len(item.steps) != 1):
-        raise CommandRefused("Only a single slide, poll or step has a preview.")
-    deck, slides = (yield from decks.deck(item)), []
-    names = [deck.cover] if item.steps else deck.path
-    if item.kind == "lesson" and set_of(item.name):
-        (step,) = item.steps
-        names.append(f"{step}/answer/{step}")  # Its step and its question have the same id.
-    for name in names:
-        slides.append(public((yield from deck.slide(name))))
-    return slides
+def previewed(order: RunningOrder, decks: Decks) -> Work[dict[str, Any]]:
+    """Play a running order's only item, and return its slides and length. Raises `CommandRefused`."""
+    if len(order.entries) != 1:
+        raise CommandRefused("Only a single item has a preview.")
+    item = order.entries[0].item
+    deck = yield from decks.deck(item)
+    slides = [public(each) for each in (yield from slides_of(item, decks))]
+    return {
+        "ok": True,
+        "slides": slides,
+        "cover": deck.cover,
+        "minutes": (yield from decks.length(item)).minutes,
+    }

@@ -30,8 +30,7 @@ type AnswerTo<T extends string> =
   T extends `hall/${string}/outline.json` ? HallOutline :
   T extends `embed/slides.json${string}` ? FramedSlides | Refused :
   T extends `teach/order.json` ? OpenedOrder | Refused :
-  T extends `teach/length.json` ? OrderLength | Refused :
-  T extends `teach/preview.json` ? PreviewedSlides | Refused :
+  T extends `teach/preview.json${string}` ? PreviewedSlides | Refused :
   T extends `teach/slides.json` ? DownloadedSlides | Refused :
   T extends `teach/new/print${string}` ? PrintedOrder | Refused :
   T extends `practice/${string}/print${string}` ? PrintedOrder | Refused :
@@ -326,12 +325,6 @@ interface DescribedItem {
   warnings?: string[];
 }
 
-/** How long a running order's runs, words and votes take. */
-interface OrderLength {
-  ok: true;
-  minutes: number;
-}
-
 /** A running order for the editor. */
 interface OpenedOrder {
   ok: true;
@@ -351,6 +344,10 @@ interface DownloadedSlides {
 interface PreviewedSlides {
   ok: true;
   slides: Slide[];
+  /** The id of the slide that says most about it. */
+  cover: string;
+  /** How long its runs, words and votes take. */
+  minutes: number;
 }
 
 /** A draft's handout or a practice sheet, on a site of plain files. */

@@ -61,6 +61,24 @@ export function fill(listed, { title, asks_names, name_label, has_check, items, 
   byId("listed-part").hidden = false;
 }
 
+/** Choose a lecture's lessons and questions, and take its title. @param {URLSearchParams} lecture */
+export function fillFromLecture(lecture) {
+  field("title").value = (lecture.get("title") ?? "").slice(0, field("title").maxLength);
+  const ids = lecture.get("lessons")?.split(",") ?? [];
+  // Practice questions share one field for their numbers, so they get those of the first.
+  const numbers = lecture.get("numbers");
+  if (numbers) inputs("#practice-numbers")[0].value = numbers;
+  for (const box of inputs(".offered input")) {
+    const [folder, id] = box.value.split("/");
+    box.checked = folder !== "lab" && ids.includes(folder === "practice" ? id.replace(/-\d[\d-]*$/, "") : id);
+    if (box.checked) box.closest("details")?.setAttribute("open", "");
+  }
+  const says = chosen().length
+    ? "Your lecture’s lessons are chosen below. Students do each one in full, not only the steps that you showed."
+    : "Your lecture has no lessons or questions to set, so choose some below.";
+  setText(byId("lead"), `${says} Homework can’t include your own runs, slides or polls.`);
+}
+
 /** Throws if a due time can't be used. @returns {TeacherChoices} */
 export function read() {
   /** @type {Record<string, number>} */

@@ -1,4 +1,7 @@
-/** The page on which a teacher sets homework. After `#change-` or `#again-`, its address names one to begin from. */
+/**
+ * The page on which a teacher sets homework. After `#change-` or `#again-`, its address names one to begin from.
+ * `#lessons=a,b&title=…` begins from a lecture.
+ */
 import "../header/header.js";
 import { confirmed } from "../core/choice.js";
 import { byId, make, makeButton, setText } from "../core/dom.js";
@@ -7,7 +10,7 @@ import { ask } from "./api.js";
 import { previewParts, questionCount } from "./check-answers.js";
 import { choicesOf, merged } from "./choices.js";
 import { TIME_ZONE } from "./due.js";
-import { chosen, drawOffered, field, fill, form, read } from "./form.js";
+import { chosen, drawOffered, field, fill, fillFromLecture, form, read } from "./form.js";
 import { allOwn, forgetOwn, keepOwn, resultsLink } from "./own-list.js";
 import { exactly, saying } from "./words.js";
 
@@ -145,6 +148,7 @@ document.querySelector(".skip")?.addEventListener("click", (event) => {
 addEventListener("hashchange", () => location.reload());
 addEventListener("pageshow", () => (draw(), drawOwn()));
 setText(byId("time-zone"), TIME_ZONE);
+if (location.hash.startsWith("#lessons=")) fillFromLecture(new URLSearchParams(location.hash.slice(1)));
 draw();
 drawOwn();
 if (mode === "change" || mode === "again") saying("news", () => open(WORDS[mode]))();

@@ -1,4 +1,4 @@
-/** PDFs in the editor of running orders: opening one, its small pages, and adding items between them. */
+/** PDFs in the editor of running orders: opening one, its small pages, and the place for an item between them. */
 import { confirmed } from "../core/choice.js";
 import { byId, make, makeButton, setText } from "../core/dom.js";
 import { counted } from "../core/phrases.js";
@@ -13,9 +13,10 @@ import { onPdfChange, removePdf, storePdf, storedPdfs } from "./stored.js";
 /**
  * @typedef {object} OrderEditor
  * @property {() => Entry[]} entries
- * @property {number} entriesMax
  * @property {(fields: Fields) => Promise<DescribedItem>} described
  * @property {(entries: Entry[], says: string) => void} change replace the items, keeping the old ones for Undo
+ * @property {(added: Entry[], says: string) => void} insert add items after the chosen row or page
+ * @property {(index: number) => void} showSlide
  * @property {(text: string) => void} say
  * @property {(digest: string) => string[]} lecturesWith the titles of the drafts that show a file
  */
@@ -28,26 +29,20 @@ const fileOf = ({ pdf, digest }) => ({ name: pdf, digest });
 
 export class PdfEditing {
   #editor;
-  /** The place of the next item: after an entry or one of its pages. Without one, it's the end. @type {{ entry: Entry, page?: number } | null} */
-  #place = null;
+  /** The selected page of the item whose fields are shown. The next item goes after it. @type {number | null} */
+  #page = null;
   /** The pages that have been drawn, by digest and number. @type {Map<string, Promise<HTMLImageElement>>} */
   #thumbnails = new Map();
-  /** Draws each list of pages again if its item has changed, or if it's told to. @type {WeakMap<Entry, (isStale?: boolean) => void>} */
-  #redraws = new WeakMap();
-  #groups = 0;
+  /** Draws that item's pages again. */
+  #redraw = () => {};
 
   /** @param {OrderEditor} editor */
   constructor(editor) {
     this.#editor = editor;
     byId("open-pdf").onclick = () => this.#choose((found) => this.#open(found));
-    byId("add-at-end").onclick = () => {
-      this.#setPlace(null);
-      this.#focusForm();
-    };
-    onPdfChange((digest) => {
+    onPdfChange(() => {
       this.#thumbnails.clear();
-      for (const entry of editor.entries())
-        if (entry.fields.digest === digest) this.#redraws.get(entry)?.(true);
+      this.#redraw();
       void this.#listStored();
     });
     void this.#listStored();
@@ -56,48 +51,27 @@ export class PdfEditing {
   /** Follow a change of the draft. */
   update() {
     const entries = this.#editor.entries();
-    for (const entry of entries) this.#redraws.get(entry)?.();
-    if (this.#place && !entries.includes(this.#place.entry)) this.#place = null;
-    const { entry, page } = this.#place ?? {};
-    const after = page
-      ? `page ${page} of ${entry?.fields.pdf}`
-      : `“${entry?.fields.title || entry?.own.title}”`;
-    byId("add-place").hidden = !entry;
-    setText(byId("add-place-says"), entry ? `It goes after ${after}.` : "");
     const files = entries.filter(({ fields }) => fields.pdf).map(({ fields }) => fileOf(fields));
     askForMissing(files, (wanted, other) => this.#replace(wanted, other));
   }
 
-  /**
-   * Add an entry at the chosen place, cutting a PDF in two if need be. Returns false if no place is chosen.
-   * @param {Entry} added
-   */
-  async insert(added) {
-    if (!this.#place) return false;
-    const { entry, page } = this.#place;
-    const split = page ? splitAfter(entry.fields, page) : [];
-    const [before, ...after] = split.length > 1 ? await this.#entriesOf(split) : [entry];
-    const entries = this.#editor
-      .entries()
-      .flatMap((each) => (each === entry ? [before, added, ...after] : each));
-    if (!entries.includes(added)) return false;
-    this.#change(entries, `Added “${added.own.title}” as item ${entries.indexOf(added) + 1}.`);
-    this.#setPlace({ entry: added });
-    return true;
+  /** Forget the selected page, because another row has been chosen. */
+  leave() {
+    this.#redraw = () => {};
+    this.#select(null);
   }
 
-  /** Put a PDF item's pages and fields into its row. @param {HTMLElement} row @param {Entry} entry @param {() => void} changed */
-  fill(row, entry, changed) {
-    const { fields } = entry;
+  /** Return the chosen entry, cut in two if a page within it is selected. @param {Entry} entry @returns {Entry[]} */
+  partsOf(entry) {
+    const parts = this.#page ? splitAfter(entry.fields, this.#page) : [];
+    return parts.length > 1 ? parts.map((fields) => ({ fields, own: entry.own })) : [entry];
+  }
+
+  /** Return a PDF item's fields and pages. @param {Fields} fields @param {() => void} changed */
+  pickerFor(fields, changed) {
     const host = make("div");
-    let drawn = "";
-    const redraw = (isStale = false) => {
-      if (!isStale && drawn === String(fields.pages)) return;
-      if (!isStale && this.#place?.entry === entry && this.#place.page) this.#place = null;
-      drawn = String(fields.pages);
-      host.replaceChildren(this.#pagesOf(entry));
-    };
-    this.#redraws.set(entry, redraw);
+    this.#redraw = () => host.replaceChildren(this.#pagesOf(fields));
+    this.#redraw();
     const [from, to] = rangeOf(fields).map((value) =>
       make("input", { type: "number", min: 1, required: true, inputMode: "numeric", value }),
     );
@@ -107,43 +81,30 @@ export class PdfEditing {
       to.min = from.value;
       if (!from.reportValidity() || !to.reportValidity()) return;
       fields.pages = `${from.valueAsNumber}-${to.valueAsNumber}`;
+      this.#select(null);
+      this.#redraw();
       changed();
     };
     const replace = () => this.#choose((found) => this.#replace(fileOf(fields), found));
-    row.querySelector("details")?.before(host);
-    row
-      .querySelector(".picker")
-      ?.append(
-        make(
-          "div.pdf-range",
-          make("label.field", "From page", from),
-          make("label.field", "To page", to),
-          makeButton("Replace the file", replace),
-        ),
-      );
+    const range = [make("label.field", "From page", from), make("label.field", "To page", to)];
+    return make("div.picker", host, make("div.pdf-range", ...range, makeButton("Replace the file", replace)));
   }
 
-  /** Return an item's pages as radio buttons. Each is drawn when it comes into view. @param {Entry} entry */
-  #pagesOf(entry) {
-    const [first, last] = rangeOf(entry.fields);
-    const name = `pdf-pages-${++this.#groups}`;
+  /** Return an item's pages as radio buttons. Each is drawn when it comes into view. @param {Fields} fields */
+  #pagesOf(fields) {
+    const [first, last] = rangeOf(fields);
     const seen = new IntersectionObserver((changes) => {
       for (const { target, isIntersecting } of changes) {
         if (!isIntersecting) continue;
         seen.unobserve(target);
-        void this.#drawThumbnail(
-          target,
-          fileOf(entry.fields),
-          first + labels.findIndex((each) => each === target),
-        );
+        void this.#drawThumbnail(target, fileOf(fields), first + labels.findIndex((each) => each === target));
       }
     });
-    const onward = makeButton("Choose what to add", () => this.#focusForm());
+    const onward = makeButton("Split after this page", () => this.#editor.insert([], ""));
     const labels = Array.from({ length: last - first + 1 }, (_, index) => {
       const page = first + index;
-      const checked = this.#place?.entry === entry && this.#place.page === page;
-      const radio = make("input", { type: "radio", name, checked });
-      radio.onchange = () => this.#setPlace({ entry, page }, radio);
+      const radio = make("input", { type: "radio", name: "pdf-page", checked: this.#page === page });
+      radio.onchange = () => (this.#select(page), this.#editor.showSlide(index));
       const label = make("label", make("span", radio, `Page ${page}`), make("span.pdf-thumbnail"));
       seen.observe(label);
       return label;
@@ -164,16 +125,10 @@ export class PdfEditing {
     label.lastElementChild?.replaceChildren(await drawing.then((image) => image.cloneNode(), sentenceOf));
   }
 
-  /** @param {{ entry: Entry, page?: number } | null} place @param {HTMLInputElement} [radio] the button that chose it */
-  #setPlace(place, radio) {
-    this.#place = place;
-    for (const each of byId("entries").querySelectorAll(".pdf-pages :checked"))
-      /** @type {HTMLInputElement} */ (each).checked = each === radio;
-    this.update();
-  }
-
-  #focusForm() {
-    byId("add").querySelector("select")?.focus();
+  /** @param {number | null} page */
+  #select(page) {
+    this.#page = page;
+    setText(byId("add-place"), page ? `Add after page ${page}:` : "Add:");
   }
 
   /** @param {Fields[]} items @returns {Promise<Entry[]>} */
@@ -185,13 +140,6 @@ export class PdfEditing {
       entries.push({ fields, own });
     }
     return entries;
-  }
-
-  /** @param {Entry[]} entries @param {string} says */
-  #change(entries, says) {
-    const { entriesMax, change } = this.#editor;
-    if (entries.length > entriesMax) throw new Error(`A lecture can have at most ${entriesMax} items.`);
-    change(entries, says);
   }
 
   /** Ask for a file, and use it if we can show it. @param {(found: CheckedPdf) => Promise<void>} use */
@@ -209,8 +157,7 @@ export class PdfEditing {
     const [added] = await this.#entriesOf([{ pdf: name, digest, pages: `1-${pages}` }]);
     const isKept = await storePdf(about, content);
     const says = `Added ${counted(pages, "page")} of ${name}. ${isKept ? "It stays in this browser." : NOT_KEPT}`;
-    if (await this.insert(added)) this.#editor.say(says);
-    else this.#change([...this.#editor.entries(), added], says);
+    this.#editor.insert([added], says);
   }
 
   /** Make every item that shows one file show another, such as a corrected export. @param {PdfFile} old @param {CheckedPdf} found */
@@ -221,7 +168,7 @@ export class PdfEditing {
       const news = await this.#entriesOf(olds.map(({ fields }) => withFile(fields, about, oldPages)));
       const isKept = await storePdf(about, content);
       const says = `The lecture now shows ${about.name}, which has ${counted(about.pages, "page")}.`;
-      this.#change(
+      this.#editor.change(
         this.#editor.entries().map((each) => news[olds.indexOf(each)] ?? each),
         `${says} Check where your items stand between them.${isKept ? "" : ` ${NOT_KEPT}`}`,
       );

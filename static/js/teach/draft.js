@@ -21,6 +21,12 @@ export const emptyDraft = () => ({ head: { minutes: 50 }, entries: [] });
 /** @param {Draft} draft */
 export const nameOf = ({ head }) => head.title || "Untitled lecture";
 
+/** @param {Entry} entry */
+export const titleOf = ({ fields, own }) => fields.title || own.title;
+
+/** Return the minutes that are planned for an item. @param {Entry} entry */
+export const minutesOf = ({ fields, own }) => fields.minutes ?? own.minutes;
+
 /** Return the URL at which a stored draft is edited. @param {string} id */
 export const editorOf = (id) => `${address("teach/new")}#draft=${id}`;
 

@@ -4,9 +4,8 @@ import { announce } from "../core/announcer.js";
 import { makeCopyButton } from "../core/clipboard.js";
 import { confirmed } from "../core/choice.js";
 import { address } from "../core/connection.js";
-import { byId, make, setText } from "../core/dom.js";
+import { byId, setText } from "../core/dom.js";
 import { requestPersistence } from "../core/persistence.js";
-import { counted, stopwatch } from "../core/phrases.js";
 import { isOutsideLink } from "../links/outside-link.js";
 import { PdfEditing } from "../pdf/editing.js";
 import {
@@ -22,56 +21,83 @@ import {
   reasonOf,
   saveAsFile,
   textOf,
+  titleOf,
 } from "./draft.js";
-import { offerSearch } from "./item-search.js";
-import { KINDS, firstOf, kindOf, pickerFor, summaryOf } from "./kinds.js";
-import { Lengths } from "./lengths.js";
-import { ENTRIES_MAX, warningFor } from "./limits.js";
+import { EntryList } from "./entry-list.js";
+import { ItemView } from "./item-view.js";
+import { KINDS, kindOf, pickerFor, practiceOf } from "./kinds.js";
+import { offerLibrary } from "./library.js";
+import { ENTRIES_MAX } from "./limits.js";
 import { OpenDraft } from "./open-draft.js";
 import { FIRST } from "./own-items.js";
+import { keyOf } from "./previews.js";
+import { rehearse } from "./rehearsal.js";
+import { offerRuns } from "./run-dialog.js";
+import { runItem, runPanel } from "./run-panel.js";
 import { SAVED_BYTES_MAX, draftIn } from "./saved-file.js";
 import { offerSlides, startLecture } from "./start.js";
-import { currentId, freshId, isEmpty, onDraftsChange, setCurrentId, storedDrafts } from "./stored.js";
+import {
+  chosenRow,
+  currentId,
+  freshId,
+  isEmpty,
+  onDraftsChange,
+  setChosenRow,
+  setCurrentId,
+  storedDrafts,
+} from "./stored.js";
+import { writeTotals } from "./totals.js";
 
 /** @import { Draft, Entry, Fields } from "./draft.js" */
 
+/** The pause in typing after which the server is asked. */
+const PAUSE_MS = 250;
+
 const main = byId("main");
-const [form, adding, printed] = ["lecture", "add", "printed"].map(
-  (id) => /** @type {HTMLFormElement} */ (byId(id)),
-);
-const list = byId("entries");
+const printed = /** @type {HTMLFormElement} */ (byId("printed"));
 
 let opened = new OpenDraft(freshId());
 let { draft } = opened;
-/** The draft's items before each change that Undo can take back. @type {Entry[][]} */
+/** The item whose slide and fields are shown. Only an empty draft has none. @type {Entry | undefined} */
+let chosen;
+/** The draft's items, and the chosen one, before each change that Undo can take back. @type {[Entry[], Entry | undefined][]} */
 let earlier = [];
 /** The draft's text when it was last saved as a file. */
 let downloaded = "";
-/** The item that the form for adding describes. @type {Fields} */
-let coming;
+/** The server's descriptions, each after the one before. */
+let describing = Promise.resolve();
+/** The opening of the page's address. On a site of plain files, it may be waiting for the engine. @type {Promise<unknown>} */
+let opening = Promise.resolve();
 
 /** @param {ParentNode} host @param {string} selector */
 const find = (host, selector) => /** @type {HTMLInputElement} */ (host.querySelector(selector));
-/** @param {Entry} entry */
-const titleOf = ({ fields, own }) => fields.title || own.title;
-/** @param {number} minutes */
-const clock = (minutes) => stopwatch(Math.round(60 * minutes));
+const lecture = () => nameOf(draft);
 
-/** @param {string} text @param {boolean} [canUndo] */
-function say(text, canUndo = false) {
-  byId("notice").hidden = false;
-  byId("undo").hidden = !canUndo || earlier.length === 0;
+/** @param {string} text */
+function say(text) {
+  byId("notice").hidden = text === "";
   setText(byId("says"), text);
 }
 
 /** Return a handler that shows why it failed. @param {() => Promise<unknown>} work */
 const saying = (work) => () => work().catch((/** @type {Error} */ problem) => say(problem.message));
 
+const list = new EntryList({ draft: () => draft, choose, move, remove, onPreview: write });
+const view = new ItemView({
+  lecture,
+  onShow(slides) {
+    const link = slides.find((each) => each.link)?.link;
+    Object.assign(byId("open-run"), { hidden: !link, href: address(link?.slice(1) ?? "play") });
+  },
+});
+const showSlide = (/** @type {number | string} */ place) => void (chosen && view.show(chosen.fields, place));
 const pdfs = new PdfEditing({
   entries: () => draft.entries,
-  entriesMax: ENTRIES_MAX,
   described,
-  change: (entries, says) => (say(says), replace(entries, says)),
+  change: (entries, says) =>
+    replace(entries, entries[draft.entries.findIndex((each) => each === chosen)], says),
+  insert,
+  showSlide,
   say,
   lecturesWith: (digest) =>
     [draft, ...storedDrafts().map((each) => each.draft)]
@@ -79,59 +105,21 @@ const pdfs = new PdfEditing({
       .map(nameOf),
 });
 
-const lengths = new Lengths(drawLengths);
-
-/** Say how long the items take, and warn if that's more than the lecture has. */
-function drawLengths() {
-  const all = lengths.of(draft.entries);
-  draft.entries.forEach(({ fields }, place) => {
-    const minutes = Math.round(all[place] ?? 0);
-    const note = find(list.children[place], ".length");
-    setText(note, minutes > 0 ? `Takes about ${counted(minutes, "minute")}.` : "");
-    note.classList.toggle("problem", minutes > Math.ceil(fields.minutes ?? Infinity));
-  });
-  const minutes = Math.round(all.reduce((/** @type {number} */ sum, each) => sum + (each ?? 0), 0));
-  const over = minutes - (draft.head.minutes ?? plannedMinutes());
-  const amount = `${all.includes(null) ? "at least" : "about"} ${counted(minutes, "minute")}`;
-  const advice = over > 0 ? `: ${+over.toFixed(1)} too many. Leave something out` : ", before any discussion";
-  const isKnown = minutes > 0 && (over > 0 || !all.includes(null));
-  setText(byId("length"), isKnown ? `Its runs, words and votes take ${amount}${advice}.` : "");
-  byId("length").classList.toggle("problem", over > 0);
+/** Write everything that follows from the draft. The fields stay as they are. */
+function write() {
+  list.write();
+  writeTotals(draft, chosen, (entry) => list.lengthOf(entry));
+  if (!chosen) return;
+  find(main, "[data-field=title]").placeholder = chosen.own.title;
+  find(main, "[data-field=minutes]").placeholder = String(chosen.own.minutes);
+  setText(byId("item-warnings"), chosen.own.warnings?.join("\n") ?? "");
 }
 
-const plannedMinutes = () =>
-  draft.entries.reduce((sum, { fields, own }) => sum + (fields.minutes ?? own.minutes), 0);
-
-/** Store the draft, and update everything that follows from it. The form's fields stay as they are. */
-function update() {
-  let minutes = 0;
-  draft.entries.forEach((entry, place) => {
-    const row = list.children[place];
-    setText(find(row, ".begins"), clock(minutes));
-    setText(find(row, "h2"), titleOf(entry));
-    setText(find(row, "summary"), summaryOf(entry.fields));
-    setText(find(row, ".problem"), entry.own.problem ?? entry.own.warnings?.join("\n") ?? "");
-    find(row, "[data-field=title]").placeholder = entry.own.title;
-    find(row, "[data-field=minutes]").placeholder = String(entry.own.minutes);
-    find(row, "[data-field=minutes]").ariaLabel = `Minutes: ${titleOf(entry)}`;
-    for (const button of /** @type {NodeListOf<HTMLElement>} */ (row.querySelectorAll("[data-do]")))
-      button.ariaLabel = `${button.dataset.do}: ${titleOf(entry)}`;
-    minutes += entry.fields.minutes ?? entry.own.minutes;
-  });
-  const room = draft.head.minutes ?? minutes;
-  const rest = minutes > room ? `: ${+(minutes - room).toFixed(1)} too many` : "";
-  const total = `${+minutes.toFixed(1)} of ${+room.toFixed(1)} minutes planned${rest}.`;
-  setText(
-    byId("total"),
-    draft.entries.length > 0 ? total : "Nothing here yet. Add a lesson, or open a file.",
-  );
-  byId("total").classList.toggle("problem", minutes > room);
-  const warning = warningFor(draft);
-  setText(byId("near-limit"), warning);
-  byId("near-limit").hidden = warning === "";
-  drawLengths();
+/** Store the draft, and show what follows from it. @param {boolean} [keepsLast] */
+function update(keepsLast) {
+  save(keepsLast);
+  write();
   pdfs.update();
-  save();
 }
 
 /** @param {boolean} [keepsLast] true if what's stored now becomes an earlier version */
@@ -139,8 +127,9 @@ function save(keepsLast) {
   const { id } = opened;
   opened.save(keepsLast);
   byId("unsaved").hidden = !opened.isUnsaved;
+  byId("saved").hidden = opened.isUnsaved || !opened.stored;
   if (opened.id !== id) {
-    find(form, "[name=title]").value = nameOf(draft);
+    find(main, "[name=title]").value = nameOf(draft);
     say("Another tab has changed this lecture too, so yours is now a copy. Teach lists both.");
   }
   if (!opened.stored) return;
@@ -164,59 +153,146 @@ function bind(input, fields, name) {
   input.onchange = () => input.reportValidity();
 }
 
-/** @param {Entry} entry */
-function rowOf(entry) {
-  const template = /** @type {HTMLTemplateElement} */ (byId("entry"));
-  const row = find(/** @type {DocumentFragment} */ (template.content.cloneNode(true)), "li");
-  for (const name of ["title", "minutes", "notes"])
-    bind(find(row, `[data-field=${name}]`), entry.fields, name);
-  const describe = async () => {
-    const [asked, said] = [JSON.stringify(entry.fields), find(row, ".problem").textContent];
+/** Ask the server for an item's own title, minutes and problems. @param {Entry} entry */
+function describe(entry) {
+  const asked = keyOf(entry.fields);
+  const isCurrent = () => asked === keyOf(entry.fields);
+  describing = describing.then(async () => {
+    const own = isCurrent() && (await described(entry.fields));
+    if (own && isCurrent()) entry.own = own;
     update();
-    const own = await described(entry.fields);
-    if (asked === JSON.stringify(entry.fields) || entry.own.problem) entry.own = own;
-    update();
-    if (find(row, ".problem").textContent !== said) announce(find(row, ".problem").textContent ?? "");
-  };
-  find(row, "summary").after(pickerFor(entry.fields, describe));
-  row.addEventListener("input", update); // A slide is stored with each key, but described only after a pause.
-  if (entry.fields.pdf) pdfs.fill(row, entry, describe);
-  for (const [words, by] of Object.entries({ "Move up": -1, "Move down": 1 })) {
-    find(row, `[data-do="${words}"]`).onclick = () => move(entry, by);
-  }
-  find(row, "[data-do=Remove]").onclick = () => remove(entry);
-  return row;
+  });
 }
 
-/** Show the whole draft. */
-function show() {
-  for (const name of ["title", "minutes", "about", "terms"])
-    bind(find(form, `[name=${name}]`), draft.head, name);
-  setText(byId("add-says"), "");
-  list.replaceChildren(...draft.entries.map(rowOf));
+/** Have the server read the whole draft, and return its file. Throws an error whose message is for the visitor. */
+async function describeAll() {
+  const asked = draft.entries.map((entry) => ({ entry, key: keyOf(entry.fields) }));
+  const found = await read(textOf(draft), BYTES_MAX).catch((problem) =>
+    Promise.reject(new Error(reasonOf(problem))),
+  );
+  asked.forEach(
+    ({ entry, key }, place) => key === keyOf(entry.fields) && (entry.own = found.draft.entries[place].own),
+  );
   update();
+  return fittingFile(draft, found.file);
 }
 
-/** @param {Entry[]} entries */
-function setEntries(entries) {
+/** Return the fields that say what an item shows. Each key is stored at once, and drawn after a pause. @param {Entry} entry */
+function panelFor(entry) {
+  const { fields } = entry;
+  let timer = 0;
+  const changed = (/** @type {string | undefined} */ step = undefined) => {
+    update();
+    clearTimeout(timer);
+    timer = window.setTimeout(() => {
+      describe(entry);
+      list.refresh();
+      if (entry === chosen) showSlide(step ?? view.index);
+    }, PAUSE_MS);
+  };
+  if (fields.pdf) return pdfs.pickerFor(fields, changed);
+  if ("link" in fields || "scenario_file" in fields)
+    return runPanel(fields, { changed: () => changed(), showSlide });
+  return pickerFor(fields, changed);
+}
+
+/** Show the rows, and an item's slide and fields. @param {Entry | undefined} entry */
+function show(entry) {
+  const isOther = entry !== chosen;
+  chosen = entry;
+  main.toggleAttribute("data-empty", !entry);
+  list.arrange(entry);
+  list.refresh(entry);
+  byId("undo").ariaDisabled = String(earlier.length === 0);
+  if (isOther) pdfs.leave();
+  if (isOther && entry) {
+    for (const name of ["title", "minutes", "notes"])
+      bind(find(main, `[data-field=${name}]`), entry.fields, name);
+    byId("item-fields").replaceChildren(panelFor(entry));
+    byId("item").scrollTop = 0;
+  }
+  showSlide(isOther ? 0 : view.index);
+  write();
+}
+
+/** Show an item, and remember it as the place for a run from the playground. @param {Entry | undefined} entry */
+function choose(entry) {
+  show(entry);
+  if (entry) setChosenRow(opened.id, draft.entries.indexOf(entry));
+}
+
+/**
+ * Replace the draft's items, keeping the old ones for Undo.
+ * @param {Entry[]} entries @param {Entry | undefined} next the one to choose @param {string} says
+ */
+function replace(entries, next, says) {
+  const isLoss = draft.entries.some((each) => !entries.includes(each));
+  earlier.push([draft.entries, chosen]);
   draft.entries = entries;
-  save(true);
-  show();
+  say(says);
+  choose(next);
+  update(isLoss);
 }
 
-/** Replace the draft's items, keeping the old ones for Undo. @param {Entry[]} entries @param {string} says */
-function replace(entries, says) {
-  earlier.push([...draft.entries]);
-  say(says, true);
-  setEntries(entries);
+function undo() {
+  const [entries, entry] = earlier.pop() ?? [];
+  if (!entries) return;
+  draft.entries = entries;
+  say("Undone.");
+  choose(entry);
+  update(true);
+}
+
+/** Put items after the chosen row, or after its selected page. @param {Entry[]} added @param {string} says @param {number} [at] another index */
+function insert(added, says, at) {
+  const [first, ...rest] = chosen ? pdfs.partsOf(chosen) : [];
+  const entries = draft.entries.flatMap((each) => (each === chosen ? [first, ...rest] : each));
+  entries.splice(at ?? entries.indexOf(first) + 1, 0, ...added);
+  if (entries.length > ENTRIES_MAX) return say(`A lecture can have at most ${ENTRIES_MAX} items.`);
+  const fresh = entries.filter((each) => !draft.entries.includes(each));
+  if (fresh.length > 0) replace(entries, added[0] ?? first, says);
+  fresh.forEach(describe);
+}
+
+/** Add an item at once, so that typing needn't wait for the server. @param {Fields} fields @param {number} [at] */
+function add(fields, at) {
+  const entry = { fields, own: { title: KINDS[kindOf(fields)][0], minutes: 0, problem: null } };
+  insert([entry], "", at);
+  if (chosen !== entry) return;
+  announce(`Added as item ${draft.entries.indexOf(entry) + 1}.`);
+  const text = kindOf(fields) in FIRST ? find(byId("item-fields"), "textarea") : null;
+  if (text) (text.focus(), text.select());
+  else list.focus();
+}
+
+/** @param {number} from @param {number} to */
+function move(from, to) {
+  const entries = [...draft.entries];
+  if (from === to || !entries[from] || !entries[to]) return;
+  entries.splice(to, 0, ...entries.splice(from, 1));
+  replace(entries, entries[to], "");
+  announce(`${titleOf(entries[to])} is now item ${to + 1} of ${entries.length}.`);
+}
+
+function remove() {
+  if (!chosen) return;
+  const entries = draft.entries.filter((each) => each !== chosen);
+  const next = entries[draft.entries.indexOf(chosen)] ?? entries.at(-1);
+  replace(entries, next, `Removed “${titleOf(chosen)}”. Undo brings it back.`);
 }
 
 /** @param {string} id @param {Draft} [content] that of a new draft */
 function edit(id, content) {
   opened = new OpenDraft(id);
   [draft, earlier] = [Object.assign(opened.draft, content), []];
-  byId("notice").hidden = true;
-  show();
+  for (const name of ["title", "minutes", "about", "terms"])
+    bind(find(main, `[name=${name}]`), draft.head, name);
+  byId("add-offered").hidden = true;
+  say("");
+  show(draft.entries[chosenRow(id) ?? 0] ?? draft.entries.at(-1));
+  update();
+  // The page may have been left before the last words that were typed had been described.
+  if (!content && chosen) describeAll().catch(() => {});
 }
 
 /** Resolve to whether another draft may take this one's place on the page. */
@@ -239,114 +315,63 @@ async function editNew(next) {
 function followOtherTab() {
   if (opened.isUnsaved) return save(); // It may have made room.
   if (opened.isStale) {
+    /** @type {HTMLDialogElement | null} */ (document.querySelector("dialog.rehearsal"))?.close();
     edit(opened.id);
     say("This lecture was changed in another tab. You now see those changes.");
   } else if (!opened.stored && !isEmpty(draft))
     say("This lecture was deleted in another tab. Change anything here to keep it after all.");
 }
 
-/** Move the neighbour's row, so that this one keeps the focus. @param {Entry} entry @param {number} by */
-function move(entry, by) {
-  const from = draft.entries.indexOf(entry);
-  const [row, neighbour] = [list.children[from], list.children[from + by]];
-  if (!neighbour) return;
-  draft.entries.splice(from + by, 0, ...draft.entries.splice(from, 1));
-  if (by < 0) row.after(neighbour);
-  else row.before(neighbour);
-  update();
-  row.scrollIntoView({ block: "nearest" });
-  announce(`${titleOf(entry)} is now item ${from + by + 1} of ${draft.entries.length}.`);
-}
-
-/** @param {Entry} entry */
-function remove(entry) {
-  const place = draft.entries.indexOf(entry);
-  replace(
-    draft.entries.filter((each) => each !== entry),
-    `Removed “${titleOf(entry)}”.`,
-  );
-  const row = list.children[place] ?? list.lastElementChild;
-  (row ? find(row, "[data-do=Remove]") : byId("undo")).focus();
-}
-
-/** Show the fields for the item that is about to be added. @param {Fields} [fields] */
-function offerKind(fields = firstOf(find(adding, "[name=kind]").value)) {
-  coming = fields;
-  find(adding, "[name=kind]").value = kindOf(fields);
-  byId("add-fields").replaceChildren(
-    kindOf(coming) in FIRST
-      ? make("p.hint", "You’ll write it in the list, with a preview.")
-      : pickerFor(coming, () => setText(byId("add-says"), "")),
-  );
-  setText(byId("add-says"), "");
-}
-
-/** The latest item's way into the draft. On a site of plain files, it may be waiting for the engine. */
-let added = Promise.resolve();
-
-async function add() {
-  const fields = structuredClone(coming);
-  const own = await described(fields);
-  const isFull = draft.entries.length >= ENTRIES_MAX;
-  setText(
-    byId("add-says"),
-    isFull ? `A lecture can have at most ${ENTRIES_MAX} items.` : (own.problem ?? ""),
-  );
-  if (isFull || own.problem) return;
-  const entry = { fields, own };
-  if (!(await pdfs.insert(entry))) {
-    earlier = []; // Undoing an older change would take this item away too.
-    draft.entries.push(entry);
-    list.append(rowOf(entry));
-    update();
-    say(`Added “${own.title}” as item ${draft.entries.length}.`);
-  }
-  const row = list.children[draft.entries.indexOf(entry)];
-  if (kindOf(fields) in FIRST) {
-    find(row, "details").toggleAttribute("open", true);
-    find(row, "textarea").select();
-    find(row, "textarea").focus();
-  }
-}
-
 /** Return the draft's file. Throws if the draft isn't ready to be presented. */
 async function readyFile() {
-  await added;
+  await opening;
   if (draft.entries.length === 0) throw new Error("Add something to the lecture first.");
-  const found = await read(textOf(draft), BYTES_MAX).catch((problem) =>
-    Promise.reject(new Error(reasonOf(problem))),
-  );
-  found.draft.entries.forEach(({ own }, place) => Object.assign(draft.entries[place] ?? {}, { own }));
-  update();
+  const file = await describeAll();
   const place = draft.entries.findIndex(({ own }) => own.problem);
-  if (place >= 0)
-    throw new Error(`Fix or remove item ${place + 1} first. ${draft.entries[place].own.problem}`);
-  return fittingFile(draft, found.file);
+  if (place < 0) return file;
+  choose(draft.entries[place]);
+  throw new Error(`Fix or remove item ${place + 1} first. ${draft.entries[place].own.problem}`);
 }
 
-/** Add a figure to the current draft. Among a PDF's pages, the lecturer chooses its place first. @param {string} scenario */
-async function addFigure(scenario) {
-  edit(currentId());
-  offerKind({ scenario });
-  const hasPages = draft.entries.some(({ fields }) => fields.pdf);
-  if (hasPages) say("Choose the page that the figure comes after, and press Add.");
-  else if (isOutsideLink()) say("To put this figure into your lecture, press Add.");
-  else await (added = add());
+/** Add an item after the row that was chosen last, but before the closing slide. @param {Fields} fields */
+function addFromAddress(fields) {
+  const { entries } = draft;
+  const last = entries.at(-1);
+  const end = entries.length - (last && kindOf(last.fields) === "end" ? 1 : 0);
+  add(fields, Math.min(end, (chosenRow(opened.id) ?? end) + 1));
 }
 
-/** Open the draft or the running order that the address names. */
+/** Let the lecturer choose an item's place first, or leave it out. @param {Fields} fields @param {string} noun */
+function offer(fields, noun) {
+  const button = Object.assign(byId("add-offered"), { hidden: false, textContent: `Add the ${noun} here` });
+  button.onclick = () => ((button.hidden = true), add(fields));
+  show(draft.entries.find((each) => each.fields.pdf && !chosen?.fields.pdf) ?? chosen);
+  say(
+    `Choose the ${chosen?.fields.pdf ? "page" : "row"} that it comes after, and press “${button.textContent}”.`,
+  );
+}
+
+/** Open the draft or the running order that the address names, and add its figure or run. */
 async function openAddress() {
   const [{ hash }, { first }] = [location, main.dataset];
-  const [, id] = /^#draft=(\w+)$/.exec(hash) ?? [];
+  const asked = new URLSearchParams(hash.slice(1));
+  const [id, added] = [/^\w+$/.exec(asked.get("draft") ?? "")?.[0], asked.get("add")];
   delete main.dataset.first;
-  if (id) {
-    if (id === opened.id || !(await mayLeave())) return;
-    edit(id);
-    if (!opened.stored)
-      say("This browser doesn’t have that lecture. To bring one here, use its file or Copy a link.");
-    return;
+  if (!id && added && /^[\w-]+$/.test(added)) {
+    edit(currentId());
+    const asks = isOutsideLink() || draft.entries.some(({ fields }) => fields.pdf);
+    return asks ? offer({ scenario: added }, "figure") : addFromAddress({ scenario: added });
   }
-  if (hash.startsWith("#add=")) return addFigure(hash.slice("#add=".length));
+  if (id || added) {
+    if (id !== opened.id && !(await mayLeave())) return;
+    if (id !== opened.id) edit(id ?? freshId());
+    history.replaceState(null, "", editorOf(opened.id)); // A reload mustn't add the run again.
+    if (id && !opened.stored)
+      say("This browser doesn’t have that lecture. To bring one here, use its file or Copy a link.");
+    if (!added) return;
+    const fields = await runItem(added);
+    return isOutsideLink() && chosen ? offer(fields, "run") : addFromAddress(fields);
+  }
   if (hash === "#new") return editNew(emptyDraft());
   const content = (await linked(hash, SAVED_BYTES_MAX)) ?? first;
   if (content !== undefined) await editNew(await draftIn(content));
@@ -354,16 +379,46 @@ async function openAddress() {
   else if (hash === "") edit(currentId());
 }
 
-for (const [kind, [name]] of Object.entries(KINDS))
-  if (kind !== "pdf") find(adding, "[name=kind]").append(new Option(name, kind)); // A PDF has its own button.
-find(adding, "[name=kind]").onchange = () => offerKind();
-offerSearch((fields) => {
-  offerKind(fields);
-  find(adding, ":scope > button").focus();
-});
-form.onsubmit = () => false;
-adding.onsubmit = () => ((added = saying(add)().then()), false);
-byId("start").onclick = saying(async () => startLecture({ order: await readyFile() }));
+/** Open the form that sets homework, with the lessons and questions that this lecture shows. */
+function setAsHomework() {
+  const items = draft.entries.map(
+    ({ fields }) => practiceOf(fields) ?? { name: fields.lesson ?? fields.question, numbers: "" },
+  );
+  const lessons = [...new Set(items.flatMap(({ name }) => name ?? []))].join();
+  const numbers = items.find((each) => each.numbers)?.numbers ?? "";
+  const query = new URLSearchParams({ lessons, numbers, title: draft.head.title ?? "" });
+  location.assign(`${address("teach/homework")}#${query}`);
+}
+
+/** @param {number} by */
+function moveChosen(by) {
+  const at = draft.entries.findIndex((each) => each === chosen);
+  move(at, at + by);
+}
+
+// A double click counts once. Its first half may also have moved one of these buttons under the pointer.
+for (const [id, press] of Object.entries({
+  "add-library": offerLibrary(lecture, add),
+  "add-run": offerRuns(add),
+  "add-slide": () => add(structuredClone(FIRST.slide)),
+  "add-poll": () => add(structuredClone(FIRST.poll)),
+  remove,
+}))
+  byId(id).onclick = ({ detail }) => detail < 2 && press();
+byId("move-up").onclick = () => moveChosen(-1);
+byId("move-down").onclick = () => moveChosen(1);
+byId("play").onclick = async () => {
+  if (!chosen) return;
+  const [entry, index] = await rehearse(draft, chosen, view.index);
+  if (draft.entries.includes(entry)) (choose(entry), showSlide(index));
+};
+byId("slide").append(view.root);
+byId("play").after(view.pager);
+byId("homework").onclick = setAsHomework;
+find(main, "[name=title]").onblur = () => show(chosen); // The join slide has the title.
+byId("start").onclick = saying(async () =>
+  startLecture({ order: await readyFile() }, undefined, false, opened.id),
+);
 byId("handout").onclick = saying(async () => {
   find(printed, "input").value = await readyFile();
   if (!globalThis.site) return printed.submit();
@@ -384,23 +439,19 @@ byId("open").onchange = saying(async () => {
   const input = /** @type {HTMLInputElement} */ (byId("open"));
   const [file] = input.files ?? [];
   if (!file) return;
+  byId("file-menu").hidePopover();
   await editNew(await draftIn(file).finally(() => (input.value = "")));
 });
-byId("new-draft").onclick = () => editNew(emptyDraft());
-byId("undo").onclick = () => {
-  setEntries(earlier.pop() ?? draft.entries);
-  say("Undone.", true);
-};
-// The button is at the end of the page, far from a keyboard's focus. A field has its own undo.
+byId("new-draft").onclick = () => (byId("file-menu").hidePopover(), editNew(emptyDraft()));
+byId("undo").onclick = undo;
+// A field has its own undo.
 addEventListener("keydown", ({ key, ctrlKey, metaKey, target }) => {
-  const isInField = /** @type {Element} */ (target).matches("input, textarea");
-  if (key === "z" && (ctrlKey || metaKey) && !isInField && byId("undo").checkVisibility())
-    byId("undo").click();
+  const isElsewhere = /** @type {Element} */ (target).closest("input:not([type=checkbox]), textarea, dialog");
+  if (key === "z" && (ctrlKey || metaKey) && !isElsewhere) undo();
 });
-byId("dismiss").onclick = () => (byId("notice").hidden = true);
-addEventListener("hashchange", saying(openAddress));
+byId("dismiss").onclick = () => say("");
+addEventListener("hashchange", () => (opening = saying(openAddress)()));
 addEventListener("beforeunload", (event) => isAtRisk() && event.preventDefault());
 onDraftsChange(followOtherTab);
-offerKind();
-show();
-await saying(openAddress)();
+edit(opened.id);
+opening = saying(openAddress)();

@@ -1,11 +1,10 @@
 /** The kinds of item in a running order, and the form fields that each needs. */
 import { byId, make, makeButton } from "../core/dom.js";
 import { FIRST, ownPickerFor } from "./own-items.js";
-import { drawPractice, nextNumbers } from "./practice-preview.js";
-import { drawStep } from "./step-preview.js";
+import { nextNumbers } from "./practice-preview.js";
 
 /** @import { Fields } from "./draft.js" */
-/** @typedef {{id: string, title: string, group?: string, numbers?: string, terms?: string, systems?: Offer[], rows?: Offer[], steps?: {id: string, title: string, terms: string, has_vote: boolean}[]}} Offer */
+/** @typedef {{id: string, title: string, minutes?: number, has_vote?: boolean, group?: string, numbers?: string, terms?: string, systems?: Offer[], rows?: Offer[], steps?: Offer[]}} Offer */
 
 /** This server's materials, by kind. @type {Record<string, Offer[]>} */
 export const OFFERED = JSON.parse(byId("main").dataset.offered ?? "{}");
@@ -13,27 +12,27 @@ export const OFFERED = JSON.parse(byId("main").dataset.offered ?? "{}");
 const COMPARED = /^scenario=([\w-]+)&runs=([\w,-]+)$/;
 const FIRST_COMPARED = "scenario=ok-before-copies&runs=async,quorum,sync";
 
-/** Each kind's name and, if its value is typed, that field's label and whether it may stay empty. @type {Record<string, [string, string?, boolean?]>} */
+/** Each kind's name and, if its value is typed, that field's label. @type {Record<string, [string, string?]>} */
 export const KINDS = {
   lesson: ["Lesson"],
   question: ["Interview question"],
   practice: ["Practice question"],
   slide: ["Your own slide"],
   poll: ["Your own poll"],
-  try: ["Item of Try this"],
-  scenario: ["Scenario"],
-  scenario_file: ["Scenario file", "The text of your file"],
-  link: ["Shared run", "Its link, from Share in the playground"],
-  compare: ["Comparison", "What to compare (optional)", true],
+  try: ["Try this"],
+  scenario: ["Figure"],
+  scenario_file: ["Your run"],
+  link: ["Your run"],
+  compare: ["Comparison", "What to compare (optional)"],
   story: ["Real systems, side by side"],
-  playground: ["Live playground", "A link to start from (optional)", true],
+  playground: ["Live playground", "A link to start from (optional)"],
   join: [globalThis.site ? "Title slide" : "Join slide for phones"],
-  end: ["Closing sentence", "The sentence (optional)", true],
+  end: ["Closing sentence", "The sentence (optional)"],
   pdf: ["PDF"],
 };
 
 /** Return the kind and numbers of practice questions. In a file, they're a lesson such as `ok-wait-17`. @param {Fields} fields */
-function practiceOf({ lesson = "" }) {
+export function practiceOf({ lesson = "" }) {
   const [, name, numbers] = /^([a-z-]+)-(\d[\d-]*)$/.exec(lesson) ?? [];
   return OFFERED.practice?.some(({ id }) => id === name) ? { name, numbers } : null;
 }
@@ -45,25 +44,9 @@ export const kindOf = (fields) =>
 /** @param {Fields} fields */
 const offerOf = (fields) => OFFERED[kindOf(fields)]?.find(({ id }) => id === fields[kindOf(fields)]);
 
-/** Return an item's kind and how much of it is shown. @param {Fields} fields */
-export function summaryOf(fields) {
-  const all = offerOf(fields)?.steps?.length;
-  const steps = all && fields.steps ? `${fields.steps.length} of ${all} steps` : "";
-  return [KINDS[kindOf(fields)][0], practiceOf(fields)?.numbers, steps, fields.notes && "notes"]
-    .filter(Boolean)
-    .join(" · ");
-}
-
-/** Return a new item of a kind. @param {string} kind @returns {Fields} */
-export function firstOf(kind) {
-  const offer = OFFERED[kind]?.[0];
-  if (offer?.numbers) return { lesson: `${offer.id}-${parseInt(offer.numbers)}` };
-  return FIRST[kind] ?? (OFFERED[kind] ? { [kind]: offer?.id } : { show: kind });
-}
-
 /**
  * Return the form fields that say what an item shows. They write to `fields`, and then call `changed`.
- * @param {Fields} fields @param {() => void} changed
+ * @param {Fields} fields @param {(step?: string) => void} changed it gets the step that has just been added
  */
 export function pickerFor(fields, changed) {
   const kind = kindOf(fields);
@@ -73,7 +56,7 @@ export function pickerFor(fields, changed) {
   if (kind === "practice") {
     host.append(...practiceFor(fields, changed));
   } else if (OFFERED[kind]) {
-    const steps = make("div");
+    const steps = make("div.picker");
     const showSteps = () =>
       steps.replaceChildren(stepsFor(fields, changed), systemFor(fields, changed), votesFor(fields, changed));
     const select = selectOf(OFFERED[kind], fields[kind]);
@@ -86,21 +69,17 @@ export function pickerFor(fields, changed) {
       changed();
     });
     showSteps();
-    host.append(make("label.field", "Which one", select), steps);
+    host.append(make("label.field", KINDS[kind][0], select), steps);
   } else if (kind === "compare" && COMPARED.test(fields.compare ?? FIRST_COMPARED)) {
     host.append(...comparisonFor(fields, changed));
   } else if (label) {
-    const isRequired = !KINDS[kind][2];
-    const input = make(kind === "scenario_file" ? "textarea" : "input", {
-      value: fields[kind] ?? "",
-      required: isRequired,
-    });
-    input.addEventListener("input", () => {
+    const input = make("textarea", { value: fields[kind] ?? "" });
+    input.oninput = () => {
       delete fields.show;
       delete fields[kind];
-      Object.assign(fields, input.value.trim() || isRequired ? { [kind]: input.value } : { show: kind });
-    });
-    input.addEventListener("change", changed);
+      Object.assign(fields, input.value.trim() ? { [kind]: input.value } : { show: kind });
+      changed();
+    };
     host.append(make("label.field", label, input));
   }
   return host;
@@ -111,27 +90,18 @@ function practiceFor(fields, changed) {
   const { name = "", numbers } = practiceOf(fields) ?? {};
   const select = selectOf(OFFERED.practice, name);
   const input = make("input", { value: numbers, required: true, pattern: "\\d+(-\\d+)?" });
-  const preview = make("div.step-preview.practice-preview");
-  const show = () => drawPractice(preview, fields);
   const choose = () => {
-    if (!input.reportValidity()) return;
+    if (!input.validity.valid) return;
     fields.lesson = `${select.value}-${input.value}`;
     delete fields.steps;
     changed();
-    if (preview.hasChildNodes()) show();
   };
-  select.onchange = input.onchange = choose;
-  const tryAnother = () => {
-    input.value = nextNumbers(input.value);
-    const wasOpen = preview.hasChildNodes();
-    choose();
-    if (!wasOpen) show();
-  };
+  select.onchange = input.oninput = choose;
+  input.onchange = () => input.reportValidity();
   return [
-    make("label.field", "Which kind", select),
+    make("label.field", KINDS.practice[0], select),
     make("label.field", "Its number, or several: 17-19", input),
-    make("div.ways", makeButton("Show", show), makeButton("Try another", tryAnother)),
-    preview,
+    makeButton("Try another", () => ((input.value = nextNumbers(input.value)), choose())),
   ];
 }
 
@@ -143,8 +113,9 @@ function comparisonFor(fields, changed) {
     name,
   );
   const input = make("input", { value: runs, required: true, pattern: "[\\w, \\-]+" });
-  select.onchange = input.onchange = () => {
-    if (!input.reportValidity()) return;
+  input.onchange = () => input.reportValidity();
+  select.onchange = input.oninput = () => {
+    if (!input.validity.valid) return;
     delete fields.show;
     fields.compare = `scenario=${select.value}&runs=${input.value.match(/[\w-]+/g) ?? ""}`;
     changed();
@@ -196,42 +167,31 @@ function votesFor(fields, changed) {
   return group;
 }
 
-/** Return a checkbox for each step of a lesson or question. @param {Fields} fields @param {() => void} changed */
+/** Return a checkbox for each step of a lesson or question. @param {Fields} fields @param {(step?: string) => void} changed */
 function stepsFor(fields, changed) {
   const steps = offerOf(fields)?.steps;
   if (!steps) return "";
   const boxes = steps.map(({ id }) =>
     make("input", { type: "checkbox", value: id, checked: fields.steps?.includes(id) ?? true }),
   );
-  const preview = make("div.step-preview");
-  const rows = steps.map(({ id, title, has_vote: hasVote }, place) => {
-    const show = () => drawStep(preview, { ...fields, steps: [id] }, title);
-    boxes[place].onchange = () => boxes[place].checked && show();
-    const keepOnly = () => {
-      for (const box of boxes) box.checked = box.value === id;
-      boxes[place].dispatchEvent(new Event("change", { bubbles: true }));
-    };
-    return make(
-      "div.step-choice",
-      make(
-        "label.check",
-        boxes[place],
-        make("span", title, " ", hasVote ? make("span.has-vote", "vote") : ""),
-      ),
-      makeButton("Only this step", keepOnly, { ariaLabel: `Only this step: ${title}` }),
-      makeButton("Show", () => show().then(() => preview.scrollIntoView({ block: "nearest" })), {
-        ariaLabel: `Show: ${title}`,
-      }),
-    );
-  });
-  const group = make("fieldset", make("legend", "Steps"), ...rows, preview);
-  group.addEventListener("change", () => {
+  /** @param {HTMLInputElement} pressed */
+  const tick = (pressed) => {
     const ticked = boxes.filter((box) => box.checked).map((box) => box.value);
-    boxes[0].setCustomValidity(ticked.length > 0 ? "" : "Tick at least one step.");
-    if (ticked.length === 0) return;
+    if (ticked.length === 0) return void (pressed.checked = true); // No steps would mean all of them.
     if (ticked.length < boxes.length) fields.steps = ticked;
     else delete fields.steps;
-    changed();
+    changed(pressed.checked ? pressed.value : undefined);
+  };
+  const rows = steps.map(({ title, minutes, has_vote: hasVote }, place) => {
+    const own = boxes[place];
+    own.onchange = () => tick(own);
+    const keepOnly = () => (boxes.forEach((box) => (box.checked = box === own)), tick(own));
+    const facts = make("span.hint", `${minutes} min${hasVote ? " · vote" : ""}`);
+    return make(
+      "div.step-choice",
+      make("label.check", own, make("span", title, " ", facts)),
+      makeButton("Only", keepOnly, { className: "as-link", ariaLabel: `Only this step: ${title}` }),
+    );
   });
-  return group;
+  return make("fieldset", make("legend", "Steps"), ...rows);
 }

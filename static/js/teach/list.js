@@ -7,7 +7,7 @@ import { byId, isShortcut, make, makeButton, setText } from "../core/dom.js";
 import { kept } from "../core/kept.js";
 import { counted } from "../core/phrases.js";
 import "../learner/mirror-switch.js";
-import { copyOf, described, editorOf, nameOf, reasonOf, saveAsFile, textOf } from "./draft.js";
+import { copyOf, described, editorOf, minutesOf, nameOf, reasonOf, saveAsFile, textOf } from "./draft.js";
 import { drawThumbnails, pictureOf } from "./gallery.js";
 import { offerSlides, startLecture } from "./start.js";
 import { NO_ROOM, deleteDraft, freshId, onDraftsChange, storeDraft, storedDrafts } from "./stored.js";
@@ -22,7 +22,7 @@ function say(text) {
 
 /** Return a version's size and age. @param {Version} version */
 function factsOf({ entries, editedAtMs }) {
-  const minutes = entries.reduce((sum, { fields, own }) => sum + (fields.minutes ?? own.minutes), 0);
+  const minutes = entries.reduce((sum, entry) => sum + minutesOf(entry), 0);
   const time =
     editedAtMs && new Date(editedAtMs).toLocaleString("en-GB", { dateStyle: "medium", timeStyle: "short" });
   return [counted(entries.length, "item"), `${+minutes.toFixed(1)} min`, time].filter(Boolean).join(" · ");
@@ -48,11 +48,11 @@ async function remove(id, draft) {
   byId("new-lecture").focus();
 }
 
-/** @param {Version} draft */
-async function start(draft) {
+/** @param {string} id @param {Version} draft */
+async function start(id, draft) {
   if (draft.entries.length === 0) return say("Add something to the lecture first.");
   say("Starting…");
-  say(await startLecture({ order: textOf(draft) }).then(() => "", reasonOf));
+  say(await startLecture({ order: textOf(draft) }, undefined, false, id).then(() => "", reasonOf));
 }
 
 /** @param {Version[]} earlier */
@@ -82,7 +82,7 @@ function rowOf({ id, draft, earlier }) {
     make("p.hint", factsOf(draft)),
     make(
       "p.ways",
-      makeButton("Start", () => start(draft), { ...about, className: "button primary" }),
+      makeButton("Start", () => start(id, draft), { ...about, className: "button primary" }),
       make("a.button", { ...about, href: editorOf(id) }, "Edit"),
       makeButton("Download", () => offerSlides(nameOf(draft), { order: textOf(draft) }), about),
       makeButton("Copy", () => copy(draft), about),

@@ -1,6 +1,5 @@
-/** The form fields of a lecturer's own slide or poll, and its preview. */
+/** The form fields of a lecturer's own slide or poll. */
 import { byId, make } from "../core/dom.js";
-import { drawPreview } from "./preview.js";
 
 /** @import { Fields } from "./draft.js" */
 
@@ -11,38 +10,14 @@ export const FIRST = {
 };
 /** The pictures in this server's lessons folders. @type {string[]} */
 const IMAGES = JSON.parse(byId("main").dataset.images ?? "[]");
-/** The pause in typing after which the server is asked. */
-const PAUSE_MS = 350;
 const TEXT_CHARACTERS_MAX = 6000;
 const MARKDOWN =
   "# Title, - list, `code`, ``` code block, | table |, and --- after an empty line for the next slide. " +
   "For a picture, put its file into pictures/ in your lessons folder, and write ![what it shows](pictures/name.png).";
 
-/**
- * Return the fields of a slide or a poll. They write to `fields` at once, and call `changed` after a pause.
- * @param {string} kind @param {Fields} fields @param {() => void} changed
- */
-export function ownPickerFor(kind, fields, changed) {
-  const preview = make("div.preview", { role: "img", "aria-label": "Preview of the slide" });
-  const host = make("div.picker", ...(kind === "slide" ? slideFields(fields) : pollFields(fields)), preview);
-  const draw = () => drawPreview(preview, fields);
-  let timer = 0;
-  host.addEventListener("input", () => {
-    clearTimeout(timer);
-    timer = window.setTimeout(() => {
-      changed(); // The list may have been drawn again meanwhile, and still needs the new title.
-      if (host.isConnected) void draw();
-    }, PAUSE_MS);
-  });
-  // A slide is fitted by measuring it, so it waits until its row is open.
-  const watcher = new ResizeObserver(() => {
-    if (!preview.checkVisibility()) return;
-    watcher.disconnect();
-    void draw();
-  });
-  watcher.observe(host);
-  return host;
-}
+/** Return the fields of a slide or a poll. @param {string} kind @param {Fields} fields @param {() => void} changed */
+export const ownPickerFor = (kind, fields, changed) =>
+  make("div.picker", { oninput: () => changed() }, ...(kind === "slide" ? slideFields : pollFields)(fields));
 
 /** Return a text area that edits a field. @param {Fields} fields @param {string} name */
 function textFor(fields, name) {
@@ -66,7 +41,7 @@ function slideFields(fields) {
     text.dispatchEvent(new Event("input", { bubbles: true }));
   };
   const button = make("button.button", { type: "button", onclick }, "Insert it");
-  return [...parts, make("div.fields.inserting", make("label.field", "A picture", select), button)];
+  return [...parts, make("div.row.bottom", make("label.field", "A picture", select), button)];
 }
 
 /** @param {Fields} fields */

@@ -51,7 +51,8 @@ async function drawQuestion(host, shown, fields) {
   shown.replaceChildren(says);
   try {
     const { slides } = await post("teach/preview.json", textOf({ head: {}, entries: [{ fields }] }));
-    const [{ picture, question }, { answer }] = slides;
+    const { picture, question } = slides.find(({ kind }) => kind === "ask") ?? {};
+    const answer = slides.find((each) => each.answer)?.answer;
     if (!says.isConnected || !question || !answer) return; // Another question has been chosen.
     const options = question.options.map((text, place) =>
       make("li", {}, ...words(text), answer.right.includes(place + 1) ? make("b.right", " ✓ Right") : ""),

@@ -6,9 +6,9 @@ import { post } from "./draft.js";
 /**
  * Open a lecture's wall, and ask first if it has been begun before. Throws an error whose message is for them.
  * @param {{order: string} | {address: string}} what @param {string} [wall] the wall's URL, if it has one of its own
- * @param {boolean} [isAnew] true to begin anew without asking
+ * @param {boolean} [isAnew] true to begin anew without asking @param {string} [_draft] the id of its draft
  */
-export async function startLecture(what, wall, isAnew = false) {
+export async function startLecture(what, wall, isAnew = false, _draft = undefined) {
   const start = (/** @type {string} */ how) => post("halls", JSON.stringify({ ...what, if_begun: how }));
   let hall = await start(isAnew ? "anew" : "ask");
   if (hall.stopped_at) {

@@ -11,6 +11,8 @@ const EARLIER_MAX = 12;
 const FIRST_ID = "first";
 const storage = new Kept("lecture-drafts");
 const tab = keptInTab("lecture-draft");
+/** It isn't kept by tab, because the playground may add a run from another one. */
+const rows = new Kept("lecture-row/");
 
 export const NO_ROOM =
   "This browser’s storage is full or turned off, so nothing has changed. Save a lecture as a file, and delete it to make room.";
@@ -68,8 +70,14 @@ export function storeDraft(id, draft, keepsLast = false) {
 /** @param {string} id */
 export function deleteDraft(id) {
   storage.set(nameOf(id), null);
+  rows.set(id, null);
   mirrorSoon();
 }
+
+/** Return the index of the row that was chosen last in a draft, or null. @param {string} id @returns {number | null} */
+export const chosenRow = (id) => rows.parsed(id);
+/** @param {string} id @param {number} index */
+export const setChosenRow = (id, index) => rows.set(id, String(index));
 
 /** Note the draft that this tab is editing. @param {string} id */
 export const setCurrentId = (id) => tab.set("", id);

@@ -10,7 +10,7 @@ const STARTS_OVER = "You go back to the first slide, and every vote opens again.
 const PRESSABLE = "button, a, summary, select, [role=button], [type=checkbox], [type=radio], .dial";
 
 /** Actions by key, in lower case. A clicker sends the first two, and often `.`. @type {Record<string, string>} */
-const ACTIONS = {
+export const ACTIONS = {
   pagedown: "next",
   pageup: "back",
   arrowright: "next",

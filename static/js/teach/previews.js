@@ -1,0 +1,50 @@
+/** Asks the server for an item's slides and length. It has to play the item's runs, so the answers are kept. */
+import { post, reasonOf, textOf } from "./draft.js";
+
+/** @import { Fields } from "./draft.js" */
+/** @typedef {Omit<PreviewedSlides, "ok"> & {problem?: string}} Preview */
+
+/** Enough for the largest lecture, and for browsing the library. */
+const KEPT_MAX = 300;
+
+/** Least recently used first. @type {Map<string, Promise<Preview>>} */
+const kept = new Map();
+/** @type {Promise<Preview | null>} */
+let lastRequest = Promise.resolve(null);
+
+/** Return a text that changes whenever an item's slides do. @param {Fields} fields */
+export const keyOf = (fields) =>
+  textOf({
+    head: {},
+    entries: [{ fields: { ...fields, title: undefined, minutes: undefined, notes: undefined } }],
+  });
+
+/** Make the next call ask again. @param {string} key */
+export const forget = (key) => kept.delete(key);
+
+/** Return a preview that nobody waits for. It doesn't hold up the others. @param {string} key */
+export const previewAhead = (key) => load(key, "?ahead");
+
+/**
+ * Return a preview, or null if it's no longer wanted when its turn comes: the server refuses a long queue.
+ * @param {string} key @param {() => boolean} isWanted @returns {Promise<Preview | null>}
+ */
+export function previewOf(key, isWanted) {
+  if (kept.has(key)) return load(key, "");
+  return (lastRequest = lastRequest.then(() => (isWanted() ? load(key, "") : null)));
+}
+
+/** @param {string} key @param {string} query */
+function load(key, query) {
+  /** @type {Promise<Preview>} */
+  const preview =
+    kept.get(key) ??
+    post(`teach/preview.json${query}`, key).catch((problem) => {
+      forget(key);
+      return { slides: [], cover: "", minutes: 0, problem: reasonOf(problem) };
+    });
+  forget(key);
+  kept.set(key, preview);
+  if (kept.size > KEPT_MAX) forget([...kept.keys()][0]);
+  return preview;
+}
