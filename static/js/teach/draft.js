@@ -24,6 +24,9 @@ export const nameOf = ({ head }) => head.title || "Untitled lecture";
 /** @param {Entry} entry */
 export const titleOf = ({ fields, own }) => fields.title || own.title;
 
+/** Return whether an item is a run of the lecturer's own. @param {Fields} fields */
+export const isRun = (fields) => "link" in fields || "scenario_file" in fields;
+
 /** Return the minutes that are planned for an item. @param {Entry} entry */
 export const minutesOf = ({ fields, own }) => fields.minutes ?? own.minutes;
 

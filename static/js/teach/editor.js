@@ -14,6 +14,7 @@ import {
   editorOf,
   emptyDraft,
   fittingFile,
+  isRun,
   linkTo,
   linked,
   nameOf,
@@ -83,14 +84,8 @@ function say(text) {
 const saying = (work) => () => work().catch((/** @type {Error} */ problem) => say(problem.message));
 
 const list = new EntryList({ draft: () => draft, choose, move, remove, onPreview: write });
-const view = new ItemView({
-  lecture,
-  onShow(slides) {
-    const link = slides.find((each) => each.link)?.link;
-    Object.assign(byId("open-run"), { hidden: !link, href: address(link?.slice(1) ?? "play") });
-  },
-});
-const showSlide = (/** @type {number | string} */ place) => void (chosen && view.show(chosen.fields, place));
+const view = new ItemView({ lecture });
+const showSlide = (place = view.place) => void (chosen && view.show(chosen.fields, place));
 const pdfs = new PdfEditing({
   entries: () => draft.entries,
   described,
@@ -142,13 +137,13 @@ function save(keepsLast) {
 const isAtRisk = () => opened.isUnsaved && textOf(draft) !== downloaded;
 
 /** Make an input edit one of the fields. @param {HTMLInputElement} input @param {Fields} fields @param {string} name */
-function bind(input, fields, name) {
+function bind(input, fields, name, changed = () => update()) {
   input.value = fields[name] ?? "";
   input.oninput = () => {
     if (!input.validity.valid) return;
     if (input.value.trim() === "") delete fields[name];
     else fields[name] = input.type === "number" ? input.valueAsNumber : input.value;
-    update();
+    changed();
   };
   input.onchange = () => input.reportValidity();
 }
@@ -177,23 +172,28 @@ async function describeAll() {
   return fittingFile(draft, found.file);
 }
 
-/** Return the fields that say what an item shows. Each key is stored at once, and drawn after a pause. @param {Entry} entry */
-function panelFor(entry) {
-  const { fields } = entry;
+/** Return a function for each change of an item's fields. It stores them at once, and draws them after a pause. @param {Entry} entry */
+function changesOf(entry) {
   let timer = 0;
-  const changed = (/** @type {string | undefined} */ step = undefined) => {
+  return (/** @type {string | undefined} */ step = undefined) => {
     update();
     clearTimeout(timer);
     timer = window.setTimeout(() => {
       describe(entry);
-      list.refresh();
-      if (entry === chosen) showSlide(step ?? view.index);
+      if (entry === chosen) showSlide(step);
+      list.refresh(chosen);
     }, PAUSE_MS);
   };
-  if (fields.pdf) return pdfs.pickerFor(fields, changed);
-  if ("link" in fields || "scenario_file" in fields)
-    return runPanel(fields, { changed: () => changed(), showSlide });
-  return pickerFor(fields, changed);
+}
+
+/** Fill the form fields with an item's own. @param {Entry} entry */
+function showFields(entry) {
+  const [{ fields }, changed] = [entry, changesOf(entry)];
+  bind(find(main, "[data-field=title]"), fields, "title", changed);
+  for (const name of ["minutes", "notes"]) bind(find(main, `[data-field=${name}]`), fields, name);
+  const own = () => (isRun(fields) ? runPanel(fields, { changed, showSlide }) : pickerFor(fields, changed));
+  byId("item-fields").replaceChildren(fields.pdf ? pdfs.pickerFor(fields, changed) : own());
+  byId("item").scrollTop = 0;
 }
 
 /** Show the rows, and an item's slide and fields. @param {Entry | undefined} entry */
@@ -205,13 +205,8 @@ function show(entry) {
   list.refresh(entry);
   byId("undo").ariaDisabled = String(earlier.length === 0);
   if (isOther) pdfs.leave();
-  if (isOther && entry) {
-    for (const name of ["title", "minutes", "notes"])
-      bind(find(main, `[data-field=${name}]`), entry.fields, name);
-    byId("item-fields").replaceChildren(panelFor(entry));
-    byId("item").scrollTop = 0;
-  }
-  showSlide(isOther ? 0 : view.index);
+  if (isOther && entry) showFields(entry);
+  showSlide(isOther ? 0 : view.place);
   write();
 }
 
@@ -409,8 +404,8 @@ byId("move-up").onclick = () => moveChosen(-1);
 byId("move-down").onclick = () => moveChosen(1);
 byId("play").onclick = async () => {
   if (!chosen) return;
-  const [entry, index] = await rehearse(draft, chosen, view.index);
-  if (draft.entries.includes(entry)) (choose(entry), showSlide(index));
+  const [entry, place] = await rehearse(draft, chosen, view.place);
+  if (draft.entries.includes(entry)) (choose(entry), showSlide(place));
 };
 byId("slide").append(view.root);
 byId("play").after(view.pager);

@@ -5,7 +5,7 @@ import { prefetch } from "../wall/pictures/picture.js";
 import { SlideView } from "../wall/slide.js";
 import { minutesOf, nameOf, titleOf } from "./draft.js";
 import { beforeStart } from "./item-view.js";
-import { keyOf, previewAhead } from "./previews.js";
+import { keyOf, previewAhead, previewOf } from "./previews.js";
 
 /** @import { Draft, Entry } from "./draft.js" */
 /** @import { Preview } from "./previews.js" */
@@ -18,14 +18,19 @@ import { keyOf, previewAhead } from "./previews.js";
  * @property {() => void} onPreview called when an item's length has arrived
  */
 
+/** Let a press go first. */
+const nextTask = () => new Promise((resolve) => setTimeout(resolve));
+
 class Row {
   title = make("b.entry-title");
   facts = make("span.hint");
   frame = make("div", { inert: true });
   button = make("button.entry", { type: "button", "aria-describedby": "row-keys" });
   root = make("li", this.button);
-  /** Names the item's slides: as they should be, as they're known, and as they're drawn. */
-  keys = { wanted: "", known: "", drawn: "" };
+  /** Names the item's slides: as they should be, and as they're known. */
+  keys = { wanted: "", known: "" };
+  /** The slide in its thumbnail, as JSON. */
+  drawn = "";
   isInSight = false;
   /** @type {Preview | undefined} */
   preview;
@@ -47,11 +52,12 @@ export class EntryList {
   #editor;
   /** @type {Map<Entry, Row>} */
   #rows = new Map();
-  #isLoading = false;
+  #isFetching = false;
+  #isDrawing = false;
   #watcher = new IntersectionObserver((changes) => {
     for (const row of this.#rows.values())
       row.isInSight = changes.findLast(({ target }) => target === row.root)?.isIntersecting ?? row.isInSight;
-    void this.#load();
+    void this.#draw();
   });
 
   /** @param {ListEditor} editor */
@@ -119,14 +125,15 @@ export class EntryList {
     }
   }
 
-  /** Fetch the slides that have changed, and draw their thumbnails. @param {Entry} [again] one whose slides may have been unavailable */
-  refresh(again) {
-    for (const [entry, row] of this.#rows) {
-      const { fields } = entry;
-      row.keys.wanted = keyOf(fields) + (fields.show === "join" ? nameOf(this.#editor.draft()) : "");
-      if (entry === again && row.preview?.problem) row.keys.known = row.keys.drawn = "";
-    }
-    void this.#load();
+  /** Fetch the slides that have changed. Those of the chosen item don't wait for the others. @param {Entry} [chosen] */
+  refresh(chosen) {
+    for (const [{ fields }, { keys }] of this.#rows) keys.wanted = keyOf(fields);
+    const row = chosen && this.#rowOf(chosen);
+    if (row)
+      void this.#take(row, (key) =>
+        previewOf(key, () => key === row.keys.wanted && !!row.button.ariaCurrent),
+      );
+    void this.#fetch();
   }
 
   /** Return how long an item's runs, words and votes take, or null if that isn't known. @param {Entry} entry */
@@ -159,32 +166,52 @@ export class EntryList {
     else if (entries[to]) this.#editor.choose(entries[to]);
   }
 
-  /** Work through the rows one at a time, those in sight first. The others are only needed for their length. */
-  async #load() {
-    if (this.#isLoading) return;
-    this.#isLoading = true;
+  /** @param {Row} row @param {(key: string) => Promise<Preview | null>} ask */
+  async #take(row, ask) {
+    const key = row.keys.wanted;
+    const preview = await ask(key);
+    if (!preview || key !== row.keys.wanted) return;
+    [row.preview, row.keys.known] = [preview, key];
+    this.#editor.onPreview();
+    void this.#draw();
+  }
+
+  /** Fetch one item at a time, those in sight first. The others are only needed for their length. */
+  async #fetch() {
+    if (this.#isFetching) return;
+    this.#isFetching = true;
     for (;;) {
-      await new Promise((resolve) => setTimeout(resolve)); // A press goes first.
-      const rows = [...this.#rows];
-      const [entry, row] =
-        rows.find(([, { isInSight, keys }]) => isInSight && keys.drawn !== keys.wanted) ??
-        rows.find(([, { keys }]) => keys.known !== keys.wanted) ??
-        [];
-      if (!entry || !row) break;
-      const { keys, frame } = row;
-      const { wanted } = keys;
-      const { slides, cover } = (row.preview = await previewAhead(keyOf(entry.fields)));
-      keys.known = wanted;
-      this.#editor.onPreview();
-      if (!row.isInSight || !frame.isConnected) continue;
-      keys.drawn = wanted;
-      frame.hidden = slides.length === 0;
-      if (frame.hidden) continue;
-      row.view ??= new SlideView(frame);
-      const slide = slides.find(({ id }) => id === cover) ?? slides[0];
-      await row.view.show(beforeStart(slide, nameOf(this.#editor.draft())), { still: true });
-      if (slides[0].picture) await prefetch(slides[0].picture.recording); // Choosing the row shows this one.
+      await nextTask();
+      const missing = [...this.#rows.values()].filter(({ keys }) => keys.known !== keys.wanted);
+      if (missing.length === 0) break;
+      await this.#take(missing.find(({ isInSight }) => isInSight) ?? missing[0], previewAhead);
     }
-    this.#isLoading = false;
+    this.#isFetching = false;
+  }
+
+  /** @param {Row} row */
+  #coverOf({ preview }) {
+    const slide = preview?.slides.find(({ id }) => id === preview.cover) ?? preview?.slides[0];
+    return slide ? JSON.stringify(beforeStart(slide, nameOf(this.#editor.draft()))) : "";
+  }
+
+  /** Draw the thumbnails in sight, one at a time. */
+  async #draw() {
+    if (this.#isDrawing) return;
+    this.#isDrawing = true;
+    for (;;) {
+      await nextTask();
+      const row = [...this.#rows.values()].find(
+        (each) => each.isInSight && each.drawn !== this.#coverOf(each),
+      );
+      if (!row) break;
+      row.drawn = this.#coverOf(row);
+      row.frame.hidden = row.drawn === "";
+      if (row.drawn)
+        await (row.view ??= new SlideView(row.frame)).show(JSON.parse(row.drawn), { still: true });
+      const first = row.preview?.slides[0]?.picture;
+      if (first) await prefetch(first.recording); // Choosing the row shows this one.
+    }
+    this.#isDrawing = false;
   }
 }

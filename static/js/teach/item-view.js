@@ -32,14 +32,13 @@ export class ItemView {
   #options;
   root = make("div.item-view", this.#frame, this.#problem);
   pager = make("div.pager", this.#buttons[0], this.#count, this.#buttons[1]);
-  /** The slide that's shown or on its way, counted among those that rest. */
-  index = 0;
+  /** The slide that's shown or on its way: its index among those that rest, or its id. @type {number | string | undefined} */
+  place = 0;
 
   /**
    * @param {object} options
    * @param {() => string} options.lecture returns the lecture's title
    * @param {(by: number) => void} [options.onLeave] called beyond the first or last slide. With it, runs play.
-   * @param {(rest: Slide[]) => void} [options.onShow] gets the slide that's shown, and those after it
    */
   constructor(options) {
     this.#options = options;
@@ -47,12 +46,11 @@ export class ItemView {
 
   /**
    * Show an item, as its fields are now.
-   * @param {Fields} fields @param {number | string} [place] a slide's index or a step's id; without one, the item's cover
+   * @param {Fields} fields @param {number | string} [place] a slide's index or id, or a step's id; without one, the item's cover
    */
   async show(fields, place, isRetry = false) {
     const [call, key] = [++this.#calls, keyOf(fields)];
-    if (typeof place === "number") this.index = place;
-    this.#slides = [];
+    [this.place, this.#slides] = [place, []];
     this.root.ariaBusy = "true";
     const preview = await previewOf(key, () => call === this.#calls);
     if (!preview || call !== this.#calls) return;
@@ -61,12 +59,12 @@ export class ItemView {
     const wanted =
       typeof place === "number"
         ? resting[Math.min(place, resting.length - 1)]
-        : resting.find(({ id }) => (place ? id.startsWith(`${place}/`) : id === cover));
+        : resting.find(({ id }) => `${id}/`.startsWith(`${place ?? cover}/`));
     this.#slides = slides;
     setText(this.#problem, problem);
     if ((await this.#draw(wanted ? slides.indexOf(wanted) : 0)) || isRetry || call !== this.#calls) return;
     forget(key); // A server that has restarted no longer knows these recordings.
-    await this.show(fields, this.index, true);
+    await this.show(fields, this.place, true);
   }
 
   /** Go to the next slide, or with -1 to the one before. @param {number} by */
@@ -86,16 +84,15 @@ export class ItemView {
 
   /** Resolve to false if the picture couldn't be loaded. @param {number} at */
   async #draw(at) {
-    const [call, slides, { lecture, onLeave, onShow }] = [this.#calls, this.#slides, this.#options];
+    const [call, slides, { lecture, onLeave }] = [this.#calls, this.#slides, this.#options];
     const resting = (/** @type {number} */ end) =>
       slides.slice(0, end).filter(({ kind }) => kind !== "run").length;
     const [number, count] = [resting(at + 1), resting(Infinity)];
     this.#at = at;
-    if (count > 0) this.index = Math.max(0, number - 1);
-    setText(this.#count, count > 0 ? `Slide ${this.index + 1} of ${count}` : "");
+    if (count > 0) this.place = Math.max(0, number - 1);
+    setText(this.#count, count > 0 ? `Slide ${number || 1} of ${count}` : "");
     this.#buttons[0].ariaDisabled = String(!onLeave && number <= 1);
     this.#buttons[1].ariaDisabled = String(!onLeave && number === count);
-    onShow?.(slides.slice(at));
     const isDrawn = count === 0 || (await this.#view.show(beforeStart(slides[at], lecture())));
     if (call === this.#calls) this.root.ariaBusy = null;
     return isDrawn;

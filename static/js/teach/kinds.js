@@ -47,8 +47,9 @@ const offerOf = (fields) => OFFERED[kindOf(fields)]?.find(({ id }) => id === fie
 /**
  * Return the form fields that say what an item shows. They write to `fields`, and then call `changed`.
  * @param {Fields} fields @param {(step?: string) => void} changed it gets the step that has just been added
+ * @param {boolean} [isFixed] true to leave out the choice of another lesson or figure
  */
-export function pickerFor(fields, changed) {
+export function pickerFor(fields, changed, isFixed = false) {
   const kind = kindOf(fields);
   if (kind in FIRST) return ownPickerFor(kind, fields, changed);
   const host = make("div.picker");
@@ -69,7 +70,7 @@ export function pickerFor(fields, changed) {
       changed();
     });
     showSteps();
-    host.append(make("label.field", KINDS[kind][0], select), steps);
+    host.append(isFixed ? "" : make("label.field", KINDS[kind][0], select), steps);
   } else if (kind === "compare" && COMPARED.test(fields.compare ?? FIRST_COMPARED)) {
     host.append(...comparisonFor(fields, changed));
   } else if (label) {

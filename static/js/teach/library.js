@@ -73,15 +73,16 @@ export function offerLibrary(lecture, add) {
     list.children[at].scrollIntoView({ block: "nearest" });
     input.setAttribute("aria-activedescendant", list.children[at].id);
     fields = structuredClone(found[at].fields);
-    byId("library-fields").replaceChildren(pickerFor(fields, preview));
+    byId("library-fields").replaceChildren(make("h2", found[at].title), pickerFor(fields, preview, true));
     preview();
   };
   const search = () => {
     const asked = wordsOf(input.value);
+    const matches = (/** @type {string[]} */ words) =>
+      asked.every((part) => words.some((word) => word.startsWith(part)));
     // Without a word, the steps would bury their lessons.
-    found = RESULTS.filter(({ words, fields }) =>
-      asked.length > 0 ? asked.every((part) => words.some((word) => word.startsWith(part))) : !fields.steps,
-    );
+    found = RESULTS.filter(({ words, fields }) => (asked.length > 0 ? matches(words) : !fields.steps));
+    found.sort((a, b) => Number(matches(wordsOf(b.title))) - Number(matches(wordsOf(a.title))));
     const rows = found.map(({ title, facts }, place) => {
       const option = { id: `found-${place}`, role: "option", onclick: () => place === at || choose(place) };
       return make("li", option, make("b", title), " ", make("span.hint", facts));

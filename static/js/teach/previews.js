@@ -1,5 +1,5 @@
 /** Asks the server for an item's slides and length. It has to play the item's runs, so the answers are kept. */
-import { post, reasonOf, textOf } from "./draft.js";
+import { isRun, post, reasonOf, textOf } from "./draft.js";
 
 /** @import { Fields } from "./draft.js" */
 /** @typedef {Omit<PreviewedSlides, "ok"> & {problem?: string}} Preview */
@@ -13,11 +13,13 @@ const kept = new Map();
 let lastRequest = Promise.resolve(null);
 
 /** Return a text that changes whenever an item's slides do. @param {Fields} fields */
-export const keyOf = (fields) =>
-  textOf({
+export function keyOf(fields) {
+  const title = isRun(fields) ? fields.title : undefined; // No other item's slides show it.
+  return textOf({
     head: {},
-    entries: [{ fields: { ...fields, title: undefined, minutes: undefined, notes: undefined } }],
+    entries: [{ fields: { ...fields, title, minutes: undefined, notes: undefined } }],
   });
+}
 
 /** Make the next call ask again. @param {string} key */
 export const forget = (key) => kept.delete(key);

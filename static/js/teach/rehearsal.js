@@ -5,14 +5,15 @@ import { nameOf, titleOf } from "./draft.js";
 import { ItemView } from "./item-view.js";
 
 /** @import { Draft, Entry } from "./draft.js" */
+/** @typedef {ItemView["place"]} Place */
 
 /**
  * Play from a slide on, and resolve to the place where the lecturer stops.
- * @param {Draft} draft @param {Entry} entry @param {number} index @returns {Promise<[Entry, number]>}
+ * @param {Draft} draft @param {Entry} entry @param {Place} first @returns {Promise<[Entry, Place]>}
  */
-export function rehearse(draft, entry, index) {
+export function rehearse(draft, entry, first) {
   const [title, notes] = [make("b"), make("p.rehearsal-notes", { tabIndex: 0 })];
-  const show = (/** @type {number} */ place) => {
+  const show = (/** @type {Place} */ place) => {
     setText(title, titleOf(entry));
     setText(notes, entry.fields.notes ?? "");
     void view.show(entry.fields, place);
@@ -49,8 +50,8 @@ export function rehearse(draft, entry, index) {
   };
   showDialog(dialog);
   dialog.focus();
-  show(index);
+  show(first);
   return new Promise((resolve) =>
-    dialog.addEventListener("close", () => (view.close(), resolve([entry, view.index]))),
+    dialog.addEventListener("close", () => (view.close(), resolve([entry, view.place]))),
   );
 }

@@ -8,7 +8,7 @@ export const runItem = async (link) => ({ link });
 
 /**
  * Return the fields of a run. They write to `fields`, and then call `changed`.
- * @param {Fields} fields @param {{changed(): void, showSlide(index: number): void}} editor
+ * @param {Fields} fields @param {{changed(): void, showSlide(place: number | string): void}} editor
  * @returns {HTMLElement}
  */
 export function runPanel(fields, { changed }) {

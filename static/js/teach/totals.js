@@ -17,7 +17,7 @@ export function writeTotals(draft, chosen, lengthOf) {
   const planned = +draft.entries.reduce((sum, entry) => sum + minutesOf(entry), 0).toFixed(1);
   const room = draft.head.minutes ?? planned;
   write("planned", String(planned), planned > room);
-  write("over", planned > room ? `${+(planned - room).toFixed(1)} too many` : "", true);
+  write("over", planned > room ? `: ${+(planned - room).toFixed(1)} too many` : "", true);
   write("near-limit", warningFor(draft), true);
 
   const own = Math.round((chosen && lengthOf(chosen)) ?? 0);
