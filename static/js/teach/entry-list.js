@@ -25,7 +25,7 @@ class Row {
   title = make("b.entry-title");
   facts = make("span.hint");
   frame = make("div", { inert: true });
-  button = make("button.entry", { type: "button", "aria-describedby": "row-keys" });
+  button = make("button.order-row", { type: "button", "aria-describedby": "row-keys" });
   root = make("li", this.button);
   /** Names the item's slides: as they should be, and as they're known. */
   keys = { wanted: "", known: "" };
@@ -39,7 +39,7 @@ class Row {
 
   constructor() {
     const [grip, thumbnail] = [
-      make("span.grip"),
+      make("span.drag-handle"),
       make("div.entry-thumbnail", { "aria-hidden": true }, this.frame),
     ];
     this.button.append(grip, thumbnail, make("span", this.title, " ", this.facts));
@@ -65,11 +65,13 @@ export class EntryList {
     this.#editor = editor;
     void import(new URL("../../vendor/sortable.js", import.meta.url).href).then(({ Sortable }) =>
       Sortable.create(this.#list, {
-        handle: matchMedia("(pointer: coarse)").matches ? ".grip" : ".entry", // A finger scrolls with the rest.
+        handle: matchMedia("(pointer: coarse)").matches ? ".drag-handle" : ".order-row", // A finger scrolls with the rest.
         forceFallback: true, // Firefox's own dragging doesn't start on a button.
         fallbackTolerance: 5,
-        onEnd: (/** @type {{oldIndex: number, newIndex: number}} */ { oldIndex, newIndex }) =>
-          editor.move(oldIndex, newIndex),
+        onEnd: (/** @type {{oldIndex: number, newIndex: number}} */ { oldIndex, newIndex }) => {
+          editor.move(oldIndex, newIndex);
+          this.focus();
+        },
       }),
     );
   }
@@ -134,6 +136,7 @@ export class EntryList {
         previewOf(key, () => key === row.keys.wanted && !!row.button.ariaCurrent),
       );
     void this.#fetch();
+    void this.#draw();
   }
 
   /** Return how long an item's runs, words and votes take, or null if that isn't known. @param {Entry} entry */

@@ -70,7 +70,7 @@ export class ItemView {
   /** Go to the next slide, or with -1 to the one before. @param {number} by */
   turn(by) {
     const { onLeave } = this.#options;
-    if (this.root.ariaBusy && this.#slides.length === 0) return;
+    if (this.root.ariaBusy && this.#slides.length === 0) return; // Its slides haven't arrived.
     let at = this.#at + by;
     while (this.#slides[at]?.kind === "run" && (by < 0 || !onLeave)) at += by;
     if (this.#slides[at]) void this.#draw(at);

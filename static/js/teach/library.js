@@ -108,6 +108,11 @@ export function offerLibrary(lecture, add) {
   byId("library-add").onclick = () => {
     if (found.length === 0) return;
     dialog.close();
+    // The second half of a double click would land on Undo.
+    addEventListener("click", (event) => event.detail > 1 && event.stopPropagation(), {
+      capture: true,
+      once: true,
+    });
     add(structuredClone(fields));
   };
   byId("library-close").onclick = () => dialog.close();
@@ -115,6 +120,7 @@ export function offerLibrary(lecture, add) {
   return () => {
     dialog.showModal();
     input.select();
-    if (!list.hasChildNodes()) search();
+    if (list.hasChildNodes()) preview();
+    else search();
   };
 }
