@@ -36,6 +36,7 @@ aren't tests: a missed target shows up as ✗ in the table and in the exit statu
 - `lecture.py`: how fast a full hall votes and hears of a press, compared with `bare_hall.py`; its phones are
   in `websockets.py`.
 - `presenting.py`: how soon a standard figure is on the wall.
+- `editing.py`: how soon the lecture editor opens, and follows a click or a key.
 - `walkthrough.py`: how soon an interview answer's next sentence moves.
 - `premises.py`: how soon a lesson's step shows its resting picture.
 - `story.py`: how soon each step of *The whole pattern* opens.
@@ -63,6 +64,7 @@ from . import (
     dialling,
     downloading,
     dragging,
+    editing,
     engine,
     explaining,
     homework,
@@ -125,6 +127,7 @@ PARTS: dict[str, Callable[[], list[Row]]] = {
     "phone": slow_phone.phone,
     "lecture": lecture.lecture,
     "present": presenting.present,
+    "editor": editing.edit,
     "download": downloading.download,
     "walkthrough": walkthrough.walk_through,
     "premises": premises.open_steps,

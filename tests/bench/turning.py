@@ -102,9 +102,9 @@ def turn() -> list[Row]:
             with page.expect_file_chooser() as chooser:
                 page.get_by_role("button", name="Open a PDF").click()
             chooser.value.set_files(file)  # type: ignore[arg-type]
-            page.get_by_role("heading", name=f"slides.pdf, pages 1–{PAGES}").wait_for()
+            page.get_by_role("button", name=f"slides.pdf, pages 1–{PAGES}").wait_for()
             page.get_by_role("button", name="Start", exact=True).click()
-            page.locator(".wall canvas").wait_for()
+            page.locator("#wall canvas").wait_for()
             page.evaluate(ADD_INPUT)
             page.locator("#peer").set_input_files(file)  # type: ignore[arg-type]
             times = page.evaluate(TURN, PAGES)

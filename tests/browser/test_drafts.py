@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from server.teaching.lectures.order import parse_order
-from tests.support.browser.editor import add, open_file, press, titles
+from tests.support.browser.editor import add, open_file, press, press_in_file_menu, rows, titles
 from tests.support.browser.pdfs import LONG_MS, click_on, numbered, open_pdf
 from tests.support.browser.visitor import agree
 
@@ -22,6 +22,7 @@ def write(page: Page, title: str) -> None:
     page.goto("/teach/new#new")
     expect(titles(page)).to_have_count(0)
     add(page, "end")
+    expect(titles(page)).to_have_text(["The end"])
     title_of(page).fill(title)
 
 
@@ -51,6 +52,8 @@ def test_drafts_are_listed_copied_saved_and_deleted(page: Page) -> None:
         press_first(page, "Delete")
         page.get_by_role("dialog").get_by_role("button", name=answer).click()
         expect(names).to_have_count(left)
+    own, ours = (page.locator(each).bounding_box() for each in ("#drafts", "#our-lectures"))
+    assert own and ours and own["y"] < ours["y"]
     page.get_by_role("link", name="<b>One").click()
     expect(titles(page)).to_have_text(["The end"])
 
@@ -64,7 +67,7 @@ def test_a_lecture_that_an_earlier_release_replaced_outlasts_any_number_of_edits
     page.evaluate("(text) => (localStorage['lecture-drafts'] = text)", json.dumps(old))
     page.goto("/teach/new")
     for _ in range(15):
-        page.locator("[data-do=Remove]").first.click()
+        press(page, "Remove")
     page.set_viewport_size({"width": 390, "height": 800})
     expect(names := listed(page)).to_have_text(["Opener"])
     page.get_by_text("14 earlier versions").click()
@@ -105,7 +108,7 @@ def test_a_full_storage_says_so_and_loses_nothing(page: Page) -> None:
     page.evaluate(FILL)
     add(page, "join")
     expect(page.locator("#unsaved")).to_be_visible()
-    press(page, "New lecture")
+    press_in_file_menu(page, "New lecture")
     press(page, "Stay")
     expect(listed(other := page.context.new_page())).to_have_text(["One"])
     press_first(other, "Copy")
@@ -159,25 +162,11 @@ def test_start_asks_whether_to_resume(page: Page, start: str) -> None:
     )
 
 
-def test_choosing_a_step_shows_its_picture_and_its_vote(page: Page, axe: str) -> None:
-    page.goto("/teach/new")
-    page.get_by_label("Which one").select_option("sample")
-    preview, box = page.locator(".step-preview"), page.locator(".step-choice:has(.has-vote) [value=bet]")
-    box.uncheck()
-    box.check()
-    expect(preview).to_contain_text("The class votes:", timeout=LONG_MS)
-    expect(preview.locator(".node").first).to_be_visible()
-    page.locator(".step-choice:not(:has(.has-vote)) button:last-child").first.press("Enter")
-    expect(preview).to_contain_text("It has no vote.", timeout=LONG_MS)
-    page.evaluate(axe)
-    assert page.evaluate(VIOLATIONS) == []
-
-
 def test_a_new_draft_opens_at_the_top(page: Page) -> None:
     page.set_viewport_size({"width": 1366, "height": 585})
     page.goto("/teach")
     page.get_by_role("link", name="Make your own lecture").click()
-    expect(page.locator("#total")).to_contain_text("Nothing here yet")
+    expect(page.get_by_text("Nothing here yet")).to_be_visible()
     assert page.evaluate("[scrollY, document.querySelector(':target')]") == [0, None]
 
 
@@ -199,13 +188,14 @@ def test_a_large_draft_gets_a_warning_and_its_file_opens(
     open_file(page, json.dumps({"order": order}, separators=(",", ":"), ensure_ascii=False).encode())
     expect(page.locator("#near-limit")).to_have_text(re.compile(warning), timeout=LONG_MS)
     with page.expect_download() as download:
-        press(page, "Save a file")
+        press_in_file_menu(page, "Save a file")
     page.evaluate("localStorage.clear()")
-    press(page, "New lecture")
+    press_in_file_menu(page, "New lecture")
     expect(page.locator("#near-limit")).to_be_hidden()
     open_file(page, download.value.path().read_bytes())
     expect(titles(page)).to_have_count(count, timeout=LONG_MS)
-    assert page.locator("[data-field=notes]").last.input_value().strip() == notes.strip()
+    rows(page).last.click()
+    assert page.get_by_label("Your notes").input_value().strip() == notes.strip()
     press(page, "Start")
     if "start" in warning:
         expect(page.locator("#says")).to_contain_text("48 KiB")
@@ -219,7 +209,7 @@ def test_a_full_lecture_s_refusal_goes_with_it(page: Page) -> None:
     expect(page.locator("#says")).to_contain_text("1,000 items, and the limit is 100.")
     open_file(page, b"order:" + b"\n- show: join" * 100)
     expect(page.locator("#near-limit")).to_contain_text("100 items", timeout=LONG_MS)
-    press(page, "Add")
-    expect(page.locator("#add-says")).to_contain_text("at most 100 items")
-    press(page, "New lecture")
-    expect(page.locator("#add-says")).to_be_empty()
+    press(page, "Slide")
+    expect(page.locator("#says")).to_contain_text("at most 100 items")
+    press_in_file_menu(page, "New lecture")
+    expect(page.locator("#says")).to_be_empty()

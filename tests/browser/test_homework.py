@@ -235,7 +235,7 @@ def test_every_kind_of_item_reports_and_the_teacher_can_edit_and_remove(campus: 
 
     teacher.reload()
     press(teacher, "Edit that lecture first")
-    expect(teacher.locator("#entries h2")).to_have_text(["How to vote", "Find the cause"])
+    expect(teacher.locator("#entries .entry-title")).to_have_text(["How to vote", "Find the cause"])
     open_file(teacher, b"title: Week 2\norder: [slide: Mine, show: join]")
     expect(titles(teacher)).to_have_text(["Mine", "How to vote"])
     for _ in range(2):

@@ -5,6 +5,7 @@ from __future__ import annotations
 from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.conftest import MakeContext
+from tests.support.browser.editor import add, press, rows, search, titles
 from tests.support.browser.hall import PHONE, Phone
 from tests.support.browser.pacing import SEEN
 from tests.support.browser.pdfs import LONG_MS, click_on, open_pdf
@@ -32,42 +33,32 @@ def exported(page: Page) -> bytes:
     return page.pdf(prefer_css_page_size=True, print_background=True, tagged=True)
 
 
-def add(page: Page, kind: str | None = None) -> Locator:
-    """Add an item, and return the row that's open for writing, if any."""
-    if kind:
-        page.get_by_label("Kind").select_option(kind)
-    said = page.locator("#says").inner_text()
-    page.get_by_role("button", name="Add", exact=True).click()
-    expect(page.locator("#says")).not_to_have_text(said, timeout=LONG_MS)
-    return page.locator("#entries > li:focus-within")
-
-
 def make_lecture(page: Page, pdf: bytes) -> None:
     page.goto("/teach/new")
     page.locator("[name=title]").fill("Week 7")
     page.get_by_label("Minutes you have").fill("15")
     open_pdf(page, pdf, "week-7.pdf")
     page.get_by_role("radio", name="Page 3").check()
-    poll = add(page, "poll")
-    poll.get_by_label("The question").fill(POLL)
-    poll.get_by_label("The options").fill("Always\nIt depends\nNever")
-    poll.get_by_label("The right answer").select_option("It depends")
-    page.get_by_label("Kind").select_option("lesson")
-    page.locator("#add").get_by_label("Which one").select_option("lost-after-ok")
-    for box in page.locator("#add").get_by_role("checkbox").all():
+    add(page, "poll")
+    page.get_by_label("The question").fill(POLL)
+    page.get_by_label("The options").fill("Always\nIt depends\nNever")
+    page.get_by_label("The right answer").select_option("It depends")
+    search(page, "the OK that didn't last")
+    for box in page.get_by_role("dialog").get_by_role("checkbox").all():
         box.set_checked(box.get_attribute("value") in ("orders", "bet"))
-    add(page)
+    press(page, "Add to the lecture")
+    rows(page).last.click()
     page.get_by_role("radio", name="Page 4").check()
-    add(page, "slide").get_by_label("The slide, in Markdown").fill(
-        "# Pick one\n\n- `async` is fast\n- `quorum` is safe"
-    )
-    page.get_by_role("button", name="Put it at the end").click()
+    add(page, "slide")
+    page.get_by_label("The slide, in Markdown").fill("# Pick one\n\n- `async` is fast\n- `quorum` is safe")
+    rows(page).last.click()
     add(page, "end")
-    titles = page.locator("#entries h2")
-    expect(titles).to_contain_text(["pages 1–3", POLL, "", "page 4", "Pick one", "page 5", "The end"])
-    for row, minutes in zip(page.locator("[data-field=minutes]").all(), "3251211", strict=True):
-        row.fill(minutes)
-    expect(page.locator("#total")).to_have_text("15 of 15 minutes planned.")
+    wanted = ["pages 1–3", POLL, "", "page 4", "Pick one", "page 5", "The end"]
+    expect(titles(page)).to_contain_text(wanted, timeout=LONG_MS)
+    for row, minutes in zip(rows(page).all(), "3251211", strict=True):
+        row.click()
+        page.get_by_label("Minutes", exact=True).fill(minutes)
+    expect(page.locator("#planned")).to_have_text("15")
 
 
 def expect_heading(host: Locator, number: int) -> None:

@@ -12,7 +12,7 @@ from playwright.sync_api import Locator, Page, expect
 from server.hosts.web.site.command import site_files
 from tests.browser.conftest import MakeContext
 from tests.support import small_lesson
-from tests.support.browser.editor import add, open_file, press, titles
+from tests.support.browser.editor import add, drawn, open_file, press, start, titles
 from tests.support.browser.hall import PHONE, Phone
 from tests.support.browser.learner import LONG_MS
 from tests.support.browser.site import hosted
@@ -59,28 +59,28 @@ def expect_loaded(image: Locator) -> None:
 
 def write_lecture(page: Page) -> None:
     """Write a slide with a picture and a poll in the editor, and check their previews."""
-    page.get_by_label("Kind").select_option("slide")
-    press(page, "Add")
+    press(page, "Slide")
     expect(page.get_by_label("The slide, in Markdown")).to_be_focused(timeout=LONG_MS)
     page.keyboard.insert_text("# <i>Mine</i>\n\n![](pictures/gone.png)")
-    problem = page.locator("#entries .problem").first
-    expect(problem).to_contain_text("Couldn't find the picture pictures/gone.png")
+    problem = page.locator("#item-warnings")
+    expect(problem).to_contain_text("Couldn't find the picture pictures/gone.png", timeout=LONG_MS)
     page.get_by_label("The slide, in Markdown").fill("# <i>Mine</i>")
     page.get_by_label("A picture").select_option("pictures/a b.png")
     press(page, "Insert it")
     page.keyboard.insert_text("A box")
-    expect_loaded(page.locator(".preview img[alt='A box']"))
+    expect_loaded(page.locator("#slide img[alt='A box']"))
     expect(problem).to_be_empty()
-    page.get_by_label("Kind").select_option("poll")
-    press(page, "Add")
+    press(page, "Poll")
     expect(page.get_by_label("The question")).to_be_focused()
     page.keyboard.insert_text("How many?")
     page.get_by_label("The right answer").select_option("No")
     page.get_by_label("The options").fill("Yes\nTwo")
     page.get_by_label("Why it’s right").fill("Three are left.")
-    expect(page.locator(".preview [data-mark=right]")).to_contain_text("Two")
     page.reload()
-    expect(titles(page)).to_have_text(["<i>Mine</i>", "How many?"])
+    expect(titles(page)).to_have_text(["<i>Mine</i>", "How many?"], timeout=LONG_MS)
+    drawn(page)
+    press(page, "Next slide")
+    expect(page.locator("#slide [data-mark=right]")).to_contain_text("Two")
 
 
 def expect_no_script(page: Page, address: str) -> None:
@@ -92,7 +92,7 @@ def expect_no_script(page: Page, address: str) -> None:
 def test_a_slide_and_a_poll_go_from_the_editor_to_the_hall(page: Page, make_context: MakeContext) -> None:
     page.goto("/teach/new")
     write_lecture(page)
-    press(page, "Start")
+    start(page)
     expect(page.locator(".wall-title")).to_have_text("<i>Mine</i>")
     wall = Projector(page, page.url)
     expect_loaded(page.get_by_role("img", name="A box"))
@@ -111,7 +111,7 @@ def test_full_slides_fit_the_wall(page: Page) -> None:
     poll = {"poll": "Which one? " * 36, "options": [f"{each} " + "word " * 18 for each in range(6)]}
     open_file(page, json.dumps({"order": [*({"slide": each} for each in FULL), poll]}).encode())
     expect(titles(page)).to_have_count(len(FULL) + 1)
-    press(page, "Start")
+    start(page)
     expect(page.locator(".wall-title")).to_have_text("A title alone")
     wall, faults = Projector(page, page.url), []
     while wall.position != "ignored":
@@ -124,8 +124,8 @@ def test_the_next_picture_is_shown_without_the_server(page: Page) -> None:
     page.goto("/teach/new")
     open_file(page, json.dumps({"order": [{"slide": "# First"}, {"slide": TALL}]}).encode())
     expect(titles(page)).to_have_count(2)
-    with page.expect_request_finished(lambda request: request.url.endswith("tall.png")):
-        press(page, "Start")
+    start(page)
+    page.wait_for_function("() => performance.getEntries().some(({ name }) => name.endsWith('tall.png'))")
     page.route("**/images/**", lambda route: route.fulfill(body="Not an image"))
     page.keyboard.press("PageDown")
     expect(page.get_by_role("img", name="A tall box")).to_have_js_property("naturalHeight", 90)
@@ -149,7 +149,7 @@ def test_the_open_editor_is_accessible_on_a_phone(page: Page, axe: str) -> None:
     page.goto("/teach/new")
     for kind in ("slide", "poll"):
         add(page, kind)
-    expect(page.locator(".preview .wall-title")).to_have_text(["A new slide", "What do you think?"])
+    expect(page.locator("#slide .wall-title")).to_have_text("What do you think?")
     assert page.evaluate("document.documentElement.scrollWidth") <= 390
     page.evaluate(axe)
     assert page.evaluate("axe.run().then((found) => found.violations.map((each) => each.id))") == []
@@ -171,7 +171,7 @@ def test_plain_files_have_them_too(page: Page, folder: Path, tmp_path: Path) -> 
         press(page, "Handout")
         expect_loaded(page.locator(".handout img"))
         page.goto("teach/new.html")
-        press(page, "Start")
+        start(page)
         expect_loaded(page.locator(".projector img[alt='A box']"))
         page.keyboard.press("PageDown")
         expect(page.locator(".wall-foot")).to_contain_text("Hold up one or two fingers.")

@@ -14,6 +14,7 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import MakeContext
 from tests.support.browser import sight
+from tests.support.browser.editor import add, press, rows, start
 from tests.support.browser.pdfs import (
     LOCK,
     LONG_MS,
@@ -42,10 +43,6 @@ DARK_SHARE = """(picture) => {
 }"""
 
 
-def press(page: Page, name: str) -> None:
-    page.get_by_role("button", name=name, exact=True).click()
-
-
 def open_order(page: Page) -> None:
     """Open a running order from another computer, without its PDF."""
     text = json.dumps({"order": [{"pdf": "talk.pdf", "digest": DIGEST, "pages": "3-4"}]}).encode()
@@ -64,8 +61,8 @@ def test_teach_makes_a_lecture_of_a_pdf_and_a_figure_goes_between_its_pages(page
     page.locator("#standard-fencing summary").click()
     page.locator("#standard-fencing").get_by_role("link", name="Add to my lecture").click()
     page.get_by_role("radio", name="Page 1 Slide 1").check()
-    press(page, "Add")
-    expect(page.locator("#entries h2")).to_contain_text(["talk", "Fencing", "talk"])
+    press(page, "Add the figure here")
+    expect(page.locator("#entries .entry-title")).to_contain_text(["talk", "Fencing", "talk"])
 
 
 def test_an_item_goes_between_two_pages_and_the_file_is_never_sent(page: Page) -> None:
@@ -75,11 +72,10 @@ def test_an_item_goes_between_two_pages_and_the_file_is_never_sent(page: Page) -
     assert page.evaluate("performance.getEntries().filter(({ name }) => name.includes('vendor/pdf'))") == []
     open_pdf(page, TALK)
     page.get_by_role("radio", name="Page 1 Slide 1").check()
-    page.get_by_label("Kind").select_option("end")
-    press(page, "Add")
+    add(page, "end")
     titles = ["talk.pdf, page 1", "The end", "talk.pdf, pages 2–4"]
-    expect(page.locator("#entries h2")).to_have_text(titles)
-    press(page, "Start")
+    expect(page.locator("#entries .entry-title")).to_have_text(titles)
+    start(page)
     expect_page(page.locator("#wall"), 1)
     expect(page.locator("#spoken")).to_have_text("Page 1 Slide 1")
     expect(page.locator("#spoken")).to_have_attribute("lang", "en-GB")
@@ -114,14 +110,14 @@ def test_a_bad_file_gets_a_sentence_and_loses_nothing(page: Page, tmp_path: Path
     chooser.value.set_files(huge.name)
     expect(page.locator("#says")).to_contain_text("huge.pdf is larger than 200 MiB.")
     page.reload()
-    expect(page.locator("#entries h2")).to_have_text(["talk.pdf, pages 1–4"])
+    expect(page.locator("#entries .entry-title")).to_have_text(["talk.pdf, pages 1–4"])
     expect(page.locator("#stored-pdfs li")).to_have_count(1)
-    expect(page.get_by_role("img", name="Slide 4")).to_be_visible()
+    expect(page.get_by_role("img", name="Slide 2")).to_be_visible()
 
 
 def test_another_browser_asks_for_the_file_and_notices_a_different_one(page: Page, axe: str) -> None:
     open_order(page)
-    press(page, "Start")
+    start(page)
     wall = page.locator("#wall")
     expect(wall.locator(".wall-pdf")).to_have_text("This browser doesn’t have talk.pdf.")
     page.evaluate(axe)
@@ -143,7 +139,7 @@ def test_another_browser_asks_for_the_file_and_notices_a_different_one(page: Pag
     expect(console.locator("#spoken")).to_contain_text("Slide 4")
     editor = page.context.new_page()
     editor.goto("/teach/new")
-    editor.locator("[data-do=Remove]").click()
+    press(editor, "Remove")
     press(editor, "Remove renamed.pdf from this browser")
     agree(editor)
     choose(page, "Choose the file", numbered(3, "Draft"), "draft.pdf")
@@ -160,23 +156,23 @@ def test_a_corrected_file_replaces_the_old_one_on_a_phone(page: Page, axe: str) 
     choose(page, "Choose the file", TALK)
     page.get_by_role("radio", name="Page 3").focus()
     page.keyboard.press("ArrowRight")
-    page.keyboard.press("Tab")
-    page.keyboard.press("Enter")
-    expect(page.get_by_label("Kind")).to_be_focused()
-    expect(page.locator("#add-place")).to_contain_text("It goes after page 4 of talk.pdf.")
-    page.locator("#entries summary").click()
+    expect(page.locator("#add-place")).to_have_text("Add after page 4:")
+    expect_page(page.locator("#slide"), 4)
     expect(page.get_by_role("button", name="Choose the file")).to_have_count(0)  # The stored file is read.
     page.evaluate(axe)
     assert page.evaluate(VIOLATIONS) == sight.lost_in_forced_colors(page) == []
     assert page.evaluate("document.documentElement.scrollWidth") <= 390
     page.get_by_label("From page").fill("2")
     page.keyboard.press("Tab")
-    expect(page.locator("#entries h2")).to_have_text(["talk.pdf, pages 2–4"])
+    expect(page.locator("#entries .entry-title")).to_have_text(["talk.pdf, pages 2–4"])
     choose(page, "Replace the file", numbered(5, "Final"), "final.pdf")
-    expect(page.locator("#entries h2")).to_have_text(["final.pdf, pages 2–5"])
+    expect(page.locator("#entries .entry-title")).to_have_text(["final.pdf, pages 2–5"])
     press(page, "Undo")
     page.get_by_role("radio").first.focus()
     expect(page.get_by_role("img", name="Slide 2")).to_be_visible()
+    page.get_by_role("radio", name="Page 2").check()
+    press(page, "Split after this page")
+    expect(rows(page)).to_contain_text(["talk.pdf, page 2", "talk.pdf, pages 3–4"])
 
 
 def test_a_handout_has_the_pages_or_asks_for_them(page: Page) -> None:
@@ -210,7 +206,7 @@ def test_without_storage_each_page_asks_for_the_file(page: Page) -> None:
     page.goto("/teach/new")
     open_pdf(page, TALK)
     expect(page.locator("#says")).to_contain_text("This browser can’t store it")
-    press(page, "Start")
+    start(page)
     page.wait_for_url("**/hall/*")
     choose(page, "Choose the file", TALK)
     expect_page(page.locator("#wall"), 1)
@@ -245,7 +241,7 @@ def test_missing_fonts_and_rare_pictures_are_drawn(
     """The watcher fails it if the policy blocks anything, or a file is missing."""
     page.goto("/teach/new")
     open_pdf(page, content)
-    press(page, "Start")
+    start(page)
     expect(page.locator(".wall-pdf p")).to_have_text(words, timeout=LONG_MS)
     assert dark_share_min <= page.locator(".wall canvas").evaluate(DARK_SHARE) < 0.55
 
@@ -256,7 +252,7 @@ def test_rare_pictures_need_no_download_once_the_reader_is_there(page: Page, mod
     open_pdf(page, numbered(1))
     page.context.route("**/decoders/*", lambda route: route.fulfill(content_type="text/javascript"))
     open_pdf(page, scanned(mode), "scan.pdf")
-    picture = page.locator("#entries > li").last.locator("img")
+    picture = page.locator(".pdf-thumbnail img")
     expect(picture).to_have_attribute("src", re.compile("^data:"), timeout=LONG_MS)
     picture.evaluate("(image) => image.decode()")
     assert 0.45 < picture.evaluate(DARK_SHARE) < 0.55
@@ -266,7 +262,7 @@ def test_a_page_is_drawn_again_when_its_missing_encoding_arrives(page: Page) -> 
     page.context.route("**/cmaps/*", lambda route: route.fulfill(body="Blocked", content_type="text/html"))
     page.goto("/teach/new")
     open_pdf(page, one_line("<93FA967B>", JAPANESE))
-    press(page, "Start")
+    start(page)
     expect(page.locator(".wall-pdf p")).to_have_text("This page has no text.", timeout=LONG_MS)
     page.context.unroute("**/cmaps/*")
     expect(page.locator(".wall-pdf p")).to_have_text("日本", timeout=LONG_MS)
@@ -276,7 +272,7 @@ def test_a_zoomed_window_has_room_for_the_bar_and_the_pages(page: Page) -> None:
     page.set_viewport_size({"width": 320, "height": 256})
     open_order(page)
     assert sight.cramped(page) == sight.covered_stops(page) == []
-    press(page, "Start")
+    start(page)
     expect(page.locator(".wall-pdf")).to_be_visible()
     page.goto(f"{page.url}/console")
     expect(page.get_by_role("region", name="Missing PDF")).to_be_visible()

@@ -16,7 +16,7 @@ from playwright.sync_api import BrowserContext, Page, expect
 from server.hosts.web.site.command import site_files
 from server.hosts.web.site.folder import Files
 from tests.browser.conftest import MakeContext
-from tests.support.browser import dragging, journeys, practice
+from tests.support.browser import dragging, editor, journeys, practice
 from tests.support.browser.exercise import solve_figure_7
 from tests.support.browser.learner import CURRENT, LESSONS, LONG_MS, Learner
 from tests.support.browser.sharing import downloaded
@@ -558,8 +558,10 @@ def test_a_lecture_has_a_wall_and_a_console_but_no_phones(page: Page) -> None:
 
 def test_a_lecture_from_the_editor_starts(page: Page) -> None:
     page.goto("/teach/new")
-    page.get_by_role("button", name="Add", exact=True).click()
-    page.get_by_role("button", name="Start", exact=True).click()
+    editor.add(page, "figure")
+    expect(page.locator("#entries .node").first).to_be_visible(timeout=LONG_MS)
+    expect(editor.drawn(page).locator(".node").first).to_be_visible()
+    editor.start(page)
     expect(page.locator(".wall")).to_have_attribute("data-slide", re.compile("."), timeout=LONG_MS)
 
 

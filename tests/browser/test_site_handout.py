@@ -10,6 +10,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from server.hosts.web.site.command import site_files
+from tests.support.browser.editor import search
 from tests.support.browser.learner import LONG_MS
 from tests.support.browser.pdfs import click_on, expect_page, numbered, open_pdf
 from tests.support.browser.site import FileHost, hosted
@@ -99,9 +100,8 @@ def test_a_pdf_is_printed_and_presented(page: Page) -> None:
     expect(page.get_by_role("dialog")).to_contain_text("at page 3 of talk.pdf", timeout=LONG_MS)
     page.keyboard.press("Escape")
     page.get_by_role("link", name="Make your own lecture").click()
-    page.get_by_label("Which one").select_option("sample")
-    page.locator(".step-choice:has([value=bet])").get_by_role("button", name="Show").click()
-    expect(page.locator(".step-preview .node").first).to_be_visible(timeout=LONG_MS)
+    search(page, "a sample lesson")
+    expect(page.locator("#library .node").first).to_be_visible(timeout=LONG_MS)
     expect(page.locator("#entries > li")).to_have_count(0)
 
 

@@ -6,7 +6,17 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from server.teaching.lectures.order import parse_order
-from tests.support.browser.editor import add, open_file, press, titles
+from tests.support.browser.editor import (
+    add,
+    drawn,
+    open_file,
+    press,
+    press_in_file_menu,
+    rows,
+    search,
+    start,
+    titles,
+)
 
 FILE = b"title: Mine\nminutes: 10\norder:\n- show: join\n- {lesson: gone, minutes: 3, notes: Keep me.}\n- end: Bye\n"
 PASTED = '“a” "b" \\ #c: \x85\u2028\xa0😀\n\nd'
@@ -15,23 +25,22 @@ PASTED = '“a” "b" \\ #c: \x85\u2028\xa0😀\n\nd'
 @pytest.mark.smoke
 def test_a_lecture_is_put_together_saved_and_opened_again(page: Page) -> None:
     page.goto("/teach/new")
-    page.locator("#add").get_by_label("Which one").select_option("sample")
-    page.locator("#add").get_by_role("checkbox").first.uncheck()
-    press(page, "Add")
+    search(page, "a sample lesson")
+    page.get_by_role("dialog").get_by_role("checkbox").first.uncheck()
+    press(page, "Add to the lecture")
     expect(titles(page)).to_have_text(["A sample lesson"])
+    page.get_by_label("Minutes", exact=True).fill("50")
     add(page, "join")
-    page.get_by_role("button", name="Move up: How to vote").focus()
-    page.keyboard.press("Enter")
-    expect(page.get_by_role("button", name="Move up: How to vote")).to_be_focused()
-    page.get_by_label("Minutes: A sample lesson").fill("50")
-    expect(page.locator("#total")).to_have_text("52 of 50 minutes planned: 2 too many.")
+    press(page, "Move up")
+    expect(page.locator("#total")).to_have_text("52 of minutes: 2 too many")
     expect(page.locator("#length")).to_contain_text("before any discussion", timeout=30_000)
     page.get_by_label("Minutes you have").fill("2")
     expect(page.locator("#length.problem")).to_contain_text("too many. Leave something out.")
+    press(page, "Details")
     page.get_by_label("What it’s about").fill(PASTED)
     page.reload()
     with page.expect_download() as download:
-        press(page, "Save a file")
+        press_in_file_menu(page, "Save a file")
     saved = download.value.path().read_bytes()
     assert parse_order(saved.decode()).about == PASTED
     join, lesson = parse_order(saved.decode()).entries
@@ -41,7 +50,7 @@ def test_a_lecture_is_put_together_saved_and_opened_again(page: Page) -> None:
         4,
         50,
     )
-    press(page, "New lecture")
+    press_in_file_menu(page, "New lecture")
     expect(titles(page)).to_have_count(0)
     open_file(page, saved)
     expect(titles(page)).to_have_text(["How to vote", "A sample lesson"])
@@ -49,68 +58,69 @@ def test_a_lecture_is_put_together_saved_and_opened_again(page: Page) -> None:
 
 def test_an_item_of_try_this_is_added_in_the_system_that_its_picker_shows(page: Page) -> None:
     page.goto("/teach/new")
-    page.locator("#add [name=kind]").select_option("try")
-    system = page.locator("#add-fields").get_by_label("System")
+    search(page, "try this lose a write")
+    system = page.get_by_role("dialog").get_by_label("System")
     expect(system).to_have_value("textbook")
     system.select_option("kafka")
-    press(page, "Add")
+    press(page, "Add to the lecture")
     expect(titles(page)).to_have_text(["Lose a write"])
-    press(page, "Start")
+    start(page)
     expect(page.locator(".wall-text")).to_contain_text("acks=1", timeout=30_000)
 
 
 def test_bad_input_gets_a_sentence_and_loses_nothing(page: Page) -> None:
     page.goto("/teach/new")
     open_file(page, FILE)
-    expect(page.locator("#entries .problem").nth(1)).to_contain_text("There's no lesson called gone.")
+    expect(rows(page).nth(1)).to_contain_text("needs fixing")
     press(page, "Start")
     expect(page.locator("#says")).to_contain_text("Fix or remove item 2 first.")
+    expect(page.locator("#slide")).to_contain_text("There's no lesson called gone.")
     open_file(page, b"order:\n- lesson: lag\n  minutes: soon\n")
     expect(page.locator("#says")).to_contain_text("line 3, minutes: this must be a number")
     page.goto("/teach/new#order=eJyrVkrOz0lVsg")
     expect(page.locator("#says")).to_contain_text("This link is damaged")
-    page.get_by_label("Kind").select_option("link")
-    page.locator("#add-fields input").fill("/play?seed=x")
+    press(page, "Run")
+    link = page.get_by_label("Or paste a run’s link")
+    link.fill("/play?seed=x")
     press(page, "Add")
-    expect(page.locator("#add-says")).to_contain_text("Can't open this link")
-    expect(page.locator("#add-fields input")).to_have_value("/play?seed=x")
-    press(page, "Remove: gone")
+    expect(page.locator("#run-says")).to_contain_text("Can't open this link")
+    expect(link).to_have_value("/play?seed=x")
+    press(page, "Cancel")
+    press(page, "Remove")
     press(page, "Undo")
-    expect(page.locator("[data-field=notes]").nth(1)).to_have_value("Keep me.")
-
-
-def test_the_keyboard_can_undo_and_never_loses_the_focus(page: Page) -> None:
-    page.goto("/teach/new")
-    rows = page.locator("#entries > li")
-    for count in (1, 2):
-        page.get_by_role("button", name="Add", exact=True).press("Enter")
-        expect(rows).to_have_count(count)
-    rows.first.locator("[data-do=Remove]").press("Enter")
-    expect(rows).to_have_count(1)
-    page.keyboard.press("Control+z")
-    expect(rows).to_have_count(2)
-    expect(page.locator("main :focus")).to_be_visible()
-    page.get_by_role("button", name="Dismiss").press("Enter")
-    expect(page.locator("main :focus")).to_be_visible()
+    expect(page.get_by_label("Your notes")).to_have_value("Keep me.")
+    page.locator("#item select").select_option("sample")
+    expect(titles(page)).to_have_text(["How to vote", "A sample lesson", "The end"])
+    drawn(page)
+    expect(page.locator("main .problem:visible")).not_to_contain_text(["gone"])
 
 
 def test_a_link_carries_every_kind_to_another_browser_and_to_the_wall(page: Page, axe: str) -> None:
     page.set_viewport_size({"width": 390, "height": 800})
     page.context.grant_permissions(["clipboard-read", "clipboard-write"])
     page.goto("/teach/new")
-    for kind in ("end", "question", "scenario", "compare", "story", "playground"):
+    for kind in (
+        "end",
+        "interview question",
+        "figure",
+        "comparison",
+        "real systems side by side",
+        "playground",
+    ):
         add(page, kind)
+    expect(titles(page).last).to_have_text("Playground")
     made = titles(page).all_inner_texts()
-    page.locator("summary").nth(3).click()
+    rows(page).nth(3).click()
+    drawn(page)
     assert page.evaluate("document.documentElement.scrollWidth") <= 390
     page.evaluate(axe)
     assert page.evaluate("axe.run().then((found) => found.violations.map((each) => each.id))") == []
-    press(page, "Copy a link")
+    press_in_file_menu(page, "Copy a link")
     expect(page.get_by_role("button", name="Copied")).to_be_visible()
     link = page.evaluate("navigator.clipboard.readText()")
     page.evaluate("localStorage.clear()")
     page.goto("/teach")
     page.goto(link)
     expect(titles(page)).to_have_text(made)
-    press(page, "Start")
+    start(page)
     expect(page.locator("body[data-hall]")).to_contain_text("Thank you.")

@@ -7,7 +7,7 @@ import re
 import pytest
 from playwright.sync_api import Page, WebSocketRoute, expect
 
-from tests.support.browser.editor import add, press
+from tests.support.browser.editor import add, press, rows
 from tests.support.browser.pdfs import LONG_MS, click_on, expect_page, numbered, open_pdf
 
 
@@ -35,10 +35,9 @@ def start(page: Page, between: str) -> Page:
     page.goto("/teach/new")
     open_pdf(page, numbered(30))
     page.get_by_role("radio", name="Page 20").check()
-    page.get_by_label("Kind").select_option(between)
-    press(page, "Add")
-    expect(page.locator("#entries > li")).to_have_count(3)
-    press(page, "Put it at the end")
+    add(page, between)
+    expect(rows(page)).to_have_count(3)
+    rows(page).last.click()
     add(page, "slide")
     with page.expect_request_finished(lambda request: "outline.json" in request.url):
         press(page, "Start")

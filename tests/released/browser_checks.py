@@ -15,6 +15,7 @@ from tests.released.comparing import at_least
 from tests.released.corpus import read_json
 from tests.released.program import Program
 from tests.released.rooms import take_step
+from tests.support.browser.editor import rows
 from tests.support.browser.hosting import other_site
 from tests.support.browser.pacing import new_context
 from tests.support.browser.visitor import PATIENCE_MS, until
@@ -188,9 +189,12 @@ def see_drafts(program: Program, browser: Browser) -> dict[str, Any]:
 
     def shown(page: Page, address: str) -> dict[str, Any]:
         page.goto(address)
-        expect(page.locator("#entries h2").first).to_be_visible()
-        notes = page.locator("[data-field=notes]").evaluate_all("(all) => all.map((each) => each.value)")
-        return {"items": page.locator("#entries h2").count(), "notes": list(filter(None, notes))}
+        expect(page.locator("#entries .entry-title").first).to_be_visible()
+        notes = []
+        for row in rows(page).all():
+            row.click()
+            notes.append(page.get_by_label("Your notes").input_value())
+        return {"items": page.locator("#entries .entry-title").count(), "notes": list(filter(None, notes))}
 
     link = read_json(program.corpus.folder / STORAGE_FILE)["link to a draft"]
     with returning_learner(program, browser) as own, new_page(browser, program.url) as other:

@@ -15,6 +15,7 @@ from tests.released.library import Documents
 from tests.released.own_work import work
 from tests.released.recipe import OWN_ORDER
 from tests.released.rooms import play, take_step
+from tests.support.browser.editor import press_in_file_menu
 from tests.support.browser.learner import explain, slide_to_answer
 from tests.support.browser.visitor import until
 
@@ -145,8 +146,8 @@ def draft_lecture(page: Page) -> str:
     page.get_by_placeholder("Untitled lecture").fill("Only a <title>")
     file: FilePayload = {"name": "mine.yaml", "mimeType": "text/plain", "buffer": OWN_ORDER.encode()}
     page.locator("#open").set_input_files(file)
-    expect(page.locator("#entries h2").first).to_be_visible()
-    page.get_by_role("button", name="Copy a link").click()
+    expect(page.locator("#entries .entry-title").first).to_be_visible()
+    press_in_file_menu(page, "Copy a link")
     until(page, lambda: page.evaluate("navigator.clipboard.readText()"))
     return "/teach/" + page.evaluate("navigator.clipboard.readText()").partition("/teach/")[2]
 

@@ -14,6 +14,7 @@ from tests.released.corpus import read_json
 from tests.released.program import Program
 from tests.released.recipe import OWN_PDF, OWN_REPLICA, TYPED_LOGS
 from tests.support.browser import practice
+from tests.support.browser.editor import rows
 from tests.support.browser.lab import LabPage
 from tests.support.browser.learner import LONG_MS, Learner, explain
 from tests.support.browser.pdfs import choose
@@ -130,6 +131,7 @@ def see_pdf(program: Program, browser: Browser) -> dict[str, Any]:
         for database in stored(program, "databases"):
             page.evaluate(WRITE_DATABASE, database)
         page.goto("/teach/new")
+        rows(page).filter(has_text=".pdf").first.click()
         page.get_by_role("radio", name="Page 2").scroll_into_view_if_needed()
         expect(page.get_by_role("img", name="Slide 2")).to_be_visible(timeout=LONG_MS)
         return {"files": page.locator("#stored-pdfs li").count()}

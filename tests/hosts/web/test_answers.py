@@ -60,7 +60,6 @@ def test_every_answer_has_its_declared_type():
     ask("logs/read.json", '["Logs:\\nS1: 1 2\\nS2: 1\\nS3: 1", "", {}]')
     ask("teach/order.json", ORDER)
     ask("teach/preview.json", ORDER)
-    ask("teach/length.json", ORDER)
     ask("teach/slides.json", json.dumps({"order": ORDER}))
     code = ask("halls", json.dumps({"order": ORDER}))["code"]
     ask(f"hall/{code}/outline.json")

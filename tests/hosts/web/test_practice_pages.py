@@ -77,6 +77,8 @@ def test_a_homework_counts_first_answers(client: FlaskClient) -> None:
 @pytest.mark.parametrize("kind", PRACTICE_KINDS)
 def test_the_editors_preview_has_the_question_and_its_answer(client: FlaskClient, kind: str) -> None:
     order = {"order": [{"lesson": f"{kind}-101-102", "steps": ["q101"]}]}
-    asked, answered = client.post("/teach/preview.json", json=order).get_json()["slides"]
+    slides = client.post("/teach/preview.json", json=order).get_json()["slides"]
+    asked = next(each for each in slides if each["kind"] == "ask")
+    answered = next(each for each in slides if each["answer"])
     assert (asked["question"]["id"], asked["answer"]) == ("q101", None)
     assert answered["answer"]["right"] == [situation_of(PRACTICE_KINDS[kind], 101).expected + 1]

@@ -52,7 +52,9 @@ def choose(page: Page, button: str, content: bytes, name: str = "talk.pdf") -> N
 def open_pdf(page: Page, content: bytes, name: str = "talk.pdf") -> None:
     """Open a PDF in the editor, and wait for its item."""
     choose(page, "Open a PDF", content, name)
-    expect(page.locator("#entries h2").last).to_contain_text(f"{name}, page", timeout=LONG_MS)
+    expect(page.locator("#entries [aria-current] .entry-title")).to_contain_text(
+        f"{name}, page", timeout=LONG_MS
+    )
 
 
 def expect_page(host: Locator, number: int, word: str = "Slide") -> None:

@@ -208,7 +208,7 @@ def test_a_length_counts_screens_new_words_runs_and_votes(tmp_path: Path) -> Non
     browser = browser_of(library(tmp_path))
 
     def seconds(item: str) -> float:
-        return 60 * browser.post("/teach/length.json", data=f"order: [{item}]").get_json()["minutes"]
+        return 60 * browser.post("/teach/preview.json", data=f"order: [{item}]").get_json()["minutes"]
 
     assert seconds("slide: Three short words") == pytest.approx(15 + 3 * 0.4)
     assert seconds("{poll: Which one, options: [a, b], answer: a}") == pytest.approx(2 * 15 + 90 + 4 * 0.4)
@@ -217,7 +217,7 @@ def test_a_length_counts_screens_new_words_runs_and_votes(tmp_path: Path) -> Non
         for line in ("wait 5s", "wait 20s")
     )
     assert long > short + 1
-    assert not browser.post("/teach/length.json", data="order: [lesson: gone]").get_json()["ok"]
+    assert not browser.post("/teach/preview.json", data="order: [lesson: gone]").get_json()["ok"]
 
 
 @pytest.mark.slow

@@ -194,13 +194,15 @@ def test_what_cannot_be_shown_fails_the_check_but_can_be_presented(
     assert f'{missing} It shows: A "black" box' in words(browser.get("/teach/mine/print").text)
 
 
-def test_only_a_slide_or_a_poll_has_a_preview(tmp_path: Path) -> None:
+def test_any_single_item_has_a_preview(tmp_path: Path) -> None:
     browser = browser_of(with_lecture(tmp_path))
     found = browser.post(
         "/teach/preview.json", data="order: [{poll: Q, options: [a, b], answer: a}]"
     ).get_json()
     assert [each["kind"] for each in found["slides"]] == ["ask", "result"]
-    assert not browser.post("/teach/preview.json", data="order: [lesson: small]").get_json()["ok"]
+    lesson = browser.post("/teach/preview.json?ahead", data="order: [lesson: small]").get_json()
+    assert lesson["cover"] in [each["id"] for each in lesson["slides"] if each["kind"] == "ask"]
+    assert not browser.post("/teach/preview.json", data="order: [show: join, show: end]").get_json()["ok"]
 
 
 def test_a_lesson_gets_about_the_minutes_that_our_lectures_give_it() -> None:
