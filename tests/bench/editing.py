@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from .browser import SERVE, in_chromium, served
 from .measure import percentile
-from .report import Row
+from .report import NOTHING, Row
 
 if TYPE_CHECKING:
     from playwright.sync_api import Browser, Page
@@ -18,10 +18,12 @@ WAIT_MS = 300_000
 OPEN_MS_MAX = 1_500
 PAINT_MS_MAX = 100
 ITEMS = 100
-OPENED = """() => document.querySelector("#slide .item-view:not([aria-busy]) .wall[data-slide]") && performance.now()"""
+OPENED = """() => document.querySelector("#slide .item-view:not([aria-busy]) [data-slide]")
+  && performance.now()"""
 TIME = """async (isTyping) => {
   const painted = () => new Promise((go) => requestAnimationFrame(() => setTimeout(go)));
-  const [view, notes] = ["#slide .item-view", "[data-field=notes]"].map((each) => document.querySelector(each));
+  const view = document.querySelector("#slide .item-view");
+  const notes = document.querySelector("[data-field=notes]");
   const times = [];
   for (const row of [...document.querySelectorAll(".order-row")].slice(-30).reverse()) {
     row.scrollIntoView({ block: "center" });
@@ -36,7 +38,7 @@ TIME = """async (isTyping) => {
   }
   return times;
 }"""
-"""Chooses up to 30 rows, or types as many letters. Times each until its first paint, and until its slide's."""
+"""Chooses up to 30 rows, or types as many letters. Times each until the first paint, and the slide's."""
 
 
 def edit() -> list[Row]:
@@ -48,7 +50,7 @@ def edit() -> list[Row]:
             for _ in range(5):
                 with closing(browser.new_context()) as context:
                     opened_ms.append(_open(context.new_page(), server))
-            cells = f"{median(opened_ms):.0f} ms", "–", None, f"≤ {OPEN_MS_MAX} ms"
+            cells = f"{median(opened_ms):.0f} ms", NOTHING, None, f"≤ {OPEN_MS_MAX} ms"
             rows = [Row("editor: the main lecture opens", *cells, median(opened_ms) <= OPEN_MS_MAX)]
             with closing(browser.new_context(viewport={"width": 1366, "height": 657})) as context:
                 _open(page := context.new_page(), server)
@@ -84,6 +86,6 @@ def _use(page: Page, draft: str) -> list[Row]:
     rows = []
     for what, all_ms in times.items():
         ms, has_target = percentile(all_ms, 95), "slide" not in what
-        target = (f"≤ {PAINT_MS_MAX} ms", ms <= PAINT_MS_MAX) if has_target else ("–", None)
-        rows.append(Row(f"editor, {draft}: {what}, p95", f"{ms:.0f} ms", "–", None, *target))
+        target = (f"≤ {PAINT_MS_MAX} ms", ms <= PAINT_MS_MAX) if has_target else (NOTHING, None)
+        rows.append(Row(f"editor, {draft}: {what}, p95", f"{ms:.0f} ms", NOTHING, None, *target))
     return rows

@@ -52,8 +52,7 @@ def test_drafts_are_listed_copied_saved_and_deleted(page: Page) -> None:
         press_first(page, "Delete")
         page.get_by_role("dialog").get_by_role("button", name=answer).click()
         expect(names).to_have_count(left)
-    own, ours = (page.locator(each).bounding_box() for each in ("#drafts", "#our-lectures"))
-    assert own and ours and own["y"] < ours["y"]
+    expect(page.locator("h2.reading-section")).to_contain_text(["Your lectures", "Our lectures"])
     page.get_by_role("link", name="<b>One").click()
     expect(titles(page)).to_have_text(["The end"])
 

@@ -84,7 +84,7 @@ def test_every_press_counts_but_none_skips_a_vote(page: Page) -> None:
 @pytest.mark.parametrize("is_noticed", [True, False])
 def test_pages_go_to_the_end_and_back_without_the_server(page: Page, is_noticed: bool) -> None:
     network = Network(page)
-    console, wall = start(page, "lesson"), page.locator("#wall")
+    console, wall = start(page, "a sample lesson"), page.locator("#wall")
     strike(page, "1", "2", "Enter")
     expect_page(console.locator("#preview-now"), 12)
     network.is_up = False

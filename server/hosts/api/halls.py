@@ -133,10 +133,10 @@ def open_order(service: Service, call: Call) -> Work[Reply]:
 
 
 def preview(service: Service, call: Call) -> Work[Reply]:
-    """Return the slides and length of a running order's only item. With `ahead`, nobody waits for them."""
+    """Return the slides and length of one item. With `background`, no press waits for it."""
     try:
         work = editing.previewed(order.parse_order(decode(call.body, order.CALLED)), service.decks)
-        return data_reply((yield from service.host.in_slices(work, is_prefetch="ahead" in call.query)))
+        return data_reply((yield from service.host.in_slices(work, is_prefetch="background" in call.query)))
     except CommandRefused as problem:
         return order_refusal(problem)
 

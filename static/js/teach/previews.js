@@ -6,11 +6,14 @@ import { isRun, post, reasonOf, textOf } from "./draft.js";
 
 /** Enough for the largest lecture, and for browsing the library. */
 const KEPT_MAX = 300;
+/** These kinds can take seconds to play. In the background, they hold up neither a picture nor *Start*. */
+const SLOW = ["lesson", "question", "try", "story", "compare"];
+const BACKGROUND = "?background";
 
 /** Least recently used first. @type {Map<string, Promise<Preview>>} */
 const kept = new Map();
-/** @type {Promise<Preview | null>} */
-let lastRequest = Promise.resolve(null);
+/** The last request of each of the server's two queues. @type {Record<string, Promise<Preview | null>>} */
+const lastRequests = { "": Promise.resolve(null), [BACKGROUND]: Promise.resolve(null) };
 
 /** Return a text that changes whenever an item's slides do. @param {Fields} fields */
 export function keyOf(fields) {
@@ -24,16 +27,17 @@ export function keyOf(fields) {
 /** Make the next call ask again. @param {string} key */
 export const forget = (key) => kept.delete(key);
 
-/** Return a preview that nobody waits for. It doesn't hold up the others. @param {string} key */
-export const previewAhead = (key) => load(key, "?ahead");
+/** Return a preview that nobody waits for. @param {string} key */
+export const previewAhead = (key) => load(key, BACKGROUND);
 
 /**
  * Return a preview, or null if it's no longer wanted when its turn comes: the server refuses a long queue.
  * @param {string} key @param {() => boolean} isWanted @returns {Promise<Preview | null>}
  */
 export function previewOf(key, isWanted) {
-  if (kept.has(key)) return load(key, "");
-  return (lastRequest = lastRequest.then(() => (isWanted() ? load(key, "") : null)));
+  const query = SLOW.some((kind) => kind in JSON.parse(key).order[0]) ? BACKGROUND : "";
+  if (kept.has(key)) return load(key, query);
+  return (lastRequests[query] = lastRequests[query].then(() => (isWanted() ? load(key, query) : null)));
 }
 
 /** @param {string} key @param {string} query */
