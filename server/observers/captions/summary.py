@@ -111,6 +111,8 @@ class Summarizer:
         if not isinstance(last.command, commands.Cut | commands.Heal):
             regions = [each["name"] for each in self._state.get("regions", ())]
             return f"{cut_off(last.command, regions) or 'The network is split'}."
+        if len(action) > 1 and isinstance(last.command, commands.Heal) and last.command.source:
+            return "Those links are repaired."
         count = len(set(map(frozenset, self._account.cuts)))
         is_one_of_several = len(action) > 1 and count > 1 and isinstance(last.command, commands.Cut)
         return f"{count} links are cut." if is_one_of_several else _link_action(last.command)

@@ -144,9 +144,13 @@ def _load_replicated(run: Context, event: Event) -> Story | None:
     if count <= 0:
         return story(first, "They're all up to date.")
     why = run.out_of_reach(leader, [slowest])
+    received = run.account.replica(slowest, run.shard).last_index
+    # A follower of the usual speed is also behind for a moment, until it hears of the commit.
+    limits = ("apply", "apply-delay", "capacity")
+    is_slowed = any(run.account.setting(name, slowest) != run.system.defaults.value(name) for name in limits)
     if not why and (delay_us := run.delay_us(leader, slowest)):
         why = f"messages take {duration(delay_us, EXACT)} to reach it"
-    elif not why and run.account.replica(slowest, run.shard).last_index > own.last_index - count / 2:
+    elif not why and is_slowed and received > own.last_index - count / 2:
         why = "it applies them more slowly than it receives them"
     behind = f"{slowest} is {counted(count, 'entry')} behind"
     return story(first, f"{behind}, because {why}." if why else f"{behind}.")

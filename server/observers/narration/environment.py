@@ -127,7 +127,7 @@ def _load(memory: Memory, event: events.LoadChanged) -> Telling:
         return info(f"{who} stops its background {what}.")
     if event.interval_us <= 1_000_000:
         rounded = float(f"{1_000_000 / event.interval_us:.3g}")
-        often = "once" if rounded == 1 else f"{rounded:,g} times"
+        often = {1.0: "once", 2.0: "twice"}.get(rounded, f"{rounded:,g} times")
         rate = f"about {often} a second"
     else:
         rate = f"about every {duration(event.interval_us)}"
@@ -294,9 +294,10 @@ def _network_healed(memory: Memory, event: events.NetworkHealed) -> Telling:
 
 
 def _ends(memory: Memory, event: Any) -> tuple[str, str]:
-    """Return the ends of an event's link, or those of its command if that names a region."""
+    """Return the ends of an event's link, or those of its command if that names a region or slows a node."""
     source, target = (getattr(memory.command, end, None) or "" for end in ("source", "target"))
-    if commands.region_named(source) or commands.region_named(target):
+    is_slowed = target == "others" and isinstance(memory.command, commands.SetLatency)
+    if is_slowed or commands.region_named(source) or commands.region_named(target):
         return source, "the other nodes" if target == "others" else target
     return event.source, event.target
 

@@ -202,6 +202,8 @@ class ReplicaState(TypedDict):
     Without this field, the node answers from its own store while it's up."""
     is_stranded: NotRequired[bool]
     """True if the leader's writes won't reach it until something is repaired."""
+    is_promoted: NotRequired[bool]
+    """True if it has been promoted, but has to wait before it leads."""
     discarded: list[DiscardedEntry]
     recycled_index: NotRequired[int]
     """The entries up to here have left its log, although `log` may still list them. Its store has their

@@ -20,7 +20,7 @@ _FREQUENT = ROUTINE | {events.CopiesQueued, events.CopiesReleased, events.NodeMe
 
 
 class ReadSurvey:
-    """Keeps each replica's `read_sources` and `is_stranded` up to date."""
+    """Keeps each replica's `read_sources`, `is_stranded` and `is_promoted` up to date."""
 
     def __init__(self, projection: StateProjection, simulation: Simulation, run: Context) -> None:
         self._run = run
@@ -40,8 +40,13 @@ class ReadSurvey:
                 if shown is not None and new != shown.get("read_sources", [name]):
                     path = ["nodes", name, "replicas", shard, "read_sources"]
                     patches.append(self._projection.amend(path, new))
-                is_behind = is_stranded(self._projection.state, name, shard, self._run)
-                if shown is not None and is_behind != shown.get("is_stranded", False):
-                    path = ["nodes", name, "replicas", shard, "is_stranded"]
-                    patches.append(self._projection.amend(path, is_behind))
+                marks = {
+                    "is_stranded": is_stranded(self._projection.state, name, shard, self._run),
+                    "is_promoted": getattr(self._run.account.promotion(shard), "node", None) == name,
+                }
+                for mark, is_on in marks.items():
+                    if shown is not None and is_on != shown.get(mark, False):
+                        patches.append(
+                            self._projection.amend(["nodes", name, "replicas", shard, mark], is_on)
+                        )
         return patches

@@ -142,7 +142,9 @@ def _loss_says(context: Context, result: Result) -> str:
     if earlier and result.kind == "lost":
         gone = gone_everywhere(context, result.operations)
         if gone is None or len(gone.cited) < len(result.operations):
-            gone = Clause(opening(f"{writes_of([each.noun for each in earlier])} had been lost before that."))
+            lost = writes_of([each.noun for each in earlier])
+            lost = f"another {lost}" if lost == write.noun else lost
+            gone = Clause(opening(f"{lost} had been lost before that."))
         more.append(gone)
     texts = (*result.sentences, *(each.text for each in more if each))
     return " ".join(texts) + sentences.lost_with_it(result.others_lost)

@@ -1350,6 +1350,8 @@ interface Replica {
   read_sources?: string[];
   /** True if the leader's writes won't reach it until something is repaired. */
   is_stranded?: boolean;
+  /** True if it has been promoted, but has to wait before it leads. */
+  is_promoted?: boolean;
   discarded: DiscardedEntry[];
   /** The entries up to here have left its log, although `log` may still list them. Its store has their effect. */
   recycled_index?: number;

@@ -234,6 +234,21 @@ def test_a_refusal_is_told(script, says):
     assert sentence(played("textbook", script)) == says
 
 
+def test_a_slow_node_is_told_as_one_change():
+    slowed = "latency C others 1200ms; 1"
+    assert sentence(played("textbook", slowed)) == "Messages between C and the other nodes now take 1.2 s."
+    assert sentence(played("textbook", f"{slowed}; heal C A; heal C B")).startswith(
+        "Those links are repaired."
+    )
+
+
+@pytest.mark.parametrize(("slowed", "is_blamed"), [("", False), ("set apply 1s on B; ", True)])
+def test_only_a_slow_applier_is_blamed_for_lag(slowed, is_blamed):
+    run = played("postgresql" if slowed else "kafka", f"{slowed}load writes 2/s; 3")
+    assert "behind" in why(run).says
+    assert ("more slowly" in why(run).says) == is_blamed
+
+
 def test_a_write_that_a_repair_releases_is_told_even_after_a_read():
     run = played("textbook", "kill C; 1; write x 2; 2; read x; 1; restart C", replication="sync")
     titles = set()
@@ -282,7 +297,7 @@ ANY_ONE = {"synchronous_standby_names": "ANY 1 (b, c)"}
             {},
             f"{PROMOTION}; write c 3; 1",
             "c=3 has to wait: B has to apply",
-            "^(?!.*until you promote)",
+            "^(?!.*until you promote).*B waits, and then takes over by itself",
         ),
         (
             "mysql",
@@ -407,6 +422,7 @@ MARKED = {
         ("postgresql", {}, f"{FORK}; rejoin C; 1", "C can't copy B"),
         *((each, {}, "partition C; 1", "cut off from C") for each in FAMILIES),
     ],
+    "is_promoted": [("mysql", {}, PROMOTION, "B has to apply 2 more writes")],
     "link sync": [("redis", {}, "load writes 2/s; 1; rebuild C; 1", "C is waiting for a full resync")],
     "link down": [("redis", {}, "partition C; 70", "cut off from C")],
     "resigned_because no majority": [("etcd", {}, "kill B,C; 5", "A stepped down")],

@@ -22,7 +22,7 @@ def find(run: Context, at: Subject) -> Situation | None:
         wait = duration(promotion.until_us - promotion.at_us)
         fact = f"{node} has to wait {wait} for the old leader's lease to run out before it can take over"
         why = f"{node} had promised not to help replace the old leader, which answers reads on that promise."
-        risk = "Taking over at once could make those reads stale."
+        risk = "Taking over at once could make those reads stale"
     else:
         replica = run.account.replica(node, run.shard)
         count = replica.last_index - replica.applied_index
@@ -31,6 +31,6 @@ def find(run: Context, at: Subject) -> Situation | None:
         why, risk = f"{node} has received entries that are still only in its relay log.", ""
         if told := [each.noun for each in writes if each.is_acknowledged]:
             why = opening(f"{writes_of(told)} got an OK, but {node} only has {them(told)} in its relay log.")
-            risk = f"Taking over at once would lose {them(told)}."
-    ends = f"{node} takes over by itself afterwards, with no further command."
-    return KIND(run, at, short=f"{fact}.", card=fact, long=(why, risk, ends))
+            risk = f"Taking over at once would lose {them(told)}"
+    ends = f"{node} waits, and then takes over by itself."
+    return KIND(run, at, short=f"{fact}.", card=fact, long=(why, f"{risk}, so {ends}" if risk else ends))

@@ -1,6 +1,6 @@
 /** Draws the actors besides nodes and clients, as the state describes them, and the person who promotes. */
 import { withArticle } from "../../core/phrases.js";
-import { groupOf } from "../../core/state.js";
+import { groupOf, replicaOf } from "../../core/state.js";
 import { wordsOf } from "../../core/vocabulary.js";
 import { drawCut, makeLink, troubleBetween } from "../cluster/lanes.js";
 import { label } from "../dialects/neutral.js";
@@ -173,6 +173,8 @@ export const actorName = (state, actor) => label(state, actor, state.actors[acto
 /** Return an actor's status, or that of the person who promotes. @param {ClusterState} state @param {string} actor @returns {ActorStatus} */
 function statusOf(state, actor) {
   if (actor in state.actors) return state.actors[actor].status;
+  const promoted = Object.keys(state.nodes).find((node) => replicaOf(state, node)?.is_promoted);
+  if (promoted) return { says: `waits for ${promoted}`, is_needed: false };
   const isNeeded = state.leaders[0] === null;
   return {
     says: isNeeded ? `promote ${withArticle(wordsOf(state).follower)}` : "handles failover",

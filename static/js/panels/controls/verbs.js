@@ -204,6 +204,7 @@ function timeouts(page, { settings, nodes }) {
 /** Return a promotion if only a person can give the cluster a working leader. @param {Acting} page @param {ClusterState} state one shard @param {number} shard @returns {Repair[]} */
 export function promotions(page, state, shard = page.store.shard) {
   if (state.settings.failover !== "manual" || isManaged(state) || dialectOf(state).hasEquals) return [];
+  if (Object.keys(state.nodes).some((node) => replicaOf(state, node)?.is_promoted)) return [];
   const [leader] = state.leaders;
   const sideOf = (/** @type {string} */ node) => state.groups?.findIndex((group) => group.includes(node));
   const isLeaderless = (/** @type {string} */ node) =>
