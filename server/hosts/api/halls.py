@@ -16,6 +16,7 @@ from server.simulator.cluster.commands import CommandRefused
 from server.simulator.files.text import UnreadableFile, decode
 from server.teaching.lectures import editing, order
 from server.teaching.lectures.addresses import Presented, presented
+from server.teaching.lectures.demos.outline import DemoRequest, demo_outline
 from server.teaching.lectures.download import parts_of
 from server.teaching.lectures.export import votes_csv
 from server.teaching.lectures.hall import Hall, read_code
@@ -140,6 +141,16 @@ def preview(service: Service, call: Call) -> Work[Reply]:
     except CommandRefused as problem:
         return order_refusal(problem)
     return data_reply({"ok": True, "slides": slides})
+
+
+def demo(service: Service, call: Call) -> Work[Reply]:
+    """Return a lecturer's own run as the editor shows it."""
+    try:
+        check_sent(len(call.body))
+        request = read_message({"demo": DemoRequest}, "demo", call.json())
+        return data_reply((yield from service.host.in_slices(demo_outline(request))))
+    except CommandRefused as problem:
+        return order_refusal(problem)
 
 
 def all_slides(service: Service, call: Call) -> Work[Reply]:

@@ -75,6 +75,7 @@ HANDLERS = {
     "lecture_data": Route("POST", "/teach/order.json", "halls:open_order", SENT_ORDER_BYTES_MAX + 1),
     "lecture_preview": Route("POST", "/teach/preview.json", "halls:preview"),
     "lecture_slides": Route("POST", "/teach/slides.json", "halls:all_slides", SENT_ORDER_BYTES_MAX + 1),
+    "lecture_demo": Route("POST", "/teach/demo.json", "halls:demo", SENT_ORDER_BYTES_MAX + 1),
     "lecture_length": Route("POST", "/teach/length.json", "halls:length"),
     "lecture_own_print": Route(
         "POST", "/teach/new/print", "handouts:own_part", SENT_ORDER_BYTES_MAX + 1, is_part=True

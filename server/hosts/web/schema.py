@@ -19,6 +19,7 @@ from server.runs.run.frames import RunHistory
 from server.runs.run.moves import MovedRun
 from server.runs.run.track import TrackFrame
 from server.runs.why.explanation import WhyFrame
+from server.teaching.lectures.demos.outline import DemoOutline
 from server.teaching.lectures.schema import DownloadedPart, HallOutline
 from server.teaching.lectures.slides.schema import (
     AnswerPicture,
@@ -399,6 +400,7 @@ ANSWERS: dict[str, object] = {
     "hall/*/outline.json": HallOutline,
     "embed/slides.json*": FramedSlides | Refused,
     "teach/order.json": OpenedOrder | Refused,
+    "teach/demo.json": DemoOutline | Refused,
     "teach/length.json": OrderLength | Refused,
     "teach/preview.json": PreviewedSlides | Refused,
     "teach/slides.json": DownloadedSlides | Refused,

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from typing import Any
 
 from server.observers.language import (
     Directive,
@@ -51,6 +52,22 @@ def caption_in(text: str, action: Command | Directive) -> str:
     return text[len(without_comment(text)) :].strip().partition("# ")[2].strip()
 
 
+ANSWER, END, START, ASK = MARKS = ("answer", "end slides", "start slides", "ask")
+"""The entries of a script that say what a presenter does at a stop, in the order in which that happens."""
+
+
+@dataclass(frozen=True, slots=True)
+class Stop:
+    """A place in a script where a presenter's clicker takes over."""
+
+    line: int
+    """The number of lines before it."""
+    sentence: str = ""
+    marks: tuple[str, ...] = ()
+    prediction: Mapping[str, Any] | None = None
+    """The fields of the question that's asked here. The mark `ask` stands for the scenario's own instead."""
+
+
 @dataclass(frozen=True, slots=True)
 class Scenario:
     """A scripted run."""
@@ -66,12 +83,7 @@ class Scenario:
     """The events of real servers, if the run plays those instead of simulating."""
     version: int = FIRST_VERSION
     """The version whose defaults apply to whatever `settings` leaves out."""
-    stops: tuple[int, ...] = ()
-    """The number of lines before each `stop`, where a presenter's clicker takes over."""
-    sentences: dict[int, str] = field(default_factory=dict)
-    """The sentences of the stops that have one, by the same numbers."""
-    asked_at: int | None = None
-    """The number of lines before `ask`. Without that, a prediction is asked at the first stop."""
+    stops: tuple[Stop, ...] = ()
     source: str = field(default="", compare=False, repr=False)
     """The text of its file, if that has a `predict` or `figure` block. Only slides read those."""
 
@@ -79,6 +91,18 @@ class Scenario:
     def first_settings(self) -> Settings:
         """All settings that the run starts with. Raises `CommandRefused` if they don't fit together."""
         return settings_in(self.version, self.settings)
+
+    @property
+    def sentences(self) -> dict[int, str]:
+        """The sentences of the stops that have one, by their lines."""
+        return {each.line: each.sentence for each in self.stops if each.sentence}
+
+    @property
+    def shown_stops(self) -> tuple[Stop, ...]:
+        """The stops from `start slides` to `end slides`."""
+        first = next((at for at, each in enumerate(self.stops) if START in each.marks), 0)
+        ends = (at for at, each in enumerate(self.stops) if END in each.marks and at > first)
+        return self.stops[first : next(ends, len(self.stops)) + 1]
 
     @property
     def system(self) -> str:

@@ -21,7 +21,7 @@ from server.observers.language import (
 from server.observers.language.given_logs import read_logs, read_terms
 from server.observers.language.settings import StaticSetting
 from server.observers.language.words import TwoReadings
-from server.runs.run.scenario import Scenario, ScriptLine, caption_in
+from server.runs.run.scenario import MARKS, Scenario, ScriptLine, Stop, caption_in
 from server.simulator.cluster.commands import Command, CommandRefused
 from server.simulator.cluster.given_logs import HIGHEST
 from server.simulator.cluster.settings import LIMITS, SETTINGS
@@ -30,6 +30,7 @@ from server.simulator.files.yaml_reader import (
     DIGITS_MAX,
     appears_twice,
     as_number,
+    as_plain,
     as_written,
     at_line_of,
     in_file,
@@ -139,7 +140,7 @@ def building_scenario(
     with at_line_of(document, "system"):
         system = system_named(read_word(document.get("system", TEXTBOOK.name), "system"))
     with at_line_of(document, "script"):
-        script, pauses = yield from _script(
+        script, stops = yield from _script(
             document.get("script", []), partial(_parse_stored if is_saved else read, system=system)
         )
     with at_line_of(document, "seed"):
@@ -156,7 +157,7 @@ def building_scenario(
         settings=settings,
         script=script,
         version=version,
-        **pauses,
+        stops=stops,
     )
 
 
@@ -249,24 +250,19 @@ def _parse_stored(text: str, system: System) -> Command | Directive:
         return parse_saved(text, system)
 
 
-def _script(entries: Any, read: Parser) -> Work[tuple[tuple[ScriptLine, ...], dict[str, Any]]]:
-    """Return a script's lines, and the fields of a `Scenario` that say where a presenter rests."""
+def _script(entries: Any, read: Parser) -> Work[tuple[tuple[ScriptLine, ...], tuple[Stop, ...]]]:
+    """Return a script's lines and its stops."""
     if not isinstance(entries, list) or len(entries) > LINES_MAX:
         raise CommandRefused(
             f"script: this must be a list of at most {LINES_MAX} commands, each after a dash and a space."
         )
     lines: list[ScriptLine] = []
-    stops, sentences, asked_at = list[int](), dict[int, str](), None
+    stops: dict[int, Stop] = {}
     watched = weight = 0
     for number, entry in enumerate(entries, 1):
-        if entry in ("stop", "ask"):
-            stops.append(len(lines))
-            asked_at = len(lines) if entry == "ask" else asked_at
-            continue
         with at_line_of(entries, number - 1):
-            if isinstance(entry, Mapping) and set(entry) == {"stop"}:
-                stops.append(len(lines))
-                sentences[len(lines)] = _sentence(number, entry["stop"])
+            if stop := _with_entry(stops.get(len(lines), Stop(len(lines))), number, entry):
+                stops[stop.line] = stop
                 continue
             fresh = yield from _lines(number, entry, LINES_MAX - len(lines), read)
             lines += fresh
@@ -279,7 +275,23 @@ def _script(entries: Any, read: Parser) -> Work[tuple[tuple[ScriptLine, ...], di
                     f"is checked after every event, so a script can have {WATCHED_MAX}, or fewer if they "
                     "search through operations. Remove some."
                 )
-    return tuple(lines), {"stops": tuple(stops), "sentences": sentences, "asked_at": asked_at}
+    return tuple(lines), tuple(stops.values())
+
+
+def _with_entry(stop: Stop, number: int, entry: Any) -> Stop | None:
+    """Return a stop with what an entry says about it, or None if the entry is for the cluster."""
+    if entry == "stop":
+        return stop
+    if entry in MARKS:
+        return replace(stop, marks=tuple(each for each in MARKS if each in (*stop.marks, entry)))
+    fields = list(entry) if isinstance(entry, Mapping) else []
+    if fields == ["stop"]:
+        return replace(stop, sentence=_sentence(number, entry["stop"]))
+    if fields != ["predict"]:
+        return None
+    if not isinstance(entry["predict"], Mapping):
+        raise CommandRefused(f"script, entry {number}: indent the question's fields further than `predict`.")
+    return replace(stop, prediction=as_plain(entry, "predict"))
 
 
 def _sentence(number: int, value: Any) -> str:

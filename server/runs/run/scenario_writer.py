@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterator
 from typing import Any
 
@@ -10,9 +11,12 @@ import yaml
 from server.observers.language import (
     print_time,
 )
-from server.runs.run.scenario import Scenario
+from server.runs.run.scenario import Scenario, Stop
+from server.runs.run.scenario_reader import reading_fields
 from server.simulator.cluster.given_logs import HIGHEST, NO_LOGS, logs_of, stated_terms
+from server.simulator.files.yaml_reader import as_plain
 from server.simulator.files.yaml_repairs import ODD_SPACES
+from server.work import finish
 
 ENTRIES_PER_PIECE = 50
 
@@ -36,18 +40,25 @@ def scenario_pieces(scenario: Scenario, comment: str = "") -> Iterator[str]:
         document["terms"] = terms
     if settings:
         document["settings"] = settings
-    entries: list[Any] = []
-    for line in scenario.script:
+    if scenario.source:
+        source = finish(reading_fields(scenario.source, scenario.title, is_saved=True))
+        document |= {name: as_plain(source, name) for name in ("figure", "predict") if name in source}
+    stops = {each.line: _stop_entries(each) for each in scenario.stops}
+    entries: list[Any] = [*stops.get(0, ())]
+    for number, line in enumerate(scenario.script, 1):
         timed = {} if line.at_us is None else {"at": print_time(line.at_us)}
         placed = {} if line.after is None else {"after": line.after}
         entries.append({**timed, **placed, "do": line.text} if timed else line.text)
+        entries += stops.get(number, ())
     # A list without any mapping is written on one line, so each piece needs one.
     size = ENTRIES_PER_PIECE if all(isinstance(each, dict) for each in entries) else len(entries)
     if entries:
         document["script"] = entries[:size]
     remarks = "".join(f"# {line}\n" for line in comment.splitlines())
     # Only some YAML readers treat the first three as line breaks, and ours may take the others for spaces.
-    is_plain = not any(sign in scenario.title + scenario.about for sign in f"\x85\u2028\u2029{ODD_SPACES}")
+    asked = json.dumps([each.prediction for each in scenario.stops], ensure_ascii=False)
+    texts = "".join([scenario.title, scenario.about, scenario.source, asked, *scenario.sentences.values()])
+    is_plain = not any(sign in texts for sign in f"\x85\u2028\u2029{ODD_SPACES}")
 
     def dump(part: object) -> str:
         return yaml.safe_dump(
@@ -57,3 +68,10 @@ def scenario_pieces(scenario: Scenario, comment: str = "") -> Iterator[str]:
     yield remarks + dump(document)
     for start in range(size, len(entries), size):
         yield dump(entries[start : start + size])
+
+
+def _stop_entries(stop: Stop) -> list[Any]:
+    entries: list[Any] = [{"stop": stop.sentence}] if stop.sentence else []
+    entries += stop.marks
+    entries += [] if stop.prediction is None else [{"predict": dict(stop.prediction)}]
+    return entries or ["stop"]

@@ -101,6 +101,27 @@ class ScriptPlayer(PartOfRun):
             return (line.at_us or 0) - 1
         return self._wake_us if isinstance(line.action, Wait) else -1
 
+    @property
+    def is_command_next(self) -> bool:
+        """True if the next thing to happen is one of the script's commands."""
+        if self.is_done:
+            return False
+        line, next_us = self.script[self.next_line], self.run.simulation.next_at_us()
+        is_placed = line.after is not None and self.run.event_count > line.after
+        is_due = line.at_us is None or next_us is None or next_us > line.at_us or is_placed
+        return isinstance(line.action, Command) and is_due
+
+    def has_reached(self, line: int) -> bool:
+        """Return whether so many lines are done and, if a timed entry follows them, whether it's due."""
+        if self.is_done or self.next_line != line:
+            return self.is_done or self.next_line > line
+        return self.script[line].at_us is None or self.is_command_next
+
+    def rest(self) -> None:
+        """Move the clock up to a timed command that comes next, so that a still shows that moment."""
+        if self.is_command_next and (line := self.script[self.next_line]).after is None:
+            self.run.pass_time(max(self.run.now_us, line.at_us or 0))
+
     def next_at_us(self) -> int | None:
         """Return when the script is next due, or None if it's done."""
         if self.is_done:

@@ -50,8 +50,12 @@ class Link:
         self.loss_percent = 0
         self.is_cut = False
         self.last_arrival_us = 0
-        self.latency_stream = Random(f"{seed}/latency/{source}>{target}")
-        self.loss_stream = Random(f"{seed}/loss/{source}>{target}")
+        self.reseed(seed)
+
+    def reseed(self, seed: int) -> None:
+        """Draw the delays and losses of another seed from now on."""
+        self.latency_stream = Random(f"{seed}/latency/{self.source}>{self.target}")
+        self.loss_stream = Random(f"{seed}/loss/{self.source}>{self.target}")
 
 
 class Envelope:

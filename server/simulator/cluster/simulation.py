@@ -271,11 +271,14 @@ class Simulation(EventLog):
             stream = self._streams[purpose] = Random(f"{self.seed}/{purpose}")
         return stream
 
-    def reseed(self, seed: int) -> None:
-        """Draw other random numbers from now on, to tell what a run owes to chance."""
+    def reseed(self, seed: int, purposes: tuple[str, ...] = ("",)) -> None:
+        """Draw other random numbers from now on, to tell what a run owes to chance.
+
+        `purposes` has the beginnings of the streams' names. The links have streams of their own."""
         self.seed = seed
         for purpose, stream in self._streams.items():
-            stream.seed(f"{seed}/{purpose}")
+            if purpose.startswith(purposes):
+                stream.seed(f"{seed}/{purpose}")
 
     # --- the cluster as a whole ---------------------------------------------------------------------
 

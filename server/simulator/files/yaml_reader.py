@@ -106,6 +106,16 @@ def as_written(container: Any, key: Any) -> Any:
     return written.get(key, container[key])
 
 
+def as_plain(container: Any, key: Any) -> Any:
+    """Return a value as plain data that means the same when it's written again: `No` and `1.10` are text."""
+    value, written = container[key], as_written(container, key)
+    if isinstance(value, dict):
+        return {each: as_plain(value, each) for each in value}
+    if isinstance(value, list):
+        return [as_plain(value, each) for each in range(len(value))]
+    return value if written == str(value).lower() else written
+
+
 def as_number(value: Any) -> Any:
     """Return a value for use as a number: `"7"` in quotes becomes 7, and anything else stays as it is."""
     number = _typed(value) if isinstance(value, str) else value

@@ -131,6 +131,8 @@ def _entry(fields: Fields) -> Entry:
     item = _item(fields)
     title, minutes, notes = _short_text(fields, "title"), _minutes(fields), fields.text("notes", "")
     fields.end()
+    if item.text and item.kind in ("link", "scenario"):
+        item = replace(item, title=title)
     return Entry(item, title, minutes, notes, fields.place.line)
 
 

@@ -12,7 +12,7 @@ from server.observers.narration.words import listed
 from server.runs.playground.mode_table import RECIPE, Table, table_of
 from server.runs.run.comparison import AnyRun, Lanes
 from server.runs.run.run import Run
-from server.runs.run.scenario import Scenario
+from server.runs.run.scenario import Scenario, Stop
 from server.runs.run.scenario_reader import read_settings
 from server.runs.run.start import Start
 from server.runs.sharing import links
@@ -28,7 +28,7 @@ from server.teaching.lectures.slides.minutes import Length, length_of, minutes_o
 from server.teaching.lectures.slides.mode_table import check_votes, table_deck
 from server.teaching.lectures.slides.pdfs import PdfPages, pdf_deck
 from server.teaching.lectures.slides.recipes import recipe_drafts, variant_of
-from server.teaching.lectures.slides.scenarios import FigureRun, figure_of, prediction_of, scenario_drafts
+from server.teaching.lectures.slides.scenarios import FigureRun, figure_of, predictions_of, scenario_drafts
 from server.teaching.lectures.slides.stories import story_drafts
 from server.teaching.lessons.lookup import BrokenFile, NoSuchPage, find_story
 from server.teaching.lessons.records import Lesson, Step
@@ -71,7 +71,7 @@ class Decks:
                 return Summary(title, count * MINUTES[item.kind])
             case "scenario" | "link" | "compare":
                 scenario, start = self._scenario(item)
-                prediction_of(scenario)
+                predictions_of(scenario)
                 figure_of(scenario)
                 self._table(item)
                 start()
@@ -184,15 +184,16 @@ class Decks:
         if item.kind == "compare":
             return self._comparison(_query(item.text))
         if item.kind == "link":
-            scenario = _linked(_query(item.text))
+            scenario = linked_scenario(item.text)
         else:
             scenario = own_scenario(item.text) if item.text else self._named(item.name)
+        scenario = replace(scenario, title=item.title or scenario.title)
         return scenario, partial(FigureRun, scenario=scenario)
 
     def _other_ending(self, name: str) -> Work[list[Draft]]:
         """Return the slides of the scenario that follows a figure. Its own `then` isn't followed."""
         scenario, start = self._scenario(Item("scenario", name))
-        if prediction_of(scenario):
+        if predictions_of(scenario):
             raise CommandRefused(f"A figure asks one question, so {name} can't have a `predict` block.")
         drafts = yield from scenario_drafts(
             self.clips, ("scenario", fingerprint("", scenario)), scenario, start
@@ -218,14 +219,15 @@ class Decks:
                 "Write a comparison as scenario=ok-before-copies&runs=async,quorum, or add runs to a link."
             )
         link = "&".join(f"{name}={value}" for name, value in fields.items())
-        scenario = _linked(link) if link else self._named(name or COMPARED[0])
+        scenario = linked_scenario(link) if link else self._named(name or COMPARED[0])
         if scenario.tape is not None:
             raise CommandRefused("A recording of real servers can't be played under other settings.")
         lanes: list[dict[str, Any]] = [
             {"system": word} if word in SYSTEMS else read_settings({"replication": word}) for word in words
         ]
         # All of these speak of the scenario's own settings.
-        plain = replace(scenario, about="", source="", sentences={})
+        stops = tuple(Stop(each.line) for each in scenario.shown_stops)
+        plain = replace(scenario, about="", source="", stops=stops)
 
         def start_run(start: Start) -> Run:
             return Run(scenario=replace(plain, settings={**plain.settings, **start.settings}))
@@ -249,8 +251,9 @@ def _query(text: str) -> str:
     return text.partition("?")[2] if "?" in text or ("=" not in text and "/" in text) else text
 
 
-def _linked(query: str) -> Scenario:
-    shared = links.read_link(query)
+def linked_scenario(address: str) -> Scenario:
+    """Return the scenario of a link, or of its query. Raises `CommandRefused`."""
+    shared = links.read_link(_query(address))
     scenario = links.scenario_of(shared, "A shared run")
     before = sum(each.at_us < (shared.look_us or 0) for each in shared.commands)
-    return replace(scenario, stops=(before,) if 0 < before < len(shared.commands) else ())
+    return replace(scenario, stops=(Stop(before),) if 0 < before < len(shared.commands) else ())

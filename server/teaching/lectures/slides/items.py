@@ -34,6 +34,8 @@ class Item:
     """The explanation of that answer."""
     votes: tuple[str, ...] = ()
     """The rows of the table of modes that the hall votes on."""
+    title: str = ""
+    """The lecturer's title for a run of their own, which its slides show."""
 
     def __post_init__(self) -> None:
         object.__setattr__(self, "steps", tuple(self.steps))  # JSON has only lists.

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Callable, Hashable
 from dataclasses import replace
 from functools import lru_cache, partial
@@ -12,7 +13,7 @@ from server.observers.language.settings import read_setting
 from server.observers.view.lookups import demand_of
 from server.runs.run.comparison import AnyRun, Lanes
 from server.runs.run.run import Run
-from server.runs.run.scenario import Scenario
+from server.runs.run.scenario import ANSWER, ASK, END, Scenario
 from server.simulator.cluster.commands import Command, CommandRefused
 from server.teaching.lectures.slides import prose
 from server.teaching.lectures.slides.clips import Clip, ClipRecipe, Clips
@@ -32,18 +33,51 @@ STEP = "run"
 MOMENT_MS_MIN = 4_000
 """A shorter span of playback goes on through the next command."""
 MOMENTS_MAX = 12
+"""How many presses a script without stops is divided into."""
+PRESSES_MAX = 30
+"""The last one plays past any further stops."""
 TITLE_CHARACTERS_MAX = 140
 """A longer summary goes below the title."""
 AFTERMATH_US = 8_000_000
 """How long a run goes on after its script, if that ends with a command."""
 
 
-def prediction_of(scenario: Scenario) -> Question | None:
-    """Return a scenario's `predict` block, if it has one. Raises `CommandRefused`."""
-    fields = load(scenario.source, scenario.title, 1, "").mapping("predict") if scenario.source else None
-    if fields is None:
-        return None
-    question = Question.read(fields, "bet", 1)
+class Prediction(NamedTuple):
+    """A question in a script, with the lines at which things happen to it."""
+
+    question: Question
+    from_line: int
+    """Its measure begins there."""
+    asked_line: int
+    answer_line: int
+    """It's beyond the script if the answer comes at the end of the slides."""
+
+
+def predictions_of(scenario: Scenario) -> list[Prediction]:
+    """Return the questions that a scenario's slides ask and answer. Raises `CommandRefused`."""
+    stops, found = scenario.shown_stops, list[Prediction]()
+    first, beyond = stops[0].line if stops else 0, len(scenario.script) + 1
+    last = stops[-1].line if stops and END in stops[-1].marks else beyond
+    asked = [
+        (each.line, each.line, load(json.dumps(each.prediction), scenario.title, 1, "predict"))
+        for each in stops
+        if each.prediction is not None
+    ]
+    if scenario.source and (own := load(scenario.source, scenario.title, 1, "").mapping("predict")):
+        asked.append((first, max((each.line for each in stops if ASK in each.marks), default=first), own))
+    for number, (from_line, line, fields) in enumerate(sorted(asked, key=lambda each: each[1]), 1):
+        answers = (each.line for each in scenario.stops if ANSWER in each.marks and each.line > line)
+        prediction = Prediction(_question(fields, number), from_line, line, next(answers, last))
+        if found and (found[-1].answer_line > line or prediction.question.id in {it[0].id for it in found}):
+            raise CommandRefused(
+                f"Give each question its own id, and an `answer` before the next: {prediction.question.ask}"
+            )
+        found += [prediction] if line < prediction.answer_line <= last else []
+    return found
+
+
+def _question(fields: Fields, number: int) -> Question:
+    question = Question.read(fields, "bet", number)
     fields.end()
     assert question.measure is not None
     if question.measure.stage or question.measure.versus:
@@ -130,12 +164,11 @@ def scenario_drafts(
     """Play a scenario in the run that `start` returns, and lay it out. Raises `CommandRefused`."""
     if (figure := figure_of(scenario)) and figure.has_modes:
         return (yield from mode_drafts(clips, name, scenario))
-    question = prediction_of(scenario)
-    recipe = ClipRecipe(name, partial(_recorded, scenario, start, question))
+    predictions = predictions_of(scenario)
+    recipe = ClipRecipe(name, partial(_recorded, scenario, start, predictions))
     clip = yield from clips.clip(recipe)
     if not clip.spans:
         raise CommandRefused(clip.problem)
-    asked = None if question is None else Asked(question, {STEP: recipe}, question.premise or "")
     title = scenario.title
     look: dict[str, Any] = {"kind": clip.facts["kind"], "is_plain": True}
     if scenario.about:
@@ -149,19 +182,21 @@ def scenario_drafts(
     at_first = look | {"is_space_time": False} if figure and not keeps_lanes else look
     drafts, moments = list[Draft](), clip.facts["moments"]
     paper: Paper | None = "nothing" if scenario.sentences else None
-    lines = [moment["from_line"] for moment in moments]
-    asked_number = lines.index(scenario.asked_at) + 1 if scenario.asked_at in lines else 1
-    opening = _sentence(scenario, lines[0])
-    if opening or not asked or asked_number > 1:
+    asking, answering = dict[int, Asked](), dict[int, Asked]()
+    for question, _, asked_line, answer_line in predictions:
+        asked = Asked(question, {STEP: recipe}, question.premise or "")
+        asking[next((at for at, each in enumerate(moments) if each["from_line"] == asked_line), 0)] = asked
+        ends = (at for at, each in enumerate(moments) if each["until_line"] >= answer_line)
+        answering[next(ends, len(moments) - 1)] = asked
+    opening = _sentence(scenario, moments[0]["from_line"])
+    if opening or 0 not in asking:
         shot, fields = Shot(recipe, "before", at_first), {"title": title, **opening}
         drafts.append(Draft(f"{STEP}/start", "words", f"Show “{title}”", fields, shot, paper=paper))
-    for number, moment in enumerate(moments, 1):
-        if asked and number == asked_number:
-            drafts.append(
-                asked.asking(STEP, Shot(recipe, "before", look if number > 1 else at_first, number - 1))
-            )
-        shot = Shot(recipe, "playing", look, number - 1)
-        drafts += _moment_drafts(scenario, moment, shot, len(moments), asked)
+    for span, moment in enumerate(moments):
+        if span in asking:
+            drafts.append(asking[span].asking(STEP, Shot(recipe, "before", look if span else at_first, span)))
+        shot = Shot(recipe, "playing", look, span)
+        drafts += _moment_drafts(scenario, moment, shot, len(moments), answering.get(span))
     if figure and figure.moment:
         if figure.moment > len(moments):
             raise CommandRefused(
@@ -172,7 +207,7 @@ def scenario_drafts(
     for number, html in enumerate(prose.paragraphs(scenario.about, prose.WITH_PICTURE), 1):
         fields = {"title": figure.title if figure else title, "html": html}
         drafts.append(Draft(f"{STEP}/about/{number}", "words", "Explain it", fields, shot.at("after")))
-        drafts[-1].paper = "answer" if asked else None
+        drafts[-1].paper = "answer" if predictions else None
     for draft in drafts:
         draft.notes = [{"label": "About", "lines": [scenario.about]}] if scenario.about else []
     return drafts
@@ -181,7 +216,7 @@ def scenario_drafts(
 def _moment_drafts(
     scenario: Scenario, moment: dict[str, Any], shot: Shot, count: int, asked: Asked | None
 ) -> list[Draft]:
-    """Return the slides of one press: its run, and where that rests. The last one has the answer."""
+    """Return the slides of one press: its run, and where that rests. They end on the answer to `asked`."""
     title, number, after = scenario.title, shot.span + 1, shot.at("after")
     sentence, press = _sentence(scenario, moment["until_line"]), f"Play {number} of {count}"
     paper: Paper | None = None
@@ -191,10 +226,8 @@ def _moment_drafts(
         press, fields = f"{press}: {moment['command']}" if moment["command"] else "Run it", moment["fields"]
     run = Draft(f"{STEP}/{number}/run", "run", press, {"title": title}, shot, paper=paper)
     rest = Draft(f"{STEP}/{number}", "result", SKIP, {"title": title, **fields}, after, paper=paper)
-    if number < count:
-        return [run, rest]
     if asked is None:
-        return [run, replace(rest, paper=None)]
+        return [run, rest if number < count else replace(rest, paper=None)]
     run.fields = {"title": title if scenario.sentences else asked.question.ask, "question": asked.shown}
     run.measured = asked.for_speaker
     press = "Show the answer" if sentence else SKIP
@@ -211,37 +244,50 @@ def _below_title(fields: dict[str, str]) -> dict[str, str]:
     return {"html": prose.paragraph(fields["title"])} if "title" in fields else fields
 
 
-def _recorded(scenario: Scenario, start: Callable[[], AnyRun], question: Question | None) -> Work[Clip]:
+def _recorded(scenario: Scenario, start: Callable[[], AnyRun], predictions: list[Prediction]) -> Work[Clip]:
     """Record a run from its first `stop`, in spans that end at the other stops, then at key moments."""
     run = start()
     runs = [lane.run for lane in run.lanes] if isinstance(run, Lanes) else [run]
-    first, stops = runs[0], sorted(set(scenario.stops))
+    first, stops = runs[0], [each.line for each in scenario.shown_stops]
     script = first.script
+    end_line = stops[-1] if len(stops) > 1 and END in scenario.shown_stops[-1].marks else None
     if stops:
-        opening = stops.pop(0)
-        yield from skip(run, steps_until(run, lambda: script.next_line >= opening or script.is_done))
-    gauge = None if question is None else Gauge(question, first.facts())
-    if gauge is not None:
-        first.attach(gauge)
+        yield from skip(run, steps_until(run, partial(script.has_reached, stops.pop(0))))
+    gauges, measured = dict[int, Gauge](), dict[str, Any]()
+
+    def is_played() -> bool:
+        return first.feed is None and all(each.script.is_done for each in runs)
 
     def is_over() -> bool:
-        return first.feed is None and all(each.script.is_done for each in runs)
+        return is_played() or (end_line is not None and script.has_reached(end_line))
 
     def playing(recorder: Recorder, may_rest: bool) -> Work[None]:
         def has_paused() -> bool:
             if stops:
-                return script.next_line >= stops[0]
-            return may_rest and recorder.position_ms >= MOMENT_MS_MIN and _is_command_next(first)
+                return script.has_reached(stops[0])
+            return may_rest and recorder.position_ms >= MOMENT_MS_MIN and script.is_command_next
 
         yield from steps_until(run, lambda: is_over() or has_paused())
-        if is_over() and (not scenario.script or isinstance(scenario.script[-1].action, Command)):
+        if is_played() and (not scenario.script or isinstance(scenario.script[-1].action, Command)):
             yield from steps_until(run, lambda: False, run.now_us + AFTERMATH_US)
+        elif stops and run is first:
+            script.rest()
 
+    def measure(is_end: bool = False) -> None:
+        for at, (question, from_line, _, answer_line) in enumerate(predictions):
+            if at not in gauges and script.next_line >= from_line:
+                first.attach(gauges.setdefault(at, Gauge(question, first.facts())))
+            if at in gauges and question.id not in measured and (is_end or script.next_line >= answer_line):
+                measured[question.id] = {STEP: gauges[at].result(first.facts())}
+
+    if scenario.stops and run is first:
+        script.rest()
     spans, moments = list[ClipSpan](), list[dict[str, Any]]()
     while not spans or not (is_over() or run.next_at_us() is None):
+        measure()
         recorder, given, from_line = Recorder(run), len(first.commands), script.next_line
         is_brisk = bool(scenario.sentences)
-        may_rest = question is None and not is_brisk and len(moments) + 1 < MOMENTS_MAX
+        may_rest = not predictions and not is_brisk and len(moments) + 1 < MOMENTS_MAX
         spans.append((yield from recorder.record(playing(recorder, may_rest), is_brisk=is_brisk)))
         texts = [each.text for each in first.commands[given:]]
         command = in_words(texts, first.scenario.system, first.state["run"].get("names", {}))
@@ -253,20 +299,10 @@ def _recorded(scenario: Scenario, start: Callable[[], AnyRun], question: Questio
                 "until_line": script.next_line,
             }
         )
-        stops = [line for line in stops if line > script.next_line][: max(0, MOMENTS_MAX - len(moments) - 1)]
-    measured = {} if gauge is None else {gauge.question.id: {STEP: gauge.result(first.facts())}}
+        stops = [line for line in stops if line > script.next_line][: max(0, PRESSES_MAX - len(moments) - 1)]
+    measure(is_end=True)
     kind = "comparison" if isinstance(run, Lanes) else "cluster"
     return Clip(tuple(spans), {"kind": kind, "moments": moments, "measured": measured}, _problem(run))
-
-
-def _is_command_next(run: Run) -> bool:
-    """Return whether the next thing to happen is a command of the script."""
-    if run.script.is_done:
-        return False
-    line, next_us = run.script.script[run.script.next_line], run.simulation.next_at_us()
-    is_placed = line.after is not None and run.event_count > line.after
-    is_due = line.at_us is None or next_us is None or next_us > line.at_us or is_placed
-    return isinstance(line.action, Command) and is_due
 
 
 def _outcome(run: AnyRun) -> dict[str, str]:
