@@ -25,6 +25,7 @@ from server.runs.why import explanation, waits
 from server.teaching.homework import schema as homework
 from server.teaching.lab import schema as lab
 from server.teaching.lectures import schema as halls
+from server.teaching.lectures.demos import outline as demos
 from server.teaching.lectures.slides import schema as slides
 from server.teaching.lessons import assessments
 from server.teaching.lessons import schema as shown
@@ -63,7 +64,7 @@ CALLED = {
 """Types with a different name in the page, because the browser already uses some of the names."""
 STATE = [import_module(each.name) for each in iter_modules(schema.__path__, f"{schema.__name__}.")]
 MODULES = (
-    answers, configurations, results, search_index,
+    answers, configurations, results, search_index, demos,
     *STATE, frames, moves, stops, track, verdict, shown, assessments, film, room_answers, cures, cases,
     waits, slides, halls, homework, explanation, typed_logs, elections, ledger, lab, every_mode, mode_table,
 )  # fmt: skip

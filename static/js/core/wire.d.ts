@@ -30,6 +30,7 @@ type AnswerTo<T extends string> =
   T extends `hall/${string}/outline.json` ? HallOutline :
   T extends `embed/slides.json${string}` ? FramedSlides | Refused :
   T extends `teach/order.json` ? OpenedOrder | Refused :
+  T extends `teach/demo.json` ? DemoOutline | Refused :
   T extends `teach/length.json` ? OrderLength | Refused :
   T extends `teach/preview.json` ? PreviewedSlides | Refused :
   T extends `teach/slides.json` ? DownloadedSlides | Refused :
@@ -563,6 +564,32 @@ interface SearchEntry {
   /** The words for a term. A search for any of them finds the others, a little lower. */
   synonyms?: string[];
   language?: string;
+}
+
+/** A stop of a demo. */
+interface DemoStop {
+  line: number;
+  sentence: string;
+  marks: string[];
+  /** The question that's asked there, as JSON; empty if there's none. */
+  prediction: string;
+}
+
+/** A question that can be asked at a stop. */
+interface DemoOffer {
+  prediction: string;
+  answer_line: number;
+}
+
+/** A demo in the editor. */
+interface DemoOutline {
+  ok: true;
+  file: string;
+  /** Opens its run in the playground. */
+  address: string | null;
+  /** Empty if somebody wrote the script by hand. Writing it again would lose their comments. */
+  stops: DemoStop[];
+  offers: DemoOffer[];
 }
 
 /** The visible state at one moment. */

@@ -63,6 +63,8 @@ export const DEFAULT_LOOK = {
   isCompact: false,
   /** True to show the state's `earlier` result beside the cluster. Both are then compact. */
   hasEarlier: false,
+  /** True if a link with more than the usual delay is called slow, because no text introduces it. */
+  namesSlowLinks: false,
   /** True if a region has buttons for its faults. */
   hasButtons: false,
   /** True if the traffic's rates can be changed on the picture. The stage needs a listener that can `turn`. */

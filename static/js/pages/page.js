@@ -351,7 +351,13 @@ offerPalette({
   complete: (text) => page.connection.complete(text),
   hasNode: (name) => name in (store.state?.nodes ?? {}),
 });
-document.getElementById("open-share")?.addEventListener("click", () => openShare(page, saveAnimation));
+document.getElementById("open-share")?.addEventListener("click", () => {
+  const lectures = import("../teach/stored.js").then(
+    ({ storedDrafts }) => storedDrafts().map(({ id, draft }) => [id, draft.head.title || "Untitled lecture"]),
+    () => [],
+  );
+  openShare(page, saveAnimation, lectures);
+});
 const legend = /** @type {HTMLElement | null} */ (document.querySelector(".legend"));
 if (legend !== null) explainMarks(legend, page);
 explain(page);

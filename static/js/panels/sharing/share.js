@@ -32,8 +32,8 @@ const FILES = [
   },
 ];
 
-/** @param {Page} page @param {() => Promise<void>} animate saves the run as a GIF */
-export function openShare(page, animate) {
+/** @param {Page} page @param {() => Promise<void>} animate saves the run as a GIF @param {Promise<string[][]>} lectures the id and name of each draft */
+export function openShare(page, animate, lectures) {
   const dialog = make("dialog.share", { "aria-labelledby": "share-title" });
   const fault = make("p.fault", { hidden: true, role: "alert" });
   const tools = make(
@@ -49,7 +49,13 @@ export function openShare(page, animate) {
       make("h2", { id: "share-title", tabIndex: -1, autofocus: true }, "Share this run"),
       makeButton("Close", () => dialog.close()),
     ),
-    make("div.share-body", linkSection(page, tools), downloadSection(page, animate, fault), tools, fault),
+    make(
+      "div.share-body",
+      linkSection(page, tools),
+      downloadSection(page, animate, fault, lectureRow(page, lectures)),
+      tools,
+      fault,
+    ),
   );
   showDialog(dialog);
 }
@@ -167,14 +173,39 @@ function copyRow(name, text = "") {
 
 /** @typedef {[label: string, about: string, save: () => Promise<void>]} Download */
 
-/** @param {Page} page @param {() => Promise<void>} animate @param {HTMLElement} fault */
-function downloadSection(page, animate, fault) {
+/** Create *Add to a lecture*, with a choice of drafts if there are any. @param {Page} page @param {Promise<string[][]>} lectures */
+function lectureRow(page, lectures) {
+  const add = make("a.button", "Add to a lecture");
+  const choice = make("select", { ariaLabel: "The lecture to add it to" });
+  const row = make(
+    "li",
+    { hidden: true },
+    add,
+    make("span.hint", "as slides, with a vote that this run answers"),
+  );
+  void Promise.all([page.connection.share(), lectures]).then(([{ link }, drafts]) => {
+    choice.append(...[...drafts, ["", "A new lecture"]].map(([id, name]) => new Option(name, id)));
+    if (drafts.length > 0) row.lastChild?.replaceWith(choice);
+    const point = () => {
+      const draft = choice.value && `draft=${choice.value}&`;
+      add.href = `${address("teach/new")}#${draft}add=${encodeURIComponent(link ?? "")}`;
+    };
+    choice.addEventListener("change", point);
+    point();
+    row.hidden = link === undefined;
+  });
+  return row;
+}
+
+/** @param {Page} page @param {() => Promise<void>} animate @param {HTMLElement} fault @param {HTMLElement} lecture */
+function downloadSection(page, animate, fault, lecture) {
   const savePicture = async () => saveFile("diagram.png", await pngBlob(page));
   const list = downloadList("shown", fault, [
     ["Picture (PNG)", "the diagram as you see it, on white", savePicture],
     ["Animation (GIF)", "the run up to this moment, with its captions", animate],
     ["Replay (HTML)", "one file that plays it offline, and obeys a clicker", () => download("replay.html")],
   ]);
+  list.prepend(lecture);
   return make("section", make("h3", "For your slides"), list);
 }
 

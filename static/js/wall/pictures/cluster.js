@@ -1,6 +1,6 @@
 /** The picture of one recorded run, drawn as its lesson or sentence asks. */
 import { cueAt } from "../../core/state.js";
-import { neededIn } from "../../diagram/legend/needs.js";
+import { needsOf } from "../../diagram/legend/needs.js";
 import { spotOf } from "../../diagram/emphasis/spots.js";
 import { isBusy, sentenceOf } from "../../diagram/wording.js";
 import { sentenceLook } from "../../diagram/emphasis/sentence-marks.js";
@@ -101,7 +101,7 @@ export class ClusterScene {
   draw(timeUs, isMoving = false) {
     const state = this.stateAt(timeUs);
     if (this.#choosePrint(state)) this.fitter.layOut(this.states);
-    if (this.followsRun) addNeeded(this.fitter.stage, neededIn(state));
+    if (this.followsRun) followRun(this.fitter.stage, state);
     // The next moment's command is given at the very instant at which this one rests.
     const endsAtCommand = this.picture.is_moment === true && this.picture.until_ms === undefined;
     const earlyUs = Number(endsAtCommand && timeUs < (this.#figure.untilUs ?? 0));
@@ -131,9 +131,12 @@ export function captionOf({ moment }, timeUs) {
   return cue && { text: sentenceOf(cue), tone: cue.tone };
 }
 
-/** Add the marks that matter now to a picture that no text introduces. @param {Fitter["stage"]} stage @param {string[]} needed */
-export const addNeeded = (stage, needed) =>
-  stage.set({ topics: [...new Set([...stage.look.topics, "majority", ...needed])] });
+/** Draw a run that no text introduces as the playground does: terms and empty entries wait until they decide something. @param {Fitter["stage"]} stage @param {ClusterState} state */
+export function followRun(stage, state) {
+  const needed = Object.entries(needsOf(state)).flatMap(([topic, isNeeded]) => (isNeeded ? topic : []));
+  const topics = [...new Set([...stage.look.topics, "majority", ...needed])];
+  stage.set({ topics, hides: topics.includes("bookkeeping") ? [] : ["bookkeeping"], namesSlowLinks: true });
+}
 
 /** @param {Partial<SlidePicture>} picture @param {ClusterState | null} state @param {Partial<Showing>} showing @returns {Partial<Look>} */
 export function lookOf(picture, state, { isPlaying = false, isAsked = false, hasFixedNodes = false }) {

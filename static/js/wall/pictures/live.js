@@ -4,13 +4,12 @@ import { make, makeButton, replaceKeepingFocus, setText, isOpening } from "../..
 import { Clock, Playback } from "../../core/playback.js";
 import { Store } from "../../core/store.js";
 import { isGuided } from "../../core/traffic.js";
-import { needsOf } from "../../diagram/legend/needs.js";
 import { demandToTell, sentenceOf, waitSentenceOf } from "../../diagram/wording.js";
 import { Requests } from "../../panels/controls/requests.js";
 import { showEveryMode } from "../../panels/pictures/every-mode.js";
 import { offerDrag } from "../../panels/pictures/own-drag.js";
 import { choice } from "./choice.js";
-import { addNeeded, captionOf, lookOf } from "./cluster.js";
+import { captionOf, followRun, lookOf } from "./cluster.js";
 import { Fitter } from "./fitter.js";
 import { KeyMoments } from "./moments.js";
 import { makeNameKey } from "./node-names.js";
@@ -176,14 +175,7 @@ export class LiveScene {
     // As on a lesson's slides, clients that have names are there before they act.
     this.stage.set({ hidesIdleClients: whole.run.names?.[2] === undefined });
     const { showsAll, shard, state } = this.store;
-    if (this.followsRun && state) {
-      // As in the playground, terms and empty entries wait until they decide something.
-      addNeeded(
-        this.stage,
-        Object.entries(needsOf(state)).flatMap(([topic, isNeeded]) => (isNeeded ? topic : [])),
-      );
-      this.stage.set({ hides: this.stage.look.topics.includes("bookkeeping") ? [] : ["bookkeeping"] });
-    }
+    if (this.followsRun && state) followRun(this.stage, state);
     this.fitter.shard = showsAll ? null : shard;
     const cast = JSON.stringify([
       this.fitter.shard,
