@@ -141,15 +141,55 @@ def test_a_later_failover_does_not_change_an_earlier_answer():
     ("cluster", "script", "settings", "command", "question", "answer", "reason"),
     [
         ("textbook", LOST, {}, "kill A", "Does x=3 survive?", "No, it's lost", "B took over without it"),
-        ("textbook", "write x 2; 4; kill A; 12", {}, "kill A", "Does x=2 survive?", "Yes, it survives", "has x=2"),
-        ("textbook", SPLIT, {"replication": "quorum"}, "write x 2", "Does x=2 get its OK?", "No, it gets no OK", "majority"),
+        (
+            "textbook",
+            "write x 2; 4; kill A; 12",
+            {},
+            "kill A",
+            "Does x=2 survive?",
+            "Yes, it survives",
+            "has x=2",
+        ),
+        (
+            "textbook",
+            SPLIT,
+            {"replication": "quorum"},
+            "write x 2",
+            "Does x=2 get its OK?",
+            "No, it gets no OK",
+            "majority",
+        ),
         ("textbook", LOST, {}, "kill A", "Who is the leader afterwards?", "Another node", "election"),
-        ("textbook", "cut A C; 1; write x 2; 1.5; kill A; 12", {}, "kill A", "Who is the leader afterwards?", "B", "B won"),
+        (
+            "textbook",
+            "cut A C; 1; write x 2; 1.5; kill A; 12",
+            {},
+            "kill A",
+            "Who is the leader afterwards?",
+            "B",
+            "B won",
+        ),
         ("postgresql", "kill A; 5", {}, "kill A", "Who is the primary afterwards?", "Nobody", "by itself"),
-        ("postgresql", "cut A B; 1; write x 2; 1; kill A; 2; promote B; 3", {}, "kill A", "Does x=2 survive?", "No, it's lost", "B was promoted"),
-        ("postgresql", "write k \"a 'b' 1.10\"; 1; read k; 1", {}, "read k", "What does the read of k return?", "k=\"a 'b' 1.10\"", "primary"),
+        (
+            "postgresql",
+            "cut A B; 1; write x 2; 1; kill A; 2; promote B; 3",
+            {},
+            "kill A",
+            "Does x=2 survive?",
+            "No, it's lost",
+            "B was promoted",
+        ),
+        (
+            "postgresql",
+            "write k \"a 'b' 1.10\"; 1; read k; 1",
+            {},
+            "read k",
+            "What does the read of k return?",
+            "k=\"a 'b' 1.10\"",
+            "primary",
+        ),
     ],
-)  # fmt: skip
+)
 def test_the_run_answers_a_question_with_its_reason(
     cluster, script, settings, command, question, answer, reason
 ):
@@ -174,13 +214,25 @@ def test_a_premise_names_every_step_up_to_the_answer():
     ("cluster", "script", "settings", "command", "question"),
     [
         # Only E has the write, so it depends on who times out first.
-        ("textbook", "cut A B; cut A C; cut A D; 0.1; write x 2; 1.5; kill A; 12", {"nodes": 5}, "kill A", "Does x=2 survive?"),
-        ("textbook", "loss all 50%; 0.1; write x 2; 2; read x from C; 2", {"replication": "sync"}, "write x 2", "Does x=2 get its OK?"),
+        (
+            "textbook",
+            "cut A B; cut A C; cut A D; 0.1; write x 2; 1.5; kill A; 12",
+            {"nodes": 5},
+            "kill A",
+            "Does x=2 survive?",
+        ),
+        (
+            "textbook",
+            "loss all 50%; 0.1; write x 2; 2; read x from C; 2",
+            {"replication": "sync"},
+            "write x 2",
+            "Does x=2 get its OK?",
+        ),
         # The lecturer stopped before the election was over.
         ("textbook", "kill A; 1", {}, "kill A", "Who is the leader afterwards?"),
         ("postgresql", "kill A; 2; promote B; 1", {}, "promote B", "Who is the primary afterwards?"),
     ],
-)  # fmt: skip
+)
 def test_an_unfair_question_is_not_offered(cluster, script, settings, command, question):
     assert question not in Demo(cluster, script, **settings).offers(command)
 

@@ -10,7 +10,7 @@ import pytest
 from server.simulator.cluster.commands import CommandRefused
 from server.teaching.lectures.figures import standard_figures
 from server.teaching.lectures.slides import Decks, Item
-from server.teaching.lectures.slides.scenarios import prediction_of
+from server.teaching.lectures.slides.scenarios import predictions_of
 from server.teaching.rooms.catalogue import ours
 from server.work import finish
 from tests.support.slides import recording_of
@@ -44,7 +44,7 @@ def test_a_figure_goes_from_moment_to_moment_and_asks_one_question(name: str) ->
     assert recording_of(decks(), ask)["state"] == recording_of(decks(), premise)["state"]
     assert not any(each["speaker"]["runs"] for each in slides[: slides.index(ask)]), "a link gives it away"
     (answer,) = [each["answer"] for each in slides if each["answer"]]
-    assert (question := prediction_of(ours().library.scenarios[name])) is not None
+    ((question, *_),) = predictions_of(ours().library.scenarios[name])
     assert [question.options[number - 1].id for number in answer["right"]] == ["right"]
 
 
