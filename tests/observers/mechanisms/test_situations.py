@@ -360,6 +360,15 @@ def test_advice_that_fails_on_a_copy_is_not_given(monkeypatch):
     assert "rewind" not in says
 
 
+def test_advice_for_two_nodes_has_to_work_for_both():
+    run = played("mysql", "write k 1 to B; write k 1 to C; 1; write k 2; 2; write m 3; 2")
+    assert why(run).says.endswith("Nothing more is applied there until you rebuild B and C.")
+    run.command("cut A C")  # A rebuild can now only help B.
+    run.command("write m 4")
+    run.advance(run.now_us + 2_000_000)
+    assert why(run).says.endswith("so k=2 didn't fit, and they stopped applying with error 1062.")
+
+
 @pytest.mark.parametrize(
     ("cluster", "repair"), [("mysql", "rejoin A"), ("postgresql", "rewind A; 1; rejoin A")]
 )
