@@ -55,6 +55,18 @@ def test_five_nodes_keep_the_aids_and_survive_start_over(visitor: Visitor) -> No
     assert visitor.state()["settings"] == before | {"nodes": 5}
 
 
+@pytest.mark.smoke
+def test_a_second_size_replaces_the_first_and_keeps_the_mode(visitor: Visitor) -> None:
+    page = visitor.page
+    visitor.radio("Replication", "Sync").check()
+    visitor.settings()
+    for size in ("5", "4"):
+        page.get_by_label("Nodes to start with").select_option(size)
+        expect(page.locator("#setting-nodes-")).to_have_value(size)
+    state = visitor.state()
+    assert (len(state["nodes"]), state["settings"]["replication"]) == (4, "sync")
+
+
 def test_the_search_reads_descriptions_and_puts_names_first(visitor: Visitor) -> None:
     visitor.press("More settings")
     search, found = visitor.page.locator("#find-setting"), visitor.page.locator("#own-settings label")
