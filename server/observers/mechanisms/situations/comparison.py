@@ -9,7 +9,7 @@ from server.observers.mechanisms.context import Context
 from server.observers.mechanisms.situations.situation import Bar, Situation, SituationKind, Subject
 from server.observers.narration.words import listed
 from server.simulator.cluster import events
-from server.simulator.cluster.phrases import counted, duration, in_words, plural
+from server.simulator.cluster.phrases import duration, in_words, plural
 from server.simulator.systems.modes import mode_name, mode_settings
 
 KIND = SituationKind(Mechanism("compared-writes", "", "", is_ordinary=True))
@@ -47,7 +47,8 @@ def of_write(run: Context, write: Life) -> Situation | None:
             f"{in_words(size)} {plural(size, 'node')}"
             for size in (len(before.followers) + 1, len(now.followers) + 1)
         ]
-        why = f"It only waits for the quickest {counted(needed, 'follower')}, and copies leave together."
+        quickest = "follower" if needed == 1 else f"{in_words(needed)} followers"
+        why = f"It only waits for the quickest {quickest}, and copies leave together."
         if needed in (0, len(nodes)):
             why = "Copies leave together, so only the slowest counts." if needed else "It waits for no copy."
         short = f"The OK took {took} with {names[1]}, and {was} with {names[0]}."
