@@ -23,6 +23,13 @@ class WriteStop(NamedTuple):
     started: events.LeaderStarted
     write: Life
     """The first to get an OK again."""
+    earlier_us: int = 0
+    """The length of the stop before it, if there was one."""
+
+    @property
+    def length_us(self) -> int:
+        """How long it lasted."""
+        return (self.write.returned_us or 0) - self.from_us
 
 
 @dataclass(slots=True)
@@ -81,7 +88,7 @@ class Measures:
             self._unanswered_us = event.at_us
         self._pending.add(event.operation)
         if event.operation == account.last_write:
-            is_plain = event.at_us > 0 and getattr(account.command, "replication", None) is None
+            is_plain = getattr(account.command, "replication", None) is None
             self._called = conditions_of(account, account.operations[event.operation]) if is_plain else None
 
     def end(self, event: events.OperationEnded, account: Account) -> bool:
@@ -103,7 +110,7 @@ class Measures:
         self._started = None
         if from_us is None or account.is_sharded or not account.has_write_traffic:
             return False
-        self.stop = WriteStop(from_us, started, write)
+        self.stop = WriteStop(from_us, started, write, self.stop.length_us if self.stop else 0)
         return True
 
     def review_traffic(self, account: Account) -> None:

@@ -196,6 +196,7 @@ class OperationMoments(CaptionBase):
             return
         self._unsent = None
         targets = [name for name in self._voters if name != event.node and self._reaches(event.node, name)]
+        targets = [name for name in targets if not self._account.rules.trouble(event.node, name, event.shard)]
         if targets and self._operation is None and self._account.last_write == write["id"]:
             text, topic = (
                 f"Now the copies of {noun_of(write)} leave {event.node}.",

@@ -17,6 +17,7 @@ from server.observers.mechanisms.leaders import awaited
 from server.observers.mechanisms.reads import lost_write
 from server.observers.mechanisms.situations import detour, failover_wait, ranking
 from server.observers.mechanisms.situations.situation import Situation
+from server.observers.mechanisms.upstreams import upstream
 from server.observers.mechanisms.waits import replay_word
 from server.observers.narration import reasons
 from server.observers.narration.client_names import Naming, Sentence
@@ -272,9 +273,8 @@ def of_cluster(run: Context, state: ClusterState, news: News, deed: Sentence) ->
         text, tone = f"{leader} is the {role}, but {listed(rivals)} {thinks}.", "bad"
     elif leader not in news.leaders:
         has_result = situations and not situations[0].card
-        return _with(
-            _new_leader(account, state, leader, None if has_result else account.last_write), *situations
-        )
+        status = _new_leader(account, state, leader, None if has_result else account.last_write)
+        return _with(status._replace(sentence=f"{status.sentence}{_repointed(run, leader)}"), *situations)
     else:
         text, tone = _leader_trouble(account, leader) or (
             "" if situations else f"{leader} is the leader.",
@@ -315,6 +315,16 @@ def _new_leader(account: Account, state: ClusterState, leader: str, number: int 
         has = "has" if leader in account.having(found.write) else "doesn't have"
         return Status(f"{is_leader}. It {has} {found.write.noun}, which has no OK.")
     return Status(f"{is_leader}.", "good")
+
+
+def _repointed(run: Context, leader: str) -> str:
+    """Say which followers a person has pointed at a new leader. *Promote* does both in one press."""
+    started = run.account.newest(events.LeaderStarted, leader)
+    turns = (run.account.newest(events.LeaderRecognised, each) for each in run.others(leader))
+    nodes = [each.node for each in turns if each and started and each.sequence > started.sequence]
+    if run.chooser != "manual" or not (nodes := [each for each in nodes if upstream(run, each) == leader]):
+        return ""
+    return f" {listed(nodes)} had to be pointed at it by hand."
 
 
 def _leader_trouble(account: Account, leader: str) -> tuple[str, str] | None:

@@ -246,7 +246,7 @@ def _waiting_for_isr(run: Context, asked: Unanswered) -> Story | None:
 
 
 BLOCKED_WRITE = Mechanism(
-    "blocked-write", "a write blocked by a synchronous follower", "lessons/what-ok-promises", is_ordinary=True
+    "blocked-write", "a write that waits for its copies", "lessons/what-ok-promises", is_ordinary=True
 )
 
 

@@ -35,6 +35,11 @@ def notice(run: Context, has_traffic: bool) -> WaitNotice | None:
             found = _of_trend(run, trend)
     if found is None and (has_traffic or (own and is_own and own.is_acknowledged)):
         found = _of_weaker_oks(run, own.operation if own and not has_traffic else None)
+        wait = wait_of(run, own) if own and not has_traffic else None
+        if (
+            found and wait and account.family.followers_fetch
+        ):  # No timeout in its words says how long it took.
+            found["says"] = f"The OK took {duration(wait.total_us)}. {found['says']}"
     if found is not None:
         for name in ("title", "says", "detail"):
             found[name] = run.system.wording.say(found[name])

@@ -16,7 +16,7 @@ from server.observers.mechanisms.clauses import Clause
 from server.observers.mechanisms.context import Context
 from server.observers.mechanisms.faults import ABOUT_FOLLOWERS, ABOUT_THE_LEADER
 from server.observers.mechanisms.leaders import is_backed
-from server.observers.mechanisms.situations import ranking
+from server.observers.mechanisms.situations import failover_wait, ranking
 from server.observers.mechanisms.situations.situation import Bar, Situation
 from server.observers.mechanisms.waits import wait_of
 from server.observers.narration import reasons
@@ -100,7 +100,9 @@ def of_news(run: Run) -> AskedOutcome:
     if news.lost:
         number = next(reversed(news.lost))
     if (operation := run.judges.life(number or 0)) is not None:
-        return of_operation(run, operation)
+        # The summary of a loss ends with how long writes stopped, so the bars split that up.
+        outcome, stop = of_operation(run, operation), news.lost and failover_wait.of_traffic(context(run))
+        return replace(outcome, bars=stop.bars) if stop else outcome
     if news.subject == "event" and news.event is not None:
         found = ranking.after_event(context(run), news.event)
         is_later = found and found.card and not ranking.of_event(context(run), news.event)

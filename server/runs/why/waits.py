@@ -59,10 +59,13 @@ def _segments(run: Context, parts: Iterable[Part], leader: str = "") -> list[Wai
 
 
 def _label(run: Context, stage: str, node: str, leader: str) -> str:
+    ended = (
+        f"{node} left the ISR" if run.account.family.followers_fetch else f"{leader or 'the leader'} gave up"
+    )
     label = {
         "search": "reaching the leader", "client": "client's link", "lock": "locked key",
         "delay": "send-delay", "network": f"link to {node}", "replay": f"{node}'s {replay_word(run)}",
-        "outage": f"{node} unavailable", "timeout": f"until {leader or 'the leader'} gave up",
+        "outage": f"{node} unavailable", "timeout": f"until {ended}",
         "detection": "noticing", "operator": "until your promotion", "election": f"electing {node}",
         "promotion": f"{node} taking over", "discovery": f"finding {node}", "write": "the write itself",
     }.get(stage, f"{node}'s {stage}")  # fmt: skip

@@ -234,6 +234,44 @@ def test_a_refusal_is_told(script, says):
     assert sentence(played("textbook", script)) == says
 
 
+def test_the_playgrounds_first_write_is_compared_after_a_change_of_mode():
+    says = sentence(played("textbook", "set replication quorum; write x 2; 4", replication="async"))
+    assert re.fullmatch(f"The OK took {TIME} with Quorum, and {TIME} with Async.", says)
+    assert "not on C" in sentence(played("textbook", "kill C; write x 2; 4", replication="async"))
+
+
+def test_a_second_stop_is_told_with_the_first():
+    first = "load writes 2/s; 3; kill A; 12"
+    earlier = re.search(f"stopped for {TIME}", sentence(played("textbook", first)))[1]
+    longer = "set election-timeout-max 20s; set election-timeout-min 10s; restart A; 4; kill leader; 25"
+    assert sentence(played("textbook", f"{first}; {longer}")).endswith(f", and last time for {earlier}.")
+
+
+def test_a_loss_under_traffic_still_gets_the_parts_of_its_stop():
+    run = played("textbook", "load writes 10/s; 3; kill A; 12", replication="async")
+    summary = run.state["summary"]
+    answer = finish(explain(run, WhyQuestion(summary["sequence"], summary["operation"], run.now_us)))
+    assert "got an OK, but" in summary["text"]
+    assert parts_us(answer.bars[0]).keys() >= {"detection", "election"}
+
+
+@pytest.mark.parametrize("cluster", ["postgresql", "mysql"])
+def test_a_promotion_says_which_followers_were_pointed_at_it(cluster):
+    assert sentence(played(cluster, "kill A; promote B; rejoin C; 2")).endswith(
+        "C had to be pointed at it by hand."
+    )
+    assert "by hand" not in sentence(played(cluster, "kill A; promote B; 2"))
+    assert "by hand" not in sentence(played("patroni", "kill A; 60"))
+
+
+def test_a_wait_for_the_isr_is_told():
+    run = played("kafka", "kill C; 3; write x 2; 12")
+    assert run.state["wait"]["says"].startswith(
+        f"The OK took {duration(wait_us(run, '2'))}. C is out of the ISR"
+    )
+    assert "until C left the ISR" in [each["label"] for each in why(run).bars[0]["segments"]]
+
+
 def test_a_slow_node_is_told_as_one_change():
     slowed = "latency C others 1200ms; 1"
     assert sentence(played("textbook", slowed)) == "Messages between C and the other nodes now take 1.2 s."

@@ -31,7 +31,8 @@ def of_write(run: Context, write: Life) -> Situation | None:
         or not all(_is_plain(run, each.write) for each in timed)
     ):
         return None
-    if not (change := _change(run, before, now)):
+    # A person who breaks something before their first write wants to know where its copies are.
+    if not (change := _change(run, before, now)) or (change == "followers" and not earlier.called_us):
         return None
     took, was = duration(new.total_us), duration(old.total_us)
     is_same = abs(new.total_us - old.total_us) < NOISE_SHARE * max(new.total_us, old.total_us)

@@ -64,7 +64,7 @@ def of_traffic(run: Context) -> Situation | None:
     write, started = stop.write, stop.started
     if write.returned_us is None or (write.returned_sequence or 0) < run.account.command_sequence:
         return None
-    took, logged_us = duration(write.returned_us - stop.from_us), write.records[-1].created_us
+    took, logged_us = duration(stop.length_us), write.records[-1].created_us
     found_us = logged_us if logged_us >= started.at_us else write.confirmed_us or 0
     if found_us - stop.from_us < run.account.waits.scale.slow_us + run.account.setting("client-latency"):
         is_planned = not run.account.takeovers[started.sequence].noticed_us
@@ -75,9 +75,9 @@ def of_traffic(run: Context) -> Situation | None:
         )
     parts = _parts(run, started, stop.from_us, found_us, write.returned_us)
     subject, bar = Subject((started.node,), started.node), Bar("Clients", f"got no OK for {took}", parts)
-    return KIND(
-        run, subject, short=f"Writes stopped for {took}.", long=_told(run, started, parts), bars=[bar]
-    )
+    is_repeat = stop.earlier_us > run.account.waits.scale.overdue_us
+    short = f"Writes stopped for {took}{f', and last time for {duration(stop.earlier_us)}' * is_repeat}."
+    return KIND(run, subject, short=short, long=_told(run, started, parts), bars=[bar])
 
 
 def _parts(
