@@ -30,6 +30,7 @@ type AnswerTo<T extends string> =
   T extends `hall/${string}/outline.json` ? HallOutline :
   T extends `embed/slides.json${string}` ? FramedSlides | Refused :
   T extends `teach/order.json` ? OpenedOrder | Refused :
+  T extends `teach/demo.json` ? DemoOutline | Refused :
   T extends `teach/preview.json${string}` ? PreviewedSlides | Refused :
   T extends `teach/slides.json` ? DownloadedSlides | Refused :
   T extends `teach/new/print${string}` ? PrintedOrder | Refused :
@@ -560,6 +561,32 @@ interface SearchEntry {
   /** The words for a term. A search for any of them finds the others, a little lower. */
   synonyms?: string[];
   language?: string;
+}
+
+/** A stop of a demo. */
+interface DemoStop {
+  line: number;
+  sentence: string;
+  marks: string[];
+  /** The question that's asked there, as JSON; empty if there's none. */
+  prediction: string;
+}
+
+/** A question that can be asked at a stop. */
+interface DemoOffer {
+  prediction: string;
+  answer_line: number;
+}
+
+/** A demo in the editor. */
+interface DemoOutline {
+  ok: true;
+  file: string;
+  /** Opens its run in the playground. */
+  address: string | null;
+  /** Empty if somebody wrote the script by hand. Writing it again would lose their comments. */
+  stops: DemoStop[];
+  offers: DemoOffer[];
 }
 
 /** The visible state at one moment. */
@@ -1347,6 +1374,8 @@ interface Replica {
   read_sources?: string[];
   /** True if the leader's writes won't reach it until something is repaired. */
   is_stranded?: boolean;
+  /** True if it has been promoted, but has to wait before it leads. */
+  is_promoted?: boolean;
   discarded: DiscardedEntry[];
   /** The entries up to here have left its log, although `log` may still list them. Its store has their effect. */
   recycled_index?: number;

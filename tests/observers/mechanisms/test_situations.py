@@ -234,6 +234,59 @@ def test_a_refusal_is_told(script, says):
     assert sentence(played("textbook", script)) == says
 
 
+def test_the_playgrounds_first_write_is_compared_after_a_change_of_mode():
+    says = sentence(played("textbook", "set replication quorum; write x 2; 4", replication="async"))
+    assert re.fullmatch(f"The OK took {TIME} with Quorum, and {TIME} with Async.", says)
+    assert "not on C" in sentence(played("textbook", "kill C; write x 2; 4", replication="async"))
+
+
+def test_a_second_stop_is_told_with_the_first():
+    first = "load writes 2/s; 3; kill A; 12"
+    earlier = re.search(f"stopped for {TIME}", sentence(played("textbook", first)))[1]
+    longer = "set election-timeout-max 20s; set election-timeout-min 10s; restart A; 4; kill leader; 25"
+    assert sentence(played("textbook", f"{first}; {longer}")).endswith(f", and last time for {earlier}.")
+
+
+def test_a_loss_under_traffic_still_gets_the_parts_of_its_stop():
+    run = played("textbook", "load writes 10/s; 3; kill A; 12", replication="async")
+    summary = run.state["summary"]
+    answer = finish(explain(run, WhyQuestion(summary["sequence"], summary["operation"], run.now_us)))
+    assert "got an OK, but" in summary["text"]
+    assert parts_us(answer.bars[0]).keys() >= {"detection", "election"}
+
+
+@pytest.mark.parametrize("cluster", ["postgresql", "mysql"])
+def test_a_promotion_says_which_followers_were_pointed_at_it(cluster):
+    assert sentence(played(cluster, "kill A; promote B; rejoin C; 2")).endswith(
+        "C had to be pointed at it by hand."
+    )
+    assert "by hand" not in sentence(played(cluster, "kill A; promote B; 2"))
+    assert "by hand" not in sentence(played("patroni", "kill A; 60"))
+
+
+def test_a_wait_for_the_isr_is_told():
+    run = played("kafka", "kill C; 3; write x 2; 12")
+    assert run.state["wait"]["says"].startswith(
+        f"The OK took {duration(wait_us(run, '2'))}. C is out of the ISR"
+    )
+    assert "until C left the ISR" in [each["label"] for each in why(run).bars[0]["segments"]]
+
+
+def test_a_slow_node_is_told_as_one_change():
+    slowed = "latency C others 1200ms; 1"
+    assert sentence(played("textbook", slowed)) == "Messages between C and the other nodes now take 1.2 s."
+    assert sentence(played("textbook", f"{slowed}; heal C A; heal C B")).startswith(
+        "Those links are repaired."
+    )
+
+
+@pytest.mark.parametrize(("slowed", "is_blamed"), [("", False), ("set apply 1s on B; ", True)])
+def test_only_a_slow_applier_is_blamed_for_lag(slowed, is_blamed):
+    run = played("postgresql" if slowed else "kafka", f"{slowed}load writes 2/s; 3")
+    assert "behind" in why(run).says
+    assert ("more slowly" in why(run).says) == is_blamed
+
+
 def test_a_write_that_a_repair_releases_is_told_even_after_a_read():
     run = played("textbook", "kill C; 1; write x 2; 2; read x; 1; restart C", replication="sync")
     titles = set()
@@ -282,7 +335,7 @@ ANY_ONE = {"synchronous_standby_names": "ANY 1 (b, c)"}
             {},
             f"{PROMOTION}; write c 3; 1",
             "c=3 has to wait: B has to apply",
-            "^(?!.*until you promote)",
+            "^(?!.*until you promote).*B waits, and then takes over by itself",
         ),
         (
             "mysql",
@@ -360,6 +413,15 @@ def test_advice_that_fails_on_a_copy_is_not_given(monkeypatch):
     assert "rewind" not in says
 
 
+def test_advice_for_two_nodes_has_to_work_for_both():
+    run = played("mysql", "write k 1 to B; write k 1 to C; 1; write k 2; 2; write m 3; 2")
+    assert why(run).says.endswith("Nothing more is applied there until you rebuild B and C.")
+    run.command("cut A C")  # A rebuild can now only help B.
+    run.command("write m 4")
+    run.advance(run.now_us + 2_000_000)
+    assert why(run).says.endswith("so k=2 didn't fit, and they stopped applying with error 1062.")
+
+
 @pytest.mark.parametrize(
     ("cluster", "repair"), [("mysql", "rejoin A"), ("postgresql", "rewind A; 1; rejoin A")]
 )
@@ -407,6 +469,7 @@ MARKED = {
         ("postgresql", {}, f"{FORK}; rejoin C; 1", "C can't copy B"),
         *((each, {}, "partition C; 1", "cut off from C") for each in FAMILIES),
     ],
+    "is_promoted": [("mysql", {}, PROMOTION, "B has to apply 2 more writes")],
     "link sync": [("redis", {}, "load writes 2/s; 1; rebuild C; 1", "C is waiting for a full resync")],
     "link down": [("redis", {}, "partition C; 70", "cut off from C")],
     "resigned_because no majority": [("etcd", {}, "kill B,C; 5", "A stepped down")],
