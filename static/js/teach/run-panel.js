@@ -10,6 +10,7 @@ import { post, reasonOf } from "./draft.js";
 const [ANSWER, END, START] = ["answer", "end slides", "start slides"];
 /** The same as in `server/runs/run/scenario_reader.py`. */
 const SENTENCE_CHARACTERS_MAX = 160;
+const HINT = "Choose a step to reword it, or to ask the class before it.";
 const NO_QUESTION =
   "There’s no fair question here: this step decides nothing, chance decides it, or another question is still open.";
 
@@ -116,9 +117,11 @@ class RunPanel {
     ]);
     const { address: path } = this.#outline;
     const link = make("a", { href: address(path?.slice(1) ?? ""), hidden: !path }, "Open in the playground");
-    this.root.replaceChildren(make("h3", "Your run"), make("ol", ...rows), link);
+    this.root.replaceChildren(make("h3", "Your run"), make("p.hint", HINT), make("ol", ...rows), link);
     (this.root.querySelector(".chosen") ?? this.root).append(this.#says);
-    if (focus) /** @type {HTMLElement | null} */ (this.root.querySelector(focus))?.focus();
+    const focused = /** @type {HTMLElement | null} */ (focus ? this.root.querySelector(focus) : null);
+    focused?.focus();
+    focused?.closest("li")?.scrollIntoView({ block: "nearest" });
   }
 
   /** Return the id of a stop's slide. @param {number} place */
@@ -130,7 +133,7 @@ class RunPanel {
   /** @param {DemoStop} stop @param {number} place */
   #row(stop, place) {
     const [first, last] = this.#range;
-    const row = make(place < first || place > last ? "li.left-out" : "li");
+    const row = make(place < first || place > last ? "li.unshown" : "li");
     if (place !== this.#chosen) {
       const choose = () => {
         this.#chosen = place;
@@ -238,7 +241,7 @@ class RunPanel {
     };
     if (isShown) this.#offersAt(stop).then(list, () => {}); // Without them, the question still works.
     const card = make(
-      isShown ? "li.question" : "li.question.left-out",
+      isShown ? "li.class-question" : "li.class-question.unshown",
       { "data-line": stop.line },
       make(
         "div.actions",

@@ -51,6 +51,8 @@ export class ClusterScene {
     this.sheet = sheet;
     sheet.classList.toggle("only-nodes", picture.has_only_nodes === true);
     this.followsRun = picture.topics === undefined;
+    // As in the playground, a client only appears once it acts, unless it has a name.
+    if (this.followsRun) look.hidesIdleClients = this.states[0].run.names?.[2] === undefined;
     this.fitter = new Fitter(sheet, look, { paint: showing.redraw }, recording.lag);
     this.picture = picture;
     this.hasCaptions = !recording.is_brisk;
