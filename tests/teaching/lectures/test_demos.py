@@ -141,6 +141,15 @@ def test_a_later_failover_does_not_change_an_earlier_answer():
             "No, it gets no OK",
             "majority",
         ),
+        (
+            "textbook",
+            SPLIT,
+            {},
+            "write x 2",
+            "x=2 will get its OK. Does it survive?",
+            "No, it's lost",
+            "cut off",
+        ),
         ("textbook", LOST, {}, "kill A", "Who is the leader afterwards?", "Another node", "election"),
         (
             "textbook",

@@ -10,6 +10,7 @@ from typing import Any, NamedTuple
 
 from server.observers.guarantees import Life
 from server.observers.language import compile_expression, compile_match
+from server.observers.narration.words import opening
 from server.runs.playground.what_if import FAULTS
 from server.runs.run.rerun import Rerun
 from server.runs.run.run import Run
@@ -90,7 +91,8 @@ def offers_at(scenario: Scenario, line: int) -> Work[list[Offer]]:
         actions = [each.action for each in scenario.script[line : stop.line]]
         # The class can't see how soon a client that's already waiting will give up.
         writes = [each for each in writes if each.outcome != "unknown" or each.operation > count]
-        kept = [] if any(isinstance(each, commands.CHANGES) for each in actions) else kept
+        if any(isinstance(each.action, commands.CHANGES) for each in lines):  # Only the newest write matters.
+            kept = [each for each in own if each.is_mutation][-1:]
         candidates = [
             *_about_survival(run, kept, since),
             *map(_about_ok, writes),
@@ -127,9 +129,11 @@ def _about_survival(run: Run, writes: Sequence[Life], since: int) -> Iterator[_C
     """Ask about a write with an OK once a takeover or a restart has decided its fate."""
     for write in writes:
         started = run.account.newest(events.LeaderStarted, None, write.shard)
-        if started and started.sequence >= since:
+        if write.is_acknowledged and started and started.sequence >= max(since, write.called_sequence):
             options = {"Yes, it survives": "not x", "No, it's lost": "x"}
             ask, number = f"Does {write.noun} survive?", write.operation
+            if write.called_sequence >= since:
+                ask = opening(f"{write.noun} will get its OK. Does it survive?")
             found = _Candidate(f"survives-{number}", ask, f"op({number}).lost", options, number)
             if started.node in run.account.having(write):
                 reason = partial(outcomes.of_leadership, run, write.shard)
