@@ -101,7 +101,8 @@ def of_news(run: Run) -> AskedOutcome:
         number = next(reversed(news.lost))
     if (operation := run.judges.life(number or 0)) is not None:
         # The summary of a loss ends with how long writes stopped, so the bars split that up.
-        outcome, stop = of_operation(run, operation), news.lost and failover_wait.of_traffic(context(run))
+        outcome = of_operation(run, operation)
+        stop = failover_wait.of_traffic(context(run)) if news.lost else None
         return replace(outcome, bars=stop.bars) if stop else outcome
     if news.subject == "event" and news.event is not None:
         found = ranking.after_event(context(run), news.event)
