@@ -72,6 +72,8 @@ class RunningOrder:
     about: str = ""
     terms: str = ""
     """Glossary terms, with commas between them. With these, the handout is a summary."""
+    draft: str = ""
+    """The id of the browser's draft that it comes from, if any. A file doesn't have it."""
 
     @property
     def planned_minutes(self) -> float:

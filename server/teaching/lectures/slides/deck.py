@@ -134,6 +134,7 @@ class Deck:
         drafts = [draft for draft in drafts if not draft.is_repeated]
         self.path = [draft.id for draft in drafts]
         """The slides that Next visits if nobody votes."""
+        self.asking = [draft.id for draft in drafts if draft.kind == "ask"]
         self.first, self.last = self.path[0], self.path[-1]
         self._former_steps = former_steps or {}
         self._clips = clips
