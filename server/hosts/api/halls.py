@@ -5,7 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 from functools import partial
-from typing import Any, Literal, cast
+from typing import Annotated, Any, Literal, cast
+
+from annotated_types import MaxLen
 
 from server.hosts.api.calls import UNKNOWN_ROOM, Call, Reply, data_reply, download, refusal
 from server.hosts.api.live_rooms import SpeakersRooms
@@ -54,6 +56,8 @@ class StartRequest:
     lecture: str | None = None
     order: str | None = None
     address: str | None = None
+    draft: Annotated[str, MaxLen(200)] = ""
+    """The id of the draft that `order` comes from. Its hall goes on through its edits."""
     framed: bool = False
     """True for a vote in the speaker's own slides."""
     asks_first: bool = False
@@ -211,7 +215,8 @@ def _asked_for(service: Service, request: StartRequest) -> Work[Presented]:
         case str(name), None, None:
             return Presented(find_order(library, name, describe))
         case None, str(text), None:
-            return Presented((yield from described(service, partial(order.read_order, text))))
+            own = yield from described(service, partial(order.read_order, text))
+            return Presented(replace(own, draft=request.draft))
         case None, None, str(address):
             found = presented(address, library, describe, is_one_step=request.framed)
             if found is None:

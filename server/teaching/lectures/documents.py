@@ -173,6 +173,7 @@ def _common(hall: Hall, slide: Slide) -> schema.SpeakerDocument:
             {"slide": public(each), "go": {"item": item, "slide": each["id"]}}
             for item, each in hall.following
         ],
+        "edition": position.edition,
         "has_pages": any(each.item.kind in PAGED for each in hall.order.entries),
     }
 

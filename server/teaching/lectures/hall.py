@@ -10,6 +10,7 @@ from server.simulator.cluster.commands import CommandRefused
 from server.teaching.lectures.order import RunningOrder
 from server.teaching.lectures.schema import ConsoleStep, PhoneDocument, ShownRun
 from server.teaching.lectures.slides import Deck, Slide
+from server.teaching.lectures.slides.schema import SlideQuestion
 from server.teaching.lectures.votes import Vote
 from server.teaching.rooms.leases import Lease
 from server.teaching.rooms.limits import HallLimits
@@ -33,6 +34,11 @@ def read_code(text: str) -> str:
             "and never 0, O, 1, I or L."
         )
     return code
+
+
+def vote_key(item: int, question: SlideQuestion) -> str:
+    """Return the key of the vote on one of an item's questions."""
+    return f"{item}/{question['id']}/{len(question['options'])}"
 
 
 @dataclass(slots=True)
@@ -95,6 +101,8 @@ class Position:
     runs: dict[str, ShownRun] = field(default_factory=dict)
     """The runs that the hall has seen, in order."""
     session: int = 1
+    edition: int = 0
+    """How often the running order has been edited. Each time raises `number` by one."""
 
 
 @dataclass(slots=True)
@@ -184,7 +192,7 @@ class Hall:
     def stopped_at(self) -> str | None:
         """Its position in words, or None if nothing has happened since it began."""
         position, entries = self.position, self.order.entries
-        if position.number <= 1 and not self.has_counts:
+        if position.number <= 1 + position.edition and not self.has_counts:
             return None
         entry = entries[position.item]
         if entry.item.kind == "pdf":
@@ -198,8 +206,8 @@ class Hall:
         for key, run in self.position.runs.items():
             found.setdefault(run["link"] or key, run)
         for key, vote in self.session_votes.items():  # A hall that was stored without a list has only these.
-            if vote.link:
-                part = self.order.entries[int(key.partition("/")[0])].title
+            if vote.link and (item := key.partition("/")[0]).isdecimal():
+                part = self.order.entries[int(item)].title
                 found.setdefault(vote.link, {"part": part, "title": vote.question, "link": vote.link})
         return list(found.values())
 
@@ -227,10 +235,11 @@ class Hall:
             raise CommandRefused(NOT_SPEAKER)
 
     def show(self, item: int, slide: Slide) -> None:
-        """Put a slide on the wall. A question opens its vote the first time; its run or result closes it."""
+        """Put a slide on the wall. A question opens its vote, unless that's settled; its run closes it."""
         position, question, answer = self.position, slide["question"], slide["answer"]
         places = [(at, each["id"]) for at, each in self.following]
         place = item, slide["id"]
+        is_arriving = place != (position.item, position.slide)
         self.following = self.following[places.index(place) + 1 :] if place in places else []
         has_one_way = self.following and not slide["speaker"]["detours"]
         self.slide, self.upcoming = slide, self.following[0][1] if has_one_way else None
@@ -245,7 +254,7 @@ class Hall:
         position.vote = None
         if question is None or not question["is_vote"]:
             return
-        position.vote = f"{item}/{question['id']}/{len(question['options'])}"
+        position.vote = vote_key(item, question)
         if self.has_other_options(slide):
             self._set_aside(position.vote)
         if position.is_asking:
@@ -254,6 +263,8 @@ class Hall:
             vote.question, vote.options = question["ask"], question["options"]
             vote.premise = question["premise"]
             vote.right, vote.picture = slide["speaker"]["right"], slide["picture"]
+            if is_arriving:
+                vote.reopen()
         elif (held := self.vote) is not None:
             held.close()
             if answer is not None and (not answer["right"] or slide["chosen"] in (None, *answer["right"])):
@@ -293,5 +304,6 @@ class Hall:
         for key in answered:
             self.votes[key].picture, self.votes[key].why = None, []  # Every press stores them again.
             self._set_aside(key)
-        self.position = Position(old.number, address=old.address, session=old.session + bool(answered))
+        session = old.session + bool(answered)
+        self.position = Position(old.number, address=old.address, session=session, edition=old.edition)
         self.clock = LectureTimer()

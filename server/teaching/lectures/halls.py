@@ -29,6 +29,7 @@ FRAMES = "frames"
 """The source of the hall that a speaker's embedded votes share."""
 NO_ROOM = "This server has no space for more phones. Vote by hand instead."
 TOO_FAST = "That was too fast. Wait a moment and try again."
+TOO_MANY_VOTES = "This lecture holds too many votes to take your changes. Begin it anew."
 REPLACED = "This lecture is open in another tab now. Reload this page to use it here."
 
 
@@ -58,14 +59,22 @@ def group(hall: Hall, role: Role) -> str:
 
 
 def _source(order: RunningOrder) -> str:
-    """Return the name under which a hall for these items is found again, whatever their notes."""
+    """Return the name under which a hall is found again: that of its draft, or else of its items."""
+    if order.draft:
+        return hashlib.sha256(json.dumps(order.draft).encode()).hexdigest()
     items = [asdict(entry.item) for entry in order.entries]
     for item in items:  # Stored halls were named without these.
+        del item["title"]
         if item["kind"] != "poll":
             del item["options"], item["answer"], item["why"]
         if not item["votes"]:
             del item["votes"]
     return hashlib.sha256(json.dumps(items).encode()).hexdigest()
+
+
+def _sources(order: RunningOrder) -> list[str]:
+    """Return the names to look under. A draft also takes over a hall that began with its items alone."""
+    return [_source(each) for each in dict.fromkeys((order, replace(order, draft="")))]
 
 
 class Halls:
@@ -100,11 +109,11 @@ class Halls:
         """Return the code of the hall that `start` would resume, or `start_framed` without an order.
 
         It doesn't load the hall, which another worker may have. Raises `CommandRefused`."""
-        return self.table.stored_code(speaker, FRAMES if order is None else _source(order))
+        return self.table.stored_code(speaker, *([FRAMES] if order is None else _sources(order)))
 
     def disturbed_by(self, speaker: str, order: RunningOrder, step: str | None) -> tuple[Hall, str] | None:
         """Return the hall that `start` would change, and what it would do to it. Raises `CommandRefused`."""
-        hall = self.table.resumable(speaker, _source(order))
+        hall = self.table.resumable(speaker, *_sources(order))
         if hall is None:  # A speaker's halls share one live room.
             live = self.table.with_live_run(speaker) if order.entries[0].item.kind == "playground" else None
             return None if live is None else (live, "replace its live cluster")
@@ -114,7 +123,7 @@ class Halls:
 
     def begun(self, speaker: str, order: RunningOrder) -> Hall | None:
         """Return the hall that `start` would resume, unless it's still as new. Raises `CommandRefused`."""
-        hall = self.table.resumable(speaker, _source(order))
+        hall = self.table.resumable(speaker, *_sources(order))
         return hall if hall is not None and hall.stopped_at else None
 
     def start_anew(self, speaker: str, order: RunningOrder, step: str | None = None) -> Work[Hall]:
@@ -123,6 +132,8 @@ class Halls:
             self._stop_forgotten_clock(hall)
             yield from self._presses.act(hall, ActRequest("end", hall.position.number), self._clock(), 0)
             self._publish(hall)
+            if order.draft:  # Any other hall with these items is another lecture's.
+                return (yield from self._begin(speaker, _source(order), order, step))
         return (yield from self.start(speaker, order, step))
 
     def start(self, speaker: str, order: RunningOrder, step: str | None = None) -> Work[Hall]:
@@ -130,15 +141,19 @@ class Halls:
 
         `step` names a step of its first item to go to. Raises `CommandRefused`."""
         source = _source(order)
-        hall = self.table.resumable(speaker, source)
+        hall = self.table.resumable(speaker, *_sources(order))
         if hall is None:
             hall = yield from self._begin(speaker, source, order, step)
         elif step is not None:
             hall.position.live_item = None  # A live run begins again too.
             yield from self._presses.go(hall, 0, step)
         # A hall that has begun an earlier edition of this lecture finishes that one.
-        if hall.order != order and (_source(hall.order) == source or not hall.stopped_at):
-            hall.order, hall.source, hall.is_stored = order, source, False
+        if hall.order != order and (order.draft or _source(hall.order) == source or not hall.stopped_at):
+            if len(hall.votes) > self.limits.votes_max:
+                raise CommandRefused(TOO_MANY_VOTES)
+            yield from self._presses.revise(hall, order)
+            hall.source, hall.is_stored = source, False
+            self._presses.keep_playground(hall)
         self._stop_forgotten_clock(hall)
         self._publish(hall)
         return hall

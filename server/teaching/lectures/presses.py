@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import replace
+from functools import partial
 from operator import attrgetter
 from typing import Literal, NamedTuple, Protocol, TypeVar
 
@@ -12,7 +13,9 @@ from server.runs.run.start import CALM, Start
 from server.runs.sharing.exchange import open_link
 from server.runs.sharing.links import SharedRun
 from server.simulator.cluster.commands import CommandRefused
+from server.teaching.lectures import revision
 from server.teaching.lectures.hall import ENDED, Hall, LectureTimer
+from server.teaching.lectures.order import RunningOrder
 from server.teaching.lectures.requests import ActRequest
 from server.teaching.lectures.slides import Deck, Decks, Slide, address_of, following
 from server.teaching.lectures.slides.stepping import stepped_slide
@@ -179,6 +182,19 @@ class Presses:
         yield from deck.slide(deck.first if step is None else deck.find(step))
         yield from self.go(hall, 0, step)
 
+    def revise(self, hall: Hall, order: RunningOrder) -> Work[None]:
+        """Go on with an edited running order. Nothing changes until its slide is made. Raises `CommandRefused`."""
+        while hall.order != order:
+            number, places = hall.position.number, revision.new_places(hall.order.entries, order.entries)
+            item, name = revision.new_position(hall, order, places)
+            questions = yield from revision.edited_questions(hall, order, self._decks)
+            edited = replace(hall, order=order, decks={}, steps={})
+            slide = yield from self._slide(edited, item, partial(Deck.find, name=name))
+            if hall.position.number == number:  # Otherwise, a press or another edit was quicker.
+                revision.revise(hall, order, item, questions)
+                hall.show(item, slide)
+                return
+
     def refresh(self, hall: Hall) -> Work[None]:
         """Make the current slide again: the server may have restarted, or its file may have been edited."""
         position = hall.position
@@ -260,6 +276,9 @@ class Presses:
         assert hall.slide is not None
         item, back = hall.position.item, hall.slide["speaker"]["back"]
         if _uncover(hall):
+            return True
+        if hall.asked is not None and hall.asked.reopen():  # The last press showed the split.
+            hall.position.number += 1
             return True
         if back is not None:
             return (yield from self._move(hall, item, lambda deck: deck.find(back)))

@@ -118,6 +118,8 @@ class SpeakerDocument(TypedDict):
     pdfs: list[PdfFile]
     """The files that the lecture needs from the speaker's browser."""
     following: list[SpareSlide]
+    edition: int
+    """Rises when the running order is edited."""
     has_pages: bool
     """True if the lecture has a PDF or slides of the lecturer's own, so that its outline is worth loading."""
 

@@ -101,14 +101,14 @@ class HallTable:
     def _is_taken(self, code: str) -> bool:
         return self._leases.call(lambda: self._store.has(code))
 
-    def resumable(self, speaker: str, source: str) -> Hall | None:
-        """Return the speaker's hall with this source, unless it has ended. Raises `CommandRefused`."""
-        code = self.stored_code(speaker, source)
+    def resumable(self, speaker: str, *sources: str) -> Hall | None:
+        """Return the speaker's hall with the first source that has one going. Raises `CommandRefused`."""
+        code = self.stored_code(speaker, *sources)
         return None if code is None else self.find(code)
 
-    def stored_code(self, speaker: str, source: str) -> str | None:
+    def stored_code(self, speaker: str, *sources: str) -> str | None:
         """Return the code of that hall according to the store. Raises `CommandRefused`."""
-        sources = (source, *EARLIER_SOURCES.get(source, ()))
+        sources += EARLIER_SOURCES.get(sources[-1], ())
         codes = self._leases.call(lambda: [self._store.find(speaker, each) for each in sources])
         return next(filter(None, codes), None)
 

@@ -118,6 +118,14 @@ class Vote:
             self.rounds.append(Round())
         self.is_open, self.picked = True, None
 
+    def reopen(self) -> bool:
+        """Take answers again, unless the class has voted and seen the right one. Return whether it opened."""
+        if self.is_open or (self.has_answers and self.happened):
+            return False
+        self.offers_second = not self.has_answers  # Otherwise, the class has seen the split.
+        self.is_open, self.picked, self.happened = True, None, ""
+        return True
+
     def close(self) -> None:
         """Stop taking answers. A second round that nobody answered is dropped, so the first one counts."""
         if self.round == 2 and not self.rounds[-1].total:

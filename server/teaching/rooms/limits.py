@@ -154,6 +154,8 @@ class HallLimits:
     """The same for a hall with answers, by phone or by hand."""
     sessions_max: int = 20
     """How many classes' counts a hall holds. Starting over after any answer begins another session."""
+    votes_max: int = 2_000
+    """A hall with more votes takes no further edit, because it keeps those of the questions that changed."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -3074,6 +3074,8 @@ interface SpeakerDocument {
   /** The files that the lecture needs from the speaker's browser. */
   pdfs: PdfFile[];
   following: SpareSlide[];
+  /** Rises when the running order is edited. */
+  edition: number;
   /** True if the lecture has a PDF or slides of the lecturer's own, so that its outline is worth loading. */
   has_pages: boolean;
 }
@@ -3099,6 +3101,7 @@ interface WallDocument {
   qr: string | null;
   pdfs: PdfFile[];
   following: SpareSlide[];
+  edition: number;
   has_pages: boolean;
   vote: WallVote | null;
 }
@@ -3178,6 +3181,7 @@ interface ConsoleDocument {
   qr: string | null;
   pdfs: PdfFile[];
   following: SpareSlide[];
+  edition: number;
   has_pages: boolean;
   vote: ConsoleVote | null;
   /** The label of the next press; `None` on the last slide. */

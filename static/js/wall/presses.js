@@ -23,7 +23,8 @@ export class Presses {
   #act;
   #changed;
   #windows = new BroadcastChannel("follow-the-leader-position");
-  #hasOutline = false;
+  /** The edition of the running order whose outline is here or on its way. @type {number | null} */
+  #outlined = null;
   /** True from a request that took too long until the server speaks again. */
   #isSilent = false;
   /** True if the server may still carry out a request that it hasn't answered. */
@@ -59,10 +60,13 @@ export class Presses {
   /** @param {Document} received */
   receive(received) {
     this.#isSilent = false;
+    // After an edit, the pages and the position that this screen knows are those of other items.
+    if (received.edition !== (this.position.received ?? received).edition)
+      Object.assign(this.position, { outline: [], own: null });
     this.position.receive(received, this.#isInDoubt || this.#ledUntil !== null);
     this.#stopFollowing();
     this.#catchUp();
-    if (received.has_pages && !this.#hasOutline) void this.#loadOutline(received.code);
+    if (received.has_pages && this.#outlined !== received.edition) void this.#loadOutline(received);
   }
 
   /** Show a page, and return whether the lecture has it. @param {number | "first" | "last"} number */
@@ -190,12 +194,13 @@ export class Presses {
     return answer;
   }
 
-  /** If this fails, the next document tries again. @param {string} code */
-  async #loadOutline(code) {
-    this.#hasOutline = true;
+  /** If this fails, the next document tries again. @param {Document} received */
+  async #loadOutline({ code, edition }) {
+    this.#outlined = edition;
     const response = await request(`hall/${code}/outline.json`).catch(() => null);
     const outline = response?.ok ? await response.json().catch(() => null) : null;
-    this.#hasOutline = outline !== null;
+    if (this.#outlined !== edition) return;
+    if (outline === null) this.#outlined = null;
     this.position.outline = outline?.slides ?? [];
     this.#changed();
   }

@@ -116,7 +116,7 @@ def test_a_clicker_alone_gets_through_and_back(lecture: Lecture) -> None:
     assert wall.last()["slide"]["title"] == "That was all."
     assert wall.act("next") == IGNORED
     while wall.act("back") != IGNORED:
-        assert wall.last()["phase"] not in ("open", "run")
+        assert wall.last()["phase"] != "run"
     assert wall.last()["slide"]["kind"] == "join"
 
 
@@ -211,8 +211,8 @@ def test_each_phone_counts_once_and_can_change_its_mind_until_the_split(lecture:
     lecture.wall.act("next")
     assert again.vote(RIGHT) == {"ok": True}  # It's sent again because the OK was lost.
     assert again.vote(WRONG)["error"]["kind"] == "late"
-    lecture.wall.act("next")
-    lecture.wall.act("back")
+    for action in ("next", "ran", "back"):
+        lecture.wall.act(action)
     assert (again.last()["phase"], again.last()["vote"]["counts"]) == ("split", [1, 1])
     assert again.vote(WRONG)["error"]["kind"] == "late"
 
@@ -554,8 +554,8 @@ def test_the_position_in_a_run_survives_a_crash_and_ends_with_its_slide(lecture:
     assert "Only the speaker" in says(phone.act("played", slide=run, played_ms=2_000))
     lecture.crash()
     assert lecture.wall.last()["played_ms"] == lecture.console.last()["played_ms"] == 1_500
-    lecture.wall.act("back")
-    lecture.wall.act("next")
+    for action in ("back", "next", "next"):
+        lecture.wall.act(action)
     assert (lecture.wall.last()["slide"]["id"], lecture.wall.last()["played_ms"]) == (run, 0)
 
 
