@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Container, Iterable, Mapping
+from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from itertools import pairwise
+from typing import Any
 
+from server.runs.sharing.links import SharedRun
 from server.simulator.cluster.commands import CommandRefused
 from server.teaching.lectures.order import Entry, RunningOrder
 from server.teaching.lectures.presses import left_out
@@ -47,6 +49,20 @@ class Printed:
     """The question that it and the next parts answer."""
     rests: list[Printed] = field(default_factory=list)
     """The results that lie between the question that it asks and its answer."""
+    run: SharedRun | None = None
+    """The run in its picture, on the students' sheet."""
+    answering: SharedRun | None = None
+    """That run once it has answered the question that it asks."""
+    starts_page: bool = False
+
+    def gives_away(self, other: Printed) -> bool:
+        """Return whether its picture shows the run of another part's question, past that question."""
+        shown, asked, told = self.picture and self.run, other.run, other.answering
+        if not (shown and asked and told) or _cluster(shown) != _cluster(told):
+            return False
+        known = [each.text for each in told.commands[: len(asked.commands) + 1]]
+        is_later = len(known) > len(asked.commands) or shown.end_us > asked.end_us
+        return is_later and [each.text for each in shown.commands[: len(known)]] == known
 
     @property
     def result_picture(self) -> SlidePicture | None:
@@ -100,6 +116,23 @@ class Chapter:
     has_heading: bool = True
     """False if its title would only repeat its first words."""
 
+    @property
+    def parts(self) -> list[Printed]:
+        """The parts of all its sections."""
+        return [part for section in self.sections for part in section.parts]
+
+    @property
+    def ending(self) -> Printed | None:
+        """Its last picture, if it's a run of the lecturer's own that asks nothing."""
+        item, parts = self.entry.item, self.parts
+        if (
+            item.kind not in ("link", "scenario")
+            or not item.text
+            or any(it.slide["question"] for it in parts)
+        ):
+            return None
+        return next((it for it in reversed(parts) if it.picture and it.picture["kind"] == "cluster"), None)
+
 
 def handout(decks: Decks, entries: Iterable[Entry], *, has_answers: bool) -> Work[list[Chapter]]:
     """Return the chapters of a handout, playing the runs that it needs.
@@ -115,7 +148,29 @@ def handout(decks: Decks, entries: Iterable[Entry], *, has_answers: bool) -> Wor
             note = left_out(entry.title, "") | {"kicker": CANT_BE_PRINTED, "title": str(problem)}
             sections = [Section(entry.title, [Printed(note, True, None)])]
         chapters += [Chapter(entry, sections, _has_heading(entry, sections[0]))] if sections else []
+    _break_pages((part for each in chapters for part in each.parts), is_long=True)
     return chapters
+
+
+def _break_pages(parts: Iterable[Printed], *, is_long: bool = False) -> None:
+    """Start a page wherever a question and a picture that answers it could share one.
+
+    In a long handout, the style sheet also ends a page after a step's questions."""
+    page: list[Printed] = []
+    for part in parts:
+        if (
+            is_long
+            and page
+            and page[-1].slide["kind"] == "ask"
+            and not (part.slide["question"] or part.is_open)
+        ):
+            page = []
+        part.starts_page = any(part.gives_away(each) or each.gives_away(part) for each in page)
+        page = [part] if part.starts_page else [*page, part]
+
+
+def _cluster(run: SharedRun) -> tuple[object, ...]:
+    return run.system, run.seed, run.settings
 
 
 def terms_of(order: RunningOrder, glossary: Mapping[str, Term]) -> dict[str, Term | None]:
@@ -125,12 +180,14 @@ def terms_of(order: RunningOrder, glossary: Mapping[str, Term]) -> dict[str, Ter
     return {name: known.get(name.casefold()) for name in map(str.strip, order.terms.split(",")) if name}
 
 
-def summary_of(chapters: Iterable[Chapter]) -> dict[str, list[Printed]]:
-    """Return what a short handout keeps: the questions, the whiteboards and the comparisons of modes."""
-    parts = [part for chapter in chapters for section in chapter.sections for part in section.parts]
+def summary_of(chapters: Sequence[Chapter]) -> dict[str, list[Any]]:
+    """Return what a short handout keeps: questions, own runs, whiteboards and the comparisons of modes."""
+    parts = [part for chapter in chapters for part in chapter.parts]
+    _break_pages(questions := [part for part in parts if part.slide["kind"] == "ask"])
     pictured = [(part, part.slide["picture"]) for part in parts if part.slide["picture"]]
     return {
-        "questions": [part for part in parts if part.slide["kind"] == "ask"],
+        "questions": questions,
+        "runs": [(each.entry.title, each.ending) for each in chapters if each.ending],
         "whiteboards": [part for part, picture in pictured if "callouts_shown" in picture],
         "modes": [part for part, picture in pictured if picture["kind"] == "modes" or _is_summary(picture)],
     }
@@ -168,6 +225,10 @@ def _sections(decks: Decks, entry: Entry, has_answers: bool) -> Work[list[Sectio
         sections += [section] if section.parts else []
     if not has_answers:
         results = [each["id"] for each in answers.values() if each["id"] in films]
+        for part in (each for section in sections for each in section.parts if each.picture):
+            part.run, question = (yield from deck.run_shown(part.slide["id"])), part.slide["question"]
+            if question and question["id"] in answers:
+                part.answering = yield from deck.run_shown(answers[question["id"]]["id"])
         yield from _omit_extra_pictures(deck, sections, results)
         _empty_asked_rows(sections, answers)
     return sections
@@ -187,16 +248,15 @@ def _omit_extra_pictures(deck: Deck, sections: list[Section], results: list[str]
     """Take out each picture that the next question repeats, and each that shows a prediction's result.
 
     A question keeps such a result if it's about that picture. A `try` starts a run of its own."""
-    endings, before, run_before = [], None, None
+    endings, before = [], None
     for name in results:
         endings.append((yield from deck.run_shown(name)))
     for part in (each for section in sections for each in section.parts if each.picture):
-        run = yield from deck.run_shown(part.slide["id"])
-        if run in endings and (part.slide["kind"] == "words" or "/try" in part.slide["id"]):
+        if part.run in endings and (part.slide["kind"] == "words" or "/try" in part.slide["id"]):
             part.picture = None
-        elif before and run == run_before and part.slide["question"] and not before.slide["question"]:
+        elif before and part.run == before.run and part.slide["question"] and not before.slide["question"]:
             before.picture = None
-        before, run_before = part, run
+        before = part
 
 
 def _empty_asked_rows(sections: list[Section], asked: Container[str]) -> None:
