@@ -7,7 +7,7 @@ import re
 import pytest
 from playwright.sync_api import Page, WebSocketRoute, expect
 
-from tests.support.browser.editor import add, press
+from tests.support.browser.editor import add, press, rows
 from tests.support.browser.pdfs import LONG_MS, click_on, expect_page, numbered, open_pdf
 
 
@@ -35,10 +35,9 @@ def start(page: Page, between: str) -> Page:
     page.goto("/teach/new")
     open_pdf(page, numbered(30))
     page.get_by_role("radio", name="Page 20").check()
-    page.get_by_label("Kind").select_option(between)
-    press(page, "Add")
-    expect(page.locator("#entries > li")).to_have_count(3)
-    press(page, "Put it at the end")
+    add(page, between)
+    expect(rows(page)).to_have_count(3)
+    rows(page).last.click()
     add(page, "slide")
     with page.expect_request_finished(lambda request: "outline.json" in request.url):
         press(page, "Start")
@@ -85,7 +84,7 @@ def test_every_press_counts_but_none_skips_a_vote(page: Page) -> None:
 @pytest.mark.parametrize("is_noticed", [True, False])
 def test_pages_go_to_the_end_and_back_without_the_server(page: Page, is_noticed: bool) -> None:
     network = Network(page)
-    console, wall = start(page, "lesson"), page.locator("#wall")
+    console, wall = start(page, "a sample lesson"), page.locator("#wall")
     strike(page, "1", "2", "Enter")
     expect_page(console.locator("#preview-now"), 12)
     network.is_up = False
