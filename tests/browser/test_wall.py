@@ -225,6 +225,23 @@ def test_a_what_if_needs_no_console(page: Page) -> None:
     assert projector.data("kind") == "run"
 
 
+def test_a_what_if_offers_and_lists_no_resume_of_a_dead_node(page: Page) -> None:
+    Projector(page, "/play?v=1&do=500:pause+A;1500:resume+A&end=3000&present")
+    page.evaluate("window.plays = true")
+    page.keyboard.press("w")
+    live = page.locator(".wall-live")
+    for label in ("Pause A", "Kill leader", "Go on"):
+        live.get_by_role("button", name=label).click()
+        if label == "Pause A":
+            expect(live.get_by_role("button", name="Skip that")).to_be_enabled(timeout=LONG_MS)
+    expect(live.get_by_role("button", name="Resume A")).to_have_count(0)
+    page.keyboard.press("w")
+    expect(live).to_be_hidden()
+    listed = page.request.get(f"/hall/{page.locator('body').get_attribute('data-hall')}/votes.csv").text()
+    assert "What if: pause A, kill A" in listed
+    assert "resume A" not in listed
+
+
 def test_a_what_if_writes_and_reads_the_slides_own_key(page: Page) -> None:
     Projector(page, "/lessons/whole-pattern?present&step=back")
     live = page.locator(".wall-live")

@@ -43,7 +43,9 @@ class SpeakersRooms:
             changed = room.start.settings if room.start.what_if else {}
             done = [f"Set {name} to {print_value(name, value)}" for name, value in changed.items()]
             lines = (each.text for each in room.commands() if not each.text.startswith(TRY_LINE))
-            return shared_run(room.run), done + [_in_words(room.run, line) for line in lines]
+            return shared_run(room.run), done + [
+                words for line in lines if (words := _in_words(room.run, line))
+            ]
 
     @contextmanager
     def _tab(self, speaker: str) -> Iterator[tuple[str, list[Delivery]]]:
@@ -58,6 +60,8 @@ class SpeakersRooms:
 
 def _in_words(run: Run, line: str) -> str:
     texts = run.commands_of(line) if isinstance(run, WhatIfRun) else [line]
+    if not texts:
+        return ""
     words = in_words(texts, run.scenario.system, run.state["run"].get("names", {}))
     return f"Skip “{words}”" if line.startswith(MOVE_LINE) and line.endswith(SKIP) else words
 

@@ -91,16 +91,19 @@ class WhatIfRun(PlaygroundRun):
         """True while it's the recorded run, so that the numbers of its events still apply."""
         self._is_overruled = False
         """True once the speaker has chosen a leader in place of the slide. Its moves no longer apply."""
+        self._refused: set[int] = set()
+        """The entries of the script that no longer applied when their move was made."""
         self.key: str | None = None
         """The key that the buttons write and read."""
         opening = (*lines[:given], _wait_until(from_us))
         super().__init__(replace(scenario, script=opening), None, client_names)
 
     def commands_of(self, line: str) -> list[str]:
-        """Return the commands that a line stands for, if this run accepts it."""
+        """Return the commands that a line stands for, if this run accepts it, without any it refused."""
         if not line.startswith(MOVE_LINE):
             return [line]
-        return [each.text for each in self._moves[int(line.split()[1]) - 1].lines]
+        lines = self._moves[int(line.split()[1]) - 1].lines
+        return [each.text for each in lines if each.entry not in self._refused]
 
     def course(self) -> Course:
         """Return the commands so far, and those still to come."""
@@ -158,6 +161,7 @@ class WhatIfRun(PlaygroundRun):
             if is_waiting and self.simulation.next_at_us() != self.now_us:
                 self.script.advance(self.now_us)
         except c.CommandRefused:
+            self._refused.add(self.script.script[self.script.next_line].entry)
             self.script = ScriptPlayer(self, self.script.script[self.script.next_line + 1 :])
 
     @property
@@ -169,11 +173,12 @@ class WhatIfRun(PlaygroundRun):
     def script_frame(self) -> ScriptFrame:
         """The moves, each after the wait for it, and the wait for the course's end."""
         lines: list[LineFrame] = []
-        for number in range(1, len(self._moves) + 1):
-            texts = self.commands_of(line := f"{MOVE_LINE}{number}")
+        for number, (_, own) in enumerate(self._moves, 1):
+            line, texts = f"{MOVE_LINE}{number}", [each.text for each in own]
             label = in_words(texts, self.scenario.system, self._first_names())
-            move: MoveFrame = {"command": line, "verbs": sorted({text.split()[0] for text in texts})}
-            if not all(isinstance(each.action, _TRAFFIC) for each in self._moves[number - 1].lines):
+            faults = [each.text for each in own if not isinstance(each.action, _TRAFFIC)]
+            move: MoveFrame = {"command": line, "faults": faults}
+            if faults:
                 move["skip"] = line + SKIP
             lines.append({"text": "wait", "done": len(lines) < self.script_done})
             lines.append({"text": label, "done": len(lines) < self.script_done, "move": move})

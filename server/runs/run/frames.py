@@ -74,8 +74,8 @@ class MoveFrame(TypedDict):
 
     command: str
     """The line that makes it."""
-    verbs: list[str]
-    """The first words of its commands, such as `kill`."""
+    faults: list[str]
+    """Its commands, except for what the clients do."""
     skip: NotRequired[str]
     """The line that leaves it out, except for what the clients do in it."""
 

@@ -1767,8 +1767,8 @@ interface StartFrame {
 interface MoveFrame {
   /** The line that makes it. */
   command: string;
-  /** The first words of its commands, such as `kill`. */
-  verbs: string[];
+  /** Its commands, except for what the clients do. */
+  faults: string[];
   /** The line that leaves it out, except for what the clients do in it. */
   skip?: string;
 }

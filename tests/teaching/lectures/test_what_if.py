@@ -172,6 +172,14 @@ def test_a_late_press_comes_late_and_skips_what_no_longer_applies() -> None:
     assert (run.notice, run.evaluate("leader"), run.evaluate("lost")) == (None, "B", 0)
 
 
+def test_a_move_stands_only_for_the_commands_that_it_gave() -> None:
+    run = what_if(Item("link", text="v=1&do=500:pause+A;3000:resume+A&end=5000"), "run/start")
+    press(run)
+    run.command("kill A")
+    press(run)
+    assert [run.commands_of(f"what-if {number}") for number in (1, 2)] == [["pause A"], []]
+
+
 def test_a_move_is_refused_out_of_turn() -> None:
     run = what_if(LOST, RESULT)
     for line in ("what-if 2", "what-if x"):

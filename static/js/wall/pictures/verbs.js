@@ -13,6 +13,15 @@ import { foldRareActions, readActions } from "../../panels/menus/node-menu.js";
 /** @import { Requests } from "../../panels/controls/requests.js" */
 
 const REPLICATIONS = ["async", "semi-sync", "quorum", "sync"];
+/** The states in which a node takes each command. @type {Record<string, string[]>} */
+const NEEDED_STATES = {
+  kill: ["up", "paused"],
+  pause: ["up"],
+  shutdown: ["up"],
+  promote: ["up"],
+  resume: ["paused"],
+  restart: ["dead"],
+};
 
 /**
  * Return what can be done to the cluster as a whole. An action has `commands`, or `more` to choose from.
@@ -112,12 +121,21 @@ export function foldForFigure(verbs) {
 }
 
 /** Return what the slide's run does next, in a "what if". It can be pressed once the run has got there. @param {Store} store */
-export function nextMove({ script }) {
+export function nextMove({ script, newest }) {
   const coming = script?.lines.filter(({ done }) => !done) ?? [];
   const line = coming.find(({ move }) => move);
   if (!line?.move) return null;
-  const { command, verbs, skip } = line.move;
-  return { ...sends(line.text, command), kind: "move", verbs, skip, isEarly: line !== coming[0] };
+  const { command, faults, skip } = line.move;
+  const move = { kind: "move", isEarly: line !== coming[0] };
+  if (skip && newest && faults.every((fault) => isMoot(newest, fault)))
+    return { ...sends("Go on", skip), ...move, verbs: [], skip: undefined };
+  return { ...sends(line.text, command), ...move, verbs: faults.map((each) => each.split(" ")[0]), skip };
+}
+
+/** Return whether a command has no node left to act on, as when it resumes one that has died. @param {ClusterState} state @param {string} command */
+function isMoot({ nodes }, command) {
+  const [verb, name] = command.split(" ");
+  return name in nodes && !nodes[name].fenced && NEEDED_STATES[verb]?.includes(nodes[name].state) === false;
 }
 
 /** Return whether a paused run has to play for commands to show. A node's setting waits for the slide's fault. @param {Store} store @param {string[]} commands */
