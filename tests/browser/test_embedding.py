@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import re
+import time
 from collections.abc import Callable
 from typing import Any
 
@@ -14,6 +15,7 @@ from server.teaching.lessons.blocks.block import TranslatedText
 from server.teaching.lessons.records import Lesson
 from server.teaching.rooms.catalogue import ours
 from tests.browser.conftest import MakeContext
+from tests.support.browser.downloads import pages_in, squeezed
 from tests.support.browser.learner import LONG_MS, explain
 from tests.support.browser.looks import VIOLATIONS, sideways
 from tests.support.browser.pacing import new_context
@@ -126,6 +128,33 @@ def lesson_in(course: Page, url: str, source: str, publish: Callable[[str], str]
     expect(inside.locator("body[data-connection=open]")).to_be_attached()
     expect(inside.locator(".steps [aria-current]")).to_have_count(1)
     return inside
+
+
+@pytest.mark.parametrize(
+    "hiding", [pytest.param("display:none", marks=pytest.mark.smoke), "margin-top:3000px"]
+)
+def test_frames_that_are_out_of_sight_are_printed(
+    page: Page, server: Server, course_of: Callable[[str], str], hiding: str
+) -> None:
+    sources = {
+        "/ok-before-copies": "Follower 2",
+        "?v=1&do=0:write+x+7&end=900&size=wall": "write x=7",
+        "/lost-after-ok/bet": "not yet",
+        "/standard-lost-write?vote": "What do you get?",
+    }
+    frames = "".join(
+        f'<p><iframe src="{server.url}embed{each}" width=700 height=700></iframe>' for each in sources
+    )
+    page.goto(course_of(f"<style>@media screen {{ p {{ {hiding} }} }}</style>{frames}"), timeout=LONG_MS)
+
+    def missing() -> list[str]:
+        text = "".join(each.extract_text() for each in pages_in(page.pdf()))
+        return [words for words in sources.values() if squeezed(words) not in squeezed(text)]
+
+    deadline = time.monotonic() + LONG_MS / 1000
+    while missing() and time.monotonic() < deadline:  # A frame that isn't painted has no sign of being ready.
+        page.wait_for_timeout(500)
+    assert missing() == []
 
 
 def heard(course: Page, event: str) -> list[dict[str, Any]]:

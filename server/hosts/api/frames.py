@@ -10,6 +10,7 @@ from server.simulator.cluster.commands import CommandRefused
 from server.teaching.lectures.addresses import presented
 from server.teaching.lectures.figures import standard_figures
 from server.teaching.lectures.slides import Decks, Item
+from server.teaching.lectures.slides.schema import SlideQuestion
 from server.teaching.lessons import lookup
 from server.teaching.lessons.documents import FOLDERS
 from server.work import Work
@@ -48,18 +49,20 @@ def vote_values(
     if found is None or (name is not None and address == "/join"):
         raise CommandRefused(NO_VOTE)
     work = _first_vote(decks, found.order.entries[0].item, is_whole)
-    path, first = yield from service.host.in_slices(service.rooms.slices.cut(work))
-    vote = {"address": address, "skipped": path[:first], "slides": path[first:]}
+    path, first, question = yield from service.host.in_slices(service.rooms.slices.cut(work))
+    vote = {"address": address, "skipped": path[:first], "slides": path[first:], "question": question}
     return {"title": found.order.title, "vote": vote}
 
 
-def _first_vote(decks: Decks, item: Item, is_whole: bool) -> Work[tuple[list[str], int]]:
-    """Return the ids of an item's slides, and the index of the one that a frame starts with."""
+def _first_vote(
+    decks: Decks, item: Item, is_whole: bool
+) -> Work[tuple[list[str], int, SlideQuestion | None]]:
+    """Return the ids of an item's slides, the index of the one that a frame starts with, and its question."""
     deck = yield from decks.deck(item)
-    if is_whole:
-        return deck.path, 0
-    for index, name in enumerate(deck.path):
-        slide = yield from deck.slide(name)
-        if slide["kind"] == "join" or (slide["question"] is not None and slide["question"]["is_vote"]):
-            return deck.path, index
+    for name in deck.asking:
+        question = (yield from deck.slide(name))["question"]
+        if question is not None and question["is_vote"]:
+            return deck.path, 0 if is_whole else deck.path.index(name), question
+    if is_whole or item.kind == "join":
+        return deck.path, 0, None
     raise CommandRefused(NO_VOTE)

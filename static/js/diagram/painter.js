@@ -37,6 +37,11 @@ export class Painter {
     });
   }
 
+  /** Paint without waiting for a frame. */
+  paintNow() {
+    this.#paint(performance.now());
+  }
+
   /** Keep the next frame free for the result of a command that has just been sent. */
   hold() {
     if (this.#sentAtMs !== null) return;

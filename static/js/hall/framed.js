@@ -3,8 +3,9 @@
  * and hands the others on to the deck. The speaker's secret is in the frame's storage, and in no address.
  */
 import { request } from "../core/connection.js";
-import { byId, saveFile, setText } from "../core/dom.js";
+import { byId, make, saveFile, setText } from "../core/dom.js";
 import { kept } from "../core/kept.js";
+import { words } from "../core/word-marks.js";
 import { isOutsideLink } from "../links/outside-link.js";
 import { listen } from "../wall/clicker.js";
 import { Wall } from "../wall/wall.js";
@@ -17,8 +18,8 @@ const DECK_KEYS = { next: "PageDown", back: "PageUp" };
 const NO_SERVER = "The server isn’t responding. Ask for a show of hands, or try again.";
 
 const { body } = document;
-/** The page to present, the ids of the slides from its question on, and those before it. @type {{ address: string, slides: string[], skipped: string[] }} */
-const { address, slides, skipped } = JSON.parse(body.dataset.vote ?? "");
+/** The page to present, the ids of the slides from its question on, and those before it. @type {{ address: string, slides: string[], skipped: string[], question: SlideQuestion | null }} */
+const { address, slides, skipped, question } = JSON.parse(body.dataset.vote ?? "");
 /** The frame's place in the hall's running order. @type {number | undefined} */
 let item;
 /** @type {Wall | null} */
@@ -26,6 +27,11 @@ let wall = null;
 /** @type {WallDocument | null} */
 let doc = null;
 let [isSeen, isRestarting] = [false, false];
+
+// A deck prints all its slides at once, but only the frame in view has a wall.
+const { premise = "", ask = document.title, options = [] } = question ?? {};
+const listed = make("ol", ...options.map((text) => make("li", ...words(text))));
+byId("wall").after(make("div.frame-paper", make("p", ...words(premise)), make("h2", ...words(ask)), listed));
 
 const hands = new HandsField((counts) => wall?.press("hands", { counts }));
 listen(byId("keys"), press);

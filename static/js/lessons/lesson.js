@@ -13,6 +13,7 @@ import { forgetSliders, startDrag } from "./drag.js";
 import { EarlierVisits } from "./earlier-visits.js";
 import { drawExperiments, drawPlayed } from "./experiments.js";
 import { drawExplains } from "./explains.js";
+import { paintForPrint } from "../links/embed.js";
 import { offerReplay, offerSkip } from "./film.js";
 import { lookOf, point, uncover } from "./focus.js";
 import { tellParent } from "./framed.js";
@@ -117,6 +118,7 @@ export class LessonPanel {
 
   #startOptionalParts() {
     if (isFramed) tellParent(this.id);
+    if (isFramed) paintForPrint(this.page.stage);
     if (this.root.dataset.kind === "challenge") new Challenge(this.page, this.root);
     else offerPanes();
     for (const block of /** @type {NodeListOf<HTMLElement>} */ (this.root.querySelectorAll("[data-script]")))

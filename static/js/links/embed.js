@@ -18,9 +18,25 @@ export class EmbedPanel {
   constructor(page) {
     void begin(page);
     handBackKeys();
+    paintForPrint(page.stage);
   }
 
   change() {}
+}
+
+/**
+ * Paint when the deck is printed, because a frame that's out of sight gets no animation frames.
+ * @param {Page["stage"]} stage @param {() => void} [fit] takes the frame's size
+ */
+export function paintForPrint(stage, fit) {
+  const paint = () => {
+    fit?.();
+    stage.painter.paintNow(); // Its words take their room first.
+    stage.measure();
+    stage.painter.paintNow();
+  };
+  addEventListener("beforeprint", paint);
+  matchMedia("print").addEventListener("change", paint); // A hidden slide only gets its size then.
 }
 
 /**

@@ -1,6 +1,6 @@
 /** An embedded run in the wall's large print. It's scaled with its frame, so it looks the same at any size. */
 import { byId } from "../../core/dom.js";
-import { begin, handBackKeys } from "../../links/embed.js";
+import { begin, handBackKeys, paintForPrint } from "../../links/embed.js";
 import { LiveScene } from "./live.js";
 import { makeSheet, ZOOM } from "./print.js";
 
@@ -17,10 +17,13 @@ const scene = new LiveScene(
   hasRun ? replay : undefined,
   JSON.parse(document.body.dataset.figure ?? "null"),
 );
-new ResizeObserver(([{ contentRect: frame }]) => {
+function fit() {
+  const frame = byId("main").getBoundingClientRect();
   const scale = Math.min(frame.width / WALL.width, frame.height / WALL.height);
   if (scale > 0) sheet.style.setProperty("--zoom", String(ZOOM * scale));
   scene.stage.redraw();
-}).observe(byId("main"));
+}
+new ResizeObserver(fit).observe(byId("main"));
+paintForPrint(scene.stage, fit);
 handBackKeys();
 void begin(scene);
