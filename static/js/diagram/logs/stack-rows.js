@@ -145,11 +145,9 @@ export function answerPlace({ nodes, chip, column, sides }, node) {
   const names = Object.keys(nodes);
   const place = names.indexOf(node);
   const side = sides.find((each) => each.includes(node)) ?? names;
-  // On the border of a split, the OK would seem to belong to the other side, so it goes on the right.
-  const isOnBorder = place > 0 && !side.includes(names[place - 1]) && gap > width && !isWide;
-  if (isOnBorder && side.includes(names[place + 1]))
-    return { x: left + chip.width + Math.min(gap - 1 - width, 3) + width / 2, width, overlap: 0 };
-  const room = place === 0 ? Math.max(gap - 1, width) : gap - 1;
+  // Across the border of a split, the OK would seem to be the other side's, and on the right, the next node's.
+  const between = side.includes(names[place - 1]) ? gap - 1 : Math.max(gap / 2 - 5, 3);
+  const room = place === 0 ? Math.max(gap - 1, width) : between;
   const start = Math.max(1, left - Math.min(room, width + (isWide ? 12 : 3)));
   return { x: start + width / 2, width, overlap: Math.max(0, start + width - left) };
 }
