@@ -17,8 +17,9 @@ export function notesOf(slides, partNotes) {
       if (!owners.has(keyOf(slide, note))) owners.set(keyOf(slide, note), slide);
   return slides.map((slide, place) => {
     const { notes = [], right = [] } = slide.speaker ?? {};
+    const named = (/** @type {number} */ number) => `${number}: ${slide.question?.options[number - 1]}`;
     return [
-      { label: "Right answer", lines: slide.kind === "ask" ? [right.join(", ")] : [] },
+      { label: "Right answer", lines: slide.kind === "ask" ? right.map(named) : [] },
       { label: "For this part", lines: place === 0 ? partNotes.trim().split(/\s*\n\s*/) : [] },
       ...notes.filter((note) => owners.get(keyOf(slide, note)) === slide),
     ]
