@@ -187,8 +187,8 @@ export const printable = (text) => text.replace(/[\0-\x08\v\f\x0e-\x1f\ufffe\uff
 
 /** Return a picture as text, with the typefaces that it was laid out for. @param {SVGElement} picture */
 async function serialized(picture) {
-  const families = [...document.fonts].map(({ family }) => family.replaceAll('"', ""));
-  const rules = await Promise.all(families.map(embedded));
+  // The page may have other typefaces too, such as those of a PDF.
+  const rules = await Promise.all(["Inter", "JetBrains Mono"].map(embedded));
   picture.append(make("style", {}, rules.join("")));
   // Slide programs ignore those typefaces. Arial is about as wide as ours, so the labels still fit.
   for (const each of picture.querySelectorAll("[font-family]"))
