@@ -13,6 +13,7 @@ from typing import Any
 import pytest
 from PIL import Image, ImageChops
 from playwright.sync_api import Browser, Page, expect
+from pptx import Presentation
 from pptx.enum.text import PP_ALIGN
 from pypdf import PdfReader
 
@@ -29,7 +30,7 @@ from tests.support.browser.downloads import (
     slides_in,
     squeezed,
 )
-from tests.support.browser.editor import open_file, press, titles
+from tests.support.browser.editor import drawn, open_file, press, titles
 from tests.support.browser.learner import LONG_MS
 from tests.support.browser.pacing import SEEN, new_context
 from tests.support.browser.pdfs import numbered, open_pdf
@@ -257,6 +258,7 @@ def test_a_draft_keeps_its_text_images_and_pages(chromium: Browser, tmp_path: Pa
     ]
     assert table.notes == "Links\nAfter: https://a.test/b"
     assert AWKWARD in ask.words
+    assert ask.notes == "Right answer\n2: No"
     assert "A ` stays." in answer.words
     assert "✓\tNo" in answer.words
     assert [alt_of(each.pictures[0]) for each in own] == ["Slide 1", "Slide 2"]
@@ -423,6 +425,69 @@ def test_code_keeps_its_tab_stops(page: Page) -> None:
     answer = page.request.post("/teach/slides.json", data={"order": json.dumps(order)})
     lefts = page.evaluate(TABS, answer.json()["parts"][0]["slides"][0])
     assert lefts["a"] < lefts["b"] == pytest.approx(lefts["d"], abs=1)
+
+
+def test_a_picture_asks_only_for_our_own_typefaces(page: Page) -> None:
+    """The reader of PDFs adds a document's typefaces to the page."""
+    offer_figure(page, "lost-write")
+    page.evaluate("document.fonts.add(new FontFace('g_d0_f1', 'local(Arial)'))")
+    asked: list[str] = []
+    page.on("request", lambda request: asked.append(request.url.rpartition("/")[2]))
+    saved(page, "PNG")
+    assert {each.partition("?")[0] for each in asked if ".woff2" in each} == {
+        "inter.woff2",
+        "jetbrains-mono.woff2",
+    }
+
+
+ROWS = """async (slide) => {
+  await hidden.show(slide, "pdf");
+  const lines = hidden.copy(hidden.all(".wall-words")[0]).querySelectorAll("text");
+  return Object.fromEntries([...lines].map((each) => [each.textContent, Number(each.getAttribute("x"))]));
+}"""
+
+
+@pytest.mark.smoke
+def test_each_block_has_its_own_direction(page: Page) -> None:
+    text = "# Kafka הוא יומן!\n\n- القائد يكتب.\n- Raft\n\nThis one stays English."
+    order = json.dumps({"title": "Mine", "order": [{"slide": text}]}, ensure_ascii=False)
+    page.goto("/teach/new")
+    open_file(page, order.encode())
+    blocks = drawn(page).locator(".wall-title, .wall-text :is(li, p)")
+    directions = blocks.evaluate_all("all => all.map((each) => getComputedStyle(each).direction)")
+    assert directions == ["rtl", "rtl", "rtl", "ltr"]
+    press(page, "Download")
+    slide = Presentation(io.BytesIO(saved(page, "PowerPoint"))).slides[-1]
+    assert [each.get("rtl") for each in slide.element.xpath(".//a:p[a:r]/a:pPr[1]")] == ["1", "1", "1", None]
+    page.evaluate(OPEN_WALL)
+    answer = page.request.post("/teach/slides.json", data={"order": order})
+    lefts = page.evaluate(ROWS, answer.json()["parts"][0]["slides"][0])
+    assert lefts["\u202b• \u200f\u202c"] > lefts["\u202bRaft\u200f\u202c"] > 1500 > 200 > lefts["This one stays English."]
+
+
+ANSWERS = """async (slide) => {
+  await hidden.show(slide, "pdf");
+  const boxes = (selector) => hidden.all(selector).map((each) => each.getBoundingClientRect());
+  const middles = boxes(".node circle").map(({ x, width }) => x + width / 2);
+  const sides = boxes(".network-side rect");
+  return sides.length === 0 ? [] : boxes(".answer").filter(({ width }) => width > 0).map(({ left, right }) => {
+    const side = sides.find((each) => each.left <= (left + right) / 2 && right <= each.right);
+    const own = middles.filter((x) => side && side.left < x && x < side.right);
+    return left < Math.min(...own) && own.length > 0;
+  });
+}"""
+
+
+def test_during_a_split_each_ok_is_left_of_its_leader_and_on_its_side(page: Page) -> None:
+    page.goto("/teach/failover-in-20-minutes")
+    page.evaluate(OPEN_WALL)
+    parts = page.request.post(
+        "/teach/slides.json", data={"address": "teach/replication-in-50-minutes"}, timeout=LONG_MS
+    ).json()["parts"]
+    slides = [each for part in parts if "split" in part["title"].lower() for each in part["slides"]]
+    found = [page.evaluate(ANSWERS, each) for each in slides if each["kind"] == "result"]
+    assert max(map(len, found)) >= 2
+    assert all(map(all, found))
 
 
 def test_an_animation_keeps_the_question_above_its_answer(page: Page) -> None:

@@ -148,7 +148,7 @@ function frameOf({ role, box, mark = "" }) {
 
 /** @param {Paragraph[]} paragraphs @param {string} lang @param {boolean} [isMuted] */
 function runsOf(paragraphs, lang, isMuted) {
-  return paragraphs.flatMap(({ runs, level, number, gapPx, leading }, place) => {
+  return paragraphs.flatMap(({ runs, isRtl, level, number, gapPx, leading }, place) => {
     const indent = (INDENT_EM * runs[0].sizePx) / PX_PER_POINT;
     const marker = number ? { type: "number", startAt: number, indent } : { indent };
     return runs.map(({ text, sizePx, isBold, isItalic, isCode, colour = "tx1" }, position) => ({
@@ -161,6 +161,7 @@ function runsOf(paragraphs, lang, isMuted) {
           italic: isItalic,
           color: isMuted ? "tx2" : colour,
         },
+        ...(isRtl && { rtlMode: true, align: "right" }),
         ...(isCode && { fontFace: "Courier New" }),
         ...(number !== null && { bullet: marker, indentLevel: level - 1 }),
         lineSpacingMultiple: leading / SINGLE_LEADING,

@@ -6,6 +6,7 @@ import { printable } from "../panels/sharing/snapshot.js";
 /**
  * @typedef {object} Paragraph
  * @property {TextRun[]} runs
+ * @property {boolean} isRtl true if it runs from right to left
  * @property {number} level how many lists it's in
  * @property {number | null} number that of its item, or 0 for a bullet; null if it doesn't begin an item
  * @property {number} gapPx the space above it
@@ -39,7 +40,7 @@ export function textsOf(wall) {
       if (nodes.some((each) => each.textContent?.trim()))
         texts.push({ role: "text", ...blockOf(nodes, text) });
       nodes = [];
-      const rows = [...(node?.rows ?? [])].map(({ cells }) => [...cells].map(cellOf));
+      const rows = [...(node?.rows ?? [])].map(({ cells }) => [...cells].map(cellOf).sort(byLeft));
       if (node) texts.push({ role: "table", box: node.getBoundingClientRect(), paragraphs: [], rows });
     }
   }
@@ -81,6 +82,9 @@ export function clustersBox(root) {
   return new DOMRect(first.x, header.bottom, body.right - first.x, body.y - header.bottom);
 }
 
+/** @param {TableCell} one @param {TableCell} other */
+const byLeft = (one, other) => one.box.x - other.box.x;
+
 /** @param {Element} element @returns {TableCell} */
 function cellOf(element) {
   const { textAlign, backgroundColor } = getComputedStyle(element);
@@ -120,11 +124,12 @@ function blockOf(nodes, column) {
   const add = (parent, text) => {
     if (!open) {
       const item = parent.closest(".wall-text li");
-      const { lineHeight, fontSize } = getComputedStyle(parent.closest("p, li, h2, h3, pre, div") ?? parent);
+      const style = getComputedStyle(parent.closest("p, li, h2, h3, pre, div, [dir]") ?? parent);
       let level = 0;
       for (let each = item; each; each = each.parentElement?.closest("li") ?? null) level += 1;
       const number = item && !begun.has(item) ? numberOf(item) : null;
-      open = { runs: [], level, number, gapPx, leading: parseFloat(lineHeight) / parseFloat(fontSize) };
+      const leading = parseFloat(style.lineHeight) / parseFloat(style.fontSize);
+      open = { runs: [], isRtl: style.direction === "rtl", level, number, gapPx, leading };
       paragraphs.push(open);
       begun.add(item);
       gapPx = 0;

@@ -1,6 +1,7 @@
 /** Draws the pictures of a handout, and prints it. */
 import { byId, offerTheme, setText } from "../core/dom.js";
 import { offerPalette } from "../header/palette-key.js";
+import { setDirections } from "../wall/direction.js";
 import { Figure } from "./figure.js";
 import { fillSheet } from "./own-sheet.js";
 
@@ -21,6 +22,7 @@ async function drawAll() {
 
 async function begin() {
   if (document.getElementById("making") && !(await fillSheet())) return;
+  document.querySelectorAll(".handout :is(h1, h2, h3, p, .prose, .sheet-options)").forEach(setDirections);
   const figures = [.../** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll(".sheet-pdf"))];
   const pdfs = figures.length > 0 ? await import("../pdf/handout.js") : undefined;
   pdfs?.drawPdfs(figures);

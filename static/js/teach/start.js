@@ -10,13 +10,16 @@ import { post } from "./draft.js";
  * @param {string} [draft] the id of the draft that it comes from, whose lecture goes on through its edits
  */
 export async function startLecture(what, wall, isAnew = false, draft = undefined) {
-  const start = (/** @type {string} */ how) => post("halls", JSON.stringify({ ...what, draft, if_begun: how }));
+  const start = (/** @type {string} */ how) =>
+    post("halls", JSON.stringify({ ...what, draft, if_begun: how }));
   let hall = await start(isAnew ? "anew" : "ask");
   if (hall.stopped_at) {
     const code = globalThis.site
       ? " If you need its counts, resume it and save them from the console first."
       : ` Students get a new code, and Teach keeps the counts of ${hall.code}.`;
-    const edits = draft ? " If you resume, it has your edits and keeps the votes of unchanged questions." : "";
+    const edits = draft
+      ? " If you resume, it has your edits and keeps the votes of unchanged questions."
+      : "";
     const says = `You left “${hall.title}” at ${hall.stopped_at}.${edits} Beginning anew ends that lecture.${code}`;
     const answer = await choose("Resume, or begin anew?", says, ["Cancel", "Begin anew", "Resume"]);
     if (answer === "" || answer === "Cancel") return;

@@ -1,6 +1,7 @@
 /** Draws a slide in a fixed picture of 1920 × 1080, or 1440 on a 4:3 projector, scaled as a whole to its host. */
 import { make } from "../core/dom.js";
 import { markAll, words } from "../core/word-marks.js";
+import { setDirections } from "./direction.js";
 import { fitOptions, fitText } from "./fit.js";
 import { liftImages } from "./images.js";
 import { Picture, prefetch } from "./pictures/picture.js";
@@ -180,6 +181,7 @@ export class SlideView {
     if (slide.number !== "") this.#text.prepend(make("b.wall-number", ...words(slide.number)), " ");
     this.#say("");
     drawOptions(this.#options, isMidway(slide) ? null : slide);
+    setDirections(this.#words);
     this.root.toggleAttribute("data-track", slide.picture?.track !== undefined);
     this.root.toggleAttribute("data-options", this.#options.hasChildNodes());
     this.#drawVotes();

@@ -2,6 +2,7 @@
 import { announceElement, startAnnouncer } from "../../core/announcer.js";
 import { byId, setText } from "../../core/dom.js";
 import { joinHall } from "../../core/hall.js";
+import { setDirections } from "../../wall/direction.js";
 import { Answers } from "./answers.js";
 import { closedScreen, receipt, screenOf } from "./screens.js";
 
@@ -43,6 +44,7 @@ function draw() {
     shownKey = screen.key;
     main.className = screen.look;
     main.replaceChildren(...screen.parts());
+    for (const each of main.querySelectorAll("h1, p, .answers")) setDirections(each);
     scrollTo(0, 0);
     // A screen reader starts reading here.
     main.querySelector("h1")?.focus({ preventScroll: true });

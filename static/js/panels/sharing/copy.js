@@ -85,8 +85,9 @@ function copyMarker(element, style, line, parent, zoom) {
     range.selectNodeContents(document.createTreeWalker(element, NodeFilter.SHOW_TEXT).nextNode() ?? element);
     const [box, number] = [element.getBoundingClientRect(), numberOf(element)];
     const first = range.getClientRects()[0] ?? box;
-    const text = write(number ? `${number}. ` : "• ", box.x, first, style, parent, zoom);
-    return set(text, { "text-anchor": "end" });
+    const isRtl = style.direction === "rtl";
+    const text = write(number ? `${number}. ` : "• ", isRtl ? box.right : box.x, first, style, parent, zoom);
+    return set(text, { "text-anchor": isRtl ? "start" : "end" });
   }
   const before = line && getComputedStyle(element, "::before");
   if (!line || !before?.content.startsWith('"')) return;
@@ -126,7 +127,8 @@ function write(words, x, line, style, parent, zoom) {
   });
   text.style.whiteSpace = "pre";
   text.style.fontVariantNumeric = style.fontVariantNumeric;
-  text.textContent = words;
+  // Without these marks, a line's full stop, last space and Latin words would be on the wrong side.
+  text.textContent = style.direction === "rtl" ? `\u202b${words}\u200f\u202c` : words;
   return text;
 }
 
