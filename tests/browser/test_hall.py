@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import csv
+import json
 import re
 import signal
 from collections.abc import Callable, Iterator
@@ -13,6 +14,7 @@ import pytest
 from playwright.sync_api import Browser, BrowserContext, Page, expect
 
 from server.teaching.rooms.catalogue import ours
+from tests.support.browser import editor
 from tests.support.browser.hall import BET, CONSOLE, PHONE, Console, Phone
 from tests.support.browser.pacing import new_context
 from tests.support.browser.visitor import PATIENCE_MS, agree
@@ -361,3 +363,40 @@ def test_a_small_phone_shows_all_four_options(device: Devices) -> None:
             assert last["y"] + last["height"] <= phone.receipt.bounding_box()["y"]
             for page in (*laptop.pages, *small.pages):
                 page.close()
+
+
+@pytest.mark.smoke
+def test_an_edited_draft_goes_on_with_its_screens_phones_and_votes(device: Devices, server: Server) -> None:
+    laptop, poll = device(server.url), {"poll": "Tea?", "options": ["Yes", "No"], "answer": "No"}
+    desk = laptop.new_page()
+    desk.goto("teach/new")
+    order = {"title": "Mine", "order": [poll, {"slide": "Old\n\n---\n\nOlder"}]}
+    editor.open_file(desk, json.dumps(order).encode())
+    expect(editor.titles(desk)).to_have_count(2)
+    draft = desk.url
+    editor.start(desk)
+    console = Console(laptop, f"{desk.url}/console")
+    first, second = (Phone(device(server.url, **PHONE), console.code) for _ in range(2))
+    first.vote(1)
+    console.press()
+    expect(second.option(2)).to_have_count(0)
+    console.press("PageUp")  # That was one press too many.
+    expect(first.option(1)).to_be_checked()
+
+    other = laptop.new_page()
+    other.goto(draft)
+    editor.add(other, "end")
+    other.get_by_role("button", name="Start", exact=True).dblclick()
+    expect(other.locator("dialog.confirm")).to_have_count(1)
+    editor.press(other, "Resume")
+    expect(other.locator("body")).to_have_attribute("data-hall", console.code)
+    second.vote(2)
+    expect(desk.locator(".wall-foot")).to_contain_text("2 of 2 answered")
+    # The first wall has the pages of the earlier order, and turns them by itself.
+    console.tab("Running order")
+    console.page.locator("#go-2-").click()
+    expect(desk.locator(".wall")).to_contain_text("Old")
+    desk.keyboard.press("PageDown")
+    expect(other.locator(".wall")).to_contain_text("Older")
+    other.goto("teach")
+    expect(other.locator("a[href$='votes.csv']")).to_have_count(1)

@@ -183,7 +183,7 @@ class Presses:
         yield from self.go(hall, 0, step)
 
     def revise(self, hall: Hall, order: RunningOrder) -> Work[None]:
-        """Go on with an edited running order. Nothing changes until its slide is made. Raises `CommandRefused`."""
+        """Go on with an edited running order, once its slide is made. Raises `CommandRefused`."""
         while hall.order != order:
             number, places = hall.position.number, revision.new_places(hall.order.entries, order.entries)
             item, name = revision.new_position(hall, order, places)

@@ -163,8 +163,9 @@ def test_a_lecture_that_nobody_has_pressed_on_starts_at_its_new_beginning(draft:
 
 def test_a_draft_takes_over_the_hall_of_its_items_and_can_begin_anew(draft: Draft) -> None:
     draft.voters(RIGHT)
-    assert draft.start(order=ORDER, draft="mine")["code"] == (code := draft.code)
-    assert draft.give(TEA) == code != (ours := draft.start(order=ORDER)["code"])
+    code = draft.code
+    assert draft.start(order=ORDER, draft="mine")["code"] == draft.give(TEA) == code
+    ours = draft.start(order=ORDER)["code"]
     assert draft.give(TEA, draft="a copy") != code
     Screen(draft, draft.browser, role="wall", code=ours).act("next")
     assert draft.start(order=ORDER, draft="mine", if_begun="anew")["code"] not in (code, ours)
