@@ -134,7 +134,7 @@ def lesson_in(course: Page, url: str, source: str, publish: Callable[[str], str]
     "hiding", [pytest.param("display:none", marks=pytest.mark.smoke), "margin-top:3000px"]
 )
 def test_frames_that_are_out_of_sight_are_printed(
-    page: Page, server: Server, course_of: Callable[[str], str], hiding: str
+    chromium: Browser, server: Server, course_of: Callable[[str], str], hiding: str
 ) -> None:
     sources = {
         "/ok-before-copies": "Follower 2",
@@ -145,6 +145,7 @@ def test_frames_that_are_out_of_sight_are_printed(
     frames = "".join(
         f'<p><iframe src="{server.url}embed{each}" width=700 height=700></iframe>' for each in sources
     )
+    page = new_context(chromium).new_page()
     page.goto(course_of(f"<style>@media screen {{ p {{ {hiding} }} }}</style>{frames}"), timeout=LONG_MS)
 
     def missing() -> list[str]:
@@ -155,6 +156,7 @@ def test_frames_that_are_out_of_sight_are_printed(
     while missing() and time.monotonic() < deadline:  # A frame that isn't painted has no sign of being ready.
         page.wait_for_timeout(500)
     assert missing() == []
+    page.context.close()
 
 
 def heard(course: Page, event: str) -> list[dict[str, Any]]:
