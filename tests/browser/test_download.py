@@ -462,7 +462,13 @@ def test_each_block_has_its_own_direction(page: Page) -> None:
     page.evaluate(OPEN_WALL)
     answer = page.request.post("/teach/slides.json", data={"order": order})
     lefts = page.evaluate(ROWS, answer.json()["parts"][0]["slides"][0])
-    assert lefts["\u202b• \u200f\u202c"] > lefts["\u202bRaft\u200f\u202c"] > 1500 > 200 > lefts["This one stays English."]
+    assert (
+        lefts["\u202b• \u200f\u202c"]
+        > lefts["\u202bRaft\u200f\u202c"]
+        > 1500
+        > 200
+        > lefts["This one stays English."]
+    )
 
 
 ANSWERS = """async (slide) => {

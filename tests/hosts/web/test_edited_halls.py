@@ -12,8 +12,8 @@ from typing import Any
 import pytest
 
 from server.teaching.rooms.limits import HallLimits
+from tests.support.demos import LOST, Demo
 from tests.support.halls import ORDER, RIGHT, WRONG, Lecture, Screen
-from tests.teaching.lectures.test_demos import LOST, Demo
 
 pytestmark = pytest.mark.smoke
 

@@ -10,60 +10,12 @@ from server.runs.run.scenario_reader import read_scenario
 from server.runs.run.scenario_writer import write_scenario
 from server.runs.sharing import links
 from server.simulator.cluster.commands import CommandRefused
-from server.teaching.lectures.demos.outline import DemoRequest, EditedStop, demo_outline
-from server.teaching.lectures.order import parse_order
+from server.teaching.lectures.demos.outline import DemoRequest, demo_outline
 from server.teaching.lectures.slides import Decks, Item
 from server.teaching.lectures.slides.scenarios import figure_of, predictions_of
 from server.teaching.rooms.catalogue import ours
 from server.work import finish
-from tests.support.demos import LOST, SPLIT, STALE, link_of, played
-
-
-class Demo:
-    """A demo, edited as the editor does."""
-
-    def __init__(self, cluster, script, **settings):
-        self.run = played(cluster, script, **settings)
-        self.outline = finish(demo_outline(DemoRequest(link_of(self.run))))
-        self.stops = self.outline["stops"]
-
-    def before(self, command):
-        """Return the stop just before the first use of a command."""
-        line = [each.text for each in self.run.commands].index(command)
-        return next(each for each in self.stops if each["line"] == line)
-
-    def offers(self, command):
-        request = DemoRequest(file=self.outline["file"], offers_at=self.before(command)["line"])
-        return {
-            json.loads(each["prediction"])["ask"]: each for each in finish(demo_outline(request))["offers"]
-        }
-
-    def ask(self, command, question):
-        offer = self.offers(command)[question]
-        self.before(command)["prediction"] = offer["prediction"]
-        next(each for each in self.stops if each["line"] == offer["answer_line"])["marks"].append("answer")
-        return self.save()
-
-    def move(self, mark, stop):
-        for each in self.stops:
-            each["marks"] = [it for it in each["marks"] if it != mark] + [mark] * (each is stop)
-        return self.save()
-
-    def save(self):
-        stops = [EditedStop(**each) for each in self.stops]
-        self.outline = finish(demo_outline(DemoRequest(file=self.outline["file"], stops=stops)))
-        return self
-
-    def deck(self, title=""):
-        order = parse_order(json.dumps({"order": [{"scenario_file": self.outline["file"], "title": title}]}))
-        return finish(Decks(ours()).deck(order.entries[0].item))
-
-    def slides(self, title=""):
-        deck = self.deck(title)
-        return [slide for name in deck.path if (slide := finish(deck.slide(name)))["kind"] != "run"]
-
-    def answers(self):
-        return [(each["question"]["ask"], each["title"]) for each in self.slides() if each["answer"]]
+from tests.support.demos import LOST, SPLIT, STALE, Demo
 
 
 def test_the_set_up_has_happened_on_the_first_slide():

@@ -9,7 +9,7 @@ from server.teaching.lectures.order import read_order
 from server.teaching.lectures.slides import Decks
 from server.teaching.rooms.catalogue import ours
 from server.work import finish
-from tests.teaching.lectures.test_demos import LOST, Demo
+from tests.support.demos import LOST, Demo
 
 pytestmark = pytest.mark.smoke
 SURVIVES, LEADS = "Does x=3 survive?", "Who is the leader afterwards?"
