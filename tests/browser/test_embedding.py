@@ -146,13 +146,15 @@ def test_frames_that_are_out_of_sight_are_printed(
         f'<p><iframe src="{server.url}embed{each}" width=700 height=700></iframe>' for each in sources
     )
     page = new_context(chromium).new_page()
-    page.goto(course_of(f"<style>@media screen {{ p {{ {hiding} }} }}</style>{frames}"), timeout=LONG_MS)
+    deck = course_of(f"<style>@media screen {{ p {{ {hiding} }} }}</style>{frames}")
+    # The headless shell prints another site's frames blank, so only the port differs.
+    page.goto(deck.replace("localhost", "127.0.0.1"), timeout=LONG_MS)
 
     def missing() -> list[str]:
         text = "".join(each.extract_text() for each in pages_in(page.pdf()))
         return [words for words in sources.values() if squeezed(words) not in squeezed(text)]
 
-    deadline = time.monotonic() + LONG_MS / 1000
+    deadline = time.monotonic() + 90
     while missing() and time.monotonic() < deadline:  # A frame that isn't painted has no sign of being ready.
         page.wait_for_timeout(500)
     assert missing() == []
