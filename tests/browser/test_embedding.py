@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import json
 import re
-import time
 from collections.abc import Callable
+from contextlib import suppress
 from typing import Any
 
 import pytest
@@ -140,25 +140,22 @@ def test_frames_that_are_out_of_sight_are_printed(
         "/ok-before-copies": "Follower 2",
         "?v=1&do=0:write+x+7&end=900&size=wall": "write x=7",
         "/lost-after-ok/bet": "not yet",
-        "/standard-lost-write?vote": "What do you get?",
+        "/sample/bet?vote": "1. None",
     }
     frames = "".join(
         f'<p><iframe src="{server.url}embed{each}" width=700 height=700></iframe>' for each in sources
     )
-    page = new_context(chromium).new_page()
-    deck = course_of(f"<style>@media screen {{ p {{ {hiding} }} }}</style>{frames}")
-    # The headless shell prints another site's frames blank, so only the port differs.
-    page.goto(deck.replace("localhost", "127.0.0.1"), timeout=LONG_MS)
+    with chromium.new_context() as context:  # The pages of `new_context` are too faint to print.
+        page = context.new_page()
+        page.goto(course_of(f"<style>@media screen {{ p {{ {hiding} }} }}</style>{frames}"), timeout=LONG_MS)
 
-    def missing() -> list[str]:
-        text = "".join(each.extract_text() for each in pages_in(page.pdf()))
-        return [words for words in sources.values() if squeezed(words) not in squeezed(text)]
+        def missing() -> list[str]:
+            text = squeezed("".join(each.extract_text() for each in pages_in(page.pdf())))
+            return [words for words in sources.values() if squeezed(words) not in text]
 
-    deadline = time.monotonic() + 90
-    while missing() and time.monotonic() < deadline:  # A frame that isn't painted has no sign of being ready.
-        page.wait_for_timeout(500)
-    assert missing() == []
-    page.context.close()
+        with suppress(AssertionError):  # Until a frame is printed, nothing shows that it's ready.
+            until(page, lambda: not missing(), 40_000)
+        assert missing() == []
 
 
 def heard(course: Page, event: str) -> list[dict[str, Any]]:
