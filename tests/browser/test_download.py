@@ -258,7 +258,6 @@ def test_a_draft_keeps_its_text_images_and_pages(chromium: Browser, tmp_path: Pa
     ]
     assert table.notes == "Links\nAfter: https://a.test/b"
     assert AWKWARD in ask.words
-    assert ask.notes == "Right answer\n2: No"
     assert "A ` stays." in answer.words
     assert "✓\tNo" in answer.words
     assert [alt_of(each.pictures[0]) for each in own] == ["Slide 1", "Slide 2"]
@@ -438,6 +437,17 @@ def test_a_picture_asks_only_for_our_own_typefaces(page: Page) -> None:
         "inter.woff2",
         "jetbrains-mono.woff2",
     }
+
+
+def test_notes_give_the_right_answers_words(page: Page) -> None:
+    page.goto("/teach/new")
+    open_file(
+        page,
+        json.dumps({"order": [{"poll": "How many?", "options": ["3", "1", "2"], "answer": "2"}]}).encode(),
+    )
+    expect(titles(page)).to_have_count(1)
+    press(page, "Download")
+    assert slides_in(saved(page, "PowerPoint"))[1].notes == "Right answer\n3: 2"
 
 
 ROWS = """async (slide) => {
