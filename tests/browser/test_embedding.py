@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Callable
+from contextlib import suppress
 from typing import Any
 
 import pytest
@@ -14,6 +15,7 @@ from server.teaching.lessons.blocks.block import TranslatedText
 from server.teaching.lessons.records import Lesson
 from server.teaching.rooms.catalogue import ours
 from tests.browser.conftest import MakeContext
+from tests.support.browser.downloads import pages_in, squeezed
 from tests.support.browser.learner import LONG_MS, explain
 from tests.support.browser.looks import VIOLATIONS, sideways
 from tests.support.browser.pacing import new_context
@@ -126,6 +128,34 @@ def lesson_in(course: Page, url: str, source: str, publish: Callable[[str], str]
     expect(inside.locator("body[data-connection=open]")).to_be_attached()
     expect(inside.locator(".steps [aria-current]")).to_have_count(1)
     return inside
+
+
+@pytest.mark.parametrize(
+    "hiding", [pytest.param("display:none", marks=pytest.mark.smoke), "margin-top:3000px"]
+)
+def test_frames_that_are_out_of_sight_are_printed(
+    chromium: Browser, server: Server, course_of: Callable[[str], str], hiding: str
+) -> None:
+    sources = {
+        "/ok-before-copies": "Follower 2",
+        "?v=1&do=0:write+x+7&end=900&size=wall": "write x=7",
+        "/lost-after-ok/bet": "not yet",
+        "/sample/bet?vote": "1. None",
+    }
+    frames = "".join(
+        f'<p><iframe src="{server.url}embed{each}" width=700 height=700></iframe>' for each in sources
+    )
+    with chromium.new_context() as context:  # The pages of `new_context` are too faint to print.
+        page = context.new_page()
+        page.goto(course_of(f"<style>@media screen {{ p {{ {hiding} }} }}</style>{frames}"), timeout=LONG_MS)
+
+        def missing() -> list[str]:
+            text = squeezed("".join(each.extract_text() for each in pages_in(page.pdf())))
+            return [words for words in sources.values() if squeezed(words) not in text]
+
+        with suppress(AssertionError):  # Until a frame is printed, nothing shows that it's ready.
+            until(page, lambda: not missing(), 40_000)
+        assert missing() == []
 
 
 def heard(course: Page, event: str) -> list[dict[str, Any]]:

@@ -1767,8 +1767,8 @@ interface StartFrame {
 interface MoveFrame {
   /** The line that makes it. */
   command: string;
-  /** The first words of its commands, such as `kill`. */
-  verbs: string[];
+  /** Its commands, except for what the clients do. */
+  faults: string[];
   /** The line that leaves it out, except for what the clients do in it. */
   skip?: string;
 }
@@ -3071,6 +3071,8 @@ interface SpeakerDocument {
   /** The files that the lecture needs from the speaker's browser. */
   pdfs: PdfFile[];
   following: SpareSlide[];
+  /** Rises when the running order is edited. */
+  edition: number;
   /** True if the lecture has a PDF or slides of the lecturer's own, so that its outline is worth loading. */
   has_pages: boolean;
 }
@@ -3096,6 +3098,7 @@ interface WallDocument {
   qr: string | null;
   pdfs: PdfFile[];
   following: SpareSlide[];
+  edition: number;
   has_pages: boolean;
   vote: WallVote | null;
 }
@@ -3175,6 +3178,7 @@ interface ConsoleDocument {
   qr: string | null;
   pdfs: PdfFile[];
   following: SpareSlide[];
+  edition: number;
   has_pages: boolean;
   vote: ConsoleVote | null;
   /** The label of the next press; `None` on the last slide. */
