@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 from functools import partial
@@ -33,7 +34,7 @@ from server.teaching.lessons.fields import LessonError
 from server.teaching.lessons.lookup import BrokenFile, NoSuchPage
 from server.teaching.rooms.leases import Interrupted
 from server.teaching.rooms.slices import Pause
-from server.work import Result, Work
+from server.work import Result, SharedWork, Work
 
 ONE_SOURCE = "Say what to present with one of the fields lecture, order and address."
 ONLY_SPEAKER = (
@@ -134,10 +135,23 @@ def open_order(service: Service, call: Call) -> Work[Reply]:
 
 
 def preview(service: Service, call: Call) -> Work[Reply]:
-    """Return the slides and length of one item. With `background`, no press waits for it."""
+    """Return the slides and length of a running order's only item.
+
+    After the query's `ms`, it gives up and returns no slides. The next request goes on with the runs that
+    this one has begun. With `ahead`, no press waits for it."""
+
+    def attempt(work: Work[dict[str, Any]]) -> Work[dict[str, Any]]:
+        shared, limit_ms, began = SharedWork(work), call.number("ms", 0), time.monotonic()
+        while not shared.is_done:
+            if 0 < limit_ms < 1000 * (time.monotonic() - began):
+                return {"ok": True, "slides": [], "cover": "", "minutes": 0}
+            shared.step()
+            yield
+        return (yield from shared.result())
+
     try:
-        work = editing.previewed(order.parse_order(decode(call.body, order.CALLED)), service.decks)
-        return data_reply((yield from service.host.in_slices(work, is_prefetch="background" in call.query)))
+        work = attempt(editing.previewed(order.parse_order(decode(call.body, order.CALLED)), service.decks))
+        return data_reply((yield from service.host.in_slices(work, is_prefetch="ahead" in call.query)))
     except CommandRefused as problem:
         return order_refusal(problem)
 

@@ -324,6 +324,7 @@ class PreviewedSlides(TypedDict):
 
     ok: Literal[True]
     slides: list[Slide]
+    """Empty if the request's time ran out."""
     cover: str
     """The id of the slide that says most about it."""
     minutes: float

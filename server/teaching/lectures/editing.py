@@ -91,7 +91,8 @@ def _has_vote(step: Step) -> bool:
 def copy_of(order: RunningOrder, describe: Describe) -> str:
     """Return a lecture's file for the editor. A slide's own title is left out, so that it follows edits."""
     entries = (
-        replace(each, title="") if each.title == describe(each.item).title else each for each in order.entries
+        replace(each, title="") if each.title == describe(replace(each.item, title="")).title else each
+        for each in order.entries
     )
     return write_order(replace(order, entries=tuple(entries)))
 

@@ -344,6 +344,7 @@ interface DownloadedSlides {
 /** The wall's slides for one item. */
 interface PreviewedSlides {
   ok: true;
+  /** Empty if the request's time ran out. */
   slides: Slide[];
   /** The id of the slide that says most about it. */
   cover: string;

@@ -294,4 +294,4 @@ addEventListener("keydown", ({ key, ctrlKey, metaKey, target }) => {
   const isElsewhere = /** @type {Element} */ (target).closest("input:not([type=checkbox]), textarea, dialog");
   if (key === "z" && (ctrlKey || metaKey) && !isElsewhere) undo();
 });
-byId("dismiss").onclick = () => say("");
+byId("dismiss").onclick = find(main, "[data-field=notes]").onfocus = () => say("");

@@ -27,8 +27,8 @@ class Row {
   frame = make("div", { inert: true });
   button = make("button.order-row", { type: "button", "aria-describedby": "row-keys" });
   root = make("li", this.button);
-  /** Names the item's slides: as they should be, and as they're known. */
-  keys = { wanted: "", known: "" };
+  /** Names the item's slides: as they should be, as they were last asked for, and as they're known. */
+  keys = { wanted: "", asked: "", known: "" };
   /** The slide in its thumbnail, as JSON. */
   drawn = "";
   isInSight = false;
@@ -171,7 +171,7 @@ export class EntryList {
 
   /** @param {Row} row @param {(key: string) => Promise<Preview | null>} ask */
   async #take(row, ask) {
-    const key = row.keys.wanted;
+    const key = (row.keys.asked = row.keys.wanted);
     const preview = await ask(key);
     if (!preview || key !== row.keys.wanted) return;
     [row.preview, row.keys.known] = [preview, key];
@@ -187,7 +187,9 @@ export class EntryList {
       await nextTask();
       const missing = [...this.#rows.values()].filter(({ keys }) => keys.known !== keys.wanted);
       if (missing.length === 0) break;
-      await this.#take(missing.find(({ isInSight }) => isInSight) ?? missing[0], previewAhead);
+      const inSight = missing.filter(({ isInSight }) => isInSight);
+      const untried = inSight.find(({ keys }) => keys.asked !== keys.wanted); // Most need only one attempt.
+      await this.#take(untried ?? inSight[0] ?? missing[0], previewAhead);
     }
     this.#isFetching = false;
   }

@@ -52,6 +52,7 @@ export class ItemView {
     const [call, key] = [++this.#calls, keyOf(fields)];
     [this.place, this.#slides] = [place, []];
     this.root.ariaBusy = "true";
+    setText(this.#count, "");
     const preview = await previewOf(key, () => call === this.#calls);
     if (!preview || call !== this.#calls) return;
     const { slides, cover, problem = "" } = preview;

@@ -6,14 +6,15 @@ import { isRun, post, reasonOf, textOf } from "./draft.js";
 
 /** Enough for the largest lecture, and for browsing the library. */
 const KEPT_MAX = 300;
-/** These kinds can take seconds to play. In the background, they hold up neither a picture nor *Start*. */
-const SLOW = ["lesson", "question", "try", "story", "compare"];
-const BACKGROUND = "?background";
+/** The server's time for a first attempt. Each further one gets that much more, in case work is repeated. */
+const ATTEMPT_MS = 300;
 
-/** Least recently used first. @type {Map<string, Promise<Preview>>} */
+/** Least recently used first. @type {Map<string, Preview>} */
 const kept = new Map();
-/** The last request of each of the server's two queues. @type {Record<string, Promise<Preview | null>>} */
-const lastRequests = { "": Promise.resolve(null), [BACKGROUND]: Promise.resolve(null) };
+/** The attempts at each unfinished preview. @type {Map<string, number>} */
+const attempts = new Map();
+/** @type {Promise<Preview | null>} */
+let lastRequest = Promise.resolve(null);
 
 /** Return a text that changes whenever an item's slides do. @param {Fields} fields */
 export function keyOf(fields) {
@@ -27,30 +28,35 @@ export function keyOf(fields) {
 /** Make the next call ask again. @param {string} key */
 export const forget = (key) => kept.delete(key);
 
-/** Return a preview that nobody waits for. @param {string} key */
-export const previewAhead = (key) => load(key, BACKGROUND);
+/** Work on a preview that nobody waits for. Resolve to null if it needs another call. @param {string} key */
+export const previewAhead = (key) => lastRequest.then(() => attempt(key, "&ahead"));
 
 /**
- * Return a preview, or null if it's no longer wanted when its turn comes: the server refuses a long queue.
+ * Return a preview, or null once it's no longer wanted. A lesson can take seconds to play, so it's asked for in
+ * short attempts: another row, a picture or *Start* gets its turn between them.
  * @param {string} key @param {() => boolean} isWanted @returns {Promise<Preview | null>}
  */
 export function previewOf(key, isWanted) {
-  const query = SLOW.some((kind) => kind in JSON.parse(key).order[0]) ? BACKGROUND : "";
-  if (kept.has(key)) return load(key, query);
-  return (lastRequests[query] = lastRequests[query].then(() => (isWanted() ? load(key, query) : null)));
+  if (kept.has(key)) return attempt(key);
+  return (lastRequest = lastRequest.then(async () => {
+    let preview = null;
+    while (!preview && isWanted()) preview = await attempt(key);
+    return preview;
+  }));
 }
 
-/** @param {string} key @param {string} query */
-function load(key, query) {
-  /** @type {Promise<Preview>} */
-  const preview =
-    kept.get(key) ??
-    post(`teach/preview.json${query}`, key).catch((problem) => {
-      forget(key);
-      return { slides: [], cover: "", minutes: 0, problem: reasonOf(problem) };
-    });
-  forget(key);
-  kept.set(key, preview);
-  if (kept.size > KEPT_MAX) forget([...kept.keys()][0]);
-  return preview;
+/** @param {string} key @returns {Promise<Preview | null>} */
+async function attempt(key, query = "") {
+  const count = (attempts.get(key) ?? 0) + 1;
+  try {
+    const preview = kept.get(key) ?? (await post(`teach/preview.json?ms=${count * ATTEMPT_MS}${query}`, key));
+    if (preview.slides.length === 0) return (attempts.set(key, count), null);
+    attempts.delete(key);
+    forget(key);
+    kept.set(key, preview);
+    if (kept.size > KEPT_MAX) forget([...kept.keys()][0]);
+    return preview;
+  } catch (problem) {
+    return { slides: [], cover: "", minutes: 0, problem: reasonOf(problem) };
+  }
 }

@@ -16,6 +16,7 @@ function write(id, text, isProblem) {
 export function writeTotals(draft, chosen, lengthOf) {
   const planned = +draft.entries.reduce((sum, entry) => sum + minutesOf(entry), 0).toFixed(1);
   const room = draft.head.minutes ?? planned;
+  byId("total").querySelector("input")?.setAttribute("placeholder", String(planned));
   write("planned", String(planned), planned > room);
   write("over", planned > room ? `: ${+(planned - room).toFixed(1)} too many` : "", true);
   write("near-limit", warningFor(draft), true);

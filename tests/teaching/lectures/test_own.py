@@ -200,7 +200,12 @@ def test_any_single_item_has_a_preview(tmp_path: Path) -> None:
         "/teach/preview.json", data="order: [{poll: Q, options: [a, b], answer: a}]"
     ).get_json()
     assert [each["kind"] for each in found["slides"]] == ["ask", "result"]
-    lesson = browser.post("/teach/preview.json?background", data="order: [lesson: small]").get_json()
+    attempts = (
+        browser.post(f"/teach/preview.json?ahead&ms={count}", data="order: [lesson: small]").get_json()
+        for count in range(1, 1000)
+    )
+    assert next(attempts)["slides"] == []
+    lesson = next(each for each in attempts if each["slides"])
     assert lesson["cover"] in [each["id"] for each in lesson["slides"] if each["kind"] == "ask"]
     assert not browser.post("/teach/preview.json", data="order: [show: join, show: end]").get_json()["ok"]
 
