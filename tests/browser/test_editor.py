@@ -14,7 +14,7 @@ from tests.support.browser import sight
 from tests.support.browser.editor import WAIT_MS, add, drawn, open_file, press, rows, search, titles
 
 VIOLATIONS = "axe.run().then((found) => found.violations.map((each) => [each.id, each.nodes[0].html]))"
-RUN = "/play?v=1&seed=1&do=0:write+x+1&end=3000"
+RUN = "/play?v=1&seed=1&do=1000:write+x+1&end=3000"
 LESSON = {"lesson": "sample", "steps": ["bet"], "notes": "Ask first."}
 
 

@@ -227,3 +227,8 @@ def test_the_editor_marks_exactly_the_steps_in_which_the_hall_votes() -> None:
                 deck = finish(decks.deck(Item(kind, lesson["id"], (step["id"],))))
                 question = deck._drafts[deck.cover].fields.get("question", {})
                 assert step["has_vote"] == question.get("is_vote", False), (lesson["id"], step["id"])
+
+
+def test_a_copy_for_the_editor_keeps_the_title_of_a_run(tmp_path: Path) -> None:
+    folder = with_lecture(tmp_path, "order: [{scenario_file: 'script: [write x 1]', title: Kept for the copy}]")
+    assert "Kept for the copy" in browser_of(folder).get("/teach/new?from=mine").text
