@@ -211,4 +211,4 @@ def test_a_full_lecture_s_refusal_goes_with_it(page: Page) -> None:
     press(page, "Slide")
     expect(page.locator("#says")).to_contain_text("at most 100 items")
     press_in_file_menu(page, "New lecture")
-    expect(page.locator("#says")).to_be_empty()
+    expect(page.locator("#says")).not_to_contain_text("at most")

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 from functools import partial
@@ -139,11 +138,12 @@ def preview(service: Service, call: Call) -> Work[Reply]:
 
     After the query's `ms`, it gives up and returns no slides. The next request goes on with the runs that
     this one has begun. With `ahead`, no press waits for it."""
+    timer = service.rooms.slices.timer
 
     def attempt(work: Work[dict[str, Any]]) -> Work[dict[str, Any]]:
-        shared, limit_ms, began = SharedWork(work), call.number("ms", 0), time.monotonic()
+        shared, limit_ms, began = SharedWork(work), call.number("ms", 0), timer()
         while not shared.is_done:
-            if 0 < limit_ms < 1000 * (time.monotonic() - began):
+            if 0 < limit_ms < 1000 * (timer() - began):
                 return {"ok": True, "slides": [], "cover": "", "minutes": 0}
             shared.step()
             yield

@@ -48,7 +48,7 @@ def add_routes(app: flask.Flask, service: Service, visitors: Visitors) -> None:
         return page(visitors, "teach/index.html", lectures=lectures, broken=broken, **values)
 
     def figures_data() -> flask.Response:
-        return flask.jsonify(finish(service.host.in_slices(figure_pictures(decks))))
+        return flask.jsonify(finish(service.host.in_slices(figure_pictures(decks), is_prefetch=True)))
 
     def lecture_page(name: str) -> flask.Response:
         lecture = find_order(library, name, decks.describe)

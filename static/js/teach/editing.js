@@ -57,7 +57,7 @@ export function say(text) {
   setText(byId("says"), text);
 }
 
-const list = new EntryList({ draft: () => draft, choose, move, remove, onPreview: write });
+const list = new EntryList({ draft: () => draft, choose, move, remove, onPreview });
 const view = new ItemView({ lecture });
 const showSlide = (place = view.place) => void (chosen && view.show(chosen.fields, place));
 const pdfs = new PdfEditing({
@@ -73,6 +73,12 @@ const pdfs = new PdfEditing({
       .filter(({ entries }) => entries.some(({ fields }) => fields.digest === digest))
       .map(nameOf),
 });
+
+/** If an item has slides after all, its problem was a server that was busy or away. */
+function onPreview() {
+  if (chosen?.own.problem && list.lengthOf(chosen) !== null) describe(chosen);
+  write();
+}
 
 /** Write everything that follows from the draft. The fields stay as they are. */
 function write() {
@@ -135,9 +141,13 @@ export async function describeAll() {
   const found = await read(textOf(draft), BYTES_MAX).catch((problem) =>
     Promise.reject(new Error(reasonOf(problem))),
   );
-  asked.forEach(
-    ({ entry, key }, place) => key === keyOf(entry.fields) && (entry.own = found.draft.entries[place].own),
-  );
+  // Storing the same facts again would count as an edit.
+  const facts = (/** @type {DescribedItem} */ own) =>
+    [own.title, own.minutes, own.problem, own.warnings].join();
+  asked.forEach(({ entry, key }, place) => {
+    const { own } = found.draft.entries[place];
+    if (key === keyOf(entry.fields) && facts(own) !== facts(entry.own)) entry.own = own;
+  });
   update();
   return fittingFile(draft, found.file);
 }

@@ -52,7 +52,7 @@ export class EntryList {
   #editor;
   /** @type {Map<Entry, Row>} */
   #rows = new Map();
-  #isFetching = false;
+  #isLoading = false;
   #isDrawing = false;
   #watcher = new IntersectionObserver((changes) => {
     for (const row of this.#rows.values())
@@ -135,7 +135,7 @@ export class EntryList {
       void this.#take(row, (key) =>
         previewOf(key, () => key === row.keys.wanted && !!row.button.ariaCurrent),
       );
-    void this.#fetch();
+    void this.#load();
     void this.#draw();
   }
 
@@ -180,9 +180,9 @@ export class EntryList {
   }
 
   /** Fetch one item at a time, those in sight first. The others are only needed for their length. */
-  async #fetch() {
-    if (this.#isFetching) return;
-    this.#isFetching = true;
+  async #load() {
+    if (this.#isLoading) return;
+    this.#isLoading = true;
     for (;;) {
       await nextTask();
       const missing = [...this.#rows.values()].filter(({ keys }) => keys.known !== keys.wanted);
@@ -191,7 +191,7 @@ export class EntryList {
       const untried = inSight.find(({ keys }) => keys.asked !== keys.wanted); // Most need only one attempt.
       await this.#take(untried ?? inSight[0] ?? missing[0], previewAhead);
     }
-    this.#isFetching = false;
+    this.#isLoading = false;
   }
 
   /** @param {Row} row */

@@ -230,5 +230,7 @@ def test_the_editor_marks_exactly_the_steps_in_which_the_hall_votes() -> None:
 
 
 def test_a_copy_for_the_editor_keeps_the_title_of_a_run(tmp_path: Path) -> None:
-    folder = with_lecture(tmp_path, "order: [{scenario_file: 'script: [write x 1]', title: Kept for the copy}]")
+    folder = with_lecture(
+        tmp_path, "order: [{scenario_file: 'script: [write x 1]', title: Kept for the copy}]"
+    )
     assert "Kept for the copy" in browser_of(folder).get("/teach/new?from=mine").text
