@@ -128,6 +128,7 @@ export class PdfEditing {
   /** @param {number | null} page */
   #select(page) {
     this.#page = page;
+    byId("add-place").toggleAttribute("data-after-page", page !== null);
     setText(byId("add-place"), page ? `Add after page ${page}:` : "Add:");
   }
 

@@ -52,6 +52,9 @@ export class ItemView {
     const [call, key] = [++this.#calls, keyOf(fields)];
     [this.place, this.#slides] = [place, []];
     this.root.ariaBusy = "true";
+    // The chosen row and its fields are painted first, because drawing a slide takes several frames.
+    await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+    if (call !== this.#calls) return;
     setText(this.#count, "");
     const preview = await previewOf(key, () => call === this.#calls);
     if (!preview || call !== this.#calls) return;
