@@ -27,8 +27,8 @@ class Row {
   frame = make("div", { inert: true });
   button = make("button.order-row", { type: "button", "aria-describedby": "row-keys" });
   root = make("li", this.button);
-  /** Names the item's slides: as they should be, and as they're known. */
-  keys = { wanted: "", known: "" };
+  /** Names the item's slides: as they should be, as they were last asked for, and as they're known. */
+  keys = { wanted: "", asked: "", known: "" };
   /** The slide in its thumbnail, as JSON. */
   drawn = "";
   isInSight = false;
@@ -52,7 +52,7 @@ export class EntryList {
   #editor;
   /** @type {Map<Entry, Row>} */
   #rows = new Map();
-  #isFetching = false;
+  #isLoading = false;
   #isDrawing = false;
   #watcher = new IntersectionObserver((changes) => {
     for (const row of this.#rows.values())
@@ -135,7 +135,7 @@ export class EntryList {
       void this.#take(row, (key) =>
         previewOf(key, () => key === row.keys.wanted && !!row.button.ariaCurrent),
       );
-    void this.#fetch();
+    void this.#load();
     void this.#draw();
   }
 
@@ -171,7 +171,7 @@ export class EntryList {
 
   /** @param {Row} row @param {(key: string) => Promise<Preview | null>} ask */
   async #take(row, ask) {
-    const key = row.keys.wanted;
+    const key = (row.keys.asked = row.keys.wanted);
     const preview = await ask(key);
     if (!preview || key !== row.keys.wanted) return;
     [row.preview, row.keys.known] = [preview, key];
@@ -180,16 +180,18 @@ export class EntryList {
   }
 
   /** Fetch one item at a time, those in sight first. The others are only needed for their length. */
-  async #fetch() {
-    if (this.#isFetching) return;
-    this.#isFetching = true;
+  async #load() {
+    if (this.#isLoading) return;
+    this.#isLoading = true;
     for (;;) {
       await nextTask();
       const missing = [...this.#rows.values()].filter(({ keys }) => keys.known !== keys.wanted);
       if (missing.length === 0) break;
-      await this.#take(missing.find(({ isInSight }) => isInSight) ?? missing[0], previewAhead);
+      const inSight = missing.filter(({ isInSight }) => isInSight);
+      const untried = inSight.find(({ keys }) => keys.asked !== keys.wanted); // Most need only one attempt.
+      await this.#take(untried ?? inSight[0] ?? missing[0], previewAhead);
     }
-    this.#isFetching = false;
+    this.#isLoading = false;
   }
 
   /** @param {Row} row */

@@ -200,7 +200,12 @@ def test_any_single_item_has_a_preview(tmp_path: Path) -> None:
         "/teach/preview.json", data="order: [{poll: Q, options: [a, b], answer: a}]"
     ).get_json()
     assert [each["kind"] for each in found["slides"]] == ["ask", "result"]
-    lesson = browser.post("/teach/preview.json?background", data="order: [lesson: small]").get_json()
+    attempts = (
+        browser.post(f"/teach/preview.json?ahead&ms={count}", data="order: [lesson: small]").get_json()
+        for count in range(1, 1000)
+    )
+    assert next(attempts)["slides"] == []
+    lesson = next(each for each in attempts if each["slides"])
     assert lesson["cover"] in [each["id"] for each in lesson["slides"] if each["kind"] == "ask"]
     assert not browser.post("/teach/preview.json", data="order: [show: join, show: end]").get_json()["ok"]
 
@@ -222,3 +227,10 @@ def test_the_editor_marks_exactly_the_steps_in_which_the_hall_votes() -> None:
                 deck = finish(decks.deck(Item(kind, lesson["id"], (step["id"],))))
                 question = deck._drafts[deck.cover].fields.get("question", {})
                 assert step["has_vote"] == question.get("is_vote", False), (lesson["id"], step["id"])
+
+
+def test_a_copy_for_the_editor_keeps_the_title_of_a_run(tmp_path: Path) -> None:
+    folder = with_lecture(
+        tmp_path, "order: [{scenario_file: 'script: [write x 1]', title: Kept for the copy}]"
+    )
+    assert "Kept for the copy" in browser_of(folder).get("/teach/new?from=mine").text
