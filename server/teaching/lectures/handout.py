@@ -8,11 +8,13 @@ from dataclasses import dataclass, field
 from itertools import pairwise
 from typing import Any
 
+from server.runs.sharing.exchange import own_scenario
 from server.runs.sharing.links import SharedRun
 from server.simulator.cluster.commands import CommandRefused
 from server.teaching.lectures.order import Entry, RunningOrder
 from server.teaching.lectures.presses import left_out
 from server.teaching.lectures.slides import Deck, Decks, Item, Slide
+from server.teaching.lectures.slides.scenarios import figure_of
 from server.teaching.lectures.slides.schema import SlidePicture
 from server.teaching.lessons.blocks.reflection import ASK
 from server.teaching.lessons.blocks.sentences import Sentence
@@ -123,13 +125,12 @@ class Chapter:
 
     @property
     def ending(self) -> Printed | None:
-        """Its last picture, if it's a run of the lecturer's own that asks nothing."""
+        """Its last picture, if it's a run of the lecturer's own that asks nothing, and isn't a figure."""
         item, parts = self.entry.item, self.parts
-        if (
-            item.kind not in ("link", "scenario")
-            or not item.text
-            or any(it.slide["question"] for it in parts)
-        ):
+        if not any(it.picture for it in parts):  # It may be broken.
+            return None
+        is_demo = item.kind == "scenario" and item.text and not figure_of(own_scenario(item.text))
+        if not (is_demo or item.kind == "link") or any(it.slide["question"] for it in parts):
             return None
         return next((it for it in reversed(parts) if it.picture and it.picture["kind"] == "cluster"), None)
 
