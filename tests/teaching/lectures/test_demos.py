@@ -4,6 +4,7 @@ import json
 from dataclasses import replace
 
 import pytest
+import yaml
 
 from server.runs.run.run import Run
 from server.runs.run.scenario_reader import read_scenario
@@ -217,6 +218,13 @@ def test_a_script_by_hand_is_never_rewritten():
     file = "title: Mine  # for week 7\nscript:\n  - write x 1\n  - stop\n  - kill A\n"
     outline = finish(demo_outline(DemoRequest(file=file, stops=[])))
     assert (outline["file"], outline["stops"]) == (file, [])
+
+
+def test_a_demo_stays_editable_however_its_file_is_laid_out():
+    outline = Demo("postgresql", STALE).outline
+    relaid = yaml.safe_dump(yaml.safe_load(outline["file"]))
+    assert finish(demo_outline(DemoRequest(file=relaid)))["stops"] == outline["stops"]
+    assert finish(demo_outline(DemoRequest(file=f"# Mine\n{relaid}")))["stops"] == []
 
 
 def test_a_stop_waits_until_the_next_timed_entry_is_due():

@@ -84,7 +84,8 @@ def demo_outline(request: DemoRequest) -> Work[DemoOutline]:
         title = "" if request.link else scenario.title
         scenario = yield from demo_of(replace(scenario, title=title, stops=()))
         file = write_scenario(scenario)
-    if not _is_recorded(scenario) or scenario.source or file != write_scenario(scenario):
+    has_comments = "#" in file and file != write_scenario(scenario)
+    if not _is_recorded(scenario) or scenario.source or has_comments:
         return {"ok": True, "file": file, "address": None, "stops": [], "offers": []}
     if request.stops is not None:
         file = write_scenario(replace(scenario, stops=tuple(map(_read_stop, request.stops))))
