@@ -83,6 +83,19 @@ def test_a_question_is_replaced_reworded_and_removed(page: Page) -> None:
     expect(page.get_by_role("button", name="Ask before this")).to_have_count(0)
 
 
+@pytest.mark.smoke
+def test_a_replaced_question_is_answered_at_its_own_step(page: Page) -> None:
+    """The first question is answered when A dies, but x=2 isn't lost until B is promoted."""
+    add(page, "postgresql", "cut A B; 1; write x 2; 1; kill A; 2; promote B; 3")
+    ask_before(page, "A is dead")
+    expect(page.locator(".run-panel")).to_contain_text("The run’s answer: Nobody.")
+    page.get_by_label("The question").select_option(label="Does x=2 survive?")
+    expect(page.locator("#slide")).to_contain_text("Does x=2 survive?", timeout=WAIT_MS)
+    for _ in range(3):
+        press(page, "Next slide")
+    expect(drawn(page).locator(".wall-title")).to_have_text("No, it's lost")
+
+
 def test_a_step_that_decides_nothing_has_no_question(page: Page) -> None:
     add(page, "textbook", "kill A; 1")
     choose(page, "A is dead")

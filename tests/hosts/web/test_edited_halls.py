@@ -154,6 +154,18 @@ def test_a_mended_slide_stays_on_the_wall_and_the_runs_stay_listed(draft: Draft)
     assert (draft.shown, draft.wall.last()["slide"]["title"]) == ((0, "slide/2"), "Two.")
 
 
+def test_a_playground_that_moves_keeps_its_live_cluster(draft: Draft) -> None:
+    playground = {"show": "playground"}
+    draft.rooms.slices.seconds = 60  # So that the first frame shows the whole run.
+    draft.give(JOIN, playground)
+    draft.at(1)
+    assert draft.live_room().emit("command", {"text": "kill B"}, callback=True)["ok"]
+    draft.give(JOIN, SLIDE, playground)
+    assert draft.wall.last()["item"] == 2
+    nodes = draft.live_room().get_received()[-1]["args"][0]["state"]["nodes"]
+    assert [name for name, node in nodes.items() if node["state"] == "dead"] == ["B"]
+
+
 def test_a_lecture_that_nobody_has_pressed_on_starts_at_its_new_beginning(draft: Draft) -> None:
     code = draft.give(JOIN, TEA)
     draft.give(SLIDE, JOIN, TEA)

@@ -66,6 +66,11 @@ def test_each_question_is_measured_at_its_own_answer():
     assert [each["kind"] for each in demo.slides()][2:] == ["ask", "result", "result"] * 2
 
 
+def test_the_very_next_step_does_not_change_an_answer():
+    demo, question = Demo("postgresql", "kill A; 2; promote B; 3"), "Who is the primary afterwards?"
+    assert demo.ask("kill A", question).answers() == [(question, "Nobody")]
+
+
 def test_a_later_failover_does_not_change_an_earlier_answer():
     demo = Demo("textbook", "kill C; 3; restart C; 4; kill A; 12")
     assert demo.ask("kill C", "Who is the leader afterwards?").answers()[0][1] == "Still A"
