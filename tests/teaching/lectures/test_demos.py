@@ -199,6 +199,14 @@ def test_only_one_question_is_open_at_a_time():
     demo = Demo("postgresql", "cut A B; 1; write x 2; 1; kill A; 2; promote B; 3")
     assert demo.offers("promote B")
     assert not demo.ask("kill A", "Does x=2 survive?").offers("promote B")
+    assert not demo.move("start slides", demo.before("promote B")).offers("promote B")
+
+
+def test_a_saved_demo_stays_editable_whatever_the_order_of_its_marks():
+    demo = Demo("textbook", LOST)
+    demo.stops[-2] |= {"sentence": "Step #4", "marks": ["end slides", "answer", "answer"]}
+    reopened = finish(demo_outline(DemoRequest(file=demo.save().outline["file"])))
+    assert reopened["stops"][-2]["marks"] == ["answer", "end slides"]
 
 
 def test_a_question_beyond_the_end_is_kept_but_not_asked():

@@ -10,7 +10,7 @@ from annotated_types import MaxLen
 
 from server.observers.language import Wait
 from server.runs.run.branches import TimedCommand
-from server.runs.run.scenario import Scenario, Stop
+from server.runs.run.scenario import MARKS, Scenario, Stop
 from server.runs.run.scenario_reader import SENTENCE_CHARACTERS_MAX
 from server.runs.run.scenario_writer import write_scenario
 from server.runs.sharing.exchange import own_scenario
@@ -110,7 +110,8 @@ def _read_stop(stop: EditedStop) -> Stop:
         prediction = dict(json.loads(stop.prediction)) if stop.prediction else None
     except (ValueError, TypeError, RecursionError):
         raise CommandRefused("A stop's prediction has to be a JSON object.") from None
-    return Stop(stop.line, " ".join(stop.sentence.split()), tuple(stop.marks), prediction)
+    marks = tuple(each for each in MARKS if each in stop.marks)
+    return Stop(stop.line, " ".join(stop.sentence.split()), marks, prediction)
 
 
 def _is_recorded(scenario: Scenario) -> bool:

@@ -14,7 +14,7 @@ from server.observers.narration.words import opening
 from server.runs.playground.what_if import FAULTS
 from server.runs.run.rerun import Rerun
 from server.runs.run.run import Run
-from server.runs.run.scenario import Scenario, Stop
+from server.runs.run.scenario import ANSWER, Scenario, Stop
 from server.runs.run.trial import Budget, RunSnapshot, Trial
 from server.runs.why import outcomes
 from server.runs.why.outcomes import AskedOutcome
@@ -109,7 +109,9 @@ def offers_at(scenario: Scenario, line: int) -> Work[list[Offer]]:
 
 def _free_stops(scenario: Scenario, line: int) -> list[Stop]:
     """Return the stops at which a new question could be answered. The class has one open at a time."""
-    others = [each for each in predictions_of(scenario) if each.asked_line != line]
+    # A question beyond the start or the end counts too, because it comes back if they move.
+    whole = tuple(replace(each, marks=(ANSWER,) * (ANSWER in each.marks)) for each in scenario.stops)
+    others = [each for each in predictions_of(replace(scenario, stops=whole)) if each.asked_line != line]
     if any(each.asked_line < line < each.answer_line for each in others):
         return []
     last = min((each.asked_line for each in others if each.asked_line > line), default=len(scenario.script))
