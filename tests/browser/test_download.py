@@ -29,7 +29,7 @@ from tests.support.browser.downloads import (
     slides_in,
     squeezed,
 )
-from tests.support.browser.editor import open_file, press, titles
+from tests.support.browser.editor import open_file, press, rows, titles
 from tests.support.browser.learner import LONG_MS
 from tests.support.browser.pacing import SEEN, new_context
 from tests.support.browser.pdfs import numbered, open_pdf
@@ -231,6 +231,7 @@ def test_a_draft_keeps_its_text_images_and_pages(chromium: Browser, tmp_path: Pa
         page.goto("/teach/new")
         open_file(page, json.dumps({"title": AWKWARD, "order": order}, ensure_ascii=False).encode())
         expect(titles(page)).to_have_count(len(order))
+        rows(page).last.click()
         open_pdf(page, numbered(2))
         press(page, "Download")
         content, pdf = saved(page, "PowerPoint"), saved(page, "PDF")
