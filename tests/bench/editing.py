@@ -29,9 +29,10 @@ TIME = """async (isTyping) => {
     row.scrollIntoView({ block: "center" });
     await new Promise((go) => setTimeout(go, 700));
     const began = performance.now();
+    const first = painted(); // Asked for later, it would wait behind the page's drawing of the slide.
     if (isTyping) (notes.value += "a"), notes.dispatchEvent(new Event("input"));
     else row.click();
-    await painted();
+    await first;
     const firstMs = performance.now() - began;
     while (view.ariaBusy) await painted();
     times.push([firstMs, performance.now() - began]);
