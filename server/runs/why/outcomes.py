@@ -101,9 +101,9 @@ def of_news(run: Run) -> AskedOutcome:
         number = next(reversed(news.lost))
     if (operation := run.judges.life(number or 0)) is not None:
         # The summary of a loss ends with how long writes stopped, so the bars split that up.
-        outcome = of_operation(run, operation)
+        fate = of_operation(run, operation)
         stop = failover_wait.of_traffic(context(run)) if news.lost else None
-        return replace(outcome, bars=stop.bars) if stop else outcome
+        return replace(fate, bars=stop.bars) if stop else fate
     if news.subject == "event" and news.event is not None:
         found = ranking.after_event(context(run), news.event)
         is_later = found and found.card and not ranking.of_event(context(run), news.event)
