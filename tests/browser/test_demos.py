@@ -68,6 +68,18 @@ def test_words_the_start_and_the_end_survive_a_reload(page: Page) -> None:
     expect(titles(page)).to_have_count(1)
 
 
+def test_start_has_the_words_typed_just_before_and_escape_leaves_only_a_what_if(page: Page) -> None:
+    add(page, "textbook", "kill A; 12")
+    choose(page, "A is the leader")
+    page.get_by_label("The slide’s words").press_sequentially(" Watch the rings closely.")
+    start(page)
+    expect(page.locator("#wall")).to_contain_text("Watch the rings closely.")
+    page.keyboard.press("w")
+    expect(page.get_by_role("button", name="Kill A").first).to_be_visible(timeout=WAIT_MS)
+    page.keyboard.press("Escape")
+    expect(page.locator("#wall .wall-text")).to_contain_text("Watch the rings closely.")
+
+
 def test_a_question_is_replaced_reworded_and_removed(page: Page) -> None:
     add(page, "textbook", LOST)
     ask_before(page, "We kill A")

@@ -94,7 +94,7 @@ def copy_of(order: RunningOrder, describe: Describe) -> str:
         replace(each, title="") if each.title == describe(replace(each.item, title="")).title else each
         for each in order.entries
     )
-    return write_order(replace(order, entries=tuple(entries)))
+    return write_order(replace(order, entries=tuple(entries), about=""))  # Edits would make that untrue.
 
 
 def opened(order: RunningOrder, describe: Describe, images: Images | None = None) -> dict[str, Any]:

@@ -10,7 +10,7 @@ import { editorOf, emptyDraft, linkTo, linked, nameOf, saveAsFile, textOf } from
 import { addToLastPlace, choose, describeAll, find, offer, say, showDraft } from "./editing.js";
 import { practiceOf } from "./kinds.js";
 import { OpenDraft } from "./open-draft.js";
-import { runItem } from "./run-panel.js";
+import { runItem, runsSaved } from "./run-panel.js";
 import { SAVED_BYTES_MAX, draftIn } from "./saved-file.js";
 import { offerSlides, startLecture } from "./start.js";
 import { currentId, freshId, isEmpty, onDraftsChange, setCurrentId, storedDrafts } from "./stored.js";
@@ -91,6 +91,7 @@ function followOtherTab() {
 /** Return the draft's file. Throws if the draft isn't ready to be presented. */
 async function readyFile() {
   await opening;
+  await runsSaved();
   if (draft.entries.length === 0) throw new Error("Add something to the lecture first.");
   const file = await describeAll();
   const place = draft.entries.findIndex(({ own }) => own.problem);

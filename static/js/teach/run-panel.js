@@ -14,6 +14,21 @@ const HINT = "Choose a step to reword it, or to ask the class before it.";
 const NO_QUESTION =
   "There’s no fair question here: this step decides nothing, chance decides it, or another question is still open.";
 
+const CHECKING = "Playing the run again, to see which answers don’t depend on chance…";
+
+/** The changes that haven't reached their items yet. @type {Set<Promise<unknown>>} */
+const pending = new Set();
+addEventListener("beforeunload", (event) => pending.size > 0 && event.preventDefault());
+
+/** @template T @param {Promise<T>} change */
+function track(change) {
+  pending.add(change);
+  return change.finally(() => pending.delete(change));
+}
+
+/** Resolve once every run's item has what was typed and pressed. */
+export const runsSaved = () => Promise.allSettled(pending);
+
 /** @param {Record<string, unknown>} request */
 const outlineOf = (request) => post("teach/demo.json", JSON.stringify(request));
 /** @param {{ prediction: string }} stop @returns {Prediction} */
@@ -34,7 +49,8 @@ class RunPanel {
   #chosen = -1;
   /** The questions that each stop offers, by its line. @type {Map<number, DemoOffer[]>} */
   #offers = new Map();
-  #requestCount = 0;
+  #saveCount = 0;
+  #lastSave = Promise.resolve(false);
 
   /** @param {Fields} fields @param {Listener} listener */
   constructor(fields, listener) {
@@ -77,7 +93,8 @@ class RunPanel {
       this.#says.hidden = true;
       void this.#open();
     };
-    return make("label.field", name === "link" ? "Link" : "Scenario file", input);
+    const label = (input.ariaLabel = name === "link" ? "Link" : "Scenario file");
+    return make("details", { open: !this.#says.hidden }, make("summary", label), input);
   }
 
   /** @param {unknown} problem */
@@ -87,12 +104,16 @@ class RunPanel {
     this.#says.scrollIntoView({ block: "nearest" });
   }
 
-  /** Have the server write the stops into the item, and return whether it did. */
-  async #save() {
-    const number = ++this.#requestCount;
+  /** Have the server write the stops, and resolve to whether it did. It refuses a long queue, so keys share a request. */
+  #save() {
+    const number = ++this.#saveCount;
+    return track((this.#lastSave = this.#lastSave.then(() => number === this.#saveCount && this.#write())));
+  }
+
+  async #write() {
     const request = { file: this.#outline.file, stops: this.#stops };
     const saved = await outlineOf(request).catch((problem) => this.#tell(problem));
-    if (!saved || number !== this.#requestCount) return false;
+    if (!saved) return false;
     this.#says.hidden = true;
     delete this.fields.link;
     this.fields.scenario_file = this.#outline.file = saved.file;
@@ -149,7 +170,7 @@ class RunPanel {
     const canAsk = first < place && place <= last && !this.#stops[place - 1].prediction;
     /** @type {[boolean, string, () => unknown][]} */
     const actions = [
-      [canAsk, "Ask before this", () => this.#ask(place - 1)],
+      [canAsk, "Ask before this", () => track(this.#ask(place - 1))],
       [place !== first && place < last, "Start here", () => this.#move(START, place)],
       [place !== last && place > first, "End here", () => this.#move(END, place)],
     ];
@@ -197,7 +218,10 @@ class RunPanel {
   async #ask(place) {
     if (this.root.ariaBusy === "true") return;
     this.root.ariaBusy = "true";
+    const status = make("p.hint", { role: "status" }, CHECKING);
+    this.#says.before(status);
     const offers = await this.#offersAt(this.#stops[place]).catch((problem) => this.#tell(problem));
+    status.remove();
     this.root.ariaBusy = "false";
     if (offers?.length === 0) this.#tell(NO_QUESTION);
     else if (offers) await this.#put(place, offers[0]);

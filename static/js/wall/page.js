@@ -16,7 +16,7 @@ const OWN_ACTIONS = {
   fullscreen: () => (document.fullscreenElement ? document.exitFullscreen() : fillScreen()),
   present: fillScreen,
   picture: () => switchPicture(byId("wall")),
-  leave: async () => location.assign(await addressAfter(wall)),
+  leave: async () => (wall.isWhatIf ? wall.press("what-if") : location.assign(await addressAfter(wall))),
 };
 
 const wall = new Wall(byId("wall"));

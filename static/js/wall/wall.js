@@ -91,11 +91,16 @@ export class Wall {
     return shown?.items !== 1 || shown.slide.kind !== "playground";
   }
 
+  /** True while a copy of a slide's run takes the slide's place. */
+  get isWhatIf() {
+    return this.#position.shown?.live?.what_if === true;
+  }
+
   /** Carry out one of the speaker's actions. Return the server's answer, if it's there. @param {string} action @param {object} [fields] */
   press(action, fields = {}) {
     if (action === "play") return void this.#play();
     if (!["ran", "played", "reclaim"].includes(action)) this.#stopPlaying();
-    if (action === "what-if") action = this.#position.shown?.live?.what_if ? "return" : "leave";
+    if (action === "what-if") action = this.isWhatIf ? "return" : "leave";
     const [{ shown }, { live }] = [this.#position, this];
     if (!live || shown?.blank || shown?.join || (action !== "next" && action !== "back"))
       return this.presses.press(action, fields);

@@ -60,6 +60,7 @@ def test_every_answer_has_its_declared_type():
     ask("logs/read.json", '["Logs:\\nS1: 1 2\\nS2: 1\\nS3: 1", "", {}]')
     ask("teach/order.json", ORDER)
     ask("teach/preview.json", ORDER)
+    ask("teach/demo.json", json.dumps({"link": "v=1&do=0:write+x+1;2000:kill+A&end=12000", "offers_at": 1}))
     ask("teach/slides.json", json.dumps({"order": ORDER}))
     code = ask("halls", json.dumps({"order": ORDER}))["code"]
     ask(f"hall/{code}/outline.json")

@@ -45,7 +45,7 @@ def test_a_demo_has_the_playgrounds_trace(cluster, script):
     again.play_script()
     assert again.simulation.trace == demo.run.simulation.trace
     deck = demo.deck()
-    assert finish(deck.run_shown(deck.last)).digest == links.shared_run(demo.run).digest
+    assert finish(deck.run_shown(deck.last)).commands == tuple(demo.run.commands)
     assert links.read_link(demo.outline["address"].partition("?")[2]).commands == tuple(demo.run.commands)
 
 
@@ -70,6 +70,36 @@ def test_each_question_is_measured_at_its_own_answer():
 def test_the_very_next_step_does_not_change_an_answer():
     demo, question = Demo("postgresql", "kill A; 2; promote B; 3"), "Who is the primary afterwards?"
     assert demo.ask("kill A", question).answers() == [(question, "Nobody")]
+
+
+def test_a_reads_slide_rests_on_its_answer_and_the_next_question_on_its_own_moment():
+    demo = Demo("postgresql", "set apply 5s on B; 2; write x 2; 1; read x from B; 6; read x by 2 from B; 1")
+    deck = demo.ask("read x by 2 from B", "What does the read of x return?").deck()
+    second = demo.run.commands[-1]
+    assert finish(deck.run_shown("run/2")).end_us == demo.run.judges.life(3).returned_us
+    assert finish(deck.run_shown(deck.asking[0])).end_us == second.at_us
+
+
+def test_a_former_leader_that_returns_is_an_option():
+    demo = Demo("textbook", SPLIT).ask("heal", "Who is the leader afterwards?")
+    (asking,) = (each["question"] for each in demo.slides() if each["kind"] == "ask")
+    assert asking["options"] == ["Still B", "A again", "Nobody"]
+    assert asking["premise"] == "The mode is Async. B is cut off from A. Next, we heal the network."
+
+
+def test_no_slide_compares_a_write_with_one_from_the_set_up():
+    assert Demo("textbook", "add D; 4; write x 2; 4").stops[-1]["sentence"] == "x=2 is on all four nodes."
+
+
+def test_a_demos_minutes_follow_its_slides_and_votes():
+    demo = Demo("textbook", LOST)
+
+    def minutes():
+        return Decks(ours()).describe(Item("scenario", text=demo.outline["file"])).minutes
+
+    assert minutes() == 2
+    demo.ask("kill A", "Does x=3 survive?")
+    assert minutes() == 5
 
 
 def test_a_later_failover_does_not_change_an_earlier_answer():
@@ -155,7 +185,8 @@ def test_a_premise_names_every_step_up_to_the_answer():
         "kill A"
     )
     assert json.loads(offers["Does x=2 survive?"]["prediction"])["premise"] == (
-        "The mode is Async. B takes 5 s to apply each write. Next, we kill A. After 2 s, we promote C."
+        "PostgreSQL's mode is Async. B takes 5 s to apply each write. "
+        "Next, we kill A. After 2 s, we promote C."
     )
 
 

@@ -38,6 +38,7 @@ TIMERS_US = 3 * SECOND
 SETTLED_US = 20 * SECOND
 """An answer has to stay the same for this long, or it would only say when the lecturer pressed."""
 EVENTS_MAX = 400_000
+ASK_LEADER = "Who is the leader afterwards?"
 TOO_BUSY = "This run has too much traffic to check which answers are down to chance."
 
 
@@ -173,15 +174,28 @@ def _about_leader(
     if is_chosen or not is_changed or run.account.is_sharded or not run.account.family.has_log:
         return
     nobody = {"Nobody": "x == none"}
+    led = [each.node for each in run.account.timeline.all(events.LeaderStarted) if each.node != old]
+    former = led[-1] if led and old and run.account.leader() == old else None
+    if (
+        former
+        and former in run.account.running(0)
+        and isinstance(actions[0], commands.Restart | commands.Heal)
+    ):
+        options = {f"Still {old}": f"x == {old}", f"{former} again": f"x == {former}", **nobody}
+        verdict = f"{old} stays the leader: {former} doesn't get that role back."
+        yield _Candidate(
+            "leader", ASK_LEADER, "leader", options, None, partial(outcomes.of_news, run), verdict
+        )
+        return
     if run.account.leader() == successor and successor:
         options = {node: f"x == {node}" for node in run.state["nodes"]} | nobody
     elif old:
         options = {f"Still {old}": f"x == {old}", "Another node": f"x != {old} and x != none", **nobody}
     else:
         options = {"One of the nodes": "x != none", **nobody}
-    found = _Candidate("leader", "Who is the leader afterwards?", "leader", options)
+    found = _Candidate("leader", ASK_LEADER, "leader", options)
     if old and run.account.leader() == old:
-        yield found._replace(reason=partial(outcomes.of_news, run), verdict=f"Nobody replaces {old}.")
+        yield found._replace(reason=partial(outcomes.of_news, run), verdict=f"{old} stays the leader.")
     else:
         yield found._replace(reason=partial(outcomes.of_leadership, run, 0))
 

@@ -7,6 +7,7 @@ from dataclasses import replace
 from itertools import pairwise
 
 from server.observers.language.imperatives import in_full_words
+from server.observers.narration.words import listed
 from server.runs.playground.notices import has_write_traffic, notice
 from server.runs.playground.what_if import FAULTS
 from server.runs.run.run import Run
@@ -15,7 +16,15 @@ from server.runs.run.scenario_reader import SENTENCE_CHARACTERS_MAX
 from server.runs.why.outcomes import context
 from server.simulator.cluster import commands
 from server.simulator.cluster.commands import OPERATIONS, CommandRefused
-from server.simulator.cluster.phrases import EXACT, capital, duration, in_words, plural, sentences_of
+from server.simulator.cluster.phrases import (
+    EXACT,
+    capital,
+    conjugated,
+    duration,
+    in_words,
+    plural,
+    sentences_of,
+)
 from server.simulator.systems import TEXTBOOK
 from server.simulator.systems.modes import mode_name
 from server.teaching.lectures.slides.recorder import skip, steps_until
@@ -48,6 +57,7 @@ def demo_of(scenario: Scenario) -> Work[Scenario]:
         yield from play_to_stop(run, late)
         if at == first:
             title = _title(run)
+            run.account.measures.timed.clear()  # The class never sees the writes that came before.
         sentence = _opening(run) if at in (0, first) else _outcome(run, script[early:late])
         marks = {first: (START,), first + PRESSES_MAX: (END,)}.get(at, ())
         stops.append(Stop(late, _fitted(sentence), marks))
@@ -72,10 +82,17 @@ def deeds(run: Run, lines: Sequence[ScriptLine]) -> str:
 
 
 def conditions(run: Run) -> str:
-    """Return the settings that decide what happens next, but that the picture doesn't spell out."""
+    """Return the settings and the faults that decide what happens next."""
     settings, told = run.state["settings"], list[str]()
     if run.account.family.has_log:
-        told.append(f"The mode is {mode_name(run.system, settings)}.")
+        whose = "The" if run.system is TEXTBOOK else f"{run.system.title}'s"
+        told.append(f"{whose} mode is {mode_name(run.system, settings)}.")
+    # A phone folds the picture away, so the words have the faults too.
+    if dead := [node for node, machine in run.state["nodes"].items() if machine["state"] == "dead"]:
+        told.append(f"{listed(dead)} {conjugated(len(dead), 'are')} dead.")
+    if (leader := run.account.leader()) and not run.account.is_sharded:
+        apart = [node for node in run.account.running(0) if (leader, node) in run.account.cuts]
+        told += [f"{leader} is cut off from {listed(apart)}."] if apart else []
     if modified := run.state["run"]["modified"]:
         told.append(f"We've turned off {', '.join(modified)}.")
     for node, machine in run.state["nodes"].items():
@@ -110,7 +127,8 @@ def _outcome(run: Run, lines: Sequence[ScriptLine]) -> str:
         told = wait["says"] if wait["is_stopped"] else f"{told} {wait['says']}"
     given = [each for each in lines if isinstance(each.action, commands.Command)]
     if all(isinstance(each.action, OPERATIONS) for each in given):
-        is_told = news.operation is not None and not news.lost
+        life = run.judges.life(news.operation or 0)
+        is_told = life is not None and not news.lost and (life.noun in told or not life.is_mutation)
     elif news.subject == "event":
         is_told = news.event is not None and news.event.at_us == given[0].at_us
     else:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import gzip
+import math
 from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
@@ -12,7 +13,7 @@ from server.observers.narration.words import listed
 from server.runs.playground.mode_table import RECIPE, Table, table_of
 from server.runs.run.comparison import AnyRun, Lanes
 from server.runs.run.run import Run
-from server.runs.run.scenario import Scenario, Stop
+from server.runs.run.scenario import START, Scenario, Stop
 from server.runs.run.scenario_reader import read_settings
 from server.runs.run.start import Start
 from server.runs.sharing import links
@@ -71,11 +72,13 @@ class Decks:
                 return Summary(title, count * MINUTES[item.kind])
             case "scenario" | "link" | "compare":
                 scenario, start = self._scenario(item)
-                predictions_of(scenario)
+                vote_count = len(predictions_of(scenario))
                 figure_of(scenario)
                 self._table(item)
                 start()
                 title = scenario.title
+                if any(START in each.marks for each in scenario.stops):  # A demo can be of any length.
+                    return Summary(title, math.ceil(len(scenario.shown_stops) / 3 + 2.5 * vote_count))
             case "pdf":
                 return Summary(PdfPages.of(item).title, PdfPages.of(item).minutes)
             case "try":
@@ -187,7 +190,8 @@ class Decks:
             scenario = linked_scenario(item.text)
         else:
             scenario = own_scenario(item.text) if item.text else self._named(item.name)
-        scenario = replace(scenario, title=item.title or scenario.title)
+        if item.title and not figure_of(scenario):  # A figure's title in the order may give its answer away.
+            scenario = replace(scenario, title=item.title)
         return scenario, partial(FigureRun, scenario=scenario)
 
     def _other_ending(self, name: str) -> Work[list[Draft]]:

@@ -14,7 +14,7 @@ from server.observers.view.lookups import demand_of
 from server.runs.run.comparison import AnyRun, Lanes
 from server.runs.run.run import Run
 from server.runs.run.scenario import ANSWER, ASK, END, Scenario
-from server.simulator.cluster.commands import Command, CommandRefused
+from server.simulator.cluster.commands import Command, CommandRefused, Read
 from server.teaching.lectures.slides import prose
 from server.teaching.lectures.slides.clips import Clip, ClipRecipe, Clips
 from server.teaching.lectures.slides.deck import SKIP, Draft, Shot
@@ -262,7 +262,15 @@ def _recorded(scenario: Scenario, start: Callable[[], AnyRun], predictions: list
         return is_played() or (end_line is not None and script.has_reached(end_line))
 
     def playing(recorder: Recorder, may_rest: bool) -> Work[None]:
+        lines = script.script[script.next_line : stops[0]] if stops and scenario.sentences else ()
+        given = [each for each in lines if isinstance(each.action, Command)]
+        is_read = len(given) == 1 and isinstance(given[0].action, Read) and given[0].at_us is not None
+        count = len(first.commands)
+
         def has_paused() -> bool:
+            # By the next command, a follower may have caught up, and its stale answer would look impossible.
+            if is_read and len(first.commands) > count and not first.account.asked:
+                return True
             if stops:
                 return script.has_reached(stops[0])
             return may_rest and recorder.position_ms >= MOMENT_MS_MIN and script.is_command_next
@@ -270,7 +278,7 @@ def _recorded(scenario: Scenario, start: Callable[[], AnyRun], predictions: list
         yield from steps_until(run, lambda: is_over() or has_paused())
         if is_played() and (not scenario.script or isinstance(scenario.script[-1].action, Command)):
             yield from steps_until(run, lambda: False, run.now_us + AFTERMATH_US)
-        elif stops and run is first:
+        elif stops and run is first and not is_read:
             script.rest()
 
     def measure(is_end: bool = False) -> None:
@@ -289,12 +297,17 @@ def _recorded(scenario: Scenario, start: Callable[[], AnyRun], predictions: list
         is_brisk = bool(scenario.sentences)
         may_rest = not predictions and not is_brisk and len(moments) + 1 < MOMENTS_MAX
         spans.append((yield from recorder.record(playing(recorder, may_rest), is_brisk=is_brisk)))
+        outcome = _outcome(run)
+        if stops and not is_over():
+            yield from skip(run, steps_until(run, partial(script.has_reached, stops[0])))
+        if stops and run is first:
+            script.rest()
         texts = [each.text for each in first.commands[given:]]
         command = in_words(texts, first.scenario.system, first.state["run"].get("names", {}))
         moments.append(
             {
                 "command": command,
-                "fields": _outcome(run),
+                "fields": outcome,
                 "from_line": from_line,
                 "until_line": script.next_line,
             }
