@@ -11,12 +11,12 @@ test("a step's notes go with its question, and the part's with its first slide",
   const why = { label: "Why not", lines: ["1: `x` is stale."] };
   const slides = [
     slide("stale/prose/1", "words", VOTE),
-    slide("stale/ask/bet", "ask", VOTE),
+    { ...slide("stale/ask/bet", "ask", VOTE), question: { options: ["3", "1"] } },
     slide("stale/answer/bet", "result", VOTE, why),
   ];
   assert.deepEqual(notesOf(slides, "One.\nTwo.\n"), [
     "For this part\nOne.\nTwo.",
-    "Right answer\n2\n\nSay\nTake the vote.",
+    "Right answer\n2: 1\n\nSay\nTake the vote.",
     "Why not\n1: x is stale.",
   ]);
 });

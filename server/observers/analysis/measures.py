@@ -71,6 +71,8 @@ class Measures:
         """The last one of each follower, by node and shard, until it's away again or the leader changes."""
         self.timed: list[TimedWrite] = []
         """The person's last two writes."""
+        self.behind_other: set[tuple[NodeId, int]] = set()
+        """The followers that lacked writes while they still copied another node, which may pass them on."""
         self._away: set[tuple[NodeId, int]] = set()
         self._started: events.LeaderStarted | None = None
         """The last takeover under steady writes, until that leader's first OK."""
@@ -133,7 +135,11 @@ class Measures:
         for shard, (leader, _) in account.leadership.newest.items():
             for node in account.placed[shard]:
                 key = node, shard
-                is_away = bool(rules.trouble(leader, node, shard) if node != leader else None)
+                is_away = bool(trouble := rules.trouble(leader, node, shard) if node != leader else None)
+                if trouble == "not replicating" and _catch_up(account, event, node, leader, shard):
+                    self.behind_other.add(key)
+                elif is_away:
+                    self.behind_other.discard(key)
                 if key in self.catch_ups and (is_away or self.catch_ups[key].leader != account.leader(shard)):
                     del self.catch_ups[key]
                 if is_away:

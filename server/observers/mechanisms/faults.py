@@ -322,6 +322,8 @@ def catching_up(run: Context, leader: NodeId, nodes: list[NodeId], since: int) -
         return Clause(f"{apart} can't catch up, because its link to {leader} is cut.")
     if found := ranking.of_return(run, nodes, leader, since):
         return found.long.story.clauses[0]
+    if relayed := [node for node in nodes if (node, run.shard) in run.account.measures.behind_other]:
+        return Clause(f"Another follower passed on the writes that {listed(relayed)} had missed.")
     return run.clause(
         NONE_MISSED, f"{listed(nodes)} had missed no write.", *nodes, other=leader, sequence=since
     )

@@ -14,6 +14,7 @@ from server.runs.why.explanation import WhyQuestion, explain
 from server.simulator.cluster import events
 from server.simulator.cluster.phrases import duration
 from server.work import finish
+from tests.support.claims import walk
 from tests.support.clauses import false_explanations
 from tests.support.walks import played
 
@@ -270,6 +271,11 @@ def test_a_wait_for_the_isr_is_told():
         f"The OK took {duration(wait_us(run, '2'))}. C is out of the ISR"
     )
     assert "until C left the ISR" in [each["label"] for each in why(run).bars[0]["segments"]]
+
+
+def test_a_follower_that_catches_up_through_the_old_leader_had_missed_writes():
+    """C is frozen during a switchover, and on this seed A's writes reach it before its agent's order."""
+    assert "Another standby passed on the writes that C had missed." in why(walk("patroni", 57)).says
 
 
 def test_a_slow_node_is_told_as_one_change():

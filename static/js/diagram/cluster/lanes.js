@@ -230,8 +230,8 @@ export function troubleBetween(state, look, a, b, room = DIRECTION_WIDTH) {
         ? latency
         : oneWay;
   const loss = Math.max(there?.loss_percent ?? 0, back?.loss_percent ?? 0);
-  const usualUs = Number(state.settings[isClient(a) ? "client-latency" : "latency"]);
-  const isNamed = look.namesSlowLinks && !state.regions && Math.max(onUs, backUs) > usualUs;
+  const usual = isClient(a) ? "client-latency" : "latency";
+  const isNamed = look.namesSlowLinks && !state.regions && Math.max(onUs, backUs) > +state.settings[usual];
   const named = room < DIRECTION_WIDTH ? "slow" : `slow: ${onUs === backUs ? latency : oneWay}`;
   const words = [isNamed ? named : Math.max(onUs, backUs) >= 0 ? slow : "", loss > 0 ? `${loss}% loss` : ""];
   const namesEnds = onUs !== backUs && room >= DIRECTION_WIDTH && !isBrief;
