@@ -171,7 +171,8 @@ function showFields(entry) {
   const [{ fields }, changed] = [entry, changesOf(entry)];
   bind(find(main, "[data-field=title]"), fields, "title", changed);
   for (const name of ["minutes", "notes"]) bind(find(main, `[data-field=${name}]`), fields, name);
-  const own = () => (isRun(fields) ? runPanel(fields, { changed, showSlide }) : pickerFor(fields, changed));
+  const listener = { willChange: () => keepForUndo(entry), changed, showSlide };
+  const own = () => (isRun(fields) ? runPanel(fields, listener) : pickerFor(fields, changed));
   byId("item-fields").replaceChildren(fields.pdf ? pdfs.pickerFor(fields, changed) : own());
   byId("item").scrollTop = 0;
 }
@@ -207,6 +208,15 @@ function replace(entries, next, says) {
   say(says);
   choose(next);
   update(isLoss);
+}
+
+/** Let Undo bring back an item as it is now. Earlier states get the same copy, or they'd redo the change. @param {Entry} entry */
+function keepForUndo(entry) {
+  const copy = structuredClone(entry);
+  const frozen = (/** @type {Entry} */ each) => (each === entry ? copy : each);
+  earlier.push([draft.entries, entry]);
+  earlier = earlier.map(([entries, shown]) => [entries.map(frozen), shown && frozen(shown)]);
+  byId("undo-edit").ariaDisabled = "false";
 }
 
 function undo() {

@@ -4,7 +4,7 @@ import { make, makeButton } from "../core/dom.js";
 import { post, reasonOf } from "./draft.js";
 
 /** @import { Fields } from "./draft.js" */
-/** @typedef {{ changed(): void, showSlide(id: string): void }} Listener */
+/** @typedef {{ willChange(): void, changed(): void, showSlide(id: string): void }} Listener */
 /** @typedef {{ id: string, premise: string, ask: string, options: { text: string, why?: string }[] }} Prediction */
 
 const [ANSWER, END, START] = ["answer", "end slides", "start slides"];
@@ -123,6 +123,7 @@ class RunPanel {
 
   /** Show a change of the stops, and then the slide that it's about. @param {string} slide @param {string} focus a selector */
   async #apply(slide, focus) {
+    this.listener.willChange();
     this.#draw(focus);
     if (await this.#save()) this.listener.showSlide(slide);
   }
@@ -183,6 +184,7 @@ class RunPanel {
   /** Return a field whose text is saved as it's typed. An empty one keeps its last text. @param {string} label @param {string} value @param {(text: string) => void} write */
   #textField(label, value, write) {
     const input = make("textarea", { value, ariaLabel: label, rows: 2 });
+    input.addEventListener("input", this.listener.willChange, { once: true });
     input.oninput = () => {
       if (!input.value.trim()) return;
       write(input.value);
