@@ -47,9 +47,12 @@ function checkDrawing(diagram, about) {
       x >= 0 && y >= 0 && x + width <= layout.width && y + height <= layout.height,
       `${about}: ${text}`,
     );
-  // In a very narrow column, an OK stands on its entry's edge.
-  const solid = marks("circle", "column", "box", "unsent", layout.column >= 100 && "answer");
-  assertApart(solid, solid, about);
+  // In a very narrow column, and at the border of a split, an OK stands on its entry's edge.
+  for (const either of layout.sides.length > 1 ? [["column"], ["answer"]] : [["column", "answer"]]) {
+    const kinds = either.filter((kind) => kind !== "answer" || layout.column >= 100);
+    const solid = marks("circle", "box", "unsent", ...kinds);
+    assertApart(solid, solid, about);
+  }
   const messages = chipsOf(diagram).map((token) => ({ ...token, ...extentOf(token), text: token.words }));
   for (const { size, strength } of messages) assert.deepEqual([size, strength], [1, 1], about);
   assertApart(
@@ -308,9 +311,10 @@ test("a narrow client still says that its lost write had an OK", () => {
 
 test("an OK stays on its own side of a split", () => {
   const { layout } = drawerFor([444, 300], { isPlain: true })(RUNS["sold twice"].at(-1));
-  const { A, B, C } = layout.nodes;
+  const { A, B } = layout.nodes;
+  const { x, width } = answerPlace(layout, "B");
   assert.ok(answerPlace(layout, "A").x < A.x);
-  assert.ok(B.x < answerPlace(layout, "B").x && answerPlace(layout, "B").x < C.x);
+  assert.ok((A.x + B.x) / 2 < x - width / 2 && x < B.x);
 });
 
 test("a leader's confirmations leave the next leader's OK in sight", () => {

@@ -68,6 +68,8 @@ export class EntryList {
         handle: matchMedia("(pointer: coarse)").matches ? ".drag-handle" : ".order-row", // A finger scrolls with the rest.
         forceFallback: true, // Firefox's own dragging doesn't start on a button.
         fallbackTolerance: 5,
+        fallbackClass: "dragged-row",
+        ghostClass: "drop-place",
         onEnd: (/** @type {{oldIndex: number, newIndex: number}} */ { oldIndex, newIndex }) => {
           editor.move(oldIndex, newIndex);
           this.focus();

@@ -22,6 +22,7 @@ LIMITS = {
     "/mirror": "4 MiB",
     "/halls": "48 KiB",
     "/teach/order.json": "48 KiB",
+    "/teach/demo.json": "48 KiB",
     "/teach/slides.json": "48 KiB",
     "/teach/new/print": "48 KiB",
 }

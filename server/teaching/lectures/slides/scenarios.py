@@ -244,6 +244,25 @@ def _below_title(fields: dict[str, str]) -> dict[str, str]:
     return {"html": prose.paragraph(fields["title"])} if "title" in fields else fields
 
 
+class _Answers:
+    """Measures each question of a script between its own two lines."""
+
+    def __init__(self, run: Run, predictions: list[Prediction]) -> None:
+        self._run, self._predictions = run, predictions
+        self._gauges: dict[str, Gauge] = {}
+        self.measured: dict[str, Any] = {}
+
+    def measure(self, *, is_end: bool = False) -> None:
+        """Begin and end the measures that are due at a stop."""
+        run, gauges = self._run, self._gauges
+        for question, from_line, _, answer_line in self._predictions:
+            if question.id not in gauges and run.script.next_line >= from_line:
+                run.attach(gauges.setdefault(question.id, Gauge(question, run.facts())))
+            is_due = is_end or run.script.next_line >= answer_line
+            if is_due and question.id in gauges and question.id not in self.measured:
+                self.measured[question.id] = {STEP: gauges[question.id].result(run.facts())}
+
+
 def _recorded(scenario: Scenario, start: Callable[[], AnyRun], predictions: list[Prediction]) -> Work[Clip]:
     """Record a run from its first `stop`, in spans that end at the other stops, then at key moments."""
     run = start()
@@ -253,7 +272,7 @@ def _recorded(scenario: Scenario, start: Callable[[], AnyRun], predictions: list
     end_line = stops[-1] if len(stops) > 1 and END in scenario.shown_stops[-1].marks else None
     if stops:
         yield from skip(run, steps_until(run, partial(script.has_reached, stops.pop(0))))
-    gauges, measured = dict[int, Gauge](), dict[str, Any]()
+    answers = _Answers(first, predictions)
 
     def is_played() -> bool:
         return first.feed is None and all(each.script.is_done for each in runs)
@@ -281,18 +300,11 @@ def _recorded(scenario: Scenario, start: Callable[[], AnyRun], predictions: list
         elif stops and run is first and not is_read:
             script.rest()
 
-    def measure(is_end: bool = False) -> None:
-        for at, (question, from_line, _, answer_line) in enumerate(predictions):
-            if at not in gauges and script.next_line >= from_line:
-                first.attach(gauges.setdefault(at, Gauge(question, first.facts())))
-            if at in gauges and question.id not in measured and (is_end or script.next_line >= answer_line):
-                measured[question.id] = {STEP: gauges[at].result(first.facts())}
-
     if scenario.stops and run is first:
         script.rest()
     spans, moments = list[ClipSpan](), list[dict[str, Any]]()
     while not spans or not (is_over() or run.next_at_us() is None):
-        measure()
+        answers.measure()
         recorder, given, from_line = Recorder(run), len(first.commands), script.next_line
         is_brisk = bool(scenario.sentences)
         may_rest = not predictions and not is_brisk and len(moments) + 1 < MOMENTS_MAX
@@ -313,9 +325,9 @@ def _recorded(scenario: Scenario, start: Callable[[], AnyRun], predictions: list
             }
         )
         stops = [line for line in stops if line > script.next_line][: max(0, PRESSES_MAX - len(moments) - 1)]
-    measure(is_end=True)
+    answers.measure(is_end=True)
     kind = "comparison" if isinstance(run, Lanes) else "cluster"
-    return Clip(tuple(spans), {"kind": kind, "moments": moments, "measured": measured}, _problem(run))
+    return Clip(tuple(spans), {"kind": kind, "moments": moments, "measured": answers.measured}, _problem(run))
 
 
 def _outcome(run: AnyRun) -> dict[str, str]:
