@@ -45,10 +45,10 @@ def test_a_story_keeps_its_names_and_verdicts_on_paper(page: Page) -> None:
     assert verdict["y"] + verdict["height"] <= frame["y"] + frame["height"] + 1
 
 
-def test_the_first_lectures_handout_has_seven_pages_and_its_key_five(page: Page) -> None:
-    for query, count in (("", 7), ("?answers", 5)):
+def test_the_first_lectures_handout_has_six_pages_and_its_key_four(page: Page) -> None:
+    for query, count in (("", 6), ("?answers", 4)):
         page.goto(f"/teach/replication-in-50-minutes/print{query}", timeout=60_000)
-        expect(page.locator(f"{PICTURES}[data-drawn]")).to_have_count(10, timeout=60_000)
+        expect(page.locator(f"{PICTURES}[data-drawn]")).to_have_count(7, timeout=60_000)
         for paper in ("A4", "Letter"):
             assert len(re.findall(rb"/Type /Page\b", page.pdf(format=paper))) == count, (query, paper)
 

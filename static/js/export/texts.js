@@ -87,9 +87,10 @@ const byLeft = (one, other) => one.box.x - other.box.x;
 
 /** @param {Element} element @returns {TableCell} */
 function cellOf(element) {
-  const { textAlign, backgroundColor } = getComputedStyle(element);
+  const { textAlign, direction, backgroundColor } = getComputedStyle(element);
   const fill = backgroundColor.startsWith("rgb(") ? { color: hexOf(backgroundColor) } : undefined;
-  return { ...blockOf([element]), align: textAlign, fill };
+  const start = direction === "rtl" ? "right" : "left"; // PowerPoint only knows sides.
+  return { ...blockOf([element]), align: textAlign === "start" ? start : textAlign, fill };
 }
 
 /** @param {string} colour such as `rgb(0, 128, 255)` */
