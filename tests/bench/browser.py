@@ -362,7 +362,7 @@ def _crowd(opened: Page) -> None:
     opened.locator("#speed").select_option("20", force=True)
     for letter in LETTERS:
         _command(opened, f"add {letter}")
-        opened.wait_for_timeout(500)  # Nodes join one at a time; at this speed, 0.5 s is enough.
+        opened.wait_for_timeout(2000)  # Nodes join one at a time, and a new server may fall behind.
     opened.locator("#speed").select_option("1", force=True)
     for command in CROWD:
         _command(opened, command)
