@@ -126,11 +126,17 @@
     ];
   };
 
+  /** A rectangle without a width or a height isn't painted, and browsers disagree about where it is. */
+  const hasExtent = (element) =>
+    element.matches("rect")
+      ? element.getBBox().width * element.getBBox().height > 0
+      : !element.getTotalLength || element.getTotalLength() > 0;
+
   const describe = (host) => {
     const frame = host.getBoundingClientRect();
     const marks = [...visibleIn(host, 1)].filter(
       ({ element, words, fill, stroke, background }) =>
-        (fill || stroke || background) && (words || !element.getTotalLength || element.getTotalLength() > 0),
+        (fill || stroke || background) && (words || hasExtent(element)),
     );
     const lines = marks.map((mark, position) => {
       const paint = [...paintOf(mark), ...letteringOf(mark, marks.slice(position + 1))].filter(Boolean);
