@@ -55,6 +55,18 @@ def test_five_nodes_keep_the_aids_and_survive_start_over(visitor: Visitor) -> No
     assert visitor.state()["settings"] == before | {"nodes": 5}
 
 
+def test_a_size_chosen_before_the_defaults_arrive_keeps_the_mode(visitor: Visitor) -> None:
+    page, held = visitor.page, []
+    visitor.radio("Replication", "Sync").check()
+    page.route("**/language.json", lambda route: held.append(route))
+    page.get_by_role("button", name="More settings").click()
+    page.get_by_label("Nodes to start with").select_option("5")
+    page.unroute("**/language.json")  # That lets the held request go on.
+    expect(page.locator("#setting-nodes-")).to_have_value("5")
+    assert held
+    assert visitor.state()["settings"]["replication"] == "sync"
+
+
 @pytest.mark.smoke
 def test_a_second_size_replaces_the_first_and_keeps_the_mode(visitor: Visitor) -> None:
     page = visitor.page

@@ -32,6 +32,7 @@ export class SettingList {
   #drawn = "";
   /** The settings that the person has changed. @type {SettingNow[]} */
   #own = [];
+  #loading;
 
   /** @param {Page} page */
   constructor(page) {
@@ -40,7 +41,7 @@ export class SettingList {
       byId("advanced").toggleAttribute("open", this.#search.value.trim() !== "");
       this.draw();
     });
-    this.#load().catch(() =>
+    this.#loading = this.#load().catch(() =>
       setText(byId("setting-count"), "Couldn’t load the defaults. Reload the page to try again."),
     );
   }
@@ -102,6 +103,8 @@ export class SettingList {
    * @param {Record<string, SettingValue>} changes
    */
   async restart(changes) {
+    await this.#loading; // Only the defaults tell which settings are the person's own.
+    this.draw();
     const { newest, whole, start } = this.page.store;
     const own =
       start.scenario === CALM ? this.#own.filter(({ name, node }) => !node && name !== LOSS.name) : [];
