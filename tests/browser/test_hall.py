@@ -340,7 +340,6 @@ def test_a_right_answer_without_a_reason_gets_those_against_the_others(
     console = Console(device(server.url, **CONSOLE), "lessons/whole-pattern?notes&step=writes")
     phone = Phone(device(server.url, **PHONE), console.code)
     phone.vote(1)
-    expect(console.next).to_have_text("Show the split")  # Or the vote's arrival would pass for a press.
     for _ in range(3):
         console.press()
     expect(phone.main).to_contain_text(re.compile(r"You got it.*Why not “All 14 of them”\? \w"))

@@ -8,6 +8,13 @@ PHONE = {"viewport": {"width": 390, "height": 740}, "has_touch": True}
 CONSOLE = {"viewport": {"width": 900, "height": 760}}
 BET = "/lessons/sample?notes&step=bet"
 """The sample lesson's prediction. Its third option is right."""
+PLACE = """() => {
+  const text = (selector) => document.querySelector(selector)?.textContent;
+  const isOpen = document.querySelector("#phases:not([hidden]) > [aria-current]:first-child");
+  const round = text("#answered").includes("second vote");
+  return `${text(".desk-now > header")} ${round} ${isOpen ? "open" : text("#next-says")}`;
+}"""
+"""Where the lecture is. It leaves out what phones change, or a vote's arrival would pass for a press."""
 
 
 class Console:
@@ -24,13 +31,14 @@ class Console:
             self.press()
 
     def press(self, key: str = "PageDown") -> None:
-        """Press a clicker's key until the console shows something else: the hall ignores a double press."""
+        """Press a clicker's key until the lecture moves: the hall ignores a double press."""
+        before = self.page.evaluate(PLACE)
         self.page.wait_for_function(
-            """([key, before]) => {
-              if (document.querySelector(".desk-now").textContent !== before) return true;
-              dispatchEvent(new KeyboardEvent("keydown", { key }));
-            }""",
-            arg=[key, self.page.locator(".desk-now").text_content()],
+            f"""([key, before]) => {{
+              if (({PLACE})() !== before) return true;
+              dispatchEvent(new KeyboardEvent("keydown", {{ key }}));
+            }}""",
+            arg=[key, before],
             polling=250,
         )
 
