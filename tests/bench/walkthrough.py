@@ -51,7 +51,7 @@ def _sentences(browser: Browser) -> Row:
     own, again = (percentile(each, 95) for each in times.values())
     what = f"walkthrough: click to the next sentence's run, {len(times['#go-on'])} sentences, p95"
     return Row(
-        what, f"{own:.0f} ms", f"{again:.0f} ms, the same one again", own / again, "≤ 300 ms", own <= 300
+        what, f"{own:.0f} ms", f"{again:.0f} ms, the same one again", own / again, "≤ 150 ms", own <= 150
     )
 
 

@@ -31,6 +31,6 @@ def checklist_of(question: Lesson) -> Checklist:
     return {"points": points or [whole], "is_outline": False}
 
 
-def answer_minutes(question: Lesson) -> int:
+def answer_minutes(sentence_count: int) -> int:
     """Return the time to watch the answer, say it and check it. The file's `minutes` include going deeper."""
-    return ceil((len(question.short_answer) * SENTENCE_SECONDS + TURN_SECONDS) / 60)
+    return ceil((sentence_count * SENTENCE_SECONDS + TURN_SECONDS) / 60)

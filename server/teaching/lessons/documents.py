@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from contextlib import suppress
 from typing import Any, TypedDict, TypeVar
 
+from server.simulator.cluster.commands import CommandRefused
 from server.teaching.lessons.answers import terms_of
 from server.teaching.lessons.checklist import answer_minutes, checklist_of
 from server.teaching.lessons.learning_paths import LearningPath
 from server.teaching.lessons.library import Library
-from server.teaching.lessons.outline import Outline
+from server.teaching.lessons.outline import Outline, question_entry
 from server.teaching.lessons.overview import overview_picture
 from server.teaching.lessons.plan import StepPlan
 from server.teaching.lessons.practice.kinds import kinds_taught_by, set_of
@@ -251,15 +253,30 @@ def _planned_step(plan: StepPlan, screens: list[QuestionScreen]) -> PlannedStep:
 def index_page(library: Library, kind: str, language: str | None) -> dict[str, Any]:
     """Return the values for the page that lists one kind."""
     first = library.lessons.get(OVERVIEW) if kind == "lesson" else None
+    entries = _question_index(library, language) if kind == "interview" else index(library, kind, language)
     return {
         "overview": first and overview_picture(library, library.translated(first, language)),
-        NAMES[kind]: index(library, kind, language),
+        NAMES[kind]: entries,
         "cases": case_index(library) if kind == "interview" else [],
         "paths": _path_index(library, language) if kind == "lesson" else [],
-        "languages": languages(library, library.of_kind(kind).values()),
+        "languages": languages(library, library.outlines(kind)),
         "language": language,
         "broken": broken(library),
     }
+
+
+def _question_index(library: Library, language: str | None) -> list[dict[str, Any]]:
+    """Return the questions' entries. A new server uses outlines, which are much quicker to read."""
+    outlines = [each for each in library.outlines("interview") if isinstance(each, Outline)]
+    if outlines and language is None:
+        ends = {former: [*library.moves(former)][-1] for former in library.moved}
+        with suppress(CommandRefused):  # The whole index says which file is broken.
+            return [
+                question_entry(each)
+                | {"formerly": {former: now.step for former, now in ends.items() if now.lesson == each.id}}
+                for each in outlines
+            ]
+    return index(library, "interview", language)
 
 
 def outline_index(library: Library, kind: str, language: str | None) -> list[Lesson | Outline]:
@@ -291,7 +308,7 @@ def case_index(library: Library) -> list[dict[str, Any]]:
     ]  # fmt: skip
 
 
-def languages(library: Library, lessons: Iterable[Lesson]) -> list[dict[str, str]]:
+def languages(library: Library, lessons: Iterable[Lesson | Outline]) -> list[dict[str, str]]:
     """Return the languages that these lessons are available in; empty if that's only English."""
     found = sorted({code for lesson in lessons for code in library.overlays.get(lesson.id, {})})
     return [{"code": code, "name": name_of(code)} for code in ([BASE, *found] if found else [])]
@@ -349,8 +366,10 @@ def _interview_fields(lesson: Lesson) -> dict[str, Any]:
         "table": [list(row) for row in lesson.sketch.table] if lesson.sketch else [],
         "system": lesson.settings.get("system"),
         "paragraph": lesson.paragraph,
-        "answer_minutes": answer_minutes(lesson),
-        "stages": list(dict.fromkeys((each["step"], each["stage"]) for each in screens_of(lesson)[1:])),
+        "answer_minutes": answer_minutes(len(lesson.short_answer)),
+        "watched": [
+            step.id for step in lesson.steps if any(each.block == "short_answer" for each in step.blocks)
+        ],
         "sentences": [
             {"id": item.id, "say": item.say, "heading": item.heading, "covers": list(item.covers)}
             for item in lesson.short_answer

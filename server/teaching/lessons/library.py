@@ -369,11 +369,11 @@ class Library:
         Returns `None` if it hasn't moved, or leads nowhere."""
         if former in self.moved and former not in self.known_successors:
             # A teacher's own copy of a lesson may still have it.
-            places = () if self.has(former) else self._moves(former)
+            places = () if self.has(former) else self.moves(former)
             self.known_successors[former] = next((each for each in places if self.has(str(each))), None)
         return self.known_successors.get(former)
 
-    def _moves(self, former: str) -> Iterator[Successor]:
+    def moves(self, former: str) -> Iterator[Successor]:
         """Yield each place that a step has moved to, whether or not it's still there."""
         seen = set()
         while former in self.moved and former not in seen:
@@ -392,7 +392,7 @@ class Library:
     def former_steps(self, lesson: Lesson) -> dict[str, str]:
         """Return the former steps and quizzes that lead into this lesson, each with the id of its step."""
         # Following the others would read the lessons that they lead to.
-        near = (each for each in self.moved if any(to.lesson == lesson.id for to in self._moves(each)))
+        near = (each for each in self.moved if any(to.lesson == lesson.id for to in self.moves(each)))
         return {each: now.step for each in near if (now := self.successor(each)) and now.lesson == lesson.id}
 
     def fault(self, kind: str, name: str) -> Broken | None:

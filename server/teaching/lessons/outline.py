@@ -1,13 +1,18 @@
-"""Reads only a lesson's front matter, for pages that only name it."""
+"""Reads a lesson without compiling its commands, for pages that only list it."""
 
 from __future__ import annotations
 
 import re
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Any
 
+from server.teaching.lessons.blocks import BLOCKS
+from server.teaching.lessons.checklist import answer_minutes
+from server.teaching.lessons.fields import Fields
 from server.teaching.lessons.loader import read_text
-from server.teaching.lessons.markdown import front_matter
+from server.teaching.lessons.markdown import front_matter, split
+from server.teaching.lessons.topics import OTHER_TOPIC
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,3 +48,21 @@ def load_outline(path: Path, kind: str) -> Outline:
         topic=front.optional_text("topic") if kind == "interview" else None,
         is_first=kind == "interview" and front.flag("first", False),
     )
+
+
+def question_entry(outline: Outline) -> dict[str, Any]:
+    """Return the part of a question's index entry that the *Interview* page uses. Raises `LessonError`."""
+    front, steps = split(read_text(outline.path), outline.path.name, BLOCKS["interview"])
+    blocks = [(step.id, part) for step in steps for part in step.parts if isinstance(part, Fields)]
+
+    def items(block: str, name: str) -> list[Any]:
+        return [item for _, part in blocks if part.called == block for item in part.items(name)]
+
+    follow_ups = items("follow_ups", "questions")
+    return {
+        "id": outline.id, "title": outline.title, "question": outline.question, "level": outline.level,
+        "topic": outline.topic or OTHER_TOPIC, "first": outline.is_first, "rev": front.take("rev"),
+        "system": front.settings("settings").get("system"), "steps": [{"id": step.id} for step in steps],
+        "watched": [step for step, part in blocks if part.called == "short_answer"], "follow_ups": follow_ups,
+        "answer_minutes": answer_minutes(len(items("short_answer", "sentences"))),
+    }  # fmt: skip

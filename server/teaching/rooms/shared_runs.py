@@ -8,6 +8,7 @@ from dataclasses import replace
 
 from server.runs.run.playable import Playable
 from server.runs.run.start import Start
+from server.teaching.lessons.opening import END
 from server.teaching.lessons.play import LessonPlay
 from server.teaching.lessons.position import LESSON_LINE
 from server.teaching.lessons.records import Lesson, Step
@@ -27,7 +28,10 @@ JOBS_MAX = 50
 
 
 class SharedRuns:
-    """Starts the runs of rooms. A lesson is shared from when a second room opens it."""
+    """Starts the runs of rooms. A lesson is shared from when a second room opens it.
+
+    An interview question is shared at once: each sentence is a run of its own, which can then be recorded
+    while the candidate reads the one before."""
 
     def __init__(self, catalogue: Catalogue, slices: Slices, limits: Callable[[], RoomLimits]) -> None:
         self.hits = self.misses = 0
@@ -69,7 +73,8 @@ class SharedRuns:
         return run
 
     def _is_shared(self, lesson: str, room_key: str) -> bool:
-        if self._only_room.setdefault(lesson, room_key) != room_key:
+        is_question = self._catalogue.library.named("interview", lesson) is not None
+        if is_question or self._only_room.setdefault(lesson, room_key) != room_key:
             self._only_room[lesson] = None
         return self._only_room[lesson] is None and self._limits().shared_bytes_max > 0
 
@@ -145,7 +150,8 @@ class SharedRuns:
     def _plan(self, lesson: Lesson, step: Step) -> None:
         position = lesson.steps.index(step)
         steps = lesson.steps[position : position + 1 + STEPS_AHEAD]
-        self._jobs.extend(self._step_ahead(lesson, each) for each in steps)
+        watched_first = sorted(steps, key=lambda each: not each.sentences)
+        self._jobs.extend(self._step_ahead(lesson, each) for each in watched_first)
 
     def _step_ahead(self, lesson: Lesson, step: Step) -> Iterator[None]:
         """Record a step's scene, and what its buttons play."""
@@ -153,6 +159,8 @@ class SharedRuns:
         plan = lesson.plan[step.id]
         for act in plan.acts if step.task is None else plan.sentences:
             lines.setdefault(act.place, []).append(act.command)
+        if lesson.sketch and (sketched := f"item:{lesson.sketch.sentence}") in lines:
+            lines[END + sketched] = []  # The closing picture.
         for place, played in lines.items():
             section = self._scene(start_of(lesson, step, {}, place))
             for line in played:

@@ -4,19 +4,18 @@ import { summaryOf } from "../learner/progress.js";
 import { SCOPE } from "../learner/scope.js";
 
 /** @import { Progress } from "../learner/progress-format.js" */
-/** @typedef {{ id: string, rev: string, steps: string[], formerly: Record<string, string>, stages: [step: string, stage: string][], isFirst: boolean }} Question */
+/** @typedef {{ id: string, rev: string, steps: string[], formerly: Record<string, string>, watched: string[], isFirst: boolean }} Question */
 
 const places = new Kept(`question-place/${SCOPE}`);
 
 /** @param {Progress} progress @param {Question} question */
 export function statusOf(progress, question) {
   const { done, at, isFinished } = summaryOf(progress, question);
-  const played = question.stages.filter(([, stage]) => stage === "Watch");
   const score = scoreOf(progress, question.id);
   return {
     at,
     score,
-    isWatched: played.length > 0 && played.every(([step]) => done.includes(step)),
+    isWatched: question.watched.length > 0 && question.watched.every((step) => done.includes(step)),
     isSaid: score !== null || done.includes(question.steps[0]),
     // Up to 0.10.0, finishing every step earned the tick without a score.
     isDone: score !== null || isFinished,

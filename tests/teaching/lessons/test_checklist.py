@@ -43,7 +43,7 @@ def test_a_heading_has_its_sentences_and_their_points(tmp_path: Path) -> None:
         "covers": ["failure", "lag"],
     }
     assert checklist_of(found) == {"points": [point], "is_outline": True}
-    assert answer_minutes(found) == 4
+    assert answer_minutes(len(found.short_answer)) == 4
 
 
 @pytest.mark.parametrize(

@@ -13,6 +13,7 @@ import pytest
 from server.teaching.lessons import documents
 from server.teaching.lessons.carry_over import cached_digests, digests_of
 from server.teaching.lessons.library import Library, watch
+from server.teaching.lessons.outline import Outline
 from server.teaching.rooms.catalogue import ours
 from server.work import finish
 from tests.support.serving import ROOT
@@ -102,6 +103,16 @@ def test_outlines_say_what_the_whole_files_say(kind: str, language: str | None) 
     assert list(map(attrgetter(*names), documents.outline_index(lazy, kind, language))) == list(
         map(itemgetter(*names), documents.index(library, kind, language))
     )
+
+
+def test_a_new_server_lists_the_questions_without_compiling_them() -> None:
+    whole = ours().library
+    whole.read_all()
+    lazy = Library(whole.folders, is_lazy=True)
+    pages = [browser_of(each).get("/interview").text.partition("<main")[2] for each in (lazy, whole)]
+    assert "handle-failover" in pages[0]
+    assert pages[0] == pages[1]
+    assert isinstance(lazy.outlines("interview")[0], Outline)
 
 
 def test_digests_are_made_once_until_a_scene_changes(lazy: Library, tmp_path: Path) -> None:

@@ -257,6 +257,22 @@ def test_the_first_learner_joins_the_others() -> None:
     assert school.run("ann").memory["answers"]
 
 
+def test_a_lone_candidate_waits_for_no_sentence() -> None:
+    """They're all recorded, with the closing picture, while the question is being read."""
+    school, question = Classroom(), ours().library.find("handle-failover")
+    school.send("ann", "lesson", action="open", lesson=question.id, still=True)
+    while school.rooms.shared.work():
+        pass
+    misses = school.rooms.shared.misses
+    school.send("ann", "lesson", action="open", lesson=question.id, step="answer")
+    presses = [("sentence", each.id) for each in question.short_answer]
+    for action, item in (*presses, ("result", question.sketch.sentence)):
+        assert school.send("ann", "lesson", action=action, item=item)["ok"]
+        school.tick(0.5, times=2)
+        assert isinstance(school.run("ann"), SharedPlay)
+    assert school.rooms.shared.misses == misses
+
+
 def test_a_command_stays_in_its_room() -> None:
     """Others who are at the same stop, or who come later, see nothing of it."""
     school = Classroom()
