@@ -171,4 +171,4 @@ addEventListener("hashchange", () => (opening = saying(openAddress)()));
 addEventListener("beforeunload", (event) => isAtRisk() && event.preventDefault());
 onDraftsChange(followOtherTab);
 edit(opened.id);
-opening = saying(openAddress)();
+opening = saying(openAddress)().then(() => delete main.dataset.opening);

@@ -101,7 +101,10 @@ export class Answers {
         if (box) set(figure.passed, { ...box, rx: 6 });
         const anchors =
           box && layout.isStacked
-            ? [...nextTo(box, ["left", "right"], 11), ...nextTo(columnOf(layout, node), ["below"], 4, 4)]
+            ? [
+                ...nextTo(box, ["left", "right"], 11),
+                ...[box, columnOf(layout, node)].flatMap((each) => nextTo(each, ["below"], 4, 4)),
+              ]
             : [];
         space.offer(figure.note, { kind: "fate", wordings, anchors });
         set(figure.root, {
