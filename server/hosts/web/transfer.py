@@ -31,8 +31,9 @@ def read_progress(body: bytes) -> str:
     except CommandRefused as problem:
         raise CommandRefused(f"This isn't a valid progress file. {problem}") from None
     kept = asdict(document)
-    for row in (*kept["practice"].values(), *kept["lab"].values()):  # A record comes back as it was left.
-        for name in ("text", "hard", "mastered", "others"):
+    # A record comes back as it was left.
+    for row in (*kept["practice"].values(), *kept["lab"].values(), *kept["drills"].values()):
+        for name in ("text", "hard", "mastered", "others", "blank"):
             if name in row and row[name] is None:
                 del row[name]
     return json.dumps(kept, separators=(",", ":"), ensure_ascii=False)

@@ -11,10 +11,12 @@ SENTENCE_SECONDS = 20
 """A sentence plays for about ten seconds, and its result takes as long to read."""
 TURN_SECONDS = 150
 """The time to look at the closing picture, say the answer and check it."""
+FOLLOW_UP_SECONDS = 60
+"""The time to answer a follow-up and read a strong answer."""
 
 
 def checklist_of(question: Lesson) -> Checklist:
-    """Return the outline's headings, if ticking them can score the whole rubric, and otherwise the rubric."""
+    """Return the outline's headings, if they cover the whole rubric, and otherwise the rubric."""
     rubric = question.rubric.points if question.rubric else ()
     ids = [point["id"] for point in rubric]
     points = []
@@ -22,15 +24,19 @@ def checklist_of(question: Lesson) -> Checklist:
         covered = {name for item in sentences for name in item.covers}
         covers = [name for name in ids if name in covered] if rubric else [sentences[0].id]
         says = [item.say for item in sentences]
-        points.append(ChecklistPoint(text=sentences[0].heading, says=says, covers=covers))
+        name = f"heading/{sentences[0].id}"
+        points.append(ChecklistPoint(id=name, text=sentences[0].heading, says=says, covers=covers))
     scored = {name for point in points for name in point["covers"]}
     if points and scored.issuperset(ids) and all(point["covers"] for point in points):
         return {"points": points, "is_outline": True}
-    points = [ChecklistPoint(text=each["text"], says=[], covers=[each["id"]]) for each in rubric]
-    whole = ChecklistPoint(text="I gave a complete answer.", says=[], covers=["answer"])
+    points = [
+        ChecklistPoint(id=each["id"], text=each["text"], says=[], covers=[each["id"]]) for each in rubric
+    ]
+    whole = ChecklistPoint(id="answer", text="I gave a complete answer.", says=[], covers=["answer"])
     return {"points": points or [whole], "is_outline": False}
 
 
 def answer_minutes(question: Lesson) -> int:
-    """Return the time to watch the answer, say it and check it. The file's `minutes` include going deeper."""
-    return ceil((len(question.short_answer) * SENTENCE_SECONDS + TURN_SECONDS) / 60)
+    """Return the time to watch, say and check the answer, and take one follow-up."""
+    seconds = len(question.short_answer) * SENTENCE_SECONDS + TURN_SECONDS
+    return ceil((seconds + (FOLLOW_UP_SECONDS if question.follow_ups else 0)) / 60)

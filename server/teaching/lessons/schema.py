@@ -30,8 +30,10 @@ class ChecklistPoint(TypedDict):
     text: str
     says: list[str]
     """The model answer's sentences under this heading."""
+    id: str
+    """The name under which a score lists it as missed."""
     covers: list[str]
-    """The ids of the rubric's points. Each is earned once everything that covers it is ticked."""
+    """The ids of the rubric's points that it makes. Scores up to 0.11.0 list those."""
 
 
 class Checklist(TypedDict):

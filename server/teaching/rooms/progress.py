@@ -28,6 +28,7 @@ Key = Annotated[str, MaxLen(250)]
 StepKey = Annotated[Key, re.compile(f"^{_STEP}$")]
 QuizKey = Annotated[Key, re.compile(f"^{_STEP}#{_NAME}$")]
 DrillKey = Annotated[Key, re.compile(f"^{_NAME}$")]
+FollowUpKey = Annotated[Key, re.compile(f"^{_NAME}/[0-9]{{1,6}}$")]
 ChallengeKey = Annotated[Key, re.compile(f"^{_NAME}@[0-9]{{1,6}}$")]
 StageKey = Annotated[Key, re.compile("^[1-9][0-9]?$")]
 DateOrNone = Annotated[str, re.compile("^[0-9]{4}-[0-9]{2}-[0-9]{2}$")] | None
@@ -65,6 +66,16 @@ class DrillRow:
     at: Count
     times: Count
     missed: Keys = field(default_factory=list)
+    blank: bool | None = None
+    """True while no answer to the question has made a point."""
+
+
+@dataclass(frozen=True, slots=True)
+class FollowUpRow:
+    """Whether the learner had the answer to a follow-up when it was last asked."""
+
+    had: bool
+    at: Count
 
 
 @dataclass(frozen=True, slots=True)
@@ -129,6 +140,7 @@ class ProgressDocument:
     steps: Annotated[dict[StepKey, StepRow], MaxLen(ROWS_MAX)]
     quizzes: Annotated[dict[QuizKey, QuizRow], MaxLen(ROWS_MAX)]
     drills: Annotated[dict[DrillKey, DrillRow], MaxLen(ROWS_MAX)]
+    follow_ups: Annotated[dict[FollowUpKey, FollowUpRow], MaxLen(ROWS_MAX)] = field(default_factory=dict)
     challenges: Annotated[dict[ChallengeKey, ChallengeRow], MaxLen(ROWS_MAX)] = field(default_factory=dict)
     cases: Annotated[dict[DrillKey, CaseRow], MaxLen(ROWS_MAX)] = field(default_factory=dict)
     plans: Annotated[dict[DrillKey, PlanRow], MaxLen(ROWS_MAX)] = field(default_factory=dict)

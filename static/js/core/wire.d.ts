@@ -2021,7 +2021,9 @@ interface ChecklistPoint {
   text: string;
   /** The model answer's sentences under this heading. */
   says: string[];
-  /** The ids of the rubric's points. Each is earned once everything that covers it is ticked. */
+  /** The name under which a score lists it as missed. */
+  id: string;
+  /** The ids of the rubric's points that it makes. Scores up to 0.11.0 list those. */
   covers: string[];
 }
 

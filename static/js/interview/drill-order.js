@@ -5,12 +5,12 @@ import { byWeakness, isWeak } from "./plan.js";
 const BETWEEN = 3;
 
 /** @typedef {{ id: string, isFirst: boolean, isStudied: boolean }} Candidate */
-/** @import { DrillRecord } from "../learner/progress-format.js" */
+/** @import { Result } from "./status.js" */
 
 /**
  * Return the id of the next question: weak answers, then what was studied, then the questions to do first, then
  * the rest. Returns null once every question has been asked.
- * @param {Candidate[]} questions @param {Record<string, DrillRecord>} drills
+ * @param {Candidate[]} questions @param {Record<string, Result>} drills
  * @param {string[]} asked the ids so far in this sitting @param {number} sinceMs when the sitting began
  */
 export function nextQuestion(questions, drills, asked, sinceMs) {

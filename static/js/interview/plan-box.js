@@ -3,13 +3,15 @@ import { confirmed } from "../core/choice.js";
 import { byId, make } from "../core/dom.js";
 import { counted, duration } from "../core/phrases.js";
 import { whenShown } from "../lessons/index.js";
-import { load, update } from "../learner/progress.js";
+import { keyOf, load, stepRecord, update } from "../learner/progress.js";
 import { withLanguage } from "../lessons/questions.js";
 import { dateInWords, dateOf, daysBetween, plusDays, startOf } from "./dates.js";
 import {
   READING_MINUTES,
   closingSheet,
+  furtherMinutes,
   isNeeded,
+  isWeak,
   minutesOf,
   nameOf,
   quickPassOf,
@@ -17,22 +19,25 @@ import {
   reviewOf,
   schedule,
   shareOfToday,
+  shortPassOf,
   wishesOf,
 } from "./plan.js";
-import { placeIn, statusOf, statusWords } from "./status.js";
+import { placeIn, resultsOf, scoreOf, statusOf, statusWords } from "./status.js";
 
 /** @import { Task, Wishes } from "./plan.js" */
 /** @import { Progress, PlanRecord } from "../learner/progress-format.js" */
 
 /** A long plan folds the days after these. */
 const DAYS_LISTED = 6;
+/** The common mistakes count as a step, which is done once the plan has opened them. */
+const READING = keyOf("systems", "mistakes", 1);
 
 const form = /** @type {HTMLFormElement} */ (byId("plan-form"));
 const field = /** @type {HTMLInputElement} */ (byId("plan-days"));
 const [hours, levels, stacks] = form.querySelectorAll("select");
 /** The page's rows, by the names of their tasks. */
 const rows = new Map(
-  [...document.querySelectorAll("li[data-task]")].map((row) => [
+  [...document.querySelectorAll("[data-task]")].map((row) => [
     row.getAttribute("data-task") ?? "",
     /** @type {HTMLElement} */ (row),
   ]),
@@ -50,19 +55,21 @@ function save(plan) {
   return plan;
 }
 
-/** Return the page's questions and cases. @param {Progress} progress @returns {Task[]} */
+/** Return the page's questions, cases and reading. @param {Progress} progress @returns {Task[]} */
 function tasksOf(progress) {
   return [...rows].map(([name, row]) => {
-    const [kind, id] = /** @type {["question" | "case", string]} */ (name.split("/"));
+    const [kind, id] = /** @type {["question" | "case" | "reading", string]} */ (name.split("/"));
     const { minutes, first, level = 0, system = "" } = row.dataset;
-    const isDone = kind === "case" ? id in progress.cases : statusOf(progress, questionOf(id)).isDone;
+    const question = kind === "question" ? questionOf(id) : null;
+    const isOver = kind === "case" ? id in progress.cases : progress.steps[READING]?.done === true;
     return {
       kind,
       id,
       system,
       isFirst: first !== undefined,
-      isDone,
-      minutes: Number(minutes),
+      isDone: question ? statusOf(progress, question).isDone : isOver,
+      followUps: question?.followUps,
+      minutes: Number(minutes) + furtherMinutes(question?.followUps),
       level: Number(level),
     };
   });
@@ -71,12 +78,19 @@ function tasksOf(progress) {
 /** @param {string} id @returns {import("./status.js").Question} */
 const questionOf = (id) => JSON.parse(rows.get(`question/${id}`)?.dataset.question ?? "");
 
+/** @param {Progress} progress @param {Task[]} tasks */
+const resultsIn = (progress, tasks) =>
+  resultsOf(
+    progress,
+    tasks.flatMap(({ kind, id }) => (kind === "question" ? questionOf(id) : [])),
+  );
+
 /** Return the saved share's tasks that still exist. @param {PlanRecord} plan @param {Task[]} tasks @param {Progress} progress */
 function savedShare({ day, share }, tasks, { drills }) {
   const isAnswered = (/** @type {string} */ id) => day !== null && drills[id]?.at >= startOf(day);
   const drilled = tasks
     .filter(({ kind }) => kind === "question")
-    .flatMap((task) => [reviewOf(task, isAnswered(task.id)), quickPassOf(task)]);
+    .flatMap((task) => [reviewOf(task, isAnswered(task.id)), shortPassOf(task), quickPassOf(task)]);
   const known = new Map([...tasks, ...drilled].map((task) => [nameOf(task), task]));
   return share.flatMap((name) => known.get(name) ?? []);
 }
@@ -90,7 +104,9 @@ function renewed(plan, tasks, progress, today, dayCount) {
   return save({
     ...plan,
     day: today,
-    share: shareOfToday(tasks, progress.drills, dayCount, startOf(today), wishesOf(plan)).map(nameOf),
+    share: shareOfToday(tasks, resultsIn(progress, tasks), dayCount, startOf(today), wishesOf(plan)).map(
+      nameOf,
+    ),
   });
 }
 
@@ -99,7 +115,8 @@ function show() {
   const tasks = tasksOf(progress);
   const today = dateOf(Date.now());
   const plan = unsaved ?? progress.plans.interview;
-  const state = JSON.stringify([plan?.date, plan?.at, today, tasks, progress.steps, progress.drills]);
+  const results = resultsIn(progress, tasks);
+  const state = JSON.stringify([plan?.date, plan?.at, today, tasks, progress.steps, results]);
   showRows(progress, tasks);
   offerNextQuestion(progress, tasks);
   if (state === shown) return;
@@ -136,7 +153,8 @@ function show() {
   ];
   byId("plan-body").replaceChildren(
     ...notes.flatMap((text) => (text ? note(text) : [])),
-    ...todayOf(share, dayCount, dayCount > 1 ? [] : closingSheet(tasks, share, wishes)),
+    ...todayOf(share, dayCount, dayCount > 1 ? [] : closingSheet(tasks, share, results, wishes)),
+    ...(dayCount === 1 && share.every(({ isDone }) => isDone) ? offerToRepeat(tasks, results) : []),
     ...laterDays(days, today),
     ...(leftOut.length > 0 && dayCount > 0 ? [leftOutOf(leftOut, wishes)] : []),
     ...(unneeded.length > 0 && dayCount > 0 ? [unneededOf(unneeded, wishes)] : []),
@@ -170,7 +188,7 @@ function offerNextQuestion(progress, tasks) {
   const first = [...later, ...questions].filter(({ isFirst }) => isFirst);
   const next = [latest.task, ...first, ...later, ...questions].find(({ isDone }) => !isDone);
   if (!next) return;
-  const address = new URL(addressOf(next, []));
+  const address = new URL(addressOf(shortPassOf(next), []));
   if (next.isFirst) address.searchParams.set("path", "first");
   link.setAttribute("href", address.href);
   link.textContent = `Continue: ${linkOf(next).dataset.title}`;
@@ -179,7 +197,7 @@ function offerNextQuestion(progress, tasks) {
 /** Show the progress of each question and case. @param {Progress} progress @param {Task[]} tasks */
 function showRows(progress, tasks) {
   const { cases } = progress;
-  for (const task of tasks) {
+  for (const task of tasks.filter(({ kind }) => kind !== "reading")) {
     const row = /** @type {HTMLElement} */ (rows.get(nameOf(task)));
     if (task.kind === "question") {
       const words = statusWords(statusOf(progress, questionOf(task.id)));
@@ -213,6 +231,12 @@ function todayOf(share, dayCount, toRead) {
       ? "all done"
       : `${timeFor(minutesOf(open) + readingMinutes)}${open.length < share.length ? " to go" : ""}`;
   const parts = [heading("h3", "Today", left), taskList(share, open)];
+  if (open.some(({ kind }) => kind === "question"))
+    parts.push(
+      note(
+        `${open.some(isShortened) ? "The longer questions come with all their" : "Each question comes with all its"} follow-ups.`,
+      ),
+    );
   if (open.some(({ kind }) => kind === "quick"))
     parts.push(note("In a quick pass, you say the answer and check it, without watching it first."));
   if (dayCount === 1) parts.push(note("Finish by reading ", sheet, " once, then get some sleep."));
@@ -221,6 +245,16 @@ function todayOf(share, dayCount, toRead) {
     parts.push(make("a.button.primary.onward-button", { href: addressOf(open[0], open) }, label));
   }
   return parts;
+}
+
+/** Return a button for the answers that missed something, which no later day can bring back. @param {Task[]} tasks @param {Record<string, import("./status.js").Result>} results */
+function offerToRepeat(tasks, results) {
+  const weak = tasks
+    .filter(({ kind, id }) => kind === "question" && isWeak(results[id]))
+    .map((task) => reviewOf(task, false));
+  if (weak.length === 0) return [];
+  const words = `Repeat what you missed (${timeFor(minutesOf(weak))})`;
+  return [make("a.button.primary.onward-button", { href: addressOf(weak[0], weak) }, words)];
 }
 
 /** Return a row for each day with new material, one for the days of review, and one for the last day. @param {Task[][]} days @param {string} today */
@@ -276,9 +310,13 @@ function taskList(tasks, open = []) {
   const items = tasks.map((task) => {
     const source = linkOf(task);
     const title = withLanguage(make("span", source.dataset.title ?? source.textContent ?? ""), source.lang);
-    const lead = { question: "", case: "Design case: ", quick: "Quick pass: ", review: "Answer again: " }[
-      task.kind
-    ];
+    const leads = {
+      case: "Design case: ",
+      reading: "Read: ",
+      quick: "Quick pass: ",
+      review: "Answer again: ",
+    };
+    const lead = { question: "", short: "", ...leads }[task.kind];
     const link = make("a", { href: addressOf(task, open) }, lead, title);
     const item = make(
       "li",
@@ -287,30 +325,37 @@ function taskList(tasks, open = []) {
       make("span.minutes", `${task.minutes} min`),
     );
     item.toggleAttribute("data-done", task.isDone);
-    if (task.kind === "question" && !task.isDone)
-      link.append(make("small", statusWords(statusOf(load(), questionOf(task.id)))));
+    if (isWatched(task)) link.append(make("small", statusWords(statusOf(load(), questionOf(task.id)))));
     return item;
   });
   return make("ol.task-list", ...items);
 }
 
+/** @param {Task} task */
+const isWatched = ({ kind }) => kind === "question" || kind === "short";
+/** @param {Task} task */
+const isShortened = ({ kind }) => kind === "short" || kind === "quick";
+
 /** Return the page's link to a task's question or case. @param {Task} task */
 const linkOf = ({ kind, id }) =>
   /** @type {HTMLAnchorElement} */ (
-    rows.get(`${kind === "case" ? kind : "question"}/${id}`)?.querySelector("a")
+    (rows.get(`${kind}/${id}`) ?? rows.get(`question/${id}`))?.querySelector("a")
   );
 
 /** A review or a quick pass opens the drill, which goes on with the others of its kind. @param {Task} task @param {Task[]} open */
 function addressOf(task, open) {
-  if (task.kind === "question" || task.kind === "case") {
+  if (task.kind !== "review" && task.kind !== "quick") {
     const address = new URL(linkOf(task).href);
-    const place = task.kind === "question" && !task.isDone ? placeIn(task.id) : {};
+    // After an answer without a point, the question starts over.
+    const place = isWatched(task) && !task.isDone && !scoreOf(load(), task.id) ? placeIn(task.id) : {};
     for (const [name, value] of Object.entries(place)) address.searchParams.set(name, value);
+    if (task.kind === "question") address.searchParams.set("follow-ups", "all");
     return address.href;
   }
   const drill = new URL(/** @type {HTMLAnchorElement} */ (byId("to-drill")).href);
   for (const { kind, id } of new Set([task, ...open]))
     if (kind === task.kind) drill.searchParams.append("question", id);
+  drill.searchParams.set("until", String(drill.searchParams.getAll("question").length));
   return drill.href;
 }
 
@@ -332,11 +377,14 @@ const inDays = (days) => ["today", "tomorrow"][days] ?? `in ${days} days`;
 /** @param {Task[]} tasks */
 function contents(tasks) {
   const cases = tasks.filter(({ kind }) => kind === "case").length;
+  const readings = tasks.filter(({ kind }) => kind === "reading").length;
+  const questions = tasks.length - cases - readings;
   const parts = [
-    tasks.length > cases && counted(tasks.length - cases, "question"),
+    questions > 0 && counted(questions, "question"),
     cases > 0 && counted(cases, "design case"),
+    readings > 0 && "the common mistakes",
   ];
-  return parts.filter(Boolean).join(" and ");
+  return new Intl.ListFormat("en-GB").format(parts.filter((part) => part !== false));
 }
 
 /** @param {number} minutes */
@@ -368,4 +416,13 @@ byId("plan-remove").addEventListener("click", async () => {
   const says = "This removes your interview’s date and each day’s share. Your scores stay.";
   if (await confirmed("Remove your plan?", says, "Remove")) choose(null);
 });
+for (const type of ["click", "auxclick"])
+  byId("plan-body").addEventListener(type, ({ target }) => {
+    if (
+      /** @type {Element} */ (target).closest("a")?.href !==
+      rows.get("reading/mistakes")?.querySelector("a")?.href
+    )
+      return;
+    update((progress) => Object.assign(stepRecord(progress, READING), { done: true, at: Date.now() }));
+  });
 whenShown(show);

@@ -6,14 +6,20 @@ const REVIEWING_MINUTES = 10;
 const HARDEST = { junior: 2, senior: 3, staff: 4 };
 /** When there's time to spare, the days are still worth sitting down for, and the last ones are for review. */
 const STUDY_MINUTES_MIN = 20;
-/** The questions that even one evening has, after those to do first. Most interviews ask them. */
+/** An evening has this many questions. They come with their follow-ups, so more wouldn't fit into three hours. */
+const CORE_COUNT = 12;
+/** What an interviewer asks straight after the questions to do first. */
+const ASKED_NEXT = ["find-the-leader", "writes-in-flight", "what-to-monitor"];
+/** The questions that come after those and the stack's own, most important first. */
 const ESSENTIAL = [
+  "prevent-split-brain",
   "sync-or-async",
   "diagnose-lag",
   "give-read-your-writes",
   "retry-a-write",
-  "prevent-split-brain",
 ];
+/** With this much time in all, every level gets a design case and the reading. */
+const EVENING_MINUTES = 180;
 /** The question about each stack's own durability setting. @type {Record<string, string>} */
 const DURABILITY = {
   postgresql: "synchronous-commit",
@@ -21,7 +27,8 @@ const DURABILITY = {
   kafka: "acks-all",
   redis: "redis-loses-writes",
 };
-const REVIEW_MINUTES = 3;
+const REVIEW_MINUTES = 4;
+const FOLLOW_UP_MINUTES = 1;
 /** An answer on the sheet has about 170 words. */
 export const READING_MINUTES = 1;
 const REVIEWS_A_DAY = 3;
@@ -30,16 +37,18 @@ export const DAYS_MAX = 365;
 
 /**
  * @typedef {object} Task
- * @property {"question" | "case" | "quick" | "review"} kind the last two are a question in the drill, without its runs:
- *   for the first time, or again
+ * @property {"question" | "short" | "quick" | "review" | "case" | "reading"} kind a question has all its follow-ups,
+ *   and a short one has one. The next two are a question in the drill, without its runs: for the first time, or again
  * @property {string} id
  * @property {number} minutes
+ * @property {number} [followUps] how many a question has
  * @property {boolean} isFirst whether it's one of the questions to do first
  * @property {number} level the lower, the more basic
  * @property {string} system the real system that it's about, if any
  * @property {boolean} isDone
  */
-/** @import { DrillRecord, PlanRecord } from "../learner/progress-format.js" */
+/** @import { PlanRecord } from "../learner/progress-format.js" */
+/** @import { Result } from "./status.js" */
 /** What a person has said about themselves. @typedef {Required<Pick<PlanRecord, "minutes" | "level" | "stack">>} Wishes */
 
 /** Return a plan's wishes. An older plan was made for two hours a day. @param {Partial<Wishes>} plan @returns {Wishes} */
@@ -59,6 +68,16 @@ export const reviewOf = (question, isDone) => ({
   isDone,
 });
 
+/** Return the minutes of a question's follow-ups, apart from the one that every check has. @param {number} [count] */
+export const furtherMinutes = (count = 0) => Math.max(0, count - 1) * FOLLOW_UP_MINUTES;
+
+/** Return the task of a question with only one follow-up. @param {Task} question @returns {Task} */
+export const shortPassOf = (question) => ({
+  ...question,
+  kind: "short",
+  minutes: question.minutes - furtherMinutes(question.followUps),
+});
+
 /** Return the task of only saying an answer and checking it. @param {Task} question @returns {Task} */
 export const quickPassOf = (question) => ({
   ...question,
@@ -66,10 +85,11 @@ export const quickPassOf = (question) => ({
   minutes: REVIEW_MINUTES,
 });
 
-/** Return whether an answer left out a point of its checklist. @param {DrillRecord | undefined} record */
-export const isWeak = (record) => record !== undefined && record.score < record.of;
+/** Return whether an answer missed a point of its checklist, or a follow-up. @param {Result | undefined} result */
+export const isWeak = (result) =>
+  result !== undefined && (result.score < result.of || Boolean(result.missedFollowUps?.length));
 
-/** Order answers from the weakest to the best, and equal ones from the oldest. @param {DrillRecord} a @param {DrillRecord} b */
+/** Order answers from the weakest to the best, and equal ones from the oldest. @param {Result} a @param {Result} b */
 export const byWeakness = (a, b) => a.score / (a.of || 1) - b.score / (b.of || 1) || a.at - b.at;
 
 /** Read a number of days as a person types it. @param {string} text @returns {number | string} the days, or why they aren't valid */
@@ -95,7 +115,7 @@ export function schedule(tasks, dayCount, wishes) {
   const open = tasks.filter((task) => !task.isDone && isNeeded(task, wishes));
   const first = open.filter(({ isFirst }) => isFirst);
   const cases = open.filter(isCase);
-  const questions = open.filter((task) => task.kind === "question" && !task.isFirst);
+  const questions = open.filter((task) => !isCase(task) && !task.isFirst);
   const own = questions.filter(({ system }) => system === stack);
   const foreign = questions.filter(
     ({ system }) => stack !== null && system in DURABILITY && system !== stack,
@@ -106,8 +126,9 @@ export function schedule(tasks, dayCount, wishes) {
   let plan = fill([...first, ...own, ...spread(cases, [...rest, ...foreign])], studyDays, most, true);
   if (plan.leftOut.length > 0) {
     const byLevel = rest.toSorted((a, b) => (a.level - b.level) * (level === "staff" ? -1 : 1));
-    const core = essentialsOf(tasks, wishes).filter((task) => open.includes(task));
-    const byImportance = [...new Set([...core, ...first, ...own, ...cases, ...byLevel, ...foreign])];
+    const core = essentialsOf(tasks, wishes, dayCount).filter((task) => open.includes(task));
+    const usual = rest.filter(({ id }) => ESSENTIAL.includes(id));
+    const byImportance = [...new Set([...core, ...usual, ...own, ...cases, ...byLevel, ...foreign])];
     const fillDays = (/** @type {number} */ count) => {
       const { days, leftOut } = fill(byImportance, count, most, false);
       // A case builds on the questions, so it ends its day.
@@ -121,24 +142,37 @@ export function schedule(tasks, dayCount, wishes) {
     if (lacksCore()) {
       plan = fillDays(dayCount);
       // Shorten the essentials, from the last one, until all of them fit.
-      for (let place = core.length - 1; place >= 0 && dayCount > 0 && lacksCore(); place--) {
-        if (!isCase(core[place])) byImportance[place] = quickPassOf(core[place]);
-        plan = fillDays(dayCount);
-      }
+      for (const shorten of [shortPassOf, quickPassOf])
+        for (let place = core.length - 1; place >= 0 && dayCount > 0 && lacksCore(); place--) {
+          if (core[place].kind === "question") byImportance[place] = shorten(core[place]);
+          plan = fillDays(dayCount);
+        }
       return plan;
     }
   }
   return dayCount > 0 ? { ...plan, days: [...plan.days, []] } : plan;
 }
 
-/** Return what a short plan must have, done or not: concepts, then the stack, and from senior level one case. @param {Task[]} tasks @param {Wishes} wishes */
-function essentialsOf(tasks, { level, stack }) {
+/**
+ * Return what a short plan must have, done or not: a dozen questions, one case if the level or the time calls for
+ * it, and the reading if there's an evening's time.
+ * @param {Task[]} tasks @param {Wishes} wishes @param {number} dayCount
+ */
+function essentialsOf(tasks, wishes, dayCount) {
+  const { minutes, level, stack } = wishes;
   const first = tasks.filter(({ isFirst }) => isFirst).map(({ id }) => id);
-  const ids = [...new Set([...first, ...ESSENTIAL, DURABILITY[stack ?? ""]])];
-  const questions = ids.flatMap((id) => tasks.filter((task) => task.id === id && !isCase(task)));
+  const kafka = (stack ?? "kafka") === "kafka" ? ["kafka-replication"] : [];
+  const questions = [...new Set([...first, ...ASKED_NEXT, ...kafka, DURABILITY[stack ?? ""], ...ESSENTIAL])]
+    .flatMap((id) =>
+      tasks.filter((task) => task.id === id && task.kind === "question" && isNeeded(task, wishes)),
+    )
+    .slice(0, Math.max(CORE_COUNT, first.length));
+  const hasTime = minutes * dayCount >= EVENING_MINUTES;
   const cases = tasks.filter(isCase);
-  const needsCase = (level === "senior" || level === "staff") && !cases.some(({ isDone }) => isDone);
-  return needsCase ? [...questions, ...cases.slice(0, 1)] : questions;
+  const needsCase =
+    (hasTime || level === "senior" || level === "staff") && !cases.some(({ isDone }) => isDone);
+  const reading = tasks.filter(({ kind }) => kind === "reading" && hasTime);
+  return [...questions, ...reading, ...cases.slice(0, needsCase ? 1 : 0)];
 }
 
 /** Put some questions after each case, so that the cases fall on different days. @param {Task[]} cases @param {Task[]} questions */
@@ -179,7 +213,7 @@ const isCase = ({ kind }) => kind === "case";
 
 /**
  * Return today's share: answers to give again, then new material.
- * @param {Task[]} tasks @param {Record<string, DrillRecord>} drills
+ * @param {Task[]} tasks @param {Record<string, Result>} drills
  * @param {number} dayCount the days left, today included @param {number} morningMs when today began
  * @param {Wishes} wishes
  */
@@ -205,12 +239,15 @@ export function shareOfToday(tasks, drills, dayCount, morningMs, wishes) {
 
 /**
  * Return the ids of the answers to read at the end: those that the person has practised, as many as the day has
- * time for. Today's come first, and then the ones to do first.
- * @param {Task[]} tasks @param {Task[]} share today's @param {Wishes} wishes
+ * time for. Weak ones come first, then today's, and then the ones to do first.
+ * @param {Task[]} tasks @param {Task[]} share today's @param {Record<string, Result>} drills @param {Wishes} wishes
  */
-export function closingSheet(tasks, share, wishes) {
+export function closingSheet(tasks, share, drills, wishes) {
   const practised = tasks.filter(({ isDone }) => isDone);
-  const own = [...share, ...practised.filter(({ isFirst }) => isFirst), ...practised];
-  const ids = new Set(own.filter((task) => !isCase(task)).map(({ id }) => id));
+  const weak = tasks
+    .filter(({ id }) => isWeak(drills[id]))
+    .sort((a, b) => byWeakness(drills[a.id], drills[b.id]));
+  const own = [...weak, ...share, ...practised.filter(({ isFirst }) => isFirst), ...practised];
+  const ids = new Set(own.filter((task) => !isCase(task) && task.kind !== "reading").map(({ id }) => id));
   return [...ids].slice(0, Math.max(1, Math.floor((wishes.minutes - minutesOf(share)) / READING_MINUTES)));
 }

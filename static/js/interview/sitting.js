@@ -3,8 +3,12 @@ import { address } from "../core/connection.js";
 
 const here = new URLSearchParams(location.search);
 
-/** The drill's own parameters, if it has opened this page: `asked` and `question` list ids, and `since` is when it began. */
+/** The drill's own parameters, if it has opened this page: `asked` and `question` list ids, `since` is when it began, and it ends once it has asked `until` questions. */
 export const sitting = here.has("drill") ? new URLSearchParams(here.get("drill") ?? "") : null;
+
+/** Return whether a sitting has asked all its questions. @param {URLSearchParams} parameters */
+export const isOver = (parameters) =>
+  parameters.getAll("asked").length >= Number(parameters.get("until") ?? Infinity);
 
 /** The address at which the drill chooses its next question. */
 export const nextInDrill = address(`interview/drill?${sitting ?? ""}`);

@@ -1,10 +1,13 @@
 /** How far a candidate is with a question. The list, the plan and the drill all take it from here. */
 import { Kept } from "../core/kept.js";
+import { counted } from "../core/phrases.js";
 import { summaryOf } from "../learner/progress.js";
 import { SCOPE } from "../learner/scope.js";
+import { dateOf } from "./dates.js";
 
-/** @import { Progress } from "../learner/progress-format.js" */
-/** @typedef {{ id: string, rev: string, steps: string[], formerly: Record<string, string>, stages: [step: string, stage: string][], isFirst: boolean }} Question */
+/** @import { DrillRecord, Progress } from "../learner/progress-format.js" */
+/** @typedef {{ id: string, rev: string, steps: string[], formerly: Record<string, string>, stages: [step: string, stage: string][], isFirst: boolean, followUps: number }} Question */
+/** A score, with the numbers of the follow-ups that were missed. @typedef {DrillRecord & { missedFollowUps?: number[] }} Result */
 
 const places = new Kept(`question-place/${SCOPE}`);
 
@@ -16,28 +19,48 @@ export function statusOf(progress, question) {
   return {
     at,
     score,
+    missed: missedFollowUps(progress, question).length,
     isWatched: played.length > 0 && played.every(([step]) => done.includes(step)),
     isSaid: score !== null || done.includes(question.steps[0]),
     // Up to 0.10.0, finishing every step earned the tick without a score.
-    isDone: score !== null || isFinished,
+    isDone: (score !== null && !score.blank) || isFinished,
   };
 }
 
 /** Return a question's latest score, or null. An id may be any word, such as `constructor`. @param {Progress} progress @param {string} id */
 export const scoreOf = ({ drills }, id) => (Object.hasOwn(drills, id) ? drills[id] : null);
 
+/** Return the numbers of a question's follow-ups that were missed when last asked. @param {Progress} progress @param {Question} question */
+const missedFollowUps = ({ follow_ups: rows }, { id, followUps }) =>
+  Array.from({ length: followUps }, (_, place) => place + 1).filter((n) => rows[`${id}/${n}`]?.had === false);
+
+/** Return the result of each question that has one. A follow-up can be missed without a score. @param {Progress} progress @param {Question[]} questions @returns {Record<string, Result>} */
+export function resultsOf(progress, questions) {
+  const results = questions.flatMap((question) => {
+    const [score, numbers] = [scoreOf(progress, question.id), missedFollowUps(progress, question)];
+    if (score === null && numbers.length === 0) return [];
+    const at = Math.max(score?.at ?? 0, ...numbers.map((n) => progress.follow_ups[`${question.id}/${n}`].at));
+    return [[question.id, { score: 0, of: 0, ...score, at, missedFollowUps: numbers }]];
+  });
+  return Object.fromEntries(results);
+}
+
 /** @param {ReturnType<typeof statusOf>} status */
-export const statusWords = ({ isWatched, isSaid, score, isDone }) =>
+export const statusWords = ({ isWatched, isSaid, score, isDone, missed }) =>
   [
-    isWatched && "watched",
-    isSaid && "said",
-    score ? `scored ${percent(score)}` : isSaid && !isDone && "not checked",
+    ...(score
+      ? [pointsWords(score)]
+      : [isWatched && "watched", isSaid && "said", isSaid && !isDone && "not checked"]),
+    missed > 0 && `${counted(missed, "follow-up")} missed`,
   ]
     .filter(Boolean)
     .join(" · ");
 
-/** A count of points would puzzle: the rubric's points aren't the boxes that were ticked. @param {{ score: number, of: number }} record */
-export const percent = ({ score, of }) => `${Math.round((100 * score) / (of || 1))}%`;
+/** @param {{ score: number, of: number }} record */
+export const pointsWords = ({ score, of }) => `${score} of ${counted(of, "point")}`;
+
+/** Return whether there's a plan for an interview that's still to come. @param {Progress} progress */
+export const hasPlan = ({ plans }) => (plans.interview?.date ?? "") >= dateOf(Date.now());
 
 /** Remember the screen that a candidate is on. @param {string} question @param {{ step: string, id: string }} screen */
 export const keepPlace = (question, { step, id }) => places.set(question, `${step} ${id}`);

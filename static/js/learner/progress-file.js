@@ -43,6 +43,7 @@ export function imported(text, what = "This file") {
     counted(Object.keys(incoming.quizzes).length, "quiz item"),
     some(incoming.challenges, "challenge"),
     some(incoming.drills, "interview answer"),
+    some(incoming.follow_ups, "follow-up"),
     some(incoming.cases, "design case"),
     some(incoming.lab, "lab stage"),
     some(incoming.practice, "practice question"),

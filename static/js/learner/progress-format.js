@@ -6,6 +6,7 @@ export const TABLES = /** @type {const} */ ([
   "steps",
   "quizzes",
   "drills",
+  "follow_ups",
   "challenges",
   "cases",
   "plans",
@@ -20,6 +21,8 @@ const STEP_KEY = /^[a-z0-9-]{1,60}\/[a-z0-9-]{1,60}@\d{1,6}$/;
 const QUIZ_KEY = /^[a-z0-9-]{1,60}\/[a-z0-9-]{1,60}@\d{1,6}#[a-z0-9-]{1,60}$/;
 /** Keys of interview and practice questions, cases and plans are their ids. */
 const ID = /^[a-z0-9-]{1,60}$/;
+/** Keys of follow-ups are `question/number`. */
+const FOLLOW_UP_KEY = /^[a-z0-9-]{1,60}\/\d{1,6}$/;
 const DATE = /^\d{4}-\d\d-\d\d$/;
 const NAMES_MAX = 500;
 /** Keys of challenges are `challenge@rev`. */
@@ -47,12 +50,14 @@ export const CODE_CHARACTERS_MAX = 20_000;
  */
 /**
  * @typedef {object} DrillRecord the latest score that a person gave their answer to an interview question
- * @property {number} score points covered
+ * @property {number} score points ticked. Up to 0.11.0, this counted the rubric's points that the ticks covered
  * @property {number} of
  * @property {number} at
  * @property {number} times answers scored so far
  * @property {string[]} missed ids of the points left out; older progress names none
+ * @property {boolean} [blank] true while no answer to this question has made a point
  */
+/** @typedef {{ had: boolean, at: number }} FollowUpRecord whether a person had the answer when they were last asked */
 /** @typedef {(typeof LEVELS)[number]} Level */
 /** @typedef {{ levels: Record<string, Level>, at: number, times: number }} CaseRecord the latest debrief, by skill */
 /**
@@ -76,7 +81,7 @@ export const CODE_CHARACTERS_MAX = 20_000;
  * @property {boolean} [hard] true if the question has its kind's hard case
  * @property {boolean} [mastered] true if this answer earned mastery. Up to 0.4.0, the streak alone decided
  */
-/** @typedef {{ version: 1, steps: Record<string, StepRecord>, quizzes: Record<string, QuizRecord>, drills: Record<string, DrillRecord>, challenges: Record<string, ChallengeRecord>, cases: Record<string, CaseRecord>, plans: Record<string, PlanRecord>, lab: Record<string, LabRecord>, practice: Record<string, PracticeRecord> }} Progress */
+/** @typedef {{ version: 1, steps: Record<string, StepRecord>, quizzes: Record<string, QuizRecord>, drills: Record<string, DrillRecord>, follow_ups: Record<string, FollowUpRecord>, challenges: Record<string, ChallengeRecord>, cases: Record<string, CaseRecord>, plans: Record<string, PlanRecord>, lab: Record<string, LabRecord>, practice: Record<string, PracticeRecord> }} Progress */
 
 /** @returns {Progress} */
 export const nothing = () => ({
@@ -84,6 +89,7 @@ export const nothing = () => ({
   steps: {},
   quizzes: {},
   drills: {},
+  follow_ups: {},
   challenges: {},
   cases: {},
   plans: {},
@@ -153,7 +159,9 @@ export function validRows(found, complain = () => {}) {
       at: count(row.at),
       times: count(row.times),
       missed: names(row.missed),
+      ...(typeof row.blank === "boolean" && { blank: row.blank }),
     })),
+    follow_ups: table("follow_ups", FOLLOW_UP_KEY, (row) => ({ had: row.had === true, at: count(row.at) })),
     // No challenge is solved without a command.
     challenges: table("challenges", CHALLENGE_KEY, (row) =>
       Number.isInteger(row.best) && row.best >= 1 && row.best <= COMMANDS_MAX

@@ -21,6 +21,7 @@ export function merge(progress, incoming) {
   }
   keepBetter(progress.quizzes, incoming.quizzes, (record, own) => record.stage > own.stage);
   keepLatest(progress.drills, incoming.drills);
+  keepBetter(progress.follow_ups, incoming.follow_ups, (record, own) => record.at > own.at);
   keepLatest(progress.cases, incoming.cases);
   keepBetter(progress.plans, incoming.plans, (record, own) =>
     record.at === own.at ? (record.day ?? "") > (own.day ?? "") : record.at > own.at,
@@ -57,10 +58,12 @@ function keepBetter(known, incoming, isBetter) {
     if (known[key] === undefined || isBetter(record, known[key])) known[key] = record;
 }
 
-/** @template {{ at: number, times: number }} T @param {Record<string, T>} known @param {Record<string, T>} incoming */
+/** @template {{ at: number, times: number, blank?: boolean }} T @param {Record<string, T>} known @param {Record<string, T>} incoming */
 function keepLatest(known, incoming) {
   for (const [key, record] of Object.entries(incoming)) {
     const own = known[key] ?? record;
     known[key] = { ...(record.at > own.at ? record : own), times: Math.max(own.times, record.times) };
+    // A question that was done on either side stays done.
+    if (known[key].blank) known[key].blank = Boolean(own.blank && record.blank);
   }
 }

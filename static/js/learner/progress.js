@@ -221,26 +221,21 @@ export function score(progress, challenge, rev, commands, nowMs) {
 // --- interview practice -----------------------------------------------------------------------------
 
 /**
- * Save the score of one answer to an interview question. However often it changes, it counts as one answer. With
- * nothing ticked, the answer hasn't been checked, so the earlier score stands.
- * @param {string} question @param {string[][]} covers for each box of its checklist, the points that need it
- * @param {boolean[]} ticks @param {import("./progress-format.js").DrillRecord | null} earlier the score before this answer
+ * Save the score of one answer to an interview question. However often it changes, it counts as one answer.
+ * @param {string} question @param {string[]} points the ids of its checklist's points
+ * @param {boolean[] | null} ticks null if the answer hasn't been checked, so that the earlier score stands
+ * @param {import("./progress-format.js").DrillRecord | null} earlier the score before this answer
  * @returns {boolean} whether it was saved
  */
-export function scoreAnswer(question, covers, ticks, earlier) {
-  const record = { ...pointsOf(covers, ticks), at: Date.now(), times: (earlier?.times ?? 0) + 1 };
+export function scoreAnswer(question, points, ticks, earlier) {
+  const missed = points.filter((_, place) => !ticks?.[place]);
+  const [score, times] = [points.length - missed.length, (earlier?.times ?? 0) + 1];
+  const blank = score === 0 && (earlier === null || earlier.blank === true);
   return update(({ drills }) => {
-    if (ticks.includes(true)) drills[question] = record;
+    if (ticks) drills[question] = { score, of: points.length, at: Date.now(), times, missed, blank };
     else if (earlier !== null) drills[question] = earlier;
     else delete drills[question];
   });
-}
-
-/** Count the points for which every box is ticked. @param {string[][]} covers @param {boolean[]} ticks */
-export function pointsOf(covers, ticks) {
-  const of = new Set(covers.flat()).size;
-  const missed = [...new Set(covers.filter((_, place) => !ticks[place]).flat())];
-  return { score: of - missed.length, of, missed };
 }
 
 /**

@@ -1,10 +1,10 @@
 /** The points of an answer: blank while a candidate says them, and then with their words and a box to tick. */
 import { make } from "../../core/dom.js";
 import { keepNote, keptNote } from "../../learner/notes.js";
-import { load, pointsOf, scoreAnswer } from "../../learner/progress.js";
+import { load, scoreAnswer } from "../../learner/progress.js";
 import { told } from "../../lessons/questions.js";
 import { mentions, sentencesOf, touching } from "../overlap.js";
-import { percent, scoreOf } from "../status.js";
+import { pointsWords, scoreOf } from "../status.js";
 
 /** @import { DrillRecord } from "../../learner/progress-format.js" */
 
@@ -32,40 +32,52 @@ export function checklist(answer, typed, key, scored) {
   /** @type {DrillRecord | null} */
   const earlier = JSON.parse(keptNote(`${key}:earlier`) ?? "null");
   const kept = keptNote(`${key}:ticks`) ?? "";
-  const boxes = points.map((_, place) => make("input", { type: "checkbox", checked: kept[place] === "1" }));
+  // The last box is for none of the points.
+  const boxes = [...points, null].map((_, place) =>
+    make("input", { type: "checkbox", checked: kept[place] === "1" }),
+  );
+  const none = boxes[points.length];
   const quotes = quotesOf(answer, typed);
-  const rows = points.flatMap(({ text, says, covers }, place) => {
+  const rows = points.flatMap(({ id, text, says, covers }, place) => {
     const words = told(make("span"), text, locale);
-    if (covers.every((id) => earlier?.missed.includes(id)))
+    if (earlier?.missed.includes(id) || covers.every((each) => earlier?.missed.includes(each)))
       words.append(" ", make("small.missed-before", "Missed last time"));
-    const quote = covers.map((id) => quotes.get(id)).find(Boolean);
+    const quote = covers.map((each) => quotes.get(each)).find(Boolean);
     if (quote) boxes[place].setAttribute("aria-describedby", `touched-${place}`);
     return [
       make("label", { className: isOutline ? "outline-point" : "" }, words, boxes[place]),
-      ...says.map((say) => told(make("p.whole-answer"), say, locale)),
+      // A quote may say the opposite of its point, so it has our sentences beside it.
+      ...says.map((say) => told(make(quote ? "p.model-sentence" : "p.whole-answer"), say, locale)),
       quote ? make("p.touched", { id: `touched-${place}` }, `You wrote: “${quote}”`) : "",
     ];
   });
-  const score = make("p.score", { role: "status" });
-  const covers = points.map((point) => point.covers);
+  const score = make("p.score.turn-says", { role: "status" });
   const ticks = () => boxes.map((box) => box.checked);
   const showScore = (isSaved = true) => {
-    const done = isSaved ? "This question is done." : "This browser can’t save it.";
-    score.textContent = ticks().includes(true)
-      ? `You scored ${percent(pointsOf(covers, ticks()))}. ${done}`
-      : "";
+    const made = ticks().slice(0, -1).filter(Boolean).length;
+    const outcome = !isSaved
+      ? "This browser can’t save it."
+      : made > 0
+        ? "Question done."
+        : "It will come back.";
+    const words = `${pointsWords({ score: made, of: points.length })}. ${outcome}`;
+    score.textContent = ticks().includes(true) ? words : "";
+    score.toggleAttribute("data-done", made > 0);
   };
   const element = make(
     "fieldset.checklist.outline",
     make("legend.turn-says", "Tick the points that you made."),
+    score,
     ...rows,
+    make("label.none", make("span", "I made none of these"), none),
     ...(isOutline ? [] : answer.sentences.map(({ say }) => told(make("p.whole-answer"), say, locale))),
     answer.terms.length > 0 ? termList(answer.terms, typed) : "",
-    score,
   );
-  element.addEventListener("change", () => {
+  element.addEventListener("change", ({ target }) => {
+    for (const box of boxes) if ((box === none) !== (target === none)) box.checked = false;
     keepNote(`${key}:ticks`, ticks().map(Number).join(""));
-    showScore(scoreAnswer(answer.id, covers, ticks(), earlier));
+    const ids = points.map(({ id }) => id);
+    showScore(scoreAnswer(answer.id, ids, ticks().includes(true) ? ticks() : null, earlier));
     scored();
   });
   showScore();

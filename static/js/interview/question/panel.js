@@ -15,6 +15,7 @@ export class QuestionPanel extends LessonPanel {
     this.walkthrough = new Walkthrough(this);
     Object.assign(byId("another"), { hidden: sitting === null, href: nextInDrill });
     if (sitting !== null) byId("question-place").textContent = "Drill";
+    byId("pass").addEventListener("click", async () => (await this.walkthrough.pass()) || this.#finish());
     const whole = document.getElementById("read-whole");
     whole?.addEventListener("click", () => {
       whole.ariaExpanded = String(this.root.toggleAttribute("data-whole-answer"));
@@ -24,7 +25,10 @@ export class QuestionPanel extends LessonPanel {
   }
 
   async next() {
-    if (await this.walkthrough.goOn()) return;
+    if (!(await this.walkthrough.goOn())) this.#finish();
+  }
+
+  #finish() {
     const { href } = wayOut(this.root);
     if (href) location.assign(href);
     else this.leave();

@@ -6,7 +6,7 @@ import { forgetNotes, keepNote, keptNote } from "../../learner/notes.js";
 import { load } from "../../learner/progress.js";
 import { SCOPE } from "../../learner/scope.js";
 import { AnswerTimer } from "../clock.js";
-import { percent, scoreOf } from "../status.js";
+import { pointsWords, scoreOf } from "../status.js";
 import { blanks, checklist } from "./checklist.js";
 
 /** @import { Screen } from "./walkthrough.js" */
@@ -69,6 +69,10 @@ export class Turns {
     else if (screen.kind === "ask" || screen.kind === "follow-up") this.#ask(screen);
     else this.#host.replaceChildren();
     // A follow-up reads question, own answer, strong answer.
+    if (screen.source) {
+      this.#host.prepend(copyOf(screen.source, ".follow-up"));
+      this.#host.append(copyOf(screen.source, ".model-answer"));
+    }
     const asked = screen.elements.find((part) => part.matches(".follow-up"));
     if (asked) asked.after(this.#host);
     else byId("offers").before(this.#host);
@@ -82,7 +86,8 @@ export class Turns {
   }
 
   /** @param {Screen} screen */
-  #keyOf({ kind, step, id }) {
+  #keyOf(screen) {
+    const { kind, step, id } = screen.source ?? screen;
     return this.prefix + (kind === "follow-up" ? `${step}:${id}` : "answer");
   }
 
@@ -116,7 +121,7 @@ export class Turns {
       order,
       hasTools ? answer.element : lines,
       makeButton(words, toggle, { id: "turn-tools", className: "as-link" }),
-      last ? make("p.hint", `Last time, you scored ${percent(last)}.`) : "",
+      last ? make("p.hint", `Last time, you scored ${pointsWords(last)}.`) : "",
     );
     if (!hasTools) return;
     this.#running = this.#keyOf(screen);
@@ -145,4 +150,11 @@ export class Turns {
     this.#answers.set(key, answer);
     return answer;
   }
+}
+
+/** Return a copy of a part of another screen, to show on this one. @param {Screen} screen @param {string} selector */
+function copyOf({ elements }, selector) {
+  const copy = /** @type {Element} */ (elements.find((each) => each.matches(selector))?.cloneNode(true));
+  copy.classList.remove("elsewhere");
+  return copy;
 }

@@ -4,13 +4,15 @@
  */
 import { byId, make, setText } from "../../core/dom.js";
 import { load } from "../../learner/progress.js";
+import { reveal } from "../../lessons/reveal.js";
 import { StageBar } from "../stages.js";
 import { keepPlace, scoreOf } from "../status.js";
+import { FollowUps } from "./follow-ups.js";
 import { onwardWords, screenAfter, screenBefore } from "./route.js";
 import { Turns } from "./turns.js";
 import { wayOut } from "./way-out.js";
 
-/** A screen with the elements that it shows. @typedef {QuestionScreen & { elements: HTMLElement[] }} Screen */
+/** A screen with the elements that it shows. A follow-up in *Say it* repeats its `source`. @typedef {QuestionScreen & { elements: HTMLElement[], source?: Screen }} Screen */
 
 /** For each kind of thing that a screen can ask for, the test that a candidate has done it. @type {Record<ScreenNeed["kind"], (id: string, lesson: LessonState) => unknown>} */
 const IS_MET = {
@@ -44,6 +46,8 @@ export class Walkthrough {
       elements: each.parts.flatMap((position) => parts[each.step][position]),
     }));
     this.stages = stagesOf(this.screens);
+    const asksAll = new URLSearchParams(location.search).get("follow-ups") === "all";
+    this.followUps = new FollowUps(panel.id, this.screens, asksAll);
     this.turns = new Turns(root, { submit: () => this.goOn(), scored: () => panel.redraw() });
     const host = byId("stage-bar");
     this.bar = new StageBar(host, {
@@ -71,21 +75,44 @@ export class Walkthrough {
     for (const [id, screen] of Object.entries(ways))
       document.getElementById(id)?.addEventListener("click", () => void this.#open(screen()));
     byId("play-again").addEventListener("click", () => void this.playAgain());
-    // A double click on *Check my answer* would leave the question unchecked.
+    // A double click would leave the question unchecked, give a follow-up's answer away, or rate it unread.
     const dropSecond = (/** @type {MouseEvent} */ event) => {
-      if (event.detail > 1 && this.#screen?.kind === "compare") event.stopImmediatePropagation();
+      const isGuarded = ["compare", "follow-up"].includes(this.#screen?.kind ?? "");
+      if (event.detail > 1 && isGuarded) event.stopImmediatePropagation();
     };
-    byId("go-on").addEventListener("click", dropSecond, { capture: true });
+    for (const id of ["go-on", "pass"]) byId(id).addEventListener("click", dropSecond, { capture: true });
   }
 
   /** Do what the onward button says, and return false if the question is over. */
   async goOn() {
     const [screen, way] = [this.#screen, this.#lesson && this.#wayOn(this.#lesson)];
+    if (screen !== null && this.#awaitsRating(screen)) this.followUps.save(screen, true);
     if (screen === null || way === null) return false;
     if (isTurn(screen)) await this.turns.take(screen);
     if (way.kind === "result") await this.panel.act({ action: "result", item: screen.id });
-    else await this.#open(way.screen);
+    else await this.#advance(way.screen);
     return true;
+  }
+
+  /** Skip a follow-up, or leave it as missed once its answer is shown. Returns false if the question is over. */
+  async pass() {
+    const [screen, lesson] = [this.#screen, this.#lesson];
+    if (screen?.kind !== "follow-up" || lesson === null) return true;
+    if (this.#awaitsRating(screen)) this.followUps.save(screen, false);
+    const next = screenAfter(this.screens, screen, this.#visit(lesson));
+    if (next) await this.#advance(next);
+    return next !== null;
+  }
+
+  /** Open the next screen. A follow-up that comes back is answered from memory. @param {Screen} next */
+  async #advance(next) {
+    if (next.source && next !== this.#screen) this.turns.beginAgain(next);
+    await this.#open(next);
+  }
+
+  /** Return whether the candidate is to say if they had a follow-up's answer. @param {Screen} screen */
+  #awaitsRating(screen) {
+    return screen.kind === "follow-up" && this.turns.isTaken(screen) && !needsAll();
   }
 
   /**
@@ -115,7 +142,8 @@ export class Walkthrough {
   #visit(lesson) {
     return {
       ask: this.#firstIn("Say it"),
-      needsAll: "framed" in document.body.dataset || document.getElementById("counts") !== null,
+      followUp: this.#screen?.stage === "Say it" ? this.followUps.after(this.#screen) : null,
+      needsAll: needsAll(),
       isWatched: this.stages[0].screens.every((each) => this.#isDone(each, lesson)),
     };
   }
@@ -171,7 +199,8 @@ export class Walkthrough {
   /** Return the step's screen that the address names. Older links have the check in the first step. @param {string} step */
   #named(step) {
     const at = new URLSearchParams(location.search).get("at");
-    return this.screens.find(({ id, kind, step: own }) => id === at && (own === step || kind === "compare"));
+    const screens = [...this.screens, ...(needsAll() ? [] : this.followUps.screens)];
+    return screens.find(({ id, kind, step: own }) => id === at && (own === step || kind === "compare"));
   }
 
   /** @param {string} stage */
@@ -217,7 +246,8 @@ export class Walkthrough {
     const isMove = this.#screen?.step === screen.step;
     this.#screen = screen;
     if (screen.kind === "ask" || screen.stage === "Watch") this.#hasSeen = screen.request !== null;
-    if (!("framed" in document.body.dataset)) keepPlace(this.panel.id, screen);
+    if (!("framed" in document.body.dataset))
+      keepPlace(this.panel.id, screen.source ? { ...screen, id: "compare" } : screen);
     document.body.dataset.screen = screen.kind;
     document.body.toggleAttribute("data-closing", isClosing(screen));
     document.body.toggleAttribute("data-hides-words", screen.kind === "ask");
@@ -231,6 +261,7 @@ export class Walkthrough {
     markPoint(linkTo(screen));
     showTable(screen);
     this.turns.show(screen);
+    document.body.toggleAttribute("data-missed-before", this.followUps.wasMissed(screen));
     const asked = new URLSearchParams(location.search);
     if (screen === this.#firstOf(screen.step)) asked.delete("at");
     else asked.set("at", screen.id);
@@ -238,12 +269,14 @@ export class Walkthrough {
     if (!isSameText) byId("lesson-body").scrollTop = 0;
     linkTo(screen)?.scrollIntoView({ block: "nearest" });
     scrollTo(0, 0); // On a phone, the picture comes first.
+    if (screen.source && this.turns.isTaken(screen)) reveal(byId("turn"));
     if (isSameText) return;
     if (takesFocus) this.#headingOf(screen)?.focus({ preventScroll: true });
   }
 
   /** @param {Screen} screen @returns {HTMLElement | null | undefined} */
-  #headingOf({ kind, step, elements }) {
+  #headingOf({ kind, step, elements, source }) {
+    if (source) return byId("turn").querySelector("h3");
     if (["start", "ask", "compare"].includes(kind)) return byId("lesson-title");
     return elements.find((part) => part.matches(".follow-up"))?.querySelector("h3") ?? byId(`title-${step}`);
   }
@@ -274,9 +307,15 @@ export class Walkthrough {
     document.getElementById("watch-now")?.toggleAttribute("hidden", isWatched);
     const way = this.#wayOn(lesson);
     go.hidden = way === null && "framed" in document.body.dataset;
-    setText(go, way?.words ?? wayOut(this.panel.root).words);
+    const isRated = this.#awaitsRating(screen);
+    setText(go, isRated ? "I had it" : (way?.words ?? wayOut(this.panel.root).words));
+    byId("pass").hidden = screen.kind !== "follow-up" || needsAll();
+    setText(byId("pass"), isRated ? "I missed it" : "Skip");
   }
 }
+
+/** Return whether every step counts, as in a homework or a frame. *Go deeper* then asks all the follow-ups. */
+const needsAll = () => "framed" in document.body.dataset || document.getElementById("counts") !== null;
 
 /** Return whether the closing picture is on the stage. @param {Screen} screen */
 const isClosing = ({ request }) => request?.action === "result";
