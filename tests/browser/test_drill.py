@@ -68,7 +68,9 @@ def test_an_answer_can_be_said_and_is_heard_beside_the_paragraph(make_context: M
     player.evaluate("(sound) => sound.play()")
     until(page, lambda: player.evaluate("(sound) => sound.currentTime > 0 && sound.error === null"))
 
-    page.get_by_role("button", name="Next question").press("Enter")
+    page.get_by_role("button", name="Take a follow-up").press("Enter")
+    with page.expect_navigation(url=re.compile("keep-consistent")):
+        page.get_by_role("button", name="Skip").press("Enter")
     expect(page.get_by_role("button", name="Record")).to_be_visible()
     expect(player).to_have_count(0)
     # Only the copy of the progress goes to the server. Half a second of sound would be several times larger.

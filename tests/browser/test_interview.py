@@ -56,6 +56,7 @@ def test_the_checklist_quotes_a_sentence_and_a_new_tab_keeps_the_ticks(page: Pag
     expect(page.get_by_role("checkbox", checked=True)).to_have_count(0)
     point = page.get_by_role("checkbox", name="Lag")
     expect(point).to_have_accessible_description("You wrote: “Followers are lagging.”")
+    expect(page.locator(".model-sentence:visible")).to_have_text("A follower can lag.")
     point.check()
 
     other = page.context.new_page()
@@ -79,7 +80,7 @@ def test_a_second_answer_is_from_memory_and_unticked_leaves_the_first_score(page
     button(page, "Check my answer").click()
     expect(page.locator("label:has(.missed-before)")).to_have_text("Failure Missed last time")
     expect(page.get_by_role("checkbox", checked=True)).to_have_count(0)
-    for is_ticked, missed, times in ((True, "lag", 2), (False, "failure", 1)):
+    for is_ticked, missed, times in ((True, "heading/lags", 2), (False, "heading/fails", 1)):
         page.get_by_role("checkbox", name="Failure").set_checked(is_ticked)
         saved = page.evaluate("JSON.parse(localStorage.progress).drills.usual")
         assert (saved["missed"], saved["times"]) == ([missed], times)
@@ -131,7 +132,7 @@ def test_a_score_from_an_earlier_checklist_stays(page: Page) -> None:
     saved = json.dumps({**progress, "drills": {"explain-leader-follower": old}})
     page.add_init_script(f"localStorage.progress ??= {json.dumps(saved)}")
     page.goto("/interview/drill")
-    expect(page.get_by_text("Last time, you scored 50%.")).to_be_visible()
+    expect(page.get_by_text("Last time, you scored 2 of 4 points.")).to_be_visible()
     button(page, "Check my answer").click()
     expect(page.get_by_role("checkbox").first).not_to_be_checked()
     assert page.evaluate("JSON.parse(localStorage.progress).drills") == {"explain-leader-follower": old}
@@ -154,7 +155,7 @@ def test_a_strong_answer_comes_only_after_a_try(page: Page) -> None:
     expect(page.locator(".strong-answer:visible, .senior:visible")).to_have_count(0)
     button(page, "Show a strong answer").press("Enter")
     expect(page.locator(".strong-answer:visible p")).to_have_text("I'd compare the logs.")
-    button(page, "Next follow-up").press("Enter")
+    button(page, "I had it").press("Enter")
     expect(page.get_by_role("heading", name="And then?")).to_be_focused()
     expect(page.locator(".strong-answer:visible")).to_have_count(0)
     type_answer(page, TYPED)
@@ -162,6 +163,80 @@ def test_a_strong_answer_comes_only_after_a_try(page: Page) -> None:
     page.reload()
     expect(page.get_by_role("heading", name="And then?")).to_be_visible()
     expect(page.get_by_role("textbox", name="Your answer")).to_have_value(TYPED)
+
+
+def take_follow_up(page: Page, ask: str) -> None:
+    """Check an answer, and expect this follow-up without its answer."""
+    Learner(page).open("/interview/usual?step=answer&at=compare")
+    button(page, "Take a follow-up").dblclick()
+    expect(page.get_by_role("heading", name=ask)).to_be_visible()
+    expect(page.locator(".strong-answer:visible")).to_have_count(0)
+
+
+def leave_by(page: Page, name: str) -> None:
+    button(page, name).click()
+    page.wait_for_url(lambda url: "/usual" not in url)
+
+
+def test_a_check_leads_to_a_missed_follow_up_then_a_new_one_then_the_oldest(page: Page) -> None:
+    first, second = "How would you notice?", "And then?"
+    take_follow_up(page, first)
+    leave_by(page, "Skip")
+    for ask, was_missed, rating in (
+        (first, False, "I missed it"),
+        (first, True, "I had it"),
+        (second, False, "I had it"),
+        (first, False, "I had it"),
+    ):
+        take_follow_up(page, ask)
+        expect(page.locator(".missed-before:visible")).to_have_count(int(was_missed))
+        button(page, "Show a strong answer").dblclick()
+        page.reload()
+        expect(page.locator(".strong-answer:visible")).to_have_count(1)
+        leave_by(page, rating)
+    take_follow_up(page, second)
+    button(page, "← Back").click()
+    expect(page.get_by_role("checkbox", name="Lag")).to_be_visible()
+    page.go_back()
+    expect(page.get_by_role("heading", name=second)).to_be_visible()
+    page.goto("/interview")
+    expect(page.locator('[data-task="question/usual"]')).not_to_have_attribute("data-done", "")
+
+
+def test_a_plans_link_asks_every_follow_up_in_turn(page: Page) -> None:
+    Learner(page).open("/interview/usual?step=answer&at=compare&follow-ups=all")
+    for name in ("Take a follow-up", "Show a strong answer", "I missed it"):
+        button(page, name).click()
+    expect(page.get_by_role("heading", name="And then?")).to_be_focused()
+    button(page, "Show a strong answer").click()
+    leave_by(page, "I had it")
+    rows = page.evaluate("JSON.parse(localStorage.progress).follow_ups")
+    assert {key: row["had"] for key, row in rows.items()} == {"usual/1": False, "usual/2": True}
+
+
+def test_the_six_basic_questions_take_at_most_ninety_presses(page: Page) -> None:
+    """That's with a tick at each check. *Show the result* only saves the test from waiting for each run."""
+    visitor = Learner(page).visitor
+    page.goto("/interview")
+    page.locator("#start-first").click()
+    presses = 1
+    for question in (each for each in ours().library.interview.values() if each.is_first):
+        page.wait_for_url(re.compile(f"/{question.id}"))
+        names = ["Walk me through it", *["Next sentence"] * (len(question.short_answer) - 1), "Sum it up"]
+        names += ["Now you say it", "Check my answer", "tick", "Take a follow-up", "Show a strong answer"]
+        for name in (*names, "I had it"):
+            if name in ("Next sentence", "Sum it up"):
+                expect(page.locator("body")).to_have_attribute("data-screen", "sentence")
+                visitor.settle()
+                page.locator("#go-on").evaluate(
+                    "(button) => 'film' in document.body.dataset && button.click()"
+                )
+            target = page.get_by_role("checkbox").first if name == "tick" else button(page, name)
+            target.click()
+            presses += 1
+    page.wait_for_url(re.compile("/sheet"))
+    assert presses <= 90
+    assert len(page.evaluate("JSON.parse(localStorage.progress).follow_ups")) == 6
 
 
 def test_a_question_leads_back_to_the_plan_if_there_is_one(page: Page) -> None:
@@ -191,7 +266,7 @@ def test_an_answer_is_stepped_with_one_button(page: Page) -> None:
 
 def test_an_older_link_opens_the_check_and_a_seniors_notes_follow_the_quiz(page: Page) -> None:
     learner = Learner(page).open("/interview/handle-failover?step=say&at=compare")
-    expect(page.get_by_role("checkbox")).to_have_count(5)
+    expect(page.get_by_role("checkbox")).to_have_count(6)
     button(page, "Go deeper: exceptions and follow-ups").click()
     expect(learner.step.locator(".predict")).to_be_visible()
     expect(page.locator(".model-answer:visible, .sentences:visible")).to_have_count(0)
@@ -324,6 +399,7 @@ def test_the_checker_finds_nothing_on_any_screen(
         "say&at=question",
         "answer&at=answer.say",
         "answer&at=compare",
+        "answer&at=answer.follow-up-1",
         "answer&at=fails",
         "answer&at=answer.sketch",
         "hidden",

@@ -64,7 +64,9 @@ def test_a_plan_keeps_todays_share_and_rebalances_after_a_missed_day(make_contex
     assert asked(page).title == share[0]
     page.get_by_role("button", name="Check my answer").click()
     page.get_by_role("checkbox").first.check()
-    page.get_by_role("button", name="Back to your plan").click()
+    for name in ("Take a follow-up", "Skip"):
+        page.get_by_role("button", name=name).click()
+    page.get_by_role("link", name="Back to your plan").click()
     expect(page.locator("#plan-body [data-done] a")).to_have_text([f"Answer again: {share[0]}"])
 
     page.get_by_role("button", name="Change the plan").click()
@@ -87,8 +89,8 @@ def test_two_hours_for_tomorrow_have_the_essentials(page: Page) -> None:
         plan(page, "1")
         today = page.locator("#plan-body > .task-list")
         first = [each.id for each in ours().library.interview.values() if each.is_first]
-        for name in (*first, "sync-or-async", "prevent-split-brain", question):
-            expect(today.locator(f'a[href$="/{name}"], a[href*="?question={name}"]')).to_have_count(1)
+        for name in (*first, "prevent-split-brain", question):
+            expect(today.locator(f'a[href*="/{name}"], a[href*="?question={name}"]')).to_have_count(1)
         expect(today.locator("li").last).to_contain_text("Design case")
         page.get_by_role("button", name="Change the plan").click()
     page.goto("/interview/drill?question=prevent-split-brain")
@@ -133,7 +135,7 @@ def test_an_older_plan_opens_and_takes_hours_level_and_stack(page: Page) -> None
     body = page.locator("#plan-body")
     expect(body).to_contain_text("too hard for a junior interview")
     expect(body).to_contain_text(re.compile(r"With 60\smin and at most one design case a day"))
-    expect(body.locator('.plan-days a[href$="/acks-all"]')).to_have_count(1)
+    expect(body.locator('.plan-days a[href*="/acks-all?"]')).to_have_count(1)
 
 
 def test_the_list_the_plan_and_continue_say_and_lead_where_a_candidate_was(page: Page) -> None:
@@ -146,10 +148,10 @@ def test_the_list_the_plan_and_continue_say_and_lead_where_a_candidate_was(page:
     expect(page.get_by_role("img", name="Done")).to_have_count(0)
     page.get_by_role("link", name="Continue: Advantages").click()
     expect(page.get_by_role("checkbox").first).to_be_visible()
-    for box in page.get_by_role("checkbox").all():
+    for box in page.get_by_role("checkbox").all()[:-1]:
         box.check()
     page.goto("/interview")
-    expect(row.locator(".entry-progress")).to_have_text("said · scored 100%")
+    expect(row.locator(".entry-progress")).to_have_text("5 of 5 points")
     expect(page.get_by_role("img", name="Done")).to_have_count(2)
     expect(page.locator("#start-first")).to_have_attribute("href", re.compile(r"/real-system\?path=first$"))
     plan(page, "7")
@@ -182,6 +184,65 @@ def test_the_drill_brings_a_weak_answer_back_with_an_empty_page(page: Page) -> N
     page.get_by_role("button", name="Check my answer").click()
     expect(page.get_by_text("Missed last time")).to_have_count(len(question.outline) - 1)
     expect(page.get_by_role("checkbox", checked=True)).to_have_count(0)
+
+
+def test_a_blank_answer_replaces_the_score_and_the_drill_ends_on_what_to_repeat(page: Page) -> None:
+    page.goto("/interview/drill?question=handle-failover&until=1")
+    page.get_by_role("button", name="Check my answer").click()
+    page.get_by_role("checkbox", name="Fence the old leader").check()
+    expect(page.locator(".score")).to_contain_text("1 of 5 points")
+    for name in ("Take a follow-up", "Show a strong answer", "I missed it"):
+        page.get_by_role("button", name=name).click()
+    follow_up = ours().library.interview["handle-failover"].follow_ups.questions[0]["ask"]
+    row = page.locator("#to-repeat li:visible")
+    expect(row.locator(".minutes")).to_have_text("1 of 5 points")
+    expect(row.locator("small:visible")).to_contain_text(follow_up)
+
+    page.get_by_role("link", name="Repeat these").click()
+    page.get_by_role("button", name="Check my answer").click()
+    expect(page.locator(".checklist .missed-before")).to_have_count(4)
+    page.get_by_role("checkbox").first.check()
+    page.get_by_role("checkbox", name="I made none of these").check()
+    expect(page.get_by_role("checkbox", checked=True)).to_have_count(1)
+    page.get_by_role("button", name="Take a follow-up").click()
+    expect(page.get_by_role("heading", name=follow_up)).to_be_visible()
+    page.get_by_role("button", name="Skip").click()
+    expect(row.locator(".minutes")).to_have_text("0 of 5 points")
+    page.get_by_role("link", name="Keep going").click()
+    assert asked(page).id != "handle-failover"
+    page.goto("/interview")
+    listed = page.locator('[data-first-of="handle-failover"][data-done] .entry-progress')
+    expect(listed).to_have_text("0 of 5 points · 1 follow-up missed")
+
+
+def test_three_hours_have_a_dozen_questions_in_depth_the_mistakes_and_a_case(page: Page) -> None:
+    page.goto("/interview")
+    lesson = page.get_by_role("link", name=f"{ours().library.lessons['whole-pattern'].minutes}-minute lesson")
+    expect(lesson).to_have_attribute("href", re.compile("/lessons/whole-pattern"))
+    page.get_by_label("Time a day").select_option("180")
+    plan(page, "1")
+    links = page.locator("#plan-body > .task-list a")
+    *questions, reading, case = links.evaluate_all("links => links.map((each) => each.href)")
+    assert 11 <= len(questions) <= 14
+    assert all(each.endswith("?follow-ups=all") for each in questions)
+    assert reading.endswith("/systems/mistakes")
+    assert "/cases/" in case
+    page.get_by_role("link", name="Read: Common mistakes").click()
+    page.wait_for_url(reading)
+    page.go_back()
+    expect(page.locator("#plan-body [data-done] a")).to_have_text(["Read: Common mistakes"])
+
+    names = [each.rpartition("/")[2].partition("?")[0] for each in questions]
+    for name in names:
+        page.evaluate(STUDY, name)
+    page.evaluate("""() => {
+      const progress = JSON.parse(localStorage.progress);
+      progress.cases["ticket-shop"] = { levels: {}, at: 1, times: 1 };
+      localStorage.progress = JSON.stringify(progress);
+    }""")
+    page.reload()
+    page.get_by_role("link", name="Repeat what you missed").click()
+    assert asked(page).id in names
 
 
 def test_a_plan_works_without_storage_and_can_be_removed(page: Page) -> None:

@@ -113,8 +113,8 @@ test("one evening has all the concepts, then the stack's durability and, from se
   for (const level of [null, "junior", "senior", "staff"]) {
     assert.deepEqual(evening(level).slice(0, 10), [
       ...FIRST.map(({ id }) => id),
-      "sync-or-async",
       "acks-all",
+      "sync-or-async",
     ]);
     assert.equal(evening(level).at(-1) === "a", level === "senior" || level === "staff");
   }
@@ -122,8 +122,44 @@ test("one evening has all the concepts, then the stack's durability and, from se
   assert.ok(!evening("senior", afterOneCase).includes("a"));
 });
 
+test("three hours hold a dozen questions with their follow-ups, the reading and a case", () => {
+  const next = ["find-the-leader", "writes-in-flight", "what-to-monitor"];
+  const usual = ["prevent-split-brain", "sync-or-async", "diagnose-lag", "give-read-your-writes"];
+  const deep = (id, more) => task(id, { minutes: 10, followUps: 4, ...more });
+  const tasks = [
+    task("case", { kind: "case", minutes: 35 }),
+    ...[..."123456"].map((id) => deep(id, { isFirst: true })),
+    ...["other", ...usual, ...next].map((id) => deep(id)),
+    deep("kafka-replication", { system: "kafka" }),
+    deep("semi-sync-loss", { system: "mysql" }),
+    task("mistakes", { kind: "reading", minutes: 12, level: 0 }),
+  ];
+  const evening = (wishes, from = tasks) =>
+    shareOfToday(from, {}, 1, 100, wishesOf({ minutes: 180, ...wishes }));
+  const end = [...usual.slice(0, 2), "mistakes", "case"];
+  for (const [stack, own] of [
+    [null, "kafka-replication"],
+    ["kafka", "kafka-replication"],
+    ["mysql", "semi-sync-loss"],
+  ]) {
+    assert.deepEqual(ids(evening({ stack })), [..."123456", ...next, own, ...end]);
+    assert.equal(evening({ stack }).filter(({ kind }) => kind === "question").length, 12);
+  }
+  const without = tasks.filter(({ id }) => !next.includes(id) && id !== "kafka-replication");
+  assert.deepEqual(ids(evening({}, without)).slice(6, 10), usual);
+  // With less time, the last questions lose follow-ups before any is left out.
+  const kinds = evening({ minutes: 120 }).map(({ kind }) => kind);
+  assert.deepEqual(kinds, [...Array(8).fill("question"), ...Array(4).fill("short")]);
+});
+
+test("the closing sheet has the weak answers of earlier days, even if today's fill it", () => {
+  const tasks = TASKS.map((each) => ({ ...each, isDone: each.id === "q32" }));
+  const sheet = closingSheet(tasks, FIRST, { q32: scored(1) }, wishesOf({ minutes: minutesOf(FIRST) + 3 }));
+  assert.deepEqual(sheet, ["q32", ...ids(FIRST).slice(0, 2)]);
+});
+
 test("quick passes go on the next day with the questions that haven't been answered", () => {
-  const wishes = wishesOf({ minutes: 22 });
+  const wishes = wishesOf({ minutes: 26 });
   const [today, tomorrow] = schedule(TASKS, 2, wishes).days;
   assert.deepEqual(
     names([...today, ...tomorrow]),
@@ -219,7 +255,7 @@ test("the last day's sheet has only practised questions, and fits into the day",
     for (const done of [0, 5, 33]) {
       const tasks = TASKS.map((each, place) => ({ ...each, isDone: place >= 3 && place < 3 + done }));
       const share = shareOfToday(tasks, {}, 1, 1, wishes);
-      const sheet = closingSheet(tasks, share, wishes);
+      const sheet = closingSheet(tasks, share, {}, wishes);
       const own = [...share, ...tasks.filter(({ isDone }) => isDone)].map(({ id }) => id);
       assert.ok(sheet.length > 0 && sheet.every((id) => id.startsWith("q") && own.includes(id)));
       assert.ok(minutesOf(share) + sheet.length <= minutes);

@@ -105,6 +105,7 @@ test("saving keeps every row and field that this version can't read", () => {
     version: 1,
     quizzes: {},
     drills: {},
+    follow_ups: {},
     cases: {},
     plans: {},
     lab: {},
@@ -183,21 +184,44 @@ test("an answer counts once, however often its score changes, and names the poin
   save({ drills: { cap: { score: 1, of: 3, at: 5, times: 2 } } });
   assert.deepEqual(load().drills.cap, { score: 1, of: 3, at: 5, times: 2, missed: [] });
   const earlier = load().drills.cap;
-  const covers = [["choice"], ["number", "system"], ["system"]];
-  progress.scoreAnswer("cap", covers, [true, false, false], earlier);
-  progress.scoreAnswer("cap", covers, [true, true, false], earlier);
+  progress.scoreAnswer("cap", ["a", "b", "c"], [true, false, false], earlier);
+  progress.scoreAnswer("cap", ["a", "b", "c"], [true, true, false], earlier);
   const { at, ...rest } = load().drills.cap;
-  assert.deepEqual(rest, { score: 2, of: 3, times: 3, missed: ["system"] });
+  assert.deepEqual(rest, { score: 2, of: 3, times: 3, missed: ["c"], blank: false });
   assert.ok(at > 5);
 });
 
-test("an answer without any tick leaves the earlier score, or none", () => {
-  const earlier = { score: 1, of: 3, at: 5, times: 2, missed: ["a"] };
+test("an answer that isn't checked leaves the earlier score, or none", () => {
+  const earlier = { score: 1, of: 3, at: 5, times: 2, missed: ["a"], blank: false };
   for (const before of [earlier, null]) {
     save({ drills: {} });
-    progress.scoreAnswer("cap", [["a"], ["b"]], [true, false], before);
-    progress.scoreAnswer("cap", [["a"], ["b"]], [false, false], before);
+    progress.scoreAnswer("cap", ["a", "b"], [true, false], before);
+    progress.scoreAnswer("cap", ["a", "b"], null, before);
     assert.deepEqual(load().drills.cap ?? null, before);
+  }
+});
+
+test("no points is a score, which neither makes a question done nor undoes that, even in a merge", () => {
+  const done = { score: 2, of: 2, at: 5, times: 1 };
+  for (const earlier of [done, null]) {
+    save({ drills: {} });
+    progress.scoreAnswer("cap", ["a", "b"], [false, false], earlier);
+    assert.deepEqual([load().drills.cap.score, load().drills.cap.blank], [0, earlier === null]);
+  }
+  imported(JSON.stringify({ version: 1, drills: { cap: done } }));
+  assert.deepEqual([load().drills.cap.score, load().drills.cap.blank], [0, false]);
+});
+
+test("a merge keeps the follow-ups of both devices, and the later rating of each", () => {
+  const one = { "cap/1": { had: true, at: 1 }, "cap/2": { had: true, at: 1 } };
+  const other = { "cap/1": { had: false, at: 2 }, "cap/3": { had: true, at: 2 } };
+  for (const [own, incoming] of [
+    [one, other],
+    [other, one],
+  ]) {
+    save({ follow_ups: own });
+    imported(JSON.stringify({ version: 1, follow_ups: incoming }));
+    assert.deepEqual(load().follow_ups, { ...one, ...other });
   }
 });
 

@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { onwardWords, screenAfter, screenBefore } from "../../static/js/interview/question/route.js";
-import { statusOf, statusWords } from "../../static/js/interview/status.js";
+import { resultsOf, statusOf, statusWords } from "../../static/js/interview/status.js";
+import { isWeak } from "../../static/js/interview/plan.js";
 import { nothing } from "../../static/js/learner/progress-format.js";
 
 const screen = (id, kind, stage, request = {}, topic = stage) => ({ id, kind, stage, topic, request });
@@ -36,6 +37,28 @@ test("the main button ends after the check, unless every step counts", () => {
   assert.equal(screenAfter(SCREENS, named("check"), { isWatched: false, needsAll: true }).id, "one");
 });
 
+test("the check leads to a follow-up, whose Back leads to the check", () => {
+  const followUp = screen("answer.more", "follow-up", "Say it");
+  assert.equal(screenAfter(SCREENS, named("check"), { followUp }), followUp);
+  assert.equal(screenAfter(SCREENS, followUp, { followUp: null }), null);
+  assert.equal(screenAfter(SCREENS, named("check"), { followUp, needsAll: true, isWatched: true }).id, "bet");
+  assert.equal(screenBefore(SCREENS, followUp, {}).id, "check");
+});
+
+test("a missed follow-up makes an answer weak, unless the question no longer has it", () => {
+  const progress = nothing();
+  progress.drills.a = progress.drills.b = { score: 3, of: 3, at: 1 };
+  for (const key of ["a/2", "b/3", "c/1"]) progress.follow_ups[key] = { had: false, at: 2 };
+  const results = resultsOf(
+    progress,
+    [..."abcd"].map((id) => ({ id, followUps: 2 })),
+  );
+  assert.deepEqual(
+    [..."abcd"].filter((id) => isWeak(results[id])),
+    ["a", "c"],
+  );
+});
+
 test("Back retraces the way that the candidate came", () => {
   const back = (from, ask) => screenBefore(SCREENS, named(from), { ask: named(ask) })?.id;
   assert.deepEqual([back("check", "say"), back("say", "say")], ["say", "closing"]);
@@ -58,6 +81,8 @@ test("a question is done once it's scored, or if all its steps were done", () =>
   assert.deepEqual(status([]), ["", false]);
   assert.deepEqual(status(["answer", "more"]), ["watched", false]);
   assert.deepEqual(status(["say", "answer"]), ["watched · said · not checked", false]);
-  assert.deepEqual(status([], { score: 2, of: 3 }), ["said · scored 67%", true]);
+  assert.deepEqual(status([], { score: 2, of: 3 }), ["2 of 3 points", true]);
+  assert.deepEqual(status([], { score: 0, of: 3 }), ["0 of 3 points", true]);
+  assert.deepEqual(status([], { score: 0, of: 3, blank: true }), ["0 of 3 points", false]);
   assert.deepEqual(status(["say", "answer", "more"]), ["watched · said", true]);
 });

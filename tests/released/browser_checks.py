@@ -37,7 +37,7 @@ QUESTIONS = """async (rows) => {
     return { entry: question.id, says, done, drill: load().drills[question.id] };
   });
 }"""
-"""The list of questions shows no single steps and only a percentage, so this asks the module that it uses."""
+"""The list of questions shows no single steps, so this asks the module that it uses."""
 LISTEN = "window.heard = []; addEventListener('message', ({ data }) => heard.push(data));"
 
 
@@ -126,12 +126,12 @@ def see_progress(program: Program, browser: Browser) -> dict[str, Any]:
     begun = [each["entry"] for each in lessons + challenges if each["state"]]
     begun += [each["entry"] for each in questions if each["says"]]
     drills = {each["entry"]: each["drill"] for each in questions if each["drill"]}
-    percents = {name: str(round(100 * each["score"] / each["of"])) for name, each in drills.items()}
-    assert numbers(questions, r"scored (\d+)%") == percents
+    scores = {name: f"{each['score']} of {each['of']}" for name, each in drills.items()}
+    assert numbers(questions, r"(\d+ of \d+) point") == scores
     return {
         "done": at_least(done),
         "begun": at_least(begun),
-        "drills": {name: f"{each['score']} of {each['of']}" for name, each in drills.items()},
+        "drills": scores,
         "best": numbers(challenges, r"best (\d+)"),
     }
 

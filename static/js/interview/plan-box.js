@@ -144,6 +144,7 @@ function show() {
     Math.max(0, dayCount - 1),
     wishes,
   );
+  const weak = tasks.filter(({ kind, id }) => kind === "question" && isWeak(results[id]));
   const unneeded = tasks.filter((task) => !task.isDone && !isNeeded(task, wishes));
   const notes = [
     unsaved && "This browser can’t save your plan, so it will be gone when you leave this page.",
@@ -153,8 +154,7 @@ function show() {
   ];
   byId("plan-body").replaceChildren(
     ...notes.flatMap((text) => (text ? note(text) : [])),
-    ...todayOf(share, dayCount, dayCount > 1 ? [] : closingSheet(tasks, share, results, wishes)),
-    ...(dayCount === 1 && share.every(({ isDone }) => isDone) ? offerToRepeat(tasks, results) : []),
+    ...todayOf(share, dayCount, dayCount > 1 ? [] : closingSheet(tasks, share, results, wishes), weak),
     ...laterDays(days, today),
     ...(leftOut.length > 0 && dayCount > 0 ? [leftOutOf(leftOut, wishes)] : []),
     ...(unneeded.length > 0 && dayCount > 0 ? [unneededOf(unneeded, wishes)] : []),
@@ -217,8 +217,8 @@ function showRows(progress, tasks) {
   }
 }
 
-/** @param {Task[]} share @param {number} dayCount @param {string[]} toRead the ids of the answers that close the plan */
-function todayOf(share, dayCount, toRead) {
+/** @param {Task[]} share @param {number} dayCount @param {string[]} toRead the ids of the answers that close the plan @param {Task[]} weak */
+function todayOf(share, dayCount, toRead, weak) {
   const address = new URL(/** @type {HTMLAnchorElement} */ (byId("to-sheet")).href);
   for (const id of toRead) address.searchParams.append("question", id);
   const readingMinutes = toRead.length * READING_MINUTES;
@@ -230,31 +230,18 @@ function todayOf(share, dayCount, toRead) {
     open.length === 0
       ? "all done"
       : `${timeFor(minutesOf(open) + readingMinutes)}${open.length < share.length ? " to go" : ""}`;
-  const parts = [heading("h3", "Today", left), taskList(share, open)];
-  if (open.some(({ kind }) => kind === "question"))
-    parts.push(
-      note(
-        `${open.some(isShortened) ? "The longer questions come with all their" : "Each question comes with all its"} follow-ups.`,
-      ),
-    );
+  // No later day can bring back what was missed on the last one.
+  const next = open.length === 0 && dayCount === 1 ? weak.map((task) => reviewOf(task, false)) : open;
+  const onward = open.length < share.length ? "Continue" : "Start today’s practice";
+  const label = next === open ? onward : `Repeat what you missed (${timeFor(minutesOf(next))})`;
+  const parts = [heading("h3", "Today", left)];
+  if (next.length > 0)
+    parts.push(make("a.button.primary.onward-button", { href: addressOf(next[0], next) }, label));
+  parts.push(taskList(share, open));
   if (open.some(({ kind }) => kind === "quick"))
     parts.push(note("In a quick pass, you say the answer and check it, without watching it first."));
   if (dayCount === 1) parts.push(note("Finish by reading ", sheet, " once, then get some sleep."));
-  if (open.length > 0) {
-    const label = open.length < share.length ? "Continue" : "Start today’s practice";
-    parts.push(make("a.button.primary.onward-button", { href: addressOf(open[0], open) }, label));
-  }
   return parts;
-}
-
-/** Return a button for the answers that missed something, which no later day can bring back. @param {Task[]} tasks @param {Record<string, import("./status.js").Result>} results */
-function offerToRepeat(tasks, results) {
-  const weak = tasks
-    .filter(({ kind, id }) => kind === "question" && isWeak(results[id]))
-    .map((task) => reviewOf(task, false));
-  if (weak.length === 0) return [];
-  const words = `Repeat what you missed (${timeFor(minutesOf(weak))})`;
-  return [make("a.button.primary.onward-button", { href: addressOf(weak[0], weak) }, words)];
 }
 
 /** Return a row for each day with new material, one for the days of review, and one for the last day. @param {Task[][]} days @param {string} today */
@@ -318,11 +305,13 @@ function taskList(tasks, open = []) {
     };
     const lead = { question: "", short: "", ...leads }[task.kind];
     const link = make("a", { href: addressOf(task, open) }, lead, title);
+    const count =
+      task.kind === "question" && task.followUps ? `${counted(task.followUps, "follow-up")} · ` : "";
     const item = make(
       "li",
       make("span.tick", { role: "img", "aria-label": "Done" }),
       link,
-      make("span.minutes", `${task.minutes} min`),
+      make("span.minutes", `${count}${task.minutes} min`),
     );
     item.toggleAttribute("data-done", task.isDone);
     if (isWatched(task)) link.append(make("small", statusWords(statusOf(load(), questionOf(task.id)))));
@@ -333,8 +322,6 @@ function taskList(tasks, open = []) {
 
 /** @param {Task} task */
 const isWatched = ({ kind }) => kind === "question" || kind === "short";
-/** @param {Task} task */
-const isShortened = ({ kind }) => kind === "short" || kind === "quick";
 
 /** Return the page's link to a task's question or case. @param {Task} task */
 const linkOf = ({ kind, id }) =>

@@ -131,9 +131,10 @@ export function schedule(tasks, dayCount, wishes) {
     const byImportance = [...new Set([...core, ...usual, ...own, ...cases, ...byLevel, ...foreign])];
     const fillDays = (/** @type {number} */ count) => {
       const { days, leftOut } = fill(byImportance, count, most, false);
-      // A case builds on the questions, so it ends its day.
+      // The reading and a case build on the questions, so they end their day.
+      const rank = (/** @type {Task} */ { kind }) => ["reading", "case"].indexOf(kind);
       return {
-        days: days.map((day) => day.toSorted((a, b) => Number(isCase(a)) - Number(isCase(b)))),
+        days: days.map((day) => day.toSorted((a, b) => rank(a) - rank(b))),
         leftOut,
       };
     };

@@ -304,14 +304,20 @@ def test_a_question_is_watched_said_and_checked(page: Page) -> None:
     button(page, "Check my answer").press("Enter")
 
     expect(page.locator(".callout").get_by_text("can die")).to_be_visible()
-    expect(page.get_by_role("checkbox", checked=False)).to_have_count(2)
+    expect(page.get_by_role("checkbox", checked=False)).to_have_count(3)
     assert not page.evaluate("JSON.parse(localStorage.progress).drills")
     page.get_by_role("checkbox", name="Lag").check()
-    expect(page.locator(".score")).to_have_text("You scored 50%. This question is done.")
-    assert page.evaluate("JSON.parse(localStorage.progress).drills.usual.missed") == ["failure"]
+    expect(page.locator(".score")).to_have_text("1 of 2 points. Question done.")
+    assert page.evaluate("JSON.parse(localStorage.progress).drills.usual.missed") == ["heading/fails"]
     assert sorted(page.evaluate(DONE_STEPS)) == ["usual/answer@1", "usual/say@1"]
     page.reload()
     expect(page.locator(".own-answer p")).to_have_text(TYPED)
     expect(page.get_by_role("checkbox", checked=True)).to_have_count(1)
-    expect(page.locator("#go-on")).to_have_text("Next question")
     assert "kill A" not in page.locator("#main").inner_text()
+
+    button(page, "Take a follow-up").press("Enter")
+    expect(page.get_by_role("heading", name="How would you notice?")).to_be_focused()
+    button(page, "Show a strong answer").press("Enter")
+    expect(page.locator(".strong-answer:visible p")).to_have_text("I'd compare the logs.")
+    expect(page.locator(".callout").get_by_text("can die")).to_be_visible()
+    expect(page.locator("#go-on")).to_have_text("I had it")

@@ -261,6 +261,7 @@ export class Walkthrough {
     markPoint(linkTo(screen));
     showTable(screen);
     this.turns.show(screen);
+    document.body.toggleAttribute("data-one-follow-up", Boolean(screen.source) && !this.followUps.asksAll);
     document.body.toggleAttribute("data-missed-before", this.followUps.wasMissed(screen));
     const asked = new URLSearchParams(location.search);
     if (screen === this.#firstOf(screen.step)) asked.delete("at");
