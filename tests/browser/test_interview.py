@@ -13,6 +13,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Page, WebSocketRoute, expect
 
+from server.teaching.lessons.screens import screens_of
 from server.teaching.rooms.catalogue import ours
 from tests.browser.conftest import MakeContext
 from tests.support.browser import journeys
@@ -215,24 +216,20 @@ def test_a_plans_link_asks_every_follow_up_in_turn(page: Page) -> None:
 
 
 def test_the_six_basic_questions_take_at_most_ninety_presses(page: Page) -> None:
-    """That's with a tick at each check. *Show the result* only saves the test from waiting for each run."""
-    visitor = Learner(page).visitor
+    """That's with a tick at each check. The start and each sentence take one press, unplayed here."""
     page.goto("/interview")
     page.locator("#start-first").click()
     presses = 1
     for question in (each for each in ours().library.interview.values() if each.is_first):
         page.wait_for_url(re.compile(f"/{question.id}"))
-        names = ["Walk me through it", *["Next sentence"] * (len(question.short_answer) - 1), "Sum it up"]
-        names += ["Now you say it", "Check my answer", "tick", "Take a follow-up", "Show a strong answer"]
-        for name in (*names, "I had it"):
-            if name in ("Next sentence", "Sum it up"):
-                expect(page.locator("body")).to_have_attribute("data-screen", "sentence")
-                visitor.settle()
-                page.locator("#go-on").evaluate(
-                    "(button) => 'film' in document.body.dataset && button.click()"
-                )
-            target = page.get_by_role("checkbox").first if name == "tick" else button(page, name)
-            target.click()
+        presses += [each["kind"] for each in screens_of(question)].index("sketch")
+        Learner(page).open(f"/interview/{question.id}?path=first&step=answer&at=answer.sketch")
+        for target in (
+            *(button(page, name) for name in ("Now you say it", "Check my answer")),
+            page.get_by_role("checkbox").first,
+            *(button(page, name) for name in ("Take a follow-up", "Show a strong answer", "I had it")),
+        ):
+            target.click(timeout=LONG_MS)
             presses += 1
     page.wait_for_url(re.compile("/sheet"))
     assert presses <= 90

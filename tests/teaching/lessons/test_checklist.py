@@ -38,19 +38,20 @@ def test_a_heading_has_its_sentences_and_their_points(tmp_path: Path) -> None:
         tmp_path, USUAL.replace("    heading: Failure\n", "").replace("callouts:", "# callouts:")
     )
     point = {
+        "id": "heading/lags",
         "text": "Lag",
         "says": ["A follower can lag.", "A leader can die."],
         "covers": ["failure", "lag"],
     }
     assert checklist_of(found) == {"points": [point], "is_outline": True}
-    assert answer_minutes(found) == 4
+    assert answer_minutes(found) == 5
 
 
 @pytest.mark.parametrize(
     ("old", "new", "says"),
     [
         ("covers: [lag]", "covers: [failure]", "no sentence of the short answer covers lag"),
-        ("covers: [failure]", "covers: []", "fails: ticking this heading earns nothing"),
+        ("covers: [failure]", "covers: []", "fails: this heading covers no point"),
     ],
 )
 def test_the_rubric_is_ticked_if_the_outline_cant_score_it(

@@ -79,7 +79,7 @@ def _rubric(lesson: Lesson) -> Iterator[tuple[int, str]]:
         if not any(item.covers for item in point):
             yield (
                 point[0].line,
-                f"{point[0].id}: ticking this heading earns nothing. Add `covers` to a sentence.",
+                f"{point[0].id}: this heading covers no point of the rubric. Add `covers` to a sentence.",
             )
     covered = {name for item in lesson.short_answer for name in item.covers}
     if rubric and (missing := [name for name in points if name not in covered]):
