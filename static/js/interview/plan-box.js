@@ -314,7 +314,8 @@ function taskList(tasks, open = []) {
       make("span.minutes", `${count}${task.minutes} min`),
     );
     item.toggleAttribute("data-done", task.isDone);
-    if (isWatched(task)) link.append(make("small", statusWords(statusOf(load(), questionOf(task.id)))));
+    if (isWatched(task) && !task.isDone)
+      link.append(make("small", statusWords(statusOf(load(), questionOf(task.id)))));
     return item;
   });
   return make("ol.task-list", ...items);

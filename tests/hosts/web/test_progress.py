@@ -238,7 +238,7 @@ def test_progress_is_taken_and_read_as_pydantic_would() -> None:
             by_us = read_progress(body)
         with suppress(ValidationError):
             by_pydantic = ProgressFile.model_validate_json(body).model_dump_json()
-            by_pydantic = re.sub(r',"(text|hard|mastered|others)":null', "", by_pydantic)
+            by_pydantic = re.sub(r',"(text|hard|mastered|others|blank)":null', "", by_pydantic)
         assert by_us == by_pydantic, (path, last, value)
 
 
