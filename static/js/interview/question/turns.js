@@ -156,5 +156,6 @@ export class Turns {
 function copyOf({ elements }, selector) {
   const copy = /** @type {Element} */ (elements.find((each) => each.matches(selector))?.cloneNode(true));
   copy.classList.remove("elsewhere");
+  copy.querySelector(".talk-says")?.setAttribute("aria-level", "2"); // It has no step's title above it here.
   return copy;
 }
