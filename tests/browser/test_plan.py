@@ -189,7 +189,7 @@ def test_the_drill_brings_a_weak_answer_back_with_an_empty_page(page: Page) -> N
 def test_a_blank_answer_replaces_the_score_and_the_drill_ends_on_what_to_repeat(page: Page) -> None:
     page.goto("/interview/drill?question=handle-failover&until=1")
     page.get_by_role("button", name="Check my answer").click()
-    page.get_by_role("checkbox", name="Fence the old leader").check()
+    page.get_by_role("checkbox").nth(2).check()
     expect(page.locator(".score")).to_contain_text("1 of 5 points")
     for name in ("Take a follow-up", "Show a strong answer", "I missed it"):
         page.get_by_role("button", name=name).click()
