@@ -359,6 +359,7 @@ def _interview_fields(lesson: Lesson) -> dict[str, Any]:
     """Return the fields that only an interview question has."""
     if lesson.kind != "interview":
         return {}
+    follow_ups = list(lesson.follow_ups.questions) if lesson.follow_ups else []
     return {
         "topic": lesson.topic or OTHER_TOPIC,
         "first": lesson.is_first,
@@ -366,7 +367,7 @@ def _interview_fields(lesson: Lesson) -> dict[str, Any]:
         "table": [list(row) for row in lesson.sketch.table] if lesson.sketch else [],
         "system": lesson.settings.get("system"),
         "paragraph": lesson.paragraph,
-        "answer_minutes": answer_minutes(len(lesson.short_answer)),
+        "answer_minutes": answer_minutes(len(lesson.short_answer), len(follow_ups)),
         "watched": [
             step.id for step in lesson.steps if any(each.block == "short_answer" for each in step.blocks)
         ],
@@ -375,7 +376,7 @@ def _interview_fields(lesson: Lesson) -> dict[str, Any]:
             for item in lesson.short_answer
         ],
         "rubric": list(lesson.rubric.points) if lesson.rubric else [],
-        "follow_ups": list(lesson.follow_ups.questions) if lesson.follow_ups else [],
+        "follow_ups": follow_ups,
     }
 
 

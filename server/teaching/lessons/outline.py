@@ -64,5 +64,5 @@ def question_entry(outline: Outline) -> dict[str, Any]:
         "topic": outline.topic or OTHER_TOPIC, "first": outline.is_first, "rev": front.take("rev"),
         "system": front.settings("settings").get("system"), "steps": [{"id": step.id} for step in steps],
         "watched": [step for step, part in blocks if part.called == "short_answer"], "follow_ups": follow_ups,
-        "answer_minutes": answer_minutes(len(items("short_answer", "sentences"))),
+        "answer_minutes": answer_minutes(len(items("short_answer", "sentences")), len(follow_ups)),
     }  # fmt: skip

@@ -41,7 +41,8 @@ WHOLE: dict[str, Any] = {
     "version": 1,
     "steps": {"one-writer/look@2": STEP},
     "quizzes": {"one-writer/look@2#check": QUIZ | {"due": None}, "lag/see@1#check": QUIZ},
-    "drills": {"explain-leader-follower": DRILL},
+    "drills": {"explain-leader-follower": DRILL, "acks-all": DRILL | {"score": 0, "blank": True}},
+    "follow_ups": {"acks-all/2": {"had": False, "at": 1_700_000_000_000}},
     "challenges": {"two-leaders@1": {"best": 2, "at": 1_700_000_000_000}},
     "cases": {"ticket-shop": CASE},
     "plans": {"interview": PLAN},
@@ -204,6 +205,7 @@ def changed(part: str, value: object) -> bytes:
         (changed("cases", {"shop": CASE | {"levels": {"ask": "boss"}}}), "levels"),
         (changed("plans", {"interview": PLAN | {"date": "soon"}}), "date"),
         (changed("drills", {"a b": DRILL}), "drills"),
+        (changed("follow_ups", {"acks-all": {"had": True, "at": 1}}), "follow_ups"),
         (changed("drills", {f"d{i}": DRILL for i in range(1500)}), "larger than"),
         (b'{"version": 1, "steps": {}, "quizzes": {}, "drills": NaN}', "drills"),
     ],
@@ -236,7 +238,7 @@ def test_progress_is_taken_and_read_as_pydantic_would() -> None:
             by_us = read_progress(body)
         with suppress(ValidationError):
             by_pydantic = ProgressFile.model_validate_json(body).model_dump_json()
-            by_pydantic = re.sub(r',"(text|hard|mastered|others)":null', "", by_pydantic)
+            by_pydantic = re.sub(r',"(text|hard|mastered|others|blank)":null', "", by_pydantic)
         assert by_us == by_pydantic, (path, last, value)
 
 
