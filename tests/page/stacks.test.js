@@ -158,6 +158,27 @@ test("a bare “lost” never stands beside the write that replaced the lost one
   assert.ok(fatesOn(1010).includes("x=2 is lost"));
 });
 
+const LOSSES = JSON.parse(readFileSync(process.env.LOSSES, "utf-8"));
+
+test("the entries above a fold and the lost writes in it are counted apart", () => {
+  const words = (selector) => wordsOf(LOSSES.thirty, { ...SENTENCE, entries: 4 }, selector);
+  assert.deepEqual(words(".stack-row.lost [data-log=A] .label"), ["x=3", "x=30", "x=31", "x=32"]);
+  assert.deepEqual(words(".folded"), ["26 more lost"]);
+  assert.deepEqual(words(".log .title"), ["2 earlier", "2 earlier", "2 earlier"]);
+});
+
+test("an errant write keeps its cell from the entry that clashes with it", () => {
+  assert.deepEqual(wordsOf(LOSSES.errant, look, "[data-log=A].cell.lost:not(.unreadable) .label"), ["y=A"]);
+});
+
+test("a rebuilt node shows the write that it lost, and no red band behind the one that it has now", () => {
+  const { host } = drawerFor([1010, 480], look)({ state: LOSSES.rebuilt, timeUs: 30e6 });
+  const [band, cell] = [".band", "[data-log=A]"].map((each) => host.querySelector(`.stack-row.lost ${each}`));
+  assert.deepEqual(wordsOf(LOSSES.rebuilt, look, ".stack-row.lost [data-log=A] text"), ["y=B", "y=A"]);
+  const left = parseFloat(cell.getAttribute("transform").slice("translate(".length));
+  assert.ok(Number(band.getAttribute("x")) + Number(band.getAttribute("width")) <= left);
+});
+
 test("no count of earlier entries stands above entries that were recycled", () => {
   const state = structuredClone(RUNS.sync.at(-1));
   const counts = () => wordsOf(state, look, ".log .title").filter((each) => /earlier/.test(each));

@@ -77,6 +77,23 @@ def promoted_without_a_write() -> dict[str, Any]:
     return dict(run.state)
 
 
+def lost_writes() -> dict[str, Any]:
+    """Return states after A has lost 30 writes, and after another write has taken the index of a lost one."""
+    thirty = ", ".join(f"write x {value}, wait 10ms" for value in range(3, 33))
+    diverged = "write x 1, wait 1s, cut A followers, write y A, wait 1s, promote B, heal, write y B to B"
+    scripts = {
+        "thirty": f"write x 1, write x 2, wait 1s, cut A followers, {thirty}, kill A, promote B",
+        "errant": f"{diverged}, wait 1s, write z 1 to B, wait 1s, rejoin A",
+        "rebuilt": f"{diverged}, wait 1s, rebuild A",
+    }
+    states = {}
+    for name, script in scripts.items():
+        run = Run(scenario=read_scenario(f"{{system: mysql, script: [{script}, wait 9s]}}", "test.yaml"))
+        run.play_script()
+        states[name] = dict(run.state)
+    return states
+
+
 def elected_without_a_write() -> dict[str, Any]:
     """Return a state in which B's empty first entry has the index of x=2, which got no OK."""
     script = "[write x 1, wait 1s, partition A, write x 2, wait 8s]"
@@ -151,6 +168,7 @@ def test_the_pages_modules_with_the_simulators_runs(tmp_path: Path) -> None:
     inputs = {
         "STORIES": [random_story(*start) for start in STARTS],
         "ELECTED": elected_without_a_write(),
+        "LOSSES": lost_writes(),
         "PHRASES": phrases(),
         "PRESETS": presets(tmp_path),
         "PROMOTED": promoted_without_a_write(),

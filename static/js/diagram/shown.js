@@ -17,7 +17,7 @@ export function shownOf(given, look) {
   // A loss stays until its own client moves on. Another client's write doesn't end it.
   const isPast = (/** @type {Operation} */ { id, client, background }) =>
     background || given.clients[client].last !== id;
-  if (look.shows.includes("writes") && !subjectOf(state)?.lost)
+  if (look.shows.includes("writes") && !look.shows.includes("losses") && !subjectOf(state)?.lost)
     state = forgetting(state, (each) => each.lost && isPast(each));
   const isPremature = look.isAsking || look.isAsked || look.shows.includes("leaders");
   const usual = look.losses === "shown" && isPremature ? "delayed" : look.losses;

@@ -106,10 +106,13 @@ export function alignLogs(state, count, spot = null, look = DEFAULT_LOOK, end = 
 
 /** @param {ClusterState} state @param {string} node @param {number} index @param {Look} look @returns {Cell} */
 function cellOf(state, node, index, look) {
-  const { log, discarded, flushed_index, commit_index, errant } = replicaOf(state, node);
-  // An errant write has left the log, but the node still has it.
-  const entry = log[index - (log[0]?.index ?? 1)] ?? errant?.find((each) => each.index === index) ?? null;
-  const gone = discarded.findLast((each) => each.index === index && each.kind !== "noop");
+  const { log, discarded, flushed_index, commit_index, applied_index, errant } = replicaOf(state, node);
+  // An errant write has left the log, but the node still has it. It keeps its cell until another is applied there.
+  const own = index > applied_index ? errant?.find((each) => each.index === index) : undefined;
+  const entry = own ?? log[index - (log[0]?.index ?? 1)] ?? null;
+  const gone =
+    discarded.findLast((each) => each.index === index && each.kind !== "noop") ??
+    replacedBy(state, node, entry);
   const shown = entry ?? gone;
   const isCopiedBack = Boolean(entry?.operation) && entry?.operation === gone?.operation;
   const operation = shown?.operation ? state.operations[shown.operation] : undefined;
@@ -126,9 +129,22 @@ function cellOf(state, node, index, look) {
     isRecycled: entry !== null && isRecycled(replicaOf(state, node), index),
     isStalled: index >= stoppedAt(replicaOf(state, node)),
     isFlushed: index <= flushed_index,
-    isStriped: entry !== null && !isReadable(replicaOf(state, node), entry) && hasStripes(state, look),
+    isStriped:
+      entry !== null && !own && !isReadable(replicaOf(state, node), entry) && hasStripes(state, look),
     isCommitted: entry !== null && index <= commit_index && hasTicks(state),
   };
+}
+
+/**
+ * Return the lost write that a node acknowledged where it now has another. A rebuilt log has no trace of it.
+ * @param {ClusterState} state @param {string} node @param {Entry | null} entry
+ */
+function replacedBy({ operations }, node, entry) {
+  if (!entry?.operation) return undefined;
+  const write = Object.values(operations).find(
+    (each) => each.lost && each.node === node && each.index === entry.index && each.id !== entry.operation,
+  );
+  return write && { operation: write.id, term: Number(write.term), label: operationWords(write) };
 }
 
 /** Return the first entry that a replica will never apply: an error has stopped its receiver or its applier. @param {Replica} replica */

@@ -84,6 +84,15 @@ export function shownIn(state, layout, spot) {
   return { state, layout, rows, subject, index, request: hasMoved ? coming : undefined, confirmations };
 }
 
+/** Return how many indexes are left out below the first row, and how many writes were lost there. @param {ClusterState} state @param {Aligned[]} rows */
+export function foldOf({ operations }, [first, next]) {
+  if (!first.isApart || !next) return { count: 0, lost: 0 };
+  const lost = Object.values(operations).filter(
+    ({ lost, index }) => lost && Number(index) > first.index && Number(index) < next.index,
+  );
+  return { count: next.index - first.index - 1, lost: lost.length };
+}
+
 /** Return the box of an entry's cell, filled or empty, or of the lost writes; null if it isn't drawn. @param {Shown} shown @param {Spot} spot @returns {Box | null} */
 export function boxIn({ layout, rows }, spot) {
   const { width, height, pitch } = layout.chip;

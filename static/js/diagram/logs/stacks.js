@@ -21,6 +21,7 @@ import {
   boxIn,
   CONFIRMATION_PITCH,
   confirmationPlace,
+  foldOf,
   roomBeside,
   shownIn,
 } from "./stack-rows.js";
@@ -48,6 +49,7 @@ export class Stacks {
     this.moving = shape("g", {}, this.root);
     this.rows = new Keyed(() => makeRow(this.moving));
     this.apart = shape("path", { class: "apart" }, this.root);
+    this.folded = shape("text", { "font-size": 11 }, this.root);
     const marks = shape("g", {}, this.root);
     this.confirmations = new Keyed(() => {
       const root = shape("g", { role: "img" }, marks);
@@ -72,9 +74,25 @@ export class Stacks {
       ({ index }) => String(index),
       (figure, row) => this.#drawRow(figure, row, shown, areMixed, space),
     );
+    this.#drawFold(shown, space);
+  }
+
+  /** Draw a line where rows are left out, and count them on it. @param {Shown} shown @param {Space} space */
+  #drawFold({ state, layout, rows }, space) {
     const { x, width } = bandOf(layout);
+    const y = layout.logY + (layout.chip.pitch + layout.chip.height) / 2;
     show(this.apart, rows[0].isApart);
-    set(this.apart, { d: `M${x},${layout.logY + (layout.chip.pitch + layout.chip.height) / 2}h${width}` });
+    set(this.apart, { d: `M${x},${y}h${width}` });
+    const { count, lost } = foldOf(state, rows);
+    const words = lost > 0 ? `${lost} more lost` : `${count} more`;
+    set(this.folded, { class: lost > 0 ? "folded lost" : "folded" });
+    space.offer(this.folded, {
+      kind: "count",
+      wordings: count > 0 && !layout.look.isCompact ? [words, `+${lost || count}`] : [],
+      anchors: Object.keys(layout.nodes).flatMap((node, place) =>
+        this.besideOf(node, rows[0].index).map((at) => ({ ...at, y, cost: at.cost + place / 2 })),
+      ),
+    });
   }
 
   /** Slide the rows up while a write needs a new one. @param {number} timeUs @param {boolean} isStill */
@@ -142,23 +160,23 @@ export class Stacks {
     // A write's fate stands beside the node that decided it.
     const told = writes.find(({ isLost, hasSurvived }) => isLost || hasSurvived);
     const { node = null, survived_on = null } = told ? state.operations[told.operation] : {};
+    const isReplaced = cells[node ?? ""]?.entry?.kind === "write" && !cells[node ?? ""].isLost;
     // A red band behind another write of the same row would say that it's lost too.
     if (fate === "lost" && node !== null && node in nodes && writes.some(({ isLost }) => !isLost)) {
       const { x, width } = answerPlace(layout, node);
       const left = Math.min(x - width / 2, nodes[node].x - chip.width / 2) - 4;
-      const right = Math.max(x + width / 2, nodes[node].x + chip.width / 2) + 4;
+      const right = Math.max(x + width / 2, isReplaced ? 0 : nodes[node].x + chip.width / 2) + 4;
       set(figure.band, { x: left, width: right - left });
     }
     // Without room there, a survivor's tick stands at the start of its row.
     const first = fate === "survived" ? this.boxOf({ node: Object.keys(nodes)[0], index }) : null;
     const label = fitLabel(told?.label ?? "", 70, WORDS_FONT);
-    // Beside the entry that replaced the write, a bare "lost" would seem to mean that entry.
-    const isReplaced = cells[node ?? ""]?.entry?.kind === "write" && !cells[node ?? ""].isLost;
     // The placer only keeps a label off the next column's cells, and not off the column.
     const lossRoom =
       node && node in nodes ? Math.max(roomBeside(layout, node) - 12, SHORT_NOTE_WIDTH) : Infinity;
     space.offer(figure.note, {
       kind: "fate",
+      // Beside the entry that replaced the write, a bare "lost" would seem to mean that entry.
       wordings: fate === "lost" ? [`${label} is lost`, isReplaced ? `${label} lost` : "lost"] : [fate, "✓"],
       anchors: [
         ...this.besideOf((fate === "lost" ? node : survived_on) ?? "", index),
@@ -295,9 +313,12 @@ function drawLog(figure, node, { state, layout, rows }, space) {
   );
   const count =
     end - drawn.length - skipped.filter(({ index }) => index <= end && !drawn.includes(index)).length;
+  // A fold counts its own entries.
+  const top = Math.min(end, rows[0].index - 1);
+  const above = rows[0].isApart ? top - skipped.filter(({ index }) => index <= top).length : count;
   // Above recycled entries, a count would suggest that the node still has them.
-  const isCounted = count > 0 && !look.isCompact && !rows[0].cells[node]?.isRecycled;
-  const earlier = isCounted ? `${count} ${rows[0].isApart ? "more" : "earlier"}` : "";
+  const isCounted = above > 0 && !look.isCompact && !rows[0].cells[node]?.isRecycled;
+  const earlier = isCounted ? `${above} earlier` : "";
   // The rows show a small lag by themselves.
   const lags = look.isBare || look.marks?.includes("lag") === false ? [] : lagsOf(state, node, look.isPlain);
   const lag = lagWords(lags.filter(({ count, what }) => count >= rows.length || what === "not applied"));
@@ -305,7 +326,7 @@ function drawLog(figure, node, { state, layout, rows }, space) {
   set(figure.head, { class: lag ? "lag" : "title" });
   space.offer(figure.head, {
     kind: "lag",
-    wordings: lag ? [lag, ...lags.map((each) => lagWords([each]))] : [earlier, earlier && `+${count}`],
+    wordings: lag ? [lag, ...lags.map((each) => lagWords([each]))] : [earlier, earlier && `+${above}`],
     widthMax: layout.column - 4,
     anchors:
       isRinged && !lag ? [] : [...nextTo(column, ["above"], 1.5), ...nextTo(column, ["aboveRight"], 2, 1)],
