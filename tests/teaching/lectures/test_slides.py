@@ -188,9 +188,9 @@ def test_a_slide_shows_the_learners_run(tmp_path: Path) -> None:
 
 def test_a_second_question_on_one_premise_rests_on_the_first_result() -> None:
     decks = Decks(ours())
-    slide = finish(finish(decks.deck(Item("lesson", "acks-all"))).slide("bet/ask/gone"))
+    slide = finish(finish(decks.deck(Item("lesson", "acks-all"))).slide("bet/ask/later"))
     operations = recording_of(decks, slide)["state"]["operations"].values()
-    assert [each["outcome"] for each in operations] == ["ok", "ok"]
+    assert [each["outcome"] for each in operations] == ["pending", "ok"]
 
 
 def test_playback_has_the_steps_speed_and_slows_down_for_captions(tmp_path: Path) -> None:

@@ -34,11 +34,11 @@ DESCRIBED = {
     "size-a-cluster/spare": "count(nodes) == 5 and not node(D).up and count(reads) == 0",
     "synchronous-commit/bet": "not node(B).up and count(writes) == 0",
     "semi-sync-loss/bet": "link(A, B).cut and link(A, C).cut and count(writes) == 0",
-    "acks-all/bet": "link(A, B).cut and link(A, C).cut and count(in_sync) == 3",
+    "acks-all/bet": "link(A, C).cut and count(in_sync) == 3 and log(B).last == 1 and op(1).pending",
     "answer-before-question/bet": "count(reads) == 1 and last_read.value == noon",
     "redis-loses-writes/bet": "link(A, B).cut and link(A, C).cut and count(writes) == 0",
     "redis-loses-writes/choice": "link(A, C).cut and not node(A).up and store(C).x == none",
-    "explain-raft/bet": "not node(A).up and log(C).writes == 1 and log(D).writes == 0 and term == 1",
+    "explain-raft/bet": "not node(A).up and log(B).writes == 1 and log(C).writes == 0 and term == 1",
     "upgrade-without-downtime/bet": "node(B).stopped and node(C).stopped and leader == A",
 }
 """What a step's words say has happened before its question, and what would give the answer away."""
