@@ -72,3 +72,10 @@ partitions#four: partitions/split
 fresh-reads/lease: fresh-reads/promise
 fresh-reads#which-read: leader-reads/more
 fresh-reads#cheap: fresh-reads/index
+
+pros-and-cons/bet: pros-and-cons/answer
+give-read-your-writes/bet: give-read-your-writes/answer
+comment-vanishes/bet: comment-vanishes/answer
+prevent-split-brain/bet: prevent-split-brain/answer
+leader-reads/bet: leader-reads/answer
+semi-sync-loss/bet: semi-sync-loss/answer

@@ -93,7 +93,7 @@ def _shape(library: Library, lesson: Lesson) -> Iterator[BrokenRule]:
             found = COLOURS.search(block.text) if isinstance(block, Prose | Explain) else None
             if found:
                 yield BrokenRule(file, block.line, 1, f"{found[0]!r}: don't identify things by colour alone.")
-    if not any(each.is_prediction for each in lesson.questions()) and lesson.kind in ("lesson", "interview"):
+    if not any(each.is_prediction for each in lesson.questions()) and lesson.kind == "lesson":
         yield BrokenRule(file, 1, 1, "there is no predict block.")
     if lesson.kind == "lesson" and not any(
         isinstance(block, Task | Tries | Drag) for block in lesson.blocks()
