@@ -203,3 +203,11 @@ test("an earlier sentence's loss is only marked if this one asks for it", () => 
   const notes = (shows) => wordsOf(state, { ...SENTENCE, shows }, ".stack-row .note");
   assert.deepEqual([notes([]), notes(["losses"])], [[], ["x=2 is lost"]]);
 });
+
+test("a candidate shows its term in a sentence about terms and votes", () => {
+  const state = structuredClone(RUNS["five nodes"].at(-1));
+  state.leaders = [null];
+  Object.assign(replicaOf(state, "B"), { role: "candidate", term: 2, votes: ["B"] });
+  const sentence = { ...SENTENCE, marks: ["logs", "terms", "votes"], topics: ["term"] };
+  assert.deepEqual(wordsOf(state, sentence, ".node.candidate .term"), ["term 2"]);
+});

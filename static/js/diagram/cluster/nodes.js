@@ -207,6 +207,7 @@ function termLine(state, node, layout) {
   if (isAlone || (layout.isNarrow && !layout.hasLabelsInside) || hasMixedElections(state))
     return statusOf(state, node);
   if (layout.look.isAsking) return statusOf(state, node); // The size of a majority may be the answer.
+  if (["terms", "votes"].every((mark) => layout.look.marks?.includes(mark))) return statusOf(state, node);
   // The lane's votes have the count, and a small circle has no room for both.
   if (layout.hasLabelsInside && layout.radius < 48) return `needs ${needed}`;
   const isShort = layout.hasLabelsInside || layout.column < 150;
