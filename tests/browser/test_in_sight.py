@@ -101,7 +101,9 @@ def test_a_journey_to_its_end(make_context: MakeContext, journey: tuple[str, str
     if window == "small laptop":
         student.other_windows = [WINDOWS["laptop"], WINDOWS["large laptop"]]
     student.work()
-    assert {"run", "try", "show"} & set(student.pressed)
+    question = LIBRARY.interview.get(path.removeprefix("/interview/"))
+    if question is None or any(step.experiments for step in question.steps):
+        assert {"run", "try", "show"} & set(student.pressed)
     expect_in_sight(page.locator("#go-on"))
 
 
