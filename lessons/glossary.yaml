@@ -509,6 +509,18 @@ process pause:
   near: [pause, stop-the-world]
 service discovery:
   says: "How clients find the current leader: through DNS, a proxy, a virtual IP address, or by asking the nodes."
+TTL:
+  says: Time to live, which is how long a cached answer or a lease stays valid. After a failover, a client may use the old address from DNS for that long.
+  also: [time to live]
+proxy:
+  says: A server between the clients and the nodes. Clients keep one address, and the proxy passes their connections on to whichever node leads.
+  near: [HAProxy]
+virtual IP:
+  says: An IP address that belongs to whichever node leads, and moves in a failover. It normally can't leave its own network.
+  also: [floating IP, VIP]
+failover manager:
+  says: A tool that notices a dead leader and promotes a follower, for databases that don't do that themselves.
+  aliases: { postgresql: Patroni, mysql: Orchestrator, redis: Sentinel }
 failback:
   says: Handing the lead back to the original leader after a failover. It first rejoins as a follower and catches up, and then you do a switchover.
   near: [fail back]

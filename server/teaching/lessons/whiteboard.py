@@ -71,9 +71,16 @@ class PathRecorder:
                 self._paths = {path for path in self._paths if node not in (path.source, path.target)}
 
 
-def has_place(picture: WhiteboardState, place: str) -> bool:
-    """Return whether a picture has the arrow or the shape that a callout names, such as `reads:B`."""
+def has_place(state: ClusterState, place: str) -> bool:
+    """Return whether a run's picture has the arrow or the shape that a callout names, such as `reads:B`."""
+    picture = state["whiteboard"]
     kind, *names = re.split("[:-]", place)
+    if kind == "proxy":
+        return state["settings"]["discovery"] == "proxy"
+    if kind == "manager":
+        return any(actor["chooses_leaders"] for actor in state["actors"].values())
+    if kind in state["actors"]:
+        return True
     if kind in ("node", "log"):
         return names[0] in picture["nodes"]
     if kind == "shard":

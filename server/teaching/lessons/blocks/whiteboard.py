@@ -16,6 +16,7 @@ if TYPE_CHECKING:
 
 _PLACE = re.compile(
     r"(writes|reads)(:[A-Z])?|copies|votes|silence|lost|clients|shard:\d|node:[A-Z]|link:[A-Z]-[A-Z]"
+    r"|proxy|manager|controller"
     r"|client:\d|log:[A-Z](:\d+)?"  # Older files have these, which now mean the clients and the node.
 )
 _FIGURE_PLACE = re.compile(

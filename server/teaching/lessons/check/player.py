@@ -407,7 +407,7 @@ class Player:
                 continue
             for place in (each["at"] for each in callouts):
                 says = f"callouts: the picture has no `{place}`. Name a place that its run has."
-                self.hold(block.line, ADVICE, has_place(play.state["whiteboard"], place), says)
+                self.hold(block.line, ADVICE, has_place(play.state, place), says)
 
     def _premise(self, step: Step, act: Act, seed: int) -> None:
         """Check that a prediction doesn't rest on an untouched cluster if its story has begun by then."""

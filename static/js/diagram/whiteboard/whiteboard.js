@@ -11,6 +11,7 @@ import { Placer } from "../layout/placer.js";
 import { keepLegible, SANS, set, shape, textWidth, write } from "../svg.js";
 import { headOf, routesOf } from "./arrows.js";
 import { anchorsAlong, anchorsAround, drawCallout, routesAt } from "./callouts.js";
+import { TIERS, withTiers } from "./tiers.js";
 
 /** @import { Box } from "../layout/box.js" */
 /** @import { Layout } from "../layout/layout.js" */
@@ -46,12 +47,14 @@ export class Whiteboard {
     const row = shards.length > 0 ? shards.flat() : Object.keys(nodes);
     // The arrows that pass below the nodes take the room of the logs.
     const columns = size.height < WHITEBOARD_HEIGHT ? 1 : 2;
-    const layout = layOut(size, { nodes: row, clients: [], lanes: 1, logs: "columns", columns });
+    const tiers = tiersOf(callouts);
+    const plain = layOut(size, { nodes: row, clients: [], lanes: 1, logs: "columns", columns });
+    const layout = withTiers(plain, tiers);
     keepLegible(this.host, layout.scale);
     const routes = routesOf(arrows, layout);
     const placer = new Placer({ x: 4, y: 0, width: layout.width - 8, height: layout.height });
     this.root.replaceChildren();
-    const boxes = drawShapes(this.root, state, state.whiteboard, shards, layout, placer);
+    const boxes = drawShapes(this.root, state, state.whiteboard, shards, tiers, layout, placer);
     const layers = callouts.map((_, place) => {
       const layer = shape("g", { class: "point", ...(place >= shown && { display: "none" }) }, this.root);
       layer.style.setProperty("--place", String(place));
@@ -80,6 +83,9 @@ export class Whiteboard {
   }
 }
 
+/** @param {Callout[]} callouts */
+const tiersOf = (callouts) => Object.keys(TIERS).filter((tier) => callouts.some(({ at }) => at === tier));
+
 /** Return the nodes of each shard, if there are several and no node has two. @param {WhiteboardState["nodes"]} nodes */
 function shardsOf(nodes) {
   const names = Object.keys(nodes);
@@ -93,10 +99,10 @@ function shardsOf(nodes) {
 /**
  * Draw all but the arrows and the points, and return the box of each place that a point can name.
  * @param {Element} root @param {ClusterState} state @param {WhiteboardState} picture @param {string[][]} shards
- * @param {Layout} layout @param {Placer} placer
+ * @param {string[]} tiers @param {Layout} layout @param {Placer} placer
  */
-function drawShapes(root, state, picture, shards, layout, placer) {
-  const { nodes, column, radius, tops, heights } = layout;
+function drawShapes(root, state, picture, shards, tiers, layout, placer) {
+  const { nodes, column, radius, y, tops, heights } = layout;
   /** @type {Record<string, Box>} */
   const boxes = {};
   /** @param {string[]} names neighbours @param {number} margin @param {number} top @param {number} height */
@@ -133,12 +139,29 @@ function drawShapes(root, state, picture, shards, layout, placer) {
     const box = drawNode(root, name, roleOf(state, picture, name), picture.nodes[name], layout);
     placer.marks.push((boxes[`node:${name}`] = box));
   }
-  for (const [place, names] of sides.entries()) {
-    const box = over(names, margin, tops.clients, heights.clients);
+  /** Draw a box that spans these nodes. @param {string} place @param {string} title @param {string[]} names @param {number} top */
+  const span = (place, title, names, top) => {
+    const box = over(names, margin, top, heights.clients);
     shape("rect", { ...box, rx: 10, class: "clients-box" }, root);
-    write(shape("text", { ...centreOf(box), dy: "0.36em", "font-size": 16 }, root), "Clients");
-    placer.marks.push((boxes.clients = box));
+    write(shape("text", { ...centreOf(box), dy: "0.36em", "font-size": 16 }, root), title);
+    placer.marks.push((boxes[place] = box));
+  };
+  /** @param {Route["kind"]} kind @param {number} x @param {number[]} ends */
+  const join = (kind, x, ...ends) => drawArrow(root, { kind, points: ends.map((y) => ({ x, y })) }, placer);
+  const hasProxy = tiers.includes("proxy");
+  for (const [place, names] of sides.entries()) {
+    span("clients", hasProxy ? "App servers" : "Clients", names, hasProxy ? tops.others : tops.clients);
     if (place > 0) divide(names[0], tops.clients, "partition");
+  }
+  if (hasProxy)
+    join("writes", centreOf(boxes.clients).x, tops.others + heights.clients + 3, tops.clients - 3);
+  for (const tier of tiers) {
+    const isAbove = tier === "proxy";
+    span(tier, TIERS[tier], Object.keys(nodes), isAbove ? tops.clients : tops.columns);
+    // A dotted line joins it to each node that it only watches.
+    const ends = isAbove ? [tops.clients + heights.clients, y - radius] : [tops.columns, y + radius];
+    for (const name of Object.keys(nodes))
+      if (!isAbove || !picture.nodes[name].is_leader) join("silence", nodes[name].x, ...ends);
   }
   return boxes;
 }
@@ -173,7 +196,7 @@ function drawNode(layer, name, role, { state, is_leader, is_fenced }, layout) {
   return box;
 }
 
-/** @param {Element} layer @param {Route} route @param {Placer} placer */
+/** @param {Element} layer @param {Pick<Route, "kind" | "points">} route @param {Placer} placer */
 function drawArrow(layer, { kind, points }, placer) {
   const root = shape("g", { class: "arrow", "data-path": kind }, layer);
   shape("polyline", { points: points.map(({ x, y }) => `${x},${y}`).join(" ") }, root);
@@ -193,6 +216,7 @@ function describe(state, picture, callouts, hidesWords) {
     ({ kind, source, target }) =>
       `${kind === "lost" ? "A lost answer" : capital(kind)} from ${source} to ${target}`,
   );
+  const tiers = tiersOf(callouts).map((tier) => `${TIERS[tier]}: watches the nodes`);
   const points = callouts.map(({ text }, place) => `Point ${place + 1}${hidesWords ? "" : `: ${text}`}`);
-  return `${["A picture to redraw", ...nodes, ...arrows, ...points].join(". ")}.`;
+  return `${["A picture to redraw", ...nodes, ...tiers, ...arrows, ...points].join(". ")}.`;
 }
