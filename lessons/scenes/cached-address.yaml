@@ -9,4 +9,4 @@ script:
   - set election-timeout-max 3s on B
   - set election-timeout-min 5s on C
   - write x 1
-  - wait 1500ms
+  - wait 1450ms

@@ -14,7 +14,7 @@ export function withTiers(layout, tiers) {
   if (tiers.length === 0) return layout;
   const { height, tops, heights } = layout;
   const bar = Math.min(heights.clients, height / 10);
-  const radius = Math.min(layout.radius, height / 7);
+  const radius = Math.min(layout.radius, height / 6.5);
   const gap = (height - 2 * (EDGE + radius)) / (tiers.length + 1) - bar;
   const clients = EDGE + (tiers.includes("proxy") ? bar + gap : 0);
   const y = clients + bar + gap + radius;

@@ -7,7 +7,7 @@ import { wordsOf } from "../../core/vocabulary.js";
 import { cross } from "../cluster/nodes.js";
 import { centred, centreOf, padded } from "../layout/box.js";
 import { circleOf, layOut } from "../layout/layout.js";
-import { Placer } from "../layout/placer.js";
+import { nextTo, Placer } from "../layout/placer.js";
 import { keepLegible, SANS, set, shape, textWidth, write } from "../svg.js";
 import { headOf, routesOf } from "./arrows.js";
 import { anchorsAlong, anchorsAround, drawCallout, routesAt } from "./callouts.js";
@@ -69,9 +69,11 @@ export class Whiteboard {
     callouts.forEach(({ at, text }, place) => {
       const named = routesAt(at, routes);
       const box = boxes[at.replace(/^log(:\w).*/, "node$1").replace(/^client.*/, "clients")] ?? foot;
-      const anchors = named.length > 0 ? named.flatMap(anchorsAlong) : anchorsAround(box);
+      const isInside = tiers.length > 0 && (at in TIERS || at === "clients");
+      const around = isInside ? nextTo(box, ["right", "left"], 12) : anchorsAround(box);
+      const anchors = named.length > 0 ? named.flatMap(anchorsAlong) : around;
       // On a phone, words would stand beside the wrong arrow. The page lists them right below.
-      const words = layout.isNarrow && !look.isLargePrint ? "" : text;
+      const words = look.hidesWords || (layout.isNarrow && !look.isLargePrint) ? "" : text;
       drawCallout(layers[place], place + 1, words, anchors, placer);
     });
     set(this.root, {
@@ -144,7 +146,9 @@ function drawShapes(root, state, picture, shards, tiers, layout, placer) {
     const box = over(names, margin, top, heights.clients);
     shape("rect", { ...box, rx: 10, class: "clients-box" }, root);
     write(shape("text", { ...centreOf(box), dy: "0.36em", "font-size": 16 }, root), title);
-    placer.marks.push((boxes[place] = box));
+    // Between tiers there's little room, so their points stand beside the title.
+    const label = centred(centreOf(box), textWidth(title, `600 16px ${SANS}`), 18);
+    placer.marks.push((boxes[place] = tiers.length > 0 ? label : box));
   };
   /** @param {Route["kind"]} kind @param {number} x @param {number[]} ends */
   const join = (kind, x, ...ends) => drawArrow(root, { kind, points: ends.map((y) => ({ x, y })) }, placer);
@@ -161,7 +165,8 @@ function drawShapes(root, state, picture, shards, tiers, layout, placer) {
     // A dotted line joins it to each node that it only watches.
     const ends = isAbove ? [tops.clients + heights.clients, y - radius] : [tops.columns, y + radius];
     for (const name of Object.keys(nodes))
-      if (!isAbove || !picture.nodes[name].is_leader) join("silence", nodes[name].x, ...ends);
+      if (!isAbove || !picture.arrows.some(({ kind, target }) => kind === "writes" && target === name))
+        join("silence", nodes[name].x, ...ends);
   }
   return boxes;
 }
