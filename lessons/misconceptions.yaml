@@ -365,3 +365,8 @@ M-LOG-READER-IS-SAFE:
   tempting: That's true for as long as the same node leads.
   lesson: search-index
   step: failover
+M-ISR-IS-A-MAJORITY:
+  belief: Kafka commits a record once a majority of its replicas have it.
+  tempting: Raft does, and min.insync.replicas = 2 of three looks like a majority.
+  lesson: kafka-replication
+  step: bet

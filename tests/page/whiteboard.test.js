@@ -46,6 +46,31 @@ test("a write goes down to the leader, a copy across, and a read up", () => {
   assert.deepEqual([direction("writes", 1), direction("copies", 0), direction("reads", 1)], [1, 1, -1]);
 });
 
+test("a proxy and a manager are drawn if a point names them, and writes pass through the proxy", () => {
+  const board = new Whiteboard(document.createElement("div"));
+  const arrows = [{ kind: "writes", source: "clients", target: "B" }];
+  const nodes = { A: node(true, "dead"), B: node(true) };
+  const boxesWith = (...places) => {
+    const whiteboard = { callouts: places.map((at) => ({ at, text: "" })) };
+    board.draw(
+      { run: {}, settings: {}, whiteboard: { nodes, arrows } },
+      { size: { width: 900, height: 400 }, look: { whiteboard } },
+    );
+    return [...board.root.querySelectorAll(".clients-box")].map((box) => Number(box.getAttribute("y")));
+  };
+  assert.equal(boxesWith("node:A").length, 1);
+  const [apps, proxy, manager] = boxesWith("manager", "proxy");
+  const [toProxy, toLeader] = [...board.root.querySelectorAll("[data-path=writes] polyline")].map((line) =>
+    line.getAttribute("points").split(/[ ,]/).map(Number),
+  );
+  const downwards = [apps, toProxy[1], toProxy[3], proxy, toLeader[1], toLeader[3], manager];
+  assert.deepEqual(
+    downwards,
+    downwards.toSorted((a, b) => a - b),
+  );
+  assert.match(board.root.getAttribute("aria-label"), /Proxy.*Failover manager/);
+});
+
 test("hidden words aren't read out, and the picture doesn't build up again", () => {
   const board = new Whiteboard(document.createElement("div"));
   const state = { run: {}, settings: {}, whiteboard: { nodes: { A: node(true) }, arrows: [] } };

@@ -79,6 +79,21 @@ ANSWERS = {
     "quiz me for my exam": "practice",
 }
 """Questions, each with how the address of its answer begins. That answer comes first."""
+WHOLE_ANSWERS = {
+    "How do clients find the new leader?": "find-the-leader",
+    "how do clients find the leader": "find-the-leader",
+    "Virtual IP, DNS or a proxy for failover?": "find-the-leader",
+    "What happens to writes in flight?": "writes-in-flight",
+    "writes in flight": "writes-in-flight",
+    "in-flight writes during failover": "writes-in-flight",
+    "What would you monitor?": "what-to-monitor",
+    "what would you monitor": "what-to-monitor",
+    "what to monitor": "what-to-monitor",
+    "How does Kafka replicate a topic?": "kafka-replication",
+    "how does kafka do it": "kafka-replication",
+    "kafka replication": "kafka-replication",
+}
+"""Questions whose first result is an interview answer itself, not one of its notes or follow-ups."""
 UNANSWERED = [
     "How to reset the MySQL root password",
     "Spring Boot Kafka consumer deserialization exception",
@@ -151,6 +166,7 @@ def found(entries: Entries) -> dict[str, Any]:
         *UNSEEN,
         *FIRSTS,
         *ANSWERS,
+        *WHOLE_ANSWERS,
         *UNANSWERED,
         "backup",
         *ALIKE,
@@ -199,6 +215,12 @@ def test_a_whole_name_comes_first(found: dict[str, Any]) -> None:
 @pytest.mark.parametrize("query", ANSWERS)
 def test_a_question_finds_its_answer_first(found: dict[str, Any], query: str) -> None:
     assert found[query]["addresses"][0].startswith(ANSWERS[query])
+    assert not found[query]["isWeak"]
+
+
+@pytest.mark.parametrize("query", WHOLE_ANSWERS)
+def test_an_interviewers_question_finds_the_whole_answer_first(found: dict[str, Any], query: str) -> None:
+    assert found[query]["addresses"][0] == f"interview/sheet#{WHOLE_ANSWERS[query]}"
     assert not found[query]["isWeak"]
 
 

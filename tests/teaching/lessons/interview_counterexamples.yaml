@@ -700,3 +700,107 @@ upgrade-without-downtime/switchover:
   do: >-
     latency A -> B 3s; write x 1; wait until last_write.ok; promote B; wait 6s
   shows: "lost == 1"
+
+find-the-leader/short:
+  refutes: A short TTL is enough to get clients to the new leader quickly.
+  condition: a short timeout as well as a short TTL
+  set: {discovery: "names", name_cache: "1s", operation_timeout: "20s", retries: 1, failover: "manual"}
+  do: >-
+    kill A; write x 1; wait 1s; promote B; wait until last_write.ok
+  shows: "last_write.latency > 20s"
+
+find-the-leader/alive:
+  refutes: Once the name points to the new leader, nobody writes to the old one.
+  condition: I still need fencing
+  set: {discovery: "names", failover: "manual"}
+  do: >-
+    partition A client 1 | B C; promote B; wait 1s; write x 1; wait until last_write.ok
+  shows: "last_write.node == A and leader == B"
+
+find-the-leader/compare:
+  refutes: A proxy is always quicker than a driver that asks the nodes.
+  condition: Whichever way I choose, it waits for a timer
+  set: {discovery: "proxy", heartbeat: "10s", operation_timeout: "1s", retries: 10, failover: "manual"}
+  do: >-
+    wait 1s; kill A; promote B; wait until believes(1) == B
+  shows: "noticed(1) > 8s"
+
+writes-in-flight/leader:
+  refutes: A write that only the leader had when it died never takes effect.
+  condition: comes back before anyone replaces it
+  set: {replication: "quorum", failover: "manual"}
+  do: >-
+    cut A followers; write x 1; wait 1s; kill A; wait until last_write.unknown; heal; restart A; wait 5s
+  shows: "last_write.unknown and store(B).x == 1"
+
+writes-in-flight/majority:
+  refutes: A write that waited for a majority survives any failover.
+  condition: promote the most up-to-date follower
+  set: {replication: "quorum", failover: "manual"}
+  do: >-
+    cut A C; write x 1; wait until last_write.ok; kill A; promote C; wait 3s
+  shows: "lost == 1"
+
+writes-in-flight/retry:
+  refutes: A client that retries with a key never loses a write.
+  condition: no reason to retry
+  set: {retries: 10, failover: "manual"}
+  do: >-
+    cut A followers; write x 1; wait until last_write.ok; kill A; promote B; wait 30s
+  shows: "lost == 1 and last_write.attempts == 1"
+
+what-to-monitor/loss:
+  refutes: A failover loses as many writes as the follower lags.
+  condition: hasn't applied only make its reads stale
+  set: {failover: "manual"}
+  do: >-
+    set apply 5s on B; write x 1; wait 2s; expect log(B).applied == 0; kill A; promote B; wait 15s
+  shows: "lost == 0 and store(B).x == 1"
+
+what-to-monitor/spare:
+  refutes: Every cluster hides its first failure.
+  condition: can hide its first failure
+  set: {replication: "sync"}
+  do: >-
+    kill C; write x 1; wait 4s
+  shows: "last_write.pending"
+
+what-to-monitor/outage:
+  refutes: Writes stop once both followers are dead.
+  condition: If writes need a *majority*
+  set: {failover: "manual"}
+  do: >-
+    kill B,C; write x 1; wait 2s
+  shows: "last_write.ok"
+
+what-to-monitor/full:
+  refutes: A dead follower's slot always fills the disk.
+  condition: Without a limit
+  set: {system: "postgresql", disk_size: 12, max_slot_wal_keep_size: 6, wal_keep_size: 4}
+  do: >-
+    wait 1s; create slot C; kill C; load writes 4/s; wait 10s
+  shows: "node(A).up and acknowledged > 30"
+
+kafka-replication/watermark:
+  refutes: A record that every in-sync replica has is always committed.
+  condition: the high watermark stops
+  set: {system: "kafka", min.insync.replicas: 2}
+  do: >-
+    kill B,C; wait until count(in_sync) == 1; write x 1 as 1; wait 5s
+  shows: "last_write.ok and high_watermark == 0"
+
+kafka-replication/minimum:
+  refutes: With min.insync.replicas at 2, a leader on its own refuses every write.
+  condition: I'd use acks=all and set
+  set: {system: "kafka", min.insync.replicas: 2}
+  do: >-
+    kill B,C; wait until count(in_sync) == 1; write x 1 as 1; wait 1s
+  shows: "last_write.ok"
+
+kafka-replication/controller:
+  refutes: The controller always finds a new leader while a replica is running.
+  condition: stays offline by default
+  set: {system: "kafka"}
+  do: >-
+    cut A C; write x 1; wait until count(in_sync) == 2; kill A,B; wait 30s
+  shows: "leader == none and node(C).up"

@@ -12,6 +12,7 @@ from server.teaching.lessons.check.player import play_lesson
 from server.teaching.lessons.library import Library
 from server.teaching.lessons.play import LessonPlay
 from server.teaching.lessons.requests import start_of
+from server.teaching.lessons.whiteboard import has_place
 from server.teaching.rooms.catalogue import ours
 
 LESSON = """---
@@ -120,6 +121,21 @@ def test_the_check_warns_of_a_point_without_its_arrow(tmp_path: Path, commands: 
 
 
 @pytest.mark.parametrize(
+    ("name", "tiers"),
+    [
+        ("explain-leader-follower", []),
+        ("find-the-leader", ["proxy", "manager"]),
+        ("kafka-replication", ["manager", "controller"]),
+    ],
+)
+def test_a_point_can_only_name_a_tier_that_its_run_has(name: str, tiers: list[str]) -> None:
+    question = ours().library.find(name)
+    start = start_of(question, question.step("answer"), {}, f"end:item:{question.sketch.sentence}")
+    state = ours().start_lesson(start, name).state
+    assert [each for each in ("proxy", "manager", "controller") if has_place(state, each)] == tiers
+
+
+@pytest.mark.parametrize(
     "name", [name for name, each in ours().library.interview.items() if each.sketch.is_whiteboard]
 )
 def test_an_answers_picture_is_simple_and_has_a_failure_only_if_asked(name: str) -> None:
@@ -132,7 +148,11 @@ def test_an_answers_picture_is_simple_and_has_a_failure_only_if_asked(name: str)
     assert {"writes", "copies"} <= {each["kind"] for each in arrows}
     has_fault = any(each["state"] != "up" or each["side"] for each in nodes.values())
     has_fault |= any(each["kind"] in ("votes", "silence", "lost") for each in arrows)
-    assert has_fault == (name in ("handle-failover", "prevent-split-brain", "explain-raft"))
+    about_faults = (
+        "handle-failover", "prevent-split-brain", "explain-raft", "find-the-leader", "writes-in-flight",
+        "what-to-monitor",
+    )  # fmt: skip
+    assert has_fault == (name in about_faults)
 
 
 def test_a_basic_answer_has_at_most_two_fresh_starts() -> None:
