@@ -69,9 +69,9 @@ export class Whiteboard {
     callouts.forEach(({ at, text }, place) => {
       const named = routesAt(at, routes);
       const box = boxes[at.replace(/^log(:\w).*/, "node$1").replace(/^client.*/, "clients")] ?? foot;
-      const isInside = tiers.length > 0 && (at in TIERS || at === "clients");
-      const around = isInside ? nextTo(box, ["right", "left"], 12) : anchorsAround(box);
-      const anchors = named.length > 0 ? named.flatMap(anchorsAlong) : around;
+      // Between tiers, there's most room on either side of a title or a node.
+      const beside = tiers.length > 0 ? nextTo(box, at in TIERS ? ["right"] : ["left", "right"], 6, -1) : [];
+      const anchors = named.length > 0 ? named.flatMap(anchorsAlong) : [...beside, ...anchorsAround(box)];
       // On a phone, words would stand beside the wrong arrow. The page lists them right below.
       const words = look.hidesWords || (layout.isNarrow && !look.isLargePrint) ? "" : text;
       drawCallout(layers[place], place + 1, words, anchors, placer);
@@ -146,8 +146,7 @@ function drawShapes(root, state, picture, shards, tiers, layout, placer) {
     const box = over(names, margin, top, heights.clients);
     shape("rect", { ...box, rx: 10, class: "clients-box" }, root);
     write(shape("text", { ...centreOf(box), dy: "0.36em", "font-size": 16 }, root), title);
-    // Between tiers there's little room, so their points stand beside the title.
-    const label = centred(centreOf(box), textWidth(title, `600 16px ${SANS}`), 18);
+    const label = centred(centreOf(box), textWidth(title, `600 16px ${SANS}`) + 28, 18);
     placer.marks.push((boxes[place] = tiers.length > 0 ? label : box));
   };
   /** @param {Route["kind"]} kind @param {number} x @param {number[]} ends */
@@ -194,10 +193,11 @@ function drawNode(layer, name, role, { state, is_leader, is_fenced }, layout) {
   );
   shape("circle", { class: "body", r: radius }, root);
   if (state === "dead") shape("path", { class: "cross", d: cross(radius * 0.7), "stroke-width": 4 }, root);
-  const hasRole = state !== "dead" && textWidth(role, `600 12px ${SANS}`) < radius * 1.85;
+  const roleSize = role.length > "New leader".length ? 11 : 12;
+  const hasRole = state !== "dead" && textWidth(role, `600 ${roleSize}px ${SANS}`) < radius * 1.85;
   const size = Math.round(radius * 0.56);
   write(shape("text", { class: "letter", y: hasRole ? -2 : size * 0.36, "font-size": size }, root), name);
-  if (hasRole) write(shape("text", { class: "role", y: 6 + radius / 4, "font-size": 12 }, root), role);
+  if (hasRole) write(shape("text", { class: "role", y: 6 + radius / 4, "font-size": roleSize }, root), role);
   return box;
 }
 
