@@ -193,11 +193,12 @@ function drawNode(layer, name, role, { state, is_leader, is_fenced }, layout) {
   );
   shape("circle", { class: "body", r: radius }, root);
   if (state === "dead") shape("path", { class: "cross", d: cross(radius * 0.7), "stroke-width": 4 }, root);
-  const roleSize = role.length > "New leader".length ? 11 : 12;
-  const hasRole = state !== "dead" && textWidth(role, `600 ${roleSize}px ${SANS}`) < radius * 1.85;
+  // "New primary" is wider than a circle.
+  const label = role.length > "New leader".length ? capital(role.replace("New ", "")) : role;
+  const hasRole = state !== "dead" && textWidth(label, `600 12px ${SANS}`) < radius * 1.85;
   const size = Math.round(radius * 0.56);
   write(shape("text", { class: "letter", y: hasRole ? -2 : size * 0.36, "font-size": size }, root), name);
-  if (hasRole) write(shape("text", { class: "role", y: 6 + radius / 4, "font-size": roleSize }, root), role);
+  if (hasRole) write(shape("text", { class: "role", y: 6 + radius / 4, "font-size": 12 }, root), label);
   return box;
 }
 
