@@ -441,4 +441,8 @@ replica-or-backup run:late apply-lag
 size-a-cluster run:four overload
 upgrade-without-downtime run:both catch-up
 walk-through-failover run:patient election election
+find-the-leader item:dns failover-wait
+writes-in-flight item:survives duplicate-write
+what-to-monitor item:loss failover-loss
+kafka-replication run:other shrunken-isr
 """.strip().splitlines()]  # fmt: skip

@@ -76,7 +76,7 @@ def has_place(state: ClusterState, place: str) -> bool:
     picture = state["whiteboard"]
     kind, *names = re.split("[:-]", place)
     if kind == "proxy":
-        return state["settings"]["discovery"] == "proxy"
+        return state["settings"].get("discovery") == "proxy"
     if kind == "manager":
         return any(actor["chooses_leaders"] for actor in state["actors"].values())
     if kind in state["actors"]:
