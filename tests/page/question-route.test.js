@@ -69,8 +69,8 @@ test("Back retraces the way that the candidate came", () => {
 });
 
 test("a question is done once it's scored, or if all its steps were done", () => {
-  const stages = [["answer", "Watch"], ["say", "Say it"], ["more", "Go deeper"]]; // prettier-ignore
-  const question = { id: "constructor", rev: "1", steps: ["say", "answer", "more"], formerly: {}, stages };
+  const steps = ["say", "answer", "more"];
+  const question = { id: "constructor", rev: "1", steps, formerly: {}, watched: ["answer"] };
   const status = (steps, score) => {
     const progress = nothing();
     for (const step of steps) progress.steps[`constructor/${step}@1`] = { done: true, at: 1 };
