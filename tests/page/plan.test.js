@@ -152,6 +152,17 @@ test("three hours hold a dozen questions with their follow-ups, the reading and 
   assert.deepEqual(kinds, [...Array(8).fill("question"), ...Array(4).fill("short")]);
 });
 
+test("three hours earn the reading and a case, even if they're spread over several days", () => {
+  const tasks = [
+    task("case", { kind: "case", minutes: 35 }),
+    ...Array.from({ length: 12 }, (_, n) => task(`q${n}`, { minutes: 12, isFirst: true })),
+    task("mistakes", { kind: "reading", minutes: 12, level: 0 }),
+  ];
+  const leftOut = (minutes) => ids(schedule(tasks, 3, wishesOf({ minutes, level: "junior" })).leftOut);
+  assert.deepEqual(leftOut(60), []);
+  assert.deepEqual(leftOut(59).toSorted(), ["case", "mistakes"]);
+});
+
 test("the closing sheet has the weak answers of earlier days, even if today's fill it", () => {
   const tasks = TASKS.map((each) => ({ ...each, isDone: each.id === "q32" }));
   const sheet = closingSheet(tasks, FIRST, { q32: scored(1) }, wishesOf({ minutes: minutesOf(FIRST) + 3 }));

@@ -212,6 +212,19 @@ test("no points is a score, which neither makes a question done nor undoes that,
   assert.deepEqual([load().drills.cap.score, load().drills.cap.blank], [0, false]);
 });
 
+test("a later answer without points only leaves a question open if it's open on both devices", () => {
+  const later = { score: 0, of: 2, at: 9, times: 1, blank: true };
+  for (const [own, blank] of [
+    [{ score: 2, blank: false }, false],
+    [{ score: 2 }, false],
+    [{ score: 0, blank: true }, true],
+  ]) {
+    save({ drills: { cap: { of: 2, at: 5, times: 1, ...own } } });
+    imported(JSON.stringify({ version: 1, drills: { cap: later } }));
+    assert.deepEqual(load().drills.cap, { ...later, missed: [], blank });
+  }
+});
+
 test("a merge keeps the follow-ups of both devices, and the later rating of each", () => {
   const one = { "cap/1": { had: true, at: 1 }, "cap/2": { had: true, at: 1 } };
   const other = { "cap/1": { had: false, at: 2 }, "cap/3": { had: true, at: 2 } };

@@ -17,7 +17,7 @@ from server.teaching.lessons.outline import Outline
 from server.teaching.rooms.catalogue import ours
 from server.work import finish
 from tests.support.serving import ROOT
-from tests.support.small_lesson import SMALL, folder
+from tests.support.small_lesson import INTERVIEW, SMALL, folder
 from tests.support.web_client import browser_of
 
 
@@ -113,6 +113,16 @@ def test_a_new_server_lists_the_questions_without_compiling_them() -> None:
     assert "handle-failover" in pages[0]
     assert pages[0] == pages[1]
     assert isinstance(lazy.outlines("interview")[0], Outline)
+
+
+def test_a_new_server_follows_a_step_that_moved_twice(tmp_path: Path) -> None:
+    """Progress under either of its former names counts on the list of questions."""
+    folder(tmp_path, interview__ask=INTERVIEW)
+    (tmp_path / "moved.yaml").write_text("ask/oldest: ask/older\nask/older: ask/short")
+    library = Library([tmp_path], is_lazy=True)
+    [entry] = documents.index_page(library, "interview", None)[documents.NAMES["interview"]]
+    assert entry["formerly"] == {"ask/oldest": "short", "ask/older": "short"}
+    assert isinstance(library.outlines("interview")[0], Outline)
 
 
 def test_digests_are_made_once_until_a_scene_changes(lazy: Library, tmp_path: Path) -> None:
