@@ -64,3 +64,16 @@ def test_escape_closes_the_split_from_anywhere(visitor: Visitor) -> None:
         outside.focus()
         visitor.page.keyboard.press("Escape")
         expect(visitor.page.locator(".sides")).to_have_count(0)
+
+
+def test_no_page_hides_its_end(page: Page) -> None:
+    """On a laptop, the window doesn't scroll unless a page asks for that."""
+    page.set_viewport_size({"width": 1366, "height": 657})
+    page.goto("/interview")
+    linked = page.locator("a[href^='/']").evaluate_all("(links) => links.map((each) => each.pathname)")
+    paths = {each for each in linked if each.count("/") == 1}
+    paths |= {"/systems", "/systems/mistakes", "/systems/vocabulary", "/systems/configuration"}
+    is_clipped = """() => getComputedStyle(document.body).overflowY === "hidden"
+      && document.body.scrollHeight > innerHeight + 1"""
+    assert len(paths) > 12
+    assert [each for each in sorted(paths) if page.goto(each).ok and page.evaluate(is_clipped)] == []
