@@ -182,7 +182,8 @@ def test_the_drill_brings_a_weak_answer_back_with_an_empty_page(page: Page) -> N
     expect(page.get_by_text("Last time, you scored")).to_be_visible()
     expect(page.get_by_role("textbox", name="Your answer")).to_have_value("")
     page.get_by_role("button", name="Check my answer").click()
-    expect(page.get_by_text("Missed last time")).to_have_count(len(question.outline) - 1)
+    missed = page.locator(".checklist").get_by_text("Missed last time")
+    expect(missed).to_have_count(len(question.outline) - 1)
     expect(page.get_by_role("checkbox", checked=True)).to_have_count(0)
 
 
