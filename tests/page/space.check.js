@@ -38,15 +38,19 @@ function assertApart(boxes, others, about) {
 const chipsOf = ({ messages }) =>
   [...messages.tokens.used.values()].filter(({ path, isDot, count }) => path && !isDot && count > 0);
 
-function checkDrawing(diagram, about) {
+function checkDrawing(diagram, state, about) {
   const { layout, space } = diagram;
   const marks = (...kinds) => space.marks.filter(({ kind }) => kinds.includes(kind));
-  // The note on an entry may stand in the empty rows below it.
+  // The note on an entry may stand in a column's empty rows, but on none of its entries.
   const isNote = ({ text }) => /^(not \w+ yet|unread|unapplied|too late)/.test(text);
-  for (const label of space.placed) {
-    const solid = space.marks.filter(({ kind }) => kind !== "column" || !isNote(label));
-    assertApart([label], [...space.placed, ...solid], about);
-  }
+  const entries = Object.entries(state.nodes)
+    .flatMap(([node, { replicas }]) =>
+      replicas[0].log.map(({ index }) => diagram.logs.boxOf({ node, index })),
+    )
+    .filter(Boolean);
+  const filled = [...space.marks.filter(({ kind }) => kind !== "column"), ...entries];
+  for (const label of space.placed)
+    assertApart([label], [...space.placed, ...(isNote(label) ? filled : space.marks)], about);
   for (const { x, y, width, height, text } of space.placed)
     assert.ok(
       x >= 0 && y >= 0 && x + width <= layout.width && y + height <= layout.height,
@@ -88,7 +92,7 @@ for (const [size, look] of VIEWS)
       const [draw, places] = [drawerFor(size, look), {}];
       views.forEach((view, step) => {
         const diagram = draw(view);
-        checkDrawing(diagram, `${name}, step ${step}`);
+        checkDrawing(diagram, view.state, `${name}, step ${step}`);
         const { nodes, radius, scale, chip, logY, columns, rowPitch } = diagram.layout;
         const own = { nodes, radius, scale, chip, logY, columns, rowPitch };
         assert.deepEqual(own, (places[Object.keys(nodes)] ??= own), `${name}, step ${step}`);

@@ -409,7 +409,7 @@ def test_the_list_has_par_and_no_solution(browser: FlaskClient) -> None:
     page = browser.get("/challenges").get_data(as_text=True)
     assert all(row["goal"].split("'")[0] in page for row in rows.values())
     assert browser.get("/challenges/lost-after-ok").status_code == 404
-    assert "/challenges" in browser.get("/lessons").get_data(as_text=True)
+    assert "/challenges" in browser.get("/practice").get_data(as_text=True)
 
 
 def test_a_page_names_what_was_left_out(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
