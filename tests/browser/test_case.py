@@ -225,6 +225,20 @@ def test_after_the_debrief_comes_another_design_or_the_playground(make_context: 
     expect(page.locator("#diagram")).to_contain_text("West", timeout=PATIENCE_MS)
 
 
+def test_the_debrief_leads_back_to_a_plan(make_context: MakeContext) -> None:
+    page = calm_page(make_context)
+    page.goto("/interview")
+    page.get_by_label("My interview is in").fill("1")
+    page.keyboard.press("Enter")
+    expect(page.locator("#plan-body")).to_be_visible()
+    candidate = Candidate(page)
+    candidate.answer(WORDS, "Go on")
+    candidate.skip(5)
+    expect(page.locator(".debrief-ways .primary")).to_have_text("Back to your plan", timeout=PATIENCE_MS)
+    page.get_by_role("link", name="Back to your plan").click()
+    expect(page.locator("#plan-body")).to_be_visible()
+
+
 def test_a_tab_says_when_another_one_has_taken_its_cluster(make_context: MakeContext) -> None:
     page = calm_page(make_context)
     first = Candidate(page)

@@ -117,6 +117,18 @@ def test_a_table_stands_in_the_pictures_place_and_loses_its_words_for_say_it(pag
     expect(cells).to_have_text(closing)
 
 
+def test_a_table_has_no_result_to_wait_for(page: Page) -> None:
+    Learner(page).open("/interview/tables")
+    page.locator("#go-on").evaluate(
+        "go => { window.said = []; new MutationObserver(() => said.push(go.textContent)).observe(go, "
+        "{ childList: true, characterData: true, subtree: true }) }"
+    )
+    button(page, "Walk me through it").click()
+    expect(page.locator("body")).to_have_attribute("data-own-run", "")
+    expect(page.locator("#go-on")).to_have_text("Next sentence")
+    assert page.evaluate("[...new Set(said)]") == ["Next sentence"]
+
+
 def test_nothing_covers_a_sentences_result_on_a_phone(make_context: MakeContext) -> None:
     page = make_context(viewport=WINDOWS["phone"]).new_page()
     Learner(page).open("/interview/upgrade-without-downtime?step=answer&at=switchover")
@@ -202,6 +214,20 @@ def test_a_check_leads_to_a_missed_follow_up_then_a_new_one_then_the_oldest(page
     expect(page.get_by_role("heading", name=second)).to_be_visible()
     page.goto("/interview")
     expect(page.locator('[data-task="question/usual"]')).not_to_have_attribute("data-done", "")
+
+
+def test_a_follow_up_opens_in_sight_in_a_low_window(make_context: MakeContext) -> None:
+    page = make_context(viewport={"width": 342, "height": 300}).new_page()
+    take_follow_up(page, "How would you notice?")
+    expect_in_sight(page.get_by_role("heading", name="How would you notice?"))
+
+
+def test_the_check_survives_a_reload_even_if_a_sentence_has_its_name(page: Page) -> None:
+    Learner(page).open("/interview/tables?step=answer&at=answer.say")
+    button(page, "Check my answer").click()
+    page.wait_for_url(re.compile("at=compare"))
+    page.reload()
+    expect(page.get_by_role("checkbox", name="Budget")).to_be_visible()
 
 
 def test_a_plans_link_asks_every_follow_up_in_turn(page: Page) -> None:

@@ -200,7 +200,8 @@ export class Walkthrough {
   #named(step) {
     const at = new URLSearchParams(location.search).get("at");
     const screens = [...this.screens, ...(needsAll() ? [] : this.followUps.screens)];
-    return screens.find(({ id, kind, step: own }) => id === at && (own === step || kind === "compare"));
+    // If an author has named a sentence like the check, the check wins, because follow-ups return there.
+    return screens.findLast(({ id, kind, step: own }) => id === at && (own === step || kind === "compare"));
   }
 
   /** @param {string} stage */
