@@ -63,10 +63,10 @@ def question(path: str, page: Page) -> Iterator[str]:
         yield name
         if page.locator("body[data-last-screen]").count():
             return
-        if learner.step.locator(".experiment:not(.elsewhere)").count():
+        if runs := learner.step.locator(".experiment:not(.elsewhere)").all():
             for block in learner.step.locator(".predict:visible").all():
                 learner.answer(block)
-            for block in learner.step.locator(".experiment:visible").all():
+            for block in runs:
                 learner.run(block)
             await_result(learner.visitor)
             yield f"{name} done"
