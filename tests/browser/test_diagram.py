@@ -173,9 +173,8 @@ def test_a_mark_is_explained_once_and_then_on_request(visitor: Visitor) -> None:
     page.set_viewport_size({"width": 1280, "height": 800})
     visitor.show_every_mark()
     # After its restart, B only learns what's committed from the next leader.
-    # With the long timers, a tied election would delay that by a minute.
-    visitor.say("set election-timeout-min 3s", "set election-timeout-max 6s")
-    visitor.command("kill C", "restart C")
+    # That has to be C, because a leader has no ring.
+    visitor.command("kill B", "kill C", "restart C", "promote C", "restart B")
     expect(visitor.cell("B", "x=1").locator(".tick")).to_be_visible()
     visitor.hold()
     visitor.cell("B", "x=1").hover()

@@ -162,12 +162,15 @@ def test_the_recipe_is_in_sight_on_a_phone_and_keeps_the_choice_of_readers(page:
     visitor = Visitor(page).open("/play#share-the-reads")
     expect(page.locator(".client-bar")).to_be_visible()
     expect(page.locator("#diagram .client:not(.client-bar):visible")).to_have_count(0)
+    # On a busy machine, a banner says that the run is slowed, and that moves the picture.
+    page.locator("#banner").evaluate("(banner) => banner.style.display = 'none'")
     box = page.locator("#diagram").bounding_box()
     for label in ("Read from all nodes", "Add a follower", "Kill C", "Stop the traffic"):
         button = page.locator(".load-card").get_by_role("button", name=label)
         expect(button).to_be_in_viewport(ratio=0.99, timeout=SLOW_MS)
         assert page.locator("#diagram").bounding_box() == box
         button.click()
+        visitor.settle()  # The card turns a press away until the last one has been answered.
     expect(page.locator("#tries")).to_be_visible()
     expect(page.locator(".dial")).to_have_count(0)
     expect(visitor.verb("read")).to_have_text("Read x from B")
