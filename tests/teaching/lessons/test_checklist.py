@@ -73,7 +73,7 @@ def test_our_answers_are_ticked_by_their_outline_and_end_on_something_to_remembe
 def test_a_table_keeps_its_cells_as_written_and_can_be_translated(tmp_path: Path) -> None:
     found = question(tmp_path, TABLES.replace("99.99%, 53 min", "1.10, off"))
     assert found.short_answer[0].table == (("Promise", "Downtime"), ("1.10", "off"))
-    assert found.sketch.sentence == "outage"
+    assert found.sketch.sentence == "compare"
     assert not found.short_answer[1].is_fresh_start
     assert {"Promise", "10 s"} <= set(texts_of(found).values())
 
