@@ -147,6 +147,17 @@ def test_a_link_can_be_cut_by_hand(quiet: Visitor) -> None:
     expect(link).to_have_attribute("aria-label", "Link A and B")
 
 
+def test_a_cut_stays_clear_of_another_leaders_lane(quiet: Visitor) -> None:
+    """B's link to A crosses A's lane. A cut at that crossing would seem to part A from C."""
+    quiet.page.set_viewport_size({"width": 390, "height": 664})
+    quiet.open("/play?v=1&set=failover:manual,fencing:off&do=0:cut+A+B;0:promote+B&end=2000&look=2000")
+    cut = quiet.page.locator('.link[data-id="B-A"] > .gap')
+    expect(cut).to_be_visible()
+    lanes = [line.bounding_box()["y"] for line in quiet.page.locator(".speaker > .line").all()]
+    assert len(lanes) == 2
+    assert cut.bounding_box()["y"] > max(lanes)
+
+
 def test_a_leaders_own_box_opens_its_menu(quiet: Visitor) -> None:
     """The box over the leader belongs to the leader, not to a link."""
     quiet.open(

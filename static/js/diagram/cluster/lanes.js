@@ -392,7 +392,9 @@ function drawDrop(wire, drop, layout, state, space) {
   });
   show(figure.head, !isOwn && !isStopped && !isSilenced);
   set(figure.head, { d: `M${x - 5},${end - 9}h10l-5,9z` });
-  drawCut(figure, isStopped && !isBeyond, x, (y + end) / 2 + layout.box * 0.2, space);
+  // A drop from an upper lane crosses the lowest one, which mustn't look cut too.
+  const clearY = lane > 0 ? laneY(layout, 0) + CUT_SIZE * 0.8 : y;
+  drawCut(figure, isStopped && !isBeyond, x, Math.max(clearY, (y + end) / 2 + layout.box * 0.2), space);
   space.reserve([y, end].map((each) => ({ x, y: each })));
   // If only the answers are lost, the arrow stays whole, and a second one beside it has the cut.
   const back = { x: x + 18, y: end - 12 };
