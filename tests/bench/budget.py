@@ -131,7 +131,7 @@ class Watch:
         """Return how long a newcomer waits from opening a tab until their traffic plays, or they give up."""
         began_at = perf_counter()
         tabs = self.groups[0].add([BrowserTab(self.address, token)])
-        self.ask(tabs, "command", text=LIGHT)
+        self.ask(tabs, "press", commands=[LIGHT])
         from_us, end_at = tabs[0].now_us, began_at + STUCK_SECONDS
         self.until(tabs, lambda tab: tab.now_us > from_us + 200_000 or perf_counter() > end_at)
         return perf_counter() - began_at
@@ -165,7 +165,7 @@ class Watch:
         self.ask(tabs, "playback", action="steady")
         self.until(tabs, lambda tab: tab.now_us >= until_us)
         self.ask(tabs, "playback", action="speed", speed=1)
-        self.ask(tabs, "command", text="write own 1")
+        self.ask(tabs, "press", commands=["write own 1"])
         return tabs
 
 
@@ -180,7 +180,7 @@ def light_traffic() -> list[Row]:
         everybody = watch.open([])
         for _ in range(CLASS // GROUP):
             tabs = watch.groups[0].add([BrowserTab(watch.address, each) for each in _visitors(watch.address)])
-            watch.ask(tabs, "command", text=LIGHT)
+            watch.ask(tabs, "press", commands=[LIGHT])
             watch.play_on(tabs)
             watch.ask(tabs, "playback", action="pause")
             everybody += tabs
@@ -198,7 +198,7 @@ def light_traffic() -> list[Row]:
 def heavy_traffic() -> list[Row]:
     """Measure the peak on a server that's too small for its visitors, and how long newcomers wait there."""
     with _watched("--memory", str(SMALL_MB)) as watch:
-        watch.ask(watch.open(_visitors(watch.address, 1)), "command", text=LIGHT)
+        watch.ask(watch.open(_visitors(watch.address, 1)), "press", commands=[LIGHT])
         first, second = _visitors(watch.address, HEAVY), _visitors(watch.address, HEAVY)
         for tokens, settings, commands in ((first, {}, OVERLOAD), (second, LARGEST, (*FAST, LOAD))):
             tabs = watch.open(tokens)

@@ -215,7 +215,7 @@ class Learner(Client):
     def _solve(self, task: Task) -> Iterator[Condition]:
         for line in task.solution:
             if isinstance(line.action, Command):
-                yield from self._press(self.pause_seconds, event="command", text=line.text)
+                yield from self._press(self.pause_seconds, event="press", commands=[line.text])
             elif isinstance(line.action, Wait):
                 yield _after(line.action.time_us / SECOND)
 

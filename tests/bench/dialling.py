@@ -135,7 +135,7 @@ def _answers_p99_ms(server: str, count: int) -> float:
         turns = [f"load reads {16 + 2 * (turn % 3)}/s by 2" for turn in range(TURNS)]
         lines = [*turns, *(line for press in PRESSES for line in (press, *turns))]
         start = "restart", {"scenario": "try-sync-or-async-textbook"}
-        for number, request in enumerate([start, *(("command", {"text": line}) for line in lines)], 1):
+        for number, request in enumerate([start, *(("press", {"commands": [line]}) for line in lines)], 1):
             for tab in tabs:
                 sent_at[tab, number] = perf_counter()
                 tab.emit(*request, number)

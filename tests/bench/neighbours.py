@@ -172,7 +172,7 @@ class Neighbour(Visitor):
             self.clients.rest(began_at + (turn + turn * 0.618 % 1) * ASK_SECONDS - perf_counter())
             number = next(self.tab.numbers)
             sent_at[number] = perf_counter()
-            self.tab.emit("command", {"text": "read x" if turn % 2 else f"write x {turn}"}, number)
+            self.tab.emit("press", {"commands": ["read x" if turn % 2 else f"write x {turn}"]}, number)
         self.clients.wait([self.tab], lambda tab: number in tab.answers)
         return [(self.tab.answers[number][0] - at) * 1000 for number, at in sent_at.items()]
 
@@ -185,13 +185,13 @@ class HeavyVisitor(Visitor):
         self.ask(tab, "restart", settings=LARGEST, **start)
         self.ask(tab, "playback", action="steady", speed=20)
         for text in (*FAST, LOAD):
-            self.ask(tab, "command", text=text)
+            self.ask(tab, "press", commands=[text])
 
     def play(self, over: Event) -> None:
         """Play that run past its first checkpoints, and reshard it."""
         self.overload(self.tab)
         self.clients.rest(RUN_SECONDS / 2)
-        self.ask(self.tab, "command", text=RESHARD)
+        self.ask(self.tab, "press", commands=[RESHARD])
         while not over.is_set():
             self.clients.rest(0.1)
 

@@ -66,7 +66,7 @@ WATCH = """if (!location.pathname.endsWith("bare.html")) {
   window.answered = pictured.then(async () => {
     if (!site) return NaN;
     while (!location.search.includes("step=")) await new Promise((go) => setTimeout(go, 10));
-    const answer = await (await socket).emitWithAck("command", { text: "write x 1" });
+    const answer = await (await socket).emitWithAck("press", { commands: ["write x 1"] });
     if (document.documentElement.dataset.engine !== "ready") throw new Error(answer.error.says);
     return performance.now();
   });

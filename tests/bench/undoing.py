@@ -20,7 +20,7 @@ from server.teaching.rooms.broadcast import Delivery
 from server.teaching.rooms.catalogue import ours
 from server.teaching.rooms.dispatcher import Dispatcher
 from server.teaching.rooms.registry import Rooms
-from server.teaching.rooms.requests import CommandRequest, PlaybackRequest, Request, UndoRequest
+from server.teaching.rooms.requests import PlaybackRequest, PressRequest, Request, UndoRequest
 from server.teaching.rooms.room import Room
 from server.work import finish
 
@@ -43,13 +43,13 @@ def undo() -> list[Row]:
     """Measure the processor's time from a request until the room takes commands again. The worst counts."""
     tab = _Tab()
     for line in HEAVIEST:
-        tab.ask(CommandRequest(line))
+        tab.ask(PressRequest([line]))
     presses, undos, steps, pasts = [], [], [], []
     gc.disable()  # As in a server, no full collection stops a request.
     try:
         for events in PRESSED_AT:
             tab.play(events)
-            presses.append(_seconds_of(lambda: tab.ask(CommandRequest("kill leader"))))
+            presses.append(_seconds_of(lambda: tab.ask(PressRequest(["kill leader"]))))
             tab.play(tab.room.run.event_count + 1_000)
             undos.append(_seconds_of(lambda: tab.ask(UndoRequest())))
             steps += [_seconds_of(lambda: tab.ask(PlaybackRequest("step"))) for _ in range(STEPS)]
@@ -78,7 +78,7 @@ def _time_ordinary() -> tuple[float, float]:
     wall_seconds = 0.0
     tab = _Tab(lambda: wall_seconds)
     for line in ORDINARY:
-        tab.ask(CommandRequest(line))
+        tab.ask(PressRequest([line]))
         until_us = tab.room.run.now_us + PAUSE_US
         while tab.room.run.now_us < until_us:
             wall_seconds += 0.25

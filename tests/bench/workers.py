@@ -101,7 +101,7 @@ def _measure(school: School, clients: Clients) -> tuple[float, float, float]:
             ask(tabs[-1:], "restart", seed=sum(map(len, placed.values())))
             ask(tabs[-1:], "playback", action="steady")
             for line in LOAD:
-                ask(tabs[-1:], "command", text=line)
+                ask(tabs[-1:], "press", commands=[line])
             ask(tabs[-1:], "playback", action="pause")
     first, second = placed.values()
     turns = [(hold([first, second][at % 2])[0], *hold(first + second)) for at in range(ROUNDS)]

@@ -85,7 +85,7 @@ def test_a_card_about_something_that_goes_on_doesnt_lead_away(visitor: Visitor) 
     page = visitor.page
     visitor.go_at(QUICKLY)
     visitor.request("restart", scenario="calm-start", settings={"system": "mysql"})
-    visitor.request("command", text="promote B")
+    visitor.request("press", commands=["promote B"])
     expect(page.locator("#result")).to_have_attribute("data-kind", "rivals")
     expect(page.locator("#result .primary:visible").filter(has_text="Try “")).to_have_count(0)
 

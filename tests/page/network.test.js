@@ -77,7 +77,7 @@ test("a late answer doesn't cost a connection that still delivers", async ({ moc
   ]) {
     socket.io.emit("packet");
     mock.timers.tick(silenceMs);
-    await askOnce(socket, "command", {}, 1);
+    await askOnce(socket, "press", {}, 1);
     assert.equal(socket.id, id);
   }
 });

@@ -46,6 +46,6 @@ test("once the page has seen the press happen, the same button is a new request"
 
 test("a request that would close the socket is refused with a sentence, and isn't sent", async () => {
   const count = ids.length;
-  assert.match((await connection.command("é".repeat(33_000))).error.says, /too much text/);
+  assert.match((await connection.press(["é".repeat(33_000)])).error.says, /too much text/);
   assert.equal(ids.length, count);
 });

@@ -51,7 +51,7 @@ test("a recording answers the request that it was made with, pauses, and says wh
   prelude.play();
   assert.equal(prelude.answer("restart", { scenario: "b", look_us: 0 }), false);
   assert.equal(prelude.answer("restart", { look_us: 0, press: 7, scenario: "a" }), true);
-  assert.equal(prelude.answer("command", { text: "kill A" }), false);
+  assert.equal(prelude.answer("press", { commands: ["kill A"] }), false);
   assert.equal(prelude.answer("playback", { action: "pause" }), true);
   assert.deepEqual(prelude.stop(), {
     requests: [request],

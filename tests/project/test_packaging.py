@@ -150,7 +150,7 @@ def test_the_lowest_versions_work(wheel: Path, elsewhere: Path, monkeypatch: pyt
     monkeypatch.delenv("PYTEST_CURRENT_TEST")  # While it's set, eventlet doesn't warn about locks.
     with Server(env=environment, cwd=elsewhere, program=["-S", "-P", "-m", "server"]) as server:
         with Tab(server, visit(server), origin=server.url.rstrip("/")) as tab:
-            assert tab.ask("command", {"text": "write x 1"}) == {"ok": True}
+            assert tab.ask("press", {"commands": ["write x 1"]}) == {"ok": True}
             tab.until(lambda text: '"write.acknowledged"' in text)
         assert requests.get(f"{server.url}lessons/lost-after-ok", timeout=10).status_code == 200
 

@@ -192,7 +192,7 @@ class Film:
         if press == "time out":
             self._take(self.rooms.actions.playback("tab", PlaybackRequest("play")))
         else:
-            request = PressRequest(str(self.at_ms), commands, awaits_repairs=True)
+            request = PressRequest(commands, str(self.at_ms), awaits_repairs=True)
             try:
                 self._take(finish(self.rooms.presses.press("tab", request)), is_response=True)
             except CommandRefused:

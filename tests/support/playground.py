@@ -94,7 +94,7 @@ class Player:
         """Wait for the button that the server offers next, and press it."""
         self.wait_until(lambda: (self.run.next_step() or {}).get("action"))
         action = self.run.next_step()["action"]
-        request = PressRequest(str(self.wall), action["commands"], settings=action["settings"])
+        request = PressRequest(action["commands"], str(self.wall), settings=action["settings"])
         finish(self.rooms.presses.press("tab", request))
         self.run = self._present()
 

@@ -241,7 +241,7 @@ class Round:
                 self.network.close(line)
             elif not is_waiting or (is_old and newest in (2, 3) and len(line.pending()) < 4):
                 self._written += 1
-                line.ask("command", {"text": f"write k {self._written}"}, self._written)
+                line.ask("press", {"commands": [f"write k {self._written}"]}, self._written)
         if self.chance.random() < 0.02 and lines == room.lines[-1:]:
             room.lines.append(self.network.open(room.route, **room.auth))  # This can move a room at work.
 

@@ -61,14 +61,14 @@ def open_first_page():
 def use_playground():
     school = School(1)
     (name,) = school.learners
-    school.do(name, "command", text="load writes 1/s on y by 2")
+    school.do(name, "press", commands=["load writes 1/s on y by 2"])
     school.tick(0.25, times=240)
     with counting("a second of a room"):
         school.tick(0.05, times=20)
     with counting("a press"):
-        school.do(name, "command", text="write x 2")
+        school.do(name, "press", commands=["write x 2"])
     school.tick(0.25, times=20)
-    school.do(name, "command", text="kill leader")
+    school.do(name, "press", commands=["kill leader"])
     school.tick(0.25, times=20)
     with counting("Undo"):
         school.do(name, "undo")

@@ -49,7 +49,6 @@ class Dispatcher:
         self.rooms = rooms
         actions, presses, timelines = rooms.actions, rooms.presses, rooms.timelines
         routes = (
-            Route(requests.CommandRequest, presses.command, _is_at_stop, is_undoable=True),
             Route(requests.PressRequest, presses.press, _is_at_stop, is_undoable=True),
             Route(requests.BranchRequest, presses.branch, is_undoable=True),
             Route(requests.PlaybackRequest, actions.playback, _plays_past_stop),
@@ -74,7 +73,7 @@ class Dispatcher:
     def carry_out(self, connection: str, request: Request) -> Work[Done]:
         """Carry out a checked request, pausing during long work. Raises `CommandRefused`."""
         work = self._carry_out(connection, request)
-        if isinstance(request, requests.PressRequest):
+        if isinstance(request, requests.PressRequest) and request.id is not None:
             done = yield from self.rooms.presses.once(connection, request.id, work)
             return done or Done({"ok": True}, [])
         return (yield from work)

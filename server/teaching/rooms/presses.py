@@ -17,7 +17,7 @@ from server.teaching.rooms.checkpoints import still_to_give
 from server.teaching.rooms.persistence import RoomSaver
 from server.teaching.rooms.repair_hold import RepairHold
 from server.teaching.rooms.replayer import Replayer
-from server.teaching.rooms.requests import BranchRequest, CommandRequest, PressRequest, RestartRequest
+from server.teaching.rooms.requests import BranchRequest, PressRequest, RestartRequest
 from server.teaching.rooms.restoring import replay_branch
 from server.teaching.rooms.room import Room
 from server.teaching.rooms.slices import Slices
@@ -82,10 +82,6 @@ class Presses:
             return self.give(connection, texts, press, plays=request.plays)
         branch = BranchRequest(request.at_us, press=press, resumes=True)
         return (yield from self._give_in_past(connection, branch, texts))
-
-    def command(self, connection: str, request: CommandRequest) -> Work[list[Delivery]]:
-        """Carry out a command as a press that has no id. Raises `CommandRefused`."""
-        return self.press(connection, PressRequest("", [request.text], request.press))
 
     def branch(self, connection: str, request: BranchRequest) -> Work[list[Delivery]]:
         """Start a branch, with the request's command if it has one. Raises `CommandRefused`."""

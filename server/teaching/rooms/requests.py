@@ -41,20 +41,12 @@ Press = Whole | None
 
 
 @dataclass(frozen=True, slots=True)
-class CommandRequest:
-    """Carry out a command now."""
-
-    text: Line
-    press: Press = None
-
-
-@dataclass(frozen=True, slots=True)
 class PressRequest:
     """Carry out a button's commands at one instant: all of them, or none if one is refused."""
 
-    id: Word
-    """Names this request. While its room is in memory, a repeat gets the same answer and has no effect."""
     commands: Annotated[list[Line], MaxLen(PRESS_COMMANDS_MAX)]
+    id: Word | None = None
+    """Names this request. While its room is in memory, a repeat gets the same answer and has no effect."""
     press: Press = None
     at_us: Whole | None = None
     """A moment of the past. The commands begin a branch there, which plays on."""
@@ -197,8 +189,7 @@ class MoveRequest:
 
 
 Request = (
-    CommandRequest
-    | PressRequest
+    PressRequest
     | PlaybackRequest
     | RestartRequest
     | ResyncRequest
@@ -219,7 +210,6 @@ Request = (
 )
 
 REQUESTS: dict[str, type[Request]] = {
-    "command": CommandRequest,
     "press": PressRequest,
     "playback": PlaybackRequest,
     "restart": RestartRequest,

@@ -231,7 +231,6 @@ export function connect(listener, page = document.body.dataset.page) {
   }
 
   return {
-    command: (text) => ask("command", { text, press }),
     async press(commands, { at_us = null, ...options } = {}) {
       const request = { commands, at_us: at_us === null ? null : whole(at_us), ...options };
       const what = JSON.stringify(request);

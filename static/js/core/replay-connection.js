@@ -148,7 +148,6 @@ export function connect(listener) {
 
   const refuse = () => Promise.resolve(NOT_LIVE);
   return {
-    command: refuse,
     press: refuse,
     restart: refuse,
     lesson: refuse,

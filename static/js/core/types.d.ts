@@ -61,7 +61,6 @@ interface PressOptions {
 }
 
 interface Connection {
-  command(text: string): Promise<Answer>;
   /** Give a button's commands at one instant, all or none: now, on a branch from `at_us`, or in a new run with `settings`. */
   press(commands: string[], options?: PressOptions): Promise<Answer>;
   playback(action: PlaybackAction, speed?: number): Promise<Answer>;

@@ -5,7 +5,7 @@ import { here, isEmbed, prefixOf } from "./here.js";
 import { Prelude } from "./prelude.js";
 
 /** Requests that change a run. If a reload comes before their answer, they're sent again. */
-const CHANGES = ["command", "press", "branch", "restart", "undo", "retry", "without", "move", "enter"];
+const CHANGES = ["press", "branch", "restart", "undo", "retry", "without", "move", "enter"];
 
 const unanswered = keptInTab(prefixOf("unanswered"));
 

@@ -42,7 +42,7 @@ def do(page: EnginePage, action: str, seconds: float = 0.05, **fields: Any) -> A
 def test_a_lesson_is_completed_over_three_launches(catalogue: Catalogue) -> None:
     page = launch(catalogue)
     assert page.last("attempt")["score"] is None
-    assert page.send("command", text="write x 1")["ok"]
+    assert page.send("press", commands=["write x 1"])["ok"]
     page.pass_time(0.5)
     report = do(page, "next")
     assert (report["step"], report["score"], report["is_complete"]) == ("bet", 25, False)
@@ -65,7 +65,7 @@ def test_only_the_first_try_counts_even_after_starting_over(catalogue: Catalogue
     do(page, "next")
     do(page, "answer", question="later", answer="at-once")
     page = launch(catalogue, do(page, "again")["saved"])
-    assert page.send("command", text="write x 1")["ok"]
+    assert page.send("press", commands=["write x 1"])["ok"]
     page.pass_time(0.5)
     do(page, "next")
     assert do(page, "answer", question="later", answer="after")["score"] == 0

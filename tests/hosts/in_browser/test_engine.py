@@ -63,7 +63,7 @@ def answers(page: EnginePage, lesson: str) -> Any:
 def test_a_command_is_kept_with_its_answer_and_a_reload_shows_the_same_run(catalogue: Catalogue) -> None:
     page = EnginePage(catalogue).connect()
     page.pass_time(0.5)
-    assert page.send("command", text="kill A") == {"ok": True}
+    assert page.send("press", commands=["kill A"]) == {"ok": True}
     assert commands(page.reloaded()) == ["kill A"]
     page.pass_time(1)
     assert page.send("branch", at_us=page.last("frame")["now_us"] - 1, text="write x 3")["ok"]
@@ -85,7 +85,7 @@ def test_the_first_format_opens(catalogue: Catalogue) -> None:
 )
 def test_a_damaged_room_gives_way_and_a_newer_one_is_left_alone(catalogue: Catalogue, text: str) -> None:
     page = EnginePage(catalogue, {"v1/room/own": text, "v2/room/own": "newer"}).connect()
-    assert page.send("command", text="kill A")["ok"]
+    assert page.send("press", commands=["kill A"])["ok"]
     assert (commands(page.reloaded()), page.kept["v2/room/own"]) == (["kill A"], "newer")
 
 
@@ -106,7 +106,7 @@ def test_tabs_keep_each_others_progress_and_the_run_of_the_last_to_act(catalogue
 
 def test_a_frame_has_a_room_of_its_own_that_is_not_kept(catalogue: Catalogue) -> None:
     page = EnginePage(catalogue).connect().connect("frame", room="token")
-    assert page.send("command", "frame", text="kill A")["ok"]
+    assert page.send("press", "frame", commands=["kill A"])["ok"]
     assert (commands(page), list(page.kept)) == ([], ["v1/room/own"])
     assert "kill A" in page.request("export/scenario.yaml", room="token")["body"]
 
@@ -115,10 +115,10 @@ def test_without_space_a_command_is_refused_and_the_run_stays(
     catalogue: Catalogue, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     page = EnginePage(catalogue).connect()
-    page.send("command", text="kill A")
+    page.send("press", commands=["kill A"])
     monkeypatch.setattr(store, "KEPT_CHARACTERS_MAX", 0)
     monkeypatch.setattr(store, "SMALL_CHARACTERS", 0)
-    assert store.NO_SPACE in page.send("command", text="kill B")["error"]["says"]
+    assert store.NO_SPACE in page.send("press", commands=["kill B"])["error"]["says"]
     page.pass_time(0.05)
     assert page.last("disconnect") == "io server disconnect"
     page.connect().pass_time(0.05)
@@ -215,7 +215,7 @@ def test_a_recording_waits_for_its_files_and_can_be_tried_again(catalogue: Catal
     for has_failed, status in ((True, 409), (False, 200)):
         out = page.tell(type="request", id=1, path="export/replay.html")
         assert out == [{"type": "need", "file": "exports.zip"}]
-        assert page.send("command", text="write x 2")["ok"]
+        assert page.send("press", commands=["write x 2"])["ok"]
         assert page.tell(type="loaded", failed=has_failed)[-1]["status"] == status
     assert unpacked == ["exports.zip"]
 
@@ -242,7 +242,7 @@ def test_a_click_is_answered_during_long_work(catalogue: Catalogue) -> None:
 
 def test_a_bad_message_gets_a_refusal_and_an_idle_engine_sleeps(catalogue: Catalogue) -> None:
     page = EnginePage(catalogue).connect()
-    assert "The field text is missing" in page.send("command")["error"]["says"]
+    assert "The field commands is missing" in page.send("press")["error"]["says"]
     assert "no longer connected" in page.send("undo", "unknown")["error"]["says"]
     assert page.wake_ms is not None
     page.tell(type="disconnect", socket="tab")

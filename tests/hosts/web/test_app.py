@@ -21,7 +21,7 @@ from server.teaching.rooms.catalogue import Catalogue
 from tests.support import tiers
 from tests.support.rooms import Harness
 
-VALID = {"text": "write x 1"}
+VALID = {"commands": ["write x 1"]}
 
 
 @pytest.fixture
@@ -250,7 +250,7 @@ def test_two_tabs_of_one_browser_are_in_one_room(
     stranger = connect(stranger_browser)
     assert [len(received(socket, "keyframe")) for socket in (first, second, stranger)] == [1, 1, 1]
     assert harness.rooms.count() == 2
-    assert ask(first, "command", VALID) == {"ok": True}
+    assert ask(first, "press", VALID) == {"ok": True}
     for socket in (first, second):
         (frame,) = received(socket, "frame")
         assert frame["steps"][-1]["text"] == "You said write x 1."
@@ -290,7 +290,7 @@ def test_every_message_is_answered(browser: FlaskClient, connect: Connect, harne
 def test_a_refusal_says_what_is_wrong(browser: FlaskClient, connect: Connect) -> None:
     """A refused command is answered with the run's own error message."""
     browser.get("/")
-    answer = ask(connect(browser), "command", {"text": "nonsense"})
+    answer = ask(connect(browser), "press", {"commands": ["nonsense"]})
     assert answer == {
         "ok": False,
         "error": {"says": "There is no command nonsense.", "word": None, "at": None, "fits": []},
@@ -298,19 +298,19 @@ def test_a_refusal_says_what_is_wrong(browser: FlaskClient, connect: Connect) ->
 
 
 GARBAGE: list[tuple[Any, ...]] = [
-    ("command",),
-    ("command", None),
-    ("command", "write x 1"),
-    ("command", ["write x 1"]),
-    ("command", {}),
-    ("command", {"text": 5}),
-    ("command", {"text": None}),
-    ("command", {"text": "x" * 201}),
-    ("command", {"text": "write x 1", "colour": "red"}),
-    ("command", {"text": {"text": "write x 1"}}),
-    ("command", VALID, VALID),
-    ("command", b"write x 1"),
-    ("command", {"text": b"write x 1"}),
+    ("press",),
+    ("press", None),
+    ("press", "write x 1"),
+    ("press", ["write x 1"]),
+    ("press", {}),
+    ("press", {"commands": [5]}),
+    ("press", {"commands": [None]}),
+    ("press", {"commands": ["x" * 201]}),
+    ("press", {**VALID, "colour": "red"}),
+    ("press", {"commands": VALID}),
+    ("press", VALID, VALID),
+    ("press", b"write x 1"),
+    ("press", {"commands": [b"write x 1"]}),
     ("playback", {"action": "rewind"}),
     ("playback", {"action": "speed"}),
     ("playback", {"action": "speed", "speed": 0}),
@@ -360,7 +360,7 @@ def test_garbage_is_refused_and_changes_nothing(
     assert socket.get_received() == []
     assert caplog.records == []
     assert all(room.run.event_count == 0 for room in harness.rooms.table.by_key.values())
-    assert ask(socket, "command", VALID) == {"ok": True}
+    assert ask(socket, "press", VALID) == {"ok": True}
 
 
 def test_refusals_name_the_field(browser: FlaskClient, connect: Connect) -> None:
@@ -368,12 +368,12 @@ def test_refusals_name_the_field(browser: FlaskClient, connect: Connect) -> None
     browser.get("/")
     socket = connect(browser)
     for payload, words in [
-        ({}, "field text is missing"),
-        ({"text": 5}, "field text"),
-        ({"text": "x" * 201}, "at most 200 characters"),
-        ({"text": "x", "colour": 1}, "no field colour"),
+        ({}, "field commands is missing"),
+        ({"commands": 5}, "field commands"),
+        ({"commands": ["x" * 201]}, "at most 200 characters"),
+        ({"commands": ["x"], "colour": 1}, "no field colour"),
     ]:
-        assert words in ask(socket, "command", payload)["error"]["says"]
+        assert words in ask(socket, "press", payload)["error"]["says"]
     assert "0.05 and 20" in ask(socket, "playback", {"action": "speed", "speed": 99})["error"]["says"]
     assert "'play'" in ask(socket, "playback", {"action": "go"})["error"]["says"]
     assert "field sequence is missing" in ask(socket, "why", {})["error"]["says"]
@@ -385,10 +385,10 @@ def test_thousands_of_clicks(clicks: int, browser: FlaskClient, connect: Connect
     """Commands over the rate limit are refused, and accepted again a second later."""
     browser.get("/")
     socket = connect(browser)
-    answers = [ask(socket, "command", VALID)["ok"] for _ in range(clicks)]
+    answers = [ask(socket, "press", VALID)["ok"] for _ in range(clicks)]
     assert answers.count(True) == 100
     harness.clock.now += 1
-    assert ask(socket, "command", VALID) == {"ok": True}
+    assert ask(socket, "press", VALID) == {"ok": True}
 
 
 def test_a_fault_of_ours_is_answered_and_logged(
@@ -410,7 +410,7 @@ def test_a_fault_of_ours_is_answered_and_logged(
     assert answer["ok"] is False
     assert "Something went wrong" in answer["error"]["says"]
     assert "could not be handled" in caplog.text
-    assert ask(socket, "command", VALID) == {"ok": True}
+    assert ask(socket, "press", VALID) == {"ok": True}
 
 
 def test_ticking_goes_on_after_a_fault(
@@ -426,7 +426,7 @@ def test_ticking_goes_on_after_a_fault(
     socket.get_received()
     sockets: Sockets = site.extensions["sockets"]
     (room,) = harness.rooms.table.by_key.values()
-    assert ask(socket, "command", VALID) == {"ok": True}
+    assert ask(socket, "press", VALID) == {"ok": True}
     room.run.state["unsendable"] = object()  # type: ignore[index]
     room.tabs[next(iter(room.tabs))].needs_keyframe = True
     harness.clock.now += 0.3
@@ -450,8 +450,8 @@ def test_a_closed_tab_leaves_its_room(browser: FlaskClient, connect: Connect, ha
 @pytest.mark.parametrize(
     "text",
     [
-        "", "x", "2", "2{}", "2[]", "2[1]", '2[["command"]]', '2["command"', "2" + "[" * 5000, "9[]", "4{}",
-        "5", "6", '51-["command",{"_placeholder":true,"num":0}]', '5999-["command"]', "2" + "9" * 150 + "[]",
+        "", "x", "2", "2{}", "2[]", "2[1]", '2[["press"]]', '2["press"', "2" + "[" * 5000, "9[]", "4{}",
+        "5", "6", '51-["press",{"_placeholder":true,"num":0}]', '5999-["press"]', "2" + "9" * 150 + "[]",
         "2nan", b"\x00\xff", None, 7, '2["*"]', '2["connect"]', '2["disconnect"]',
     ],
 )  # fmt: skip

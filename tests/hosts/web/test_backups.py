@@ -66,10 +66,10 @@ def test_the_backup_of_a_running_server_brings_its_rooms_back(
     with Server(**old) as server, Tab(server, cookie := visit(server)) as room:
         assert f"kept in {old.get('data', 'the PostgreSQL database')}" in server.greeting
         room.event("keyframe")
-        assert room.ask("command", {"text": "write k before"}) == {"ok": True}
+        assert room.ask("press", {"commands": ["write k before"]}) == {"ok": True}
         assert works(backup, tmp_path)
         assert store != "sqlite" or not works(restore, tmp_path), "the server is still running"
-        assert room.ask("command", {"text": "write k after"}) == {"ok": True}
+        assert room.ask("press", {"commands": ["write k after"]}) == {"ok": True}
     assert works(restore, tmp_path)
     with Server(**new) as server, Tab(server, cookie) as room:
         room.event("keyframe")

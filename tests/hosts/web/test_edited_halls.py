@@ -159,7 +159,7 @@ def test_a_playground_that_moves_keeps_its_live_cluster(draft: Draft) -> None:
     draft.rooms.slices.seconds = 60  # So that the first frame shows the whole run.
     draft.give(JOIN, playground)
     draft.at(1)
-    assert draft.live_room().emit("command", {"text": "kill B"}, callback=True)["ok"]
+    assert draft.live_room().emit("press", {"commands": ["kill B"]}, callback=True)["ok"]
     draft.give(JOIN, SLIDE, playground)
     assert draft.wall.last()["item"] == 2
     nodes = draft.live_room().get_received()[-1]["args"][0]["state"]["nodes"]

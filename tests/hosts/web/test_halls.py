@@ -359,7 +359,7 @@ def test_a_what_if_runs_in_the_speakers_own_room_and_comes_back(lecture: Lecture
     )
     assert first <= keyframe["now_us"] < last
     move = next(line for line in keyframe["script"]["lines"] if not line["done"])
-    assert live.emit("command", {"text": move["move"]["command"]}, callback=True)["ok"]
+    assert live.emit("press", {"commands": [move["move"]["command"]]}, callback=True)["ok"]
     lecture.crash()
     lecture.rooms.slices.seconds = 60  # The live room is restored at once, however busy this machine is.
     restored = lecture.live_room().get_received()[-1]["args"][0]["script"]["lines"]
@@ -473,12 +473,12 @@ def test_every_run_is_listed_with_a_link_that_replays_it(lecture: Lecture) -> No
     assert lecture.console.last()["runs"] == []
     for action in ("leave", "return", "next", "ran", "leave"):
         wall.act(action)
-    assert lecture.live_room().emit("command", {"text": "kill B"}, callback=True)["ok"]
+    assert lecture.live_room().emit("press", {"commands": ["kill B"]}, callback=True)["ok"]
     lecture.crash()
     lecture.rooms.slices.seconds = 60  # The live room is restored at once, however busy this machine is.
     while lecture.wall.last()["slide"]["kind"] != "playground":
         lecture.wall.act("next")
-    assert lecture.live_room().emit("command", {"text": "write y 7"}, callback=True)["ok"]
+    assert lecture.live_room().emit("press", {"commands": ["write y 7"]}, callback=True)["ok"]
     lecture.wall.act("blank")
     lecture.wall.act("go", item=3)
     lecture.crash()

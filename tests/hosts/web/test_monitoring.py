@@ -67,13 +67,13 @@ def test_lasting_lateness_is_unhealthy_but_a_slow_moment_is_not(site):
 
 def test_metrics_count_what_happened_and_quote_no_visitor(site):
     tab = open_tab(site)
-    for name, payload in [("command", {"text": "write x 1"}), ("command", {}), ("private-word", {})]:
+    for name, payload in [("press", {"commands": ["write x 1"]}), ("press", {}), ("private-word", {})]:
         tab.emit(name, payload, callback=True)
     for path in ("/private-word", "/join/QXZW7"):
         site.test_client().get(path)
     found = samples(site)
     assert found["rooms",] == 1
-    for labels in [("command", "ok"), ("command", "refused"), ("unknown", "refused")]:
+    for labels in [("press", "ok"), ("press", "refused"), ("unknown", "refused")]:
         assert found[("message_seconds_count", *labels)] == 1
     assert found["http_responses_total", "/play", "200"] == 1
     assert found["http_responses_total", "unknown", "404"] == 1
@@ -110,7 +110,7 @@ def test_a_stopping_server_finishes_what_it_began_and_begins_nothing(site, monke
     monkeypatch.setattr(sockets.socketio, "sleep", sleep)
     sockets.finish(60)
     assert waits == [1, 1, 1, 0]
-    assert tab.emit("command", {"text": "write x 1"}, callback=True)["error"]["says"] == STOPPING
+    assert tab.emit("press", {"commands": ["write x 1"]}, callback=True)["error"]["says"] == STOPPING
 
 
 def test_a_stopping_server_plays_no_more(site, harness):

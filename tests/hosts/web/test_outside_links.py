@@ -55,7 +55,7 @@ def test_no_address_changes_a_lecture_or_its_live_run_or_lets_another_site_read_
     lecture.voters(1, 2)
     lecture.wall.act("leave")
     live = lecture.live_room()
-    assert live.emit("command", {"text": "write mine 1"}, callback=True) == {"ok": True}
+    assert live.emit("press", {"commands": ["write mine 1"]}, callback=True) == {"ok": True}
 
     def state() -> object:
         run = lecture.browser.get("/export/scenario.yaml?page=wall").text

@@ -65,9 +65,9 @@ def test_a_blocked_statement_stalls_only_its_own_room(shared: SharedPostgresql) 
         with Tab(server, visit(server)) as other:
             other.event("keyframe")
             with shared.blocking(key):
-                blocked.socket.send('421["command", {"text": "write x 1"}]')
+                blocked.socket.send('421["press", {"commands": ["write x 1"]}]')
                 wait_for(shared.is_anybody_blocked, "the command to wait")
-                assert other.ask("command", {"text": "write y 2"}) == {"ok": True}
+                assert other.ask("press", {"commands": ["write y 2"]}) == {"ok": True}
                 other.waiting.clear()
                 other.event("frame")
                 assert shared.is_anybody_blocked(), "all that happened before the statement timed out"
@@ -167,9 +167,9 @@ def test_a_server_refuses_while_its_database_is_away_and_recovers(how: str) -> N
         cookie = visit(server)
         with Tab(server, cookie) as tab:
             tab.event("keyframe")
-            assert tab.ask("command", {"text": "write x 1"})["ok"]
+            assert tab.ask("press", {"commands": ["write x 1"]})["ok"]
             (database.stop if how == "stopped" else database.process.pause)()
-            says = tab.ask("command", {"text": "write y 2"})["error"]["says"]
+            says = tab.ask("press", {"commands": ["write y 2"]})["error"]["says"]
             assert says.startswith(storage.UNREACHABLE)
             assert says.endswith(UNSAVED) or (how == "frozen" and says.endswith(UNCERTAIN))
             assert storage.UNREACHABLE in tab.event("room.interrupted")["says"]
@@ -181,7 +181,7 @@ def test_a_server_refuses_while_its_database_is_away_and_recovers(how: str) -> N
         wait_for(lambda: requests.get(f"{server.url}healthz", timeout=10).ok, "the server to recover")
         with Tab(server, cookie) as tab:
             tab.event("keyframe")
-            assert tab.ask("command", {"text": "write z 3"})["ok"]
+            assert tab.ask("press", {"commands": ["write z 3"]})["ok"]
         assert server.end(signal.SIGTERM) == 0
         assert server.errors[0].startswith("ERROR: Can't save rooms in the PostgreSQL database")
         assert how == "frozen" or re.search("PostgreSQL (isn't running|is stopping)", server.errors[0])

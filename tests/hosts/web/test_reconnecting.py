@@ -34,7 +34,7 @@ def test_a_command_that_was_held_back_is_refused(lecture):
 
     old, other_tab = connect(""), connect("replaces=unknown")
     tabs = [old, other_tab, connect(replacing(old, "/"))]
-    answers = [tab.emit("command", {"text": "write x 1"}, callback=True) for tab in tabs]
+    answers = [tab.emit("press", {"commands": ["write x 1"]}, callback=True) for tab in tabs]
     assert [answer["ok"] for answer in answers] == [False, True, True]
 
 

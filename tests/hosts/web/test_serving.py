@@ -70,9 +70,9 @@ def test_a_command_is_carried_out_and_seen_in_the_other_tab(server: Server) -> N
         keyframe = first.event("keyframe")
         assert list(keyframe["state"]["nodes"]) == ["A", "B", "C"]
         assert second.event("keyframe")["number"] == 1
-        assert first.ask("command", {"text": "write x 1"}) == {"ok": True}
+        assert first.ask("press", {"commands": ["write x 1"]}) == {"ok": True}
         second.until(lambda text: '"command.accepted"' in text)
-        answer = first.ask("command", {"text": "kill the leeder"})
+        answer = first.ask("press", {"commands": ["kill the leeder"]})
         assert answer["ok"] is False
         assert answer["error"]["says"]
     assert is_well(server)
@@ -108,11 +108,11 @@ def test_without_a_cookie_the_visitor_is_told_to_reload(server: Server) -> None:
 
 
 PACKETS: list[str | bytes] = [
-    "", "9", "x", "4", "4x", "42", "42{}", "42[]", "42[1]", '42[["command"]]', '42["command"',
-    "42" + "[" * 5_000, "49", "44{}", "45", "451-[]", '451-["command",{"_placeholder":true,"num":0}]',
-    '459999-["x"]', "46", "42" + "9" * 150 + '["command"]', "43", "4399[]", "43-1[]", "1", "5", "6", "0{}",
-    "40/admin,", "41/admin,", "40{}", '42/admin,["command"]', b"", b"\x00", b"\xff" * 100, b"4\x00", "42\x00",
-    '42["*",{}]', '42["connect"]', '42["end"]', '42["command",{"text":"\\ud800"}]', '42["command",NaN]',
+    "", "9", "x", "4", "4x", "42", "42{}", "42[]", "42[1]", '42[["press"]]', '42["press"',
+    "42" + "[" * 5_000, "49", "44{}", "45", "451-[]", '451-["press",{"_placeholder":true,"num":0}]',
+    '459999-["x"]', "46", "42" + "9" * 150 + '["press"]', "43", "4399[]", "43-1[]", "1", "5", "6", "0{}",
+    "40/admin,", "41/admin,", "40{}", '42/admin,["press"]', b"", b"\x00", b"\xff" * 100, b"4\x00", "42\x00",
+    '42["*",{}]', '42["connect"]', '42["end"]', '42["press",{"commands":["\\ud800"]}]', '42["press",NaN]',
     "😀" * 100,
 ]  # fmt: skip
 
@@ -139,7 +139,7 @@ def test_huge_messages_are_refused(server: Server, size: int) -> None:
     cookie = visit(server)
     with Tab(server, cookie) as tab:
         tab.event("keyframe")
-        message = json.dumps(["command", {"text": "x" * size}])
+        message = json.dumps(["press", {"commands": ["x" * size]}])
         if size < 64 * 1024:
             tab.socket.send(f"421{message}")
             assert "at most 200 characters" in tab.until(lambda text: text.startswith("431"))
@@ -391,7 +391,7 @@ def test_a_room_outlives_the_server(bare: Path, tmp_path: Path, how: signal.Sign
         tab.event("keyframe")
         assert tab.ask("restart", {"seed": 7, "settings": {"replication": "sync"}}) == {"ok": True}
         tab.event("keyframe")
-        assert tab.ask("command", {"text": "write x 1"}) == {"ok": True}
+        assert tab.ask("press", {"commands": ["write x 1"]}) == {"ok": True}
         assert tab.ask("playback", {"action": "speed", "speed": 20}) == {"ok": True}
         tab.until(lambda text: '"operation.ended"' in text)
         assert tab.ask("playback", {"action": "pause"}) == {"ok": True}

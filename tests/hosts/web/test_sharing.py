@@ -247,7 +247,7 @@ def test_what_is_shared_is_the_run_as_it_is(rooms: Rooms, tab: SocketIOTestClien
     assert ask(tab, "open", link=f"{LINK}&look=2s")["ok"]
     let_pass(rooms, 1)
     assert ask(tab, "playback", action="play")["ok"]
-    assert ask(tab, "command", text="write y 2 by 2")["ok"]
+    assert ask(tab, "press", commands=["write y 2 by 2"])["ok"]
     let_pass(rooms, 10)
     answer = ask(tab, "share")
     assert "fencing off" in answer["says"]
@@ -266,7 +266,9 @@ def test_a_run_that_fits_into_no_link_says_so(rooms: Rooms, tab: SocketIOTestCli
     for number in range(90):
         for client in range(1, 3):
             assert ask(
-                tab, "command", text=f"write somewhat-long-{number} a-rather-long-value-{number} by {client}"
+                tab,
+                "press",
+                commands=[f"write somewhat-long-{number} a-rather-long-value-{number} by {client}"],
             )
         let_pass(rooms, 2)
     answer = ask(tab, "share")
@@ -333,7 +335,7 @@ def test_the_scenario_file_plays_what_the_room_played(
     """An exported scenario file replays to the same trace as the room's run."""
     assert ask(tab, "open", link=LINK)["ok"]
     let_pass(rooms, 1.7)
-    assert ask(tab, "command", text="partition A | B C")["ok"]
+    assert ask(tab, "press", commands=["partition A | B C"])["ok"]
     let_pass(rooms, 6)
     again = Run(scenario=read_scenario(browser.get("/export/scenario.yaml").text, "a test"))
     again.play_script()

@@ -29,7 +29,7 @@ app.add_url_rule("/heap", "heap", lambda: {"blocks": sys.getallocatedblocks()})
 """
 """A server that holds so few rooms, with so few events each, that it's full within a round. It
 clears up after 250 runs, not thousands."""
-BUSY = [("command", {"text": "load writes 50/s"}), ("playback", {"action": "speed", "speed": 20})]
+BUSY = [("press", {"commands": ["load writes 50/s"]}), ("playback", {"action": "speed", "speed": 20})]
 VISITS: list[list[tuple[str, dict[str, Any]]]] = [
     BUSY,
     [*BUSY, ("branch", {"at_us": 0, "text": "kill A"}), ("undo", {}), ("restart", {"seed": 3}), *BUSY],

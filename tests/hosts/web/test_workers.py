@@ -150,7 +150,7 @@ def test_rooms_lectures_and_progress_codes_outlive_their_worker(postgresql: Any,
             closing(Socket(school, code, transport, role="wall", room=speaker.token)) as wall,
             closing(Socket(school, code, transport, role="phone", phone="p" * 16)) as phone,
         ):
-            assert room.ask("command", text="write x 42") == {"ok": True}
+            assert room.ask("press", commands=["write x 42"]) == {"ok": True}
             document = open_vote(wall)
             vote = {"vote": document["vote"]["id"], "round": 1, "option": 2}
             phone.next("document")

@@ -176,7 +176,7 @@ def test_stopping_the_traffic_ends_its_recipe_and_undo_and_a_restart_keep_it() -
     player = Player()
     player.give(*sharing_commands(), "wait 1")
     stop = [*player.state["traffic"]["restore"], "load stop", "load reads 9/s"]
-    finish(player.rooms.presses.press("tab", PressRequest("stop", stop)))
+    finish(player.rooms.presses.press("tab", PressRequest(stop, "stop")))
     assert "story" not in player.state["traffic"]["demand"]
     assert "recipe" not in link_of(player)
     finish(player.rooms.timelines.undo("tab"))

@@ -126,7 +126,7 @@ class Visitor:
     def command(self, *lines: str) -> None:
         """Give commands to the live run without the palette."""
         for line in lines:
-            self.request("command", text=line)
+            self.request("press", commands=[line])
 
     def palette(self) -> Locator:
         """Open the command palette and return its input field."""

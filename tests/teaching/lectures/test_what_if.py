@@ -23,7 +23,7 @@ from server.teaching.lectures.slides import Decks, Item
 from server.teaching.lectures.slides.scenarios import figure_of
 from server.teaching.rooms.catalogue import ours
 from server.teaching.rooms.dispatcher import Dispatcher
-from server.teaching.rooms.requests import CommandRequest
+from server.teaching.rooms.requests import PressRequest
 from server.work import finish
 from tests.support import tiers
 from tests.support.real_rooms import opened_harness
@@ -199,7 +199,7 @@ def in_a_room(item: Item, slide: str) -> Harness:
 
 def ask(harness: Harness, line: str) -> WhatIfRun:
     """Send a line as the wall does, and play until the room waits."""
-    harness.take(finish(Dispatcher(harness.rooms).carry_out("tab", CommandRequest(line))).deliveries)
+    harness.take(finish(Dispatcher(harness.rooms).carry_out("tab", PressRequest([line]))).deliveries)
     room = harness.rooms.table.look("key")
     room.play()
     while room.playback.playing:

@@ -25,7 +25,7 @@ from server.teaching.rooms.catalogue import ours
 from server.teaching.rooms.checkpoints import RunCopy
 from server.teaching.rooms.dispatcher import Dispatcher
 from server.teaching.rooms.registry import Rooms
-from server.teaching.rooms.requests import CommandRequest, PlaybackRequest, Request, RestartRequest
+from server.teaching.rooms.requests import PlaybackRequest, PressRequest, Request, RestartRequest
 from server.teaching.rooms.room import Room
 from server.work import finish
 from tests.support import tiers
@@ -361,7 +361,7 @@ def test_a_long_branch_can_be_entered_without_checkpoints() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("press", [CommandRequest("kill leader"), RestartRequest()])
+@pytest.mark.parametrize("press", [PressRequest(["kill leader"]), RestartRequest()])
 def test_undo_in_a_busy_run_starts_from_the_press(press: Request) -> None:
     """A run that has no regular checkpoint yet gets one before a press, so *Undo* needn't replay it all."""
     harness = long_harness(20, events_kept=100_000)

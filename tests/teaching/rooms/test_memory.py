@@ -80,12 +80,12 @@ def test_a_room_that_is_left_makes_space_and_comes_back_whole(
 ) -> None:
     store = PageStore() if kind == "page" else Store(tmp_path if kind == "folder" else None)
     harness = server_with(4.75e6, store)
-    left = visit(harness, "own", "command", text=LOAD)
+    left = visit(harness, "own", "press", commands=[LOAD])
     harness.pass_time(10, tick_seconds=0.5)
     visit(harness, "own", "playback", action="pause" if is_paused else "play")
     harness.rooms.table.disconnect("own")
     harness.pass_time(GRACE_SECONDS + 1, tick_seconds=0.5)
-    assert not visit(harness, "bob", "command", text=LOAD).playback.awaits_memory
+    assert not visit(harness, "bob", "press", commands=[LOAD]).playback.awaits_memory
     assert list(harness.rooms.table.by_key) == ["bob"]
     harness.rooms.table.disconnect("bob")
     harness.pass_time(GRACE_SECONDS + 1, tick_seconds=0.5)
@@ -100,7 +100,7 @@ def test_a_room_that_is_left_makes_space_and_comes_back_whole(
 @pytest.mark.parametrize(
     "requests",
     [
-        [("command", {"text": LOAD})],
+        [("press", {"commands": [LOAD]})],
         [("press", {"id": "1", "commands": ["try share-the-reads", LOAD]})],
         [("restart", {"scenario": STORY})],
         [("restart", {"scenario": STORY, "lanes": [{"replication": "async"}, {"replication": "sync"}]})],
@@ -114,7 +114,7 @@ def test_a_room_that_is_left_makes_space_and_comes_back_whole(
 )
 def test_traffic_waits_for_space_and_then_goes_on_by_itself(requests: list[tuple[str, Any]]) -> None:
     harness = server_with(ONE_RUN_BYTES)
-    first = visit(harness, "ann", "command", text=LOAD)
+    first = visit(harness, "ann", "press", commands=[LOAD])
     for event, fields in requests:
         room = visit(harness, "bob", event, **fields)
     at_us, commands = room.run.now_us, room.commands()
@@ -129,9 +129,9 @@ def test_traffic_waits_for_space_and_then_goes_on_by_itself(requests: list[tuple
 
 def test_a_reload_keeps_its_space_but_a_late_return_waits_until_it_stops_its_traffic() -> None:
     harness = server_with(ONE_RUN_BYTES)
-    visit(harness, "ann", "command", text=LOAD)
+    visit(harness, "ann", "press", commands=[LOAD])
     harness.rooms.table.disconnect("ann")
-    assert visit(harness, "bob", "command", text=LOAD).playback.awaits_memory
+    assert visit(harness, "bob", "press", commands=[LOAD]).playback.awaits_memory
     harness.pass_time(3, tick_seconds=0.5)
     assert not visit(harness, "ann").playback.awaits_memory
     harness.rooms.table.disconnect("ann")
@@ -140,13 +140,13 @@ def test_a_reload_keeps_its_space_but_a_late_return_waits_until_it_stops_its_tra
         True,
         False,
     )
-    assert not visit(harness, "ann", "command", text="load stop").playback.awaits_memory
+    assert not visit(harness, "ann", "press", commands=["load stop"]).playback.awaits_memory
 
 
 def test_a_paused_room_gives_its_space_to_one_that_waits() -> None:
     harness = server_with(ONE_RUN_BYTES)
-    paused = visit(harness, "ann", "command", text=LOAD)
-    assert visit(harness, "bob", "command", text=LOAD).playback.awaits_memory
+    paused = visit(harness, "ann", "press", commands=[LOAD])
+    assert visit(harness, "bob", "press", commands=[LOAD]).playback.awaits_memory
     visit(harness, "ann", "playback", action="pause")
     harness.pass_time(2, tick_seconds=0.5)
     assert (paused.reserved_bytes, visit(harness, "bob").playback.awaits_memory) == (0, False)
@@ -159,7 +159,7 @@ def test_on_a_full_server_a_steady_run_plays_on_with_fewer_events(
 ) -> None:
     monkeypatch.setattr(memory, "EVENTS_MIN", 100)
     harness = server_with(4e6)
-    room = visit(harness, "ann", "command", text=text)
+    room = visit(harness, "ann", "press", commands=[text])
     harness.pass_time(20, tick_seconds=0.5)
     assert room.run.event_count > 3 * memory.kept_events(room)
     assert room.run.now_us >= 20_000_000
@@ -169,13 +169,13 @@ def test_new_visitors_get_the_last_tenth_and_are_then_refused() -> None:
     harness = real_harness(memory_bytes_max=int(memory.PROGRAM_BYTES / GROWTH_SHARE))
     with pytest.raises(CommandRefused, match="This server is full"):  # noqa: PT012
         for number in range(20):
-            visit(harness, f"visitor {number}", "command", text="write x 1")
+            visit(harness, f"visitor {number}", "press", commands=["write x 1"])
     assert harness.rooms.count() >= 8
 
 
 def test_a_run_that_outgrows_its_reservation_asks_again() -> None:
     harness = server_with(6e6)
-    room = visit(harness, "ann", "command", text=LOAD)
+    room = visit(harness, "ann", "press", commands=[LOAD])
     assert room.reserved_bytes
     room.run.state["nodes"]["A"]["replicas"][0]["store"].update(dict.fromkeys(range(1_000)))
     harness.pass_time(3, tick_seconds=0.5)
@@ -204,7 +204,7 @@ def test_the_estimate_is_close_to_what_a_run_allocates(commands: list[str]) -> N
 
 def test_what_the_estimate_misses_stops_traffic_and_is_collected_once() -> None:
     harness = server_with(20e6)
-    budget, room = harness.rooms.table.budget, visit(harness, "ann", "command", text=LOAD)
+    budget, room = harness.rooms.table.budget, visit(harness, "ann", "press", commands=[LOAD])
     assert not budget.claim_collection()
     budget.heap_bytes = lambda: room.limits.memory_bytes_max
     harness.pass_time(2, tick_seconds=0.5)
@@ -219,7 +219,7 @@ def test_what_the_estimate_misses_stops_traffic_and_is_collected_once() -> None:
 def test_a_stored_run_waits_for_space_and_comes_back_whole(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(memory, "EVENTS_MIN", 100)
     harness = server_with(20e6, timer=FakeTimer())
-    budget, left = harness.rooms.table.budget, visit(harness, "ann", "command", text=LOAD)
+    budget, left = harness.rooms.table.budget, visit(harness, "ann", "press", commands=[LOAD])
     harness.rooms.table.disconnect("ann")
     harness.pass_time(GRACE_SECONDS + 1, tick_seconds=0.5)
     fill(harness, 0.97)
@@ -262,7 +262,7 @@ def test_replays_that_wait_for_space_take_no_turns_from_another(monkeypatch: pyt
 
 def test_a_checkpoint_is_left_out_if_copying_would_pass_the_budget(monkeypatch: pytest.MonkeyPatch) -> None:
     harness = server_with(20e6, events_kept=200, checkpoint_events=200)
-    room = visit(harness, "ann", "command", text=LOAD)
+    room = visit(harness, "ann", "press", commands=[LOAD])
     before = room.checkpoints.packed_bytes
     with monkeypatch.context() as patch:
         patch.setattr(harness.rooms.table.budget, "used_bytes", room.limits.memory_bytes_max)
@@ -282,7 +282,7 @@ def crowded(*sizes_bytes: float) -> tuple[Harness, list[Room]]:
     harness, rooms = real_harness(memory_bytes_max=400_000_000), []
     for number, size_bytes in enumerate(sizes_bytes):
         visit(harness, f"heavy {number}", "playback", action="speed", speed=0.1)
-        visit(harness, f"heavy {number}", "command", text="load writes 500/s")
+        visit(harness, f"heavy {number}", "press", commands=["load writes 500/s"])
         rooms.append(grow(visit(harness, f"heavy {number}", "playback", action="pause"), size_bytes))
     harness.pass_time(2, tick_seconds=0.5)
     return harness, rooms
@@ -297,7 +297,7 @@ def test_light_newcomers_play_at_once_and_the_largest_heavy_room_gives_way(actio
         )
     commands, now_us = heavy[1].commands(), heavy[1].run.now_us
     for number in range(8):
-        assert not visit(harness, f"light {number}", "command", text=LOAD).playback.awaits_memory
+        assert not visit(harness, f"light {number}", "press", commands=[LOAD]).playback.awaits_memory
         if number == 1:
             assert all(room.tabs for room in heavy)  # The first ones have a share of their own.
     assert [bool(room.tabs) for room in heavy] == [True, False, True, True, True]
@@ -308,10 +308,12 @@ def test_light_newcomers_play_at_once_and_the_largest_heavy_room_gives_way(actio
 
 def test_light_traffic_that_has_played_long_is_not_unloaded_for_a_newcomer() -> None:
     harness = server_with(20e6)
-    visit(harness, "ann", "command", text=LOAD)
+    visit(harness, "ann", "press", commands=[LOAD])
     long = grow(visit(harness, "ann", "playback", action="pause"), 11e6)
     harness.pass_time(2, tick_seconds=0.5)
-    assert [visit(harness, key, "command", text=LOAD).playback.awaits_memory for key in ("bob", "cat")] == [
+    assert [
+        visit(harness, key, "press", commands=[LOAD]).playback.awaits_memory for key in ("bob", "cat")
+    ] == [
         False,
         True,
     ]
@@ -330,7 +332,7 @@ def second_run(harness: Harness, visitor: str) -> AbstractContextManager[bool]:
 
 def test_large_second_runs_take_turns_on_a_full_server_and_small_ones_never_wait() -> None:
     harness, _ = crowded(*[36e6] * 5)
-    visit(harness, "light", "command", text=LOAD)
+    visit(harness, "light", "press", commands=[LOAD])
     with (
         second_run(harness, "heavy 0") as first,
         second_run(harness, "heavy 1") as second,
@@ -355,7 +357,7 @@ def test_a_second_run_and_its_garbage_cost_nobody_their_place_and_are_collected_
         harness.pass_time(2, tick_seconds=0.5)
         assert not budget.claim_collection()
     harness.pass_time(1.5, tick_seconds=0.5)
-    assert not visit(harness, "light", "command", text=LOAD).playback.awaits_memory
+    assert not visit(harness, "light", "press", commands=[LOAD]).playback.awaits_memory
     assert all(room.tabs for room in heavy)
     with budget.second_run("heavy 1", 0, lambda _: claims.append(budget.claim_collection())):
         assert claims == [True]
@@ -364,9 +366,9 @@ def test_a_second_run_and_its_garbage_cost_nobody_their_place_and_are_collected_
 def test_undo_on_a_full_server_keeps_no_more_events_than_its_room(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(memory, "EVENTS_MIN", 100)
     harness = server_with(4e6)
-    visit(harness, "ann", "command", text=LOAD)
+    visit(harness, "ann", "press", commands=[LOAD])
     harness.pass_time(5, tick_seconds=0.5)
-    before = memory.kept_events(visit(harness, "ann", "command", text="kill B"))
+    before = memory.kept_events(visit(harness, "ann", "press", commands=["kill B"]))
     assert memory.kept_events(visit(harness, "ann", "undo")) < 1.1 * before
 
 
@@ -374,7 +376,7 @@ def test_the_default_holds_the_classes_that_the_manual_promises() -> None:
     """Each has reserved space to grow. Only a run that has played for minutes has all its events."""
     harness, limits = real_harness(), RoomLimits()
     space_bytes = GROWTH_SHARE * limits.memory_bytes_max - memory.PROGRAM_BYTES - limits.shared_bytes_max
-    assert 300 * visit(harness, "own", "command", text="load writes 6/s").reserved_bytes < space_bytes
+    assert 300 * visit(harness, "own", "press", commands=["load writes 6/s"]).reserved_bytes < space_bytes
     story_bytes = visit(harness, "ann", "restart", scenario=STORY).reserved_bytes
     assert 30 * (story_bytes + limits.events_kept * memory.EVENT_BYTES) < space_bytes
     for key in ("bob", "cat"):

@@ -38,7 +38,7 @@ def test_a_press_is_one_instant_one_transaction_and_one_undo(place, monkeypatch)
 @pytest.mark.parametrize("place", PLACES, ids=str)
 def test_one_undo_returns_to_the_run_before(place):
     harness = opened()
-    send(harness, "command", text="write x 1")
+    send(harness, "press", commands=["write x 1"])
     send(harness, "press", id="a", commands=CUTS, **place)
     send(harness, "undo")
     assert (given(harness), len(room(harness).branches.records)) == (["write x 1"], 1)
@@ -49,7 +49,7 @@ def test_one_undo_returns_to_the_run_before(place):
 def test_a_refused_command_takes_the_earlier_ones_with_it(place, limits):
     harness, untouched = opened(store := Store(None), **limits), opened(**limits)
     for each in (harness, untouched):
-        send(each, "command", text="write x 1")
+        send(each, "press", commands=["write x 1"])
         each.pass_time(1)
     with pytest.raises(CommandRefused, match="Q"):
         send(harness, "press", id="a", commands=["kill A", "kill Q"], **place)
@@ -86,7 +86,7 @@ def test_a_repeated_id_has_no_effect_even_after_undo(place):
 def test_a_repeated_id_gets_the_same_refusal():
     harness = opened()
     for fault in ("write x 1", "kill B"):
-        send(harness, "command", text=fault)
+        send(harness, "press", commands=[fault])
         with pytest.raises(CommandRefused, match="B"):
             send(harness, "press", id="a", commands=["restart B"])
 

@@ -35,7 +35,7 @@ def test_the_run_replays_without_it() -> None:
 
 def test_a_program_that_doesnt_ask_for_it_gets_none() -> None:
     film = Film("sync", "quick")
-    finish(film.rooms.presses.press("tab", PressRequest("1", ["kill C", "write x 2"])))
+    finish(film.rooms.presses.press("tab", PressRequest(["kill C", "write x 2"], "1")))
     assert outcome(film) == "unknown"
 
 
@@ -44,7 +44,7 @@ def test_traffic_goes_on(first: str) -> None:
     film = Film("sync", "quick")
     finish(
         film.rooms.presses.press(
-            "tab", PressRequest("1", ["write x 2", "kill C", first], awaits_repairs=True)
+            "tab", PressRequest(["write x 2", "kill C", first], "1", awaits_repairs=True)
         )
     )
     assert outcome(film) == "unknown"
@@ -54,7 +54,7 @@ def test_traffic_goes_on(first: str) -> None:
 @pytest.mark.parametrize("gap_ms", [0, 100, 400])
 def test_a_double_click_is_held_too(second: str, gap_ms: int) -> None:
     film = Film("sync", "quick")
-    finish(film.rooms.presses.press("tab", PressRequest("1", ["kill C", "write x 2"], awaits_repairs=True)))
+    finish(film.rooms.presses.press("tab", PressRequest(["kill C", "write x 2"], "1", awaits_repairs=True)))
     film.wait(gap_ms)
     film.rooms.presses.give("tab", [second])
     assert outcome(film) == "pending"
@@ -65,7 +65,7 @@ def test_a_double_click_is_held_too(second: str, gap_ms: int) -> None:
 def test_steady_playback_has_none() -> None:
     film = Film("sync", "quick")
     film.rooms.actions.playback("tab", PlaybackRequest("steady"))
-    finish(film.rooms.presses.press("tab", PressRequest("1", ["kill C", "write x 2"], awaits_repairs=True)))
+    finish(film.rooms.presses.press("tab", PressRequest(["kill C", "write x 2"], "1", awaits_repairs=True)))
     assert outcome(film) == "unknown"
 
 
@@ -106,7 +106,7 @@ def test_the_write_still_waits_after_the_server_has_restarted() -> None:
     film.rooms = Rooms(ours(), film.rooms.store, lambda: film.at_ms / 1000)
     film.rooms.open("visitor", "tab")
     assert outcome(film) == "pending"
-    finish(film.rooms.presses.press("tab", PressRequest("again", ["restart C"], plays=True)))
+    finish(film.rooms.presses.press("tab", PressRequest(["restart C"], "again", plays=True)))
     assert outcome(film) == "ok"
 
 

@@ -54,7 +54,7 @@ def usual_press(chance: random.Random, run: Any, lesson: str) -> dict[str, Any]:
 def other_request(chance: random.Random, run: Any) -> tuple[str, dict[str, Any]]:
     """Return something that a learner might do on the side."""
     requests: list[tuple[str, dict[str, Any]]] = [
-        ("command", {"text": chance.choice(OWN_COMMANDS)}),
+        ("press", {"commands": [chance.choice(OWN_COMMANDS)]}),
         *(("playback", {"action": each}) for each in ("play", "pause", "step", "skip", "steady", "follow")),
         ("playback", {"action": "speed", "speed": chance.choice((0.5, 1, 4, 20))}),
         ("branch", {"at_us": chance.randint(0, run.now_us), "resumes": True}),
@@ -279,7 +279,7 @@ def test_a_command_stays_in_its_room() -> None:
     at_the_bet(school)
     before = dict(school.run("bob").state)
     school.send("ann", "lesson", action="explore")
-    assert school.send("ann", "command", text="kill B")["ok"]
+    assert school.send("ann", "press", commands=["kill B"])["ok"]
     school.send("cat", "lesson", action="restore", still=True)
     assert school.run("ann").state["nodes"]["B"]["state"] == "dead"
     for name in ("bob", "cat"):

@@ -43,7 +43,7 @@ def test_each_undo_goes_back_to_just_before_a_command_and_plays_on() -> None:
     moments = []
     for text in ("write x 2", "kill A", "write x 3"):
         moments.append(moment(harness))
-        send(harness, "command", text=text)
+        send(harness, "press", commands=[text])
         harness.pass_time(2)
     assert offered(harness) == {"what": "“write x 3”", "why_not": "", "is_touched": True}
     for before in reversed(moments):
@@ -61,7 +61,7 @@ def test_a_paused_run_stays_paused_and_a_refused_command_leaves_nothing_to_undo(
     send(harness, "playback", action="pause")
     for text in ("kill B", "kill C", "kill Q"):
         with suppress(CommandRefused):
-            send(harness, "command", text=text)
+            send(harness, "press", commands=[text])
     send(harness, "undo")
     assert commands(harness) == ["kill B"], "commands of the same instant are taken back one by one"
     assert not harness.last()["playing"]
@@ -69,12 +69,12 @@ def test_a_paused_run_stays_paused_and_a_refused_command_leaves_nothing_to_undo(
 
 def test_one_press_is_one_undo_even_if_it_starts_another_run() -> None:
     harness = opened()
-    send(harness, "command", text="kill C", press=1)
+    send(harness, "press", commands=["kill C"], press=1)
     harness.pass_time(1)
     before = moment(harness)
-    send(harness, "command", text="kill B", press=2)
+    send(harness, "press", commands=["kill B"], press=2)
     send(harness, "restart", settings={"nodes": 5}, press=2)
-    send(harness, "command", text="kill E", press=2)
+    send(harness, "press", commands=["kill E"], press=2)
     send(harness, "undo")
     assert moment(harness) == before
     assert offered(harness)["what"] == "“kill C”"
@@ -83,7 +83,7 @@ def test_one_press_is_one_undo_even_if_it_starts_another_run() -> None:
 def test_a_restart_is_undone_with_all_its_branches() -> None:
     store = Store(None)
     harness = opened(store)
-    send(harness, "command", text="kill A")
+    send(harness, "press", commands=["kill A"])
     harness.pass_time(1)
     send(harness, "branch", at_us=500_000, text="kill B", resumes=True)
     assert harness.last()["playing"]
@@ -107,7 +107,7 @@ def test_given_logs_survive_a_restore_the_past_and_undo() -> None:
     settings = {"logs": read_logs(FIGURE_7).stored, "elections": "by-hand"}
     send(harness, "restart", scenario="calm-start", settings=settings)
     harness.pass_time(1)
-    send(harness, "command", text="timeout G")
+    send(harness, "press", commands=["timeout G"])
     harness.pass_time(40)
     harness.rooms.save()
     harness = opened(store)
@@ -127,7 +127,7 @@ def test_a_restored_room_can_undo_its_commands() -> None:
     store = Store(None)
     harness = opened(store)
     for text in ("write x 2", "kill A"):
-        send(harness, "command", text=text)
+        send(harness, "press", commands=[text])
         harness.pass_time(1)
     harness.rooms.save()
     harness = opened(store)
@@ -139,12 +139,12 @@ def test_a_restored_room_can_undo_its_commands() -> None:
 def test_undo_needs_no_branches_and_its_memory_is_bounded() -> None:
     harness = opened()
     for _ in range(BRANCHES_MAX + 1):
-        send(harness, "command", text="kill A")
+        send(harness, "press", commands=["kill A"])
         send(harness, "undo")
     assert len(harness.last()["branches"]) == 1
     for value in range(POINTS_MAX + 5):
         harness.tick()
-        send(harness, "command", text=f"write x {value}")
+        send(harness, "press", commands=[f"write x {value}"])
     assert len(room(harness).undo.points) == POINTS_MAX
 
 
@@ -153,7 +153,7 @@ def test_a_long_run_goes_back_without_its_later_checkpoints() -> None:
     harness = opened(events_kept=200, checkpoint_events=100)
     harness.pass_time(30, 0.5)
     before = moment(harness)
-    send(harness, "command", text="kill C")
+    send(harness, "press", commands=["kill C"])
     harness.pass_time(30, 0.5)
     send(harness, "undo")
     assert moment(harness)[:2] == before[:2]
@@ -190,13 +190,13 @@ def learner(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Harness:
     """Return a harness whose tab has left a run with a command for a lesson."""
     monkeypatch.setattr(ours(), "library", library(tmp_path / "lessons"))
     harness = opened()
-    send(harness, "command", text="kill C")
+    send(harness, "press", commands=["kill C"])
     send(harness, "lesson", action="open", lesson="small")
     return harness
 
 
 def test_a_learner_can_undo_a_command_but_not_leave_the_step(learner: Harness) -> None:
-    send(learner, "command", text="write z 1")
+    send(learner, "press", commands=["write z 1"])
     send(learner, "undo")
     assert (commands(learner), learner.last()["lesson"]["id"]) == ([], "small")
     assert offered(learner)["why_not"] == IN_LESSON
@@ -205,7 +205,7 @@ def test_a_learner_can_undo_a_command_but_not_leave_the_step(learner: Harness) -
 def test_undo_reaches_past_a_hint_and_keeps_it(learner: Harness) -> None:
     for text in ("pause B", "pause C"):
         learner.pass_time(1)
-        send(learner, "command", text=text)
+        send(learner, "press", commands=[text])
         send(learner, "lesson", action="hint")
     for left in (["pause B"], []):
         send(learner, "undo")
@@ -214,7 +214,7 @@ def test_undo_reaches_past_a_hint_and_keeps_it(learner: Harness) -> None:
 
 
 def test_a_reached_goal_is_not_undone(learner: Harness) -> None:
-    send(learner, "command", text="write y 1")
+    send(learner, "press", commands=["write y 1"])
     learner.pass_time(3)
     assert offered(learner)["why_not"] == IN_LESSON
     with pytest.raises(CommandRefused, match="reached goals stay"):
@@ -222,6 +222,6 @@ def test_a_reached_goal_is_not_undone(learner: Harness) -> None:
 
 
 def test_undo_stops_at_what_the_lesson_has_played(learner: Harness) -> None:
-    send(learner, "command", text="write z 1")
+    send(learner, "press", commands=["write z 1"])
     send(learner, "lesson", action="show")
     assert offered(learner)["why_not"] == IN_LESSON

@@ -303,7 +303,7 @@ function paint(atMs) {
 
 offerPalette({
   command: (text) =>
-    store.viewUs === null ? connection.command(text) : connection.branch(store.viewUs, text),
+    store.viewUs === null ? connection.press([text]) : connection.branch(store.viewUs, text),
   complete: (text) => connection.complete(text.replace(/^\s*\d\s*:\s*/, "")),
   hasNode: (name) => Object.values(shown()?.lanes ?? {}).some(({ nodes }) => name in nodes),
 });

@@ -85,7 +85,7 @@ export class RealPanel {
   /** @param {string} text */
   #command(text) {
     const { page } = this;
-    if (!this.#isLive) return page.connection.command(text); // The room says why it refuses.
+    if (!this.#isLive) return page.connection.press([text]); // The room says why it refuses.
     // Real servers have only a present.
     page.seek(null);
     page.play();

@@ -43,7 +43,7 @@ export class KeyMoments {
     if (store.viewUs !== null) return this.next(false);
     if (!store.script?.lines.some(({ done }) => !done)) return this.next(true, true);
     const isDue = move !== null && !move.isEarly;
-    if (isDue) await connection.command(move.commands?.[0] ?? "");
+    if (isDue) await connection.press([move.commands?.[0] ?? ""]);
     await connection.playback(isDue ? "play" : "ahead");
     return true;
   }
