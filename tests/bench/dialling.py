@@ -1,10 +1,13 @@
 """Part `traffic`: how soon the columns follow a dial in *Share the reads*, and the chart an OK.
 
-Then a class has traffic and faults, and each visitor also turns a dial twice a second.
+Then a class has traffic and faults, and each visitor also turns a dial twice a second. A wait lasts
+until the run has that value or a newer one. A class's speed compares how far its runs got with how far a
+lone visitor's did.
 """
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from contextlib import closing
 from statistics import median
 from time import perf_counter
@@ -19,10 +22,9 @@ from .websockets import Clients
 if TYPE_CHECKING:
     from playwright.sync_api import Browser
 
-FOLLOW_MS_MAX, SETTLE_MS_MAX, BAR_MS_MAX, ANSWER_MS_MAX = 300, 4000, 500, 250
-VISITORS = (10, 20, 30, 45, 60)
-"""The largest of these classes that's answered in time is what one worker holds."""
-TARGET_VISITORS = 30
+FOLLOW_MS_MAX, SETTLE_MS_MAX, BAR_MS_MAX = 300, 4000, 500
+ANSWER_MS_MAX = {30: 250, 60: 500}
+"""By the size of a class."""
 TURNS, TURN_SECONDS = 10, 0.5
 PRESSES = (
     "kill A",
@@ -85,15 +87,13 @@ def traffic() -> list[Row]:
     def measure(browser: Browser) -> list[Row]:
         with served(*SERVE) as server:
             rows = _page_rows(browser, server)
-            alone = _answers_p99_ms(server, 1)
-            for count in VISITORS:
-                together = _answers_p99_ms(server, count)
+            alone, alone_us = _class_of(server, 1)
+            for count, most in ANSWER_MS_MAX.items():
+                together, reached_us = _class_of(server, count)
                 cells = f"{together:.0f} ms", f"{alone:.0f} ms, alone", together / alone
                 name = f"traffic: answers to {count} visitors in the story, p99"
-                if count == TARGET_VISITORS:
-                    rows.append(Row(name, *cells, f"< {ANSWER_MS_MAX} ms", together < ANSWER_MS_MAX))
-                else:
-                    rows.append(Row(name, *cells))
+                rows.append(Row(name, *cells, f"< {most} ms", together < most))
+                rows.append(Row("traffic: … their runs' speed, median", f"{reached_us / alone_us:.0%}"))
         return rows
 
     return in_chromium("traffic", measure)
@@ -124,24 +124,61 @@ def _page_rows(browser: Browser, server: str) -> list[Row]:
     return rows
 
 
-def _answers_p99_ms(server: str, count: int) -> float:
-    """Let visitors press buttons under traffic, with two requests a second each."""
-    tabs: list[Tab] = []
+class Presser:
+    """A visitor's tab. Like a page, it sends a dial's newest value once the last one has its answer."""
+
+    def __init__(self, tab: Tab) -> None:
+        self.tab = tab
+        self.given_at: list[tuple[float, int]] = []
+        """When each press or turn was made, and the number of the request that carried it or a newer turn."""
+        self._unsent: list[tuple[float, str]] = []
+        self._last_turn: int | None = None
+
+    def send(self, event: str, payload: object, made_at: Sequence[float] = ()) -> int:
+        number = next(self.tab.numbers)
+        self.given_at += [(at, number) for at in made_at or [perf_counter()]]
+        self.tab.emit(event, payload, number)
+        return number
+
+    def give(self, line: str) -> None:
+        if line in PRESSES:
+            self.send("press", {"commands": [line]})
+        else:
+            self._unsent.append((perf_counter(), line))
+            self.send_turn()
+
+    def send_turn(self) -> None:
+        if self._unsent and (self._last_turn is None or self._last_turn in self.tab.answers):
+            made_at, lines = zip(*self._unsent, strict=True)
+            self._last_turn, self._unsent = self.send("press", {"commands": lines[-1:]}, made_at), []
+
+    def is_done(self) -> bool:
+        self.send_turn()
+        return not self._unsent and self.given_at[-1][1] in self.tab.answers
+
+
+def _class_of(server: str, count: int) -> tuple[float, float]:
+    """Let visitors press or turn twice a second. Return the wait's p99 in ms, and a run's median end."""
+    pressers: dict[Tab, Presser] = {}
     with closing(Clients()) as clients:
         for _ in range(count):
             with closing(Visitor(server)) as visitor:
-                tabs += clients.add([Tab(server, visitor.token)])
-        sent_at: dict[tuple[Tab, int], float] = {}
+                [tab] = clients.add([Tab(server, visitor.token)])
+                pressers[tab] = Presser(tab)
         turns = [f"load reads {16 + 2 * (turn % 3)}/s by 2" for turn in range(TURNS)]
-        lines = [*turns, *(line for press in PRESSES for line in (press, *turns))]
-        start = "restart", {"scenario": "try-sync-or-async-textbook"}
-        for number, request in enumerate([start, *(("press", {"commands": [line]}) for line in lines)], 1):
-            for tab in tabs:
-                sent_at[tab, number] = perf_counter()
-                tab.emit(*request, number)
+        for line in [None, *turns, *(line for press in PRESSES for line in (press, *turns))]:
+            for presser in pressers.values():
+                if line is None:
+                    presser.send("restart", {"scenario": "try-sync-or-async-textbook"})
+                else:
+                    presser.give(line)
                 clients.rest(TURN_SECONDS / count)
-        for tab in tabs:
-            tab.emit("playback", {"action": "pause"}, number + 1)
-        clients.wait(tabs, lambda tab: len(tab.answers) > number)
-    assert all(answer["ok"] for tab in tabs for _, answer in tab.answers.values())
-    return percentile([(tab.answers[each][0] - at) * 1000 for (tab, each), at in sent_at.items()], 99)
+                for each in pressers.values():
+                    each.send_turn()
+        reached_us = median(tab.now_us for tab in pressers)
+        for presser in pressers.values():
+            presser.send("playback", {"action": "pause"})
+        clients.wait(list(pressers), lambda tab: pressers[tab].is_done())
+    assert all(answer["ok"] for tab in pressers for _, answer in tab.answers.values())
+    waits = [tab.answers[number][0] - at for tab, each in pressers.items() for at, number in each.given_at]
+    return 1000 * percentile(waits, 99), reached_us

@@ -10,6 +10,7 @@ A rule's texts can have `{leader}`, `{follower}`, `{dead}`, the number of nodes 
 from __future__ import annotations
 
 from collections.abc import Callable
+from functools import lru_cache
 from typing import Any
 
 from server.observers.analysis.account import Account
@@ -38,6 +39,12 @@ OFFERS: dict[str, Callable[[ClusterState, Account], OfferState | None]] = {
     "add-follower": more_followers,
     "repair": lambda state, account: repair(account, state["nodes"]),
 }
+
+
+@lru_cache(maxsize=256, typed=True)
+def _set_line(name: str, value: Any) -> str:
+    """Return the line that sets a value. Each turn of a dial asks for the same dozen again."""
+    return print_command(SetSetting(name, value))
 
 
 class PlaygroundDemand(Demand):
@@ -75,7 +82,7 @@ class PlaygroundDemand(Demand):
         earlier = self._earlier if settings.get("capacity") else ()
         chosen = dict(self._chosen_us)
         changed = ((name, value) for name, value in earlier if value != settings[name] and name not in chosen)
-        lines = [print_command(SetSetting(name, value)) for name, value in changed]
+        lines = [_set_line(name, value) for name, value in changed]
         return [TRY_LINE + NOTHING, *lines] if self.recipe_id else lines
 
     def _add_shard(self, loads: list[StartLoad]) -> OfferState:

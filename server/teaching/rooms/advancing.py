@@ -73,6 +73,17 @@ def work(room: Room, time_slice: Slice) -> None:
         room.note_progress()
 
 
+def pass_idle_time(room: Room) -> None:
+    """Move the clock towards its target, as the page's own clock has done, but play no event."""
+    playback, next_us = room.playback, room.run.next_at_us()
+    until_us = within_time_limit_us(
+        int(min(playback.target_us, math.inf if next_us is None else next_us - 1))
+    )
+    is_still = not playback.playing or playback.awaits_memory or room.checkpoints.taking is not None
+    if not is_still and until_us > room.run.now_us:
+        room.run.advance(until_us)
+
+
 def is_behind(room: Room) -> bool:
     """Return whether the room has work left in this tick."""
     playback, run = room.playback, room.run

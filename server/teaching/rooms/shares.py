@@ -2,7 +2,8 @@
 
 Everybody earns time at the same rate, and pays for all that's done for them: in each of their rooms, and for
 each request. Unused time raises the rate for the others (max-min fairness), so a visitor who's
-alone can have the whole server.
+alone can have the whole server. Nobody earns during work that nobody pays for, such as sending: under a full
+load that's a third of the time, and the shares would add up to more than there is.
 """
 
 from __future__ import annotations
@@ -45,8 +46,10 @@ class Shares:
         """The seconds of work that every visitor earns in a second."""
         self._timer, self._work_timer = timer, work_timer
         self._worked = work_timer() if work_timer else 0.0
-        self.read_at = self._window_at = timer()
+        self.read_at = timer()
         """The time of the last `begin` or `end`."""
+        self._window_seconds = 0.0
+        """The time that there was to share since the rate was worked out."""
         self._payer: Hashable | None = None
         self._earned = 0.0
         """All that a visitor could have earned since the server started."""
@@ -64,14 +67,14 @@ class Shares:
         """Charge the time since the last `begin` or `end`. Work that may have waited names its visitor."""
         visitor, self._payer = self._payer if visitor is None else visitor, None
         if visitor is None:
-            self._pass_time()
+            self._pass_time(is_paid=False)
             return
         spent = self._earned - self.left_seconds(visitor)
-        seconds = self._pass_time()
+        seconds = self._pass_time(is_paid=True)
         self._spent[visitor] = spent + seconds
         self.note_demand(visitor, seconds)
-        if (window := self.read_at - self._window_at) >= WINDOW_SECONDS:
-            demands, self._demands, self._window_at = self._demands, {}, self.read_at
+        if (window := self._window_seconds) >= WINDOW_SECONDS:
+            demands, self._demands, self._window_seconds = self._demands, {}, 0.0
             self.rate = fair_rate(each / window for each in list(demands.values()))
             full = self._earned - BURST_SECONDS
             self._spent = {who: each for who, each in list(self._spent.items()) if each > full}
@@ -88,15 +91,17 @@ class Shares:
         """Return how long it takes until a visitor's debt is paid, or is no more than allowed."""
         return max(0.0, -self.left_seconds(visitor) - allowed_debt_seconds) / self.rate
 
-    def _pass_time(self) -> float:
+    def _pass_time(self, *, is_paid: bool) -> float:
         """Let everybody earn up to now. Return the seconds of work since the last call."""
         before, self.read_at = self.read_at, self._timer()
-        seconds = max(0.0, self.read_at - before)
+        seconds = work_seconds = max(0.0, self.read_at - before)
+        if self._work_timer is not None:
+            before, self._worked = self._worked, self._work_timer()
+            work_seconds = self._worked - before
+            seconds = seconds if is_paid else max(0.0, seconds - work_seconds)
         self._earned += seconds * self.rate
-        if self._work_timer is None:
-            return seconds
-        before, self._worked = self._worked, self._work_timer()
-        return self._worked - before
+        self._window_seconds += seconds
+        return work_seconds
 
 
 @dataclass(slots=True)

@@ -30,6 +30,12 @@ REST_SECONDS = 0.005
 """The shortest pause between two ticks, in which requests are answered."""
 FRAME_DEBT_SECONDS = 0.02
 """The debt beyond which a visitor's frames wait. It's more than one slice can cause."""
+CATCH_UP_SHARE_MIN = 0.05
+"""The share of the core below which no request catches its run up. A whole class would spend its savings on
+that at once."""
+UNDO_SHARE_MIN = 0.25
+"""The share of the core below which a press takes no checkpoint. One costs up to 0.1 s, and the press would
+wait until its visitor has earned that."""
 
 
 def rest_seconds(began_at: float, wall: float, tick_seconds: float = TICK_SECONDS) -> float:
@@ -172,11 +178,16 @@ class Ticker:
         return len({visitor_of(room.key) for room in list(self._table.by_key.values()) if room.is_slowed})
 
     def caught_up(self, connection: str, *, is_touch: bool = True) -> Room:
-        """Return the connection's room, advanced to now, so that a click takes effect when it was made."""
+        """Return the connection's room, advanced towards now, so that a click takes effect when it was made.
+
+        Once its visitor's share is spent, the run stays behind, so that the answer doesn't."""
         room = self._table.room_for(connection, is_touch=is_touch)
         advancing.set_target(room, self._table.clock())
         room.rest_seconds = 0.0  # Also if the request is refused.
-        self.work_safely(room)
+        if room.shared is None and (self._left_seconds(room) <= 0 or self._shares.rate < CATCH_UP_SHARE_MIN):
+            advancing.pass_idle_time(room)
+        else:
+            self.work_safely(room)
         return room
 
     def flush(self, room: Room, *, is_urgent: bool = True) -> list[Delivery]:
@@ -247,6 +258,8 @@ class Ticker:
 
     def prepare_undo(self, room: Room) -> Work[None]:
         """Take a checkpoint before a press in a busy playground, or *Undo* would replay for seconds."""
+        if self._shares.rate < UNDO_SHARE_MIN:
+            return
         while True:
             with self._table.lock:
                 is_own = isinstance(room.run, PlaygroundRun) and room.run.feed is None
