@@ -10,6 +10,7 @@ Tiers, each of which includes the one before:
     fast              all the unit tests: no browser, linters or long runs
     ci                quick and rest together; default is another name for it
     full              every test function that isn't in a job; needs only Chromium and PostgreSQL
+                      with --shard 3/8, the third of eight even parts of what it adds to ci
     night             everything: all seeds and combinations, and all the jobs
 
 Jobs:
@@ -46,7 +47,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from xml.etree import ElementTree
 
-from tests.support import installing
+from tests.support import durations, installing
 from tests.support.installing import PYTHON, ROOT
 
 TIERS = ("fast", "ci", "full", "night")
@@ -142,11 +143,11 @@ def named_paths(words: Sequence[str]) -> list[Path]:
 def options_of(command: str, part: str = "Python") -> list[str]:
     """Return pytest's options for a tier or a job.
 
-    A short tier keeps each file on one worker, so that its servers start once. The others have files that are
-    too long for that. Their tests often wait, as a browser's do, and a spare worker fills that time."""
+    Each worker takes neighbouring tests, so that few fixtures are made twice, and then helps the others.
+    A browser's tests and those of the long tiers often wait, and a spare worker fills that time."""
     is_short, cores = command in ("fast", "ci", *HALVES), min(8, os.cpu_count() or 1)
     workers = cores if is_short and part == "Python" else cores + 1
-    return [f"--tier={command}", f"-n{workers}", "--dist=loadfile" if is_short else "--dist=worksteal"]
+    return [f"--tier={command}", f"-n{workers}", "--dist=worksteal"]
 
 
 def phases_of(command: str) -> dict[str, list[str]]:
@@ -154,7 +155,7 @@ def phases_of(command: str) -> dict[str, list[str]]:
     if command == "quick":
         return {
             "quick, Python": [*options_of(command), *QUICK_PATHS["Python"]],
-            "quick, browser": ["--tier=quick", "-v", *QUICK_PATHS["browser"]],
+            "quick, browser": [*options_of(command, "browser"), "-v", *QUICK_PATHS["browser"]],
         }
     parts = ["Python"] if command == "fast" else JOBS.get(command, PARTS)
     phases = {f"{command}, {part}": [*options_of(command, part), PARTS[part]] for part in parts}
@@ -168,7 +169,7 @@ def phases_of(command: str) -> dict[str, list[str]]:
 
 def run_phases(phases: Mapping[str, Sequence[str]]) -> int:
     """Run each phase, even after one has failed, and sum them up. Return the first failure's code, or 0."""
-    codes, results, skips = [], [], Counter[str]()
+    codes, results, skips, seconds_by_test = [], [], Counter[str](), {}
     for number, (name, options) in enumerate(phases.items(), 1):
         if len(phases) > 1:
             print(f"\nPart {number} of {len(phases)}: {name}", flush=True)
@@ -183,10 +184,14 @@ def run_phases(phases: Mapping[str, Sequence[str]]) -> int:
             continue
         reasons = [each.get("message", "") for case in cases for each in case.iter("skipped")]
         skips.update(reasons)
+        seconds_by_test |= durations.seconds_by_test(cases)
         codes.append(code)
         outcome = "FAILED" if code else "skipped" if cases and len(reasons) == len(cases) else "passed"
         minutes, seconds = divmod(round(time.monotonic() - began), 60)
         results.append(f"{name}: {outcome} in {minutes} min {seconds} s")
+    durations.keep(seconds_by_test, ROOT / durations.KEPT)
+    if len(slowest := durations.slowest_files(seconds_by_test)) > 1:
+        print(f"\nThe slowest files ({durations.KEPT.as_posix()} has every test):", *slowest, sep="\n")
     print("", *results, *(f"{count} skipped: {reason}" for reason, count in skips.items()), sep="\n")
     if any(name.startswith("quick") for name in phases):
         print("Before you send a change, run the rest too: python3 -m tests rest")

@@ -13,7 +13,9 @@ jobs:
       matrix:
         command: >-
           ${{ fromJSON((github.event_name == 'push' || github.event_name == 'pull_request') && '["ci"]'
-          || '["full", "servers", "browsers", "orca", "wine", "pythons", "seeds", "presses", "release"]') }}
+          || '["ci", "full --shard 1/8", "full --shard 2/8", "full --shard 3/8", "full --shard 4/8",
+          "full --shard 5/8", "full --shard 6/8", "full --shard 7/8", "full --shard 8/8",
+          "servers", "browsers", "orca", "wine", "pythons", "seeds", "presses", "release"]') }}
     name: ${{ matrix.command }}
     runs-on: ubuntu-latest
     # As root on Debian, the tests install the programs that they need.

@@ -49,7 +49,6 @@ def tell(page: Page, *lines: str) -> None:
         expect(field).to_be_hidden()
 
 
-@pytest.mark.smoke
 def test_real_postgresql_loses_a_write_and_its_old_primary_is_rewound(page: Page) -> None:
     installed("postgresql")
     Visitor(page).open()

@@ -256,7 +256,6 @@ def test_a_translated_lesson_opens_in_its_language(page: Page, root: Path, tmp_p
     expect(learner.page.locator("#lesson")).to_have_attribute("data-language", "de")
 
 
-@pytest.mark.smoke
 def test_the_first_releases_record_opens(page: Page) -> None:
     cmi = {"core": {"lesson_status": "incomplete", "lesson_location": "bet"}, "suspend_data": FIRST_RELEASE}
     learner = launch(page, "sample", cmi)

@@ -1,4 +1,4 @@
-"""The built site starts. `test_site.py` tests the rest of it, at night."""
+"""The built site starts. `test_site.py` tests the rest of it."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from tests.support.browser.visitor import Visitor
 
 @pytest.mark.smoke
 def test_an_early_click_is_carried_out_by_the_engine(chromium: Browser, tmp_path: Path) -> None:
-    files = site_files([], wanted={"", "teach"}.__contains__)  # Teach has every kind of recording.
+    files = site_files([], wanted={""}.__contains__)
     with hosted(files, tmp_path) as host, new_context(chromium) as context:
         host.gives_engine.clear()
         home = Visitor(context.new_page()).open(host.address("/"))

@@ -2,17 +2,22 @@
 
 from __future__ import annotations
 
+import json
 import os
 import re
 import shutil
 import subprocess
 import sys
+from argparse import ArgumentTypeError
 from pathlib import Path
+from types import SimpleNamespace
+from unittest.mock import Mock
+from xml.etree import ElementTree
 
 import pytest
 
 from tests import __main__ as runner
-from tests.support import installing
+from tests.support import durations, installing, selection
 
 MARKED = """
 import pytest
@@ -24,6 +29,9 @@ def test_smoke(n): pass
 @mark.night
 @mark.parametrize("n", [1, 2])
 def test_night(n): assert n == 1
+@mark.one_in(2)
+@mark.parametrize("n", [1, 2, 3])
+def test_some(n): pass
 @mark.job("wine")
 def test_job(): pytest.skip("It needs Wine.")
 """
@@ -38,11 +46,13 @@ def test_tiers_and_reruns_select_their_tests_and_every_phase_is_reported(tmp_pat
     monkeypatch.setenv("PYTEST_ADDOPTS", "-v -p tests.support.selection")
     monkeypatch.setenv("PYTEST_DISABLE_PLUGIN_AUTOLOAD", "1")
     selected = {
-        "": "plain smoke[1]",
-        "--tier=fast": "plain",
-        "--tier=default": "plain smoke[1]",
-        "--tier=full test_a.py": "plain smoke[1] smoke[2] night[1]",
-        "test_a.py": "plain smoke[1] smoke[2] night[1] night[2] job",
+        "": "plain smoke[1] some[1] some[3]",
+        "--tier=fast": "plain some[1] some[3]",
+        "--tier=default": "plain smoke[1] some[1] some[3]",
+        "--tier=full test_a.py": "plain smoke[1] smoke[2] night[1] some[1] some[2] some[3]",
+        "--tier=full --shard 1/2": "night[1]",
+        "--tier=full --shard 2/2": "smoke[2] some[2]",
+        "test_a.py": "plain smoke[1] smoke[2] night[1] night[2] some[1] some[2] some[3] job",
         "--tier=fast test_a.py::test_night[2]": "night[2]",
         "--tier=full --lf": "night[2]",
         "--tier=full -k night[2]": "",
@@ -52,9 +62,52 @@ def test_tiers_and_reruns_select_their_tests_and_every_phase_is_reported(tmp_pat
     runs = capfd.readouterr().out.split("test session starts")[1:]
     assert [" ".join(re.findall(r"(?m)^test_a.py::test_(\S+)", run)) for run in runs] == [*selected.values()]
     assert re.search(r"lf: FAILED.*\n.*no test.*\n.*wine: skipped.*\n2 skipped: It needs Wine.\n$", runs[-1])
+    kept = json.loads((tmp_path / durations.KEPT).read_text("utf-8"))
+    assert kept.keys() == {f"test_a.py::test_{name}" for name in selected["test_a.py"].split()}
 
 
-@pytest.mark.smoke
+def test_durations_add_up_by_file_and_a_later_run_keeps_the_others(tmp_path):
+    report = """<testsuite>
+        <testcase classname="tests.page.test_a" name="test_one[1.5 s]" time="1.5"/>
+        <testcase classname="tests.test_b" name="test_one" time="2"/>
+        <testcase classname="tests.page.test_a" name="test_two" time="1"/>
+    </testsuite>"""
+    seconds, path = durations.seconds_by_test(ElementTree.fromstring(report)), tmp_path / "kept.json"
+    assert durations.slowest_files(seconds) == ["   2.5 s  tests/page/test_a.py", "   2.0 s  tests/test_b.py"]
+    durations.keep(seconds, path)
+    durations.keep({"tests/test_b.py::test_one": 3}, path)
+    assert json.loads(path.read_text("utf-8")) == {
+        "tests/page/test_a.py::test_one[1.5 s]": 1.5,
+        "tests/page/test_a.py::test_two": 1,
+        "tests/test_b.py::test_one": 3,
+    }
+
+
+def test_shards_are_even_and_keep_the_cases_of_a_slow_fixture_together():
+    def cases(path, count, **fixtures):
+        return [Mock(nodeid=f"{path}::test[{n}]", module=SimpleNamespace(**fixtures)) for n in range(count)]
+
+    plain, served = cases("test_a.py", 24), cases("test_b.py", 8 * selection.CASES_TOGETHER, server=None)
+    shards = [selection.in_shard(plain + served, number, 8) for number in range(1, 9)]
+    assert set().union(*shards) == {*plain, *served}
+    assert [len(each) for each in shards] == [3 + selection.CASES_TOGETHER] * 8
+    assert any(each >= set(served[: selection.CASES_TOGETHER]) for each in shards)
+    assert selection.in_shard(plain[1:] + served, 3, 8) - set(plain) == shards[2] - set(plain)
+
+
+@pytest.mark.parametrize("text", ["0/8", "9/8", "3", "3 of 8"])
+def test_a_shard_that_does_not_exist_is_refused(text):
+    with pytest.raises(ArgumentTypeError, match=f"no shard {text}"):
+        selection.read_shard(text)
+
+
+def test_the_weekly_workflow_runs_ci_and_every_shard_and_job():
+    workflow = (runner.ROOT / ".github/workflows/tests.yml").read_text("utf-8")
+    weekly = json.loads(re.findall(r"'(\[.*?\])'", workflow, re.DOTALL)[-1])
+    assert weekly == ["ci", *(f"full --shard {number}/8" for number in range(1, 9)), *runner.JOBS]
+
+
+@pytest.mark.slow
 def test_quick_and_rest_divide_the_tests_of_ci_between_them():
     def selected(tier):
         paths = (

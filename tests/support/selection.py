@@ -2,16 +2,38 @@
 
 from __future__ import annotations
 
+import re
+from argparse import ArgumentTypeError
+from itertools import groupby
+from zlib import crc32
+
 import pytest
 
 from tests.__main__ import ALIASES, HALVES, JOBS, QUICK_PATHS, TIERS
 
 FAST, CI, FULL, NIGHT = range(len(TIERS))
 MARKS = {"smoke": CI, "slow": FULL, "night": NIGHT}
+SLOW_FIXTURES = ("server", "programs", "wheel")
+CASES_TOGETHER = 10
+"""A file that defines one of the `SLOW_FIXTURES` gives a shard this many cases at a time, so few need it."""
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--tier", choices=[*HALVES, *TIERS, *ALIASES, *JOBS], help="the tier or job to run")
+    parser.addoption("--shard", type=read_shard, metavar="3/8", help="one part of what full adds to ci")
+
+
+def read_shard(text: str) -> tuple[int, int]:
+    """Return the number of a shard, from 1, and how many there are."""
+    found = re.fullmatch(r"(\d+)/(\d+)", text)
+    if found is None or not 1 <= int(found[1]) <= int(found[2]):
+        raise ArgumentTypeError(f"there's no shard {text}. For the third of eight, write 3/8.")
+    return int(found[1]), int(found[2])
+
+
+def pytest_configure(config: pytest.Config) -> None:
+    if config.getoption("--shard") and config.getoption("--tier") != "full" and not config.option.markers:
+        raise pytest.UsageError("Only full has shards: python3 -m tests full --shard 3/8")
 
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
@@ -22,6 +44,8 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     if config.getoption("lf", False):
         failed = config.cache.get("cache/lastfailed", {})
         chosen = {item for item in items if any(node.nodeid in failed for node in item.listchain())}
+    elif shard := config.getoption("--shard"):
+        chosen = in_shard([item for item, tier in first_tiers(items).items() if tier == FULL], *shard)
     elif asked in JOBS:
         chosen = {item for item in items if any(asked in mark.args for mark in item.iter_markers("job"))}
     elif asked in HALVES:
@@ -34,6 +58,19 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
         }
     config.hook.pytest_deselected(items=[item for item in items if item not in chosen])
     items[:] = [item for item in items if item in chosen]
+
+
+def in_shard(items: list[pytest.Item], number: int, count: int) -> set[pytest.Item]:
+    """Deal each file's cases out to the shards in turn. Neighbours take about as long, so the shards do too.
+
+    A file's name decides which shard gets its first case, so a new test moves no case of another file."""
+    chosen = set()
+    for path, cases in groupby(items, lambda item: item.nodeid.partition("::")[0]):
+        for place, item in enumerate(cases):
+            together = CASES_TOGETHER if any(hasattr(item.module, each) for each in SLOW_FIXTURES) else 1
+            if (crc32(path.encode()) + place // together) % count == number - 1:
+                chosen.add(item)
+    return chosen
 
 
 def is_quick(item: pytest.Item, tier: int) -> bool:
@@ -52,6 +89,9 @@ def first_tiers(items: list[pytest.Item]) -> dict[pytest.Item, int]:
             tiers[item] = marked_tier(item)
             functions.setdefault(item.nodeid.partition("[")[0], []).append(item)
     for cases in functions.values():
+        if mark := cases[0].get_closest_marker("one_in"):
+            early = [each for each in cases if tiers[each] < FULL]
+            tiers |= {each: FULL for place, each in enumerate(early) if place % mark.args[0]}
         if all(tiers[each] == NIGHT for each in cases):
             tiers[cases[0]] = FULL
     return tiers

@@ -47,6 +47,7 @@ def written(system, settings, faults):
     return write, (write.returned_us or run.now_us) - write.called_us, wait_of(context(run), write)
 
 
+@pytest.mark.one_in(5)
 @pytest.mark.parametrize("seed", tiers.cases(list(range(100)), by_day=list(range(12))))
 @pytest.mark.parametrize("system", WAITING)
 def test_the_parts_add_up_and_the_named_causes_are_real(system, seed):

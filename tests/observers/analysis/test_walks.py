@@ -35,6 +35,7 @@ def test_every_statement_is_true_with_switches_off_and_links_cut_one_way(cluster
     assert [fault for seed in seeds for fault in walk(cluster, seed, is_harsh=True)] == []
 
 
+@pytest.mark.one_in(4)
 @pytest.mark.smoke
 @pytest.mark.parametrize(("cluster", "seed"), [("textbook", 16), ("etcd", 13), ("kafka", 30), ("index", 4)])
 def test_walks_to_rare_states(monkeypatch, cluster, seed):

@@ -25,6 +25,7 @@ def shared(system, script):
     return run
 
 
+@pytest.mark.one_in(3)
 @pytest.mark.smoke
 @pytest.mark.parametrize(
     ("system", "script", "says", "card", "button"),
@@ -61,6 +62,7 @@ def test_a_node_does_no_more_than_its_capacity():
     assert work["D"]["write"] <= 8
 
 
+@pytest.mark.one_in(3)
 @pytest.mark.smoke
 @pytest.mark.parametrize("setup", ["async", "postgresql-waits", "topic"])
 def test_a_sample_of_presses(setup):

@@ -67,6 +67,7 @@ def edited_file(kind, text, code, replaces=()):
     return with_lines(text, code, replaces)
 
 
+@pytest.mark.one_in(3)
 @pytest.mark.parametrize("case", FILES)
 def test_pasting_the_advised_file_gives_the_advised_table(case):
     kind, (start, lines), random, compared = case.split()[0], FILES[case], Random(1), 0

@@ -58,6 +58,7 @@ def test_the_tables_have_every_system() -> None:
     assert {system for system, _ in LOSING} == set(SYSTEMS) - {"raft"}  # etcd always waits for a majority.
 
 
+@pytest.mark.one_in(3)
 @pytest.mark.parametrize(("system", "switch"), LOSING)
 @pytest.mark.parametrize("earlier_count", [0, 2], ids=["in slow motion", "once that's over"])
 def test_async_loses_the_write(system: str, switch: str, earlier_count: int) -> None:

@@ -79,6 +79,7 @@ def test_only_a_new_playground_has_clients_that_notice_a_crash():
     assert ours().start_run(Start(scenario=CALM)).state["settings"]["discovery"] == "redirects"
 
 
+@pytest.mark.one_in(3)
 @pytest.mark.parametrize(
     ("cluster", "script", "label"),
     [

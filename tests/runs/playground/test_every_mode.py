@@ -39,6 +39,7 @@ def rows_of(modes: EveryMode) -> list[tuple[ModeRow, Run]]:
     return [finish(modes.play(each)) for each in modes.modes]
 
 
+@pytest.mark.one_in(3)
 @pytest.mark.parametrize(
     ("system", "settings", "switch", "names"),
     [

@@ -149,6 +149,7 @@ def titles(film: Film) -> list[str]:
     return [title for title, _ in groupby(each.card and each.card["title"] for each in film.stills) if title]
 
 
+@pytest.mark.one_in(4)
 @pytest.mark.parametrize("setup", SETUPS)
 def test_random_presses_keep_the_readers_pace(setup: str) -> None:
     films = [sample(setup, "quick", 0, 5), sample(setup, "quick", 1, 5), sample(setup, "slow", 0, 4)]
@@ -175,6 +176,7 @@ def test_every_three_presses_keep_the_readers_pace(setup: str, reader: str) -> N
     assert faults(every(setup, reader, 3)) == []
 
 
+@pytest.mark.one_in(4)
 @pytest.mark.parametrize("name", WITH_STEPS)
 def test_an_item_of_try_this_waits_at_each_step(name: str) -> None:
     film = Film(name, "slow")
@@ -194,6 +196,7 @@ def test_another_fault_ends_an_item_and_lets_time_pass() -> None:
     assert not any(each.hold for each in film.stills)
 
 
+@pytest.mark.one_in(3)
 @pytest.mark.parametrize(
     ("setup", "presses", "label"),
     [

@@ -41,6 +41,7 @@ def test_a_slow_disk_is_named_and_drawn():
     assert (slow["name"], quick["says"]) == ("B", "had it on disk after 1.6 ms (not waited for)")
 
 
+@pytest.mark.one_in(4)
 @pytest.mark.parametrize(
     ("system", "settings", "fault", "cause"),
     [
@@ -160,7 +161,7 @@ def test_traffic_is_only_said_to_wait_for_the_standby_that_counts():
         "wait 1s; {}; write x 1; wait 6s",
         "load writes 3/s; wait 3s; {}; wait 6s",
         "load writes 3/s; wait 3s; {}; wait 6s; load stop; wait 2s",
-        "load writes 200/s; wait 1100ms; {}; wait 6s",
+        pytest.param("load writes 200/s; wait 1100ms; {}; wait 6s", marks=pytest.mark.slow),
     ],
     ids=["one write", "traffic", "after the traffic", "between two samples"],
 )

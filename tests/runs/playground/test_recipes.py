@@ -42,6 +42,7 @@ def test_a_recipe_works_at_the_first_try(pace: tuple[str, float]) -> None:
     assert player.run.evaluate(recipe_named(variant.recipe).expect) is True
 
 
+@pytest.mark.one_in(3)
 @pytest.mark.parametrize("name", WITH_STEPS)
 def test_a_recipe_works_for_people_who_dont_wait(name: str) -> None:
     """A press that comes before the card points at it skips ahead to its step."""
@@ -148,6 +149,7 @@ def test_a_recipe_goes_on_after_the_server_has_restarted() -> None:
     assert player.state["result"]["kind"] == "lost"
 
 
+@pytest.mark.one_in(4)
 @pytest.mark.parametrize("name", WITH_STEPS)
 def test_a_link_from_midway_goes_on_with_the_next_step(name: str) -> None:
     variant, player = VARIANTS[name], Player(name)

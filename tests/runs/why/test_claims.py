@@ -14,7 +14,7 @@ from server.runs.sharing.links import shared_run
 from server.runs.why import previews
 from server.runs.why.explanation import WhyQuestion, explain
 from server.work import finish
-from tests.support import claims, walks
+from tests.support import claims, tiers, walks
 
 _OVERLOAD = "settings: {capacity: 40/s, outstanding: 20}, script: [load writes 60/s, wait 8s]"
 _PATRONI = "system: postgresql, settings: {patroni: on, synchronous_mode: true"
@@ -54,17 +54,21 @@ def played(name: str) -> PlaygroundRun:
     return run
 
 
+@pytest.mark.one_in(4)
 @pytest.mark.parametrize("name", RUNS)
 def test_a_run_that_was_once_explained_wrongly(name: str) -> None:
     assert claims.refuted(played(name)) == []
 
 
-@pytest.mark.parametrize("kind", claims.KINDS)
+@pytest.mark.parametrize(
+    "kind", tiers.cases(claims.KINDS, by_day=("textbook", "kafka", "redis"), in_full=claims.KINDS)
+)
 def test_a_walk(kind: str) -> None:
     run = claims.walk(kind, 1)
     assert claims.refuted(run) == [], claims.described(run)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("kind", "seed"), [("patroni", 21), ("kafka", 29)])
 def test_a_walk_that_was_once_explained_wrongly(kind: str, seed: int) -> None:
     assert claims.refuted(claims.walk(kind, seed)) == []
@@ -173,6 +177,7 @@ def test_a_card_says_why_its_repair_isnt_the_promotion() -> None:
     assert frame["repair"]["label"] == "Restart A"
 
 
+@pytest.mark.slow
 def test_the_traffics_keys_are_no_cause_of_its_slow_writes() -> None:
     run = claims.walk("mysql", 8001)
     causes = finish(explain(run, claims.page_question(run))).causes

@@ -9,6 +9,7 @@ from tests.support.walks import played
 QUICK = (*SHARDED, "async+traffic", "postgresql+traffic", "mysql-waits+traffic", "kafka+shards+traffic")
 
 
+@pytest.mark.one_in(3)
 @pytest.mark.parametrize("setup", tiers.cases([*SHARDED, *BUSY], by_day=QUICK))
 def test_a_random_sequence_is_told_truly(setup):
     told = []

@@ -119,6 +119,7 @@ def test_a_shutdown_waits_for_a_connected_index_that_is_behind(before: list[str]
     played("log", *before, "wait 1s", "shutdown A", *held, "wait 7s", "expect node(A).stopped")
 
 
+@pytest.mark.one_in(4)
 @pytest.mark.parametrize("seed", range(12))
 def test_the_index_ends_up_like_its_leader_whatever_gets_lost(seed: int) -> None:
     names = ("b", "ANY 3 (*)", "FIRST 3 (*)")[seed % 3]

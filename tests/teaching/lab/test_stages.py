@@ -55,6 +55,7 @@ def test_our_solution_passes_all_stages_so_far_on_more_seeds(stage: LabStage) ->
     ] * stage.number
 
 
+@pytest.mark.one_in(3)
 @pytest.mark.parametrize("mistake", WRONG)
 def test_a_mistake_is_traced_to_its_cause(mistake: str) -> None:
     wrong, result = WRONG[mistake], result_of(mistake)

@@ -107,6 +107,7 @@ def test_a_later_failover_does_not_change_an_earlier_answer():
     assert demo.ask("kill C", "Who is the leader afterwards?").answers()[0][1] == "Still A"
 
 
+@pytest.mark.one_in(3)
 @pytest.mark.parametrize(
     ("cluster", "script", "settings", "command", "question", "answer", "reason"),
     [

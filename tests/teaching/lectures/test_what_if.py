@@ -230,6 +230,7 @@ def test_a_read_after_the_ok_waits_for_the_slower_ok() -> None:
         ask(harness, "set replication sometimes")
 
 
+@pytest.mark.one_in(4)
 @pytest.mark.parametrize(
     ("figure", "change", "outcome"),
     [

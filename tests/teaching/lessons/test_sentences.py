@@ -411,6 +411,7 @@ def test_a_sentence_rests_on_what_it_says(name: str, item: str, rests_on: str) -
     assert ours().start_lesson(start, name).evaluate(rests_on)
 
 
+@pytest.mark.one_in(2)
 @pytest.mark.parametrize("item", ["simple", "writes"])
 def test_a_copy_rehearses_like_a_run_that_is_played_again(item: str) -> None:
     library = ours().library

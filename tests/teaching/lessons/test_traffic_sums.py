@@ -78,6 +78,7 @@ def sums(state):
             yield f"{name}'s copies", [work[name]["write"]], work[leaders[shard]]["write"]
 
 
+@pytest.mark.one_in(2)
 @pytest.mark.parametrize(
     "name", tiers.cases(LESSONS, by_day=["whole-pattern", "write-heavy"], in_full=LESSONS)
 )

@@ -39,6 +39,7 @@ def drag(player, request):
     return tried
 
 
+@pytest.mark.one_in(3)
 @pytest.mark.parametrize("system", ["textbook", "postgresql", "kafka"])
 @pytest.mark.parametrize("handle", STORIES)
 def test_a_dragged_command_ends_exactly_like_the_same_run_given_from_the_start(system, handle):

@@ -73,6 +73,7 @@ def test_a_reload_is_not_noticed_and_a_longer_absence_stops_the_clock(harness: H
     assert (room.commands(), harness.last("ann").get("notice")) == ([], None)
 
 
+@pytest.mark.one_in(3)
 @pytest.mark.parametrize("is_paused", [False, True])
 @pytest.mark.parametrize("kind", ["folder", "memory", "page"])
 def test_a_room_that_is_left_makes_space_and_comes_back_whole(
@@ -182,6 +183,7 @@ def test_a_run_that_outgrows_its_reservation_asks_again() -> None:
     assert room.playback.awaits_memory
 
 
+@pytest.mark.one_in(2)
 @pytest.mark.parametrize(
     "commands",
     [[LOAD], ["set outstanding none", "set keys 1000", "load writes 1000/s", "load reads 1000/s by 2"]],

@@ -171,6 +171,7 @@ def test_a_class_plays_an_experiment_once_even_across_a_restart(monkeypatch: pyt
     assert school.run("cat").lesson == before
 
 
+@pytest.mark.one_in(2)
 @pytest.mark.parametrize("pace", ["follow", "steady"])
 def test_a_shared_run_plays_without_decoding_its_state(pace: str, monkeypatch: pytest.MonkeyPatch) -> None:
     """Decoding it for every room in every tick costs more than a run of its own would."""
@@ -227,6 +228,7 @@ def test_a_shared_run_frees_itself() -> None:
         gc.enable()
 
 
+@pytest.mark.one_in(2)
 @pytest.mark.parametrize("asks", [False, True])
 def test_a_lesson_is_restored_although_its_scene_takes_many_slices(asks: bool) -> None:
     """Its page opens the step as soon as it's connected, and asks again if that was too early."""
