@@ -14,7 +14,7 @@ if TYPE_CHECKING:
 
 __all__ = ["Cluster", "CommandRefused", "ExpectationFailed", "SweepInterrupted", "sweep"]
 
-__version__ = "0.12.0"
+__version__ = "0.13.0"
 """The only place that names the version; the package's metadata is built from it."""
 
 

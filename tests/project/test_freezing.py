@@ -48,6 +48,9 @@ def test_the_newest_commit_can_be_frozen_and_passes_its_own_corpus(tmp_path: Pat
     assert "Typed for break" in shown["stored debrief"]["words"]["at least"]
     assert shown["built package"]["step without a platform"] == "bet"
     for store in ("", "postgresql "):
+        assert {row[0] for row in corpus.expected[f"{store}hall edited"]["counts"]} == {"1", "2"}
+        assert "progress/follow_ups/my-question/1" in corpus.expected[f"{store}mirror kept"]["records"]
+        assert corpus.expected[f"{store}room with a left step"]["commands"]
         assert corpus.expected[f"{store}hall mid-vote"]["own answers"] == [2, 1, None]
         rows = corpus.expected[f"{store}homework"]["rows"].values()
         assert [(row["items finished"], row["check after"]) for row in rows] == [
@@ -55,4 +58,6 @@ def test_the_newest_commit_can_be_frozen_and_passes_its_own_corpus(tmp_path: Pat
             *[("0", "0")] * 2,
         ]
     assert corpus.expected["site room own case"]["results"]["confirmed orders lost"] > 0
+    assert len(corpus.expected["demo"]["answers"]) == 2
+    assert shown["copied work"]["emptied"] == shown["copied work"]["whole"]
     assert corpus.expected["SCORM mine"]["answers"]

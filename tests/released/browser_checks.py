@@ -74,9 +74,11 @@ def open_help(page: Page) -> None:
 
 
 @contextmanager
-def returning_learner(program: Program, browser: Browser) -> Iterator[Page]:
-    """Return a page with the release's storage, two days after it was written."""
-    stored = read_json(program.corpus.folder / STORAGE_FILE)
+def returning_learner(program: Program, browser: Browser, **changes: dict[str, str]) -> Iterator[Page]:
+    """Return a page with the release's storage, two days after it was written.
+
+    `changes` replaces parts of it: `local` or `cookies`."""
+    stored = read_json(program.corpus.folder / STORAGE_FILE) | changes
     state = {
         "cookies": [],
         "origins": [

@@ -15,9 +15,11 @@ from urllib.parse import urlencode
 from tests.released.client import Client, Refused, Tab
 from tests.released.comparing import at_least, fields
 from tests.released.corpus import Corpus
+from tests.released.demos import see_demo, see_edited_hall
 from tests.released.engine import launch
-from tests.released.homework import see_changed_homework, see_chosen_record, see_homework
+from tests.released.homework import see_changed_homework, see_chosen_record, see_homework, see_namesakes
 from tests.released.lectures import see_hall, see_order
+from tests.released.mirror import see_copy
 from tests.released.program import Program, Store
 
 Check = Callable[[Program], Any]
@@ -52,6 +54,8 @@ def checks(corpus: Corpus) -> Iterator[tuple[str, Check]]:
         yield f"/interview/cases/{name}", partial(see_case, name=name)
     for name in given.get("running orders", ()):
         yield f"running order {name}", partial(see_order, name=name)
+    if "edited hall" in given:
+        yield "demo", see_demo
     for name, link in given.get("configurations", {}).items():
         yield f"configuration {name}", partial(see_configuration, name=name, link=link)
     if name := given.get("file for advice"):
@@ -76,12 +80,20 @@ def stored_checks(store: Store, given: dict[str, Any]) -> Iterator[tuple[str, Ch
         yield f"room {name}", partial(see_room, store=store, **room)
     for name, hall in given.get("halls", {}).items():
         yield f"hall {name}", partial(see_hall, store=store, **hall)
+    if "edited hall" in given:
+        yield "hall edited", partial(see_edited_hall, store=store, **given["edited hall"])
+    if "left step" in given:
+        yield "room with a left step", partial(see_left_step, store=store, **given["left step"])
+    for name, copy in given.get("copies", {}).items():
+        yield f"mirror {name}", partial(see_copy, store=store, **copy)
     if "homework" in given:
         yield "homework", partial(see_homework, store=store, **given["homework"])
     if "changed homework" in given:
         yield "changed homework", partial(see_changed_homework, store=store, **given["changed homework"])
     if "chosen record" in given:
         yield "chosen record", partial(see_chosen_record, store=store, **given["chosen record"])
+    if "namesakes" in given:
+        yield "namesakes", partial(see_namesakes, store=store, **given["namesakes"])
     if code := given.get("progress code"):
         yield "progress code", lambda program: fetch_progress(program.visitor(store, None), code)
 
@@ -134,6 +146,13 @@ def see_room(program: Program, store: Store, cookie: str | None, page: str | Non
                 tab.call("enter", branch=branch["id"])
                 seen[f"branch {branch['id']}"] = see_run(tab)
         return seen
+
+
+def see_left_step(program: Program, store: Store, cookie: str) -> dict[str, Any]:
+    """Go back to a step that the learner had left unfinished, and return its run."""
+    with PausingTab(program.visitor(store, cookie), "lesson") as tab:
+        tab.call("lesson", action="open", lesson="mine", step="look")
+        return see_run(tab)
 
 
 def see_learning(lesson: dict[str, Any]) -> dict[str, Any]:
@@ -211,6 +230,12 @@ def see_progress_file(program: Program) -> dict[str, Any]:
     steps = {f"{name}/{step['id']}" for name, each in known.items() for step in each["steps"]}
     steps.update(former for each in known.values() for former in each.get("formerly", ()))
     named += [key for key in [*progress["steps"], *progress["quizzes"]] if key.partition("@")[0] in steps]
+    follow_ups = {
+        f"{name}/{number}"
+        for name, each in known.items()
+        for number, _ in enumerate(each.get("follow_ups", ()), 1)
+    }
+    named += follow_ups.intersection(progress.get("follow_ups", ()))
     back = fetch_progress(client, client.json("/progress", text)["code"])
     return {"comes back": back, "still named": at_least(named)}
 

@@ -7,6 +7,7 @@ import re
 import time
 from collections.abc import Callable
 from typing import Any, Protocol, Self
+from uuid import uuid4
 
 import requests
 import websocket
@@ -150,6 +151,9 @@ class Tab(Socket):
     def __init__(self, client: Client, page: str | None = None, **auth: object) -> None:
         self.page = page
         super().__init__(client, "/", {"page": page, **auth} if page else auth, "keyframe")
+
+    def press(self, command: str) -> None:
+        self.call("press", id=uuid4().hex, commands=[command])
 
     def look(self) -> dict[str, Any]:
         """Return a fresh keyframe, and forget earlier frames. Waits while the run is being replayed."""

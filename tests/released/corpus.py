@@ -7,6 +7,7 @@ import re
 import shutil
 import sqlite3
 import time
+from collections.abc import Iterable
 from contextlib import closing
 from dataclasses import dataclass
 from functools import cached_property
@@ -17,15 +18,29 @@ HERE = Path(__file__).resolve().parent
 DUMP_FILE = "postgresql.sql"
 PYTHON_PAGE = "python.txt"
 """The release's `docs/python.md`."""
-DATED = {"room": "seen_at", "progress": "kept_at", "hall": "used_at", "owner": "opened_at"}
-"""The column by which each table's rows expire."""
-KEEP_HOMEWORK = "UPDATE homework SET expires_at = 1e10"
+DATED = {
+    "room": "seen_at",
+    "progress": "kept_at",
+    "hall": "used_at",
+    "owner": "opened_at",
+    "mirror": "used_at",
+}
+"""The column with the last use of each table's rows, some time after which they expire."""
 FOR_PROGRAMS = re.compile(r"flags of |advice|route /(export/|metrics|healthz)|command (?!.*CORPUS)")
 """The names of the checks that read nothing that a person has stored."""
 
 
 def read_json(path: Path) -> Any:
     return json.loads(path.read_text("utf-8"))
+
+
+def renewals(columns: Iterable[tuple[str, str]]) -> list[str]:
+    """Return the statements that keep a store's rows from expiring. `columns` has each with its table."""
+    return [
+        f"UPDATE {table} SET {column} = {1e10 if column == 'expires_at' else time.time()}"
+        for table, column in columns
+        if column in ("expires_at", DATED.get(table))
+    ]
 
 
 @dataclass(frozen=True)
@@ -86,11 +101,9 @@ class Corpus:
         """Copy the data folder, and date its contents to now."""
         shutil.copytree(self.folder / "data", to)
         with closing(sqlite3.connect(to / "rooms.sqlite")) as database, database:
-            for (table,) in database.execute("SELECT name FROM sqlite_master").fetchall():
-                if table in DATED:
-                    database.execute(f"UPDATE {table} SET {DATED[table]} = {time.time()}")
-            if "homework" in self.given:
-                database.execute(KEEP_HOMEWORK)
+            columns = "SELECT each.name, part.name FROM sqlite_master each, pragma_table_info(each.name) part"
+            for statement in renewals(database.execute(columns)):
+                database.execute(statement)
         return to
 
     def load_dump(self, url: str) -> None:
@@ -99,10 +112,10 @@ class Corpus:
 
         with psycopg.connect(url) as database:
             database.execute(self.text(DUMP_FILE))
-            for table, column in DATED.items():
-                database.execute(f"UPDATE public.{table} SET {column} = {time.time()}")
-            if "homework" in self.given:
-                database.execute(f"SET search_path = public; {KEEP_HOMEWORK}")
+            database.execute("SET search_path = public")
+            columns = "SELECT table_name, column_name FROM information_schema.columns WHERE table_schema = %s"
+            for statement in renewals(database.execute(columns, ["public"])):
+                database.execute(statement)
 
 
 @dataclass(frozen=True)

@@ -27,7 +27,7 @@ from server.hosts.real_servers.postgresql import USUAL_FOLDERS
 from server.hosts.real_servers.programs import find_program
 from tests.bench.postgres import Postgresql
 from tests.browser.conftest import FLAGS
-from tests.released import homework, learner, lectures, own_work, recipe, rooms, site_checks
+from tests.released import demos, homework, learner, lectures, mirror, own_work, recipe, rooms, site_checks
 from tests.released import library as library_script
 from tests.released.browser_checks import BROWSER_CHECKS, STORAGE_FILE, new_page
 from tests.released.checks import checks
@@ -151,12 +151,12 @@ def use(corpus: Corpus, checkout: Path, browser: Browser) -> None:
     flags = ["--lessons", str(corpus.folder / "lessons")]
     with Server(corpus.folder / "data", cwd=checkout, flags=flags) as server:
         client = Client(server.url)
-        given |= fill_store(partial(Client, server.url), plans)
+        write(corpus, demos.DEMO_FILE, demos.make(client))
+        given |= fill_store(corpus, partial(Client, server.url), plans)
         given["links"], scenarios = share_runs(corpus, client, given["rooms"])
-        given["progress code"] = make_progress(corpus, client, browser, library)
-        given["homework"] = homework.set_and_do(client, library.lessons["mine"])
-        given["changed homework"] = homework.set_and_change(client, library.lessons["mine"])
-        given["chosen record"] = homework.set_and_choose(client)
+        cookie = make_progress(corpus, server.url, browser, library)
+        records = mirror.records_of(Client(server.url, cookie))
+        given |= fill_server(corpus, server.url, library.lessons["mine"], records)
         given |= list_lessons(library)
         given["routes"] = find_routes(client)
         given["configurations"] = {
@@ -167,10 +167,12 @@ def use(corpus: Corpus, checkout: Path, browser: Browser) -> None:
     with Program(corpus, checkout) as program:
         stored = site_checks.visit(program, browser, given["attempts"]["mine"])
         write_json(corpus, site_checks.STORAGE_FILE, stored)
-    given["postgresql"] = use_postgresql(corpus, checkout, flags, in_every_store, library.lessons["mine"])
+    given["postgresql"] = use_postgresql(
+        corpus, checkout, flags, in_every_store, library.lessons["mine"], records
+    )
     (corpus.folder / "data" / "lock").unlink(missing_ok=True)
-    given["uploads"] = [scenarios[0], "lessons/scenes/my-scene.yaml", "files/exercise.yaml"]
-    given["calls"] = [*(f"run CORPUS/{name} --json" for name in scenarios), *recipe.CALLS]
+    given["uploads"] = [scenarios[0], "lessons/scenes/my-scene.yaml", "files/exercise.yaml", demos.DEMO_FILE]
+    given["calls"] = [*(f"run CORPUS/{name} --json" for name in (*scenarios, demos.DEMO_FILE)), *recipe.CALLS]
     given["running orders"] = sorted(
         path.relative_to(corpus.folder).as_posix() for path in corpus.folder.glob("lessons/lectures/*")
     )
@@ -187,8 +189,10 @@ def subcommands(program: Program, parent: str = "") -> Iterator[str]:
         yield from list(subcommands(program, line)) or [line]
 
 
-def fill_store(visitor: Callable[[], Client], plans: Plans, at_once: int = VISITORS_AT_ONCE) -> Given:
-    """Fill these rooms, and give two lectures. Return how to come back to each."""
+def fill_store(
+    corpus: Corpus, visitor: Callable[[], Client], plans: Plans, at_once: int = VISITORS_AT_ONCE
+) -> Given:
+    """Fill these rooms, and give three lectures. Return how to come back to each."""
 
     def fill(name: str) -> Given:
         page, plan = plans[name]
@@ -200,29 +204,45 @@ def fill_store(visitor: Callable[[], Client], plans: Plans, at_once: int = VISIT
     with ThreadPoolExecutor(at_once) as pool:
         filled = dict(zip(plans, pool.map(fill, plans), strict=True))
     halls = {"ended": lectures.give(visitor(), ends=True), "mid-vote": lectures.give(visitor(), ends=False)}
-    return {"rooms": filled, "halls": halls}
+    edited = demos.give_and_edit(visitor(), corpus.text(demos.DEMO_FILE))
+    return {"rooms": filled, "halls": halls, "edited hall": edited}
 
 
-def use_postgresql(corpus: Corpus, checkout: Path, flags: list[str], plans: Plans, lesson: Document) -> Given:
+def fill_server(corpus: Corpus, url: str, lesson: Document, records: dict[str, str]) -> Given:
+    """Store what a site of plain files can't, such as a copy of these records. Return how to come back."""
+    client = Client(url)
+    with Tab(Client(url), "lesson") as tab:
+        rooms.leave_step(tab)
+    return {
+        "left step": {"cookie": tab.client.cookie},
+        "progress code": client.json("/progress", corpus.text("files/progress.json"))["code"],
+        "copies": {"kept": mirror.keep(Client(url), records), "switched off": mirror.switch_off(Client(url))},
+        "homework": homework.set_and_do(client, lesson),
+        "changed homework": homework.set_and_change(client, lesson),
+        "chosen record": homework.set_and_choose(client),
+        "namesakes": homework.set_for_namesakes(client),
+    }
+
+
+def use_postgresql(
+    corpus: Corpus, checkout: Path, flags: list[str], plans: Plans, lesson: Document, records: dict[str, str]
+) -> Given:
     """Fill a store in PostgreSQL, and dump it."""
     with Postgresql() as postgresql:
         database = postgresql.new_database()
         with Server(cwd=checkout, flags=flags, database=database) as server:
-            given = fill_store(partial(Client, server.url), plans)
-            given["homework"] = homework.set_and_do(Client(server.url), lesson)
-            given["changed homework"] = homework.set_and_change(Client(server.url), lesson)
-            given["chosen record"] = homework.set_and_choose(Client(server.url))
-            sent = Client(server.url).json("/progress", corpus.text("files/progress.json"))
+            given = fill_store(corpus, partial(Client, server.url), plans)
+            given |= fill_server(corpus, server.url, lesson, records)
         pg_dump = find_program("postgres", "", *USUAL_FOLDERS).with_name("pg_dump")
         dump = subprocess.check_output([pg_dump, "--inserts", "--no-owner", database], encoding="utf-8")
     write(corpus, DUMP_FILE, re.sub(r"^\\(un)?restrict .*\n", "", dump, flags=re.MULTILINE))  # It's not SQL.
-    return {**given, "progress code": sent["code"]}
+    return given
 
 
 def use_engine(corpus: Corpus, checkout: Path, reader: Client, plans: Plans, library: Documents) -> Given:
     """Fill the records of a site of plain files, and take lessons for a course platform."""
     with Engine(checkout, corpus.folder / "lessons", {}, time.time()) as engine:
-        given = fill_store(partial(EngineClient, engine, reader), plans, at_once=1)
+        given = fill_store(corpus, partial(EngineClient, engine, reader), plans, at_once=1)
         attempts = {}
         for lesson in ("mine", "lost-after-ok"):
             with launch(engine, lesson, "", reader) as tab:
@@ -247,12 +267,13 @@ def share_runs(corpus: Corpus, client: Client, filled: dict[str, Any]) -> tuple[
     return links, scenarios
 
 
-def make_progress(corpus: Corpus, client: Client, browser: Browser, library: Documents) -> str:
-    """Learn in a browser, and keep its storage and its progress file. Return a code for that progress."""
-    with new_page(browser, client.url) as page:
-        write_json(corpus, STORAGE_FILE, learner.study(page, client.url, library))
+def make_progress(corpus: Corpus, url: str, browser: Browser, library: Documents) -> str:
+    """Learn in a browser, and keep its storage and its progress file. Return the learner's cookie."""
+    with new_page(browser, url) as page:
+        stored = learner.study(page, url, library, corpus.text(demos.DEMO_FILE))
+        write_json(corpus, STORAGE_FILE, stored)
         write(corpus, "files/progress.json", learner.save_progress(page))
-    return client.json("/progress", corpus.text("files/progress.json"))["code"]
+    return stored["visitor"]
 
 
 def list_lessons(library: Documents) -> dict[str, Any]:

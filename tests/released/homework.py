@@ -79,6 +79,22 @@ def set_and_choose(client: Client) -> dict[str, str]:
     return {"code": code, "secret": made["secret"]}
 
 
+def set_for_namesakes(client: Client) -> dict[str, str]:
+    """Let two students with one name each do another item. Return the keys."""
+    made = ask(client, "create", items=["lab/copy", "lab/wait"], asks_names=True)
+    code = made["homework"]["code"]
+    for key, item in ((STUDENTS["Finished"], "lab/copy"), (STUDENTS["Begun"], "lab/wait")):
+        ask(client, "join", code=code, key=key, name="Kim Lee", may_share_name=True)
+        ask(client, "report", code=code, key=key, item=item, done=["passed"])
+    return {"code": code, "secret": made["secret"]}
+
+
+def see_namesakes(program: Program, store: Store, code: str, secret: str) -> dict[str, Any]:
+    """Return each record's name, and whether it counts. Of one student's records, only one would."""
+    students = ask(program.visitor(store, None), "results", code=code, secret=secret)["results"]["students"]
+    return {str(each["number"]): [each["name"], each["is_in_gradebook"]] for each in students}
+
+
 def see_chosen_record(program: Program, store: Store, code: str, secret: str) -> dict[str, Any]:
     opened = ask(program.visitor(store, None), "results", code=code, secret=secret)
     counting = [each["number"] for each in opened["results"]["students"] if each["is_in_gradebook"]]

@@ -2,28 +2,31 @@
 
 from __future__ import annotations
 
+import json
 import re
 import time
 from itertools import cycle
 from typing import Any
 
-from playwright.sync_api import FilePayload, Page, expect
+from playwright.sync_api import Page, expect
 
 from tests.released.browser_checks import CASE, open_cluster, open_events, open_help
 from tests.released.client import Client, Tab
-from tests.released.library import Documents
+from tests.released.demos import order_of
+from tests.released.library import Document, Documents
+from tests.released.mirror import records_of
 from tests.released.own_work import work
 from tests.released.recipe import OWN_ORDER
 from tests.released.rooms import play, take_step
-from tests.support.browser.editor import press_in_file_menu
-from tests.support.browser.learner import explain, slide_to_answer
+from tests.support.browser.editor import WAIT_MS, open_file, press, press_in_file_menu, titles
+from tests.support.browser.learner import Learner, explain, slide_to_answer
 from tests.support.browser.visitor import until
 
 WHOLE_LESSONS = 3
 """The learner finishes this many lessons. One step of each other lesson is enough to store its revision."""
 
 
-def study(page: Page, url: str, library: Documents) -> dict[str, Any]:
+def study(page: Page, url: str, library: Documents, demo: str) -> dict[str, Any]:
     """Use every page that stores something, and make every choice. Return what was stored."""
     choose(page)
     cookies = {each["name"]: each["value"] for each in page.context.cookies()}
@@ -33,12 +36,15 @@ def study(page: Page, url: str, library: Documents) -> dict[str, Any]:
     take_lesson(page, client, library, "/interview/sync-or-async", is_whole=True)
     solve_challenge(page, client)
     drill(page)
-    take_case(page)
-    link = draft_lecture(page)
+    rate_follow_ups(page)
+    take_case(page, library.cases[CASE.rpartition("/")[2]])
+    link = draft_lectures(page, demo)
     own = work(page)
+    await_copy(page, client)
     return {
         **own,
         "at_seconds": int(time.time()),
+        "visitor": client.cookie,
         "cookies": cookies,
         "local": page.evaluate("({ ...localStorage })"),
         "session": page.evaluate("({ ...sessionStorage })"),
@@ -105,6 +111,8 @@ def solve_challenge(page: Page, client: Client) -> None:
 def drill(page: Page) -> None:
     page.goto("/interview")
     if page.locator("#to-drill").count():
+        for label, wish in {"Time a day": "90", "Level": "senior", "Stack": "kafka"}.items():
+            page.locator("#plan-form").get_by_label(label).select_option(wish)
         page.get_by_label("My interview is in").press("Enter")
         page.locator("#to-drill").click()
         page.get_by_role("button", name=re.compile("(That’s|Check) my answer")).click()
@@ -116,9 +124,17 @@ def drill(page: Page) -> None:
     page.locator("#drill-item .rubric").get_by_role("button").click()
 
 
-def take_case(page: Page) -> None:
+def rate_follow_ups(page: Page) -> None:
+    """Miss the follow-up of the author's own question, and have one of ours."""
+    for question, rating in (("my-question", "I missed it"), ("sync-or-async", "I had it")):
+        Learner(page).open(f"/interview/{question}?step=answer&at=compare")
+        for name in ("Take a follow-up", "Show a strong answer", rating):
+            press(page, name)
+        page.wait_for_url(lambda url, question=question: f"/{question}?" not in url)
+
+
+def take_case(page: Page, case: Document) -> None:
     """Give a reason for each choice of a design, skip to the debrief, and choose a level for each skill."""
-    case = page.request.get(f"{CASE}.json").json()
     page.goto(CASE)
 
     def answer(name: str, button: str) -> None:
@@ -139,17 +155,33 @@ def take_case(page: Page) -> None:
         page.locator(f"[name={skill['id']}][value={level}]").check()
 
 
-def draft_lecture(page: Page) -> str:
-    """Begin a draft, and open a running order as a second one. Return the link to that."""
+def draft_lectures(page: Page, demo: str) -> str:
+    """Begin a draft, and open a demo and a running order as two more. Return the link to the last."""
     page.context.grant_permissions(["clipboard-read", "clipboard-write"])
     page.goto("/teach/new", wait_until="networkidle")
     page.get_by_placeholder("Untitled lecture").fill("Only a <title>")
-    file: FilePayload = {"name": "mine.yaml", "mimeType": "text/plain", "buffer": OWN_ORDER.encode()}
-    page.locator("#open").set_input_files(file)
-    expect(page.locator("#entries .entry-title").first).to_be_visible()
+    open_file(page, order_of({"scenario_file": demo}).encode())
+    expect(page.locator(".run-panel .sentence").first).to_be_visible(timeout=WAIT_MS)
+    open_file(page, OWN_ORDER.encode())
+    expect(titles(page).nth(1)).to_be_visible()
     press_in_file_menu(page, "Copy a link")
     until(page, lambda: page.evaluate("navigator.clipboard.readText()"))
     return "/teach/" + page.evaluate("navigator.clipboard.readText()").partition("/teach/")[2]
+
+
+def await_copy(page: Page, client: Client) -> None:
+    """Wait until the server's copy has every row of the progress and every draft."""
+
+    def is_copied() -> bool:
+        local, records = page.evaluate("({ ...localStorage })"), records_of(client)
+        tables = {name: rows for name, rows in json.loads(local["progress"]).items() if name != "version"}
+        own = {f"progress/{name}/{key}": row for name, rows in tables.items() for key, row in rows.items()}
+        own |= {name: json.loads(text) for name, text in local.items() if name.startswith("lecture-drafts")}
+        is_confirmed = not json.loads(local["mirror"])["sent"]
+        return is_confirmed and all(json.loads(records.get(name, "0")) == each for name, each in own.items())
+
+    page.goto("/lessons")
+    until(page, is_copied)
 
 
 def save_progress(page: Page) -> str:

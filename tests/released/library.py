@@ -19,8 +19,8 @@ class Documents(NamedTuple):
     """The ids of the `lessons`, `interview` questions, `challenges` and `outages`, in order."""
 
 
-def main(own: str) -> None:
-    sys.path[0] = ""
+def read(own: str) -> str:
+    """Return the `Documents` as JSON. `own` is a folder of further lessons, or empty."""
     from server.teaching.lessons import documents
     from server.teaching.lessons.cases.documents import document
     from server.teaching.rooms.catalogue import ours
@@ -34,8 +34,9 @@ def main(own: str) -> None:
         name: documents.document(library, library.find(name)) for ids in folders.values() for name in ids
     }
     cases = {name: document(library, case) for name, case in library.design_cases.items()}
-    print(json.dumps(Documents(lessons, cases, folders)))
+    return json.dumps(Documents(lessons, cases, folders))
 
 
 if __name__ == "__main__":
-    main(sys.argv[1])
+    sys.path[0] = ""
+    print(read(sys.argv[1]))

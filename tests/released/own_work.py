@@ -7,14 +7,15 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from playwright.sync_api import Browser, Locator, Page, expect
+from playwright.sync_api import Browser, FilePayload, Locator, Page, expect
 
-from tests.released.browser_checks import STORAGE_FILE, open_cluster, returning_learner
+from tests.released.browser_checks import QUESTIONS, STORAGE_FILE, numbers, open_cluster, returning_learner
+from tests.released.comparing import at_least
 from tests.released.corpus import read_json
 from tests.released.program import Program
 from tests.released.recipe import OWN_PDF, OWN_REPLICA, TYPED_LOGS
 from tests.support.browser import practice
-from tests.support.browser.editor import rows
+from tests.support.browser.editor import WAIT_MS, rows
 from tests.support.browser.lab import LabPage
 from tests.support.browser.learner import LONG_MS, Learner, explain
 from tests.support.browser.pdfs import choose
@@ -62,6 +63,7 @@ def work(page: Page) -> dict[str, Any]:
     learner.run(learner.step.locator(".experiment"))
     explain(page, "It has to <travel> first.")
     pass_stage(page, "/lab/copy", "# My own – “first” try")
+    add_version(page)
     for seed, is_right in ((1, False), (2, True)):
         page.goto(f"/practice/ok-wait?n={seed}")
         practice.answer(learner, "ok-wait", seed, is_right=is_right)
@@ -100,6 +102,16 @@ def pass_stage(page: Page, address: str, comment: str) -> None:
     lab = LabPage(page).open(address)
     lab.press("Hint 1 of 3")
     expect(lab.break_it(f"{comment}\n{OWN_REPLICA}")).to_contain_text("none of them broke it")
+
+
+def add_version(page: Page) -> None:
+    """Open a file in the lab, and switch back to the code that was there."""
+    lab = LabPage(page)
+    file: FilePayload = {"name": "other.py", "mimeType": "text/plain", "buffer": b"# From my <other> laptop"}
+    page.locator("#lab-file").set_input_files(file)
+    expect(lab.editor).to_contain_text("laptop")
+    lab.press("Switch versions")
+    expect(lab.editor).to_contain_text("Replica")
 
 
 def set_and_join(page: Page, title: str, *choices: str) -> str:
@@ -182,6 +194,51 @@ def see_code(program: Program, browser: Browser) -> dict[str, Any]:
         return {**seen, "next stage": page.url.rpartition("/")[2]}
 
 
+def see_other_version(program: Program, browser: Browser) -> dict[str, Any]:
+    with returning_learner(program, browser) as page:
+        page.goto("/lab/copy")
+        expect((lab := LabPage(page)).editor).to_contain_text("Replica", timeout=LONG_MS)
+        lab.press("Switch versions")
+        expect(lab.editor).not_to_contain_text("Replica")
+        return {"code": lab.editor.locator(".cm-line").all_text_contents()}
+
+
+def see_demo_draft(program: Program, browser: Browser) -> dict[str, Any]:
+    """Open the draft that has a demo, and return its sentences and its questions."""
+    with returning_learner(program, browser) as page:
+        page.goto("/teach")
+        page.locator("#drafts h3 a", has_text="My own demo").click()
+        expect((sentences := page.locator(".run-panel .sentence")).first).to_be_visible(timeout=WAIT_MS)
+        questions = page.locator(".run-panel select option:checked")
+        return {"sentences": sentences.all_text_contents(), "questions": questions.all_text_contents()}
+
+
+def see_interview(program: Program, browser: Browser) -> dict[str, Any]:
+    """Return the follow-ups that the list of questions counts as missed, and the plan's date and wishes."""
+    with returning_learner(program, browser) as page:
+        page.goto("/interview")
+        expect(page.locator("#plan-body a").first).to_be_visible()
+        questions = page.locator("[data-question]").evaluate_all(QUESTIONS)
+        page.locator("#plan-change").click()
+        wishes = [each.input_value() for each in page.locator("#plan-form select").all()]
+        date = page.evaluate("JSON.parse(localStorage.progress).plans.interview.date")
+        return {"missed": numbers(questions, r"(\d+) follow-ups? missed"), "date": date, "wishes": wishes}
+
+
+def see_copied_work(program: Program, browser: Browser) -> dict[str, Any]:
+    """Come back to the server's copy with an emptied storage, and then with the one that it was made from."""
+    cookies, seen = {"room": stored(program, "visitor")}, {}
+    for name, local in (("emptied", {}), ("whole", stored(program, "local"))):
+        with returning_learner(program, browser, local=local, cookies=cookies) as page:
+            with page.expect_response("**/mirror*"):
+                page.goto("/teach")
+            expect((titles := page.locator("#drafts h3")).first).to_be_visible()
+            progress = page.evaluate("JSON.parse(localStorage.progress)")
+            seen[name] = {"drafts": titles.all_text_contents(), "steps": at_least(progress["steps"])}
+            seen[name] |= {table: progress[table] for table in ("lab", "follow_ups", "drills")}
+    return seen
+
+
 def see_homework(program: Program, browser: Browser) -> dict[str, Any]:
     """Come back as the student, whose unsent answer must arrive, and then as the teacher."""
     addresses = stored(program, "homework")
@@ -207,4 +264,8 @@ CHECKS: dict[str, Callable[[Program, Browser], Any]] = {
     "stored words": see_words,
     "stored code": see_code,
     "stored homework": see_homework,
+    "stored versions": see_other_version,
+    "stored demo": see_demo_draft,
+    "stored interview": see_interview,
+    "copied work": see_copied_work,
 }

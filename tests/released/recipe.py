@@ -14,6 +14,11 @@ LOSS = (
     "v=1&set=replication:async&do=1000:cut+A+B;1000:cut+A+C;1000:write+x+1;2000:kill+A&end=12000&look=12000"
 )
 """A run that loses a write."""
+DEMO_RUN = (
+    "v=1&set=replication:async,send-delay:2s"
+    "&do=1000:write+x+2;5000:write+x+3;6000:kill+A;20000:restart+A;28000:read+x;30000:write+y+1&end=36000"
+)
+"""The run that a lecturer adds to a lecture."""
 TYPED_LOGS = ("S1: 1 1 2\nS2: 1, 1\nS3: 1 1 1 1", "S1: 3")
 """An exercise's logs and terms, as a person types them."""
 SETTINGS = {

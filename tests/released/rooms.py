@@ -19,7 +19,7 @@ def play(tab: Tab, *script: str | int) -> None:
     """Give commands, and let the run play for at least as many seconds as the numbers between them say."""
     for line in script:
         if isinstance(line, str):
-            tab.call("command", text=line)
+            tab.press(line)
             continue
         end_us = tab.look()["now_us"] + line * 1_000_000
         tab.call("playback", action="play", speed=QUICKLY)
@@ -40,7 +40,7 @@ def lose_unsent(tab: Tab, scenario: str | None = None) -> None:
         tab.call("restart", scenario=scenario)
     play(tab, 0)
     written_us = tab.look()["now_us"]
-    tab.call("command", text="write x 2")
+    tab.press("write x 2")
     while tab.look()["now_us"] < written_us + 2_000_000:
         tab.call("playback", action="step")
     tab.call("branch", at_us=written_us + 2_000_000, text="kill A")
@@ -89,6 +89,16 @@ def practise(tab: Tab) -> None:
     tab.call("lesson", action="open", lesson="ok-wait-17")
     tab.look()
     tab.call("lesson", action="answer", question="q17", answer="b")
+    tab.call("playback", action="pause")
+
+
+def leave_step(tab: Tab) -> None:
+    """Act in a step without finishing it, and open another. The room remembers the run that was left."""
+    tab.call("lesson", action="open", lesson="mine", step="look")
+    tab.look()
+    play(tab, "read y", 1)
+    tab.call("lesson", action="open", lesson="mine", step="recall")
+    tab.look()
     tab.call("playback", action="pause")
 
 
