@@ -75,6 +75,7 @@ def set_and_choose(client: Client) -> dict[str, str]:
     ask(client, "join", code=code, key=STUDENTS["Finished"], name="s100")
     ask(client, "report", code=code, key=STUDENTS["Finished"], item="lab/copy", done=["passed"])
     number = ask(client, "join", code=code, key=STUDENTS["Only joined"], name="s100")["record"]["number"]
+    ask(client, "merge", code=code, secret=made["secret"], student=number)
     ask(client, "choose", code=code, secret=made["secret"], student=number)
     return {"code": code, "secret": made["secret"]}
 
