@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from pathlib import Path
 from typing import Any
 
 import pytest
 
 from server.hosts.real_servers.problems import NotInstalled
+from server.teaching.rooms.catalogue import ours
 from tests.released.checks import Check, checks
 from tests.released.comparing import at_least, breaks, fields
 from tests.released.corpus import CORPORA, CORRECTIONS, NEWEST, Corpus, corrected
@@ -25,14 +27,19 @@ OWN_FORMATS = (
     "room play",
     "room mid-lesson",
     "room question",
+    "room with a left step",
     "hall mid-vote",
+    "hall edited",
+    "demo",
+    "mirror",
     "homework",
+    "namesakes",
     "progress",
     "link play",
 )
-"""Checks that run by default for every release: only an older corpus needs a migration."""
+"""Checks that `ci` runs for the newest release, and for each that added a format."""
 QUICK = ("room", "hall", "postgresql", "link", "/", "ids", "language", "revisions", "fingerprints")
-"""Checks that run by default for the newest release."""
+"""Checks that `ci` also runs for the newest release."""
 SELF_CONTAINED = ("link ", "/", "route ", "flags of ", "command ", "upload ", "configuration ", "advice")
 """Checks that read no store. Their input is their arguments, and the files that those name."""
 
@@ -47,15 +54,18 @@ def input_of(corpus: Corpus, name: str, check: Check) -> object:
 
 
 def every_case() -> Iterator[object]:
-    """Yield each release's checks. If releases have the same input and result, only `night` repeats it."""
+    """Yield each release's checks. If releases have the same input and result, only `night` repeats it.
+
+    A release's cases are adjacent, so that a worker with a run of them starts few servers."""
     seen = set()
-    for corpus in sorted(CORPORA, key=lambda each: each is not NEWEST):
+    for corpus in sorted(CORPORA, key=lambda each: (each is not NEWEST, not each.adds_a_format)):
         functions = dict(checks(corpus))
+        in_ci = OWN_FORMATS + QUICK if corpus is NEWEST else OWN_FORMATS if corpus.adds_a_format else ()
         for name, result in corpus.expected.items():
             key = repr((name, input_of(corpus, name, functions[name]), result, corrected(corpus, name)))
             if key in seen:
                 tier = pytest.mark.night
-            elif name.startswith(OWN_FORMATS) or (corpus is NEWEST and name.startswith(QUICK)):
+            elif name.startswith(in_ci):
                 tier = pytest.mark.smoke
             else:
                 tier = pytest.mark.slow
@@ -71,6 +81,19 @@ def test_it_still_holds(programs: Programs, corpus: Corpus, check: str) -> None:
     except NotInstalled as problem:
         pytest.skip(f"Not tested on PostgreSQL. {problem}")
     assert list(breaks(corpus.expected[check], seen, corrected(corpus, check))) == []
+
+
+@pytest.mark.parametrize(
+    "corpus",
+    [
+        pytest.param(each, id=each.name, marks=pytest.mark.smoke if each.adds_a_format else pytest.mark.slow)
+        for each in CORPORA
+        if each.own_lessons
+    ],
+)
+def test_none_of_its_lesson_files_is_broken(corpus: Corpus) -> None:
+    """An older corpus's server reads only the files that it needs, so it wouldn't report the others."""
+    assert ours(Path(corpus.own_lessons)).library.broken == []
 
 
 def test_corrections_name_checks_that_exist() -> None:

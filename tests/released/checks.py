@@ -371,5 +371,6 @@ def is_run(line: str) -> bool:
 
 def see_fingerprints(program: Program) -> dict[str, str]:
     """Return the hash of each scenario file's trace, which changes if any event does."""
-    lines = filter(is_run, program.corpus.given["calls"])
-    return {line.split()[1]: json.loads(program.call(line)[1])["trace_sha256"] for line in lines}
+    lines = [*filter(is_run, program.corpus.given["calls"])]
+    printed = zip(lines, program.outputs(lines), strict=True)
+    return {line.split()[1]: json.loads(text)["trace_sha256"] for line, text in printed}

@@ -15,6 +15,7 @@ from pathlib import Path
 from typing import Any
 
 HERE = Path(__file__).resolve().parent
+RELEASES_PAGE = HERE.parents[1] / "docs/releasing.md"
 DUMP_FILE = "postgresql.sql"
 PYTHON_PAGE = "python.txt"
 """The release's `docs/python.md`."""
@@ -53,6 +54,12 @@ class Corpus:
     def name(self) -> str:
         """The release's commit."""
         return self.folder.name
+
+    @cached_property
+    def adds_a_format(self) -> bool:
+        """False if the release's row in the table of releases has `none` as its new formats."""
+        row = rf"^\|.*`{self.name}`.*\| none \|$"
+        return not re.search(row, RELEASES_PAGE.read_text("utf-8"), re.MULTILINE)
 
     @cached_property
     def given(self) -> dict[str, Any]:

@@ -6,7 +6,7 @@ import json
 import os
 import subprocess
 import sys
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import ExitStack, contextmanager
 from functools import cached_property
 from pathlib import Path
@@ -15,11 +15,26 @@ from typing import Literal
 
 from tests.released import library
 from tests.released.client import PATIENCE_SECONDS, Client, Refused
-from tests.released.corpus import CORPORA, Corpus, read_json
+from tests.released.corpus import CORPORA, NEWEST, Corpus, read_json
 from tests.released.engine import RECORDS_FILE, Engine, EngineClient
 from tests.support.serving import ROOT, Server
 
 Store = Literal["folder", "postgresql", "site"]
+LAZY_SERVER = """\
+from server.__main__ import main
+from server.teaching.lessons.library import Library
+create = Library.__init__
+Library.__init__ = lambda self, folders, is_lazy=True: create(self, folders, is_lazy=True)
+main()
+"""
+"""With `--lessons`, a server first reads every lesson. That takes longer than an older corpus's checks."""
+IN_TURN = """\
+import json, sys
+from server.__main__ import main
+for words in json.loads(sys.argv[1]):
+    main(words)
+    print(end="\\0")
+"""
 
 
 class Program(ExitStack):
@@ -55,12 +70,17 @@ class Program(ExitStack):
     @cached_property
     def library(self) -> library.Documents:
         """The checkout's lessons and design cases, with the corpus's own."""
-        return library.Documents(*json.loads(self.python(library.__file__, self.corpus.own_lessons)[1]))
+        own = self.corpus.own_lessons
+        # The tests share our own lessons once they're read, and a new process would take seconds for that.
+        text = library.read(own) if self.checkout == ROOT else self.python(library.__file__, own)[1]
+        return library.Documents(*json.loads(text))
 
     def serve(self, data: Path | None = None, database: str | None = None) -> Server:
         """Start a server with the corpus's own lessons."""
         flags = ["--lessons", self.corpus.own_lessons] if self.corpus.own_lessons else []
-        return Server(data, cwd=self.checkout, flags=flags, database=database)
+        is_older = self.corpus in CORPORA and self.corpus is not NEWEST
+        program = ("-c", LAZY_SERVER) if is_older else ("-m", "server")
+        return Server(data, cwd=self.checkout, program=program, flags=flags, database=database)
 
     def visitor(self, store: Store, cookie: str | None) -> Client:
         """Return somebody who comes back to one of the corpus's stores."""
@@ -94,11 +114,16 @@ class Program(ExitStack):
 
     def call(self, line: str) -> tuple[int, str]:
         """Run a subcommand. In its line, CORPUS and SCRATCH stand for those folders."""
-        words = [
-            word.replace("CORPUS", str(self.corpus.folder)).replace("SCRATCH", str(self.scratch))
-            for word in line.split()
-        ]
-        return self.python("-m", "server", *words)
+        return self.python("-m", "server", *self._words(line))
+
+    def outputs(self, lines: Iterable[str]) -> list[str]:
+        """Return what each of these subcommands prints. One process runs them all, to import only once."""
+        _, text = self.python("-c", IN_TURN, json.dumps([*map(self._words, lines)]))
+        return text.split("\0")[:-1]
+
+    def _words(self, line: str) -> list[str]:
+        folder, scratch = str(self.corpus.folder), str(self.scratch)
+        return [word.replace("CORPUS", folder).replace("SCRATCH", scratch) for word in line.split()]
 
 
 Programs = dict[str, Program]
