@@ -253,7 +253,7 @@ def _playable(system: System, values: Values, attempt: losses.LossAttempt, seed:
     """Return a try's steps and its link. The link's digest comes from playing it as a page would."""
     given = tuple(TimedCommand(at_us, print_command(command)) for at_us, command in attempt.entries)
     values = {name: value for name, value in values.items() if name not in patroni.USED_TAGS}
-    shared = links.SharedRun(system.name, seed, values, given, attempt.trial.now_us + losses.REACTION_US)
+    shared = links.SharedRun(system.name, seed, values, given, attempt.cluster.now_us + losses.REACTION_US)
     run = Run(scenario=links.scenario_of(shared, ""), operations_shown=1, is_drawn=False)
     while (next_us := run.next_at_us()) is not None and next_us <= shared.end_us:
         run.step()

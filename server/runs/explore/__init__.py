@@ -4,7 +4,7 @@
 - `promises.py`: the promises that a run can make.
 - `random_settings.py` and `random_faults.py`: draw a run's settings and moves from a seed.
 - `moves.py`: single operations and faults. `fault_sequences.py` and `shard_moves.py` build on them.
-- `trial.py`: a cluster with its judges, and the record of what was done to it. `recovery.py` settles it.
+- `cluster_under_test.py`: a cluster, its judges and what was done to it. `recovery.py` settles it.
 - `case.py`: the run of one seed, a run replayed from its commands, and random faults on any cluster.
 - `shrink.py`: reduces a run to the few commands that matter. `counterexample.py` writes them as a scenario.
 - `losses.py`: the fewest faults that lose a write. `ordinary_faults.py`: five faults, each in many variants.

@@ -8,11 +8,11 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from random import Random
 
+from server.runs.explore.cluster_under_test import ClusterUnderTest, Move
 from server.runs.explore.families import PROFILES, profile_of, promises_of, row_of
 from server.runs.explore.moves import Target
 from server.runs.explore.promises import Breach
 from server.runs.explore.random_settings import NODES_MAX, draw_capacity, draw_settings, draw_shards
-from server.runs.explore.trial import Move, Trial
 from server.simulator.cluster import CommandRefused, Settings, commands
 
 TAKING_TURNS = {"primary": ("primary", "streaming")}
@@ -68,7 +68,7 @@ class Played:
     row: str
     """The row in `PROMISES`."""
     case: Case
-    trial: Trial
+    cluster: ClusterUnderTest
     broken: list[Breach]
     """Promises of this run that broke."""
 
@@ -94,21 +94,21 @@ def play_seed(
     values = profile.draw(policy, random, values)
     settings = Settings().with_values(values)
     nodes_max = min(NODES_MAX, settings.nodes + max(0, int(random.random() * 4) - 1))
-    trial = Trial(settings, seed)
+    cluster = ClusterUnderTest(settings, seed)
     entry_count = 0
     try:
-        profile.faults(trial, random, nodes_max, shards > 1).play()
-        entry_count = len(trial.entries)
-        trial.settle()
-        trial.judge_histories(promises_of(settings, nodes_max, _has_promotion(trial.entries)))
+        profile.faults(cluster, random, nodes_max, shards > 1).play()
+        entry_count = len(cluster.entries)
+        cluster.settle()
+        cluster.judge_histories(promises_of(settings, nodes_max, _has_promotion(cluster.entries)))
     except Exception as problem:  # Any exception is a bug in the program, and worth reporting.
-        entry_count = entry_count or len(trial.entries)
-        trial.break_with(_failure(problem, trial))
-    entries = tuple(trial.entries)
-    case = Case(seed, values, entries[:entry_count], trial.now_us, None, entries[entry_count:])
+        entry_count = entry_count or len(cluster.entries)
+        cluster.break_with(_failure(problem, cluster))
+    entries = tuple(cluster.entries)
+    case = Case(seed, values, entries[:entry_count], cluster.now_us, None, entries[entry_count:])
     promises = promises_of(settings, nodes_max, case.has_promotion)
-    broken = [trial.breaches[key] for key in promises if key in trial.breaches]
-    return Played(row_of(settings, nodes_max, case.has_promotion), case, trial, broken)
+    broken = [cluster.breaches[key] for key in promises if key in cluster.breaches]
+    return Played(row_of(settings, nodes_max, case.has_promotion), case, cluster, broken)
 
 
 def families_of(protocol: str) -> tuple[str, ...]:
@@ -128,35 +128,35 @@ def replay(case: Case, promise: str) -> Case | None:
     try:
         if promise not in case.promises():
             return None
-        trial = Trial(Settings().with_values(case.settings), case.seed)
+        cluster = ClusterUnderTest(Settings().with_values(case.settings), case.seed)
     except CommandRefused:
         return None
     entry_count = 0
     try:
         for entry in case.entries:
-            trial.advance(entry.at_us)
-            if promise in trial.breaches and promise not in SETTLED:
+            cluster.advance(entry.at_us)
+            if promise in cluster.breaches and promise not in SETTLED:
                 break
-            trial.execute(entry.command)
-        entry_count = len(trial.entries)
+            cluster.execute(entry.command)
+        entry_count = len(cluster.entries)
         if promise in SETTLED:
-            trial.settle()
+            cluster.settle()
         else:
-            trial.advance(max(case.end_us, trial.now_us))
+            cluster.advance(max(case.end_us, cluster.now_us))
         if promise in HISTORIES:
-            trial.judge_histories((promise,))
+            cluster.judge_histories((promise,))
     except Exception as problem:
-        entry_count = entry_count or len(trial.entries)
-        trial.break_with(_failure(problem, trial))
-    breach = trial.breaches.get(promise)
+        entry_count = entry_count or len(cluster.entries)
+        cluster.break_with(_failure(problem, cluster))
+    breach = cluster.breaches.get(promise)
     if breach is None:
         return None
     return replace(
         case,
-        entries=tuple(trial.entries[:entry_count]),
+        entries=tuple(cluster.entries[:entry_count]),
         end_us=breach.at_us,
         breach=breach,
-        last_entries=tuple(trial.entries[entry_count:]) if promise in SETTLED else (),
+        last_entries=tuple(cluster.entries[entry_count:]) if promise in SETTLED else (),
     )
 
 
@@ -164,7 +164,7 @@ def _has_promotion(entries: Sequence[Move]) -> bool:
     return any(isinstance(entry.command, commands.Promote) for entry in entries)
 
 
-def _failure(problem: Exception, trial: Trial) -> Breach:
+def _failure(problem: Exception, cluster: ClusterUnderTest) -> Breach:
     where = traceback.extract_tb(problem.__traceback__)[-1]
     says = f"{type(problem).__name__}: {problem} ({Path(where.filename).name}, line {where.lineno})."
-    return Breach("runs_on", trial.now_us, says)
+    return Breach("runs_on", cluster.now_us, says)

@@ -26,25 +26,25 @@ class FaultSequences(Moves):
         """Wait for a leader other than `old`, and return it. Under manual failover, promote one first."""
         if self.is_manual:
             self._do(commands.Promote(self._other_than(old), self.shard))
-        end_us = self.trial.now_us + 2 * self.settings.election_timeout_max_us
+        end_us = self.cluster.now_us + 2 * self.settings.election_timeout_max_us
         while (leader := self._leader()) in (None, old):
-            if self.trial.advance_to((events.LeaderStarted,), end_us) is None:
+            if self.cluster.advance_to((events.LeaderStarted,), end_us) is None:
                 return None
         return leader
 
     def _await_answer(self, client: str) -> None:
         """Wait until the client's latest operation has ended, at most for the longest election timeout."""
-        pending = self.trial.simulation.clients[client].pending
+        pending = self.cluster.simulation.clients[client].pending
         operation = next(reversed(pending), None)
-        end_us = self.trial.now_us + self.settings.election_timeout_max_us
-        while operation in pending and self.trial.advance_to((events.OperationEnded,), end_us) is not None:
+        end_us = self.cluster.now_us + self.settings.election_timeout_max_us
+        while operation in pending and self.cluster.advance_to((events.OperationEnded,), end_us) is not None:
             pass
 
     def _let_replicate(self) -> None:
         """Wait until the latest writes have reached every disk and are, usually, known to be committed."""
         settings = self.settings
         spread_us = 2 * settings.latency_us + settings.flush_us
-        self.trial.advance(self.trial.now_us + spread_us + self._up_to(2 * settings.heartbeat_us))
+        self.cluster.advance(self.cluster.now_us + spread_us + self._up_to(2 * settings.heartbeat_us))
 
     def _write(self, key: str, client: str, to: str) -> None:
         """Write a value, and wait for the answer."""
@@ -74,7 +74,7 @@ class FaultSequences(Moves):
         )
         old = self._pick(ways)(leader)
         side = [old]
-        if len(self.trial.simulation.nodes) > 4 and self._chance(40):
+        if len(self.cluster.simulation.nodes) > 4 and self._chance(40):
             side.append(self._other_than(old))
         self._cut_off(side, first)
         self._do(commands.Read(key, first))
@@ -85,7 +85,7 @@ class FaultSequences(Moves):
         if rest and new is not None:
             self._write(key, rest[0], new)
         self._do(commands.Resume(old))
-        for _ in self.trial.simulation.nodes:  # The client may try each node as the leader.
+        for _ in self.cluster.simulation.nodes:  # The client may try each node as the leader.
             self._do(commands.Read(key, first))
         self._wait(percent_at_once=0)
         self._do(commands.Read(key, first))
@@ -95,14 +95,14 @@ class FaultSequences(Moves):
 
     def _cut_off(self, side: list[str], client: str) -> None:
         """Cut these nodes off from the others, together with one client."""
-        ends = (*self.trial.simulation.nodes, *self.clients)
+        ends = (*self.cluster.simulation.nodes, *self.clients)
         rest = tuple(each for each in ends if each not in side and each != client)
         self._do(commands.Partition(((*side, client), rest)))
 
     def _change_members(self, side: list[str], new: str) -> None:
         """While there are two leaders, remove nodes on the new one's side, or add some on the old one's."""
         if self._chance(50):
-            for name in [each for each in self.trial.simulation.nodes if each not in (*side, new)]:
+            for name in [each for each in self.cluster.simulation.nodes if each not in (*side, new)]:
                 self._remove_node(name)
             return
         for _ in range(2):
@@ -127,7 +127,7 @@ class FaultSequences(Moves):
     def _wait_almost_timeout(self) -> None:
         """Wait for almost the shortest election timeout."""
         shortest_us = self.settings.election_timeout_min_us
-        self.trial.advance(self.trial.now_us + shortest_us * 3 // 4 + self._up_to(shortest_us // 4))
+        self.cluster.advance(self.cluster.now_us + shortest_us * 3 // 4 + self._up_to(shortest_us // 4))
 
     def _hand_over(self, leader: str) -> str:
         """Make the leader hand over, so nobody waits for it to fall silent."""
@@ -143,7 +143,7 @@ class FaultSequences(Moves):
         if not isinstance(stood, events.ElectionStarted):
             return leader
         self._do(commands.Pause(stood.node))
-        self.trial.advance(self.trial.now_us + 3 * self.settings.latency_us)
+        self.cluster.advance(self.cluster.now_us + 3 * self.settings.latency_us)
         return stood.node
 
     def _lose_members(self, leader: str) -> str:
@@ -187,7 +187,7 @@ class FaultSequences(Moves):
             safe = (events.CommitAdvanced, events.WriteAcknowledged, events.WriteAcknowledged)
             self._await(self._pick(safe))
         if self._chance(30):
-            self.trial.advance(self.trial.now_us + self._up_to(self.settings.latency_us))
+            self.cluster.advance(self.cluster.now_us + self._up_to(self.settings.latency_us))
         if self._chance(70):
             self._cut_off([one], self.clients[0])  # Its messages in flight are lost too.
         self._do(commands.Kill(one))
@@ -209,9 +209,9 @@ class FaultSequences(Moves):
 
     def _await_flush(self, name: str) -> None:
         """Wait until a node has appended an entry and everything in its log is on its disk."""
-        end_us, last_index = self.trial.now_us + self.settings.election_timeout_max_us, 0
+        end_us, last_index = self.cluster.now_us + self.settings.election_timeout_max_us, 0
         kinds = (events.EntryAppended, events.LogFlushed)
-        while (event := self.trial.advance_to(kinds, end_us)) is not None:
+        while (event := self.cluster.advance_to(kinds, end_us)) is not None:
             if not isinstance(event, events.EntryAppended | events.LogFlushed) or event.node != name:
                 continue
             if isinstance(event, events.EntryAppended):
@@ -252,22 +252,22 @@ class FaultSequences(Moves):
             return
         client, key = self._pick(self.clients), self._pick(self.keys)
         self._crash_briefly(leader)  # It no longer leads, and says that there's no leader.
-        known = tuple(self.trial.simulation.network.in_flight)
+        known = tuple(self.cluster.simulation.network.in_flight)
         self._do(self._next_write(key, client, others[0]))
         for _ in range(3):
             self._copy_late(known)
-            known = tuple(self.trial.simulation.network.in_flight)
+            known = tuple(self.cluster.simulation.network.in_flight)
             self._wait(percent_at_once=0)
         self._await_leader(leader)
         for _ in range(3):
-            self.trial.advance(self.trial.now_us + self.settings.election_timeout_max_us // 2)
+            self.cluster.advance(self.cluster.now_us + self.settings.election_timeout_max_us // 2)
             self._do(commands.Read(key, self._pick(self.clients)))
         self.gaps_left -= 2
 
     def _copy_late(self, known: tuple[int, ...]) -> None:
         """Duplicate every write in flight, except the known messages, and deliver the duplicates much
         later."""
-        in_flight, delay_us = self.trial.simulation.network.in_flight, self.settings.election_timeout_max_us
+        in_flight, delay_us = self.cluster.simulation.network.in_flight, self.settings.election_timeout_max_us
         writes = [number for number, each in in_flight.items() if each.message.kind == "write"]
         for number in writes:
             if number not in known and self._do(commands.DuplicateMessage(number)):
@@ -293,7 +293,7 @@ class FaultSequences(Moves):
         reader = self._pick(self.clients)
         if self._chance(30):
             self._do(commands.Kill(leader))
-        names = [name for name in self.trial.simulation.nodes if name not in (leader, slow)]
+        names = [name for name in self.cluster.simulation.nodes if name not in (leader, slow)]
         for name in (leader, *names[:2], slow):
             self._do(commands.Read(key, reader, name))
             self._await_answer(reader)

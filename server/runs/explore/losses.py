@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from server.observers.guarantees.observed import Record
 from server.observers.narration.words import listed
-from server.runs.explore.trial import Move, Trial
+from server.runs.explore.cluster_under_test import ClusterUnderTest, Move
 from server.simulator.cluster import Settings, commands
 from server.simulator.cluster.replica import Replica
 from server.simulator.cluster.settings import NODE_LETTERS, SECOND
@@ -120,10 +120,10 @@ class LossAttempt:
 
     def __init__(self, settings: Settings, patience_us: int, seed: int = SEED) -> None:
         tags = [name for name in _TAGS if settings.value(name)]
-        self.trial = Trial(settings.with_values(dict.fromkeys(tags, False)), seed)
-        self.simulation = self.trial.simulation
+        self.cluster = ClusterUnderTest(settings.with_values(dict.fromkeys(tags, False)), seed)
+        self.simulation = self.cluster.simulation
         for name in tags:
-            self.trial.execute(commands.SetSetting(name, True, NODE_LETTERS[settings.nodes - 1]))
+            self.cluster.execute(commands.SetSetting(name, True, NODE_LETTERS[settings.nodes - 1]))
         self.patience_us = patience_us
         self.steps: list[LossStep] = []
         self.is_acknowledged = False
@@ -131,7 +131,7 @@ class LossAttempt:
     @property
     def entries(self) -> list[Move]:
         """The commands that replay it."""
-        return self.trial.entries
+        return self.cluster.entries
 
     @property
     def event_count(self) -> int:
@@ -146,7 +146,7 @@ class LossAttempt:
     @property
     def is_lost(self) -> bool:
         """True once the acknowledged write is lost."""
-        return "durable" in self.trial.breaches
+        return "durable" in self.cluster.breaches
 
     def play(self, plan: FaultPlan) -> Work[None]:
         """Play until the write is lost or has survived, pausing regularly."""
@@ -165,27 +165,27 @@ class LossAttempt:
         if not self.is_lost:
             yield from self._fail_over(plan)
         if self.is_lost:
-            breach = self.trial.breaches["durable"]
+            breach = self.cluster.breaches["durable"]
             self.steps.append(LossStep(breach.at_us, f"The write is lost: {breach.says}"))
 
     def _cause(self, fault: PlannedFault) -> None:
         others = tuple(name for name in self.simulation.nodes if name != LEADER)
         says = _SAYS[fault.kind].format(leader=LEADER, node=fault.node, others=listed(others))
-        self.steps.append(LossStep(self.trial.now_us, says, True))
+        self.steps.append(LossStep(self.cluster.now_us, says, True))
         if fault.kind in ("isolate", "split"):
             side = tuple(dict.fromkeys((LEADER, fault.node)))
             rest = tuple(end for end in (*others, *self.simulation.actors) if end not in side)
-            self.trial.execute(commands.Partition((side, rest)))
+            self.cluster.execute(commands.Partition((side, rest)))
         elif fault.kind in ("cut", "cut all"):
             for name in others if fault.kind == "cut all" else (fault.node,):
-                self.trial.execute(commands.Cut(LEADER, name, False))
+                self.cluster.execute(commands.Cut(LEADER, name, False))
         else:
-            self.trial.execute((commands.Wipe if fault.kind == "wipe" else commands.Kill)(fault.node))
+            self.cluster.execute((commands.Wipe if fault.kind == "wipe" else commands.Kill)(fault.node))
 
     def _write(self) -> Work[None]:
         """Write to the first leader. After an error, try once more when things have settled."""
-        client, lives = self.simulation.clients["1"], self.trial.judges.ledger.lives
-        settled_us = self.trial.now_us + self.patience_us
+        client, lives = self.simulation.clients["1"], self.cluster.judges.ledger.lives
+        settled_us = self.cluster.now_us + self.patience_us
 
         def confirmed() -> Record | None:
             return lives[max(lives)].confirmed if lives else None
@@ -198,10 +198,10 @@ class LossAttempt:
                 self.is_acknowledged, holders = True, sorted(record.copies)
                 only = "only " * (len(holders) < len(self.simulation.nodes))
                 says = f"The client is told OK. So far, the write has reached {only}{listed(holders)}."
-                self.steps.append(LossStep(self.trial.now_us, says))
+                self.steps.append(LossStep(self.cluster.now_us, says))
             if self.is_acknowledged or client.pending:
                 return
-            yield from self._wait(settled_us - self.trial.now_us)
+            yield from self._wait(settled_us - self.cluster.now_us)
 
     def _fail_over(self, plan: FaultPlan) -> Work[None]:
         """Wait for a leader, if the first one is gone. Without a store or a controller, promote one."""
@@ -211,7 +211,7 @@ class LossAttempt:
                 return
             if not self._promote():
                 return
-        leaders = self.trial.judges.invariants.leaders
+        leaders = self.cluster.judges.invariants.leaders
         count = len(leaders)
         if simulation.is_managed or simulation.leader(0) in (None, simulation.nodes[LEADER]):
             yield from self._wait(self.patience_us, lambda: len(leaders) > count or self.is_lost)
@@ -230,15 +230,15 @@ class LossAttempt:
         return name
 
     def _do(self, says: str, command: commands.Command) -> None:
-        if self.trial.execute(command):
-            self.steps.append(LossStep(self.trial.now_us, says))
+        if self.cluster.execute(command):
+            self.steps.append(LossStep(self.cluster.now_us, says))
 
     def _wait(self, time_us: int, is_over: Callable[[], bool] = bool) -> Work[None]:
         """Let time pass, but only until `is_over`."""
-        end_us, count = self.trial.now_us + max(0, time_us), 0
-        while self.trial.now_us < end_us and not is_over() and not self.is_cut_short:
+        end_us, count = self.cluster.now_us + max(0, time_us), 0
+        while self.cluster.now_us < end_us and not is_over() and not self.is_cut_short:
             next_us = self.simulation.next_at_us()
-            self.trial.advance(end_us if next_us is None else min(next_us, end_us))
+            self.cluster.advance(end_us if next_us is None else min(next_us, end_us))
             if (count := count + 1) % STEPS_AT_ONCE == 0:
                 yield
         yield
@@ -264,7 +264,7 @@ def search(
     settings: Settings, patience_us: int, position: int = 0, events_max: float = float("inf")
 ) -> Work[SearchPart]:
     """Try the plans from a position on, until one loses the write or `events_max` events have been played."""
-    listing = plans(settings.nodes, Trial(settings, SEED).simulation.is_managed)
+    listing = plans(settings.nodes, ClusterUnderTest(settings, SEED).simulation.is_managed)
     tries = acknowledged = cut_short = event_count = fault_count = 0
     unanswered: set[tuple[PlannedFault, ...]] = set()
     while position < len(listing):

@@ -56,7 +56,7 @@ MOMENTS: tuple[tuple[type[events.Event], int], ...] = (
 
 
 class Target(Protocol):
-    """The parts of a cluster that random faults need. Both a trial and a learner's run have them."""
+    """The parts of a cluster that random faults need. `ClusterUnderTest` and a learner's run have them."""
 
     @property
     def simulation(self) -> Simulation: ...
@@ -70,8 +70,8 @@ class Target(Protocol):
 class Moves:
     """The random moves that can be made on a cluster, one at a time."""
 
-    def __init__(self, trial: Target, random: Random, nodes_max: int, is_sharded: bool = False) -> None:
-        self.trial = trial
+    def __init__(self, cluster: Target, random: Random, nodes_max: int, is_sharded: bool = False) -> None:
+        self.cluster = cluster
         self.random = random
         self.nodes_max = nodes_max
         self.is_sharded = is_sharded
@@ -79,13 +79,13 @@ class Moves:
         """The shard that the present move aims at."""
         self.keys: tuple[str, ...] = KEYS
         self.gaps_left = GAPS
-        settings = trial.simulation.settings
+        settings = cluster.simulation.settings
         self.settings = settings
         self.is_manual = settings.failover == "manual"
         self.has_operator = self._chance(10)
         """True if somebody promotes leaders by hand although the nodes elect them."""
         self.has_proven_reads = proves_reads(settings)
-        self.clients = tuple(trial.simulation.clients)
+        self.clients = tuple(cluster.simulation.clients)
         self._lasting_cut: commands.Cut | None = None
         self._leaving: set[str] = set()
         """Nodes that were asked to leave. The leader may not know of that, and it may still take effect."""
@@ -113,25 +113,25 @@ class Moves:
             settings.latency_us, settings.latency_us, 2 * settings.latency_us + settings.flush_us,
             settings.heartbeat_us, settings.election_timeout_max_us,
         ))  # fmt: skip
-        self.trial.advance(self.trial.now_us + self._up_to(scale_us))
+        self.cluster.advance(self.cluster.now_us + self._up_to(scale_us))
 
     def _await(self, *kinds: type[events.Event]) -> events.Event | None:
-        return self.trial.advance_to(kinds, self.trial.now_us + 2 * self.settings.election_timeout_max_us)
+        return self.cluster.advance_to(kinds, self.cluster.now_us + 2 * self.settings.election_timeout_max_us)
 
     # --- choosing nodes -----------------------------------------------------------------------------
 
     def _names(self, *states: str) -> list[str]:
-        nodes = self.trial.simulation.nodes.items()
+        nodes = self.cluster.simulation.nodes.items()
         return [name for name, node in nodes if node.state in states]
 
     def _any_node(self) -> str:
-        return self._pick(tuple(self.trial.simulation.nodes))
+        return self._pick(tuple(self.cluster.simulation.nodes))
 
     def _placement(self) -> Placement:
-        return self.trial.simulation.placements[self.shard]
+        return self.cluster.simulation.placements[self.shard]
 
     def _leader(self) -> str | None:
-        leader = self.trial.simulation.leader(self.shard)
+        leader = self.cluster.simulation.leader(self.shard)
         return leader.name if leader is not None else None
 
     def _leader_or_any(self) -> str:
@@ -140,14 +140,14 @@ class Moves:
 
     def _lacks_majority(self) -> bool:
         """Return whether fewer than a majority of the nodes are running."""
-        return len(self._names("up")) <= len(self.trial.simulation.nodes) // 2
+        return len(self._names("up")) <= len(self.cluster.simulation.nodes) // 2
 
     def _do(self, command: Command) -> bool:
-        is_done = self.trial.execute(command)
+        is_done = self.cluster.execute(command)
         if is_done and isinstance(command, commands.RemoveNode):
             self._leaving.add(command.node)
         if self._lasting_cut is not None and isinstance(command, commands.Heal | commands.Partition):
-            self.trial.execute(self._lasting_cut)
+            self.cluster.execute(self._lasting_cut)
         return is_done
 
     # --- traffic ------------------------------------------------------------------------------------
@@ -192,7 +192,7 @@ class Moves:
         return commands.Delete(key, client, to)
 
     def _cancel(self) -> None:
-        self._do(commands.CancelOperation(self.trial.simulation.operation_count))
+        self._do(commands.CancelOperation(self.cluster.simulation.operation_count))
 
     # --- faults -------------------------------------------------------------------------------------
 
@@ -200,13 +200,13 @@ class Moves:
         """Wait for a critical moment, then hit the node involved or the leader, at once or a little later."""
         kinds = [kind for kind, weight in MOMENTS for _ in range(weight)]
         within_us = self.settings.election_timeout_max_us
-        event = self.trial.advance_to((self._pick(kinds),), self.trial.now_us + within_us)
+        event = self.cluster.advance_to((self._pick(kinds),), self.cluster.now_us + within_us)
         if event is None:
             return
         if self._chance(50):
-            self.trial.advance(self.trial.now_us + self._up_to(self.settings.latency_us * 2))
+            self.cluster.advance(self.cluster.now_us + self._up_to(self.settings.latency_us * 2))
         victim: str = getattr(event, "node", None) or self._leader_or_any()
-        if self._chance(30) or victim not in self.trial.simulation.nodes:
+        if self._chance(30) or victim not in self.cluster.simulation.nodes:
             victim = self._leader_or_any()
         self._hit(victim)
 
@@ -280,7 +280,7 @@ class Moves:
     # --- the network --------------------------------------------------------------------------------
 
     def _other_than(self, name: str) -> str:
-        return self._pick([each for each in self.trial.simulation.nodes if each != name])
+        return self._pick([each for each in self.cluster.simulation.nodes if each != name])
 
     def _isolate_leader(self) -> None:
         """Cut a leader off with a client that keeps writing to it, and sometimes with a follower."""
@@ -291,15 +291,15 @@ class Moves:
 
     def _isolate(self, name: str) -> None:
         group = [name]
-        if len(self.trial.simulation.nodes) > 3 and self._chance(50):
+        if len(self.cluster.simulation.nodes) > 3 and self._chance(50):
             group.append(self._other_than(name))
-        rest = [each for each in self.trial.simulation.nodes if each not in group]
+        rest = [each for each in self.cluster.simulation.nodes if each not in group]
         group += self.clients[:1]
         rest += self.clients[1:] if self._chance(50) else ()
         self._do(commands.Partition((tuple(group), tuple(rest))))
 
     def _partition(self) -> None:
-        names = list(self.trial.simulation.nodes)
+        names = list(self.cluster.simulation.nodes)
         self.random.shuffle(names)
         size = 1 + int(self.random.random() * (len(names) - 1))
         self._do(commands.Partition((tuple(names[:size]), tuple(names[size:]))))
@@ -334,7 +334,7 @@ class Moves:
         if self._chance(60):
             self._do(commands.Heal())
             return
-        cut = [pair for pair, link in self.trial.simulation.network.links.items() if link.is_cut]
+        cut = [pair for pair, link in self.cluster.simulation.network.links.items() if link.is_cut]
         if cut:
             self._do(commands.Heal(*self._pick(cut), True))
 
@@ -348,7 +348,7 @@ class Moves:
 
     def _touch_message(self) -> None:
         """Drop, delay, duplicate or deliver one message."""
-        in_flight = tuple(self.trial.simulation.network.in_flight)
+        in_flight = tuple(self.cluster.simulation.network.in_flight)
         if not in_flight:
             return
         number = self._pick(in_flight)
@@ -377,7 +377,7 @@ class Moves:
             return
         kinds = (events.ElectionStarted, events.VoteGranted, events.LeaderStarted)
         within_us = self.settings.election_timeout_max_us
-        self.trial.advance_to((self._pick(kinds),), self.trial.now_us + within_us)
+        self.cluster.advance_to((self._pick(kinds),), self.cluster.now_us + within_us)
         self._hit(self._pick((leader, successor)))
 
     def _switchover_to(self, node: str) -> Command:
@@ -417,7 +417,7 @@ class Moves:
     def _change_timing(self) -> None:
         """Switch to other heartbeats or election timeouts, on all nodes or on one, or to another way to prove
         reads."""
-        settings = self.trial.simulation.settings
+        settings = self.cluster.simulation.settings
         names = ("election-timeout-min", "election-timeout-max", "heartbeat", "pre-vote", "leader-reads")
         name = self._pick(names)
         if name == "leader-reads":
@@ -433,7 +433,7 @@ class Moves:
 
     def _add_node(self) -> None:
         """Add a node, which sometimes reaches only the leader or one other node."""
-        simulation, name = self.trial.simulation, self._join()
+        simulation, name = self.cluster.simulation, self._join()
         if name is None or self._chance(50):
             return
         one = self._leader_or_any()
@@ -443,7 +443,7 @@ class Moves:
 
     def _join(self) -> str | None:
         """Add a node if the limit allows it. Return its name."""
-        used = self.trial.simulation.names_used
+        used = self.cluster.simulation.names_used
         if len(used) >= self.nodes_max:
             return None
         name = NODE_LETTERS[len(used)]

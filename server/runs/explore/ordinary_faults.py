@@ -193,7 +193,7 @@ class FaultAttempt(LossAttempt):
     @property
     def is_lost(self) -> bool:
         """True while an acknowledged write is lost. One that was on its way to a follower comes back."""
-        return bool(self.trial.judges.ledger.lost)
+        return bool(self.cluster.judges.ledger.lost)
 
     @property
     def followers(self) -> str:
@@ -205,7 +205,7 @@ class FaultAttempt(LossAttempt):
         yield from self._wait(REACTION_US)
         for fault in plan.before:
             yield from self._strike(fault)
-        struck_us = self.trial.now_us
+        struck_us = self.cluster.now_us
         self._say(f"Client 1 writes x=1 to {LEADER}.")
         write = self._write_x = self._send(commands.Write("x", "1", to=LEADER))
         told = len(self.steps)
@@ -214,9 +214,9 @@ class FaultAttempt(LossAttempt):
         yield from self._wait(REACTION_US if is_hurried else self.patience_us, lambda: _is_answered(write))
         for fault in plan.after:
             yield from self._strike(fault)
-            struck_us = self.trial.now_us
+            struck_us = self.cluster.now_us
         if self._stalled and not self._cut_off:
-            self.trial.execute(commands.Heal())
+            self.cluster.execute(commands.Heal())
         yield from self._repair(plan)
         yield from self._resume(struck_us)
         if self._cut_off:  # The old leader may still say OK.
@@ -246,10 +246,10 @@ class FaultAttempt(LossAttempt):
                 self._stalled, self._is_stall_new = names, True
                 self._say(f"Replication from {LEADER} to {listed(names)} stalls.")
                 for name in names:
-                    self.trial.execute(commands.Cut(LEADER, name, False))
+                    self.cluster.execute(commands.Cut(LEADER, name, False))
             case ("shut down", name):
                 self._say(f"{name} is shut down, and stays down.", is_fault=True)
-                self.trial.execute(commands.ShutDown(name))
+                self.cluster.execute(commands.ShutDown(name))
                 yield from self._wait(self.patience_us, lambda: self.simulation.nodes[name].state != "up")
             case ("power cut", first):
                 yield from self._cut_power(first)
@@ -265,10 +265,10 @@ class FaultAttempt(LossAttempt):
         """Kill all nodes, and start them again: `first` long before the rest, if it's given."""
         names = "".join(self.simulation.nodes)
         self._say("Every node loses power.", is_fault=True)
-        self.trial.execute(commands.Kill(",".join(names)))
+        self.cluster.execute(commands.Kill(",".join(names)))
         if self._stalled:
             self._stalled = ""
-            self.trial.execute(commands.Heal())
+            self.cluster.execute(commands.Heal())
         yield from self._wait(REACTION_US)
         if first:
             self._do(f"{first} is the first to start again.", commands.Restart(first))
@@ -298,7 +298,7 @@ class FaultAttempt(LossAttempt):
         self._had_operator = True
         yield from self._wait(self.patience_us, lambda: self._successor() == name)
         others = [each.machine.name for each in self._running_followers() if each.machine.name != name]
-        if rejoined := [each for each in others if self.trial.execute(commands.Rejoin(each))]:
+        if rejoined := [each for each in others if self.cluster.execute(commands.Rejoin(each))]:
             self._say(f"The operator points {listed(rejoined)} at {name}.")
 
     def _successor(self) -> str | None:
@@ -308,27 +308,27 @@ class FaultAttempt(LossAttempt):
 
     def _resume(self, struck_us: int) -> Work[None]:
         """Write until there's an OK, with a longer rest after each error."""
-        end_us, rest_us = self.trial.now_us + self.patience_us, REACTION_US
+        end_us, rest_us = self.cluster.now_us + self.patience_us, REACTION_US
         yield from self._wait(self.patience_us, lambda: self._successor() is not None)
         if self._successor() not in (None, LEADER) and self.simulation.is_managed:
             self._say(f"{self._successor()} becomes the leader.")
         if self._successor() is not None:
-            end_us = self.trial.now_us + self.patience_us
+            end_us = self.cluster.now_us + self.patience_us
         probe = None
         for _ in range(PROBES_MAX):
             if (leader := self.simulation.placements[0].leader()) is None:
                 break
-            name, left_us = leader.machine.name, end_us - self.trial.now_us
+            name, left_us = leader.machine.name, end_us - self.cluster.now_us
             probe = yield from self._ask(commands.Write("y", "1", "2", name), max(left_us, REACTION_US))
             if _is_ok(probe):
                 self.flow = Flow.NEEDED_OPERATOR if self._had_operator else Flow.WENT_ON
                 # A cut-off leader that nobody replaced has taken writes all along.
-                self.pause_us = 0 if name in self._cut_off else self.trial.now_us - struck_us
+                self.pause_us = 0 if name in self._cut_off else self.cluster.now_us - struck_us
                 self._say(f"Writes go on: client 2 writes y=1 to {name}, and is told OK.")
                 return
-            if self.trial.now_us >= end_us:
+            if self.cluster.now_us >= end_us:
                 break
-            yield from self._wait(min(rest_us, end_us - self.trial.now_us))
+            yield from self._wait(min(rest_us, end_us - self.cluster.now_us))
             rest_us = min(2 * rest_us, self.patience_us // 8)
         why = (
             "there's no leader"
@@ -337,7 +337,7 @@ class FaultAttempt(LossAttempt):
             if probe.outcome == "failed"
             else f"{name} hasn't answered client 2's write"
         )
-        self._say(f"Writes have stopped: {duration(self.trial.now_us - struck_us)} later, {why}.")
+        self._say(f"Writes have stopped: {duration(self.cluster.now_us - struck_us)} later, {why}.")
 
     def _explain(self, write: Life, position: int) -> None:
         """Add what became of the first write to the steps. It was sent just before that position."""
@@ -350,26 +350,26 @@ class FaultAttempt(LossAttempt):
             sent = self.steps[position - 1]
             self.steps[position - 1] = sent._replace(says=f"{sent.says} It gets no OK in this run.")
         if self.is_lost:
-            why = next(iter(self.trial.judges.ledger.lost.values()))
+            why = next(iter(self.cluster.judges.ledger.lost.values()))
             self.steps.append(LossStep(self._lost_us, f"The write is lost: {why}"))
         self.steps.sort(key=lambda each: each.at_us)
 
     def _say(self, says: str, is_fault: bool = False) -> None:
-        self.steps.append(LossStep(self.trial.now_us, says, is_fault))
+        self.steps.append(LossStep(self.cluster.now_us, says, is_fault))
 
     def _wait(self, time_us: int, is_over: Callable[[], bool] = bool) -> Work[None]:
         def watch() -> bool:
             if not self._holders and self._write_x is not None and self._write_x.confirmed is not None:
                 self._holders = sorted(self._write_x.confirmed.copies)
-            self._lost_us = (self._lost_us or self.trial.now_us) if self.is_lost else 0
+            self._lost_us = (self._lost_us or self.cluster.now_us) if self.is_lost else 0
             return is_over()
 
         yield from super()._wait(time_us, watch)
         watch()
 
     def _send(self, command: commands.Write) -> Life:
-        self.trial.execute(command)
-        lives = self.trial.judges.ledger.lives
+        self.cluster.execute(command)
+        lives = self.cluster.judges.ledger.lives
         return lives[max(lives)]
 
     def _ask(self, command: commands.Write, time_us: int) -> Work[Life]:

@@ -14,7 +14,7 @@ from server.simulator.cluster.settings import SECOND
 from server.simulator.cluster.shards.routing import ROUTING_SETTINGS
 
 if TYPE_CHECKING:
-    from server.runs.explore.trial import Trial
+    from server.runs.explore.cluster_under_test import ClusterUnderTest
     from server.simulator.cluster.replica import Replica
     from server.simulator.cluster.shards.placement import Placement
 
@@ -31,14 +31,14 @@ LASTING = (*ROUTING_SETTINGS, "placement")
 
 
 class Recovery:
-    """Settles one trial, and records the promises that break. A family's subclass adds its own repairs."""
+    """Settles one cluster, and records the promises that break. A family's subclass adds its own repairs."""
 
     promises: tuple[str, ...] = ("available", "copies_agree", "moves_end", "keys_in_place")
     """The promises that it checks."""
 
-    def __init__(self, trial: Trial) -> None:
-        self.trial = trial
-        self.simulation = trial.simulation
+    def __init__(self, cluster: ClusterUnderTest) -> None:
+        self.cluster = cluster
+        self.simulation = cluster.simulation
 
     @property
     def settings(self) -> Settings:
@@ -52,8 +52,8 @@ class Recovery:
         self._let_old_messages_arrive()
         if self.settings.failover == "manual":
             self._repair_by_hand()
-        deadline_us = self.trial.now_us + ELECTIONS_TO_SETTLE * self.settings.election_timeout_max_us
-        while self._lacks_leader() and self.trial.now_us < deadline_us:
+        deadline_us = self.cluster.now_us + ELECTIONS_TO_SETTLE * self.settings.election_timeout_max_us
+        while self._lacks_leader() and self.cluster.now_us < deadline_us:
             self._wait(self.settings.heartbeat_us)
         self._let_nodes_catch_up()
         self._lift_crippling_capacity()
@@ -70,7 +70,7 @@ class Recovery:
     # --- helpers ------------------------------------------------------------------------------------
 
     def _wait(self, time_us: int) -> None:
-        self.trial.advance(self.trial.now_us + time_us)
+        self.cluster.advance(self.cluster.now_us + time_us)
 
     def _wait_while(self, is_unfinished: Callable[[], object]) -> None:
         """Wait as long as the replicas are still converging: a slow one may have the whole log to apply."""
@@ -91,7 +91,7 @@ class Recovery:
         )
 
     def _break(self, promise: str, says: str, *shown_by: str, nodes: tuple[str, ...] = ()) -> None:
-        self.trial.break_with(Breach(promise, self.trial.now_us, says, (), nodes, shown_by))
+        self.cluster.break_with(Breach(promise, self.cluster.now_us, says, (), nodes, shown_by))
 
     def _in(self, shard: int) -> str:
         return f" in shard {shard}" if len(self.simulation.placements) > 1 else ""
@@ -100,32 +100,32 @@ class Recovery:
 
     def _end_faults(self, names: Iterable[str]) -> None:
         """Stop the traffic, heal the network, and bring these nodes back."""
-        self.trial.execute(commands.StopLoad())
-        self.trial.execute(commands.Heal())
+        self.cluster.execute(commands.StopLoad())
+        self.cluster.execute(commands.Heal())
         for name, node in [(name, self.simulation.nodes[name]) for name in names]:
             if node.state == "dead" or name in self.simulation.network.fenced:
-                self.trial.execute(commands.Restart(name))
+                self.cluster.execute(commands.Restart(name))
             elif node.state == "paused":
-                self.trial.execute(commands.Resume(name))
+                self.cluster.execute(commands.Resume(name))
 
     def _take_back_settings(self) -> None:
         """Reset what was changed, on all nodes or on one: bad timing, slow disks and wrong clocks are
         faults too."""
-        first = self.trial.first_settings
+        first = self.cluster.first_settings
         for name in (*SETTINGS, *SETTINGS):  # Twice, because the election timeouts limit each other.
             if name not in LASTING and self.settings.value(name) != first.value(name):
-                self.trial.execute(commands.SetSetting(name, first.value(name)))
+                self.cluster.execute(commands.SetSetting(name, first.value(name)))
         nodes = self.simulation.nodes.values()
         slowest_us = max(max(node.settings.flush_us, node.settings.apply_us) for node in nodes)
         for name, row in SETTINGS.items():
             if any(row.attribute in node.overrides for node in nodes):
-                self.trial.execute(commands.SetSetting(name, self.settings.value(name)))
+                self.cluster.execute(commands.SetSetting(name, self.settings.value(name)))
         self._wait(slowest_us)  # A disk that was slow still takes that long for what it had begun.
 
     def _let_old_messages_arrive(self) -> None:
         """Wait until every delayed message has arrived: until then, the delay is still a fault."""
         in_flight = self.simulation.network.in_flight.values()
-        self.trial.advance(max((each.arrives_at_us for each in in_flight), default=self.trial.now_us))
+        self.cluster.advance(max((each.arrives_at_us for each in in_flight), default=self.cluster.now_us))
 
     def _let_nodes_catch_up(self) -> None:
         """Give nodes of limited capacity time for what waits at them, and for their logs: a new leader first
@@ -140,7 +140,7 @@ class Recovery:
             work += max(len(inbox.waiting) for inbox in inboxes)
             self._wait(2 * work * SECOND // capacity)
             while any(client.pending for client in simulation.clients.values()):
-                self.trial.advance_to((OperationEnded,), self.trial.now_us + 60 * SECOND)
+                self.cluster.advance_to((OperationEnded,), self.cluster.now_us + 60 * SECOND)
             # Their last retries may still wait in a queue.
             self._wait(max(len(inbox.waiting) for inbox in inboxes) * SECOND // capacity)
 
@@ -150,7 +150,7 @@ class Recovery:
         if settings.capacity and settings.leader_reads == "lease":
             renewal_us = SECOND // settings.capacity + settings.heartbeat_us + 2 * settings.latency_us
             if renewal_us >= settings.election_timeout_min_us:
-                self.trial.execute(commands.SetSetting("capacity", 0))
+                self.cluster.execute(commands.SetSetting("capacity", 0))
 
     # --- the operator's part ------------------------------------------------------------------------
 
@@ -165,40 +165,40 @@ class Recovery:
             self._promote(shard)
         self._wait(self._failover_us())
         if self._lacks_leader():  # A promotion is refused while nodes disagree on the members.
-            self.trial.execute(commands.SetSetting("failover", "automatic"))
+            self.cluster.execute(commands.SetSetting("failover", "automatic"))
         for name in list(self.simulation.nodes):
             self._rejoin(name)
 
     def _promote(self, shard: int) -> None:
-        self.trial.execute(commands.Promote("freshest", shard))
+        self.cluster.execute(commands.Promote("freshest", shard))
 
     def _rejoin(self, name: str) -> None:
-        self.trial.execute(commands.Rejoin(name))
+        self.cluster.execute(commands.Rejoin(name))
 
     # --- the checks ---------------------------------------------------------------------------------
 
     def _ask(self, command: commands.Command) -> int:
         """Start an operation of the first client, and wait for its end. Return its number."""
-        self.trial.execute(command)
+        self.cluster.execute(command)
         pending = self.simulation.clients["1"].pending
         operation = next(reversed(pending), 0)
         while operation in pending:
-            self.trial.advance_to((OperationEnded,), self.trial.now_us + 60 * SECOND)
+            self.cluster.advance_to((OperationEnded,), self.cluster.now_us + 60 * SECOND)
         return operation
 
     def _probe(self, shard: int) -> bool:
-        self.trial.execute(commands.SetSetting("operation-timeout", PATIENCE_US))
+        self.cluster.execute(commands.SetSetting("operation-timeout", PATIENCE_US))
         # No write is answered before the entries ahead of it are applied, and that can take minutes.
         backlog = max(each.log.last_index - each.applied_index for each in self.simulation.replicas(shard))
         tries = PROBES + backlog * self.settings.apply_us // PATIENCE_US
         key = self._key_in(shard)
         for number in range(1, tries + 1):
-            end_us = self.trial.now_us + PATIENCE_US
+            end_us = self.cluster.now_us + PATIENCE_US
             operation = self._ask(commands.Write(key, f"probe{number}"))
-            if self.trial.judges.ledger.lives[operation].outcome == "ok":
+            if self.cluster.judges.ledger.lives[operation].outcome == "ok":
                 return True
             # A refusal comes at once, but followers need time to get back in sync.
-            self.trial.advance(end_us)
+            self.cluster.advance(end_us)
         says = f"All faults are over, but {tries} writes in a row weren't answered OK{self._in(shard)}."
         self._break("available", says, "last_write.outcome != ok")
         return False
@@ -271,7 +271,7 @@ class Recovery:
                 if router.shard_of(key) != shard:
                     says = f"Shard {shard} still has {key}, which belongs to shard {router.shard_of(key)}."
                     self._break("keys_in_place", says, f"store(leader({shard}), {shard}).{key} != none")
-        for key in dict.fromkeys(life.key for life in self.trial.judges.ledger.lives.values()):
+        for key in dict.fromkeys(life.key for life in self.cluster.judges.ledger.lives.values()):
             if leader := self.simulation.placements[router.shard_of(key)].leader():
                 stored = leader.store.get(key)
                 self._ask(commands.CompareAndSet(key, stored[0] if stored else None, "last"))

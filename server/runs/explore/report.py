@@ -81,19 +81,19 @@ class Tally:
 
     def add(self, played: Played) -> None:
         """Add the result of one seed."""
-        trial, seed = played.trial, played.case.seed
+        cluster, seed = played.cluster, played.case.seed
         row = self.rows.setdefault(played.row, RowTally())
         row.runs += 1
-        row.acknowledged += trial.judges.acknowledged
-        if "durable" in trial.breaches:
+        row.acknowledged += cluster.judges.acknowledged
+        if "durable" in cluster.breaches:
             row.losing.append(seed)
-            row.lost += max(1, len(trial.judges.lost))
-        if "linearizable" in trial.breaches:
+            row.lost += max(1, len(cluster.judges.lost))
+        if "linearizable" in cluster.breaches:
             row.unordered.append(seed)
         self.counts["seeds"] += 1
-        self.counts["events"] += len(trial.simulation.trace)
-        self.counts["committed"] += trial.committed_count()
-        self.counts["elections"] += trial.election_count()
+        self.counts["events"] += len(cluster.simulation.trace)
+        self.counts["committed"] += cluster.committed_count()
+        self.counts["elections"] += cluster.election_count()
         for breach in played.broken:
             self.broken.setdefault(breach.promise, []).append((seed, played.row))
             self.examples.setdefault(breach.promise, (played.case, breach.says))

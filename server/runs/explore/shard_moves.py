@@ -19,7 +19,7 @@ class ShardMoves(Moves):
 
     def _choose_shard(self) -> None:
         """Aim the next move at one shard and its keys."""
-        router = self.trial.simulation.router
+        router = self.cluster.simulation.router
         self.shard = self._pick(range(router.shard_count))
         keys = map(key_at, range(self.settings.keys))
         self.keys = tuple(key for key in keys if router.shard_of(key) == self.shard) or KEYS
@@ -53,7 +53,7 @@ class ShardMoves(Moves):
 
     def _kill_busiest(self) -> None:
         """Kill the node that leads the most shards, so that they all fail over at once."""
-        simulation = self.trial.simulation
+        simulation = self.cluster.simulation
         leaders = [simulation.leadership.leader(each.shard) for each in simulation.placements]
         self._do(commands.Kill(max(simulation.nodes, key=leaders.count)))
 

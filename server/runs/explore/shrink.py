@@ -10,7 +10,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from server.runs.explore.case import Case, replay
-from server.runs.explore.trial import Move
+from server.runs.explore.cluster_under_test import Move
 from server.simulator.cluster import Settings, commands
 from server.simulator.cluster.commands import Command
 from server.simulator.cluster.settings import MILLISECOND, SECOND

@@ -8,8 +8,8 @@ from itertools import count
 from statistics import median_low
 
 from server.runs.explore.case import Case
+from server.runs.explore.cluster_under_test import Move
 from server.runs.explore.shrink import Shrinker
-from server.runs.explore.trial import Move
 from server.simulator.cluster import Simulation, commands
 from server.simulator.cluster.commands import Command
 from server.simulator.cluster.limits import MILLISECOND

@@ -12,7 +12,7 @@ from functools import partial
 from server.observers.guarantees import Judges, Life, as_history, check_history
 from server.observers.language import Wait
 from server.runs.explore.case import Case
-from server.runs.explore.trial import Move
+from server.runs.explore.cluster_under_test import Move
 from server.runs.run.run import END_US
 from server.simulator.cluster import CommandRefused, Simulation, commands
 from server.simulator.cluster.commands import Command

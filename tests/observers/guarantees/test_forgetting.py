@@ -62,7 +62,7 @@ def test_random_faults_are_counted_the_same(family: str, shards: int, seed: int)
     """Forgetting changes no count in any family, whatever the explorer does to it."""
     policies = PROFILES[family].policies
     policy = policies[seed // 2 % len(policies)] if seed % 2 else "async"
-    compare(play_seed(policy, seed + 4, family=family, shards=shards).trial.simulation.trace)
+    compare(play_seed(policy, seed + 4, family=family, shards=shards).cluster.simulation.trace)
 
 
 def trace_of(*lines: str, **values: str) -> list[Event]:
@@ -107,7 +107,7 @@ def test_the_order_of_the_log_proves_a_run_of_any_length() -> None:
 
 def test_an_old_empty_entry_is_not_taken_for_a_lost_commit() -> None:
     """A former leader commits its term's first entry long after it was replaced."""
-    compare(play_seed(PROFILES["primary"].policies[1], 7, family="primary").trial.simulation.trace)
+    compare(play_seed(PROFILES["primary"].policies[1], 7, family="primary").cluster.simulation.trace)
 
 
 def promotions_under_load(seed: int) -> list[Event]:

@@ -31,7 +31,7 @@ def test_events_of_random_runs_are_described_in_full_sentences() -> None:
     given.run_until(10_000_000)
     blocked = Run(settings={"system": "mysql"})
     play(blocked, "set rpl_semi_sync_source_enabled ON on C", "write x 1", "wait 11s")
-    for simulation in (given, blocked.simulation, *(each.trial.simulation for each in runs)):
+    for simulation in (given, blocked.simulation, *(each.cluster.simulation for each in runs)):
         for event in simulation.trace:
             told = describe(event)
             assert told.plain.endswith((".", "!")), told

@@ -20,8 +20,8 @@ from server.runs.explore import (
     write_counterexample,
 )
 from server.runs.explore.case import Case
+from server.runs.explore.cluster_under_test import STILL_MAX, ClusterUnderTest, Move
 from server.runs.explore.report import BAD_USE, BROKEN
-from server.runs.explore.trial import STILL_MAX, Move, Trial
 from server.runs.run.outcome import run_file
 from server.simulator.cluster import Settings, commands
 from server.simulator.cluster.protocols.votes.replica import RaftReplica
@@ -52,19 +52,19 @@ def test_people_who_decide_who_leads_break_only_what_nobody_promised() -> None:
     """With the protocol `primary`, promotions at random lose writes, but no promise breaks."""
     played = [play_seed("semi-sync", seed, protocol="primary") for seed in range(6)]
     assert [each.broken for each in played] == [[]] * 6
-    assert any("durable" in each.trial.breaches for each in played)
+    assert any("durable" in each.cluster.breaches for each in played)
 
 
 def test_asynchronous_replication_is_seen_to_lose_writes() -> None:
     """Exploration finds lost writes under async, which doesn't promise durability."""
-    assert any("durable" in play_seed("async", seed).trial.breaches for seed in range(80))
+    assert any("durable" in play_seed("async", seed).cluster.breaches for seed in range(80))
 
 
 def test_the_same_seed_is_the_same_run() -> None:
     """The same seed and policy always give the same run."""
     first, second = play_seed("quorum", 3), play_seed("quorum", 3)
     assert first.case == second.case
-    assert first.trial.simulation.trace_sha256() == second.trial.simulation.trace_sha256()
+    assert first.cluster.simulation.trace_sha256() == second.cluster.simulation.trace_sha256()
 
 
 def test_the_same_arguments_print_the_same(tmp_path: Path) -> None:
@@ -81,12 +81,12 @@ def test_the_same_arguments_print_the_same(tmp_path: Path) -> None:
 def test_a_replay_is_the_run_itself() -> None:
     """Replaying a seed's commands at the same times gives the same trace."""
     played = play_seed("semi-sync", 11)
-    trial = Trial(Settings().with_values(played.case.settings), 11)
+    cluster = ClusterUnderTest(Settings().with_values(played.case.settings), 11)
     for entry in (*played.case.entries, *played.case.last_entries):
-        trial.advance(entry.at_us)
-        assert trial.execute(entry.command)
-    trial.advance(played.trial.now_us)
-    assert trial.simulation.trace_sha256() == played.trial.simulation.trace_sha256()
+        cluster.advance(entry.at_us)
+        assert cluster.execute(entry.command)
+    cluster.advance(played.cluster.now_us)
+    assert cluster.simulation.trace_sha256() == played.cluster.simulation.trace_sha256()
 
 
 def test_a_broken_rule_is_found_and_shrunk_to_a_few_lines(
@@ -135,14 +135,14 @@ def test_a_failing_program_is_a_finding(monkeypatch: pytest.MonkeyPatch) -> None
 
 def test_time_that_stands_still_is_a_failing_program() -> None:
     """A timer that keeps firing at the same instant raises an error instead of blocking the exploration."""
-    trial = Trial(Settings(), 1)
+    cluster = ClusterUnderTest(Settings(), 1)
 
     def again() -> None:
-        trial.simulation.set_timer(0, again, None)
+        cluster.simulation.set_timer(0, again, None)
 
-    trial.simulation.set_timer(0, again, None)
+    cluster.simulation.set_timer(0, again, None)
     with pytest.raises(RuntimeError, match="time is stuck at 0"):
-        trial.advance(1)
+        cluster.advance(1)
     assert STILL_MAX < 1_000_000
 
 
@@ -173,11 +173,11 @@ def test_only_what_is_promised_to_a_case_counts() -> None:
     )
     assert replay(Case(1, {"replication": "async"}, entries, 20_000_000), "durable") is None
     assert replay(Case(1, {"replication": "quorum"}, entries, 20_000_000), "durable") is None
-    trial = Trial(Settings(), 1)
+    cluster = ClusterUnderTest(Settings(), 1)
     for entry in entries:
-        assert trial.execute(entry.command)
-    trial.advance(20_000_000)
-    assert "durable" in trial.breaches
+        assert cluster.execute(entry.command)
+    cluster.advance(20_000_000)
+    assert "durable" in cluster.breaches
 
 
 def test_a_breach_is_shrunk_to_a_scenario_that_shows_it(

@@ -22,9 +22,9 @@ from server.runs.explore import (
     shrink,
     write_counterexample,
 )
+from server.runs.explore.cluster_under_test import ClusterUnderTest
 from server.runs.explore.families import PROFILES, PROMISES
 from server.runs.explore.report import ALL_HELD, BAD_USE, BROKEN
-from server.runs.explore.trial import Trial
 from server.simulator.cluster import Settings, commands, events
 from server.simulator.cluster.families import FAMILIES
 from server.simulator.cluster.protocols.primary.binlog.messages import RowChange
@@ -53,9 +53,9 @@ def test_every_family_keeps_what_it_promises(family: str, shards: int, seeds: ra
     for seed in seeds:
         played = play(family, shards, seed)
         assert [(breach.promise, breach.says) for breach in played.broken] == [], f"seed {seed}"
-        for _, command in played.trial.entries:  # A scenario file must be able to say it.
+        for _, command in played.cluster.entries:  # A scenario file must be able to say it.
             assert parse(print_command(command)) == command
-        settings = played.trial.first_settings
+        settings = played.cluster.first_settings
         assert (settings.family.name, settings.shards) == (family, shards)
 
 
@@ -70,7 +70,7 @@ def test_the_faults_reach_what_is_special(family: str, shards: int, kinds: set[t
     missing = set(kinds)
     for seed in range(30):
         if missing:
-            missing -= set(map(type, play(family, shards, seed).trial.simulation.trace))
+            missing -= set(map(type, play(family, shards, seed).cluster.simulation.trace))
     assert not missing
 
 
@@ -100,11 +100,11 @@ def test_the_seed_alone_decides_how_a_source_is_lost() -> None:
     """The shrinker drops commands, and that mustn't give the run another ending."""
 
     def writes_first(seed: int, command_count: int) -> bool:
-        trial = Trial(Settings().with_values(CAREFUL), seed)
+        cluster = ClusterUnderTest(Settings().with_values(CAREFUL), seed)
         for _ in range(command_count):
-            assert trial.execute(commands.Read("x"))
-        trial.settle()
-        return any(each.command == commands.Write("x", "last") for each in trial.entries)
+            assert cluster.execute(commands.Read("x"))
+        cluster.settle()
+        return any(each.command == commands.Write("x", "last") for each in cluster.entries)
 
     endings = {(writes_first(seed, 0), writes_first(seed, 1)) for seed in range(4)}
     assert endings == {(False, False), (True, True)}

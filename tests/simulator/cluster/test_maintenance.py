@@ -136,8 +136,8 @@ def play_with(kinds: tuple, family: str, seed: int, monkeypatch: pytest.MonkeyPa
 
         def play(self) -> None:
             super().play()
-            simulation = self.trial.simulation
-            check_losses(self.trial)
+            simulation = self.cluster.simulation
+            check_losses(self.cluster)
             for node in list(simulation.nodes.values()):
                 if node.shutdown is not None:
                     self._do(commands.Kill(node.name))
@@ -147,15 +147,15 @@ def play_with(kinds: tuple, family: str, seed: int, monkeypatch: pytest.MonkeyPa
     return case.play_seed(profile.policies[seed % len(profile.policies)], seed, family=family, shards=shards)
 
 
-def check_losses(trial) -> None:
+def check_losses(cluster) -> None:
     """Check that every acknowledged write that's on no disk counts as lost."""
     held = set()
-    for node in trial.simulation.nodes.values():
+    for node in cluster.simulation.nodes.values():
         retired = [each for shard, each in node._retired.items() if shard not in node._erased]
         for replica in (*node.replicas.values(), *retired):
             held |= {*replica.log.index_of_operation, *getattr(replica, "errant", ())}
-    acknowledged = {number for number, life in trial.judges.ledger.lives.items() if life.is_acknowledged}
-    assert acknowledged - held <= set(trial.judges.lost)
+    acknowledged = {number for number, life in cluster.judges.ledger.lives.items() if life.is_acknowledged}
+    assert acknowledged - held <= set(cluster.judges.lost)
 
 
 @pytest.mark.night

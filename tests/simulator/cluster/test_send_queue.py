@@ -106,7 +106,7 @@ def test_random_faults_break_no_promise(family: str, seed: int, monkeypatch: pyt
 
     monkeypatch.setitem(PROFILES, family, replace(profile, draw=draw))
     played = case.play_seed(profile.policies[seed % len(profile.policies)], seed, family=family)
-    assert played.trial.first_settings.send_delay_us > 0
+    assert played.cluster.first_settings.send_delay_us > 0
     assert played.broken == []
 
 

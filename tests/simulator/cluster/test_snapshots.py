@@ -167,7 +167,7 @@ def test_no_fault_makes_a_snapshot_break_a_promise(
     for seed in seeds:
         played = play_seed(policy, seed)
         assert played.broken == []
-        snapshots += sum(isinstance(each, SnapshotInstalled) for each in played.trial.simulation.trace)
+        snapshots += sum(isinstance(each, SnapshotInstalled) for each in played.cluster.simulation.trace)
     assert snapshots
 
 

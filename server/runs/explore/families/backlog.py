@@ -83,7 +83,7 @@ class BacklogRecovery(Recovery):
 
     def _repair_by_hand(self) -> None:
         if self.settings.watchers:
-            self.trial.execute(commands.Restart(",".join(SENTINELS)))
+            self.cluster.execute(commands.Restart(",".join(SENTINELS)))
             # Old messages can start one more failover, and a second master is only demoted 10 s later.
             self._wait(8 * self.settings.failover_limit_us + 60 * SECOND)
         else:

@@ -87,8 +87,8 @@ def _choose_row(settings: Settings, nodes_max: int, has_promotion: bool) -> Prom
 class BinlogFaults(RandomFaults):
     """Plays one random run with relay logs and errant transactions. In most of them, nobody promotes."""
 
-    def __init__(self, trial: Target, random: Random, nodes_max: int, is_sharded: bool = False) -> None:
-        super().__init__(trial, random, nodes_max, is_sharded)
+    def __init__(self, cluster: Target, random: Random, nodes_max: int, is_sharded: bool = False) -> None:
+        super().__init__(cluster, random, nodes_max, is_sharded)
         self.has_operator = self._chance(40) or self.settings.recover_as == "follower"
 
     def _weighted(self) -> Weighted:
@@ -100,7 +100,7 @@ class BinlogFaults(RandomFaults):
         return (self.has_operator or not is_risky) and super()._do(command)
 
     def _rejoin_all(self) -> None:
-        for name in list(self.trial.simulation.nodes):
+        for name in list(self.cluster.simulation.nodes):
             self._do(commands.Rejoin(name))
 
     def _fill_relay_log(self) -> None:
@@ -156,8 +156,8 @@ class BinlogRecovery(Recovery):
     def settle(self) -> None:
         """Lose the source first, if that mustn't lose a write."""
         risks = commands.Promote | commands.RemoveNode
-        is_risky = any(isinstance(each.command, risks) for each in self.trial.entries)
-        if _choose_row(self.trial.first_settings, 0, is_risky) is LOSSLESS:
+        is_risky = any(isinstance(each.command, risks) for each in self.cluster.entries)
+        if _choose_row(self.cluster.first_settings, 0, is_risky) is LOSSLESS:
             self._lose_source()
         super().settle()
 
@@ -166,19 +166,19 @@ class BinlogRecovery(Recovery):
         if pick(self.simulation.stream("explore/recovery"), (False, True)):
             self._leave_write_in_relay_logs()
         source, _ = self.simulation.leadership.newest[0]
-        self.trial.execute(commands.Partition(((source,),)))  # Its messages in flight are lost too.
-        self.trial.execute(commands.Kill(source))
+        self.cluster.execute(commands.Partition(((source,),)))  # Its messages in flight are lost too.
+        self.cluster.execute(commands.Kill(source))
         self._end_faults(name for name in self.simulation.nodes if name != source)
         self._let_old_messages_arrive()
         self._promote(0)
-        for says in self.trial.judges.ledger.lost.values():
+        for says in self.cluster.judges.ledger.lost.values():
             self._break("survives_failover", says, "ever(lost > 0)")
 
     def _leave_write_in_relay_logs(self) -> None:
         self._end_faults(self.simulation.nodes)
         self._take_back_settings()
         self._wait(self._failover_us())
-        self.trial.execute(commands.SetSetting("apply-delay", 3 * SECOND))
+        self.cluster.execute(commands.SetSetting("apply-delay", 3 * SECOND))
         self._ask(commands.Write(self._key_in(0), "last"))
 
     def _promote(self, shard: int) -> None:
@@ -190,7 +190,7 @@ class BinlogRecovery(Recovery):
 
     def _repair_by_hand(self) -> None:
         super()._repair_by_hand()
-        self.trial.execute(commands.SetSetting("standby-writes", "redirect"))
+        self.cluster.execute(commands.SetSetting("standby-writes", "redirect"))
         self._wait(self._failover_us())
         if self._broken():
             self._replace_broken()
@@ -198,14 +198,14 @@ class BinlogRecovery(Recovery):
     def _replace_broken(self) -> None:
         """Add a fresh replica, and remove the broken ones. Semi-sync may have only that one left."""
         self._remove_broken()  # One that never catches up would keep the next from joining.
-        self.trial.execute(commands.AddNode(NODE_LETTERS[len(self.simulation.names_used)]))
+        self.cluster.execute(commands.AddNode(NODE_LETTERS[len(self.simulation.names_used)]))
         self._wait_while(self._moving_replicas)
         self._remove_broken()
-        self.trial.execute(commands.SetSetting("semi-sync-followers", 1))
+        self.cluster.execute(commands.SetSetting("semi-sync-followers", 1))
 
     def _remove_broken(self) -> None:
         for replica in self._broken():
-            self.trial.execute(commands.RemoveNode(replica.machine.name))
+            self.cluster.execute(commands.RemoveNode(replica.machine.name))
 
     def _broken(self) -> list[Replica]:
         """Return the replicas that have run a transaction out of turn, or need one that's been purged."""
@@ -231,7 +231,7 @@ class BinlogRecovery(Recovery):
         ]
 
     def _compared(self, placement: Placement) -> list[Replica]:
-        sources = self.trial.judges.invariants.leaders.values()
+        sources = self.cluster.judges.invariants.leaders.values()
         if placement.leader() and any(name in sources for name in self._ever_errant()):
             return []
         broken = self._broken()

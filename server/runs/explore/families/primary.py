@@ -35,7 +35,7 @@ class PrimaryRecovery(Recovery):
 
     def _rejoin(self, name: str) -> None:
         super()._rejoin(name)
-        self.trial.execute(commands.Rewind(name))
+        self.cluster.execute(commands.Rewind(name))
 
 
 PROFILE = Profile(draw_primary_settings, PrimaryFaults, PrimaryRecovery)

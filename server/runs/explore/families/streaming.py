@@ -83,7 +83,7 @@ class StreamingFaults(PrimaryFaults):
             and self._chance(60)
             and self._do(commands.Cut(self._leader_or_any(), "store", self._chance(30)))
         ):
-            self.trial.advance(self.trial.now_us + self.settings.key_lifetime_us)
+            self.cluster.advance(self.cluster.now_us + self.settings.key_lifetime_us)
         super()._promote()
 
 
@@ -92,16 +92,16 @@ class StreamingRecovery(PrimaryRecovery):
 
     def settle(self) -> None:
         """Make room on the disks first, or a full primary couldn't start."""
-        self.trial.execute(commands.SetSetting("disk-size", 0))
+        self.cluster.execute(commands.SetSetting("disk-size", 0))
         super().settle()
 
     def _repair_by_hand(self) -> None:
-        self.trial.execute(commands.SetSetting("keep-log", LIMITS.log_entries_kept_max))
+        self.cluster.execute(commands.SetSetting("keep-log", LIMITS.log_entries_kept_max))
         super()._repair_by_hand()
         leader = self.simulation.placements[0].leader()
         for replica in self._replicas():
             if leader is not None and replica.log.last_index < leader.log.snapshot_index:
-                self.trial.execute(commands.Rebuild(replica.machine.name))
+                self.cluster.execute(commands.Rebuild(replica.machine.name))
 
     def _failover_us(self) -> int:
         return super()._failover_us() + (self.settings.key_lifetime_us if self.settings.agents else 0)
@@ -109,7 +109,7 @@ class StreamingRecovery(PrimaryRecovery):
     def _compare_replicas(self) -> None:
         if self.settings.agents:  # While nodes were still overloaded, they may have failed over once more.
             for name in self.simulation.nodes:
-                self.trial.execute(commands.Rewind(name))
+                self.cluster.execute(commands.Rewind(name))
         super()._compare_replicas()
 
 

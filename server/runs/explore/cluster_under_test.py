@@ -1,7 +1,7 @@
 """One cluster under test: its commands, its events, and the first breach of each promise.
 
-The caller plays a trial by advancing time and giving commands. Everything due at a moment happens before a
-command at that moment, just as in a scenario file, so the list of entries replays the trial exactly.
+The caller plays it by advancing time and giving commands. Everything due at a moment happens before a
+command at that moment, just as in a scenario file, so the list of entries replays the run exactly.
 """
 
 from __future__ import annotations
@@ -29,7 +29,7 @@ class Move(NamedTuple):
     command: Command
 
 
-class Trial:
+class ClusterUnderTest:
     """A cluster, its judges, and the record of what was done to it."""
 
     def __init__(self, settings: Settings, seed: int) -> None:
