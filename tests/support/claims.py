@@ -202,7 +202,8 @@ def it_waits_for_these(run: PlaygroundRun) -> Iterator[str]:
 
 
 def this_is_so_now(run: PlaygroundRun) -> Iterator[str]:
-    if (leader := run.moments.silent_leader_at(run.now_us)) and (node := run.simulation.nodes.get(leader)):
+    cue, leader = cue_at(run.moment, run.now_us), run.moments._silent
+    if cue and cue["text"] == run.moments._waiting and (node := run.simulation.nodes.get(leader)):
         CONTROLLED["so now"] += 1
         has_slow_disk = node.disk.is_stalled and node.settings.flush_us > node.settings.heartbeat_us
         is_leading = any(each.role.name == "leader" for each in node.replicas.values())

@@ -22,7 +22,7 @@ from server.observers.analysis.account import Account
 from server.observers.analysis.answers import Tie
 from server.observers.analysis.history import majority_of
 from server.observers.captions.base import CRASH_US, HOLD_US, LOSS_US, Topic
-from server.observers.captions.cues import chained, cue_at, end_us, make_cue, remaining
+from server.observers.captions.cues import chained, end_us, make_cue, remaining
 from server.observers.captions.operations import OperationMoments
 from server.observers.captions.status import different_results
 from server.observers.guarantees import Finding
@@ -94,11 +94,6 @@ class Moments(OperationMoments):
                 follow(self, event)
         if findings:
             self._on_findings(event, findings)
-
-    def silent_leader_at(self, at_us: int) -> str | None:
-        """Return the leader that the caption of a moment says is silent, if it says that."""
-        cue = cue_at(self.cue, at_us)
-        return self._silent if cue is not None and cue["text"] == self._waiting else None
 
     def _candidates(self, term: int) -> list[str]:
         in_term = [name for name in self._voters if self._replica(name)["term"] == term]
