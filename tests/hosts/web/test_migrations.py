@@ -47,16 +47,17 @@ def test_a_released_folder_keeps_every_row(folder: Path) -> None:
     after = rows(folder)
     for old, new in zip(before.pop("room"), after.pop("room"), strict=True):
         assert json.loads(new.pop("start")) == {"version": 1} | json.loads(old.pop("start"))
-        assert new == old | {"kept_bytes": 0}
+        assert new == {"kept_bytes": 0} | old
     added = {
         "homework": {"due": "{}", "edition": 0, "name_label": ""},
         "student": {"replaced_keys": "", "choice": 0, "is_apart": 0},
         "student_steps": {"done_at": 0},
     }
     told = {row["code"]: row["expires_at"] for row in before.get("homework", ())}
-    assert all(row.pop("expires_at") == told[row["homework"]] for row in after["student"])
-    for hall in after["hall"]:
-        assert hall.pop("has_counts") == has_counts[hall["code"]]
+    for student in before.get("student", ()):
+        student.setdefault("expires_at", told[student["homework"]])
+    for hall in before.get("hall", ()):
+        assert hall.setdefault("has_counts", has_counts[hall["code"]]) == has_counts[hall["code"]]
     before = {name: [added.get(name, {}) | row for row in found] for name, found in before.items()}
     assert after == {name: [] for name in after} | before
 
