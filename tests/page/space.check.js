@@ -41,16 +41,12 @@ const chipsOf = ({ messages }) =>
 function checkDrawing(diagram, state, about) {
   const { layout, space } = diagram;
   const marks = (...kinds) => space.marks.filter(({ kind }) => kinds.includes(kind));
-  // The note on an entry may stand in a column's empty rows, but on none of its entries.
-  const isNote = ({ text }) => /^(not \w+ yet|unread|unapplied|too late)/.test(text);
   const entries = Object.entries(state.nodes)
     .flatMap(([node, { replicas }]) =>
       replicas[0].log.map(({ index }) => diagram.logs.boxOf({ node, index })),
     )
     .filter(Boolean);
-  const filled = [...space.marks.filter(({ kind }) => kind !== "column"), ...entries];
-  for (const label of space.placed)
-    assertApart([label], [...space.placed, ...(isNote(label) ? filled : space.marks)], about);
+  assertApart(space.placed, [...space.placed, ...space.marks, ...entries], about);
   for (const { x, y, width, height, text } of space.placed)
     assert.ok(
       x >= 0 && y >= 0 && x + width <= layout.width && y + height <= layout.height,

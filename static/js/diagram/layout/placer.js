@@ -3,7 +3,7 @@ import { overlaps } from "./box.js";
 
 /** @import { Box } from "./box.js" */
 /** @typedef {[Point, Point]} Line */
-/** @typedef {Point & { dx: number, dy: number, cost: number, over?: string }} Anchor a label may touch this point, on the side that `dx` and `dy` (-1 to 1) name. `over` is a kind of mark that's empty there */
+/** @typedef {Point & { dx: number, dy: number, cost: number }} Anchor a label may touch this point, on the side that `dx` and `dy` (-1 to 1) name */
 
 /** The cost of a label that lies on a line. An anchor's own cost is far lower. */
 export const CROSSING = 10;
@@ -35,11 +35,10 @@ export class Placer {
     this.bounds = bounds;
   }
 
-  /** Return whether a box covers no mark and no label. @param {Box} box @param {string} [over] a kind of mark to ignore */
-  isFree(box, gap = GAP, over = "") {
+  /** Return whether a box covers no mark and no label. @param {Box} box */
+  isFree(box, gap = GAP) {
     return (
-      !this.marks.some((each) => each.kind !== over && overlaps(each, box)) &&
-      !this.placed.some((each) => overlaps(each, box, gap))
+      !this.marks.some((each) => overlaps(each, box)) && !this.placed.some((each) => overlaps(each, box, gap))
     );
   }
 
@@ -56,14 +55,14 @@ export class Placer {
     let best = null;
     for (const form of forms) {
       const { width, height } = form;
-      for (const { x, y, dx, dy, cost: own, over } of anchors) {
+      for (const { x, y, dx, dy, cost: own } of anchors) {
         let cost = own + form.cost;
         if (cost >= costMax) continue;
         const left = Math.min(x + ((dx - 1) * width) / 2, bounds.x + bounds.width - width);
         const box = { x: Math.max(bounds.x, left), y: y + ((dy - 1) * height) / 2, width, height };
         const isOutside =
           width > bounds.width || box.y < bounds.y || box.y + height > bounds.y + bounds.height;
-        if (isOutside || !this.isFree(box, GAP, over)) continue;
+        if (isOutside || !this.isFree(box)) continue;
         for (const [line, price] of this.lines) if (crosses(line, box)) cost += price;
         for (const [corridor, price] of this.corridors) if (overlaps(corridor, box)) cost += price;
         if (cost < costMax) [best, costMax] = [{ ...form, ...box, cost }, cost];

@@ -4,7 +4,7 @@
  */
 import { replicaOf } from "../../core/state.js";
 import { dialectOf } from "../../core/vocabulary.js";
-import { padded } from "../layout/box.js";
+import { overlaps, padded } from "../layout/box.js";
 import { circleOf, columnOf } from "../layout/layout.js";
 import { arrowheadOf, pathOf } from "../layout/paths.js";
 import { nextTo } from "../layout/placer.js";
@@ -49,17 +49,19 @@ function drawBrief({ root, line, head, source, passed, note }, label, circle, sp
 }
 
 /**
- * Return the places for a note on an entry. Below the newest row, a column is empty.
- * @param {ClusterState} state @param {Layout} layout @param {string} node @param {number} index
+ * Return the places for a note on an entry. Below the newest row, its own column is empty, and gives that space up.
+ * @param {Layout} layout @param {Space} space @param {string} node @param {boolean} isLastRow
  * @param {import("../layout/box.js").Box} box the entry's
  */
-const besideEntry = (state, layout, node, index, box) => [
-  ...nextTo(box, ["left", "right"], 11),
-  ...(index === endOf(state)
-    ? nextTo(box, ["below"], 4, 3).map((each) => ({ ...each, over: "column" }))
-    : []),
-  ...nextTo(columnOf(layout, node), ["below"], 4, 4),
-];
+function besideEntry(layout, space, node, isLastRow, box) {
+  const column = space.marks.find((each) => each.kind === "column" && overlaps(each, box));
+  if (column && isLastRow) column.height = box.y + box.height - column.y;
+  return [
+    ...nextTo(box, ["left", "right"], 11),
+    ...nextTo(box, ["below"], 4, 3),
+    ...nextTo(columnOf(layout, node), ["below"], 4, 4),
+  ];
+}
 
 export class Answers {
   /** The ways of the answers that are drawn. @type {Point[][]} */
@@ -114,7 +116,7 @@ export class Answers {
         show(figure.passed, box !== null && isPassed);
         if (box) set(figure.passed, { ...box, rx: 6 });
         const anchors =
-          newer && box && layout.isStacked ? besideEntry(state, layout, node, newer.index, box) : [];
+          box && layout.isStacked ? besideEntry(layout, space, node, newer?.index === endOf(state), box) : [];
         space.offer(figure.note, { kind: "fate", wordings, anchors });
         set(figure.root, {
           "aria-label": `${node} answered ${label}${box ? `. ${newer?.label}: ${wordings[0]}` : ""}`,
