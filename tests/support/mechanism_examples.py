@@ -443,7 +443,8 @@ redis-loses-writes run:priority promotion-priority
 answer-before-question run:majority lag
 count-nines run:both synchronous-replication
 explain-raft item:votes election
-lease-not-enough item:lands old-leader-returns
+lease-not-enough item:lands unfenced-write
+lease-not-enough item:network unfenced-write
 pg-stat-replication run:disk synchronous-replication
 region-fails run:order quorum-commit
 replica-or-backup item:rights apply-lag

@@ -262,6 +262,13 @@ class History:
         """Return the message whose arrival caused the event, if it was the last to arrive."""
         return self.delivered if event.cause == self.delivered_sequence else None
 
+    def overwriter(self, event: events.LogTruncated) -> Address | None:
+        """Return the old leader whose late message replaced newer entries. That takes `fencing` off."""
+        sent = self.caused_by_delivery(event)
+        if sent is None or not isinstance(sent.message, AppendEntries) or not event.entries:
+            return None
+        return sent.source if sent.message.term < event.entries[-1].term else None
+
     # --- the fold ---
 
     def observe(self, event: Any) -> None:

@@ -536,7 +536,9 @@ class Moments(OperationMoments):
                 self._dropping[event.node, event.shard] = event.from_index
             names = [*doomed, *names]
             text = f"{event.node} drops {writes_of(names)}: the new leader doesn't have {them(names)}."
-            if self._deposed == (event.node, event.at_us):
+            if old := self._account.overwriter(event):
+                text = f"{event.node} drops {writes_of(names)}: it obeys {old}, the old leader."
+            elif self._deposed == (event.node, event.at_us):
                 self.cue = None  # The picture shows both at once, so one caption has to tell both.
                 text = f"{event.node} hears from the new leader, steps down and drops {writes_of(names)}."
             self._tell_loss(event, text, [event.node])

@@ -168,15 +168,22 @@ def _unfenced(run: Context, event: Event) -> Story | None:
     node, (leader, since_us) = event.node, run.account.leadership.newest[event.shard]
     if run.setting_at("fencing", node, event.sequence):
         return None
-    writes = (run.account.operations.get(entry.operation or 0) for entry in event.entries)
-    for write in filter(None, writes):
+    # A leader never removes its own entries from a follower, so only an old leader's write can have.
+    started = run.timeline.last(events.LeaderStarted, shard=event.shard)
+    is_overwritten = started is not None and any(each.term == started.term for each in event.entries)
+    removed = {each.operation for each in event.entries}
+    for write in run.account.operations.values():
         for record in write.records:
             old, copy = record.created_by, record.copies.get(node)
-            if old not in (node, leader) and copy is not None and since_us < copy.received_us <= event.at_us:
+            if old in (node, leader) or copy is None or not since_us < copy.received_us <= event.at_us:
+                continue
+            if copy.received_us == event.at_us if is_overwritten else write.operation in removed:
                 return story(
                     f"{leader} had already taken over when {old}'s write {write.noun} reached {node}.",
                     f"With fencing off, {node} didn't check {old}'s term, so it accepted that write.",
-                    f"Entries from {leader} have now replaced it.",
+                    f"It replaced {labels(event.entries)} from {leader}."
+                    if is_overwritten
+                    else f"Entries from {leader} have now replaced it.",
                 )
     return None
 

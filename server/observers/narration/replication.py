@@ -399,6 +399,8 @@ def truncated(memory: Memory, event: events.LogTruncated, tool: str = "") -> Tel
         return bad(
             f"{event.node} loses {gone}: {_they(event.entries)} hadn't been written to its disk yet.", precise
         )
+    if old := memory.overwriter(event):
+        return bad(f"{event.node} discards {gone}, because it obeys {old}, the old leader.", precise)
     missing = "it isn't" if len(event.entries) == 1 else "they aren't"
     return bad(f"{event.node} discards {gone}{tool}: {missing} in the leader's log.", precise)
 

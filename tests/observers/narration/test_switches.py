@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import pytest
 
+from server.observers.captions.cues import cue_at
 from server.runs.run.run import Run
 from server.runs.run.run_files import load_scenario
+from tests.support.mechanism_examples import scripted
 from tests.support.serving import ROOT
 
 SCENES = ROOT / "lessons" / "scenes"
@@ -47,6 +49,18 @@ def test_switching_off_and_on_names_the_promise() -> None:
         f"The safety switch fencing is off. It's no longer guaranteed that {promise}.",
         f"The safety switch fencing is on: {promise}.",
     ]
+
+
+def test_a_follower_without_fencing_is_said_to_obey_the_old_leader() -> None:
+    """The new leader has the write that C drops, so neither sentence may say that it lacks it."""
+    script = (
+        "write x old; wait 3s; write x apple to A; wait until log(A).last == 2; pause A; "
+        "wait until leaders == 2 within 60s; write x banana by 2 to leader; wait 3s; resume A; "
+        "wait until log(B).last == 2 or log(C).last == 2 within 5s"
+    )
+    run = scripted("textbook", script, {"fencing": "off"})
+    assert run.state["summary"]["text"].endswith("x=banana, because it obeys A, the old leader.")
+    assert cue_at(run.moment, run.now_us)["text"].endswith("drops x=banana: it obeys A, the old leader.")
 
 
 def test_pre_vote_and_lost_lease_are_told() -> None:
