@@ -160,6 +160,8 @@ def test_a_mark_is_explained_once_and_then_on_request(visitor: Visitor) -> None:
     """A tip comes when its mark decides something, and covers nothing on a phone. Hovering repeats it."""
     page, ring = visitor.page, "Ring: the election timer. Each heartbeat refills it."
     tip = page.locator(".legend")
+    # A request reloads a page that's polling. That would lose the note, and the action that tips wait for.
+    visitor.request("playback", action="play")
     expect(page.locator(".click-hint")).to_be_visible()
     expect(tip).to_be_hidden()
     page.evaluate(NOTE_TIP)
