@@ -4,7 +4,7 @@ usage: python3 -m tests [COMMAND] [FILE …] [PYTEST OPTION …]
 
 Every change must pass these two:
     quick             the core, and the main job in Chromium; this runs if you give no command
-    rest              the linters, every lesson, each release's data, PostgreSQL and each kind of page
+    rest              the linters, every lesson, each stored format, PostgreSQL and each kind of page
 
 Tiers, each of which includes the one before:
     fast              all the unit tests: no browser, linters or long runs

@@ -1,25 +1,22 @@
-"""Holds the work that everyday things take against recorded counts of calls, so no slowdown lands unseen.
+"""Holds the work that everyday things take against the last release's counts of calls.
 
-After an intended change, run this file with `--rewrite`, and review the diff of `work.json`.
+A corpus never changes, so small rises add up until the test fails.
 """
 
-import json
-import os
-import subprocess
-import sys
 from itertools import pairwise
-from pathlib import Path
 
 import pytest
 
 from server.runs.run.start import Start
 from server.teaching.rooms.catalogue import ours
+from tests.released.corpus import NEWEST, WORK_FILE, read_json
 from tests.support.serving import ROOT
-from tests.support.workloads import School
+from tests.support.workloads import counted_in
 
-RECORD = Path(__file__).with_name("work.json")
-SLACK = 1.2
-"""A count may grow by this factor. It must be recorded again once it has fallen by as much, too."""
+SLACK = 1.1
+"""A count may be this many times the last release's."""
+INTENDED: dict[tuple[str, str], float] = {}
+"""Larger factors, by that release and the workload. Give the reason for each in a comment."""
 OPENING_EVENTS_MAX = 4_000
 """A learner waits while a step plays up to its opening. This many events take about 300 ms."""
 LINKED_EVENTS_MAX = 10_000
@@ -29,36 +26,23 @@ UNPAUSED_EVENTS_MAX = 150
 
 
 @pytest.mark.smoke
-def test_no_workload_takes_much_more_or_less_than_its_record(pytestconfig):
-    command, env = [sys.executable, "-m", "tests.support.workloads"], {**os.environ, "PYTHONHASHSEED": "0"}
-    printed = subprocess.run(command, cwd=ROOT, env=env, stdout=subprocess.PIPE, text=True, check=True).stdout
-    if pytestconfig.getoption("--rewrite"):
-        RECORD.write_text(printed, "utf-8")
-    counts, recorded = json.loads(printed), json.loads(RECORD.read_text("utf-8"))
-    assert counts.keys() == recorded.keys()
-    changes = {name: round(count / recorded[name], 2) for name, count in counts.items()}
-    assert {name: factor for name, factor in changes.items() if not 1 / SLACK < factor < SLACK} == {}
-    # These two hold whatever is on record.
+def test_no_workload_takes_much_more_than_in_the_last_release():
+    counts, released = counted_in(ROOT), read_json(NEWEST.folder / WORK_FILE)
+    assert {release for release, _ in INTENDED} <= {NEWEST.name}, "the newest release has these rises already"
+    factors = {name: round(counts[name] / count, 2) for name, count in released.items()}
+    allowed = {name: INTENDED.get((NEWEST.name, name), SLACK) for name in released}
+    assert {name: factor for name, factor in factors.items() if factor > allowed[name]} == {}
+    # These two hold whatever a release took.
     assert counts["a run of ten times the length"] < 13 * counts["a run"]
     assert counts["that step for twenty learners"] < 2 * counts["a lesson's step"]
 
 
 @pytest.mark.smoke
 @pytest.mark.parametrize("lesson", ours().library.lessons)
-def test_no_step_plays_long_before_it_opens(lesson):
-    school, events = School(1), {}
-    (name,) = school.learners
-    for step in ours().library.find(lesson).steps:
-        school.do(name, "lesson", action="open", lesson=lesson, step=step.id, still=True)
-        events[step.id] = school.run(name).event_count
+def test_a_step_opens_soon_and_pauses_for_other_visitors(lesson):
     most = LINKED_EVENTS_MAX if lesson == "whole-pattern" else OPENING_EVENTS_MAX
-    assert {step: count for step, count in events.items() if count > most} == {}
-
-
-@pytest.mark.smoke
-@pytest.mark.parametrize("lesson", ours().library.lessons)
-def test_an_opening_pauses_for_other_visitors(lesson):
     for step in ours().library.find(lesson).steps:
         run, opening = ours().open_run(Start(lesson=lesson, step=step.id))
         counts = [run.event_count, *(run.event_count for _ in opening), run.event_count]
+        assert run.event_count <= most, step.id
         assert max(after - before for before, after in pairwise(counts)) <= UNPAUSED_EVENTS_MAX, step.id

@@ -17,6 +17,8 @@ from typing import Any
 HERE = Path(__file__).resolve().parent
 RELEASES_PAGE = HERE.parents[1] / "docs/releasing.md"
 DUMP_FILE = "postgresql.sql"
+WORK_FILE = "work.json"
+"""The calls that the release took for its workloads. Corpora up to 0.11.0 have none."""
 PYTHON_PAGE = "python.txt"
 """The release's `docs/python.md`."""
 DATED = {

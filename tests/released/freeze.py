@@ -32,12 +32,13 @@ from tests.released import library as library_script
 from tests.released.browser_checks import BROWSER_CHECKS, STORAGE_FILE, new_page
 from tests.released.checks import checks
 from tests.released.client import Client, Refused, Tab
-from tests.released.corpus import CORPORA, DUMP_FILE, HERE, PYTHON_PAGE, Corpus
+from tests.released.corpus import CORPORA, DUMP_FILE, HERE, PYTHON_PAGE, WORK_FILE, Corpus
 from tests.released.engine import RECORDS_FILE, Engine, EngineClient, launch
 from tests.released.library import Document, Documents
 from tests.released.program import Program
 from tests.support.installing import CHROMIUM, installed_browser
 from tests.support.serving import ROOT, Server
+from tests.support.workloads import counted_in
 
 VISITORS_AT_ONCE = 4
 """Rooms fill in real time, so several are filled side by side."""
@@ -308,6 +309,7 @@ def observe(corpus: Corpus, checkout: Path, browser: Browser) -> None:
         every = BROWSER_CHECKS | own_work.CHECKS | site_checks.CHECKS
         in_browser = {name: see(program, browser) for name, see in every.items()}
         write_json(corpus, "browser/expected.json", in_browser)
+    write_json(corpus, WORK_FILE, counted_in(checkout))
 
 
 if __name__ == "__main__":

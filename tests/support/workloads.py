@@ -5,6 +5,9 @@ It needs its own process, because the first workload must find every cache empty
 
 import cProfile
 import json
+import os
+import subprocess
+import sys
 from contextlib import contextmanager
 
 from server import Cluster
@@ -18,6 +21,12 @@ from tests.support.rooms import FakeTimer
 from tests.support.serving import ROOT
 
 COUNTS = {}
+
+
+def counted_in(checkout):
+    """Return the counts of a checkout's own code and workloads."""
+    command, env = [sys.executable, "-m", __name__], {**os.environ, "PYTHONHASHSEED": "0"}
+    return json.loads(subprocess.check_output(command, cwd=checkout, env=env))
 
 
 @contextmanager
