@@ -67,6 +67,16 @@ export function setOpening(isWaiting) {
 /** Return whether a key is pressed together with Ctrl, Alt or Meta: those belong to the browser. @param {KeyboardEvent | MouseEvent} event */
 export const isShortcut = ({ ctrlKey, metaKey, altKey }) => ctrlKey || metaKey || altKey;
 
+/** The shortcuts' keys that have a letter in other alphabets, by their place. @type {Record<string, string>} */
+const PUNCTUATION = { Comma: ",", Period: ".", BracketLeft: "[", BracketRight: "]" };
+
+/** Return a shortcut's key. A letter of another alphabet counts as the Latin one in its place. @param {KeyboardEvent} event */
+export function latinKey({ key, code, shiftKey, altKey }) {
+  const place = /^(?:Key|Digit)(.)$/.exec(code)?.[1] ?? PUNCTUATION[code];
+  if (!place || altKey || /^[ -~]$/.test(key)) return key; // AltGr+K types ł, and Windows reports it as Ctrl+Alt.
+  return shiftKey ? place : place.toLowerCase();
+}
+
 /** File systems allow 255 bytes, and a character takes up to four. */
 const FILE_NAME_CHARACTERS_MAX = 55;
 

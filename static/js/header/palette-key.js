@@ -1,4 +1,5 @@
 /** The header's search button and Ctrl+K, which open the palette. */
+import { latinKey } from "../core/dom.js";
 import { showPalette } from "./palette.js";
 
 /** The cluster that takes commands, if the page has one. @type {CommandTarget | undefined} */
@@ -13,7 +14,7 @@ export function offerPalette(cluster) {
 
 /** @param {KeyboardEvent} event */
 function pressKey(event) {
-  if (!(event.ctrlKey || event.metaKey) || event.key.toLowerCase() !== "k") return;
+  if (!(event.ctrlKey || event.metaKey) || latinKey(event).toLowerCase() !== "k") return;
   if (target === undefined && !document.getElementById("open-palette")) return;
   event.preventDefault();
   openPalette();

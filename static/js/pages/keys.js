@@ -1,5 +1,5 @@
 /** Keyboard shortcuts. */
-import { isShortcut } from "../core/dom.js";
+import { isShortcut, latinKey } from "../core/dom.js";
 import { keysAreOn } from "../core/kept.js";
 import { quoted } from "../core/phrases.js";
 
@@ -89,8 +89,8 @@ function readKey() {
   return field instanceof HTMLInputElement && field.value.trim() ? field.value.trim() : "x";
 }
 
-/** Return whether a key means *Undo*. A text field has its own. @param {KeyboardEvent} event @param {Element} target */
-const isUndo = ({ ctrlKey, metaKey, shiftKey, altKey, key, repeat }, target) =>
+/** Return whether a key means *Undo*. A text field has its own. @param {KeyboardEvent} event @param {string} key @param {Element} target */
+const isUndo = ({ ctrlKey, metaKey, shiftKey, altKey, repeat }, key, target) =>
   (ctrlKey || metaKey) &&
   !(shiftKey || altKey || repeat) &&
   key.toLowerCase() === "z" &&
@@ -99,15 +99,16 @@ const isUndo = ({ ctrlKey, metaKey, shiftKey, altKey, key, repeat }, target) =>
 /** Run the shortcut for a key, unless a field or a widget needs that key. @param {Page} page @param {KeyboardEvent} event */
 export function pressKey(page, event) {
   const target = event.target instanceof Element ? event.target : document.body;
-  if (isUndo(event, target)) {
+  const key = latinKey(event);
+  if (isUndo(event, key, target)) {
     event.preventDefault();
     return page.undo();
   }
-  if (isShortcut(event) || (event.repeat && !REPEATED.includes(event.key)) || !keysAreOn.get()) return;
-  if (event.key === "Escape" && target instanceof HTMLInputElement && !target.closest("dialog"))
+  if (isShortcut(event) || (event.repeat && !REPEATED.includes(key)) || !keysAreOn.get()) return;
+  if (key === "Escape" && target instanceof HTMLInputElement && !target.closest("dialog"))
     return target.blur();
   if (document.querySelector("dialog:modal")) return;
-  if (event.key === "Escape" && document.querySelector(":is(#operations, #time-tools):popover-open")) return; // The browser closes it.
+  if (key === "Escape" && document.querySelector(":is(#operations, #time-tools):popover-open")) return; // The browser closes it.
   if (
     target.closest(
       "input:not([type=radio]), textarea, select, dialog, [popover]:not(#time-tools), [contenteditable]",
@@ -116,16 +117,16 @@ export function pressKey(page, event) {
     return;
   // Widgets that use the arrow keys themselves keep them.
   if (
-    event.key.startsWith("Arrow") &&
+    key.startsWith("Arrow") &&
     target.closest(
       "input, [role=tab], [role=slider], [role=listbox], [role=grid], [tabindex]:not(main, .diagram)",
     )
   )
     return;
   // A focused button or link keeps Space; a radio button keeps its own keys.
-  if (event.key === " " && target.closest("button, a, summary, [role=button], input")) return;
-  const run = keysOf(page).find((entry) => event.key in entry.run)?.run[event.key];
+  if (key === " " && target.closest("button, a, summary, [role=button], input")) return;
+  const run = keysOf(page).find((entry) => key in entry.run)?.run[key];
   if (run === undefined) return;
   event.preventDefault();
-  run(event.key);
+  run(key);
 }

@@ -1,6 +1,6 @@
 /** Edits the open draft's items: choosing, adding, moving and removing them, with Undo. */
 import { announce } from "../core/announcer.js";
-import { byId, setText } from "../core/dom.js";
+import { byId, latinKey, setText } from "../core/dom.js";
 import { PdfEditing } from "../pdf/editing.js";
 import {
   BYTES_MAX,
@@ -310,8 +310,9 @@ byId("slide").append(view.root);
 byId("rehearse").after(view.pager);
 byId("undo-edit").onclick = undo;
 // A field has its own undo.
-addEventListener("keydown", ({ key, ctrlKey, metaKey, target }) => {
+addEventListener("keydown", (event) => {
+  const { ctrlKey, metaKey, target } = event;
   const isElsewhere = /** @type {Element} */ (target).closest("input:not([type=checkbox]), textarea, dialog");
-  if (key === "z" && (ctrlKey || metaKey) && !isElsewhere) undo();
+  if (latinKey(event) === "z" && (ctrlKey || metaKey) && !isElsewhere) undo();
 });
 byId("dismiss").onclick = find(main, "[data-field=notes]").onfocus = () => say("");

@@ -1,6 +1,6 @@
 /** Plays a draft in this page alone. No lecture is started, so no class's votes are touched. */
-import { isShortcut, make, makeButton, setText, showDialog } from "../core/dom.js";
-import { ACTIONS, keyOf } from "../wall/clicker.js";
+import { isShortcut, latinKey, make, makeButton, setText, showDialog } from "../core/dom.js";
+import { ACTIONS } from "../wall/clicker.js";
 import { nameOf, titleOf } from "./draft.js";
 import { ItemView } from "./item-view.js";
 
@@ -42,7 +42,7 @@ export function rehearse(draft, entry, first) {
     side,
   );
   dialog.onkeydown = (event) => {
-    const action = event.key === " " && event.shiftKey ? "back" : ACTIONS[keyOf(event)];
+    const action = event.key === " " && event.shiftKey ? "back" : ACTIONS[latinKey(event).toLowerCase()];
     const isOwnKey = event.target !== dialog && /^(Enter| |ArrowUp|ArrowDown)$/.test(event.key);
     if (isShortcut(event) || isOwnKey || (action !== "next" && action !== "back")) return;
     event.preventDefault();

@@ -1,6 +1,6 @@
 /** Turns keys and the bar of buttons into the speaker's actions. */
 import { confirmed } from "../core/choice.js";
-import { isShortcut } from "../core/dom.js";
+import { isShortcut, latinKey } from "../core/dom.js";
 import { isSwitchedOff } from "../core/kept.js";
 import { PageNumber } from "./page-number.js";
 
@@ -35,12 +35,6 @@ export const ACTIONS = {
   a: "play",
   f5: "present",
 };
-
-/** Return a key's name in `ACTIONS`. A letter of another alphabet counts as the Latin one in its place. @param {KeyboardEvent} event */
-export function keyOf({ key, code }) {
-  const place = /^(?:Key|Digit)(.)$/.exec(code)?.[1] ?? (code === "Period" ? "." : key);
-  return (/^[ -~]$/.test(key) ? key : place).toLowerCase();
-}
 
 /** Ask the browser to keep the screen on. It lets go whenever the tab is hidden. */
 function stayAwake() {
@@ -90,8 +84,8 @@ export function listen(bar, act, presses) {
     (event) => {
       if (event.key === "Tab") hasClicked = false;
       if (isShortcut(event) || isSwitchedOff(event) || (isForControl(event) && !number?.isTyping)) return;
-      if (number?.take(event.key)) return (event.preventDefault(), event.stopImmediatePropagation());
-      const key = keyOf(event);
+      if (number?.take(latinKey(event))) return (event.preventDefault(), event.stopImmediatePropagation());
+      const key = latinKey(event).toLowerCase();
       const action = key === " " && event.shiftKey ? "back" : ACTIONS[key];
       const isNumber = /^[1-9]$/.test(key);
       if (action === undefined && !isNumber) return void (event.key.length === 1 && showBar());

@@ -1,7 +1,7 @@
 /** The speaker's console: what the next press does, the notes, the vote and the clock. */
 import { startAnnouncer } from "../../core/announcer.js";
 import { address } from "../../core/connection.js";
-import { byId, isShortcut, setText } from "../../core/dom.js";
+import { byId, isShortcut, latinKey, setText } from "../../core/dom.js";
 import { isSwitchedOff } from "../../core/kept.js";
 import { joinHall } from "../../core/hall.js";
 import { listen } from "../../wall/clicker.js";
@@ -65,8 +65,8 @@ listen(byId("keys"), press, presses);
 addEventListener("keydown", (event) => {
   const isTyping = event.target instanceof HTMLInputElement && event.target.type === "text";
   if (isTyping || isShortcut(event) || isSwitchedOff(event) || event.repeat) return;
-  if (event.key.toLowerCase() === "w") press("what-if");
-  if (event.key.toLowerCase() === "c") privacy.hold(true);
+  if (latinKey(event).toLowerCase() === "w") press("what-if");
+  if (latinKey(event).toLowerCase() === "c") privacy.hold(true);
 });
 addEventListener("click", ({ target }) => {
   const button = target instanceof Element ? target.closest("button") : null;

@@ -3,7 +3,7 @@
  * One document holds all the runs, so the store, clock and timeline work as on any other page.
  */
 import { connect, request } from "../../core/connection.js";
-import { block, byId, isShortcut, make, setText } from "../../core/dom.js";
+import { block, byId, isShortcut, latinKey, make, setText } from "../../core/dom.js";
 import { offerPalette } from "../../header/palette-key.js";
 import { isSwitchedOff } from "../../core/kept.js";
 import { capital, counted } from "../../core/phrases.js";
@@ -347,12 +347,12 @@ document.addEventListener("keydown", (event) => {
   if (document.querySelector("dialog:modal")) return;
   const isTaken =
     event.target instanceof Element && event.target.closest("input, select, button, [tabindex]");
-  if (event.target instanceof HTMLInputElement && event.key === "z") return; // A field has its own undo.
+  if (event.target instanceof HTMLInputElement && latinKey(event) === "z") return; // A field has its own undo.
   const press = isShortcut(event)
-    ? SHORTCUTS[event.key]
+    ? SHORTCUTS[latinKey(event)]
     : isTaken || isSwitchedOff(event)
       ? undefined
-      : KEYS[event.key];
+      : KEYS[latinKey(event)];
   if (press === undefined) return;
   event.preventDefault();
   press();
