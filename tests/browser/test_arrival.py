@@ -64,6 +64,31 @@ def test_a_page_draws_no_run_but_its_own(page: Page, path: str, nodes: int) -> N
     assert set(page.evaluate("pictures")) == {nodes}
 
 
+@pytest.mark.parametrize(
+    "path",
+    [
+        pytest.param("/lessons/sample?step=fix", marks=pytest.mark.smoke),
+        "/lessons/sample",
+        "/outages/cloudflare-2020",
+        "/challenges/two-leaders",
+        "/interview/handle-failover",
+    ],
+)
+def test_a_page_shows_no_step_or_ticks_before_it_knows_the_learners(page: Page, path: str) -> None:
+    page.add_init_script(HOLD_OPENING)
+    page.goto(path)
+    page.wait_for_function("() => 'release' in window")
+    expect(page.locator(":is(.step, .steps a):visible")).to_have_count(0)
+    page.evaluate("release()")
+    expect(page.locator(":is(.step, #ways-in):visible")).to_have_count(1)
+
+
+def test_the_lab_shows_no_stage_before_it_knows_the_learners(page: Page) -> None:
+    page.route("**/*.js", lambda route: route.fulfill(content_type="text/javascript", body=""))
+    page.goto("/lab")
+    expect(page.locator(":is(.lab-task, #lab-stages):visible")).to_have_count(0)
+
+
 @pytest.mark.parametrize("query", ["system=nothing", "scenario=nothing", "v=99"])
 def test_a_refused_address_leaves_the_playground_working(page: Page, query: str) -> None:
     visitor = Visitor(page).open(f"/play?{query}")

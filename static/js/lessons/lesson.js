@@ -482,6 +482,7 @@ export class LessonPanel {
     const isFirst = this.#step === "";
     this.#step = id;
     for (const step of this.steps) step.hidden = step.dataset.step !== id;
+    delete this.root.dataset.loading;
     scrollToTop();
     this.showAddress(addressOf(id), !isFirst && this.#follows);
     document.getElementById("to-present")?.setAttribute("href", `${addressOf(id)}&present`);
