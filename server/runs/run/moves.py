@@ -115,12 +115,13 @@ def select(run: Run, handle: Handle, lane: str | None, at_us: int) -> Selection:
 
 
 def last_fault(run: Run, until_us: int) -> Handle | None:
-    """Return the handle of the last crash or split that one of the newest commands made by a moment."""
-    for command in reversed(run.commands[-FAULT_COMMANDS_MAX:]):
-        action = parse(command.text, run.system) if 0 < command.at_us <= until_us else None
-        if isinstance(action, _FAULTS):
-            return "crash" if isinstance(action, c.Kill) else "split"
-    return None
+    """Return the handle of the last crash or split that one of the newest commands made by a moment.
+
+    A crash and a split of one instant share the crash's handle."""
+    newest = (each for each in run.commands[-FAULT_COMMANDS_MAX:] if 0 < each.at_us <= until_us)
+    actions = ((each.at_us, parse(each.text, run.system)) for each in newest)
+    faults = [(at_us, isinstance(each, c.Kill)) for at_us, each in actions if isinstance(each, _FAULTS)]
+    return None if not faults else "crash" if max(faults)[1] else "split"
 
 
 def side_effects(

@@ -60,6 +60,9 @@ function gripsOf(panel, store) {
   });
 }
 
+/** Return the fields by which a request names a grip's command. A split has no lane. @param {Grip} grip */
+const commandOf = ({ handle, lane, us }) => ({ handle, at_us: us, ...(lane ? { lane } : {}) });
+
 /** Return the stretch that a command is dragged along in a run without a write. @param {Grip} grip @param {ClusterState} state @returns {Item} */
 function stretchAround({ handle, lane, us, share }, { settings }) {
   const usualUs = handle === "read" ? 4 * Number(settings["client-latency"]) : Number(settings.heartbeat);
@@ -240,7 +243,7 @@ class OwnDrag {
     const { connection, store, stage } = this.host;
     const { grip, past } = drag;
     const to_us = place === null ? null : (drag.axis?.stops[place].us ?? null);
-    const query = { handle: grip.handle, lane: grip.lane, at_us: grip.us, from_us: past.from_us, to_us };
+    const query = { ...commandOf(grip), from_us: past.from_us, to_us };
     const answer = await connection.moved?.(query);
     if (!answer || "error" in answer) return answer?.error?.says ?? NO_ANSWER;
     const [steps, beats] = [[...past.steps, ...answer.steps], [{ at_us: answer.until_us }]];
@@ -269,8 +272,7 @@ class OwnDrag {
     const { grip, past, place, runs } = drag;
     const run = runs[place];
     this.#isMoving = true;
-    const { handle, lane, us: at_us } = grip;
-    const request = { handle, lane, at_us, from_us: past.from_us, to_us, until_us: run.until_us };
+    const request = { ...commandOf(grip), from_us: past.from_us, to_us, until_us: run.until_us };
     const answer = await this.host.connection.move?.(request);
     this.#isMoving = false;
     if (!answer?.ok) return answer?.error?.says ?? NO_ANSWER;
