@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+import re
+from typing import Any
+
 import pytest
 from playwright.sync_api import expect
 
@@ -143,3 +146,42 @@ def test_a_setting_is_found_by_name_and_survives_a_bad_value(visitor: Visitor) -
         field.press("Enter")
         expect(field).to_have_value(shown)
         expect(field).to_be_focused()
+
+
+def node_parameters(system: str) -> list[dict[str, Any]]:
+    """Return the parameters that one node of a running cluster can have its own value of."""
+    preset = SYSTEMS[system].describe()
+    return [
+        each for each in preset["parameters"] if each["per_node"] and not (each["is_fixed"] or each["needs"])
+    ]
+
+
+def other_value(parameter: dict[str, Any], value: str) -> str:
+    """Return another of a parameter's choices, or a larger amount."""
+    larger = re.sub(r"-?\d+", lambda found: str(max(1, 2 * int(found[0]))), value)
+    return next((each for each in parameter["examples"] if each != value), larger)
+
+
+@pytest.mark.parametrize("system", [name for name in SYSTEMS if node_parameters(name)])
+def test_a_found_parameter_changes_only_the_chosen_node(visitor: Visitor, system: str) -> None:
+    page = visitor.page
+    visitor.request("restart", scenario="calm-start", settings={"system": system}, look_us=0)
+    before = visitor.state()["run"]["configuration"]
+    visitor.settings()
+    page.get_by_label("Nodes to configure").select_option("C")
+    wanted = {}
+    for each in node_parameters(system):
+        name = each["name"]
+        wanted[name] = other_value(each, before["all"]["values"][name])
+        page.locator("#find-setting").fill(name)
+        field = page.locator("#own-settings").get_by_label(f"{name} on C", exact=True)
+        field.evaluate("(field, value) => (field.value = value)", wanted[name])
+        field.dispatch_event("change")
+        visitor.settle()
+    page.locator("#find-setting").fill("jitter")
+    expect(page.locator("#own-settings label")).to_have_text(["jitter (whole cluster)"])
+    assert [answer for answer in visitor.wire.answers if not answer["ok"]] == []
+    after = visitor.state()["run"]["configuration"]
+    assert after.keys() == {"all", "C"}
+    assert after["all"]["values"] == before["all"]["values"]
+    assert all(after["C"]["values"][name] != before["all"]["values"][name] for name in wanted)

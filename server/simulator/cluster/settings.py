@@ -76,6 +76,10 @@ class Setting:
         """Return whether a run with this protocol has the setting."""
         return not self.protocols or protocol in self.protocols
 
+    def is_per_node(self, protocol: str) -> bool:
+        """Return whether one node can have its own value in a run with this protocol."""
+        return self.per_node and self.per_node_in in ("", protocol)
+
 
 @dataclass(frozen=True, slots=True)
 class Settings:

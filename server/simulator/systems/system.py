@@ -306,7 +306,7 @@ class System:
                 "offers": each.offers,
                 "needs": self.files[each.file].switch,
                 "examples": each.examples,
-                "per_node": all(SETTINGS[name].per_node for name in each.settings),
+                "per_node": all(SETTINGS[name].is_per_node(self.defaults.protocol) for name in each.settings),
                 # No preset moves keys between shards.
                 "is_fixed": each.is_static
                 or any(SETTINGS[name].is_fixed or name == "shards" for name in each.settings),

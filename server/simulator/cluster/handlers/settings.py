@@ -65,8 +65,7 @@ def _check_change(
     if SETTINGS[name].kind == "nodes" and value != "all":
         for node in str(value).split(","):
             find_node(simulation, node)
-    row, protocol = SETTINGS[name], simulation.settings.protocol
-    if command.node is not None and not (row.per_node and row.per_node_in in ("", protocol)):
+    if command.node is not None and not SETTINGS[name].is_per_node(simulation.settings.protocol):
         refuse(f"{command.setting} applies to the whole cluster: set it without naming a node.")
 
 

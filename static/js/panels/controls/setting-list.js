@@ -5,7 +5,7 @@ import { counted } from "../../core/phrases.js";
 import { programOf } from "../../core/state.js";
 import { CALM } from "../../core/store.js";
 import { loadPresets, toolsInUse } from "../system/menu.js";
-import { field, fill } from "./fields.js";
+import { field, fill, list } from "./fields.js";
 import { firstRunOf, restartWith } from "./restart.js";
 import { isFromRecipe, recipeOf, setCommand, settingsOf } from "./setting-values.js";
 
@@ -41,6 +41,7 @@ export class SettingList {
       byId("advanced").toggleAttribute("open", this.#search.value.trim() !== "");
       this.draw();
     });
+    byId("settings").addEventListener("change", ({ target }) => target === list("scope") && this.draw());
     this.#loading = this.#load().catch(() =>
       setText(byId("setting-count"), "Couldn’t load the defaults. Reload the page to try again."),
     );
@@ -65,13 +66,26 @@ export class SettingList {
     const ownSettings = Object.values(state.nodes).map(({ settings }) => settings);
     const restore = state.traffic?.restore ?? [];
     const recipe = recipeOf(state, this.page.store.start.scenario, this.#recipes);
-    const drawn = JSON.stringify([words, preset.name, state.settings, ownSettings, loss, restore, recipe]);
+    const scope = list("scope")?.value in state.nodes ? list("scope").value : "";
+    const drawn = JSON.stringify([
+      words,
+      scope,
+      preset.name,
+      state.settings,
+      ownSettings,
+      loss,
+      restore,
+      recipe,
+    ]);
     if (drawn === this.#drawn) return;
     this.#drawn = drawn;
     const isSearch = words.length > 0;
     const matches = (/** @type {string} */ text) => words.every((word) => text.toLowerCase().includes(word));
-    const all = [...settingsOf(state, preset, this.#table), { ...LOSS, value: `${loss}%` }];
-    const changes = all.filter(({ value, usual }) => value !== usual);
+    const all = (node = "") => [
+      ...settingsOf(state, preset, this.#table, node),
+      { ...LOSS, value: `${loss}%` },
+    ];
+    const changes = all().filter(({ value, usual }) => value !== usual);
     // A recipe or heavy traffic brings a dozen settings with it, which would bury a person's own.
     const isBrought = (/** @type {SettingNow} */ each) =>
       recipe
@@ -79,12 +93,12 @@ export class SettingList {
         : !each.node && restore.some((line) => line.startsWith(`set ${each.name} `));
     this.#own = changes.filter((each) => !isBrought(each));
     const brought = isSearch ? [] : changes.filter(isBrought);
-    const found = all
+    const found = all(scope)
       .filter(({ name, says }) => matches(`${name} ${says}`))
       .sort((a, b) => Number(matches(b.name)) - Number(matches(a.name)));
     const own = isSearch ? found : this.#own;
     const focused = byId("setting-list").querySelector("li :focus");
-    byId("own-settings").replaceChildren(...own.map((each) => this.#makeRow(each, isSearch)));
+    byId("own-settings").replaceChildren(...own.map((each) => this.#makeRow(each, isSearch, scope)));
     byId("traffic-settings").replaceChildren(...brought.map((each) => this.#makeRow(each, false)));
     if (focused) (document.getElementById(focused.id) ?? byId("setting-count")).focus();
     const reason = recipe ? `by “${recipe.title}”` : "for the traffic";
@@ -118,10 +132,10 @@ export class SettingList {
     });
   }
 
-  /** @param {SettingNow} setting @param {boolean} isExplained */
-  #makeRow(setting, isExplained) {
+  /** @param {SettingNow} setting @param {boolean} isExplained @param {string} [scope] the node that's being configured */
+  #makeRow(setting, isExplained, scope = "") {
     const { name, node, value, usual, says, choices, isFixed } = setting;
-    const title = `${name}${node && ` on ${node}`}`;
+    const title = `${name}${node ? ` on ${node}` : scope && " (whole cluster)"}`;
     const input =
       choices.length > 0 ? make("select") : make("input", { value, spellcheck: false, maxLength: 200 });
     if (input instanceof HTMLSelectElement)

@@ -41,23 +41,27 @@ export function recipeOf({ run, recipe, traffic }, scenario, recipes) {
 export const isFromRecipe = ({ name, node, value }, { settings }, state) =>
   name in settings && [value, (state.nodes[node] ?? state).settings[name]].includes(settings[name]);
 
-/** @param {ClusterState} state @param {Preset} preset @param {SettingRow[]} table @returns {SettingNow[]} */
-export function settingsOf(state, preset, table) {
+/**
+ * @param {ClusterState} state @param {Preset} preset @param {SettingRow[]} table
+ * @param {string} [scope] the one node whose parameters are wanted @returns {SettingNow[]}
+ */
+export function settingsOf(state, preset, table, scope = "") {
   /** @type {SettingNow[]} */
   const settings = [];
   /** @param {Omit<SettingNow, "node">} setting @param {(node: string) => string} valueOn */
-  const add = (setting, valueOn) => {
-    settings.push({ ...setting, node: "" });
+  const add = (setting, valueOn, only = "") => {
+    if (!only) settings.push({ ...setting, node: "" });
     for (const node in state.nodes)
-      if (valueOn(node) !== setting.value)
+      if (only ? node === only : valueOn(node) !== setting.value)
         settings.push({ ...setting, node, value: valueOn(node), usual: setting.value });
   };
   const { configuration = {} } = state.run;
-  for (const { name, kind, initial, says, examples, is_fixed } of preset.parameters) {
+  for (const { name, kind, initial, says, examples, is_fixed, per_node } of preset.parameters) {
     const valueOn = (/** @type {string} */ node) =>
       (configuration[node] ?? configuration.all)?.values[name] ?? "";
     const choices = kind === "amount" || kind === "size" ? [] : examples;
-    add({ name, value: valueOn("all"), usual: initial, says, choices, isFixed: is_fixed }, valueOn);
+    const only = per_node && !is_fixed ? scope : "";
+    add({ name, value: valueOn("all"), usual: initial, says, choices, isFixed: is_fixed }, valueOn, only);
   }
   for (const row of table) {
     const { name, says, is_fixed } = row;

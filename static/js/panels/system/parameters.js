@@ -15,7 +15,8 @@ export class Parameters {
   /** @param {Page} page @param {Preset} preset */
   constructor(page, preset) {
     this.page = page;
-    this.scope = make("select", { "aria-label": "Nodes to configure", onchange: () => this.change() });
+    this.scope = make("select", { id: "scope", "aria-label": "Nodes to configure" });
+    this.scope.onchange = () => this.change();
     this.scope.hidden = !preset.parameters.some(({ per_node }) => per_node);
     this.fields = preset.parameters.map((parameter) => this.#makeField(parameter));
     this.summary = make("summary");
