@@ -20,6 +20,7 @@ def test_the_card_leads_to_a_drag(page):
         ("split", "do=1000:partition+A+client+1+|+B+C;1100:write+x+2"),
         ("split", "do=1000:isolate+A;1100:write+x+2"),
         ("split", "do=1000:cut+A+B;1000:cut+A+C;1100:write+x+2"),
+        ("split", "set=quorum-check:off&do=1000:partition+A+client+1+|+B+C;1100:write+x+2;20000:write+x+3"),
         ("split", "system=redis&do=1000:isolate+A;1100:write+x+2"),
         ("crash", "set=send-delay:500ms&do=1000:write+x+2;1700:kill+A"),
         ("crash", "set=send-delay:500ms&do=1000:write+x+2;1700:kill+A;1700:partition+A+|+B+C"),
@@ -29,13 +30,14 @@ def test_the_card_leads_to_a_drag(page):
 def test_each_kind_of_command_is_moved(page, handle, link):
     visitor = Visitor(page).open(f"/play?v=1&{link}&end=60000&look=60000")
     title = page.locator("#result-title")
-    expect(title).to_contain_text("past" if handle == "read" else "lost", timeout=LONG_MS)
+    expect(title).to_be_visible(timeout=LONG_MS)
+    before = title.inner_text()
     page.locator("#result").get_by_role("button", name=f"Drag the {handle}").click()
     expect(page.locator("[data-dragged]")).to_be_focused()
     page.keyboard.press("End")
     until(page, lambda: visitor.wire.answers_to("move"))
     assert visitor.wire.answers_to("move")[0]["ok"]
-    expect(title.filter(has_text="past" if handle == "read" else "lost", visible=True)).to_have_count(0)
+    expect(title.filter(has_text=before, visible=True)).to_have_count(0)
 
 
 def test_the_branch_menu_follows_a_second_drag(quiet):

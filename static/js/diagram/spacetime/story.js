@@ -118,6 +118,10 @@ function frame(model, untilUs, { operation: chosen, isOwnRun }) {
     own ? Infinity : fromUs,
     ...core.map(({ from_us, operation }) => (operation.background ? from_us : leadingTo(from_us))),
   );
+  // The card offers to drag the fault that lost this write, however long before it that was.
+  const lostUs = own?.changes.find(({ field, value }) => field === "lost" && value)?.at_us ?? -1;
+  const fault = model.draggable.findLast(({ handle, at_us }) => handle !== "read" && at_us <= lostUs);
+  if (isOwnRun && own && fault && onCard.includes(own.operation.id)) fromUs = Math.min(fromUs, fault.at_us);
   // A request can still be on its way after its client has given up.
   const arrivalsUs = new Map();
   for (const { operation, sent_us, to_us } of model.flights)
