@@ -76,12 +76,15 @@ export class NodeCount {
     const namesLeft = state.next_node ? LAST_NODE.charCodeAt(0) - state.next_node.charCodeAt(0) + 1 : 0;
     const full =
       namesLeft > this.#due ? "" : `The names A to ${LAST_NODE} are all used. Start over to free them.`;
-    offer(page, byId("add-node"), add, full);
+    const needsLeader = !isFixed(state) && !state.given && !state.settings["replication-factor"];
+    const vacant =
+      needsLeader && state.leaders.includes(null) ? `There’s no ${wordsOf(state).leader} right now.` : "";
+    offer(page, byId("add-node"), add, full || vacant);
     offer(
       page,
       byId("remove-node"),
       remove,
-      count > NODES_MIN ? "" : `A cluster needs two ${wordsOf(state).nodes}.`,
+      count > NODES_MIN ? vacant : `A cluster needs two ${wordsOf(state).nodes}.`,
     );
     // A new cluster would end a lesson.
     const isOffered = (page.offers(add) || page.offers(remove)) && !(isFixed(state) && page.store.lesson);
