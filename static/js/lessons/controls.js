@@ -19,7 +19,7 @@ export function isOffered(offers, text) {
 
 export class Limits {
   /** The limits in force, to tell when they change. */
-  #applied = "[null,null]";
+  #applied = "[null,null,false]";
 
   /** @param {Page} page @param {import("../panels/controls/controls.js").Controls} controls */
   constructor(page, controls) {
@@ -33,10 +33,10 @@ export class Limits {
   }
 
   /** @param {LessonState} lesson */
-  apply({ offers, rules, place }) {
+  apply({ offers, rules, place, playing }) {
     const isNamed = offers?.only?.some((entry) => entry.startsWith("load")) && isOffered(rules, "load reads");
     this.page.stage.set({ hasDials: isNamed || place === "explore" });
-    const asked = JSON.stringify([offers, rules]);
+    const asked = JSON.stringify([offers, rules, playing !== null]);
     if (asked === this.#applied) return;
     this.#applied = asked;
     this.page.offers = (text) => isOffered(offers, text);

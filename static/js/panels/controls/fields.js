@@ -49,5 +49,9 @@ export const numberOptions = (usual, current, words) =>
  */
 export function offer(page, control, command, why = "") {
   control.toggleAttribute("data-kept", !page.offers(command));
-  block(control, page.allows(command) ? why : LOCKED);
+  block(control, page.allows(command) ? whyBusy(page) || why : LOCKED);
 }
+
+/** Return why a lesson takes no command right now, or "". @param {Page} page */
+export const whyBusy = ({ store }) =>
+  store.lesson?.playing ? "Wait until the experiment has finished." : "";

@@ -3,6 +3,7 @@
  * The run pauses while a message's menu is open, because the message would arrive in the meantime.
  */
 import { LOCKED, make } from "../../core/dom.js";
+import { whyBusy } from "../controls/fields.js";
 import { capital, counted, duration, EXACT, quoted, spelled } from "../../core/phrases.js";
 import { groupOf, programOf, slowed } from "../../core/state.js";
 import {
@@ -247,10 +248,11 @@ function makeItem(page, title, action, menu, at, origin) {
   const item = make("button", { type: "button", role: "menuitem", className: action.tone ?? "" });
   if (action.more) item.setAttribute("aria-haspopup", "menu");
   item.append(make("span", action.more ? `${action.label}…` : action.label));
-  const about = isBarred ? LOCKED : action.about;
+  const whyNot = isBarred ? LOCKED : action.commands && whyBusy(page);
+  const about = whyNot || action.about;
   if (about) item.append(make("small", about));
   item.toggleAttribute("data-locked", isBarred);
-  if (isBarred) item.setAttribute("aria-disabled", "true");
+  if (whyNot) item.setAttribute("aria-disabled", "true");
   else
     item.addEventListener("click", () => {
       menu.hidePopover();
