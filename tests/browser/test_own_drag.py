@@ -40,6 +40,16 @@ def test_each_kind_of_command_is_moved(page, handle, link):
     expect(title.filter(has_text=before, visible=True)).to_have_count(0)
 
 
+def test_a_phones_card_makes_room_for_the_ring(make_context):
+    page = make_context(viewport={"width": 390, "height": 664}, has_touch=True).new_page()
+    visitor = Visitor(page).open(f"/play?{LOST}")
+    visitor.press("Details")
+    page.locator("#drag-result").tap()
+    expect(page.locator("[data-dragged]")).to_be_focused()
+    ring = page.locator("[data-stroke=handle]").bounding_box()
+    assert ring["y"] + ring["height"] <= page.locator("#card").bounding_box()["y"]
+
+
 def test_the_branch_menu_follows_a_second_drag(quiet):
     page = quiet.page
     quiet.play()

@@ -42,6 +42,7 @@ export class Result {
     this.drag = makeButton("", () => this.#shown && offerDrag(page).take(this.#shown));
     this.drag.id = "drag-result";
     const details = byId("result-details");
+    this.drag.addEventListener("click", () => (details.ariaExpanded = "false")); // On a phone, they cover the ring.
     this.repair = makeOfferButton((offer) => take(page, offer));
     Object.assign(this.repair.root, { id: "way-out", className: "button primary" });
     const mainButtons = [this.repair.root, this.next.root, this.again];
