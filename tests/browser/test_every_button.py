@@ -87,6 +87,11 @@ def test_nodes_come_and_go_only_under_a_leader(make_context: MakeContext, server
     assert len(presser.controls("#node-stepper button")) == 2
     presser.press(*presser.controls("[data-verb=kill]"), 0)
     assert presser.controls("#node-stepper button") == []
+    presser.press(*presser.controls(".grip[data-id=A]"), 0)
+    offered = [each.name for each in presser.controls()]
+    assert "Restart" in offered
+    assert "Remove" not in offered
+    presser.escape()
     presser.pass_time(30)
     assert len(presser.controls("#node-stepper button")) == 2
 

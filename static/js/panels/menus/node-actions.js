@@ -19,7 +19,8 @@ export function nodeActions(store, node) {
   const { whole: state, shard } = store;
   if (state === null || !state.nodes[node]) return [];
   const words = wordsOf(state);
-  const remove = sends("remove", "Remove", `remove ${node}`, "leaves the cluster for good");
+  const isLed = state.nodes[node].replicas.every((each, place) => !each || state.leaders[place] !== null);
+  const remove = isLed ? [sends("remove", "Remove", `remove ${node}`, "leaves the cluster for good")] : [];
   const condition = state.nodes[node].state;
   const { hasEquals } = dialectOf(state);
   const planned = hasEquals || "real" in state ? [] : maintenanceActions(state, node);
@@ -28,7 +29,7 @@ export function nodeActions(store, node) {
     const about = isWiped ? "starts with an empty disk" : "comes back with what’s on its disk";
     const canStart = !isWiped || isManaged(state); // A controller or an agent takes care of it.
     const starts = canStart ? [sends("restart", "Restart", `restart ${node}`, about)] : [];
-    return hasEquals ? starts : [...starts, ...planned, remove];
+    return hasEquals ? starts : [...starts, ...planned, ...remove];
   }
   const others = Object.keys(state.nodes).filter((other) => other !== node);
   const leader = state.leaders[shard];
@@ -45,7 +46,7 @@ export function nodeActions(store, node) {
     ...planned,
   ];
   if (hasEquals) return actions;
-  if (store.showsAll) return [...actions, remove];
+  if (store.showsAll) return [...actions, ...remove];
   const role = state.nodes[node].replicas[shard]?.role;
   if (state.settings.elections && !("real" in state) && condition === "up" && role !== "leader") {
     const command = `timeout ${node}${shard ? ` for ${shard}` : ""}`;
@@ -72,7 +73,7 @@ export function nodeActions(store, node) {
     );
     if (role === "leader") actions.push(sends("rejoin", "Rejoin", `rejoin ${node}`));
   }
-  return [...actions, remove];
+  return [...actions, ...remove];
 }
 
 /** Return the actions that stop a node cleanly or erase its disk. A running node has them in a menu of their own. @param {ClusterState} state @param {string} node @returns {Action[]} */
