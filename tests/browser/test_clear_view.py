@@ -55,7 +55,7 @@ def test_a_refusal_ends_with_its_reason(visitor: Visitor) -> None:
     visitor.command("set failover manual", "kill A")
     page.clock.install()
     page.clock.pause_at(page.evaluate("Date.now() / 1000 + 1"))
-    page.get_by_role("button", name="Add a node").dispatch_event("click")
+    page.keyboard.press("k")
     toast = page.locator("#toasts p", has_text="right now")
     expect(toast).to_be_visible()
     page.clock.run_for(2000)
