@@ -19,7 +19,7 @@ Jobs:
     orca              a screen reader
     wine              the wheel on a Windows Python
     pythons           the oldest and newest Python, and the oldest libraries
-    seeds             random walks on fresh seeds, for about ten minutes at most
+    seeds             random walks on fresh seeds, for about a quarter of an hour
     presses           the words for every sequence of up to three plain buttons
     release           a rehearsal of freeze on the newest commit
 
@@ -68,7 +68,7 @@ JOBS = {
     "orca": ["browser"],
     "wine": ["browser"],
     "pythons": ["Python"],
-    "seeds": ["Python"],
+    "seeds": ["Python", "browser"],
     "presses": ["Python", "browser"],
     "release": ["Python"],
 }

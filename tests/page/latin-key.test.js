@@ -11,6 +11,7 @@ test("a letter of another alphabet counts as the Latin one in its place", () => 
   assert.equal(latinKey({ key: "Л", code: "KeyK", shiftKey: true }), "K");
   assert.equal(latinKey({ key: "لا", code: "KeyB" }), "b");
   assert.equal(latinKey({ key: "۲", code: "Digit2" }), "2");
+  assert.equal(latinKey({ key: "'", code: "KeyW" }), "w");
 });
 
 test("a Latin layout, a named key and AltGr keep what they type", () => {

@@ -73,7 +73,8 @@ const PUNCTUATION = { Comma: ",", Period: ".", BracketLeft: "[", BracketRight: "
 /** Return a shortcut's key. A letter of another alphabet counts as the Latin one in its place. @param {KeyboardEvent} event */
 export function latinKey({ key, code, shiftKey, altKey }) {
   const place = /^(?:Key|Digit)(.)$/.exec(code)?.[1] ?? PUNCTUATION[code];
-  if (!place || altKey || /^[ -~]$/.test(key)) return key; // AltGr+K types ł, and Windows reports it as Ctrl+Alt.
+  const isLatin = /^[ -~]$/.test(key) && key !== "'"; // Hebrew has an apostrophe in W's place.
+  if (!place || altKey || isLatin) return key; // AltGr+K types ł, and Windows reports it as Ctrl+Alt.
   return shiftKey ? place : place.toLowerCase();
 }
 
